@@ -3,7 +3,6 @@ package fleet
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor"
@@ -30,58 +29,6 @@ var atOnce = time.UnixMilli(1).UTC()
 func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFuture {
 	return f.Send(ctx, definition, id, cancelKind, nil, At(atOnce))
 }
-
-// isAwaited reports whether an event that was sent before a request to cancel, and is not handled yet,
-// creates the execution. An error means that this is not known yet.
-func (l *line) isAwaited(cancel *store.InboxEntry) (bool, error) {
-	r := l.r
-	creates := func(e store.InboxEntry) bool {
-		return e.Seq < cancel.Seq && e.DefinitionID == l.q.name && e.ExecutionID == l.id && l.mayCreate(e.Event.Kind)
-	}
-	r.mu.Lock()
-	after, read := r.inbox.after, l.part.read
-	var seqs []int64
-	for _, i := range l.queue {
-		if i.entry == nil && i.seq < cancel.Seq || i.entry != nil && creates(*i.entry) {
-			seqs = append(seqs, i.seq)
-		}
-	}
-	r.mu.Unlock()
-	for some := range slices.Chunk(seqs, page) { // which may have been discarded
-		there, err := r.waiting(r.ctx, store.InboxQuery{Seqs: some, Limit: len(some)})
-		if err != nil {
-			return false, err
-		}
-		if slices.ContainsFunc(there, creates) {
-			return true, nil
-		}
-	}
-	lasting, err := r.store.Sync().Waiting(r.ctx, l.id) // parked or due later
-	if err != nil {
-		return false, err
-	}
-	if slices.ContainsFunc(lasting, creates) {
-		return true, nil
-	}
-	if !read {
-		return false, errUnread
-	}
-	for {
-		unread, err := r.waiting(r.ctx, store.InboxQuery{Slots: []int64{l.part.slot, -1}, After: after, Limit: page})
-		if err != nil {
-			return false, err
-		}
-		if slices.ContainsFunc(unread, creates) {
-			return true, nil
-		}
-		if len(unread) < page {
-			return false, nil
-		}
-		after = unread[page-1].Seq
-	}
-}
-
-var errUnread = errors.New("a request to cancel comes before older events are read")
 
 // Terminate ends an execution now, without asking it: whatever handles it at this moment can
 // store nothing any more. Its children are cancelled, its parent hears of it. One that has

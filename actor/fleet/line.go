@@ -31,13 +31,11 @@ type line struct {
 	top     int64       // the highest number that it has had, but for delayed events
 	found   int         // where in the queue an event was that was read again
 
-	state   *store.Execution     // the last one stored, if it is known
-	own     string               // see step
-	family  *family              // its children, if they were needed
-	awaited bool                 // see isAwaited
-	most    int                  // events that its next commit may handle, if it is not 0
-	turn    *turn                // nil if it was never needed
-	call    atomic.Pointer[call] // the handler that runs, or nil
+	state *store.Execution     // the last one stored, if it is known
+	own   string               // see step
+	most  int                  // events that its next commit may handle, if it is not 0
+	turn  *turn                // nil if it was never needed
+	call  atomic.Pointer[call] // the handler that runs, or nil
 }
 
 type status uint8
@@ -510,7 +508,6 @@ func (r *runner) keep(l *line) {
 	if r.idle.lines == nil {
 		r.idle.lines = make(map[*line]int)
 	}
-	l.family = nil
 	size := 1000
 	if l.state != nil {
 		size += len(l.state.Context.Raw()) + len(l.state.Children.Raw())

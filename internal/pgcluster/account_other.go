@@ -1,0 +1,9 @@
+//go:build !linux
+
+package pgcluster
+
+import "syscall"
+
+func attributes() *syscall.SysProcAttr { return nil }
+
+func handOver(string) error { return nil }

@@ -49,9 +49,16 @@ func (s *Store) Drop(ctx context.Context, seqs ...int64) *DoneFuture {
 	return s.acknowledge(ctx, len(seqs), w, err)
 }
 
-// Defer notes that handling an entry of the inbox has failed: its Attempts, Error, RetryAt
-// and Parked. An entry that another process has tried more often stays as it is. The rest is
-// as for [Store.Send].
+// DropEntries is [Store.Drop], but leaves a row alone that holds another event by now: see
+// [store.Commit.Take].
+func (s *Store) DropEntries(ctx context.Context, entries ...*store.InboxEntry) *DoneFuture {
+	w, err := s.st.PrepareDropEntries(entries...)
+	return s.acknowledge(ctx, len(entries), w, err)
+}
+
+// Defer notes that handling an entry of the inbox has failed: see [store.Store.PrepareDefer].
+// An entry that another process has tried more often stays as it is. The rest is as for
+// [Store.Send].
 func (s *Store) Defer(ctx context.Context, e store.InboxEntry) *DoneFuture {
 	w, err := s.st.PrepareDefer(e)
 	return s.done(ctx, "defer", w, err)

@@ -232,11 +232,11 @@ func (s *Store) Waiting(ctx context.Context, executionID string, definitionIDs .
 	}
 	var out []InboxEntry
 	for i := range results {
-		cols, err := columns(&results[i], entryColumns...)
+		entries, err := entriesIn(&results[i], i == 0)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, entriesIn(&results[i], cols, i == 0)...)
+		out = append(out, entries...)
 	}
 	slices.SortFunc(out, func(a, b InboxEntry) int {
 		switch {

@@ -3,6 +3,8 @@ package store
 import (
 	"slices"
 	"time"
+
+	"github.com/quorate/quorate/internal/plan"
 )
 
 // Commit is one atomic step of an execution: its new state, and everything that
@@ -46,7 +48,7 @@ type Commit struct {
 
 	// Takes are the sequence numbers of events that this step handles, as [Store.Inbox]
 	// returned them: they are removed. The commit loses if one is not there any more, or is
-	// for another execution.
+	// for another execution. Prefer [Commit.Take], which also checks that it is the same event.
 	Takes []int64
 
 	// Sends are put into the inbox in the order given, behind what Stops removes.
@@ -60,6 +62,44 @@ type Commit struct {
 	// [ListQuery]. One takes the place of an earlier label of the same name. They stay until
 	// they are replaced, so most are set once, when the execution is created.
 	Labels []Label
+
+	taken []plan.InboxRow // what Take knows about Takes, at the same positions
+}
+
+// Take adds an entry to Takes, and makes the commit lose unless its row still holds that
+// event: after a failover or a restore, the database may give its sequence number to another.
+// The entry comes from a read of the inbox or from [Write.Sent].
+func (c *Commit) Take(e *InboxEntry) {
+	c.take(plan.InboxRow{Seq: e.Seq, Fingerprint: e.fingerprint})
+}
+
+func (c *Commit) take(row plan.InboxRow) {
+	if len(c.taken) != len(c.Takes) {
+		c.taken = c.takenRows()
+	}
+	c.Takes, c.taken = append(c.Takes, row.Seq), append(c.taken, row)
+}
+
+// takenRow identifies the row of Takes[i]. The caller may have edited Takes.
+func (c *Commit) takenRow(i int) plan.InboxRow {
+	seq := c.Takes[i]
+	if i < len(c.taken) && c.taken[i].Seq == seq {
+		return c.taken[i]
+	}
+	for _, row := range c.taken {
+		if row.Seq == seq {
+			return row
+		}
+	}
+	return plan.InboxRow{Seq: seq}
+}
+
+func (c *Commit) takenRows() []plan.InboxRow {
+	rows := make([]plan.InboxRow, len(c.Takes))
+	for i := range rows {
+		rows[i] = c.takenRow(i)
+	}
+	return rows
 }
 
 // Label is a text by which an execution is found.
@@ -90,7 +130,9 @@ func (c *Commit) Join(next *Commit) {
 	c.Fires = append(c.Fires, next.Fires...)
 	c.Timers = append(c.Timers, next.Timers...)
 	c.Spawns = append(c.Spawns, next.Spawns...)
-	c.Takes = append(c.Takes, next.Takes...)
+	for i := range next.Takes {
+		c.take(next.takenRow(i))
+	}
 	c.Sends = append(c.Sends, next.Sends...)
 	c.Stops = append(c.Stops, next.Stops...)
 	c.Labels = append(c.Labels, next.Labels...)
@@ -126,6 +168,8 @@ type InboxEntry struct {
 	// Attempts is how often handling it has failed, Error why the last time.
 	Attempts int
 	Error    string
+	// Crashes counts the recorded starts of its handler that never ended.
+	Crashes int `json:",omitempty"`
 	// RetryAt is when it is to be tried again; zero if nothing stands in the way.
 	RetryAt time.Time
 	// Parked tells that it waits for somebody to decide about it.
@@ -135,12 +179,14 @@ type InboxEntry struct {
 	Passed bool
 	// Err is why the event cannot be read, an [*InvalidDataError]; Event is then empty.
 	Err error
+
+	fingerprint string // of the stored event
 }
 
-func appendEntries(entries []InboxEntry, sends []Send) []InboxEntry {
+func appendEntries(entries []InboxEntry, sends []Send, rows []plan.Send) []InboxEntry {
 	entries = slices.Grow(entries, len(sends))
 	for i := range sends {
-		entries = append(entries, InboxEntry{Send: sends[i]})
+		entries = append(entries, InboxEntry{Send: sends[i], fingerprint: fingerprint(rows[i].Event)})
 	}
 	return entries
 }

@@ -111,44 +111,58 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 			args = append(args, engine.Int(run.First), engine.Int(run.At(run.Len-1)))
 		}
 	}
-	res, cols, err := s.scan(ctx, "inbox", q.Limit, sql+" ORDER BY "+order+" LIMIT ?", args, entryColumns...)
+	res, _, err := s.scan(ctx, "inbox", q.Limit, sql+" ORDER BY "+order+" LIMIT ?", args)
 	if err != nil {
 		return nil, err
 	}
-	return entriesIn(res, cols, q.Parked), nil
+	return entriesIn(res, q.Parked)
 }
 
-const selectEntries = `SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,attempts AS attempts,retry_at AS retry_at,error AS error,event AS event FROM quorate_inbox`
-
-var entryColumns = []string{"seq", "definition", "id", "due", "name", "attempts", "retry_at", "error", "event"}
+const selectEntries = `SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,` +
+	`attempts AS attempts,crashes AS crashes,retry_at AS retry_at,error AS error FROM quorate_inbox`
 
 // entriesIn returns the rows of selectEntries.
-func entriesIn(res *engine.Result, cols [9]int, parked bool) []InboxEntry {
-	out := make([]InboxEntry, 0, res.Len())
-	for i := range res.Len() {
-		row := res.Row(i)
-		var e InboxEntry
-		e.Seq, _ = row[cols[0]].Int()
-		e.DefinitionID, _ = row[cols[1]].Bytes()
-		e.ExecutionID, _ = row[cols[2]].Bytes()
-		if due, _ := row[cols[3]].Int(); due == passed {
+func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
+	sent, err := columns(res, "seq", "definition", "id", "due", "name", "event")
+	if err != nil {
+		return nil, err
+	}
+	tried, err := columns(res, "attempts", "crashes", "retry_at", "error")
+	if err != nil {
+		return nil, err
+	}
+	out := make([]InboxEntry, res.Len())
+	for i := range out {
+		row, e := res.Row(i), &out[i]
+		e.Seq, _ = row[sent[0]].Int()
+		e.DefinitionID, _ = row[sent[1]].Bytes()
+		e.ExecutionID, _ = row[sent[2]].Bytes()
+		if due, _ := row[sent[3]].Int(); due == passed {
 			e.Passed = true
 		} else {
-			e.At = fromMillis(row[cols[3]])
+			e.At = fromMillis(row[sent[3]])
 		}
-		e.Name, _ = row[cols[4]].Bytes()
-		attempts, _ := row[cols[5]].Int()
-		e.Attempts = int(min(max(attempts, 0), 1<<30)) // others may have written anything
-		e.RetryAt = fromMillis(row[cols[6]])
-		e.Error, _ = row[cols[7]].Bytes()
+		e.Name, _ = row[sent[4]].Bytes()
+		e.Attempts, e.Crashes = counterOf(row[tried[0]]), counterOf(row[tried[1]])
+		e.RetryAt = fromMillis(row[tried[2]])
+		e.Error, _ = row[tried[3]].Bytes()
 		e.Parked = parked
-		event, _ := row[cols[8]].Bytes()
-		if err := e.Event.UnmarshalJSON([]byte(event)); err != nil {
+		event, _ := row[sent[5]].Bytes()
+		e.fingerprint = fingerprint(event)
+		if e.Event, err = parseEvent(strings.Clone(event)); err != nil {
 			e.Err = &InvalidDataError{ID: fmt.Sprintf("inbox/%d", e.Seq), Reason: "not an event: " + reason(err)}
 		}
-		out = append(out, e)
 	}
-	return out
+	return out, nil
+}
+
+// counterOf reads a count, in whose place others may have written anything.
+func counterOf(v engine.Value) int {
+	n, ok := v.Int()
+	if !ok {
+		return 0
+	}
+	return int(min(max(n, 0), 1<<30))
 }
 
 // passed is when events are due that are for any process: long ago, so that they are among the
@@ -190,7 +204,7 @@ func (s *Store) PrepareSend(sends ...Send) (*Write, error) {
 	}
 	token, forget := s.sender.Token(clock.Now(s.eng), 2*s.timeLimit) // it may wait as long as it is under way
 	all.plain.Sends, all.plain.Forget = rows, forget
-	all.entries = appendEntries(all.entry[:0], sends)
+	all.entries = appendEntries(all.entry[:0], sends, rows)
 	all.w = Write{rows: plan.Write{Kind: plan.KindSend, Token: token, Plain: &all.plain}, size: int32(size), sends: &all.entries}
 	return &all.w, nil
 }
@@ -232,17 +246,48 @@ func (w *Write) Sent() []InboxEntry {
 }
 
 // PrepareDrop prepares the removal of entries of the inbox that take no effect.
-func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) { return s.prepareAck(plan.KindDrop, seqs) }
+func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) {
+	rows := make([]plan.InboxRow, len(seqs))
+	for i, seq := range seqs {
+		rows[i].Seq = seq
+	}
+	return s.prepareDrop(rows)
+}
 
-// PrepareDefer prepares to note that handling an entry has failed: its Attempts, Error,
-// RetryAt, Parked and Passed. An entry that is parked already stays as it is.
+// PrepareDropEntries is [Store.PrepareDrop], but leaves a row alone that holds another event
+// by now: see [Commit.Take].
+func (s *Store) PrepareDropEntries(entries ...*InboxEntry) (*Write, error) {
+	rows := make([]plan.InboxRow, len(entries))
+	for i, e := range entries {
+		if e == nil {
+			return nil, &InvalidError{Field: fmt.Sprintf("entries[%d]", i), Reason: "is nil"}
+		}
+		rows[i] = e.row()
+	}
+	return s.prepareDrop(rows)
+}
+
+func (s *Store) prepareDrop(rows []plan.InboxRow) (*Write, error) {
+	if len(rows) > s.limits.MaxRows {
+		return nil, tooLarge("number of events", len(rows), s.limits.MaxRows)
+	}
+	size := 64
+	for _, row := range rows {
+		size += 24 + len(row.Execution) + len(row.Fingerprint)
+	}
+	return &Write{rows: plan.Write{Kind: plan.KindDrop, Plain: &plan.Plain{Drops: rows}}, size: int32(size)}, nil
+}
+
+// PrepareDefer prepares to note that handling an entry has failed: its Attempts, Crashes,
+// Error, RetryAt, Parked and Passed. A row that is parked already stays as it is, and so does
+// one that holds another event by now: see [Commit.Take].
 func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	text := strings.ReplaceAll(strings.ToValidUTF8(e.Error, "\uFFFD"), "\x00", "\uFFFD") // PostgreSQL cannot hold a NUL
-	d := plan.Deferral{Seq: e.Seq, Attempts: e.Attempts, Parked: e.Parked, Passed: e.Passed, Error: text}
+	d := plan.Deferral{InboxRow: e.row(), Attempts: e.Attempts, Crashes: e.Crashes, Parked: e.Parked, Passed: e.Passed, Error: text}
 	if !e.RetryAt.IsZero() {
 		d.RetryAt = millis(e.RetryAt)
 	}
-	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: d}}, size: int32(128 + len(d.Error))}, nil
+	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: d}}, size: int32(128 + len(d.Error) + len(d.Execution) + len(d.Fingerprint))}, nil
 }
 
 // Replay sends events again that were parked. They go before all others of their executions.

@@ -205,7 +205,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 		if err != nil {
 			return 0, err
 		}
-		entries := appendEntries(nil, c.Sends)
+		entries := appendEntries(nil, c.Sends, rows)
 		b.Sends, w.sends = rows, &entries
 		size += bytes
 	}
@@ -214,7 +214,10 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 			return 0, inList("Stops", i, err)
 		}
 	}
-	b.Takes, b.Stops = slices.Clone(c.Takes), slices.Clone(c.Stops)
+	b.Takes, b.Stops = c.takenRows(), slices.Clone(c.Stops)
+	for i := range b.Takes {
+		size += len(b.Takes[i].Fingerprint)
+	}
 	for _, timers := range [...][]plan.Timer{b.Fires, b.Schedules} {
 		for i := range timers {
 			size += len(timers[i].Path)

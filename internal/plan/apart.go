@@ -29,9 +29,9 @@ var apart = form{
 		alone(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE ` +
 			`NOT EXISTS(SELECT 1 FROM timers WHERE execution_id=?1 AND path=?2 AND fire_at=?3) ON CONFLICT(id) DO NOTHING`),
 
-	loseEvents: NewText("lose", `WITH w(id,seq) AS (VALUES {(?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
-		`NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id) ON CONFLICT(id) DO NOTHING RETURNING id`).id().
-		alone(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox WHERE seq=?2 AND execution_id=?1) ON CONFLICT(id) DO NOTHING`),
+	loseEvents: NewText("lose", `WITH w(id,seq,fingerprint) AS (VALUES {(?,?,?)}) INSERT INTO quorate_lost(id) SELECT w.id FROM w WHERE `+
+		`NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0) ON CONFLICT(id) DO NOTHING RETURNING id`).id().
+		alone(`INSERT INTO quorate_lost(id) SELECT ?1 WHERE NOT EXISTS(SELECT 1 FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0) ON CONFLICT(id) DO NOTHING`),
 
 	create: NewText("create",
 		`WITH w(id,definition,token,created,moved,list,summary,data) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
@@ -86,8 +86,8 @@ func (p *Plan) emitApart() {
 			for _, t := range w.Fires {
 				p.add(loseTimers, w, engine.Text(t.Path), engine.Float(t.At))
 			}
-			for _, seq := range w.Takes {
-				p.add(loseEvents, w, engine.Int(seq))
+			for _, row := range w.Takes {
+				p.add(loseEvents, w, engine.Int(row.Seq), engine.Text(row.Fingerprint))
 			}
 		}
 	}

@@ -31,7 +31,10 @@ import (
 // the engine runs that one again.
 
 const (
-	eventsAreThere = `(SELECT count(*) FROM quorate_inbox i WHERE i.seq=ANY(w.takes::bigint[]) AND i.execution_id=w.id)=cardinality(w.takes::bigint[])`
+	eventsAreThere = `(SELECT count(*) FROM unnest(w.takes::bigint[],w.fingerprints::text[]) t(seq,fingerprint) WHERE` +
+		` (SELECT i.execution_id=w.id AND strpos(i.event,t.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=t.seq) IS NOT TRUE)=0`
+
+	isSameEventPostgres = `w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0`
 
 	// Not EXISTS, which the planner may turn into a join that goes through all executions: a
 	// plan outlives the time when there were few. The same holds for sent tokens.
@@ -61,10 +64,10 @@ var interleaved = form{
 		alone(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,` +
 			`quorate_summary=?4,data=?5,definition_id=?6,quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()` +
 			` WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version::text)`),
-	createTaking: NewText("create", `WITH w(id,definition,token,created,moved,list,summary,data,takes) AS (VALUES {(?,?,?,?,?,?,?,?,?)})`+
+	createTaking: NewText("create", `WITH w(id,definition,token,created,moved,list,summary,data,takes,fingerprints) AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)`+
 		` SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id() FROM w WHERE `+eventsAreThere+` ON CONFLICT(id) DO NOTHING RETURNING id`),
-	relistTaking: NewText("relist", `WITH w(id,at,token,summary,data,definition,list,moved,fires,takes) AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})`+
+	relistTaking: NewText("relist", `WITH w(id,at,token,summary,data,definition,list,moved,fires,takes,fingerprints) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?)})`+
 		` UPDATE executions SET `+relistColumns+` FROM w WHERE `+isBaseOfText+` AND `+eventsAreThere+
 		` AND (w.fires='[]' OR NOT EXISTS(SELECT 1 FROM json_array_elements(w.fires::json) f(timer) WHERE NOT EXISTS(SELECT 1 FROM timers t`+
 		` WHERE t.execution_id=w.id AND t.path=f.timer->>0 AND t.fire_at=(f.timer->>1)::float8))) RETURNING executions.id`),
@@ -109,8 +112,9 @@ var interleaved = form{
 		` WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=w.token AND s.tx=pg_current_xact_id() LIMIT 1)=1 ORDER BY w.n RETURNING seq`).number().token(),
 	forgetSent: NewText("forget", `WITH w(a,b) AS (VALUES {(?,?)}) DELETE FROM quorate_sent WHERE ctid=ANY(ARRAY(`+
 		`SELECT s.ctid FROM w JOIN quorate_sent s ON s.token>=w.a AND s.token<w.b FOR UPDATE OF s SKIP LOCKED))`),
-	deferEvent: deferWhere("quorate_inbox.seq=ANY(ARRAY[w.seq])"),
-	dropEvents: together[dropEvents],
+	deferEvent: deferWhere(`quorate_inbox.seq=ANY(ARRAY[w.seq]) AND ` + isSameEventPostgres),
+	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq=ANY(ARRAY(SELECT w.seq FROM w`+
+		` WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq)))`),
 
 	lockExecutions: NewText("lock", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id FROM w JOIN executions e ON e.id`+isItsID+
 		` ORDER BY w.id COLLATE "C" FOR NO KEY UPDATE OF e`),
@@ -135,11 +139,11 @@ func (p *Plan) emitInterleaved() {
 		}
 		switch {
 		case w.Base == 0 && w.Consumes():
-			p.decide(createTaking, w, id, definition, token, created, moved, list, summary, data, arrayOf(w.Takes))
+			p.decide(createTaking, w, id, definition, token, created, moved, list, summary, data, seqArray(w.Takes), fingerprintArray(w.Takes))
 		case w.Base == 0:
 			p.decide(create, w, id, definition, token, created, moved, list, summary, data)
 		case w.Consumes():
-			p.decide(relistTaking, w, id, at, token, summary, data, definition, list, moved, w.firesJSON(), arrayOf(w.Takes))
+			p.decide(relistTaking, w, id, at, token, summary, data, definition, list, moved, w.firesJSON(), seqArray(w.Takes), fingerprintArray(w.Takes))
 		default:
 			p.decide(relist, w, id, at, token, summary, data, definition, list, moved)
 		}
@@ -164,20 +168,39 @@ func (w *Write) firesJSON() engine.Value {
 	return jsonOf(list)
 }
 
-// arrayOf is a set of numbers as PostgreSQL writes an array.
-func arrayOf(numbers []int64) engine.Value {
-	if len(numbers) > 1 {
-		numbers = slices.Compact(slices.Sorted(slices.Values(numbers)))
-	}
-	b := make([]byte, 0, 2+20*len(numbers))
+// seqArray is the numbers of rows as PostgreSQL writes an array.
+func seqArray(rows []InboxRow) engine.Value {
+	b := make([]byte, 0, 2+20*len(rows))
 	b = append(b, '{')
-	for i, n := range numbers {
+	for i, row := range rows {
 		if i > 0 {
 			b = append(b, ',')
 		}
-		b = strconv.AppendInt(b, n, 10)
+		b = strconv.AppendInt(b, row.Seq, 10)
 	}
 	return engine.Text(string(append(b, '}')))
+}
+
+// fingerprintArray is the same for their fingerprints.
+func fingerprintArray(rows []InboxRow) engine.Value {
+	var b strings.Builder
+	b.Grow(2 + 48*len(rows))
+	b.WriteByte('{')
+	for i, row := range rows {
+		if i > 0 {
+			b.WriteByte(',')
+		}
+		b.WriteByte('"')
+		for _, c := range []byte(row.Fingerprint) {
+			if c == '"' || c == '\\' {
+				b.WriteByte('\\')
+			}
+			b.WriteByte(c)
+		}
+		b.WriteByte('"')
+	}
+	b.WriteByte('}')
+	return engine.Text(b.String())
 }
 
 func jsonOf(list any) engine.Value {

@@ -149,9 +149,12 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 			} else if d.Passed {
 				parked = 2
 			}
-			p.add(deferEvent, w, engine.Int(d.Seq), engine.Int(int64(d.Attempts)), engine.Int(d.RetryAt), engine.Int(parked), engine.Text(d.Error))
+			p.add(deferEvent, w, engine.Int(d.Seq), engine.Text(d.Execution), engine.Text(d.Fingerprint),
+				engine.Int(int64(d.Attempts)), engine.Int(int64(d.Crashes)), engine.Int(d.RetryAt), engine.Int(parked), engine.Text(d.Error))
 		case KindDrop:
-			p.addSeqs(dropEvents, w.Seqs)
+			for _, row := range w.Drops {
+				p.add(dropEvents, w, engine.Int(row.Seq), engine.Text(row.Execution), engine.Text(row.Fingerprint))
+			}
 		}
 	}
 	switch p.form {
@@ -232,8 +235,12 @@ func (p *Plan) addBeside(w *Write, keep int) {
 	for i := range w.Emits {
 		p.add(emit, w, w.Emits[i].Target, engine.Text(w.Emits[i].Event))
 	}
-	for _, seq := range w.Takes {
-		p.add(take, w, engine.Int(seq))
+	for _, row := range w.Takes {
+		if p.form == &together {
+			p.add(take, w, engine.Int(row.Seq), engine.Text(row.Fingerprint))
+		} else {
+			p.add(take, w, engine.Int(row.Seq)) // an earlier statement has checked the row
+		}
 	}
 	for _, name := range w.Stops {
 		p.add(stop, w, engine.Text(name))

@@ -42,10 +42,10 @@ var together = form{
 		alone(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5,` +
 			`definition_id=?6,quorate_list=?7,quorate_moved=?8 WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version)`),
 
-	// A database that lost rows hands out numbers again, so an event is known by its execution too.
-	take: NewText("take", `WITH w(id,seq) AS (VALUES {(?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
-		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND i.execution_id=w.id)`).id().
-		alone(`DELETE FROM quorate_inbox WHERE seq=?2 AND execution_id=?1`),
+	// A database that lost rows hands out numbers again, so an event is known by its execution and its text too.
+	take: NewText("take", `WITH w(id,seq,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
+		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0)`).id().
+		alone(`DELETE FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0`),
 	stop: NewText("stop", `WITH w(id,name) AS (VALUES {(?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
 		` FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w.id AND i.name=w.name)`).id(),
 	send:      NewText("send", insertEvents),
@@ -76,9 +76,14 @@ var together = form{
 		` WHERE NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token) ORDER BY w.n`).number().token(),
 	sent:       NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).token(),
 	forgetSent: NewText("forget", `WITH w(a,b) AS (VALUES {(?,?)}) DELETE FROM quorate_sent WHERE token IN (SELECT s.token FROM w JOIN quorate_sent s ON s.token>=w.a AND s.token<w.b)`),
-	deferEvent: deferWhere("quorate_inbox.seq=w.seq"),
-	dropEvents: NewText("drop", `DELETE FROM quorate_inbox WHERE seq IN ({?})`),
+	deferEvent: deferWhere(`quorate_inbox.seq=w.seq AND ` + isSameEvent),
+	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
+		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+`)`),
 }
+
+// isSameEvent compares a row of the inbox with an [InboxRow]. Another service may have bound
+// the id as a blob.
+const isSameEvent = `w.id IN ('',CAST(execution_id AS TEXT)) AND instr(event,w.fingerprint)>0`
 
 const insertEvents = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) VALUES {(?,?,?,?,?,?)}`
 
@@ -88,8 +93,8 @@ const trimTrace = `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (
 
 // deferWhere returns the text that puts events off, which finds them by the given condition.
 func deferWhere(isIts string) *Text {
-	return NewText("defer", `WITH w(seq,attempts,retry_at,parked,error) AS (VALUES {(?,?,?,?,?)})`+
-		` UPDATE quorate_inbox SET attempts=w.attempts,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,`+
+	return NewText("defer", `WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
+		` UPDATE quorate_inbox SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,`+
 		`slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END FROM w WHERE `+isIts+` AND quorate_inbox.parked=0 AND quorate_inbox.attempts<=w.attempts`)
 }
 

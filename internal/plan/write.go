@@ -73,8 +73,8 @@ type SideRows struct {
 	Schedules []Timer
 	Spawns    []Spawn
 	Trace     string
-	Takes     []int64  // rows of the inbox that must be there; they are removed
-	Stops     []string // names of delayed events of the execution, which are removed
+	Takes     []InboxRow // rows of the inbox that must be there; they are removed
+	Stops     []string   // names of delayed events of the execution, which are removed
 	Sends     []Send
 	Labels    []Label
 }
@@ -123,10 +123,18 @@ func fnv32a(s string) uint32 {
 // Slots is how many parts the executions of a definition fall into.
 const Slots = 64
 
+// InboxRow identifies a row of the inbox, also if its number has been given out twice.
+type InboxRow struct {
+	Seq         int64
+	Execution   string // "" matches any; a commit takes only rows of its own execution
+	Fingerprint string // a text that the row's event contains
+}
+
 // Deferral is what becomes of an event whose handling failed.
 type Deferral struct {
-	Seq      int64
+	InboxRow
 	Attempts int
+	Crashes  int
 	RetryAt  int64 // in milliseconds since 1970
 	Parked   bool
 	Passed   bool // all processes get it
@@ -138,7 +146,8 @@ type Spawn struct{ Child, RootPath, Context string }
 
 // Plain is the content of a write that is not a commit: one of the three.
 type Plain struct {
-	Seqs   []int64 // acknowledged, or dropped
+	Seqs   []int64 // acknowledged
+	Drops  []InboxRow
 	Sends  []Send
 	Forget []Tokens // that older requests left behind
 	Defer  Deferral

@@ -96,6 +96,7 @@ var groups = []group{
 	{"compare and swap", casCases},
 	{"order", orderCases},
 	{"timers", timerCases},
+	{"inbox", inboxCases},
 	{"trace", traceCases},
 	{"large", largeCases},
 	{"sent twice", duplicateRequestCases},

@@ -1,0 +1,80 @@
+package store
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/plan"
+)
+
+// After a failover or a restore a database hands out sequence numbers again, so a number
+// alone does not identify a row of the inbox. Its fingerprint does: a short piece of the
+// event's text that contains the id. It needs no column, so it works whoever wrote the row.
+
+// fingerprintReach is how many bytes before and after the start of an id belong to the
+// fingerprint, unless the id is one that is unique by its length.
+const fingerprintReach = 512
+
+// fingerprint returns the piece of an event's stored text that identifies it. The text need
+// not be valid JSON, or valid UTF-8.
+func fingerprint(text string) string {
+	const start, idLength = `{"id":"`, 32
+	if end := len(start) + idLength; strings.HasPrefix(text, start) &&
+		strings.IndexByte(text[len(start):], '"') == idLength && isPortable(text[:end]) {
+		return strings.Clone(text[:end+1])
+	}
+	at := idOffset(text)
+	before, after := text[max(at-fingerprintReach, 0):at], text[at:min(at+fingerprintReach, len(text))]
+	if i := strings.LastIndexFunc(before, isLossy); i >= 0 {
+		_, size := utf8.DecodeRuneInString(before[i:])
+		before = before[i+size:]
+	}
+	if i := strings.IndexFunc(after, isLossy); i >= 0 {
+		after = after[:i]
+	}
+	piece := text[at-len(before) : at+len(after)]
+	if names.IsBlobLiteral(piece) {
+		piece = piece[strings.IndexByte(piece, '\''):]
+	}
+	return strings.Clone(piece)
+}
+
+// idOffset returns where the value of an object's field "id" begins, or 0.
+func idOffset(text string) int {
+	s := jsontext.Scanner{Text: text}
+	for separator := byte('{'); s.Next() == separator; separator = ',' {
+		s.Pos++
+		s.Next()
+		key := s.Pos
+		if s.Key() != nil {
+			break
+		}
+		if s.Next(); keyAt(text, key) == "id" {
+			return s.Pos
+		}
+		if s.Value(maxDepth) != nil {
+			break
+		}
+	}
+	return 0
+}
+
+// isLossy reports whether a character may differ from the stored one, or cannot be sent
+// back: rqlite returns U+FFFD for bytes that are not UTF-8.
+func isLossy(r rune) bool { return r == 0 || r == utf8.RuneError }
+
+// isPortable reports whether a text that was read finds its row again as a parameter.
+func isPortable(text string) bool {
+	return !strings.ContainsFunc(text, isLossy) && !names.IsBlobLiteral(text)
+}
+
+// row identifies the entry's row. One that the application made up has only its number.
+func (e *InboxEntry) row() plan.InboxRow {
+	row := plan.InboxRow{Seq: e.Seq, Fingerprint: e.fingerprint}
+	if e.fingerprint != "" && isPortable(e.ExecutionID) {
+		row.Execution = e.ExecutionID
+	}
+	return row
+}

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 
+	"github.com/quorate/quorate/internal/testkit"
 	"go.uber.org/goleak"
 )
 
@@ -213,7 +214,7 @@ func (c *cancelling) Write(p []byte) (int, error) {
 func TestUnreachable(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	errs := &cancelling{cancel: cancel, at: "opening"}
-	code := run(ctx, quick("-engine", "rqlite", "-url", "http://user:secret@127.0.0.1:1", "-callers", "1"), io.Discard, errs)
+	code := run(ctx, quick("-engine", "rqlite", "-url", "http://user:secret@"+testkit.DeadAddr(t), "-callers", "1"), io.Discard, errs)
 	if code == 0 || strings.Contains(errs.String(), "secret") {
 		t.Errorf("exit status %d: %s", code, errs.String())
 	}

@@ -257,7 +257,7 @@ func TestChangedAnswersOfARealServer(t *testing.T) {
 	front := httptest.NewServer(proxy)
 	defer front.Close()
 	var log testkit.Buffer
-	e, err := client.Open(t.Context(), []string{front.URL}, client.WithConfiguredNodesOnly(),
+	e, err := client.Open(t.Context(), []string{front.URL}, client.WithConfiguredNodesOnly(), client.WithDialContext(testkit.DialOnly(t, front.URL)),
 		client.WithBasicAuth("user", password), client.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
 	if err != nil {
 		t.Fatal(err)

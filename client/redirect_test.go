@@ -16,6 +16,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -71,12 +72,12 @@ func redirectTo(w http.ResponseWriter, status int, to string) {
 
 const oneResult = `{"results":[{"rows_affected":1}]}`
 
-// openOn opens an engine on plain servers.
+// openOn opens an engine on plain servers. It can connect to no others.
 func openOn(t *testing.T, urls []string, opts ...client.Option) (*client.Engine, error) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 	defer cancel()
-	e, err := client.Open(ctx, urls, opts...)
+	e, err := client.Open(ctx, urls, append([]client.Option{client.WithDialContext(testkit.DialOnly(t, urls...))}, opts...)...)
 	if err == nil {
 		t.Cleanup(func() { e.Close() })
 	}
@@ -171,7 +172,7 @@ func TestRedirectToUnknownHostIsNotFollowed(t *testing.T) {
 			return
 		}
 		if r.path == "/nodes" {
-			io.WriteString(w, `{"n1":{"api_addr":"http://127.0.0.1:1","reachable":true,"leader":true}}`)
+			io.WriteString(w, `{"n1":{"api_addr":"http://node.test:4001","reachable":true,"leader":true}}`)
 			return
 		}
 		redirectTo(w, 301, stranger.URL+r.path)

@@ -152,7 +152,7 @@ func TestUnusableURLsAreRefused(t *testing.T) {
 		{"http://user:4711/secret@host:4001"}, {"http://user:4711?secret@host:4001"}, {"http://user:4711#secret@host:4001"},
 		{"http://user:4711,secret@host:4001"}, {"user:4711/secret@host:4001"},
 	} {
-		e, err := client.Open(within(t, time.Minute), urls)
+		e, err := client.Open(within(t, time.Minute), urls, client.WithDialContext(testkit.DialOnly(t)))
 		if err == nil {
 			e.Close()
 			t.Errorf("%q: accepted", urls)
@@ -179,7 +179,7 @@ func TestBadOptionsAreNamed(t *testing.T) {
 		"WithBasicAuth":       client.WithBasicAuth("u", "line\nbreak"),
 		"node URL 1":          client.WithTLS(&tls.Config{}), // with plain http
 	} {
-		_, err := client.Open(t.Context(), []string{"http://127.0.0.1:1"}, opt)
+		_, err := client.Open(t.Context(), []string{"http://node.test:4001"}, opt, client.WithDialContext(testkit.DialOnly(t)))
 		var invalid *engine.InvalidError
 		if !errors.As(err, &invalid) || invalid.Field != field || strings.Contains(err.Error(), "line") {
 			t.Errorf("%s: %v", field, err)
@@ -276,7 +276,7 @@ func TestOpenEndsAtOnceOnPermanentFailures(t *testing.T) {
 			},
 		} {
 			s := httptest.NewServer(h)
-			quick(t, engine.ErrProtocol, []string{s.URL})
+			quick(t, engine.ErrProtocol, []string{s.URL}, client.WithDialContext(testkit.DialOnly(t, s.URL)))
 			s.Close()
 		}
 	})

@@ -104,7 +104,7 @@ func TestHugeListOfNodesIsRefused(t *testing.T) {
 			io.WriteString(w, oneResult)
 		})
 		began := time.Now()
-		e, err := client.Open(within(t, 2*time.Second), []string{s.URL})
+		e, err := client.Open(within(t, 2*time.Second), []string{s.URL}, client.WithDialContext(testkit.DialOnly(t, s.URL)))
 		if err != nil {
 			t.Fatalf("%s nodes: %v after %v", name, err, time.Since(began))
 		}
@@ -193,7 +193,7 @@ func TestMemoryOfAnAnswerIsBounded(t *testing.T) {
 func TestOpenLogsTheFirstFailure(t *testing.T) {
 	var log testkit.Buffer
 	logger := slog.New(slog.NewTextHandler(&log, nil))
-	_, err := client.Open(within(t, 500*time.Millisecond), []string{"http://127.0.0.1:1"}, client.WithLogger(logger))
+	_, err := client.Open(within(t, 500*time.Millisecond), []string{"http://node.test:4001"}, client.WithLogger(logger), client.WithDialContext(testkit.NewDialer(t).DialContext))
 	wantKinds(t, err, engine.ErrNotApplied, engine.ErrUnavailable)
 	if n := strings.Count(log.String(), "trying again"); n != 1 || !strings.Contains(log.String(), "connection refused") {
 		t.Errorf("%d lines: %s", n, log.String())

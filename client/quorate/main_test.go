@@ -18,6 +18,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -380,9 +381,9 @@ func TestWrongDatabases(t *testing.T) {
 		{"", 2, "Give -db"},
 		{filepath.Join(dir, "none.db"), 3, "→ check the path"},
 		{other, 3, "→ check the name of the database"},
-		{"http://127.0.0.1:1", 1, "→ check that the database runs"},
-		{"postgres://me:secret@127.0.0.1:1/x", 1, "→ check that the database runs"},
-		{"mysql://me:secret@host", 2, "cannot begin with mysql://"},
+		{"http://" + testkit.DeadAddr(t), 1, "→ check that the database runs"},
+		{"postgres://me:secret@" + testkit.DeadAddr(t) + "/x", 1, "→ check that the database runs"},
+		{"mysql://me:secret@" + testkit.DeadAddr(t), 2, "cannot begin with mysql://"},
 		{"me:secret@host/x", 3, "→ check the path"},
 		{"host=db password=secret", 3, "→ check the path"},
 	} {

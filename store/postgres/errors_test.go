@@ -15,6 +15,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgproto3"
 
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -328,10 +329,10 @@ func TestAPoolerThatRefusesSettingsGetsNoPreparedStatements(t *testing.T) {
 
 func TestThereIsNoFallbackFromTLS(t *testing.T) {
 	for _, mode := range []string{"prefer", "allow"} {
-		if _, err := Open(t.Context(), "postgres://u:secret@example.com/db?sslmode="+mode); !errors.Is(err, engine.ErrInsecure) {
+		if _, err := Open(t.Context(), "postgres://u:secret@example.com/db?sslmode="+mode, WithDialContext(testkit.DialOnly(t))); !errors.Is(err, engine.ErrInsecure) {
 			t.Errorf("%s: got %v", mode, err)
 		}
-		if _, err := Open(t.Context(), "host=example.com password=secret sslmode = "+mode); !errors.Is(err, engine.ErrInsecure) {
+		if _, err := Open(t.Context(), "host=example.com password=secret sslmode = "+mode, WithDialContext(testkit.DialOnly(t))); !errors.Is(err, engine.ErrInsecure) {
 			t.Errorf("%s in a list: got %v", mode, err)
 		}
 	}
@@ -378,13 +379,13 @@ func TestThereIsNoFallbackFromTLS(t *testing.T) {
 
 func TestBadInputIsRefusedBeforeItIsSent(t *testing.T) {
 	for _, target := range []string{"postgres://u:secret@h:port/db", "postgres://%zz", "nonsense secret"} {
-		if _, err := Open(t.Context(), target); err == nil || strings.Contains(err.Error(), "secret") {
+		if _, err := Open(t.Context(), target, WithDialContext(testkit.DialOnly(t))); err == nil || strings.Contains(err.Error(), "secret") {
 			t.Errorf("%s: %v", target, err)
 		}
 	}
 	for want, o := range map[string]Option{"WithMaxConns": WithMaxConns(-1), "WithMaxLifetime": WithMaxLifetime(-1), "WithRetryTimeout": WithRetryTimeout(-1), "WithMaxResponse": WithMaxResponse(-1)} {
 		var invalid *engine.InvalidError
-		if _, err := Open(t.Context(), "postgres://localhost/db", o); !errors.As(err, &invalid) || invalid.Field != want {
+		if _, err := Open(t.Context(), "postgres://localhost/db", o, WithDialContext(testkit.DialOnly(t))); !errors.As(err, &invalid) || invalid.Field != want {
 			t.Errorf("%s: got %v", want, err)
 		}
 	}

@@ -63,6 +63,10 @@ type Commit struct {
 	// they are replaced, so most are set once, when the execution is created.
 	Labels []Label
 
+	// Children are stored beside the execution, each in place of an earlier row with the same
+	// Position. They count towards [Limits.MaxCommit], but not towards [Limits.MaxRows].
+	Children []ChildRow
+
 	taken []plan.InboxRow // what Take knows about Takes, at the same positions
 }
 
@@ -136,6 +140,7 @@ func (c *Commit) Join(next *Commit) {
 	c.Sends = append(c.Sends, next.Sends...)
 	c.Stops = append(c.Stops, next.Stops...)
 	c.Labels = append(c.Labels, next.Labels...)
+	c.Children = append(c.Children, next.Children...)
 }
 
 // Emit is an event for the outbox.

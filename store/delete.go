@@ -220,6 +220,7 @@ var (
 	deleteOwn = [...]dialects{
 		deleteGone("processed_events", "execution_id"), deleteGone("timers", "execution_id"),
 		deleteGone("trace", "execution_id"), deleteGone("quorate_labels", "execution_id"),
+		deleteGone("quorate_children", "parent_id"),
 	}
 	deleteEvents = deleteGone("quorate_inbox", "seq")
 	deleteSpawns = deleteGone("spawns", "seq")

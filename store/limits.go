@@ -3,6 +3,7 @@ package store
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/names"
@@ -15,7 +16,8 @@ type Limits struct {
 	// since PostgreSQL could not index more. Default 1,024.
 	MaxName int
 	// MaxState is the largest size of an execution's JSON, in bytes. Default
-	// 16 MiB.
+	// 16 MiB. A commit that changes the status may add 128 KiB beside the Context, so
+	// that an execution at the limit can still be suspended or ended.
 	MaxState int
 	// MaxCommit is the largest size of all that a commit carries, in bytes.
 	// Default 32 MiB.
@@ -36,6 +38,18 @@ func (l *Limits) complete() error {
 		option.Default("Limits.MaxCommit", &l.MaxCommit, 32<<20),
 		option.Default("Limits.MaxRows", &l.MaxRows, 100_000),
 	)
+}
+
+// stateLimit returns how large the JSON of an execution may be in a commit that puts it into list.
+func (l *Limits) stateLimit(e *Execution, list string) int {
+	limit := l.MaxState
+	if e.origin != nil {
+		limit = max(limit, len(e.origin.raw)) // its writer may have had a higher limit
+	}
+	if e.Version == 0 || !e.base.known() || e.base.list == list || len(e.Context.raw) > limit {
+		return l.MaxState
+	}
+	return limit + min(128<<10, math.MaxInt-limit)
 }
 
 func tooLarge(field string, size, limit int) error {

@@ -59,6 +59,8 @@ var schema = []object{
 		`slot INTEGER NOT NULL DEFAULT -1,due INTEGER NOT NULL DEFAULT 0,name TEXT,event TEXT NOT NULL,` +
 		`attempts INTEGER NOT NULL DEFAULT 0,retry_at INTEGER NOT NULL DEFAULT 0,parked INTEGER NOT NULL DEFAULT 0,error TEXT,crashes INTEGER NOT NULL DEFAULT 0)`},
 	{"quorate_labels", `CREATE TABLE IF NOT EXISTS quorate_labels(execution_id TEXT NOT NULL,name TEXT NOT NULL,value TEXT NOT NULL,PRIMARY KEY(execution_id,name)) WITHOUT ROWID`},
+	{"quorate_children", `CREATE TABLE IF NOT EXISTS quorate_children(parent_id TEXT NOT NULL,place INTEGER NOT NULL,child_id TEXT NOT NULL,` +
+		`finished INTEGER NOT NULL,bytes INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(parent_id,place))`},
 	{"quorate_sent", `CREATE TABLE IF NOT EXISTS quorate_sent(token TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID`},
 	{"quorate_lost", `CREATE TABLE IF NOT EXISTS quorate_lost(id TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID`},
 
@@ -76,6 +78,7 @@ var schema = []object{
 	{"quorate_executions_definition_list", `CREATE INDEX IF NOT EXISTS quorate_executions_definition_list ON executions(definition_id,quorate_list,id)`},
 	{"quorate_executions_moved", `CREATE INDEX IF NOT EXISTS quorate_executions_moved ON executions(definition_id,quorate_list,quorate_moved,id)`},
 	{"quorate_labels_value", `CREATE INDEX IF NOT EXISTS quorate_labels_value ON quorate_labels(name,value,execution_id)`},
+	{"quorate_children_id", `CREATE INDEX IF NOT EXISTS quorate_children_id ON quorate_children(child_id)`},
 	{"quorate_processed_at", `CREATE INDEX IF NOT EXISTS quorate_processed_at ON processed_events(quorate_at)`},
 	{"quorate_timers_due", `CREATE INDEX IF NOT EXISTS quorate_timers_due ON timers(fire_at,execution_id,path)`},
 	{"quorate_inbox_parked", `CREATE INDEX IF NOT EXISTS quorate_inbox_parked ON quorate_inbox(seq) WHERE parked=1`},
@@ -136,6 +139,8 @@ var schemaPostgres = []object{
 		`execution_id text COLLATE "C" NOT NULL,slot bigint NOT NULL DEFAULT -1,due bigint NOT NULL DEFAULT 0,name text COLLATE "C",event text COLLATE "C" NOT NULL,` +
 		`attempts bigint NOT NULL DEFAULT 0,retry_at bigint NOT NULL DEFAULT 0,parked bigint NOT NULL DEFAULT 0,error text COLLATE "C",crashes bigint NOT NULL DEFAULT 0)`},
 	{"quorate_labels", `CREATE TABLE IF NOT EXISTS quorate_labels(execution_id text COLLATE "C" NOT NULL,name text COLLATE "C" NOT NULL,value text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,name))`},
+	{"quorate_children", `CREATE TABLE IF NOT EXISTS quorate_children(parent_id text COLLATE "C" NOT NULL,place bigint NOT NULL,child_id text COLLATE "C" NOT NULL,` +
+		`finished bigint NOT NULL,bytes bigint NOT NULL,data text COLLATE "C" NOT NULL,PRIMARY KEY(parent_id,place))`},
 	{"quorate_sent", `CREATE TABLE IF NOT EXISTS quorate_sent(token text COLLATE "C" NOT NULL PRIMARY KEY,tx xid8 NOT NULL DEFAULT pg_current_xact_id())`},
 
 	{"executions.commit_token", `ALTER TABLE executions ADD COLUMN IF NOT EXISTS commit_token text COLLATE "C" NOT NULL DEFAULT ''`},
@@ -181,6 +186,7 @@ END$$`},
 	{"quorate_executions_definition_list", `CREATE INDEX IF NOT EXISTS quorate_executions_definition_list ON executions(definition_id,quorate_list,id COLLATE "C")`},
 	{"quorate_executions_moved", `CREATE INDEX IF NOT EXISTS quorate_executions_moved ON executions(definition_id,quorate_list,quorate_moved,id COLLATE "C")`},
 	{"quorate_labels_value", `CREATE INDEX IF NOT EXISTS quorate_labels_value ON quorate_labels(name,value,execution_id)`},
+	{"quorate_children_id", `CREATE INDEX IF NOT EXISTS quorate_children_id ON quorate_children(child_id)`},
 	{"quorate_processed_at", `CREATE INDEX IF NOT EXISTS quorate_processed_at ON processed_events(quorate_at)`},
 	{"quorate_timers_due", `CREATE INDEX IF NOT EXISTS quorate_timers_due ON timers(fire_at,execution_id COLLATE "C",path COLLATE "C")`},
 	{"quorate_inbox_parked", `CREATE INDEX IF NOT EXISTS quorate_inbox_parked ON quorate_inbox(seq) WHERE parked=1`},

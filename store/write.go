@@ -103,7 +103,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 		r.Relist = e.base.token == "" || e.base.definition != r.Definition || e.base.list != r.List || e.base.moved != r.Moved
 	}
 	var err error
-	if r.Data, err = encodeExecution(e, e.Version+1, l.MaxState); err != nil {
+	if r.Data, err = encodeExecution(e, e.Version+1, l.stateLimit(e, r.List)); err != nil {
 		return nil, err
 	}
 	size, err := w.addBeside(l, c, now)
@@ -171,11 +171,16 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 	switch {
 	case n > l.MaxRows:
 		return 0, tooLarge("number of side writes", n, l.MaxRows)
-	case n == 0 && c.ProcessedEvent == "" && c.Trace == nil:
+	case n == 0 && len(c.Children) == 0 && c.ProcessedEvent == "" && c.Trace == nil:
 		return 0, nil
 	}
 	b := &plan.Beside{SideRows: plan.SideRows{Labels: labels}}
 	w.rows.Beside = b
+	if len(c.Children) > 0 {
+		if b.Children, size, err = l.encodeChildren(c); err != nil {
+			return 0, err
+		}
+	}
 	for _, label := range labels {
 		size += len(label.Name) + len(label.Value)
 	}

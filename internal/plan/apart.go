@@ -69,6 +69,8 @@ var apart = form{
 	trim: NewText("trim", `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (execution_id,idx) IN (SELECT t.execution_id,t.idx`+
 		` FROM w JOIN trace t ON t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep WHERE `+isNotLost+`)`).id(),
 
+	child: NewText("child", `WITH w(id,place,child,finished,bytes,data) AS (VALUES {(?,?,?,?,?,?)}) `+insertChildren+
+		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isNotLost+replaceChildren).id(),
 	label: NewText("label", `WITH w(id,name,value) AS (VALUES {(?,?,?)}) INSERT INTO quorate_labels(execution_id,name,value)`+
 		` SELECT w.id,w.name,w.value FROM w WHERE `+isNotLost+` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).id(),
 

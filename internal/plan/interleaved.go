@@ -94,6 +94,8 @@ var interleaved = form{
 		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry FROM w WHERE `+isWinner).id().token(),
 	trim: NewText("trim", `WITH w(id,token,keep) AS (VALUES {(?,?,?)}) `+trimSteps+` AND `+isWinner).id().token(),
 
+	child: NewText("child", `WITH w(id,token,place,child,finished,bytes,data) AS (VALUES {(?,?,?,?,?,?,?)}) `+insertChildren+
+		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isWinner+replaceChildren).id().token(),
 	label: NewText("label", `WITH w(id,token,name,value) AS (VALUES {(?,?,?,?)}) INSERT INTO quorate_labels(execution_id,name,value)`+
 		` SELECT w.id,w.name,w.value FROM w WHERE `+isWinner+` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).id().token(),
 
@@ -156,7 +158,7 @@ func (p *Plan) emitInterleaved() {
 	p.emitDecisions(relist, nil)
 	p.emitDecisions(relistTaking, nil)
 	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendOnce, forgetSent, deferEvent, dropEvents,
-		take, fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, label)
+		take, fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, label, child)
 }
 
 // firesJSON is the list of a commit's fired timers in one parameter.

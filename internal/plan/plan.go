@@ -29,6 +29,7 @@ const (
 	stop
 	send
 	label
+	child
 
 	ackOutbox // what travels beside them
 	ackSpawns
@@ -59,7 +60,7 @@ var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
 		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, forgetSent, deferEvent, dropEvents,
-		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, label,
+		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, label, child,
 	}
 )
 
@@ -254,6 +255,13 @@ func (p *Plan) addBeside(w *Write, keep int) {
 	}
 	for _, l := range w.Labels {
 		p.add(label, w, engine.Text(l.Name), engine.Text(l.Value))
+	}
+	for _, c := range w.Children {
+		finished := int64(0)
+		if c.Finished {
+			finished = 1
+		}
+		p.add(child, w, engine.Int(c.Position), engine.Text(c.ID), engine.Int(finished), engine.Int(int64(len(c.Data))), engine.Text(c.Data))
 	}
 	for _, path := range w.Cancels {
 		p.add(cancel, w, engine.Text(path))

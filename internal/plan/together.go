@@ -60,6 +60,7 @@ var together = form{
 		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry FROM w`).id(),
 	trim: NewText("trim", trimTrace).id(),
 
+	child: NewText("child", insertChildren+` VALUES {(?,?,?,?,?,?)}`+replaceChildren).id(),
 	label: NewText("label", `INSERT INTO quorate_labels(execution_id,name,value) VALUES {(?,?,?)}`+
 		` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).id(),
 
@@ -86,6 +87,11 @@ var together = form{
 const isSameEvent = `w.id IN ('',CAST(execution_id AS TEXT)) AND instr(event,w.fingerprint)>0`
 
 const insertEvents = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) VALUES {(?,?,?,?,?,?)}`
+
+const (
+	insertChildren  = `INSERT INTO quorate_children(parent_id,place,child_id,finished,bytes,data)`
+	replaceChildren = ` ON CONFLICT(parent_id,place) DO UPDATE SET child_id=excluded.child_id,finished=excluded.finished,bytes=excluded.bytes,data=excluded.data`
+)
 
 // trimTrace removes all but the newest steps of a trace.
 const trimTrace = `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (execution_id,idx) IN (SELECT t.execution_id,t.idx` +

@@ -77,6 +77,15 @@ type SideRows struct {
 	Stops     []string   // names of delayed events of the execution, which are removed
 	Sends     []Send
 	Labels    []Label
+	Children  []Child
+}
+
+// Child is a row that says what the execution knows of one of its children.
+type Child struct {
+	Position int64
+	ID       string
+	Finished bool
+	Data     string
 }
 
 // Processed is a row of the ledger, At in microseconds since 1970.
@@ -176,7 +185,7 @@ func (c *Commit) count() int {
 	if c.Beside == nil {
 		return 0
 	}
-	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Labels)
+	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Labels) + len(c.Children)
 	if c.Processed.Event != "" {
 		n++
 	}

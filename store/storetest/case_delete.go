@@ -11,7 +11,7 @@ import (
 // tablesOf are the tables with rows of an execution, and the column that names it.
 var tablesOf = map[string]string{
 	"executions": "id", "processed_events": "execution_id", "timers": "execution_id", "trace": "execution_id", "spawns": "parent_id",
-	"quorate_labels": "execution_id", "quorate_inbox": "execution_id",
+	"quorate_labels": "execution_id", "quorate_inbox": "execution_id", "quorate_children": "parent_id",
 }
 
 // wantRows fails unless an execution has rows in every table, or in none.
@@ -30,6 +30,7 @@ func (e *env) everything(id string, status store.Status) *store.Execution {
 	x := execution(id)
 	x.Status = status
 	c := full(x, id)
+	c.Children = []store.ChildRow{{Position: 1, ID: "child"}}
 	c.Sends = []store.Send{{DefinitionID: x.DefinitionID, ExecutionID: id, Event: event("waits")}, {DefinitionID: x.DefinitionID, ExecutionID: id, Event: event("delayed"), At: atSecond(4e9), Name: "n"}}
 	return e.ok(e.Commit(e.ctx, c)).Execution()
 }

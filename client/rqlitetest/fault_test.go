@@ -11,6 +11,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/quorate/quorate/internal/testkit"
 )
 
 const (
@@ -100,6 +102,9 @@ func TestActions(t *testing.T) {
 		t.Run(k.name, func(t *testing.T) {
 			both(t, func(t *testing.T, opts ...Option) {
 				c, cl := withTable(t, opts...)
+				if c.memory == nil { // one case redirects to another host
+					cl.Transport.(*http.Transport).DialContext = testkit.DialOnly(t, c.URLs()...)
+				}
 				fault := c.Inject(Match{Kind: KindExecute, Times: 1}, k.action)
 				body := k.body
 				if body == "" {

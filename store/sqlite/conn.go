@@ -21,6 +21,7 @@ type conn struct {
 	e     *Engine
 	db    *sqlite3.Conn
 	stmts statements
+	files []descriptor // none in memory
 
 	begin, commit, rollback *sqlite3.Stmt
 
@@ -387,11 +388,13 @@ func (c *conn) undo() {
 // inside SQLite the first attempt may end in another one; the second finds less to do.
 func (c *conn) close() error {
 	c.call.Context, c.call.masked = context.Background(), true
-	err := c.closeOnce()
-	if _, ok := errors.AsType[*errPanic](err); ok {
-		err = c.closeOnce()
-	}
-	return err
+	return closeSafely(func() error {
+		err := c.closeOnce()
+		if _, ok := errors.AsType[*errPanic](err); ok {
+			err = c.closeOnce()
+		}
+		return err
+	}, c.files...)
 }
 
 func (c *conn) closeOnce() (err error) {
@@ -418,7 +421,7 @@ func (c *conn) failed(op string, index int, err error) *engine.Error {
 		case c.call.left != nil && c.call.left.Load():
 			return &engine.Error{Op: op, Outcome: engine.NotApplied, Err: errLeft}
 		case isBusy(err):
-			return busy(op, c.waited())
+			return c.e.busy(op, c.waited())
 		}
 	}
 	return failure(op, index, err)

@@ -36,6 +36,24 @@
 // does not shrink by itself, because that would cost every commit more pages. After a large
 // deletion, run VACUUM with any SQLite program.
 //
+// # Another driver in the same process
+//
+// To use the file through database/sql too, take github.com/ncruces/go-sqlite3/driver:
+//
+//	db, err := driver.Open("fleet.db")
+//
+// Do not open it with github.com/mattn/go-sqlite3 or modernc.org/sqlite in the same
+// process. They take POSIX locks, which a process loses when it closes any descriptor of
+// the file, and writing without them corrupts the database. Other processes may use any
+// driver.
+//
+// On Linux, with /proc mounted, the engine guards against this mistake. [Open] fails at
+// once if such a driver holds a lock on the file. If the driver comes later, the engine
+// closes no descriptor under its locks: they stay open, even after [Engine.Close], until
+// the driver is done. Calls may fail meanwhile, with an error that names the cause. With
+// [WithReadOnly], a driver that takes its first lock at the very moment of closing is
+// missed. On macOS and the BSDs there is no guard. Windows needs none.
+//
 // # What an error means
 //
 // A context that ends during a transaction interrupts the running statement. The
@@ -68,7 +86,7 @@
 // # Why github.com/ncruces/go-sqlite3
 //
 // It is SQLite itself, translated to Go: no cgo, so Quorate builds and
-// cross-compiles with the Go tool alone. Its locks are compatible with other SQLite
-// programs on the same file. Its connections are used directly, without
+// cross-compiles with the Go tool alone. Its locks are compatible with those of SQLite
+// in other processes. Its connections are used directly, without
 // database/sql, which would put a pool between a transaction and its connection.
 package sqlite

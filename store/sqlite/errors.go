@@ -107,8 +107,12 @@ func (e *errResponse) Error() string {
 }
 
 // busy builds the error of an operation that waited for a locked file for too long.
-func busy(op string, waited time.Duration) *engine.Error {
-	return &engine.Error{Op: op, Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: &errBusy{waited}}
+func (e *Engine) busy(op string, waited time.Duration) *engine.Error {
+	var err error = &errBusy{waited}
+	if e.info != nil && lockedByOtherDriver(e.info) {
+		err = fmt.Errorf("%w: %w", err, errOtherDriver)
+	}
+	return &engine.Error{Op: op, Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: err}
 }
 
 // readOnly builds the error of a write to a database that was opened for reading only.

@@ -50,5 +50,5 @@ func shareMode(path, db string) {
 		}
 	}
 	_ = f.Chmod(want.Mode().Perm())
-	_ = f.Close()
+	_ = closeFile(f)
 }

@@ -22,6 +22,9 @@ func (c *conn) identify() error {
 	if err != nil {
 		return err
 	}
+	if f, ok := f.(vfs.File); ok {
+		c.files = descriptorsOf(f)
+	}
 	for {
 		if s, ok := f.(interface{ Stat() (fs.FileInfo, error) }); ok {
 			info, err := s.Stat()

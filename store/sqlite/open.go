@@ -61,7 +61,8 @@ var memorySerial atomic.Int64
 // with reason [engine.ErrReadOnly] if the file or its folder cannot be written,
 // [engine.ErrProtocol] if the file is not a SQLite database, and
 // [engine.ErrUnavailable] otherwise: a missing folder, a path that is a folder, a file
-// that stays locked.
+// that stays locked, or that another SQLite driver in this process has locked (see the
+// package's documentation).
 func Open(path string, opts ...Option) (*Engine, error) {
 	o, err := newOptions(path, opts)
 	if err != nil {
@@ -167,6 +168,8 @@ func (e *Engine) locate() error {
 		return errors.New("the path is a folder")
 	case !info.Mode().IsRegular():
 		return errors.New("the path is not a regular file")
+	case lockedByOtherDriver(info):
+		return errOtherDriver
 	}
 	return nil
 }
@@ -181,7 +184,7 @@ func createFile(path string, mode fs.FileMode) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(f.Chmod(mode), f.Close()) // whatever the umask has taken away
+	return errors.Join(f.Chmod(mode), closeFile(f)) // whatever the umask has taken away
 }
 
 // openFailed builds the error of a connection that could not be opened.
@@ -192,7 +195,7 @@ func (e *Engine) openFailed(ctx context.Context, op string, err error) *engine.E
 	case e.closing.Load():
 		return closed(op)
 	case isBusy(err):
-		return busy(op, e.opts.busyTimeout)
+		return e.busy(op, e.opts.busyTimeout)
 	}
 	if p, ok := errors.AsType[*errPanic](err); ok {
 		return panicked(op, engine.NotApplied, p.value)

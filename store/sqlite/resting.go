@@ -23,7 +23,7 @@ func atRest(path string) *snapshot {
 	if err != nil {
 		return nil
 	}
-	defer f.Close()
+	defer closeFile(f)
 	// The header's bytes 18 and 19 are 2 in WAL mode.
 	var header [20]byte
 	info, err := f.Stat()

@@ -58,5 +58,5 @@
 //
 // A name has 1 to 200 bytes of A-Z a-z 0-9 . _ : / - and begins with a letter or digit. The
 // rows of locks are never deleted, since their tokens must only grow, so do not use names
-// without bound.
+// without bound. For those there is [Provider.AcquireLease].
 package coordination

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Rows of quorate_locks are never deleted, since fences must only grow. A row is
+// Rows of quorate_locks with a fence are never deleted, since fences must only grow. A row is
 // vacant if deadline_us is 0; then token is empty. version changes with every write.
 // released is the token of the latest holder that released in time. It tells a release
 // whose answer was lost from a lease that was lost, and keeps an acquire that arrives

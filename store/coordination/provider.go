@@ -25,6 +25,8 @@ type Provider struct {
 	looks  looks
 	phase  int64 // of the times at which elections and slots wake, in nanoseconds
 
+	skewedLeases leaseWatch
+
 	ctx   context.Context // of background work; ends when Close gives up
 	abort context.CancelCauseFunc
 	quit  chan struct{} // closed when Close begins

@@ -109,6 +109,7 @@ func RunWorkspace(t *testing.T, h Harness) {
 				{"transaction", wsTxCases},
 				{"documents", wsDocumentCases},
 				{"rules", wsRuleCases},
+				{"leases", wsLeaseCases},
 				{"subscription", wsSubscribeCases},
 				{"concurrent", wsConcurrentCases},
 			} {
@@ -116,6 +117,7 @@ func RunWorkspace(t *testing.T, h Harness) {
 			}
 			if hidden {
 				t.Run("faults", func(t *testing.T) { runWorkspaceCases(t, h, hidden, wsAPIs[0], wsFaultCases) })
+				t.Run("lease faults", func(t *testing.T) { runWorkspaceCases(t, h, hidden, wsAPIs[0], wsLeaseFaultCases) })
 			}
 		})
 	}

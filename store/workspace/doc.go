@@ -21,6 +21,7 @@
 //     numbers of any size survive.
 //   - A write that failed was not applied, or its error says that the outcome is unknown.
 //   - A consumer gets on, however busy the publishers are: see [Store.Transact].
+//   - A lease gives one worker at a time a task in a workspace: see [Store.AcquireLease].
 //
 // # Times
 //

@@ -21,8 +21,8 @@ type options struct {
 	log      *slog.Logger
 }
 
-// WithClock sets the clock for the times of events, in place of the engine's. Events
-// keep its zone. It must be safe for concurrent use.
+// WithClock sets the clock for the times of events and leases, in place of the engine's.
+// Events keep its zone. It must be safe for concurrent use.
 func WithClock(now func() time.Time) Option { return func(o *options) { o.clock = now } }
 
 // WithPollInterval sets how often subscriptions look for events that other processes

@@ -27,6 +27,7 @@ type Store struct {
 	warned atomic.Int64 // when checkTime logged last, by the process's clock
 	queues queues
 	watch  watch
+	leases lazyProvider
 	stats  struct{ reruns, conflicts, unknown, recovered, polls atomic.Uint64 }
 
 	closing   context.Context // ends when Close begins
@@ -74,13 +75,15 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 }
 
 // Close ends all subscriptions, with [ErrClosed], and waits for the store's own
-// goroutine. Other calls go on. The engine stays open. Closing twice is no error.
+// goroutines. Calls for leases fail from then on; those that are held expire in their
+// time. Other calls go on. The engine stays open. Closing twice is no error.
 func (s *Store) Close() error {
 	s.closeOnce.Do(func() {
 		s.watch.mu.Lock()
 		s.stop() // no poller begins after this
 		s.watch.mu.Unlock()
 		s.watch.poller.Wait()
+		s.leases.close()
 	})
 	return nil
 }

@@ -1,0 +1,177 @@
+package coordination
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"math/rand/v2"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// A named holder uses the same token again and again, so the token cannot tell a delayed
+// request from a current one. Each write therefore names the version that was read.
+//
+// A row that never gave out a fencing token is deleted on release. A new row starts at a
+// random version, so that a version read before the deletion does not match it.
+const (
+	leaseReadSQL    = `SELECT token,version,lease_us,deadline_us-?2 AS remaining FROM quorate_locks WHERE name=?1`
+	leaseAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?3,'',0,?4,?5,?6)
+ON CONFLICT(name) DO UPDATE SET token=?3,version=quorate_locks.version+1,lease_us=?5,deadline_us=?6 WHERE quorate_locks.version=?2`
+	leaseDeleteSQL = `DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND fence=0`
+	leaseVacateSQL = `UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND version=?2`
+)
+
+// maxHolder is the longest name of a holder, in bytes.
+const maxHolder = 1024
+
+// AcquireLease takes the lock with this name for ttl on behalf of holder, and reports whether
+// it did. It succeeds if the lock is free, its lease has expired, or holder has it already;
+// that renews the lease, and may shorten it. It does not wait for another holder.
+//
+// Unlike a [Lock] of the same name, which it excludes, it has no handle and no fencing token:
+// any process that names the holder can renew or release it. Count ttl from before the call.
+// A lease taken while a clock was ahead blocks a provider that keeps asking for at most twice
+// its ttl.
+//
+// It blocks for a read and, unless refused, a write. Errors are [ErrInvalid], and the engine's
+// in an [*Error]. After [engine.ErrOutcomeUnknown], calling again is safe.
+func (p *Provider) AcquireLease(ctx context.Context, name, holder string, ttl time.Duration) (bool, error) {
+	if err := checkLease(name, holder); err != nil {
+		return false, err
+	}
+	if ttl <= 0 {
+		return false, invalid("ttl", "is not positive")
+	}
+	token := lease.Token(holder)
+	return p.changeLease(ctx, "acquire lock", name, func(row leaseRow) []engine.Statement {
+		if row.token != token && p.leaseHeld(name, row) {
+			return nil
+		}
+		return []engine.Statement{statement(leaseAcquireSQL, engine.Text(name), engine.Int(row.version),
+			engine.Text(token), engine.Int(1+rand.Int64N(1<<52)), engine.Int(ttl.Microseconds()), p.now(ttl))}
+	})
+}
+
+// ReleaseLease frees a lock that holder took with [Provider.AcquireLease], and does nothing
+// if holder does not have it. A name that no [Lock] has used leaves no row behind. Blocking
+// and errors are as for AcquireLease.
+func (p *Provider) ReleaseLease(ctx context.Context, name, holder string) error {
+	if err := checkLease(name, holder); err != nil {
+		return err
+	}
+	_, err := p.changeLease(ctx, "release lock", name, func(row leaseRow) []engine.Statement {
+		if row.token != lease.Token(holder) {
+			return nil
+		}
+		args := []engine.Value{engine.Text(name), engine.Int(row.version)}
+		return []engine.Statement{statement(leaseDeleteSQL, args...), statement(leaseVacateSQL, args...)}
+	})
+	return err
+}
+
+func checkLease(name, holder string) error {
+	return cmp.Or(checkName("lock", name), names.Check("holder", holder, maxHolder))
+}
+
+// changeLease reads a row and sends what decide returns for it, until a write changes the row
+// or decide returns nothing.
+func (p *Provider) changeLease(ctx context.Context, op, name string, decide func(leaseRow) []engine.Statement) (changed bool, err error) {
+	wrote := false
+	err = persist(ctx, p.limit, func(ctx context.Context) error {
+		for !changed {
+			row, err := p.readLease(ctx, op, name)
+			if err != nil {
+				return err
+			}
+			stmts := decide(row)
+			if stmts == nil {
+				break
+			}
+			results, err := p.do(ctx, op, name, stmts...)
+			if err != nil {
+				return err
+			}
+			wrote = true
+			for i := range results {
+				changed = changed || results[i].RowsAffected > 0
+			}
+		}
+		return nil
+	})
+	if err != nil && wrote {
+		err = doubtful(err) // a node may have run the write twice and answered for the second
+	}
+	return changed, err
+}
+
+// leaseRow is a row of quorate_locks. The token of a vacant or missing one is empty.
+type leaseRow struct {
+	token     string
+	version   int64
+	ttl       time.Duration
+	remaining int64 // microseconds until its deadline
+}
+
+func (p *Provider) readLease(ctx context.Context, op, name string) (leaseRow, error) {
+	row := leaseRow{version: never}
+	res, err := p.read(ctx, op, name, statement(leaseReadSQL, engine.Text(name), p.judge()))
+	if err != nil || res[0].Len() == 0 {
+		return row, err
+	}
+	fields := res[0].Fields(0, 4)
+	token, isText := fields[0].Text()
+	version, hasVersion := fields[1].Int()
+	remaining, hasDeadline := fields[3].Int()
+	if !isText || !hasVersion || !hasDeadline {
+		return row, &Error{op, name, errStored}
+	}
+	return leaseRow{token, version, microseconds(fields[2]), remaining}, nil
+}
+
+// leaseHeld reports whether the row has a live holder.
+func (p *Provider) leaseHeld(name string, row leaseRow) bool {
+	switch {
+	case row.token == "" || row.remaining <= 0 || dead(row.token):
+		return false
+	case row.remaining <= row.ttl.Microseconds():
+		return true
+	}
+	return !p.skewedLeases.expired(name, row)
+}
+
+// leaseWatch times leases on the monotonic clock when their deadlines are too far away to be
+// true by this process's clock.
+type leaseWatch struct {
+	mu     sync.Mutex
+	ends   map[leaseVersion]time.Time
+	pruned time.Time
+}
+
+type leaseVersion struct {
+	name    string
+	version int64
+}
+
+// expired reports whether the row has been seen unchanged for its whole ttl.
+func (w *leaseWatch) expired(name string, row leaseRow) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	now, key := time.Now(), leaseVersion{name, row.version}
+	if end, seen := w.ends[key]; seen {
+		return !now.Before(end)
+	}
+	if now.Sub(w.pruned) > time.Minute {
+		maps.DeleteFunc(w.ends, func(_ leaseVersion, end time.Time) bool { return now.Sub(end) > time.Hour })
+		w.pruned = now
+	}
+	if w.ends == nil {
+		w.ends = make(map[leaseVersion]time.Time)
+	}
+	w.ends[key] = now.Add(row.ttl)
+	return false
+}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -38,18 +39,38 @@ func openBackend(ctx context.Context, cfg *config) (*backend, error) {
 			close:  func() error { return nil },
 		}, nil
 	case "sqlite":
-		dir, err := os.MkdirTemp("", "quorate-bench-")
-		return &backend{
-			server: "SQLite in this process, in " + os.TempDir(),
-			open: func(ctx context.Context, _ int) (engine.Engine, error) {
-				return sqlite.Open(filepath.Join(dir, "bench.db"))
-			},
-			close: func() error { return os.RemoveAll(dir) },
-		}, err
+		return openSQLite(cfg)
 	case "postgres":
 		return openPostgres(ctx, cfg)
 	}
 	return openRqlite(ctx, cfg)
+}
+
+// inMemory is the -db that gives each mode a database in memory.
+const inMemory = ":memory:"
+
+// openSQLite uses the database at -db, or else a temporary one.
+func openSQLite(cfg *config) (*backend, error) {
+	b := &backend{
+		server: fmt.Sprintf("SQLite in this process, in %s, durability %s", cmp.Or(cfg.db, os.TempDir()), cfg.durability),
+		close:  func() error { return nil },
+	}
+	path := cfg.db
+	if path == "" {
+		dir, err := os.MkdirTemp("", "quorate-bench-")
+		if err != nil {
+			return nil, err
+		}
+		path, b.close = filepath.Join(dir, "bench.db"), func() error { return os.RemoveAll(dir) }
+	}
+	durability := sqlite.Full
+	if cfg.durability == "normal" {
+		durability = sqlite.Normal
+	}
+	b.open = func(context.Context, int) (engine.Engine, error) {
+		return sqlite.Open(path, sqlite.WithDurability(durability))
+	}
+	return b, nil
 }
 
 // openRqlite connects to the cluster at -url, or else starts one: of real nodes if there is an
@@ -92,7 +113,7 @@ func (env *environment) connect(ctx context.Context, pool int) (*connection, err
 	c.eng = count(eng, c.sent)
 	st, err := store.New(ctx, c.eng, store.WithLogger(slog.New(slog.DiscardHandler)))
 	if err == nil {
-		c.store, err = actor.New(st, actor.WithInFlight(env.cfg.inFlight, env.cfg.inFlight))
+		c.store, err = actor.New(st, actor.WithInFlight(env.cfg.inFlight, env.cfg.inFlight), actor.WithMaxBatch(env.cfg.maxBatch))
 	}
 	if err != nil {
 		return nil, errors.Join(err, eng.Close())

@@ -53,7 +53,7 @@ func benchExecutions(b *testing.B, size int) (*store.Store, []*store.Execution) 
 		b.Fatal(err)
 	}
 	st := benchStore(b, eng)
-	d, err := newDataset(size)
+	d, err := newDataset(size, 1)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -189,7 +189,7 @@ func BenchmarkPrepareCommit(b *testing.B) {
 				b.Fatal(err)
 			}
 			st := benchStore(b, eng)
-			d, err := newDataset(size)
+			d, err := newDataset(size, 1)
 			if err != nil {
 				b.Fatal(err)
 			}
@@ -233,7 +233,7 @@ func BenchmarkPendingFutures(b *testing.B) {
 	}
 	eng := &heldEngine{Engine: null, gate: make(chan struct{})}
 	st := benchStore(b, eng)
-	d, err := newDataset(512)
+	d, err := newDataset(512, 1)
 	if err != nil {
 		b.Fatal(err)
 	}

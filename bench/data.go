@@ -2,8 +2,10 @@ package main
 
 import (
 	"encoding/base64"
+	"encoding/binary"
 	"fmt"
 	"math/rand/v2"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/store"
@@ -12,16 +14,19 @@ import (
 // dataset makes what all modes write. Every mode gets executions of its own, alike in number
 // and size, so that none finds what another one left.
 type dataset struct {
-	noise string // random text, so that a server that compresses gains nothing from made-up data
-	state int    // bytes of an execution's document
-	pad   int    // bytes of noise in it
+	noise string        // random text, so that a server that compresses gains nothing from made-up data
+	used  atomic.Uint64 // bytes of noise handed out
+	state int           // bytes of an execution's document
+	pad   int           // bytes of noise in it
 
 	event, child, step store.Object
 }
 
-func newDataset(state int) (*dataset, error) {
+func newDataset(state int, seed uint64) (*dataset, error) {
 	noise := make([]byte, max(1<<20, 4*state))
-	_, _ = rand.NewChaCha8([32]byte{}).Read(noise) // never fails
+	var key [32]byte
+	binary.LittleEndian.PutUint64(key[:], seed)
+	_, _ = rand.NewChaCha8(key).Read(noise) // never fails
 	d := &dataset{noise: base64.StdEncoding.EncodeToString(noise), state: state}
 	least, err := d.execution().MarshalJSON()
 	if err != nil {
@@ -38,7 +43,7 @@ func newDataset(state int) (*dataset, error) {
 
 // text returns n random bytes of text, without copying.
 func (d *dataset) text(n int) string {
-	at := rand.IntN(len(d.noise) - n)
+	at := int(d.used.Add(uint64(n)) % uint64(len(d.noise)-n))
 	return d.noise[at : at+n]
 }
 

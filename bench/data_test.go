@@ -4,7 +4,7 @@ import "testing"
 
 func TestStateHasTheWantedSize(t *testing.T) {
 	for _, size := range []int{400, 512, 100 << 10} {
-		d, err := newDataset(size)
+		d, err := newDataset(size, 1)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -206,7 +206,7 @@ func (l *load) measure(ctx context.Context, run func()) (*round, error) {
 		begin = readUsage()
 	default:
 		run()
-		err = errors.Join(l.sendFor(ctx, cfg.window()/4), l.settle(ctx))
+		err = errors.Join(l.sendFor(ctx, cfg.warmup), l.settle(ctx))
 		for _, s := range l.senders {
 			s.latency = histogram{}
 		}

@@ -13,7 +13,7 @@
 //
 // With -engine rqlite and no -url, a cluster of three real nodes is started if
 // there is an rqlited binary on PATH or in the environment variable RQLITED, and
-// one of simulated nodes otherwise. A cluster given by -url is filled and
+// one of simulated nodes otherwise. A database given by -db or -url is filled and
 // not cleaned up: use one that you can throw away.
 package main
 
@@ -37,21 +37,36 @@ import (
 // config is what the flags say.
 type config struct {
 	engine, url string
+	db          string
+	durability  string
 	modes       []string
 	ops         []*op
 	callers     []int
 	duration    time.Duration
+	warmup      time.Duration
 	rounds      int
+	seed        uint64
 	state, ids  int
 	contended   bool
 	inFlight    int
+	maxBatch    int
 	json        bool
 	html        string
 	cpuprofile  string
+	memprofile  string
 }
 
 // window is how long each round is measured.
 func (cfg *config) window() time.Duration { return cfg.duration / time.Duration(cfg.rounds) }
+
+// selects reports whether -mode asks for m. By default sync is left out, so that the ratios
+// refer to sync-pool, the stronger baseline.
+func (cfg *config) selects(m *mode) bool {
+	if len(cfg.modes) == 0 {
+		return m.Name != "sync"
+	}
+	return slices.Contains(cfg.modes, m.Name) || slices.Contains(cfg.modes, "all")
+}
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -83,18 +98,24 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.SetOutput(stderr)
 	fs.StringVar(&cfg.engine, "engine", "sqlite", "`database`: sqlite, postgres, rqlite, or null (answers at once)")
 	fs.StringVar(&cfg.url, "url", "", "rqlite: `URLs` of nodes, comma-separated; without it a cluster is started; postgres: the server's URL, without it "+postgresVariable)
-	modeList := fs.String("mode", "", "comma-separated `modes` of those below (default all that can do it)")
+	fs.StringVar(&cfg.db, "db", "", "sqlite: `path` of the database, or :memory: (default a temporary file)")
+	fs.StringVar(&cfg.durability, "durability", "full", "sqlite: `level` of durability, full or normal")
+	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync)")
 	opList := fs.String("op", "commit,load", "comma-separated `operations` of those below")
 	callerList := fs.String("callers", "1,16,256", "comma-separated `numbers` of concurrent callers")
 	fs.DurationVar(&cfg.duration, "duration", 3*time.Second, "measured `time` of each mode, operation and number of callers, over all rounds")
+	fs.DurationVar(&cfg.warmup, "warmup", 0, "unmeasured `time` before each round; event-backlog and timers have none (default a quarter of a round)")
 	fs.IntVar(&cfg.rounds, "rounds", 3, "`number` of rounds in which the modes take turns")
 	fs.IntVar(&cfg.state, "state", 512, "size of an execution's document in `bytes`")
 	fs.IntVar(&cfg.ids, "ids", 0, "`number` of executions of each mode (default the larger of 4096 and 4 for each caller)")
+	fs.Uint64Var(&cfg.seed, "seed", 1, "`number` from which the contents of documents are generated")
 	fs.BoolVar(&cfg.contended, "contended", false, "let all callers commit to the same executions, at random, and try again after a conflict")
 	fs.IntVar(&cfg.inFlight, "in-flight", 0, "`number` of requests that actor and raw-batch have under way at once (default the engine's choice)")
+	fs.IntVar(&cfg.maxBatch, "max-batch", 0, "largest `number` of operations in a request of the asynchronous store (default its own choice)")
 	fs.BoolVar(&cfg.json, "json", false, "print one JSON object per line instead of a table")
 	fs.StringVar(&cfg.html, "html", "", "also write a page with charts to this `file`")
 	fs.StringVar(&cfg.cpuprofile, "cpuprofile", "", "write a CPU profile to this `file`")
+	fs.StringVar(&cfg.memprofile, "memprofile", "", "write an allocation profile to this `file` at the end")
 	fs.Usage = func() {
 		fmt.Fprintf(stderr, "usage: go run ./bench [flags]\n\nCompares ways of using the store, and of handling events.\n\n")
 		fs.PrintDefaults()
@@ -114,7 +135,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		cfg.modes = strings.Split(*modeList, ",")
 	}
 	for _, name := range cfg.modes {
-		if !slices.ContainsFunc(modes, func(m *mode) bool { return m.Name == name }) {
+		if name != "all" && !slices.ContainsFunc(modes, func(m *mode) bool { return m.Name == name }) {
 			return nil, fmt.Errorf("there is no mode %q", name)
 		}
 	}
@@ -134,6 +155,8 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	}
 	most := slices.Max(cfg.callers)
 	cfg.ids = cmp.Or(cfg.ids, max(4096, 4*most))
+	given := make(map[string]bool)
+	fs.Visit(func(f *flag.Flag) { given[f.Name] = true })
 	switch {
 	case fs.NArg() > 0:
 		return nil, fmt.Errorf("unexpected argument %q", fs.Arg(0))
@@ -141,15 +164,26 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		return nil, fmt.Errorf("there is no engine %q", cfg.engine)
 	case cfg.duration <= 0 || cfg.rounds < 1 || cfg.inFlight < 0:
 		return nil, errors.New("-duration, -rounds and -in-flight have to be positive")
+	case cfg.warmup < 0 || cfg.maxBatch < 0:
+		return nil, errors.New("-warmup and -max-batch cannot be negative")
+	case cfg.durability != "full" && cfg.durability != "normal":
+		return nil, fmt.Errorf("-durability %q is neither full nor normal", cfg.durability)
+	case cfg.engine != "sqlite" && (cfg.db != "" || cfg.durability != "full"):
+		return nil, errors.New("-db and -durability need -engine sqlite")
+	case cfg.db == inMemory && slices.Contains(cfg.ops, opEventRemote):
+		return nil, errors.New("event-remote needs a second connection, which -db :memory: cannot have")
 	case cfg.ids < most && !cfg.contended:
 		return nil, fmt.Errorf("-ids is %d, fewer than the %d callers: give each one of its own, or say -contended", cfg.ids, most)
+	}
+	if !given["warmup"] {
+		cfg.warmup = cfg.window() / 4
 	}
 	return cfg, nil
 }
 
 // measure runs everything and reports it.
 func measure(ctx context.Context, cfg *config, stdout, stderr io.Writer) (err error) {
-	data, err := newDataset(cfg.state)
+	data, err := newDataset(cfg.state, cfg.seed)
 	if err != nil {
 		return err
 	}
@@ -190,7 +224,7 @@ func measure(ctx context.Context, cfg *config, stdout, stderr io.Writer) (err er
 		for _, callers := range each {
 			c := &contest{op: o, callers: callers}
 			for _, m := range modes {
-				if !m.does(cfg, o) || len(cfg.modes) > 0 && !slices.Contains(cfg.modes, m.Name) {
+				if !m.does(cfg, o) || !cfg.selects(m) {
 					continue
 				}
 				if targets[m] == nil {
@@ -214,5 +248,5 @@ func measure(ctx context.Context, cfg *config, stdout, stderr io.Writer) (err er
 			}
 		}
 	}
-	return rep.finish()
+	return errors.Join(rep.finish(), writeMemProfile(cfg.memprofile))
 }

@@ -158,16 +158,19 @@ func wellFormed(t *testing.T, page []byte) {
 
 func TestUsage(t *testing.T) {
 	for args, want := range map[string]string{
-		"-engine oracle":    `no engine "oracle"`,
-		"-mode turbo":       `no mode "turbo"`,
-		"-op delete":        `no operation "delete"`,
-		"-callers 0":        `"0" is no number of callers`,
-		"-callers 1,x":      `"x" is no number of callers`,
-		"-duration 0s":      "have to be positive",
-		"-rounds 0":         "have to be positive",
-		"-ids 3 -callers 4": "fewer than the 4 callers",
-		"-fast":             "flag provided but not defined",
-		"commit":            `unexpected argument "commit"`,
+		"-engine oracle":     `no engine "oracle"`,
+		"-mode turbo":        `no mode "turbo"`,
+		"-op delete":         `no operation "delete"`,
+		"-callers 0":         `"0" is no number of callers`,
+		"-callers 1,x":       `"x" is no number of callers`,
+		"-duration 0s":       "have to be positive",
+		"-rounds 0":          "have to be positive",
+		"-ids 3 -callers 4":  "fewer than the 4 callers",
+		"-warmup -1s":        "cannot be negative",
+		"-durability off":    "neither full nor normal",
+		"-engine null -db x": "need -engine sqlite",
+		"-fast":              "flag provided but not defined",
+		"commit":             `unexpected argument "commit"`,
 	} {
 		code, out, errs := bench(t, strings.Fields(args)...)
 		if code != 2 || out != "" || !strings.Contains(errs, want) {

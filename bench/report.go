@@ -6,6 +6,7 @@ import (
 	"io"
 	"maps"
 	"os"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -23,19 +24,26 @@ type report struct {
 }
 
 func newReport(cfg *config, b *backend, out io.Writer) *report {
+	disk := os.TempDir()
+	if cfg.db != "" && cfg.db != inMemory {
+		disk = filepath.Dir(cfg.db)
+	}
 	r := &report{cfg: cfg, out: out, settings: map[string]string{
 		"engine": b.server,
 		"host":   fmt.Sprintf("%s, %s/%s, %d processors", runtime.Version(), runtime.GOOS, runtime.GOARCH, runtime.GOMAXPROCS(0)),
 		"date":   time.Now().UTC().Format(time.RFC3339),
-		"data":   fmt.Sprintf("%d executions for each mode, state of %d bytes; shared by all callers: %t", cfg.ids, cfg.state, cfg.contended),
-		"time":   fmt.Sprintf("%v for each line, in %d interleaved rounds, each after a warm-up", cfg.duration, cfg.rounds),
-		"fsync":  fmt.Sprintf("%v for 4 KiB in %s (median)", fsyncTime(), os.TempDir()),
+		"data":   fmt.Sprintf("%d executions for each mode, state of %d bytes, seed %d; shared by all callers: %t", cfg.ids, cfg.state, cfg.seed, cfg.contended),
+		"time":   fmt.Sprintf("%v for each line, in %d interleaved rounds, each after a warm-up of %v", cfg.duration, cfg.rounds, cfg.warmup),
+		"fsync":  fmt.Sprintf("%v for 4 KiB in %s (median)", fsyncTime(disk), disk),
 	}}
 	if load, err := os.ReadFile("/proc/loadavg"); err == nil {
 		r.settings["load"] = strings.Fields(string(load))[0] + " processes on this machine in the minute before, on average"
 	}
 	if cfg.inFlight > 0 {
 		r.settings["in flight"] = fmt.Sprint(cfg.inFlight)
+	}
+	if cfg.maxBatch > 0 {
+		r.settings["max batch"] = fmt.Sprint(cfg.maxBatch)
 	}
 	if !cfg.json {
 		r.list(r.settings)
@@ -110,8 +118,8 @@ func (r *report) finish() error {
 }
 
 // fsyncTime returns the median time of a small write with fsync; zero if it cannot be measured.
-func fsyncTime() time.Duration {
-	f, err := os.CreateTemp("", "fsync-")
+func fsyncTime(dir string) time.Duration {
+	f, err := os.CreateTemp(dir, "fsync-")
 	if err != nil {
 		return 0
 	}

@@ -79,7 +79,7 @@ const (
 // runFor runs steps, each in a loop of its own, for a warm-up and a window. An operation counts if
 // it finished within the window. Every operation that was begun is finished before runFor
 // returns.
-func runFor(ctx context.Context, steps []step, window time.Duration) (*round, error) {
+func runFor(ctx context.Context, steps []step, warmup, window time.Duration) (*round, error) {
 	var phase atomic.Int32
 	var mu sync.Mutex
 	sum := &round{}
@@ -112,7 +112,7 @@ func runFor(ctx context.Context, steps []step, window time.Duration) (*round, er
 			return nil
 		})
 	}
-	retry.Sleep(ctx, window/4)
+	retry.Sleep(ctx, warmup)
 	begin := readUsage()
 	phase.Store(measuring)
 	retry.Sleep(ctx, window)

@@ -50,8 +50,16 @@ func (a awaiting) Update(ctx context.Context, id string, fn func(*store.Commit) 
 	return a.s.Update(ctx, id, fn).Await(ctx)
 }
 
+func openSync(ctx context.Context, env *environment) (target, error) {
+	return openSyncStore(ctx, env, 0)
+}
+
 func openPool(ctx context.Context, env *environment) (target, error) {
-	t, err := openStore(ctx, env, slices.Max(env.cfg.callers))
+	return openSyncStore(ctx, env, slices.Max(env.cfg.callers))
+}
+
+func openSyncStore(ctx context.Context, env *environment, pool int) (target, error) {
+	t, err := openStore(ctx, env, pool)
 	if err != nil {
 		return nil, err
 	}
@@ -154,7 +162,7 @@ func (t *storeTarget) change(c *store.Commit, o *op) {
 func share[T any](all []T, i, n int) []T { return all[len(all)*i/n : len(all)*(i+1)/n] }
 
 func (t *storeTarget) round(ctx context.Context, o *op, callers int) (*round, error) {
-	return runFor(ctx, t.steps(o, callers), t.env.cfg.window())
+	return runFor(ctx, t.steps(o, callers), t.env.cfg.warmup, t.env.cfg.window())
 }
 
 func (t *storeTarget) verify(ctx context.Context) error {

@@ -66,14 +66,14 @@ func (s *Store) Ping(ctx context.Context) error {
 		if err := s.eng.Ping(ctx); err != nil {
 			return err
 		}
-		missing, version, err := s.missingObjects(ctx)
+		found, err := s.readCatalog(ctx)
 		switch {
 		case err != nil:
 			return err
-		case len(missing) > 0:
-			return fmt.Errorf("%w: %s is missing", ErrSchema, missing[0].name)
-		case version > schemaVersion:
-			return fmt.Errorf("%w: version %d is newer than this release", ErrSchema, version)
+		case len(found.missing) > 0:
+			return fmt.Errorf("%w: %s is missing", ErrSchema, found.missing[0].name)
+		case found.version > schemaVersion:
+			return fmt.Errorf("%w: version %d is newer than this release", ErrSchema, found.version)
 		}
 		return nil
 	})

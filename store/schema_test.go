@@ -74,7 +74,7 @@ func TestOpenDefinesAgainWhatMayNotBeThere(t *testing.T) {
 func TestOpenStopsWhenItsContextEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
-		eng := &fakeEngine{traits: fakeTraits, query: allThere}
+		eng := &fakeEngine{traits: fakeTraits, query: allThere, define: func(int, []string) error { return nil }}
 		eng.exec = func(n int, _ []engine.Statement) ([]engine.Result, error) {
 			if n == 3 {
 				cancel()

@@ -99,7 +99,7 @@ var schemaCases = []storeCase{
 		}
 	}},
 	{promise: "another application's table is refused and left untouched", run: func(e *env) {
-		for _, ddl := range []string{"CREATE TABLE outbox(id INTEGER NOT NULL,payload TEXT)", "CREATE TABLE trace(span TEXT)"} {
+		for _, ddl := range []string{"CREATE TABLE outbox(id INTEGER NOT NULL,payload TEXT)", "CREATE TABLE trace(span TEXT)", "CREATE TABLE Outbox(Id INTEGER NOT NULL)"} {
 			e.must(Reset(e.ctx, e.db.Engine))
 			e.define(ddl)
 			eng := &faultyEngine{Engine: shared{e.db.Engine}, tb: e.T}

@@ -1,0 +1,160 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// dropOutdated removes what version 1 had for its lists. On PostgreSQL its triggers
+// would keep ours from running.
+var dropOutdated = [...][]string{
+	engine.SQLite: {
+		`DROP TRIGGER IF EXISTS quorate_list_inserted`,
+		`DROP TRIGGER IF EXISTS quorate_list_updated`,
+		`DROP INDEX IF EXISTS quorate_executions_status`,
+		`DROP INDEX IF EXISTS quorate_executions_definition`,
+	},
+	engine.PostgreSQL: {
+		`DROP FUNCTION IF EXISTS quorate_list() CASCADE`, // with its triggers
+		`DROP INDEX IF EXISTS quorate_executions_status`,
+		`DROP INDEX IF EXISTS quorate_executions_definition`,
+	},
+}
+
+// columnOfVersion1 is unused, and shows that a database began with version 1.
+const columnOfVersion1 = "executions.quorate_status"
+
+// changes returns the statements that complete the schema. For an upgrade they also replace
+// the triggers, since a name does not tell which version made one.
+func (s *Store) changes(found catalog, upgrade bool) []string {
+	var ddl []string
+	if upgrade && found.has[columnOfVersion1] {
+		ddl = slices.Clone(dropOutdated[s.traits.Dialect])
+	}
+	stamps := s.traits.Name == "sqlite"
+	objects := schemaOf(s.traits.Dialect)
+	if stamps {
+		objects = append(slices.Clone(objects), stampTrigger)
+	} else if found.has[stampTrigger.name] { // a file was loaded into a cluster
+		ddl = append(ddl, `DROP TRIGGER IF EXISTS `+stampTrigger.name)
+	}
+	for _, o := range objects {
+		switch {
+		case upgrade && strings.HasPrefix(o.ddl, "CREATE TRIGGER "):
+			ddl = append(ddl, `DROP TRIGGER IF EXISTS `+o.name, o.ddl)
+		case found.lacks(o), upgrade && strings.Contains(o.ddl, "CREATE OR REPLACE FUNCTION "):
+			ddl = append(ddl, o.ddl)
+		}
+	}
+	return ddl
+}
+
+const (
+	// Of many workers that upgrade the same tables, the first does the work and the others
+	// find the version on record.
+	unlessRecorded  = ` AND NOT EXISTS(SELECT 1 FROM quorate_schema s WHERE s.id=1 AND s.version>=?1)`
+	sqlSchemaRecord = `INSERT INTO quorate_schema(id,version) VALUES(1,?) ON CONFLICT(id) DO UPDATE SET version=excluded.version WHERE excluded.version>quorate_schema.version`
+
+	relist = `UPDATE executions SET quorate_listed=-1`
+	// Version 3 read a date as a time in 1970, and milliseconds as one in the far future.
+	isMisread = ` NOT BETWEEN 100000000000000 AND 100000000000000000`
+)
+
+// repairs returns the statements that bring rows up to date which were written before the
+// triggers of this version were there.
+func (s *Store) repairs(found catalog) []engine.Statement {
+	unless := engine.Int(schemaVersion)
+	if found.version == schemaVersion {
+		unless = engine.Int(math.MaxInt64) // something was missing
+	}
+	var stmts []engine.Statement
+	add := func(sql string, args ...engine.Value) {
+		stmts = append(stmts, engine.Statement{SQL: sql + unlessRecorded, Args: append([]engine.Value{unless}, args...)})
+	}
+	if found.version >= 4 {
+		add(relist + `,quorate_moved=0 WHERE quorate_listed<>version`)
+		return stmts
+	}
+	if found.version < 3 {
+		add(relist + ` WHERE true`)
+		// Quorate kept no times then, so its executions count as moving now.
+		add(`UPDATE executions SET quorate_moved=?2 WHERE quorate_moved=0 AND commit_token<>''`, engine.Int(clock.Now(s.eng).UnixMicro()))
+	} else {
+		add(relist + `,quorate_created=0 WHERE quorate_created<>0 AND quorate_created` + isMisread)
+		add(relist + `,quorate_moved=0 WHERE (quorate_listed<>version OR commit_token='' OR quorate_moved` + isMisread + `)`)
+		if found.has[columnOfVersion1] && s.traits.Dialect == engine.PostgreSQL {
+			// The old triggers kept version 3 from listing what it had not written itself.
+			add(relist + `,quorate_moved=CASE WHEN quorate_list='' OR rtrim(quorate_list,'+')=quorate_json(data,'status') THEN quorate_moved ELSE 0 END WHERE true`)
+		}
+	}
+	const foreign = `slot<0 AND parked=0 AND due NOT IN (1,2)`
+	if s.traits.Dialect == engine.SQLite {
+		add(convertEvents + foreign)
+	}
+	add(parkEvents + foreign)
+	add(`UPDATE quorate_inbox SET arrived=?2 WHERE arrived=0 AND `+foreign, engine.Int(clock.Now(s.eng).UnixMilli()))
+	return stmts
+}
+
+// recordVersion repairs the rows and stores the version of the schema, in one transaction.
+func (s *Store) recordVersion(ctx context.Context, found catalog) error {
+	stmts := append(s.repairs(found), engine.Statement{SQL: sqlSchemaRecord, Args: []engine.Value{engine.Int(schemaVersion)}})
+	for pause := retry.Pauses(); ; {
+		_, err := s.eng.Exec(ctx, stmts)
+		if err == nil {
+			return nil
+		}
+		if engine.OutcomeOf(err) == engine.NotApplied && !errors.Is(err, engine.ErrLocked) || !retry.Sleep(ctx, pause.NextBackOff()) {
+			return fmt.Errorf("record schema version: %w", needsMigration(err))
+		}
+	}
+}
+
+const migrateHint = `run "quorate migrate" as a user who may change the tables`
+
+// needsMigration says what to do if a change of the schema was refused for lack of rights.
+func needsMigration(err error) error {
+	if errors.Is(err, engine.ErrUnauthorized) {
+		return fmt.Errorf("%w: %s: %w", ErrSchema, migrateHint, err)
+	}
+	return err
+}
+
+// groupErrors gives the executions that an upgrade has listed the error labels that a commit
+// would give them. Triggers cannot compute an [ErrorGroup], so they store the text itself.
+func (s *Store) groupErrors(ctx context.Context) error {
+	const (
+		page    = `SELECT DISTINCT value AS value FROM quorate_labels WHERE name='` + labelError + `' AND value>? ORDER BY value LIMIT 500`
+		regroup = `UPDATE quorate_labels SET value=? WHERE name='` + labelError + `' AND value=?`
+	)
+	for after := ""; ; {
+		results, err := s.query(ctx, Linearizable, []engine.Statement{{SQL: page, Args: []engine.Value{engine.Text(after)}}})
+		if err != nil {
+			return err
+		}
+		var stmts []engine.Statement
+		last := after
+		for i := range results[0].Len() {
+			if text, ok := results[0].Fields(i, 1)[0].Text(); ok && isPortable(text) {
+				if last = text; ErrorGroup(text) != text {
+					stmts = append(stmts, engine.Statement{SQL: regroup, Args: []engine.Value{engine.Text(ErrorGroup(text)), engine.Text(text)}})
+				}
+			}
+		}
+		if len(stmts) > 0 {
+			_, err = s.exec(ctx, stmts)
+		}
+		if err != nil || last <= after {
+			return err
+		}
+		after = last
+	}
+}

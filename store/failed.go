@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/errortext"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -21,8 +22,14 @@ type FailedQuery struct {
 	Retrying bool
 	// DefinitionID and ExecutionID say whom they are for; empty keeps all.
 	DefinitionID, ExecutionID string
-	// Error keeps events with this error, or one in the same [ErrorGroup].
+	// Error keeps events whose error has the same first line, apart from numbers and ids. Status
+	// codes, as in "status 402", must agree, unless Error is the [ErrorGroup] of the line. A blank
+	// keeps events without an error text; empty keeps all.
 	Error string
+	// Exact requires Error to be the event's error, or its first line, to the letter.
+	Exact bool
+	// ByText makes a group of each different first line, even if only a number differs.
+	ByText bool
 	// Limit is how many events are looked at, the latest first: 10,000 if it is 0.
 	Limit int
 }
@@ -62,13 +69,16 @@ func (s *Store) FailedEvents(ctx context.Context, q FailedQuery) (groups []Faile
 		}
 	}
 	slices.SortFunc(found, func(a, b failedEvent) int { return cmp.Compare(b.seq, a.seq) })
-	wanted := ErrorGroup(firstLine(q.Error))
+	wanted := errortext.Kind(q.Error)
 	at := make(map[[2]string]int)
 	for _, e := range found[:min(len(found), limit)] {
-		if q.Error != "" && e.group != wanted {
+		if q.Error != "" && e.group != wanted && ErrorGroup(e.error) != q.Error {
 			continue
 		}
 		key := [2]string{e.definition, e.group}
+		if q.ByText {
+			key[1] = e.error
+		}
 		n, known := at[key]
 		if !known {
 			n = len(groups)
@@ -91,14 +101,21 @@ func appendFailed(found []failedEvent, row []engine.Value) []failedEvent {
 	seqs, _ := row[0].Bytes()
 	definition, _ := row[1].Bytes()
 	text, _ := row[2].Bytes()
-	text = firstLine(text)
-	group := ErrorGroup(text)
+	group := errortext.Kind(text)
 	for seq := range strings.SplitSeq(seqs, ",") {
 		n, _ := strconv.ParseInt(seq, 10, 64)
 		found = append(found, failedEvent{n, definition, text, group})
 	}
 	return found
 }
+
+// An event's error without the white space around it, and [errortext.FirstLine] of it.
+const (
+	trimmedError         = `trim(coalesce(error,''),char(32,9,13,10))`
+	errorLine            = `rtrim(substr(` + trimmedError + `,1,instr(` + trimmedError + `||char(10),char(10))-1),char(32,9,13))`
+	trimmedErrorPostgres = `btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10))`
+	errorLinePostgres    = `rtrim(split_part(` + trimmedErrorPostgres + `,chr(10),1),' '||chr(9)||chr(13))`
+)
 
 // failed selects the latest events of those in from.
 func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Value) engine.Statement {
@@ -109,12 +126,17 @@ func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Val
 		from, args = from+` AND execution_id=?`, append(args, engine.Text(q.ExecutionID))
 	}
 	// Most have failed for few reasons, so a row for each text is much less to read.
-	list := `group_concat(seq)`
+	list, text, line := `group_concat(seq)`, trimmedError, errorLine
 	if s.traits.Dialect == engine.PostgreSQL {
-		list = `string_agg(seq::text,',')`
+		list, text, line = `string_agg(seq::text,',')`, trimmedErrorPostgres, errorLinePostgres
+	}
+	if q.Exact && q.Error != "" {
+		// The dash keeps rqlite from taking the parameter for a blob.
+		from += ` AND ? IN ('-'||` + text + `,'-'||` + line + `)`
+		args = append(args, engine.Text("-"+strings.Trim(q.Error, errortext.Blank)))
 	}
 	return engine.Statement{Name: "failed events", Args: append(args, engine.Int(int64(limit)+1)),
-		SQL: `SELECT ` + list + ` AS seqs,definition_id AS definition,error AS error FROM (SELECT seq,definition_id,substr(error,1,400) AS error FROM ` + from + ` ORDER BY seq DESC LIMIT ?) q GROUP BY definition_id,error`}
+		SQL: `SELECT ` + list + ` AS seqs,definition_id AS definition,error AS error FROM (SELECT seq,definition_id,` + line + ` AS error FROM ` + from + ` ORDER BY seq DESC LIMIT ?) q GROUP BY definition_id,error`}
 }
 
 // retrying selects the events that are tried again. No index has these alone, so it goes through
@@ -140,9 +162,4 @@ func (s *Store) retrying(ctx context.Context, q FailedQuery, limit int) ([]engin
 		stmts = append(stmts, s.failed(q, columns+`definition_id=? AND due=0 AND parked=0 ORDER BY seq LIMIT ?) q WHERE retry_at>0 AND `+hasFailed, limit, engine.Text(name), most))
 	}
 	return stmts, nil
-}
-
-func firstLine(text string) string {
-	line, _, _ := strings.Cut(text, "\n")
-	return line
 }

@@ -224,6 +224,9 @@ func (s *Store) countListed(ctx context.Context, q ListQuery) (map[string]Count,
 	page, err := s.List(ctx, q)
 	groups := make(map[string]Count)
 	for _, it := range page.Items {
+		if len(it.Error) > maxError-utf8.UTFMax {
+			return s.countErrors(ctx, q) // it may be cut, and only the label has the group of all of it
+		}
 		if it.Error != "" {
 			group := ErrorGroup(it.Error)
 			groups[group] = Count{N: groups[group].N + 1}

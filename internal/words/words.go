@@ -120,6 +120,9 @@ func Indent(data string, most int) (text string, cut bool) {
 
 // Kind says what an event is.
 func Kind(e *store.InboxEntry) string {
+	if e.Err != nil && e.Event.Kind == "" {
+		return "(unreadable)"
+	}
 	if target, ok := strings.CutPrefix(e.DefinitionID, "publisher:"); ok {
 		return "message for " + target
 	}
@@ -127,7 +130,7 @@ func Kind(e *store.InboxEntry) string {
 	case "fleet:cancel":
 		return "request to cancel"
 	case "fleet:wake":
-		return "request to look again"
+		return "wake-up"
 	default:
 		return kind
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
@@ -32,12 +33,12 @@ var deeds = []deed{
 	{"cancel", "Cancel", "They are asked to end, and their children too. That can take as long as a handler runs.", "Asked to end", "execution", true},
 	{"terminate", "Terminate", "They end at once, without being asked. What a handler does at this moment is not stored.", "Terminated", "execution", true},
 	{"suspend", "Suspend", "Their events and timers wait until somebody resumes them.", "Suspended", "execution", false},
-	{"resume", "Resume", "Suspended ones go on, and failed events are tried now.", "Resumed", "execution", false},
-	{"delete", "Delete", "They are removed for good, with all that is theirs.", "Deleted", "execution", true},
-	{"replay", "Retry", "They are handled again, before all others of their executions.", "To be handled again", "event", false},
-	{"discard", "Discard", "They are removed for good, and never handled.", "Discarded", "event", true},
-	{"pause", "Pause", "No process handles its events, also after a restart, until somebody lets it go on.", "Paused", "definition", true},
-	{"unpause", "Go on", "", "Goes on within seconds", "definition", false},
+	{"resume", "Resume", "Suspended executions continue, and failed events are retried now.", "Resumed", "execution", false},
+	{"delete", "Delete", "They are deleted permanently, with their events, timers and history.", "Deleted", "execution", true},
+	{"replay", "Retry", "They are handled again, with priority over the other events of their executions.", "To be handled again", "event", false},
+	{"discard", "Discard", "They are deleted permanently, and never handled.", "Discarded", "event", true},
+	{"pause", "Pause", "No process handles its events, also after a restart, until it is unpaused.", "Paused", "definition", true},
+	{"unpause", "Unpause", "", "Unpaused", "definition", false},
 }
 
 func deedOf(name string) *deed {
@@ -55,6 +56,7 @@ type target struct {
 	What  string
 	More  bool     // than one click changes
 	Where []choice // what selects them; nil if it was named
+	Texts []string // the errors that the filter has matched
 	sure  string   // tells the second click what the first one has asked about
 	do    func() (int, error)
 }
@@ -77,6 +79,9 @@ func (r *request) change(w http.ResponseWriter) error {
 	find := map[string]func(*deed) (*target, error){"definition": r.definition, "event": r.someEvents, "execution": r.someExecutions}[d.thing]
 	if find == nil {
 		return &refusal{http.StatusBadRequest, "There is no such button."}
+	}
+	if err := r.checkForm(d); err != nil {
+		return err
 	}
 	t, err := find(d)
 	if err != nil {
@@ -125,37 +130,27 @@ func (r *request) definition(d *deed) (*target, error) {
 func (r *request) someExecutions(d *deed) (*target, error) {
 	f, a := r.h.fleet, fleet.Action(d.Do)
 	if id := r.Get("id"); id != "" {
-		in, err := f.Inspect(r.Context(), id)
+		x, err := selection.ByID(r.Context(), f, id)
 		if err != nil {
 			return nil, err
 		}
-		x := in.Execution
-		if x == nil { // its first event waits
-			x = store.NewExecution(in.Definition.DefinitionID)
+		if !x.Allows(a) {
+			return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s is %s by now: nothing to %s.", id, cmp.Or(strings.ToLower(string(x.Status)), "unreadable"), a)}
 		}
-		if !slices.Contains(a.Statuses(), x.Status) {
-			return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s is %s by now: nothing to %s.", id, strings.ToLower(string(x.Status)), a)}
-		}
-		return &target{What: x.DefinitionID + " " + id, do: func() (int, error) {
-			return 1, f.Do(r.Context(), a, store.Summary{ID: id, DefinitionID: x.DefinitionID, Version: x.Version})
-		}}, nil
+		return &target{What: x.DefinitionID + " " + id, do: func() (int, error) { return 1, f.Do(r.Context(), a, x.Summary) }}, nil
 	}
 	q, err := r.query()
 	if err != nil {
 		return nil, err
 	}
-	q = a.Narrow(q)
-	q.Limit = mostAtOnce
+	q.ListQuery = a.Narrow(q.ListQuery)
 	asked, err := strconv.ParseInt(r.Get("sure"), 10, 64)
 	if err != nil {
 		asked = time.Now().UnixMicro()
 	}
-	n, err := f.Count(r.Context(), q)
-	return &target{What: many(n, d.thing), More: n.More, Where: r.where(), sure: strconv.FormatInt(asked, 10), do: func() (int, error) {
-		found, _, err := f.Find(r.Context(), q, mostAtOnce)
-		if err != nil {
-			return 0, err
-		}
+	found, more, err := q.Find(r.Context(), f, mostAtOnce)
+	texts := selection.ExecutionTexts(found).Lines(q.Error)
+	return &target{What: many(store.Count{N: len(found), More: more}, d.thing), More: more, Where: r.where(), Texts: texts, sure: strconv.FormatInt(asked, 10), do: func() (int, error) {
 		return f.DoAll(r.Context(), a, slices.DeleteFunc(found, func(it store.Summary) bool { return isNewSince(time.UnixMicro(asked), it) }))
 	}}, err
 }
@@ -175,7 +170,10 @@ func (r *request) someEvents(d *deed) (*target, error) {
 		do = r.h.fleet.Replay
 	}
 	if text := r.Get("seq"); text != "" {
-		seq, _ := strconv.ParseInt(text, 10, 64)
+		seq, err := strconv.ParseInt(text, 10, 64)
+		if err != nil {
+			return nil, badRequest("“%s” is not a sequence number.", text)
+		}
 		for _, parked := range []bool{true, false} {
 			found, err := r.h.fleet.Store().Inbox(r.Context(), store.InboxQuery{Parked: parked, Seqs: []int64{seq}}).Await(r.Context())
 			if err != nil {
@@ -185,7 +183,7 @@ func (r *request) someEvents(d *deed) (*target, error) {
 				return &target{What: "“" + words.Kind(&found[0]) + "” for " + found[0].ExecutionID, do: func() (int, error) { return 1, do(r.Context(), seq) }}, nil
 			}
 		}
-		return nil, &refusal{http.StatusConflict, "This event does not wait any more."}
+		return nil, &refusal{http.StatusConflict, "This event is no longer waiting."}
 	}
 	var seqs []int64
 	for _, text := range strings.Fields(r.Get("sure")) { // no others, which were parked meanwhile
@@ -193,24 +191,25 @@ func (r *request) someEvents(d *deed) (*target, error) {
 			seqs = append(seqs, seq)
 		}
 	}
+	var texts selection.Texts
 	more := false
 	if r.Get("sure") == "" {
 		var err error
-		if seqs, more, err = r.failedEvents(1_000_000); err != nil {
+		if seqs, texts, more, err = r.failedEvents(1_000_000); err != nil {
 			return nil, err
 		}
 		if len(seqs) > mostAtOnce {
 			seqs, more = seqs[:mostAtOnce], true
 		}
 	}
-	return &target{What: many(store.Count{N: len(seqs), More: more}, d.thing), More: more, Where: r.where(), sure: strings.Trim(fmt.Sprint(seqs), "[]"),
+	return &target{What: many(store.Count{N: len(seqs), More: more}, d.thing), More: more, Where: r.where(), Texts: texts.Lines(r.Get("error")), sure: strings.Trim(fmt.Sprint(seqs), "[]"),
 		do: func() (int, error) { return len(seqs), do(r.Context(), seqs...) }}, nil
 }
 
 // where returns the filters that are set.
 func (r *request) where() []choice {
 	where := []choice{}
-	for _, name := range []string{"definition", "execution", "status", "label", "parent", "when", "error"} {
+	for _, name := range []string{"definition", "execution", "status", "label", "parent", "when", "error", "match"} {
 		if text := r.Get(name); text != "" {
 			where = append(where, choice{text, name})
 		}

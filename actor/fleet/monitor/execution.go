@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
@@ -70,6 +71,12 @@ func (r *request) execution(w http.ResponseWriter) error {
 	in, err := r.h.fleet.Inspect(r.Context(), id)
 	if errors.Is(err, store.ErrNotFound) {
 		return &refusal{http.StatusNotFound, "There is no execution with the id “" + id + "”, and no event for one. To find one by a label, write name=value."}
+	}
+	if errors.Is(err, store.ErrInvalidData) {
+		if x, lookErr := selection.ByID(r.Context(), r.h.fleet, id); lookErr == nil && x.Unreadable != nil {
+			r.Title, r.Page, r.Body = id, "", x
+			return r.show(w, http.StatusOK, "unreadable.html")
+		}
 	}
 	if err != nil {
 		return err

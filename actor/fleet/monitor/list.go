@@ -2,6 +2,7 @@ package monitor
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -10,56 +11,13 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/selection"
+	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
 
 // pageSize is how many rows a page has.
 const pageSize = 50
-
-// filters are the names of the values that select executions, and then those for events.
-var (
-	filters      = []string{"definition", "status", "label", "error", "parent", "when", "at"}
-	eventFilters = []string{"state", "definition", "execution", "error"}
-)
-
-// query returns the executions that the request selects.
-func (r *request) query() (store.ListQuery, error) {
-	q := store.ListQuery{DefinitionID: r.Get("definition"), ParentID: r.Get("parent"), Error: r.Get("error")}
-	if s := r.Get("status"); s != "" {
-		q.Status = []store.Status{store.Status(strings.ToUpper(s))}
-	}
-	for _, word := range strings.Fields(r.Get("label")) {
-		name, value, ok := strings.Cut(word, "=")
-		switch last := len(q.Labels) - 1; {
-		case ok:
-			q.Labels = append(q.Labels, store.Label{Name: name, Value: value})
-		case last >= 0: // a value of several words
-			q.Labels[last].Value += " " + word
-		default:
-			return q, &refusal{http.StatusBadRequest, "A label is written as name=value."}
-		}
-	}
-	if what, age, ok := strings.Cut(r.Get("when"), " "); ok {
-		d, err := time.ParseDuration(age)
-		if err != nil {
-			return q, &refusal{http.StatusBadRequest, "There is no such time."}
-		}
-		// All pages of a list begin with the same time.
-		at, err := strconv.ParseInt(r.Get("at"), 10, 64)
-		if err != nil {
-			at = time.Now().UnixMicro()
-			r.values.Set("at", strconv.FormatInt(at, 10))
-		}
-		if t := time.UnixMicro(at).Add(-d); what == "finished" {
-			q.FinishedBefore = t
-		} else {
-			q.NotMovedSince = t
-		}
-	} else {
-		r.values.Del("at")
-	}
-	return q, nil
-}
 
 // executionList is the view of many executions.
 type executionList struct {
@@ -76,12 +34,12 @@ func (r *request) executions(w http.ResponseWriter) error {
 		return err
 	}
 	l := executionList{Actions: []fleet.Action{fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionSuspend, fleet.ActionResume, fleet.ActionDelete}}
-	l.Actions = slices.DeleteFunc(l.Actions, func(a fleet.Action) bool { return len(a.Narrow(q).Status) == 0 })
-	if l.Total, err = r.h.fleet.Count(r.Context(), q); err != nil {
+	l.Actions = slices.DeleteFunc(l.Actions, func(a fleet.Action) bool { return len(a.Narrow(q.ListQuery).Status) == 0 })
+	if l.Total, err = q.Count(r.Context(), r.h.fleet, lookedAt); err != nil {
 		return err
 	}
 	q.Limit, q.Cursor = pageSize, r.Get("after")
-	page, err := r.h.fleet.List(r.Context(), q)
+	page, err := q.List(r.Context(), r.h.fleet)
 	if err != nil {
 		return err
 	}
@@ -96,6 +54,9 @@ func (r *request) executions(w http.ResponseWriter) error {
 // definitions returns the names to choose from.
 func (r *request) definitions() ([]string, error) {
 	o, err := r.h.recent.get(r.Context(), time.Minute, r.h.look)
+	if d := r.Get("definition"); err == nil && d != "" && !slices.ContainsFunc(o.Status, func(s fleet.Status) bool { return s.DefinitionID == d }) {
+		o, err = r.h.recent.get(r.Context(), keptFor, r.h.look) // it may be new
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -104,20 +65,25 @@ func (r *request) definitions() ([]string, error) {
 		names = append(names, s.DefinitionID)
 	}
 	if d := r.Get("definition"); d != "" && !slices.Contains(names, d) {
+		r.Note = "There is no definition “" + d + "”" + words.DidYouMean(d, names) + "."
 		names = append(names, d)
 	}
 	return names, nil
 }
 
 // failedEvents returns the events that the request selects, the latest first.
-func (r *request) failedEvents(limit int) (seqs []int64, more bool, err error) {
-	groups, more, err := r.h.fleet.Store().Sync().FailedEvents(r.Context(), store.FailedQuery{Retrying: r.Get("state") == "retrying",
-		DefinitionID: r.Get("definition"), ExecutionID: r.Get("execution"), Error: r.Get("error"), Limit: limit})
+func (r *request) failedEvents(limit int) (seqs []int64, texts selection.Texts, more bool, err error) {
+	q, err := r.eventQuery()
+	if err != nil {
+		return nil, nil, false, err
+	}
+	q.Limit, q.ByText = limit, true
+	groups, more, err := r.h.fleet.Store().Sync().FailedEvents(r.Context(), q)
 	for _, g := range groups {
 		seqs = append(seqs, g.Seqs...)
 	}
 	slices.SortFunc(seqs, func(a, b int64) int { return cmp.Compare(b, a) })
-	return seqs, more, err
+	return seqs, selection.EventTexts(groups), more, err
 }
 
 // eventList is the view of events that have failed.
@@ -135,7 +101,7 @@ func (r *request) events(w http.ResponseWriter) error {
 	if r.Get("error") != "" {
 		most *= 10 // others stand between them
 	}
-	seqs, more, err := r.failedEvents(most)
+	seqs, _, more, err := r.failedEvents(most)
 	if err != nil {
 		return err
 	}
@@ -167,7 +133,7 @@ func (r *request) find(w http.ResponseWriter) error {
 		return r.goTo(w, nil)
 	}
 	if strings.Contains(text, "=") {
-		if there, err := r.h.fleet.Store().Sync().LoadMany(r.Context(), text); err != nil || there[0] == nil {
+		if there, err := r.h.fleet.Store().Sync().LoadMany(r.Context(), text); !errors.Is(err, store.ErrInvalidData) && (err != nil || there[0] == nil) {
 			return r.goTo(w, url.Values{"view": {"executions"}, "label": {text}})
 		}
 	}

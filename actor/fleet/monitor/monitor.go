@@ -113,6 +113,7 @@ type request struct {
 	Title string
 	Page  string // the part of the menu
 	Did   string // what was done just now
+	Note  string // a hint about the filters
 	Body  any
 }
 
@@ -170,7 +171,10 @@ func (r *request) answer(w http.ResponseWriter) error {
 		w.Header().Set("Allow", "GET, HEAD, POST")
 		return &refusal{http.StatusMethodNotAllowed, "This page takes GET and POST."}
 	}
-	r.values = r.URL.Query()
+	var err error
+	if r.values, err = url.ParseQuery(r.URL.RawQuery); err != nil {
+		return badRequest("The address cannot be read: %v.", err)
+	}
 	r.Did = r.did()
 	switch {
 	case r.values.Has("file"):
@@ -236,10 +240,10 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 	case errors.Is(err, store.ErrInvalid):
 		status = http.StatusBadRequest
 	case errors.Is(err, store.ErrOutcomeUnknown):
-		text = "It may have been done: look before you try again. " + text
+		text = "It may have been applied: check before you retry. " + text
 	case errors.Is(err, store.ErrUnavailable), errors.Is(err, store.ErrClosed):
 		status = http.StatusServiceUnavailable
-		text = "The database does not answer. " + text
+		text = "The database is unreachable. " + text
 	}
 	if status >= 500 {
 		r.h.log.Error("monitor: a request has failed", "error", err)
@@ -258,7 +262,7 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 var pages = sync.OnceValue(func() map[string]*template.Template {
 	all := make(map[string]*template.Template)
 	layout := template.Must(template.New("").Funcs(functions).ParseFS(web, "web/layout.html", "web/parts.html"))
-	for _, name := range []string{"overview.html", "executions.html", "events.html", "execution.html", "confirm.html", "problem.html"} {
+	for _, name := range []string{"overview.html", "executions.html", "events.html", "execution.html", "unreadable.html", "confirm.html", "problem.html"} {
 		all[name] = template.Must(template.Must(layout.Clone()).ParseFS(web, "web/"+name))
 	}
 	return all

@@ -300,7 +300,7 @@ func TestOverview(t *testing.T) {
 		f.Advance(2 * time.Second)
 		wants(t, v.get(""), "<h1>3 parked, 1 failed</h1>", "bank: &lt;b&gt;connection&lt;/b&gt; 7 refused", "parcel # was lost")
 		v.post("do=pause&definition=order&sure=yes")
-		wants(t, v.get(""), "3 parked, 1 failed, 1 stuck", "is paused", "Go on")
+		wants(t, v.get(""), "3 parked, 1 failed, 1 stuck", "is paused", ">Unpause<")
 		v.post("do=unpause&definition=order")
 		v.post("do=suspend&id=o-1")
 		wants(t, v.get(""), "is suspended")

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
@@ -152,7 +153,7 @@ func (h *Handler) failing(ctx context.Context, kind string, q store.FailedQuery)
 	q.Limit = lookedAt
 	groups, more, err := h.fleet.Store().Sync().FailedEvents(ctx, q)
 	for _, g := range groups {
-		out = append(out, failing{kind, g.DefinitionID, g.Error, store.Count{N: len(g.Seqs), More: more}})
+		out = append(out, failing{kind, g.DefinitionID, selection.ErrorFilter(g), store.Count{N: len(g.Seqs), More: more}})
 	}
 	return out, err
 }

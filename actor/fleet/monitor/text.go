@@ -3,9 +3,12 @@ package monitor
 import (
 	"fmt"
 	"html/template"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
@@ -16,15 +19,13 @@ var functions = template.FuncMap{
 	"link": link, "stamp": stamp, "version": func() string { return version },
 	"kind":      func(e store.InboxEntry) string { return words.Kind(&e) },
 	"lower":     func(s any) string { return strings.ToLower(fmt.Sprint(s)) },
-	"first":     func(s string) string { line, _, _ := strings.Cut(s, "\n"); return line },
+	"first":     errortext.FirstLine,
 	"future":    func(t time.Time) bool { return t.After(time.Now()) },
 	"button":    func(name any) *deed { return deedOf(fmt.Sprint(name)) },
 	"publisher": func(definition string) bool { return strings.HasPrefix(definition, "publisher:") }, // it has no executions
 	"slots":     func() int { return store.Slots },
-	"statuses": func() []string {
-		return []string{"pending", "running", "suspended", "cancelling", "done", "failed", "cancelled"}
-	},
-	"times": func() []choice { return times },
+	"statuses":  statusChoices,
+	"times":     timeChoices,
 }
 
 // choice is one of a list to choose from.
@@ -33,4 +34,20 @@ type choice struct{ Value, Text string }
 var times = []choice{
 	{"idle 1h", "not moved for an hour"}, {"idle 24h", "not moved for a day"}, {"idle 168h", "not moved for a week"},
 	{"finished 1h", "finished an hour ago"}, {"finished 24h", "finished a day ago"}, {"finished 720h", "finished 30 days ago"},
+}
+
+// statusChoices and timeChoices include the current value, which an address may have set to something
+// that is not on offer. Otherwise the form would drop that filter.
+func statusChoices(current string) []string {
+	if current == "" || slices.Contains(selection.StatusNames, current) {
+		return selection.StatusNames
+	}
+	return append(slices.Clone(selection.StatusNames), current)
+}
+
+func timeChoices(current string) []choice {
+	if current == "" || slices.ContainsFunc(times, func(c choice) bool { return c.Value == current }) {
+		return times
+	}
+	return append(slices.Clone(times), choice{current, current})
 }

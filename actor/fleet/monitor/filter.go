@@ -1,0 +1,151 @@
+package monitor
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/selection"
+	"github.com/quorate/quorate/store"
+)
+
+// The names of the values that select executions, and of those that select events.
+var (
+	filters      = []string{"definition", "status", "label", "error", "match", "parent", "when", "at"}
+	eventFilters = []string{"state", "definition", "execution", "error", "match"}
+)
+
+func badRequest(format string, args ...any) error {
+	return &refusal{http.StatusBadRequest, fmt.Sprintf(format, args...)}
+}
+
+// checkForm refuses a change with a field that would be ignored, which could select more than was
+// meant. The forms of the web UI send no such field.
+func (r *request) checkForm(d *deed) error {
+	var known []string
+	switch {
+	case d.thing == "definition":
+		if known = []string{"definition"}; !r.values.Has("definition") {
+			return badRequest("No definition was named.")
+		}
+	case d.thing == "event" && r.values.Has("seq"):
+		known = append([]string{"seq", "id"}, eventFilters...) // the others name the view to return to
+	case d.thing == "event":
+		known = eventFilters
+	case r.values.Has("id"):
+		known = []string{"id"}
+	default:
+		known = filters
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.values)) {
+		switch {
+		case name == "do" || name == "sure":
+		case !slices.Contains(known, name):
+			return badRequest("The field “%s” does not apply here. Nothing was changed.", name)
+		case slices.Contains(r.values[name], ""):
+			return badRequest("The field “%s” is empty. Nothing was changed.", name)
+		}
+	}
+	for name := range r.URL.Query() {
+		if !r.values.Has(name) && slices.Contains(slices.Concat(filters, eventFilters, []string{"id", "seq"}), name) {
+			return badRequest("The field “%s” belongs in the form, not in the address. Nothing was changed.", name)
+		}
+	}
+	if text := r.values["error"]; len(text) == 1 {
+		text[0] = strings.ReplaceAll(text[0], "\r\n", "\n") // browsers send line breaks as CRLF
+	}
+	return r.checkFilters(known)
+}
+
+// checkFilters joins repeated statuses and labels, and refuses any other repeated filter.
+func (r *request) checkFilters(names []string) error {
+	for _, name := range names {
+		switch values := r.values[name]; {
+		case len(values) < 2:
+		case name == "status" || name == "label":
+			r.values.Set(name, strings.Join(values, " "))
+		default:
+			return badRequest("The filter “%s” was given more than once.", name)
+		}
+	}
+	if match := r.Get("match"); match != "" && match != "exact" {
+		return badRequest("There is no match “%s”: use exact, or leave it out.", match)
+	}
+	return nil
+}
+
+// eventQuery returns the events that the request selects.
+func (r *request) eventQuery() (store.FailedQuery, error) {
+	state := r.Get("state")
+	if state != "" && state != "parked" && state != "retrying" {
+		return store.FailedQuery{}, badRequest("There is no state “%s”: use parked or retrying.", state)
+	}
+	return store.FailedQuery{Retrying: state == "retrying", DefinitionID: r.Get("definition"), ExecutionID: r.Get("execution"),
+		Error: r.Get("error"), Exact: r.Get("match") == "exact"}, r.checkFilters(eventFilters)
+}
+
+// query returns the executions that the request selects.
+func (r *request) query() (q selection.Executions, err error) {
+	if err := r.checkFilters(filters); err != nil {
+		return q, err
+	}
+	q.DefinitionID, q.ParentID, q.Error, q.Exact = r.Get("definition"), r.Get("parent"), r.Get("error"), r.Get("match") == "exact"
+	if text := r.Get("status"); text != "" {
+		if q.Status, err = selection.ParseStatuses(text); err != nil {
+			return q, badRequest("The status cannot be used: %v.", err)
+		}
+	}
+	if text := r.Get("label"); text != "" {
+		if q.Labels = parseLabels(text); q.Labels == nil {
+			return q, badRequest("A label is written as name=value.")
+		}
+	}
+	switch what, text, _ := strings.Cut(r.Get("when"), " "); {
+	case r.Get("when") == "":
+		r.values.Del("at")
+	case what == "finished":
+		q.FinishedBefore, err = r.cutoff(text)
+	case what == "idle":
+		q.NotMovedSince, err = r.cutoff(text)
+	default:
+		err = badRequest("A time is written as “idle 12h” or “finished 30d”.")
+	}
+	return q, err
+}
+
+// parseLabels returns nil unless text starts with name=value.
+func parseLabels(text string) (labels []store.Label) {
+	for word := range strings.FieldsSeq(text) {
+		name, value, ok := strings.Cut(word, "=")
+		switch last := len(labels) - 1; {
+		case ok:
+			labels = append(labels, store.Label{Name: name, Value: value})
+		case last >= 0: // a value of several words
+			labels[last].Value += " " + word
+		default:
+			return nil
+		}
+	}
+	return labels
+}
+
+// cutoff reads an age or a date. All pages of a list count from the same moment, which "at" carries.
+func (r *request) cutoff(text string) (time.Time, error) {
+	if r.Get("at") == "" {
+		r.values.Set("at", strconv.FormatInt(time.Now().UnixMicro(), 10))
+	}
+	const skew = time.Minute // another process may have served the first page
+	at, err := strconv.ParseInt(r.Get("at"), 10, 64)
+	if err != nil || at < 0 || at > time.Now().Add(skew).UnixMicro() {
+		return time.Time{}, badRequest("The value of “at” is not a time in the past.")
+	}
+	t, err := selection.ParseCutoff(text, time.UnixMicro(at))
+	if err != nil {
+		return t, badRequest("The time “%s” cannot be used: %v.", text, err)
+	}
+	return t, nil
+}

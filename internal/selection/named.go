@@ -1,0 +1,66 @@
+package selection
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Named is an execution that an operator has named by its id.
+type Named struct {
+	// Summary has what [fleet.Fleet.Do] needs, and the status if it can be read.
+	store.Summary
+	// Unreadable is why its JSON cannot be decoded, or nil.
+	Unreadable error
+}
+
+// ByID finds an execution, also one whose JSON is broken. One whose first event is still waiting is
+// pending.
+func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
+	n := Named{Summary: store.Summary{ID: id}}
+	x, err := f.Store().Load(ctx, id).Await(ctx)
+	if errors.Is(err, store.ErrNotFound) {
+		var in *fleet.Inspection
+		if in, err = f.Inspect(ctx, id); err == nil {
+			if x = in.Execution; x == nil {
+				x = store.NewExecution(in.Definition.DefinitionID)
+			}
+		}
+	} else if errors.Is(err, store.ErrInvalidData) {
+		n.Unreadable = err
+		x, err = loadColumns(ctx, f.Store().Sync().Engine(), id)
+	}
+	if err != nil {
+		return n, err
+	}
+	n.DefinitionID, n.Version, n.Status = x.DefinitionID, x.Version, x.Status
+	return n, nil
+}
+
+// Allows reports whether the action applies. An unreadable execution can only be deleted.
+func (n Named) Allows(a fleet.Action) bool {
+	if n.Unreadable != nil {
+		return a == fleet.ActionDelete
+	}
+	return slices.Contains(a.Statuses(), n.Status)
+}
+
+// loadColumns reads what is stored outside the execution's JSON.
+func loadColumns(ctx context.Context, eng engine.Engine, id string) (*store.Execution, error) {
+	results, err := eng.Query(ctx, engine.Linearizable, []engine.Statement{{Name: "unreadable execution",
+		SQL: `SELECT definition_id AS definition_id,version AS version FROM executions WHERE id=?`, Args: []engine.Value{engine.Text(id)}}})
+	if err != nil {
+		return nil, err
+	}
+	if len(results) == 0 || results[0].Len() == 0 {
+		return nil, &store.NotFoundError{ID: id}
+	}
+	row, x := results[0].Fields(0, 2), &store.Execution{ID: id}
+	x.DefinitionID, _ = row[0].Bytes()
+	x.Version, _ = row[1].Int()
+	return x, nil
+}

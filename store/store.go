@@ -66,6 +66,8 @@ type options struct {
 	mustExist bool
 	log       *slog.Logger
 	onRequest func(Request)
+
+	updateAttempts int // see deprecated.go
 }
 
 func newOptions(opts []Option) (options, error) {
@@ -75,6 +77,7 @@ func newOptions(opts []Option) (options, error) {
 	return o, cmp.Or(
 		option.Default("WithTimeLimit", &o.timeLimit, 30*time.Second),
 		option.Default("WithTraceMax", &o.traceMax, 0),
+		option.Default("WithUpdateAttempts", &o.updateAttempts, 0),
 		o.limits.complete(),
 	)
 }

@@ -23,6 +23,9 @@ var ErrSkip = errors.New("skip this update")
 // Committed and no error. Other errors are as for [Store.Load] and
 // [Store.Commit].
 func (s *Store) Update(ctx context.Context, id string, fn func(*Commit) error) (Committed, error) {
+	if s.updateAttempts > 0 {
+		return Update(ctx, s, id, fn)
+	}
 	pause := retry.Pauses()
 	for began := time.Now(); ; {
 		e, err := s.Load(ctx, id)

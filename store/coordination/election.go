@@ -49,6 +49,11 @@ type ElectionOptions struct {
 	// ends only after the last has returned. A state that did not last while OnChange
 	// was busy may be left out.
 	OnChange func(Change)
+
+	// Retry is used if RetryInterval is zero.
+	//
+	// Deprecated: Set RetryInterval.
+	Retry time.Duration
 }
 
 // Change is what [ElectionOptions.OnChange] reports.
@@ -114,7 +119,7 @@ func (p *Provider) Election(name string, o ElectionOptions) (*Election, error) {
 	}
 	o.Lease = cmp.Or(o.Lease, 15*time.Second)
 	o.RenewDeadline = cmp.Or(o.RenewDeadline, o.Lease*2/3)
-	o.RetryInterval = cmp.Or(o.RetryInterval, o.RenewDeadline/5)
+	o.RetryInterval = cmp.Or(o.RetryInterval, o.Retry, o.RenewDeadline/5)
 	switch {
 	case o.RetryInterval <= 0:
 		return nil, invalid("ElectionOptions.RetryInterval", "is not positive")

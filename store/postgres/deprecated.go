@@ -1,0 +1,17 @@
+package postgres
+
+import "time"
+
+// The defaults of the options.
+//
+// Deprecated: Leave the option out, or pass zero.
+const (
+	DefaultMaxConns    = 16
+	DefaultMaxLifetime = 30 * time.Minute
+	DefaultRetryLimit  = 30 * time.Second
+)
+
+// WithRetryLimit is the former name of WithRetryTimeout.
+//
+// Deprecated: Use [WithRetryTimeout].
+func WithRetryLimit(d time.Duration) Option { return WithRetryTimeout(d) }

@@ -77,7 +77,7 @@ func (r *read[V, T]) deliver(value V, err error) { r.resolve(r.take(value), err,
 
 func (r *read[V, T]) fail(err error) {
 	if r.ctx.Err() != nil {
-		err = notApplied("read", retry.Ended(r.ctx))
+		err = notApplied("read", r.trouble.explain(retry.Ended(r.ctx)))
 	}
 	var zero T
 	r.resolve(zero, err, nil)

@@ -164,7 +164,7 @@ func (c *cluster) do(ctx context.Context, cl *call) (reply, *engine.Error) {
 	for {
 		n, f := c.route(ctx, cl)
 		if f != nil {
-			if last != nil && ctx.Err() != nil {
+			if last != nil && ctx.Err() != nil && !errors.Is(f.err, engine.ErrNoLeader) {
 				f = &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: gaveUp(ctx, last)}
 			}
 			return reply{}, f.toError(cl.op, cl.write)

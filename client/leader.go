@@ -235,7 +235,7 @@ func (c *cluster) discover() (any, error) {
 				return nil, nil
 			}
 			s.last[f.from] = f.why
-			c.setTrouble(f.why)
+			c.setTrouble(s.mostTelling(f.why))
 			if fatal := s.hopeless(); fatal != nil {
 				return fatal, nil
 			}
@@ -285,6 +285,17 @@ func (c *cluster) goAsk(n *node, ask question, answers chan<- finding, done <-ch
 		case <-c.base.Done():
 		}
 	}()
+}
+
+// mostTelling returns latest, unless another node's answer says more: a node that is down must not
+// hide that the others have no leader.
+func (s *search) mostTelling(latest *failure) *failure {
+	for _, f := range s.last {
+		if weight(f) > weight(latest) {
+			latest = f
+		}
+	}
+	return latest
 }
 
 // hopeless returns a permanent failure if all nodes have answered and none of them gives hope.

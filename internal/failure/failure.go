@@ -5,6 +5,7 @@ package failure
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
@@ -52,4 +53,15 @@ func WithEnd(ctx context.Context, errs ...error) error {
 		return err
 	}
 	return errors.Join(retry.Ended(ctx), err)
+}
+
+// WithTrouble adds to err why requests do not get through to the database, if eng knows. It is for
+// a caller that stops waiting before the engine has returned an error of its own.
+func WithTrouble(eng engine.Engine, err error) error {
+	if t, ok := eng.(engine.Troubled); ok {
+		if why := t.Trouble(); why != nil {
+			return fmt.Errorf("%w; %w", err, why)
+		}
+	}
+	return err
 }

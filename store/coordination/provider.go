@@ -56,10 +56,10 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 		return nil, fmt.Errorf("open the coordination provider: %w", err)
 	}
 	p := &Provider{options: o, eng: eng, traits: eng.Traits(), phase: rand.Int64N(int64(time.Hour)), quit: make(chan struct{})}
-	p.writes = newLane("exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	p.writes = newLane(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		return p.eng.Exec(ctx, stmts)
 	})
-	p.reads = newLane("query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	p.reads = newLane(eng, "query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		return p.eng.Query(ctx, engine.Linearizable, stmts)
 	})
 	p.ctx, p.abort = context.WithCancelCause(context.Background())

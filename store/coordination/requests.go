@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/batcher"
+	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -19,6 +20,7 @@ import (
 // for reads.
 type lane struct {
 	*batcher.Batcher[*operation]
+	eng   engine.Engine
 	op    string // "exec" or "query"
 	limit time.Duration
 	send  func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error)
@@ -49,8 +51,8 @@ func (o *operation) reply(results []engine.Result, err error) {
 // maxOperations bounds the operations of a request.
 const maxOperations = 512
 
-func newLane(op string, limit time.Duration, inFlight, maxBytes int, send func(context.Context, []engine.Statement) ([]engine.Result, error)) *lane {
-	l := &lane{op: op, limit: limit, send: send}
+func newLane(eng engine.Engine, op string, limit time.Duration, inFlight, maxBytes int, send func(context.Context, []engine.Statement) ([]engine.Result, error)) *lane {
+	l := &lane{eng: eng, op: op, limit: limit, send: send}
 	l.Batcher, _ = batcher.New(batcher.Config[*operation]{ // it refuses only negative bounds
 		MaxItems: maxOperations,
 		MaxBytes: max(maxBytes, 0),
@@ -79,7 +81,10 @@ func (l *lane) failure(outcome engine.Outcome, err error) error {
 	case errors.Is(err, batcher.ErrClosed):
 		err = ErrClosed
 	case errors.Is(err, batcher.ErrExpired):
-		return &engine.Error{Op: l.op, Outcome: outcome, Reason: engine.ErrUnavailable, Err: fmt.Errorf("no answer within %v: %w", l.limit, context.DeadlineExceeded)}
+		err = fmt.Errorf("no answer within %v: %w", l.limit, context.DeadlineExceeded)
+		return &engine.Error{Op: l.op, Outcome: outcome, Reason: engine.ErrUnavailable, Err: failure.WithTrouble(l.eng, err)}
+	default:
+		err = failure.WithTrouble(l.eng, err)
 	}
 	return &engine.Error{Op: l.op, Outcome: outcome, Err: err}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/option"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/turns"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -29,6 +30,7 @@ type Store struct {
 	owned      bool // Open opened eng
 	traits     engine.Traits
 	contention contention
+	updating   turns.Queues[string] // by execution
 	versions   versions
 	counters   counters
 	removals   removals

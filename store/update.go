@@ -4,9 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // ErrSkip, returned by the function given to [Store.Update], ends the update
@@ -19,6 +22,10 @@ var ErrSkip = errors.New("skip this update")
 // execution; fn changes it and adds what is to happen beside it. fn may be called
 // several times and must not keep anything from one call to the next.
 //
+// A store's updates of one execution take turns, so that they do not conflict with each
+// other. One whose fn runs for more than 250 ms lets the next one begin. One that is still
+// waiting at the time limit fails with [ErrUnavailable].
+//
 // Update returns fn's error as it is, except [ErrSkip]: then it returns a zero
 // Committed and no error. Other errors are as for [Store.Load] and
 // [Store.Commit].
@@ -27,27 +34,68 @@ func (s *Store) Update(ctx context.Context, id string, fn func(*Commit) error) (
 		return Update(ctx, s, id, fn)
 	}
 	pause := retry.Pauses()
-	for began := time.Now(); ; {
-		e, err := s.Load(ctx, id)
-		if err != nil {
-			return Committed{}, err
-		}
-		c := &Commit{Execution: e}
-		if err := fn(c); errors.Is(err, ErrSkip) {
-			return Committed{}, nil
-		} else if err != nil {
-			return Committed{}, err
-		}
-		done, err := s.Commit(ctx, c)
-		if err == nil || !errors.Is(err, ErrConflict) || errors.Is(err, ErrGone) {
+	deadline := time.Now().Add(s.timeLimit)
+	var conflict error
+	for {
+		done, lost, err := s.tryUpdate(ctx, deadline, id, fn)
+		if !lost {
+			if conflict != nil && errors.Is(err, errUpdateLate) {
+				err = fmt.Errorf("%w: %w", err, conflict)
+			}
 			return done, err
 		}
+		conflict = err
 		wait := pause.NextBackOff()
-		if time.Since(began)+wait > s.timeLimit {
-			return Committed{}, err
+		if wait > time.Until(deadline) {
+			return Committed{}, conflict
 		}
 		if !retry.Sleep(ctx, wait) {
-			return Committed{}, fmt.Errorf("update execution %q: %w: %w", id, retry.Ended(ctx), err)
+			return Committed{}, fmt.Errorf("update execution %q: %w: %w", id, retry.Ended(ctx), conflict)
 		}
 	}
+}
+
+// maxTurn is how long the function of an update may keep the next one waiting. It may be waiting
+// for that very update. Turns only save work: the version decides.
+const maxTurn = 250 * time.Millisecond
+
+var errUpdateLate = errors.New("the update did not get to the execution in time")
+
+// tryUpdate makes one attempt, which must have its turn and the execution by the deadline. It
+// reports whether it lost to another commit.
+func (s *Store) tryUpdate(ctx context.Context, deadline time.Time, id string, fn func(*Commit) error) (done Committed, lost bool, err error) {
+	limited, cancel := context.WithDeadlineCause(ctx, deadline, failure.ErrTimeout)
+	defer cancel()
+	late := func(err error) error {
+		fail := &engine.Error{Op: "update", Outcome: engine.NotApplied, Err: fmt.Errorf("%w: %w", errUpdateLate, err)}
+		if ctx.Err() == nil {
+			fail.Reason = ErrUnavailable
+		}
+		return fail
+	}
+	endTurn, err := s.updating.Enter(limited, id)
+	if err != nil {
+		return Committed{}, false, late(failure.WithTrouble(s.eng, err))
+	}
+	endTurn = sync.OnceFunc(endTurn)
+	defer endTurn()
+
+	e, err := s.Load(limited, id)
+	if err != nil {
+		if limited.Err() != nil {
+			err = late(failure.WithEnd(limited, err))
+		}
+		return Committed{}, false, err
+	}
+	c := &Commit{Execution: e}
+	slow := time.AfterFunc(maxTurn, endTurn)
+	err = fn(c)
+	slow.Stop()
+	if errors.Is(err, ErrSkip) {
+		return Committed{}, false, nil
+	} else if err != nil {
+		return Committed{}, false, err
+	}
+	done, err = s.Commit(ctx, c)
+	return done, errors.Is(err, ErrConflict) && !errors.Is(err, ErrGone), err
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/internal/migration"
 	"github.com/quorate/quorate/internal/option"
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/turns"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -25,7 +26,7 @@ type Store struct {
 	options
 
 	warned atomic.Int64 // when checkTime logged last, by the process's clock
-	queues queues
+	queues turns.Queues[Ref]
 	watch  watch
 	leases lazyProvider
 	stats  struct{ reruns, conflicts, unknown, recovered, polls atomic.Uint64 }
@@ -105,7 +106,7 @@ func (s *Store) Stats() Stats {
 		Unknown:   s.stats.unknown.Load(),
 		Recovered: s.stats.recovered.Load(),
 		Polls:     s.stats.polls.Load(),
-		Waiting:   s.queues.length(),
+		Waiting:   s.queues.Len(),
 	}
 }
 

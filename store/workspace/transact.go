@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -43,9 +44,9 @@ func (s *Store) Transact(ctx context.Context, ref Ref, fn func(ctx context.Conte
 	if err := s.Outside(ctx); err != nil {
 		return err
 	}
-	next, err := s.queues.enter(ctx, ref)
+	next, err := s.queues.Enter(ctx, ref)
 	if err != nil {
-		return &engine.Error{Op: "transact", Outcome: engine.NotApplied, Err: err}
+		return &engine.Error{Op: "transact", Outcome: engine.NotApplied, Err: failure.WithTrouble(s.eng, err)}
 	}
 	defer next()
 	if s.tr != nil {

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -238,17 +238,12 @@ func (s *Store) Waiting(ctx context.Context, executionID string, definitionIDs .
 		}
 		out = append(out, entries...)
 	}
-	slices.SortFunc(out, func(a, b InboxEntry) int {
-		switch {
-		case a.Parked != b.Parked:
-			if a.Parked {
-				return 1
-			}
-			return -1
-		case !a.At.Equal(b.At):
-			return a.At.Compare(b.At)
-		}
-		return cmp.Compare(a.Seq, b.Seq)
+	parked, waiting := out[:results[0].Len()], out[results[0].Len():]
+	inboxrow.Sort(waiting, clock.Now(s.eng), func(e *InboxEntry) inboxrow.Row {
+		return inboxrow.Columns{
+			Seq: e.Seq, Kind: e.Event.Kind, Created: e.Event.CreatedTime, At: e.At, RetryAt: e.RetryAt,
+			Attempts: e.Attempts, Crashes: e.Crashes, Delegated: e.Passed, Replayed: e.Replayed,
+		}.Row()
 	})
-	return out, nil
+	return slices.Concat(waiting, parked), nil
 }

@@ -182,6 +182,8 @@ type InboxEntry struct {
 	// Passed tells that the owner of its execution cannot handle it. Whatever slots a query
 	// asks for beside -1, it gets such events.
 	Passed bool
+	// Replayed tells that [Store.Replay] has sent it again.
+	Replayed bool `json:",omitempty"`
 	// Err is why the event cannot be read, an [*InvalidDataError]; Event is then empty.
 	Err error
 

@@ -119,7 +119,7 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 }
 
 const selectEntries = `SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,` +
-	`attempts AS attempts,crashes AS crashes,retry_at AS retry_at,error AS error FROM quorate_inbox`
+	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error FROM quorate_inbox`
 
 // entriesIn returns the rows of selectEntries.
 func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
@@ -127,7 +127,7 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 	if err != nil {
 		return nil, err
 	}
-	tried, err := columns(res, "attempts", "crashes", "retry_at", "error")
+	tried, err := columns(res, "attempts", "crashes", "retry_at", "error", "replayed")
 	if err != nil {
 		return nil, err
 	}
@@ -146,7 +146,7 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 		e.Attempts, e.Crashes = counterOf(row[tried[0]]), counterOf(row[tried[1]])
 		e.RetryAt = fromMillis(row[tried[2]])
 		e.Error, _ = row[tried[3]].Bytes()
-		e.Parked = parked
+		e.Parked, e.Replayed = parked, counterOf(row[tried[4]]) > 0
 		event, _ := row[sent[5]].Bytes()
 		e.fingerprint = fingerprint(event)
 		if e.Event, err = parseEvent(strings.Clone(event)); err != nil {
@@ -304,7 +304,7 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	}
 	parked := ` FROM quorate_inbox WHERE parked=1 AND seq IN (?` + strings.Repeat(",?", len(seqs)-1) + `)`
 	// They are due since long ago, so they go before all others of their executions.
-	const insert = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) SELECT definition_id,execution_id,slot,1,event`
+	const insert = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,event) SELECT definition_id,execution_id,slot,1,1,event`
 	stmts := []engine.Statement{
 		{Name: "replay", SQL: insert + parked + ` ORDER BY seq`, Args: args},
 		{Name: "replay", SQL: `DELETE` + parked, Args: args},

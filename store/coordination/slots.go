@@ -55,6 +55,8 @@ type Slot struct {
 	Number int
 	// Token is the fencing token: it grows each time the slot is taken.
 	Token int64
+	// Abandoned tells that the last holder did not release it: it died, or lost its lease.
+	Abandoned bool
 
 	held *Held
 }
@@ -142,7 +144,7 @@ func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Sl
 	for failing := false; ctx.Err() == nil; {
 		err := s.join(ctx, &member)
 		if err == nil {
-			err = s.balance(ctx, member, func(i int) { tasks.Go(func() { s.hold(ctx, i, work) }) })
+			err = s.balance(ctx, member, func(i int, abandoned bool) { tasks.Go(func() { s.hold(ctx, i, abandoned, work) }) })
 		}
 		if errors.Is(err, ErrClosed) {
 			stop(err)
@@ -170,7 +172,7 @@ func (s *Slots) join(ctx context.Context, member **ReadHeld) error {
 }
 
 // balance gives back what is above this process's share, and takes free slots up to it.
-func (s *Slots) balance(ctx context.Context, member *ReadHeld, take func(i int)) error {
+func (s *Slots) balance(ctx context.Context, member *ReadHeld, take func(i int, abandoned bool)) error {
 	rows, slots, err := s.look(ctx)
 	if err != nil {
 		return &Error{"look at slots", s.name[1:], err}
@@ -199,7 +201,7 @@ func (s *Slots) balance(ctx context.Context, member *ReadHeld, take func(i int))
 		if len(working) < share && (free || dead(row.token)) {
 			s.mine[i] = func(error) {}
 			working = append(working, i)
-			take(i)
+			take(i, row.token != "")
 		}
 	}
 	return nil
@@ -248,7 +250,7 @@ func (s *Slots) look(ctx context.Context) (*rwRows, map[string]lockRow, error) {
 }
 
 // hold takes a slot, works while it has it, and gives it back.
-func (s *Slots) hold(ctx context.Context, i int, work func(context.Context, *Slot)) {
+func (s *Slots) hold(ctx context.Context, i int, abandoned bool, work func(context.Context, *Slot)) {
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
@@ -269,7 +271,7 @@ func (s *Slots) hold(ctx context.Context, i int, work func(context.Context, *Slo
 	}
 	s.mu.Unlock()
 	if wanted && ctx.Err() == nil {
-		work(ctx, &Slot{Number: i, Token: held.Token(), held: held})
+		work(ctx, &Slot{Number: i, Token: held.Token(), Abandoned: abandoned, held: held})
 	}
 }
 

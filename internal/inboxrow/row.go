@@ -1,0 +1,86 @@
+// Package inboxrow says what a row of the inbox means, and in which order the rows of one
+// execution are handled. The scheduler, the store's listings and fleettest all take the order from here.
+package inboxrow
+
+import "time"
+
+// Kinds of the events with which the fleet controls an execution.
+const (
+	// WakeKind tells an owner that somebody changed the execution or its events.
+	WakeKind = "fleet:wake"
+	// CancelKind asks the execution to end.
+	CancelKind = "fleet:cancel"
+)
+
+// The stored format reserves the two earliest due times.
+var (
+	// UrgentAt is the due time of rows that have priority.
+	UrgentAt = time.UnixMilli(1).UTC()
+	// DelegatedAt is the due time of rows that any process may handle. A query up to this time
+	// leaves out all delayed events.
+	DelegatedAt = time.UnixMilli(2).UTC()
+)
+
+// Class is a row's place in the order. An earlier class goes first, except that Delayed and Plain
+// rows are interleaved: see [Queue.All].
+type Class uint8
+
+// The classes.
+const (
+	Wake    Class = iota // runs no handler
+	Cancel               // a request to cancel that was not tried yet
+	Urgent               // a replayed event, or a request to cancel that was tried
+	Started              // tried or delegated, so no ordinary event may come before its next attempt
+	Delayed              // a timer, or sent for later
+	Plain
+)
+
+// Columns is what decides the meaning of a row.
+type Columns struct {
+	Seq                  int64
+	Kind                 string
+	Created, At, RetryAt time.Time
+	Attempts, Crashes    int
+	Delegated, Replayed  bool
+}
+
+// Row is what the order needs of a row. Times are microseconds since 1970.
+type Row struct {
+	Seq int64
+	// Since is when the event arrived or fell due, whichever is later.
+	Since int64
+	// NotBefore is its due time or the end of its backoff.
+	NotBefore int64
+	Class     Class
+}
+
+// Row interprets the columns.
+func (c Columns) Row() Row {
+	r := Row{Seq: c.Seq, Since: max(c.Created.UnixMicro(), c.At.UnixMicro()), NotBefore: max(c.At.UnixMicro(), c.RetryAt.UnixMicro())}
+	started := c.Attempts > 0 || c.Crashes > 0 || c.Delegated || !c.RetryAt.IsZero()
+	urgent := c.At.Equal(UrgentAt) || c.Delegated && (c.Replayed || c.Kind == CancelKind)
+	switch {
+	case urgent && c.Kind == WakeKind:
+		r.Class = Wake
+	case urgent && c.Kind == CancelKind && !started:
+		r.Class = Cancel
+	case urgent:
+		r.Class = Urgent
+	case started:
+		r.Class = Started
+	case c.At.IsZero():
+		r.Class = Plain
+	default:
+		r.Class = Delayed
+	}
+	return r
+}
+
+// Due reports whether the row may be handled now.
+func (r Row) Due(now time.Time) bool { return r.NotBefore <= now.UnixMicro() }
+
+// Discarded is the data of a wake event that only tells which events are gone. A wake event without it
+// also ends the backoff of the execution's events.
+type Discarded struct {
+	Seqs []int64 `json:"discarded"`
+}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -378,7 +379,11 @@ func (a *applying) judge(batch []*Write, refusal error) {
 			ids = append(ids, w.rows.ID)
 		}
 	}
-	rows, err := a.s.look(a.ctx, ids)
+	ctx := a.ctx
+	if slices.ContainsFunc(batch, func(w *Write) bool { return w.rows.Uncertain }) {
+		ctx = replicated.Require(ctx) // an earlier send may have reached the primary alone
+	}
+	rows, err := a.s.look(ctx, ids)
 	var again []*Write
 	for _, w := range batch {
 		if !w.IsCommit() {

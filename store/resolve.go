@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -92,7 +93,8 @@ func (r Resolution) String() string {
 }
 
 // Resolve reports what became of a commit that ended with an [*UnknownError],
-// whose Ref it takes. It blocks for one linearizable read. Errors:
+// whose Ref it takes. It blocks for one linearizable read, and on PostgreSQL until the
+// synchronous standby has what was read. Errors:
 // [ErrInvalid], [ErrRolledBack], [ErrUnavailable], [ErrClosed], the context's.
 func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) {
 	if err := s.limits.name("CommitRef.ID", ref.ID); err != nil {
@@ -101,7 +103,7 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (Resolution, error) 
 	if len(ref.Token) != 32 || ref.Base < 0 {
 		return ResolutionUnclear, &InvalidError{Field: "CommitRef", Reason: "is not one that a commit had"}
 	}
-	rows, err := s.look(ctx, []string{ref.ID})
+	rows, err := s.look(replicated.Require(ctx), []string{ref.ID})
 	if err != nil {
 		return ResolutionUnclear, fmt.Errorf("resolve execution %q: %w", ref.ID, err)
 	}

@@ -16,6 +16,8 @@ type Notifier interface {
 
 	// Listen calls wake for each notification of a channel, several at once perhaps
 	// only once, and once when it begins to listen. wake must not block. Listen
-	// blocks until ctx ends or listening fails, and returns why.
+	// blocks until ctx ends or listening fails, and returns why. Where notifications
+	// cannot work, as behind a pooler, the error matches [errors.ErrUnsupported], and
+	// trying again is of no use.
 	Listen(ctx context.Context, channel string, wake func()) error
 }

@@ -27,13 +27,14 @@ const maxHandshake = 1 << 20
 
 // server is how to connect to one host.
 type server struct {
-	cfg     *pgconn.Config
-	scrub   *scrub.Scrubber
-	ownLock bool // the connection string sets lock_timeout, which then holds for all calls
+	cfg   *pgconn.Config
+	scrub *scrub.Scrubber
+	// Behind a pooler, the parameters of cfg are divided between the login and each transaction.
+	login, local map[string]string
 }
 
-// configure turns a connection string into its hosts, in order. No error contains the
-// string, since it may hold a password.
+// configure turns a connection string into its hosts, in order, and adds its trusted owners
+// to o. No error contains the string, since it may hold a password.
 func configure(target string, o *options) ([]*server, error) {
 	cfg, err := parseConfig(target)
 	if err != nil {
@@ -67,7 +68,13 @@ func configure(target string, o *options) ([]*server, error) {
 	if cfg.RuntimeParams["application_name"] == "" {
 		cfg.RuntimeParams["application_name"] = "quorate"
 	}
-	ownLock := cfg.RuntimeParams["lock_timeout"] != "" || strings.Contains(cfg.RuntimeParams["options"], "lock_timeout")
+	for role := range strings.SplitSeq(cfg.RuntimeParams["trusted_owners"], ",") {
+		if role = strings.TrimSpace(role); role != "" {
+			o.trustedOwners = append(o.trustedOwners, role)
+		}
+	}
+	delete(cfg.RuntimeParams, "trusted_owners")
+	login, local := splitSettings(cfg.RuntimeParams)
 	var secrets *scrub.Scrubber
 	if cfg.Password != "" {
 		secrets = scrub.New(cfg.Password, cfg.User+":"+cfg.Password)
@@ -80,7 +87,7 @@ func configure(target string, o *options) ([]*server, error) {
 		if o.tls != nil {
 			one.TLSConfig = tlsFor(h.Host, o.tls)
 		}
-		servers[i] = &server{cfg: &one, scrub: secrets, ownLock: ownLock}
+		servers[i] = &server{cfg: &one, scrub: secrets, login: login, local: local}
 	}
 	return servers, nil
 }
@@ -90,10 +97,12 @@ func configure(target string, o *options) ([]*server, error) {
 func (s *server) forSession(pooled bool) *pgconn.Config {
 	cfg := s.cfg.Copy()
 	if pooled {
+		cfg.RuntimeParams = s.login
 		return cfg
 	}
-	cfg.RuntimeParams["options"] = strings.TrimSpace(planner + " " + cfg.RuntimeParams["options"])
-	if !s.ownLock {
+	cfg.RuntimeParams["options"] = strings.TrimSpace(planner + " -c quorate.session=on " + cfg.RuntimeParams["options"])
+	cfg.RuntimeParams["client_min_messages"] = "warning" // see conn.notice
+	if s.local["lock_timeout"] == "" {
 		cfg.RuntimeParams["lock_timeout"] = lockTimeout()
 	}
 	return cfg

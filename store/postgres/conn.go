@@ -25,16 +25,18 @@ const (
 // conn is a connection with the statements that are prepared on it. It belongs to one
 // call at a time; only interrupt may be called from elsewhere.
 type conn struct {
-	pg         *pgconn.PgConn
-	in         *meter
-	maxAnswer  int64
-	scrub      *scrub.Scrubber
-	born       time.Time
-	statements statements
-	args       arguments
-	lost       engine.Outcome // what has become of the statements if the call ends now
-	retired    bool           // not to be used again
-	panicked   bool           // the driver's state is not to be trusted
+	pg          *pgconn.PgConn
+	server      *server
+	in          *meter
+	maxAnswer   int64
+	scrub       *scrub.Scrubber
+	born        time.Time
+	statements  statements
+	args        arguments
+	lost        engine.Outcome // what has become of the statements if the call ends now
+	retired     bool           // not to be used again
+	panicked    bool           // the driver's state is not to be trusted
+	unconfirmed bool           // the last commit did not wait for the synchronous standby
 
 	mu          sync.Mutex
 	inUse       bool

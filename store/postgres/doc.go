@@ -13,7 +13,8 @@
 //
 // [Engine.Exec] sends all statements at once, and the server ends the transaction
 // when it reads the end of the message. So a transaction takes one round trip, and its
-// outcome is certain except in one case: the connection broke after the message left.
+// outcome is certain unless the connection broke after the message left, or a synchronous
+// standby did not confirm the commit.
 // Statements are prepared when a connection first sees them, with the types of their
 // arguments. A statement carries 64 rows at most: with one, each row costs the server a
 // statement's overhead, and more than 64 gain nothing.
@@ -72,8 +73,8 @@
 // # Poolers
 //
 // No lock, setting or other state outlives a transaction, so a pooler in transaction
-// mode, such as PgBouncer, is no obstacle. It is recognised because it refuses the
-// settings above, and statements are then sent unprepared; use
-// [WithUnpreparedStatements] for one that does not refuse them. Set a search_path for the
-// role then, not in the URL.
+// mode, such as PgBouncer, is no obstacle. It is recognised because it refuses or ignores
+// the settings above; use [WithUnpreparedStatements] for one that passes them on. Statements
+// are then sent unprepared, and each transaction sets the connection string's search_path and
+// timeouts for itself. See docs/postgres.md, also for standbys and roles.
 package postgres

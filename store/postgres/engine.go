@@ -39,7 +39,8 @@ const maxParams = 32766
 // postgres://user:password@host:port/database?sslmode=verify-full, or a list of
 // key=value, with the keys that PostgreSQL's own programs know; what it leaves out is
 // taken from the environment, as they do. Of several hosts the primary is used;
-// target_session_attrs has no effect.
+// target_session_attrs has no effect. The key trusted_owners takes the roles of
+// [WithTrustedOwners], separated by commas.
 //
 // Without an sslmode, connections to other machines use TLS and verify the certificate,
 // and those within this machine use none. There is no fallback from one to the other.
@@ -99,12 +100,29 @@ func (e *Engine) Close() error {
 	return nil
 }
 
-// Ping reports whether Exec would work now. It tries once. Errors as for [Open].
+// pingTimeout ends a Ping that waits for a synchronous standby which is gone.
+const pingTimeout = 10 * time.Second
+
+// Ping reports whether Exec would work now. It tries once, for 10 seconds at most. Errors as
+// for [Open]; [engine.ErrReadOnly] also for a primary that refuses writes, and
+// [engine.ErrUnavailable] also if its synchronous standby does not answer.
 func (e *Engine) Ping(ctx context.Context) error {
-	return e.do(ctx, "ping", 0, func(c *conn) *failure {
-		_, f := c.run(&job{stmts: []engine.Statement{{SQL: "SELECT 1"}}, texts: []*text{e.texts.get("SELECT 1")}, lost: engine.NotApplied, unprepared: e.unprepared.Load()})
+	limited, cancel := context.WithTimeout(ctx, pingTimeout)
+	defer cancel()
+	err := e.do(limited, "ping", 0, func(c *conn) *failure {
+		readOnly, f := e.runConfirmed(c, []engine.Statement{{SQL: "SELECT 1 WHERE current_setting('transaction_read_only')='on'"}})
+		if f == nil && readOnly[0].Len() > 0 {
+			return &failure{outcome: engine.NotApplied, reason: engine.ErrReadOnly, again: moved}
+		}
 		return f
 	})
+	if failed, ok := errors.AsType[*engine.Error](err); ok {
+		failed.Outcome = engine.NotApplied // there was nothing to apply
+		if limited.Err() != nil && ctx.Err() == nil {
+			failed.Reason = engine.ErrUnavailable
+		}
+	}
+	return err
 }
 
 // foundPooler turns prepared statements off for good.
@@ -251,6 +269,9 @@ func (e *Engine) explain(ctx context.Context, c *conn, f *failure) *failure {
 	}
 	if f.code == "0A000" || f.again == moved {
 		c.retired = true
+	}
+	if f.again == moved {
+		e.pool.passOver(c.server)
 	}
 	switch {
 	case !c.wasInterrupted():

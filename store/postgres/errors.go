@@ -141,6 +141,9 @@ func unreachable(ctx context.Context, s *scrub.Scrubber, err error) *failure {
 		if class := pg.Code[:min(2, len(pg.Code))]; class == "28" {
 			f.reason, f.again = engine.ErrUnauthorized, never
 		}
+		if final, reason := poolerRefusal(pg); final {
+			f.reason, f.again = reason, never
+		}
 	case errors.Is(err, fs.ErrPermission):
 		f.again = never
 	case strings.Contains(err.Error(), "SASL") || strings.Contains(err.Error(), "SCRAM") || strings.Contains(err.Error(), "authentication"):

@@ -3,8 +3,10 @@ package postgres
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -22,6 +24,10 @@ const rowsPerStatement = 64
 // breaks after they were sent, or the answer is too large, the error is
 // [engine.ErrOutcomeUnknown]; every other one is [engine.ErrNotApplied].
 //
+// Where there is a synchronous standby, success means that it has all that stmts wrote or
+// read; if it has not confirmed that, the outcome is unknown too. Statements that change no
+// row take up to two more round trips for this.
+//
 // Errors: [*engine.StatementError] for a refused statement; [engine.ErrLocked] if one
 // waited more than 200 ms for another transaction; [engine.ErrInterrupted] if the
 // server's statement_timeout ended one; [engine.ErrFull]; [engine.ErrReadOnly];
@@ -37,37 +43,15 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	}
 	var results []engine.Result
 	err := e.do(ctx, "exec", patient, func(c *conn) (f *failure) {
-		list := stmts
-		if e.unprepared.Load() {
-			list = append(e.lockLimit(lockTimeout()), stmts...) // a pooler takes no settings for the session
+		if results, f = e.runConfirmed(c, stmts); f != nil && errors.Is(f.reason, engine.ErrLocked) {
+			f.again = never
 		}
-		first := len(list) - len(stmts)
-		j, f := e.newJob(list, engine.Unknown)
-		if f == nil {
-			results, f = c.run(j)
-		}
-		if f != nil {
-			if errors.Is(f.reason, engine.ErrLocked) {
-				f.again = never
-			}
-			return shifted(f, first, len(stmts))
-		}
-		results = results[first:]
-		return nil
+		return f
 	})
 	if err != nil {
 		return nil, err
 	}
 	return results, nil
-}
-
-// lockLimit sets how many milliseconds the transaction waits for a lock; 0 is without
-// limit. It is no statement where the connection string has set that.
-func (e *Engine) lockLimit(ms string) []engine.Statement {
-	if e.pool.servers[0].ownLock {
-		return nil
-	}
-	return []engine.Statement{{SQL: "SELECT set_config('lock_timeout',?,true)", Args: []engine.Value{engine.Text(ms)}}}
 }
 
 // forbid refuses statements that begin or end transactions: each call is one.
@@ -112,32 +96,32 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 	}
 	// A lone SELECT is its own snapshot. Anything else runs in a read-only transaction.
 	single := len(stmts) == 1 && e.texts.get(stmts[0].SQL).reads
-	list := stmts
-	if !single {
-		list = make([]engine.Statement, 0, len(stmts)+2)
-		list = append(append(append(list, begin), stmts...), end)
-	}
+	confirm := replicated.Required(ctx)
 	var results []engine.Result
 	err := e.do(ctx, "query", patient, func(c *conn) *failure {
-		j, f := e.newJob(list, engine.NotApplied)
-		if f == nil {
-			results, f = c.run(j)
+		setup, list := e.readSettings(), stmts
+		if !single {
+			setup, list = slices.Insert(setup, 0, begin), append(slices.Clip(stmts), end)
 		}
+		if confirm {
+			setup = append(setup, hasStandby)
+		}
+		all, f := e.runAfter(c, setup, list, engine.NotApplied)
 		if !single {
 			c.leave()
-			if f = shifted(f, 1, len(stmts)); f != nil && f.code == "25006" {
+			if f = shifted(f, 0, len(stmts)); f != nil && f.code == "25006" {
 				f.reason, f.again, f.err = nil, never, &engine.StatementError{Message: "a query cannot write"}
 			}
 		}
+		if f == nil && confirm {
+			f = e.awaitStandby(c, all[len(setup)-1], engine.NotApplied)
+		}
+		if f == nil {
+			results = all[len(setup):][:len(stmts)]
+		}
 		return f
 	})
-	if err != nil {
-		return nil, err
-	}
-	if !single {
-		results = results[1 : len(results)-1]
-	}
-	return results, nil
+	return results, err
 }
 
 // leave ends a transaction that a failure has left open.
@@ -159,8 +143,10 @@ func (c *conn) leave() {
 // shifted counts the refused statement without the engine's own around the
 // caller's.
 func shifted(f *failure, before, count int) *failure {
-	var st *engine.StatementError
-	if f != nil && errors.As(f.err, &st) {
+	if f == nil {
+		return nil
+	}
+	if st, ok := errors.AsType[*engine.StatementError](f.err); ok {
 		st.Index = min(max(st.Index-before, 0), count-1)
 	}
 	return f
@@ -179,7 +165,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
 		return e.usable(ctx, "define")
 	}
-	stmts := append(e.lockLimit("0"), lockSchema)
+	stmts := append(e.writeSettings("0"), lockSchema)
 	first := len(stmts)
 	for i, sql := range ddl {
 		if strings.TrimSpace(sql) == "" {

@@ -52,6 +52,7 @@ func TestWhatOthersPlantedInTheSchemaIsRefused(t *testing.T) {
 			if err := e.Define(t.Context(), []string{"CREATE TABLE IF NOT EXISTS quorate_x(a TEXT)"}); !errors.Is(err, ErrForeignOwner) {
 				t.Errorf("Define: got %v", err)
 			}
+			open(t, target+"&trusted_owners=nobody,"+role)
 			trusting, err := Open(t.Context(), target, WithTrustedOwners("nobody", role))
 			if err != nil {
 				t.Errorf("trusted by name: %v", err)

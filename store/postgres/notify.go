@@ -21,7 +21,8 @@ func (e *Engine) Notification(channel string) engine.Statement {
 // Listen calls wake when it begins to listen to a channel and for each notification. It
 // blocks until ctx ends, the engine closes, or the connection breaks, and returns why. It
 // uses a connection of its own, which does not count for [WithMaxConns]. Transaction-mode
-// poolers drop notifications, so Listen fails at once behind one.
+// poolers drop notifications, so Listen fails at once with [errors.ErrUnsupported] behind one,
+// and with [WithUnpreparedStatements].
 //
 // Errors are [engine.ErrNotApplied]: as for [Open], [engine.ErrClosed], the context's.
 func (e *Engine) Listen(ctx context.Context, channel string, wake func()) error {
@@ -42,13 +43,16 @@ func (e *Engine) Listen(ctx context.Context, channel string, wake func()) error 
 
 // listen listens on one connection, until that has said a lot, of which the driver may keep some.
 func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) error {
+	if e.unprepared.Load() {
+		return (&failure{outcome: engine.NotApplied, err: fmt.Errorf("%w: a pooler does not deliver notifications", errors.ErrUnsupported)}).toError(op)
+	}
 	c, f := e.pool.connect(ctx)
 	if f != nil {
 		return f.toError(op)
 	}
 	defer c.close()
 	if e.unprepared.Load() {
-		return (&failure{outcome: engine.NotApplied, err: errors.New("a pooler passes no notifications on")}).toError(op)
+		return nil // this login has found a pooler, which the next round reports
 	}
 	listening, cancel := context.WithCancel(ctx)
 	defer cancel()

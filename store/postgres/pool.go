@@ -148,7 +148,18 @@ func (p *pool) dial(ctx context.Context, s *server) (*conn, error) {
 		p.e.foundPooler("it refuses settings at the start of a session")
 		return s.connect(ctx, true, p.e.opts, p.discard)
 	}
+	if errors.Is(err, errSettingsIgnored) {
+		p.e.foundPooler("it ignores settings at the start of a session")
+		return s.connect(ctx, true, p.e.opts, p.discard)
+	}
 	return c, err
+}
+
+// passOver makes new connections try the other servers before one that refuses writes.
+func (p *pool) passOver(s *server) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.first = (slices.Index(p.servers, s) + 1) % len(p.servers)
 }
 
 // put gives a connection back, to the next call that waits for one.

@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -61,6 +63,19 @@ func unfit(index int, err error) *failure {
 	return &failure{outcome: engine.NotApplied, err: &engine.StatementError{Index: index, Message: err.Error()}}
 }
 
+// runAfter runs stmts behind the engine's own setup, and returns the results of both.
+func (e *Engine) runAfter(c *conn, setup, stmts []engine.Statement, lost engine.Outcome) (results []engine.Result, f *failure) {
+	list := stmts
+	if len(setup) > 0 {
+		list = slices.Concat(setup, stmts)
+	}
+	j, f := e.newJob(list, lost)
+	if f == nil {
+		results, f = c.run(j)
+	}
+	return results, shifted(f, len(setup), len(stmts))
+}
+
 // safely runs body, and survives a panic in it.
 func (c *conn) safely(body func(*conn) *failure) (f *failure) {
 	c.lost = engine.NotApplied
@@ -91,7 +106,7 @@ func (c *conn) run(j *job) ([]engine.Result, *failure) {
 	// The last message ends the transaction. If it could not be written in full
 	// there is nothing to end: the server undoes what it has done. A COMMIT stands
 	// before it, and may have arrived.
-	c.lost = j.lost
+	c.lost, c.unconfirmed = j.lost, false
 	if err := p.Sync(); err != nil {
 		_ = p.Close()
 		if j.commits {
@@ -102,6 +117,9 @@ func (c *conn) run(j *job) ([]engine.Result, *failure) {
 	results, f := c.receive(p, j, plans)
 	if err := p.Close(); err != nil && f == nil {
 		f = c.broken(j.lost, err)
+	}
+	if f == nil && c.unconfirmed {
+		f = &failure{outcome: j.lost, reason: engine.ErrUnavailable, err: errUnconfirmed}
 	}
 	if f != nil {
 		return nil, f
@@ -195,21 +213,23 @@ func (c *conn) take(rows *pgconn.ResultReader, columns []string, res *engine.Res
 //
 // The server ends the transaction after the last of them. So an error of a
 // statement, and one of the end itself, say that it was undone; but a session
-// that is ended by force after the last one may have done its work.
+// that is ended by force after the last one may have done its work. A pooler that has
+// lost the server sends an error of its own in place of any answer, which says nothing
+// about the transaction.
 func (c *conn) failed(index, last int, lost engine.Outcome, err error) *failure {
 	var pg *pgconn.PgError
 	if !errors.As(err, &pg) {
 		return c.broken(lost, err)
 	}
 	f := refused(c.scrub, index, pg)
-	if pg.Severity == "FATAL" || pg.SeverityUnlocalized == "FATAL" || pg.Severity == "PANIC" || pg.SeverityUnlocalized == "PANIC" {
-		c.retired = true
-		f = c.broken(engine.NotApplied, f.err)
-		if index >= last {
-			f.outcome, f.again = lost, never
-		}
+	severity := cmp.Or(pg.SeverityUnlocalized, pg.Severity)
+	switch {
+	case severity != "FATAL" && severity != "PANIC" && !strings.HasPrefix(pg.Code, "08"):
+		return f
+	case pg.Code == "57P01" && index < last: // the server itself was told to end the session
+		return c.broken(engine.NotApplied, f.err)
 	}
-	return f
+	return c.broken(lost, errors.New(c.scrub.Text(message(pg))))
 }
 
 // broken builds the failure of a connection that is of no more use.

@@ -23,7 +23,7 @@ const minVersion = 14
 func (s *server) connect(ctx context.Context, pooled bool, o *options, discard func(*conn)) (_ *conn, err error) {
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.ConnectTimeout)
 	defer cancel()
-	c := &conn{maxAnswer: o.maxResponse, scrub: s.scrub, born: time.Now(), statements: newStatements()}
+	c := &conn{server: s, maxAnswer: o.maxResponse, scrub: s.scrub, born: time.Now(), statements: newStatements()}
 	defer func() {
 		if err != nil && c.in != nil {
 			_ = c.in.Close()
@@ -31,6 +31,7 @@ func (s *server) connect(ctx context.Context, pooled bool, o *options, discard f
 	}()
 	defer c.recover(func(e error) { err = e })
 	cfg := s.forSession(pooled)
+	cfg.OnNotice = c.notice
 	dial, ready := cfg.DialFunc, false
 	cfg.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
 		if c.pg == nil {
@@ -60,7 +61,7 @@ func (s *server) connect(ctx context.Context, pooled bool, o *options, discard f
 		return nil, err
 	}
 	c.pg.Frontend().SetMaxBodyLen(int(min(o.maxResponse, 1<<30)))
-	if err := s.check(ctx, c, o); err != nil {
+	if err := s.check(ctx, c, pooled, o); err != nil {
 		discard(c)
 		return nil, err
 	}
@@ -69,7 +70,7 @@ func (s *server) connect(ctx context.Context, pooled bool, o *options, discard f
 }
 
 // check refuses servers that cannot be used.
-func (s *server) check(ctx context.Context, c *conn, o *options) error {
+func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) error {
 	if v := c.pg.ParameterStatus("server_version"); v != "" {
 		if n := leadingNumber(v); n > 0 && n < minVersion {
 			return unsuitable("version %s is older than %d", s.scrub.Text(v), minVersion)
@@ -85,7 +86,11 @@ func (s *server) check(ctx context.Context, c *conn, o *options) error {
 		return errStandby
 	}
 	stop := context.AfterFunc(ctx, func() { _ = c.in.SetDeadline(time.Now()) })
-	j := &job{stmts: o.inspection(), lost: engine.NotApplied, unprepared: true}
+	var setup []engine.Statement
+	if pooled {
+		setup = setLocal(s.local)
+	}
+	j := &job{stmts: append(setup, o.inspection()...), lost: engine.NotApplied, unprepared: true}
 	for _, st := range j.stmts {
 		j.texts = append(j.texts, parse(st.SQL))
 	}
@@ -95,21 +100,27 @@ func (s *server) check(ctx context.Context, c *conn, o *options) error {
 		return ctx.Err()
 	case f != nil:
 		return f
-	case results[0].Len() != 1:
+	case results[len(setup)].Len() != 1:
 		return unexpected("no single row from the first question")
-	case results[0].Row(0)[0] == engine.Int(1):
+	}
+	switch session := results[len(setup)].Row(0)[0]; {
+	case session == engine.Text("standby"):
 		return errStandby
+	case session == engine.Text("shared") && !pooled:
+		return errSettingsIgnored
 	}
 	return c.judge(results)
 }
 
-// inspection finds out whether the server is a standby, and whether the schemas hold
-// what others have planted. It looks at them with a search_path of its own, or what is
+// inspection finds out whether the server is a standby, whether the session lacks the settings
+// of the login, and whether the schemas hold what others have planted.
+// It looks at them with a search_path of its own, or what is
 // planted there could run instead; so it comes last in its transaction. The time limit of
 // the application's statements is not for this one.
 func (o *options) inspection() []engine.Statement {
 	return []engine.Statement{
-		{SQL: "SELECT pg_catalog.pg_is_in_recovery()::pg_catalog.int4,pg_catalog.set_config('quorate.path',pg_catalog.current_schemas(false)::pg_catalog.text,true)"},
+		{SQL: "SELECT CASE WHEN pg_catalog.pg_is_in_recovery() THEN 'standby' WHEN pg_catalog.current_setting('quorate.session',true) IS NULL THEN 'shared' ELSE 'own' END," +
+			"pg_catalog.set_config('quorate.path',pg_catalog.current_schemas(false)::pg_catalog.text,true)"},
 		{SQL: "SELECT pg_catalog.set_config('search_path','pg_catalog',true),pg_catalog.set_config('statement_timeout','0',true)"},
 		{SQL: sqlForeign, Args: []engine.Value{engine.Text(strings.Join(o.trustedOwners, "\n"))}},
 	}
@@ -122,7 +133,7 @@ func (c *conn) judge(results []engine.Result) error {
 		return nil
 	}
 	what, _ := found.Row(0)[0].Text()
-	return fmt.Errorf("%w: %s: drop it, change its owner, or name the role in WithTrustedOwners", ErrForeignOwner, c.scrub.Text(what))
+	return fmt.Errorf("%w: %s: drop it, change its owner, or trust the role with trusted_owners=ROLE in the connection string or with WithTrustedOwners", ErrForeignOwner, c.scrub.Text(what))
 }
 
 // ErrForeignOwner: a table or function that the engine would use belongs to a role that
@@ -137,14 +148,20 @@ var ErrForeignOwner = errors.New("an object in the schema belongs to a role that
 // Where others may create objects, a function whose arguments fit better is taken for
 // one of PostgreSQL's own, and a table or an index that was there first for one of ours. Where
 // others may create schemas, one with the connection's own name comes before all others.
+//
+// Further down the path, the application may have a table with a name such as outbox. It is out of
+// reach if the first schema has one too, or if it has none of the columns by which the store knows its own.
 const sqlForeign = `WITH trusted AS MATERIALIZED (SELECT r.oid FROM pg_roles r WHERE r.rolsuper OR r.rolname=current_user OR r.rolname=ANY(string_to_array(?,E'\n'))` +
 	` OR r.oid=(SELECT d.datdba FROM pg_database d WHERE d.datname=current_database())` +
 	// A superuser is a member of everything.
 	` OR (SELECT NOT me.rolsuper FROM pg_roles me WHERE me.rolname=current_user) AND pg_has_role(r.oid,'MEMBER')),` +
 	` path AS MATERIALIZED (SELECT n.oid,n.nspname,n.nspowner FROM pg_namespace n WHERE n.nspname=ANY(current_setting('quorate.path')::name[])),` +
+	` home AS (SELECT oid FROM path WHERE nspname=(current_setting('quorate.path')::name[])[1]),` +
 	` object(kind,name,owner,schema) AS (` +
 	`SELECT CASE WHEN c.relkind IN ('i','I') THEN 'index' ELSE 'table' END,c.relname,c.relowner,c.relnamespace FROM pg_class c WHERE c.relnamespace IN (SELECT oid FROM path)` +
-	` AND (c.relname LIKE 'quorate\_%' OR c.relname IN ('executions','outbox','processed_events','timers','spawns','trace'))` +
+	` AND (c.relname LIKE 'quorate\_%' OR c.relname IN ('executions','outbox','processed_events','timers','spawns','trace')` +
+	` AND (c.relnamespace=(SELECT oid FROM home) OR NOT EXISTS(SELECT 1 FROM pg_class h WHERE h.relname=c.relname AND h.relnamespace=(SELECT oid FROM home))` +
+	` AND EXISTS(SELECT 1 FROM pg_attribute a WHERE a.attrelid=c.oid AND a.attname IN ('definition_id','execution_id','target_id','child_id'))))` +
 	` UNION ALL SELECT 'schema',nspname,nspowner,oid FROM path WHERE nspname=current_user` +
 	` UNION ALL SELECT 'function',p.proname,p.proowner,p.pronamespace FROM pg_proc p WHERE p.pronamespace IN (SELECT oid FROM path)` +
 	` AND (p.proname LIKE 'quorate\_%' OR EXISTS(SELECT 1 FROM pg_proc b WHERE b.proname=p.proname AND b.pronamespace='pg_catalog'::regnamespace))` +

@@ -17,7 +17,7 @@ type tx struct {
 	c  *conn      // nil when it is over
 }
 
-var beginTx = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE"}
+var beginTx = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED"}
 
 // Begin starts a transaction at READ COMMITTED: each statement sees what was committed
 // before it, and the rows that it writes or locks stay locked until the end. It waits for
@@ -30,7 +30,7 @@ var beginTx = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED READ W
 func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	t := &tx{e: e}
 	err := e.do(ctx, "begin", patient|keeping, func(c *conn) *failure {
-		j, f := e.newJob(append([]engine.Statement{beginTx}, e.lockLimit("0")...), engine.NotApplied)
+		j, f := e.newJob(append([]engine.Statement{beginTx}, e.writeSettings("0")...), engine.NotApplied)
 		if f == nil {
 			_, f = c.run(j)
 		}
@@ -128,7 +128,8 @@ func (t *tx) settleNow(c *conn, stmts []engine.Statement) ([]engine.Statement, *
 }
 
 // Commit ends the transaction. If the connection breaks meanwhile, or the server has not
-// answered 200 ms after the end of ctx, the outcome is unknown.
+// answered 200 ms after the end of ctx, or the wait for a synchronous standby is cancelled, the
+// outcome is unknown.
 func (t *tx) Commit(ctx context.Context) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()

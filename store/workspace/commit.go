@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -206,7 +207,8 @@ func (s *Store) settleOnce(ctx context.Context, c *commit) (store.Resolution, er
 // Resolve reports what became of a transaction that ended with an [*UnknownError], whose
 // Commit it takes. An open one was not applied, but still may be while a request is on its
 // way; the next transaction that writes to the workspace settles it. Resolve blocks for one
-// linearizable read. Errors: [ErrInvalid], [ErrUnavailable], [ErrClosed], the context's.
+// linearizable read, and on PostgreSQL until the synchronous standby has what was read.
+// Errors: [ErrInvalid], [ErrUnavailable], [ErrClosed], the context's.
 func (s *Store) Resolve(ctx context.Context, ref CommitRef) (store.Resolution, error) {
 	if err := ref.check(); err != nil {
 		return store.ResolutionUnclear, err
@@ -214,7 +216,7 @@ func (s *Store) Resolve(ctx context.Context, ref CommitRef) (store.Resolution, e
 	if ref.Base < 0 || ref.Token == "" {
 		return store.ResolutionUnclear, invalid("CommitRef", "is not one that a commit had")
 	}
-	results, err := s.query(ctx, engine.Linearizable, ref.ask())
+	results, err := s.query(replicated.Require(ctx), engine.Linearizable, ref.ask())
 	if err != nil {
 		return store.ResolutionUnclear, fmt.Errorf("resolve a commit to workspace %v: %w", ref.Ref, err)
 	}

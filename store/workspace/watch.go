@@ -24,6 +24,7 @@ type watch struct {
 	poller  sync.WaitGroup
 	failed  error         // what ended the poller, for the subscriptions that wait
 	kick    chan struct{} // holds a notification that the poller has not seen
+	notice  sync.Once     // logs that notifications cannot work
 }
 
 // watched is a log with subscriptions.
@@ -186,8 +187,8 @@ func (s *Store) pollPause() {
 	}
 }
 
-// listen turns notifications into kicks while the poller runs. If listening is refused, as
-// behind some poolers, it tries again after ever longer pauses.
+// listen turns notifications into kicks while the poller runs. If listening fails,
+// it tries again after ever longer pauses.
 func (s *Store) listen(ctx context.Context) {
 	least := max(s.poll, time.Second)
 	pause := least
@@ -195,6 +196,10 @@ func (s *Store) listen(ctx context.Context) {
 		began := time.Now()
 		err := s.notify.Listen(ctx, channel, s.kick)
 		if ctx.Err() != nil || errors.Is(err, engine.ErrClosed) {
+			return
+		}
+		if errors.Is(err, errors.ErrUnsupported) {
+			s.watch.notice.Do(func() { s.log.Info("workspace: notifications are not available; polling instead", "reason", err) })
 			return
 		}
 		s.log.Warn("workspace: no notifications, polling goes on", "error", err)

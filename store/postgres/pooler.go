@@ -1,0 +1,100 @@
+package postgres
+
+import (
+	"errors"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// A pooler in transaction mode shares sessions among its clients, so it refuses or ignores
+// settings at login. Behind one, each transaction begins by making its own.
+
+var errSettingsIgnored = errors.New("the settings of the session have not reached the server")
+
+// perTransaction lists the settings of a connection string that are made in each transaction
+// behind a pooler. Others stay in the login, where they may be meant for the pooler itself.
+var perTransaction = []string{"search_path", "role", "lock_timeout", "statement_timeout", "idle_in_transaction_session_timeout", "synchronous_commit"}
+
+var (
+	// optionWord matches an argument in the parameter "options", with the -c before it.
+	optionWord   = regexp.MustCompile(`(?s)(-c\s*|--)?((?:\\.|\S)+)`)
+	optionEscape = regexp.MustCompile(`(?s)\\(.)`)
+)
+
+// splitSettings divides the parameters of a connection string into those for a pooler's login and
+// those for each transaction.
+func splitSettings(params map[string]string) (login, local map[string]string) {
+	login, local = maps.Clone(params), make(map[string]string)
+	var rest []string
+	for _, m := range optionWord.FindAllStringSubmatch(params["options"], -1) {
+		name, value, ok := strings.Cut(optionEscape.ReplaceAllString(m[2], "$1"), "=")
+		name = strings.ToLower(strings.ReplaceAll(name, "-", "_"))
+		if ok && m[1] != "" && slices.Contains(perTransaction, name) {
+			local[name] = value
+		} else {
+			rest = append(rest, m[0])
+		}
+	}
+	if login["options"] = strings.Join(rest, " "); len(rest) == 0 {
+		delete(login, "options")
+	}
+	for name, value := range params { // as on the server, these win over "options"
+		if lower := strings.ToLower(name); slices.Contains(perTransaction, lower) {
+			local[lower] = value
+			delete(login, name)
+		}
+	}
+	return login, local
+}
+
+// setLocal returns a statement that makes settings for the rest of its transaction, or none if
+// there are no settings.
+func setLocal(settings map[string]string) []engine.Statement {
+	if len(settings) == 0 {
+		return nil
+	}
+	s := engine.Statement{SQL: "SELECT " + strings.Repeat(",pg_catalog.set_config(?,?,true)", len(settings))[1:]}
+	for name, value := range settings {
+		s.Args = append(s.Args, engine.Text(name), engine.Text(value))
+	}
+	return []engine.Statement{s}
+}
+
+// readSettings returns what a transaction that only reads has to begin with.
+func (e *Engine) readSettings() []engine.Statement {
+	if !e.unprepared.Load() {
+		return nil
+	}
+	return setLocal(e.pool.servers[0].local)
+}
+
+// writeSettings returns what a transaction that writes has to begin with. It waits lockMillis for a
+// lock ("0" is without limit), unless the connection string says otherwise.
+func (e *Engine) writeSettings(lockMillis string) []engine.Statement {
+	given := e.pool.servers[0].local
+	settings := make(map[string]string)
+	if given["lock_timeout"] == "" {
+		settings["lock_timeout"] = lockMillis
+	}
+	if e.unprepared.Load() {
+		maps.Copy(settings, given)
+		settings["client_min_messages"] = "warning" // see conn.notice
+	}
+	return setLocal(settings)
+}
+
+// poolerRefusal recognises the failed logins that waiting does not cure. PgBouncer gives all its
+// errors one code, so only the text tells.
+func poolerRefusal(e *pgconn.PgError) (final bool, reason error) {
+	has := func(text string) bool { return e.Code == "08P01" && strings.Contains(e.Message, text) }
+	if has("authentication failed") {
+		return true, engine.ErrUnauthorized
+	}
+	return has("unsupported startup parameter") || has("no such database"), nil
+}

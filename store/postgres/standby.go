@@ -1,0 +1,82 @@
+package postgres
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// PostgreSQL commits locally first, and then waits for its synchronous standby. If that wait is
+// cancelled, the commit is reported as a success and becomes visible, although a failover would
+// lose it. A repeated request then finds its work done, writes nothing, and so waits for nothing.
+// This file keeps both from counting as a success.
+
+var errUnconfirmed = errors.New("the synchronous standby has not confirmed the transaction")
+
+// notice watches for the warning of a cancelled wait. It has no code of its own, and its text
+// depends on the server's language.
+func (c *conn) notice(_ *pgconn.PgConn, n *pgconn.Notice) {
+	if n.Routine == "SyncRepWaitForLSN" {
+		c.unconfirmed = true
+	}
+}
+
+const (
+	// sqlServerID tells servers apart behind a pooler, which may switch between two transactions.
+	sqlServerID = "extract(epoch FROM pg_postmaster_start_time())::text"
+	// sqlBarrier writes an empty WAL record, which needs no table. Its commit waits until the
+	// standby has that record, and thus all earlier ones.
+	sqlBarrier = "SELECT pg_logical_emit_message(true,'quorate','')::text WHERE " + sqlServerID + "=?"
+)
+
+// hasStandby returns the server's id if commits wait for a standby, and no row otherwise.
+var hasStandby = engine.Statement{SQL: "SELECT " + sqlServerID + " WHERE current_setting('synchronous_standby_names')<>''"}
+
+// runConfirmed runs statements in one transaction. It succeeds only if the synchronous standby,
+// if there is one, has all that they wrote or read.
+func (e *Engine) runConfirmed(c *conn, stmts []engine.Statement) ([]engine.Result, *failure) {
+	pooled := e.unprepared.Load()
+	var setup []engine.Statement
+	if pooled {
+		setup = append(e.writeSettings(lockTimeout()), hasStandby)
+	}
+	all, f := e.runAfter(c, setup, stmts, engine.Unknown)
+	if f != nil {
+		return nil, f
+	}
+	own, results := all[:len(setup)], all[len(setup):]
+	if slices.ContainsFunc(results, func(r engine.Result) bool { return r.RowsAffected > 0 }) {
+		return results, nil // its own commit has waited
+	}
+	if !pooled { // the server is still the same, so ordinary writes are spared the question
+		if own, f = e.runAfter(c, nil, []engine.Statement{hasStandby}, engine.Unknown); f != nil {
+			return nil, notConfirmed(engine.Unknown, f.err)
+		}
+	}
+	return results, e.awaitStandby(c, own[len(own)-1], engine.Unknown)
+}
+
+// awaitStandby waits until the standby has all that a server has committed. server is its answer
+// to hasStandby, and outcome is that of a failure.
+func (e *Engine) awaitStandby(c *conn, server engine.Result, outcome engine.Outcome) *failure {
+	if server.Len() == 0 {
+		return nil
+	}
+	results, f := e.runAfter(c, e.writeSettings("0"), []engine.Statement{{SQL: sqlBarrier, Args: server.Row(0)}}, outcome)
+	switch {
+	case f != nil:
+		return notConfirmed(outcome, f.err)
+	case results[len(results)-1].Len() == 0:
+		return notConfirmed(outcome, errors.New("the pooler has switched to another server"))
+	}
+	return nil
+}
+
+// notConfirmed does not wrap its cause, which could pass for the refusal of a caller's statement.
+func notConfirmed(outcome engine.Outcome, cause error) *failure {
+	return &failure{outcome: outcome, reason: engine.ErrUnavailable, err: fmt.Errorf("confirm replication: %v", cause)}
+}

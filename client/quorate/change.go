@@ -1,84 +1,17 @@
 package main
 
 import (
-	"bufio"
-	"context"
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
-
-// confirm asks whether to go on.
-func (c *call) confirm(question string) error {
-	if c.yes {
-		return nil
-	}
-	fmt.Fprintf(c.asks, "%s [y/N] ", question)
-	answer, _ := bufio.NewReader(c.in).ReadString('\n')
-	if a := strings.ToLower(strings.TrimSpace(answer)); a == "y" || a == "yes" {
-		return nil
-	}
-	fmt.Fprintln(c.asks)
-	return errUnconfirmed
-}
-
-// each carries out an action on the executions that were named, or on those that the filters
-// select: of these only the ones that it can change, and after a question.
-func (c *call) each(a fleet.Action, done string) error {
-	verb := string(a)
-	if len(c.args) > 0 {
-		if c.filtered() {
-			return usageError("give ids or filters, not both")
-		}
-		for _, id := range c.args {
-			x, err := c.Store().Load(c, id).Await(c)
-			if errors.Is(err, store.ErrNotFound) && (a == fleet.ActionCancel || a == fleet.ActionResume) { // its first event may be waiting
-				var in *fleet.Inspection
-				if in, err = c.Inspect(c, id); err == nil {
-					x = store.NewExecution(in.Definition.DefinitionID)
-				}
-			}
-			if err != nil {
-				return err
-			}
-			if !slices.Contains(a.Statuses(), x.Status) {
-				return fmt.Errorf("execution %q is %s: nothing to %s", id, strings.ToLower(string(x.Status)), verb)
-			}
-			if err := c.Do(c, a, store.Summary{ID: id, DefinitionID: x.DefinitionID, Version: x.Version}); err != nil {
-				return err
-			}
-		}
-		return c.done("%s: %s", done, strings.Join(c.args, " "))
-	}
-	if !c.filtered() {
-		return usageError(fmt.Sprintf(`%s what? Give ids, filters, or -all: see "quorate help %s"`, verb, verb))
-	}
-	q, err := c.query()
-	if err != nil {
-		return err
-	}
-	found, _, err := c.Find(c, a.Narrow(q), many)
-	if err != nil {
-		return err
-	}
-	if len(found) == 0 {
-		return c.done("There is no such execution to %s.", verb)
-	}
-	if err := c.confirm(fmt.Sprintf("%s%s %s?", strings.ToUpper(verb[:1]), verb[1:], words.Number(store.Count{N: len(found)}, "execution"))); err != nil {
-		return err
-	}
-	n, err := c.DoAll(c, a, found)
-	if err != nil {
-		return err
-	}
-	return c.done("%s: %s", done, words.Number(store.Count{N: n}, "execution"))
-}
 
 func cancel(c *call) error    { return c.each(fleet.ActionCancel, "Asked to end") }
 func terminate(c *call) error { return c.each(fleet.ActionTerminate, "Terminated") }
@@ -86,117 +19,201 @@ func suspend(c *call) error   { return c.each(fleet.ActionSuspend, "Suspended") 
 func resume(c *call) error    { return c.each(fleet.ActionResume, "Resumed") }
 func remove(c *call) error    { return c.each(fleet.ActionDelete, "Deleted") }
 
-// purge removes what finished long ago.
-func purge(c *call) error {
-	q, err := c.query()
+// each applies an action to the executions that were named, or to those that the filters select.
+func (c *call) each(a fleet.Action, done string) error {
+	switch {
+	case len(c.args) > 0 && c.filtered():
+		return usageError("give ids or filters, not both")
+	case len(c.args) > 0:
+		return c.eachNamed(a, done)
+	case c.filtered():
+		return c.eachSelected(a, done)
+	}
+	return usagef(`%s what? Give ids, filters, or -all: see "quorate help %s"`, a, a)
+}
+
+// eachNamed checks every id before it changes anything.
+func (c *call) eachNamed(a fleet.Action, done string) error {
+	var found []store.Summary
+	var ids, unreadable []string
+	var problems []error
+	for _, id := range c.args {
+		if slices.Contains(ids, id) {
+			continue
+		}
+		x, err := selection.ByID(c, c.Fleet, id)
+		switch {
+		case errors.Is(err, store.ErrNotFound):
+			problems = append(problems, err)
+		case err != nil:
+			return err
+		case !x.Allows(a):
+			problems = append(problems, cmp.Or(x.Unreadable, fmt.Errorf("execution %q is %s: nothing to %s", id, statusName(x.Status), a)))
+		case x.Unreadable != nil:
+			unreadable = append(unreadable, id)
+		}
+		ids, found = append(ids, id), append(found, x.Summary)
+	}
+	if err := errors.Join(problems...); err != nil && len(ids) > 1 {
+		return fmt.Errorf("nothing was changed:\n%w", err)
+	} else if err != nil {
+		return err
+	}
+	if len(unreadable) > 0 {
+		if err := c.confirm(fmt.Sprintf("The stored JSON of %s cannot be read, and will be lost. %s all the same?", strings.Join(unreadable, " "), capitalize(string(a)))); err != nil {
+			return err
+		}
+	}
+	for i, it := range found {
+		c.progress.show("%s: %d of %d", a, i, len(found))
+		if err := c.Do(c, a, it); err != nil && len(ids) > 1 {
+			return fmt.Errorf("%s %s: %w\n  changed: %q\n  not tried: %q", a, it.ID, err, ids[:i], ids[i+1:])
+		} else if err != nil {
+			return err
+		}
+	}
+	return c.done("%s: %s", done, strings.Join(ids, " "))
+}
+
+// eachSelected asks first, and leaves out the executions to which the action does not apply.
+func (c *call) eachSelected(a fleet.Action, done string) error {
+	q := c.query()
+	q.ListQuery = a.Narrow(q.ListQuery)
+	found, _, err := q.Find(c, c.Fleet, many)
 	if err != nil {
 		return err
 	}
+	if len(found) == 0 {
+		return c.noneChanged(fmt.Sprintf("There is no such execution to %s.", a))
+	}
+	c.nameErrors(selection.ExecutionTexts(found))
+	if err := c.confirm(fmt.Sprintf("%s %s?", capitalize(string(a)), number(len(found), "execution"))); err != nil {
+		return err
+	}
+	changed := 0
+	var first error
+	for part := range slices.Chunk(found, 2000) {
+		c.progress.show("%s: %s of %s", a, words.Thousands(changed), words.Thousands(len(found)))
+		n, err := c.DoAll(c, a, part)
+		changed, first = changed+n, cmp.Or(first, errors.Unwrap(err), err) // DoAll's own count is of the part
+	}
+	if first != nil {
+		return fmt.Errorf("%d of %d executions were changed: %w", changed, len(found), first)
+	}
+	if changed < len(found) {
+		c.note("Skipped, because they changed meanwhile: %s", number(len(found)-changed, "execution"))
+	}
+	return c.done("%s: %s", done, number(changed, "execution"))
+}
+
+// nameErrors lists the texts that -error has matched, if there are others than its own.
+func (c *call) nameErrors(texts selection.Texts) {
+	if lines := texts.Lines(c.errorText); len(lines) > 0 && !c.exact {
+		c.note("-error matches these texts; -exact would match only its own:\n  %s", strings.Join(lines, "\n  "))
+	}
+}
+
+// purge deletes what finished long ago.
+func purge(c *call) error {
+	q := c.query()
 	if q.FinishedBefore.IsZero() {
 		return usageError("purge needs -finished TIME, as in -finished 30d")
 	}
-	q.Limit = 10_000
-	total, err := c.Store().Count(c, q).Await(c)
+	if q.Refined() {
+		if err := c.checkPurgeByError(q); err != nil {
+			return err
+		}
+	}
+	total, err := q.Count(c, c.Fleet, 10_000)
 	if err != nil {
 		return err
 	}
 	if total.N == 0 {
-		return c.done("There is no such execution to purge.")
+		return c.noneChanged("There is no such execution to purge.")
 	}
-	if err := c.confirm("Remove " + words.Number(total, "execution") + " for good?"); err != nil {
+	if err := c.confirm(fmt.Sprintf("Permanently delete %s that finished before %s?", words.Number(total, "execution"), stamp(q.FinishedBefore))); err != nil {
 		return err
 	}
 	q.Limit = 100
 	for n := 0; ; {
-		removed, err := c.Store().Sync().Purge(c, q, 0)
+		c.progress.show("purge: %s of %s", words.Thousands(n), words.Count(total))
+		removed, err := c.Store().Sync().Purge(c, q.ListQuery, 0)
 		if n += removed; err != nil {
 			return fmt.Errorf("after %d executions: %w", n, err)
 		}
 		if removed == 0 {
-			return c.done("Removed: %s", words.Number(store.Count{N: n}, "execution"))
+			if n < total.N {
+				c.note("Some were kept, because they have parked events or changed meanwhile.")
+			}
+			return c.done("Removed: %s", number(n, "execution"))
 		}
 	}
 }
 
-// failed returns the events that the flags select: the parked ones, or those that are tried
-// again.
-func (c *call) failed(retrying bool, limit int) ([]store.FailedGroup, bool, error) {
-	return c.Store().Sync().FailedEvents(c, store.FailedQuery{Retrying: retrying, DefinitionID: c.definition, ExecutionID: c.exec, Error: c.errorText, Limit: limit})
-}
-
-func seqsOf(groups []store.FailedGroup) (seqs []int64) {
-	for _, g := range groups {
-		seqs = append(seqs, g.Seqs...)
-	}
-	slices.Sort(seqs)
-	return seqs
-}
-
-// eachFailed calls do with the events that were named, or with those that were parked, or are tried
-// again, and that the filters select.
-func (c *call) eachFailed(verb, done string, do func(context.Context, ...int64) error) error {
-	var seqs []int64
-	for _, arg := range c.args {
-		seq, err := strconv.ParseInt(arg, 10, 64)
-		if err != nil {
-			return usageError(fmt.Sprintf(`%q is no number of an event: "quorate parked" shows them`, arg))
-		}
-		seqs = append(seqs, seq)
-	}
-	switch {
-	case len(seqs) > 0 && c.filtered():
-		return usageError("give numbers or filters, not both")
-	case len(seqs) == 0 && !c.filtered():
-		return usageError(fmt.Sprintf(`%s what? Give the numbers that "quorate parked" shows, filters, or -all`, verb))
-	case len(seqs) > 0:
-		there, err := c.Store().Inbox(c, store.InboxQuery{Parked: true, Seqs: seqs, Limit: len(seqs)}).Await(c)
-		if err == nil && len(there) < len(seqs) {
-			var others []store.InboxEntry
-			others, err = c.Store().Inbox(c, store.InboxQuery{Seqs: seqs, Limit: len(seqs)}).Await(c)
-			there = append(there, others...)
-		}
-		if err != nil {
-			return err
-		}
-		if len(there) < len(seqs) {
-			return fmt.Errorf("events that do not wait any more: %d", len(seqs)-len(there))
-		}
-	default:
-		groups, _, err := c.failed(c.retrying, 1_000_000)
-		if err != nil {
-			return err
-		}
-		if seqs = seqsOf(groups); len(seqs) == 0 && c.retrying {
-			return c.done("No such event is tried again.")
-		} else if len(seqs) == 0 {
-			return c.done("No such event is parked.")
-		}
-		if err := c.confirm(fmt.Sprintf("%s%s %s?", strings.ToUpper(verb[:1]), verb[1:], words.Number(store.Count{N: len(seqs)}, "event"))); err != nil {
-			return err
-		}
-	}
-	if err := do(c, seqs...); err != nil {
+// checkPurgeByError refuses a purge that would delete more than q selects: the store purges by its
+// index, which ignores every number in an error.
+func (c *call) checkPurgeByError(q selection.Executions) error {
+	found, _, err := q.Find(c, c.Fleet, many)
+	if err != nil || len(found) == 0 {
 		return err
 	}
-	return c.done("%s: %s", done, words.Number(store.Count{N: len(seqs)}, "event"))
+	q.Limit = len(found)
+	indexed, err := c.Count(c, q.ListQuery)
+	if err != nil {
+		return err
+	}
+	if indexed.More {
+		return usagef("purge cannot tell this error from others that differ only in a number. Use: %s delete%s", c.self, c.sameFilters())
+	}
+	c.nameErrors(selection.ExecutionTexts(found))
+	return nil
 }
 
-func replay(c *call) error {
-	return c.eachFailed("replay", "To be handled again", c.Replay)
-}
-
-func discard(c *call) error {
-	return c.eachFailed("discard", "Removed", c.Discard)
-}
-
-// isKnown asks whether to go on if the database knows nothing of a definition: most often its name
-// is wrong.
-func (c *call) isKnown(definition, verb string) error {
+// unknownDefinition says that the database knows no such definition, or returns "" if it does.
+func (c *call) unknownDefinition(name string) (string, error) {
 	all, err := c.Status(c)
-	if err != nil || slices.ContainsFunc(all, func(s fleet.Status) bool { return s.DefinitionID == definition }) {
+	var names []string
+	for _, s := range all {
+		names = append(names, s.DefinitionID)
+	}
+	if err != nil || slices.Contains(names, name) {
+		return "", err
+	}
+	return fmt.Sprintf("There is no definition %q here%s.", name, words.DidYouMean(name, names)), nil
+}
+
+// isKnown asks whether to continue with an unknown definition, whose name is most often mistyped.
+func (c *call) isKnown(definition, verb string) error {
+	unknown, err := c.unknownDefinition(definition)
+	if unknown == "" {
 		return err
 	}
-	return c.confirm(fmt.Sprintf("There is no definition %q here. %s all the same?", definition, verb))
+	return c.confirm(unknown + " " + verb + " all the same?")
+}
+
+// hintDefinition explains an empty result by the name of its definition, if that is the cause.
+func (c *call) hintDefinition(name string) error {
+	if name == "" || name == "quorate/fleet" { // the fleet's settings exist, and are never listed
+		return nil
+	}
+	unknown, err := c.unknownDefinition(name)
+	if unknown != "" {
+		c.note("%s", unknown)
+	}
+	return err
+}
+
+// noneChanged reports that the filters have selected nothing to change.
+func (c *call) noneChanged(text string) error {
+	return errors.Join(c.done("%s", text), c.hintDefinition(c.definition))
+}
+
+// noneFound reports that the filters have selected nothing to show.
+func (c *call) noneFound(text string) error {
+	if !c.json {
+		fmt.Fprintln(c.out, text)
+	}
+	return c.hintDefinition(c.definition)
 }
 
 func pause(c *call) error {
@@ -206,36 +223,17 @@ func pause(c *call) error {
 	if err := c.Pause(c, c.args[0]); err != nil {
 		return err
 	}
-	return c.done("%s is paused in all processes within seconds, until: %s unpause %s", c.args[0], c.self, quote(c.args[0]))
+	return c.done("%s is paused in all processes within seconds, until: %s unpause %s", c.args[0], c.self, argument(c.args[0]))
 }
 
 func unpause(c *call) error {
 	if paused, err := c.Paused(c); err != nil {
 		return err
 	} else if !slices.Contains(paused, c.args[0]) {
-		return c.done("%s was not paused.", c.args[0])
+		return errors.Join(c.done("%s was not paused.", c.args[0]), c.hintDefinition(c.args[0]))
 	}
 	if err := c.Unpause(c, c.args[0]); err != nil {
 		return err
 	}
 	return c.done("%s goes on within seconds.", c.args[0])
-}
-
-// send sends an event.
-func send(c *call) error {
-	var data any
-	if len(c.args) == 4 {
-		object, err := store.ParseObject(c.args[3])
-		if err != nil {
-			return usageError("the event's data is not a JSON object: " + err.Error())
-		}
-		data = object
-	}
-	if err := c.isKnown(c.args[0], "Send"); err != nil {
-		return err
-	}
-	if _, err := c.Send(c, c.args[0], c.args[1], c.args[2], data).Await(c); err != nil {
-		return err
-	}
-	return c.done("Sent %s to %s %s.", c.args[2], c.args[0], c.args[1])
 }

@@ -1,111 +1,212 @@
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/selection"
+	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
 
 // flags are those of all commands.
 type flags struct {
-	json, yes, all, roots, change, retrying     bool
-	definition, status, parent, errorText, exec string
-	by, listen                                  string
-	labels                                      labels
-	idle, finished, late                        age
-	limit                                       int
+	json, yes, all, roots, change, retrying, exact bool
+	definition, parent, errorText, exec            string
+	db, by, listen                                 string
+	statuses                                       []store.Status
+	labels                                         []store.Label
+	idle, finished                                 time.Time
+	late                                           time.Duration
+	limit                                          int
+
+	given []givenFlag
+}
+
+// givenFlag is a flag as it was typed.
+type givenFlag struct {
+	name, value string
+	bare        bool // a switch without a value
 }
 
 func (f *flags) set() *flag.FlagSet {
 	s := flag.NewFlagSet("quorate", flag.ContinueOnError)
 	s.SetOutput(io.Discard)
-	s.BoolVar(&f.json, "json", false, "print JSON, one object a line")
-	s.BoolVar(&f.yes, "yes", false, "do not ask")
-	s.BoolVar(&f.all, "all", false, "select all, where no other filter is given")
+	s.StringVar(&f.db, "db", f.db, "the `DATABASE`")
+	s.BoolVar(&f.json, "json", false, "print JSON, one object per line")
+	s.BoolVar(&f.yes, "yes", false, "do not ask for confirmation")
+	s.BoolVar(&f.all, "all", false, "select everything, if no other filter is given")
 	s.BoolVar(&f.roots, "roots", false, "without a parent")
-	s.BoolVar(&f.retrying, "retrying", false, "not the parked ones, but those that are tried again later")
-	s.StringVar(&f.definition, "definition", "", "of this definition, by `NAME`")
-	s.StringVar(&f.status, "status", "", "in this `STATUS`: running, suspended, failed, …; several with commas")
-	s.StringVar(&f.parent, "parent", "", "the children of the execution `ID`")
-	s.StringVar(&f.errorText, "error", "", "with this error `TEXT`, whatever the numbers and ids in it")
-	s.StringVar(&f.exec, "execution", "", "for the execution `ID`")
-	s.StringVar(&f.by, "by", "", "count them, `error` by error")
-	s.Var(&f.labels, "label", "with the label `NAME=VALUE`; may be repeated")
-	s.Var(&f.idle, "idle", "not finished, and not moved for this `TIME`, as in 90m or 3d")
-	s.Var(&f.finished, "finished", "finished longer ago than this `TIME`")
-	s.Var(&f.late, "late", "exit with 5 if an event has been due for longer than this `TIME`")
+	s.BoolVar(&f.retrying, "retrying", false, "events that wait for a retry, instead of parked ones")
+	s.BoolVar(&f.exact, "exact", false, "match -error to the letter")
+	s.Func("definition", "of this definition, by `NAME`", textFilter(&f.definition))
+	s.Func("parent", "the children of the execution `ID`", textFilter(&f.parent))
+	s.Func("error", "with this error `TEXT`; numbers and ids may differ, status codes may not", textFilter(&f.errorText))
+	s.Func("execution", "for the execution `ID`", textFilter(&f.exec))
+	s.Func("status", "in this `STATUS`: running, suspended, failed, …; may be a list, or repeated", f.addStatuses)
+	s.Func("label", "with the label `NAME=VALUE`; may be repeated", f.addLabel)
+	s.Func("idle", "unfinished, with no commit for this `TIME` (90m, 1d12h, 2w) or since a date", timeFilter(&f.idle))
+	s.Func("finished", "finished more than this `TIME` ago, or before a date (2026-01-31, in UTC)", timeFilter(&f.finished))
+	s.Func("late", "exit with 5 if an event has been due for longer than this `TIME`", func(text string) (err error) {
+		f.late, err = selection.ParseDuration(text)
+		return err
+	})
+	s.StringVar(&f.by, "by", "", "group and count by `error`")
 	s.StringVar(&f.listen, "listen", "127.0.0.1:8080", "listen at this `ADDRESS`")
-	s.BoolVar(&f.change, "change", false, "let everybody on this machine change things")
-	s.IntVar(&f.limit, "limit", 50, "show up to this `NUMBER`")
+	s.BoolVar(&f.change, "change", false, "allow changes by everybody on this machine")
+	f.limit = 50
+	s.Func("limit", "show up to this `NUMBER` (50 by default), or all", f.setLimit)
 	return s
 }
 
-// query returns the filters for executions.
-func (f *flags) query() (store.ListQuery, error) {
-	q := store.ListQuery{DefinitionID: f.definition, ParentID: f.parent, RootsOnly: f.roots, Error: f.errorText, Labels: f.labels}
-	if f.by != "" && f.by != "error" {
-		return q, usageError("-by takes error only")
-	}
-	if f.limit < 1 {
-		return q, usageError("-limit is less than 1")
-	}
-	for name := range strings.SplitSeq(f.status, ",") {
-		if status := store.Status(strings.ToUpper(name)); status.Valid() {
-			q.Status = append(q.Status, status)
-		} else if f.status != "" {
-			return q, usageError(fmt.Sprintf("there is no status %q: use pending, running, suspended, cancelling, done, failed or cancelled", name))
+// parse reads flags, which may stand anywhere, and returns the other words. The word after "--" is
+// never a flag, and later ones are flags only if they name one.
+func (f *flags) parse(args []string) (rest []string, err error) {
+	set, dashes := f.set(), false
+	for i := 0; i < len(args); i++ {
+		arg := args[i]
+		name, value, hasValue := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(arg, "-"), "-"), "=")
+		known := set.Lookup(name)
+		switch {
+		case arg == "--":
+			if dashes, i = true, i+1; i < len(args) {
+				rest = append(rest, args[i])
+			}
+		case len(arg) < 2 || arg[0] != '-':
+			rest = append(rest, arg)
+		case name == "h" || name == "help":
+			return append([]string{"help"}, rest...), nil
+		case known == nil && dashes:
+			rest = append(rest, arg)
+		case name == "version" && len(rest) == 0:
+			rest = append(rest, name)
+		case known == nil:
+			var names []string
+			set.VisitAll(func(f *flag.Flag) { names = append(names, "-"+f.Name) })
+			return nil, usagef(`there is no flag -%s%s: see "quorate help"; put -- before an id that starts with a dash`, withoutPassword(name), words.DidYouMean("-"+name, names))
+		default:
+			bare := !hasValue && isSwitch(known)
+			if bare {
+				value = "true"
+			} else if !hasValue {
+				if i++; i == len(args) {
+					return nil, usagef("-%s needs a value", name)
+				}
+				value = args[i]
+			}
+			if err := set.Set(name, value); errors.As(err, new(usageError)) {
+				return nil, err
+			} else if err != nil {
+				return nil, usagef("-%s %s: %v", name, quote(withoutPassword(value)), err)
+			}
+			f.given = append(f.given, givenFlag{name, value, bare})
 		}
 	}
-	if f.idle > 0 {
-		q.NotMovedSince = time.Now().Add(-time.Duration(f.idle))
+	return rest, nil
+}
+
+func isSwitch(f *flag.Flag) bool {
+	_, ok := f.Value.(interface{ IsBoolFlag() bool })
+	return ok
+}
+
+func (f *flags) isGiven(name string) bool {
+	return slices.ContainsFunc(f.given, func(g givenFlag) bool { return g.name == name })
+}
+
+// A filter that was given is never dropped, because the command would then select more.
+var (
+	errEmptyFilter    = errors.New("a filter cannot be empty; is a shell variable unset?")
+	errRepeatedFilter = errors.New("this filter can be given only once")
+)
+
+func textFilter(to *string) func(string) error {
+	return func(text string) error {
+		if text == "" {
+			return errEmptyFilter
+		}
+		if *to != "" && *to != text {
+			return errRepeatedFilter
+		}
+		*to = text
+		return nil
 	}
-	if f.finished > 0 {
-		q.FinishedBefore = time.Now().Add(-time.Duration(f.finished))
+}
+
+func timeFilter(to *time.Time) func(string) error {
+	return func(text string) (err error) {
+		if !to.IsZero() {
+			return errRepeatedFilter
+		}
+		*to, err = selection.ParseCutoff(text, time.Now())
+		return err
 	}
-	return q, nil
+}
+
+func (f *flags) addStatuses(text string) error {
+	statuses, err := selection.ParseStatuses(text)
+	if err != nil {
+		return usageError(err.Error())
+	}
+	f.statuses = append(f.statuses, statuses...)
+	return nil
+}
+
+func (f *flags) addLabel(text string) error {
+	name, value, _ := strings.Cut(text, "=")
+	if name == "" || value == "" {
+		return errors.New("it is not NAME=VALUE")
+	}
+	f.labels = append(f.labels, store.Label{Name: name, Value: value})
+	return nil
+}
+
+func (f *flags) setLimit(text string) error {
+	n, err := strconv.ParseInt(text, 0, 64)
+	if text == "all" {
+		n = many
+	} else if err != nil || n < 1 {
+		return errors.New(`it is neither a positive number nor "all"`)
+	}
+	f.limit = int(min(n, many))
+	return nil
+}
+
+// query returns the filters for executions.
+func (f *flags) query() selection.Executions {
+	return selection.Executions{Exact: f.exact, ListQuery: store.ListQuery{DefinitionID: f.definition, Status: f.statuses, ParentID: f.parent,
+		RootsOnly: f.roots, Error: f.errorText, Labels: f.labels, NotMovedSince: f.idle, FinishedBefore: f.finished}}
+}
+
+// eventQuery returns the filters for events.
+func (f *flags) eventQuery() store.FailedQuery {
+	return store.FailedQuery{Retrying: f.retrying, DefinitionID: f.definition, ExecutionID: f.exec, Error: f.errorText, Exact: f.exact}
 }
 
 // filtered reports whether any flag selects executions or events.
 func (f *flags) filtered() bool {
-	return f.all || f.roots || len(f.labels) > 0 || f.idle+f.finished > 0 || f.definition+f.status+f.parent+f.errorText+f.exec != ""
+	return f.all || f.roots || len(f.labels)+len(f.statuses) > 0 || !f.idle.IsZero() || !f.finished.IsZero() || f.definition+f.parent+f.errorText+f.exec != ""
 }
 
-type labels []store.Label
-
-func (l *labels) String() string { return "" }
-
-func (l *labels) Set(text string) error {
-	name, value, ok := strings.Cut(text, "=")
-	if !ok {
-		return fmt.Errorf("it is not NAME=VALUE")
-	}
-	*l = append(*l, store.Label{Name: name, Value: value})
-	return nil
-}
-
-// age is a duration that may be in days.
-type age time.Duration
-
-func (a *age) String() string { return "" }
-
-func (a *age) Set(text string) error {
-	if days, ok := strings.CutSuffix(text, "d"); ok {
-		n, err := strconv.ParseFloat(days, 64)
-		if err != nil || n < 0 {
-			return fmt.Errorf("it is not a number of days")
+// sameFilters returns the filters as they were typed, for a suggested command.
+func (f *flags) sameFilters(except ...string) string {
+	var b strings.Builder
+	for _, g := range f.given {
+		switch {
+		case slices.Contains(except, g.name) || !slices.Contains(strings.Fields(filters+" "+eventFilters), g.name):
+		case g.bare:
+			fmt.Fprintf(&b, " -%s", g.name)
+		case isSwitch(new(flags).set().Lookup(g.name)):
+			fmt.Fprintf(&b, " -%s=%s", g.name, g.value)
+		default:
+			fmt.Fprintf(&b, " -%s %s", g.name, quote(g.value))
 		}
-		*a = age(n * 24 * float64(time.Hour))
-		return nil
 	}
-	d, err := time.ParseDuration(text)
-	if err != nil || d < 0 {
-		return fmt.Errorf("it is not a time such as 90m, 12h or 3d")
-	}
-	*a = age(d)
-	return nil
+	return b.String()
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
@@ -21,16 +23,14 @@ func status(c *call) error {
 	}
 	late := false
 	for i := range all {
-		late = late || c.late > 0 && all[i].Late() > time.Duration(c.late)
+		late = late || c.late > 0 && all[i].Late() > c.late
 	}
 	if c.json {
-		for _, s := range all {
-			if err := c.print(s); err != nil {
-				return err
-			}
+		if err := printEach(c, all); err != nil {
+			return err
 		}
 	} else {
-		printStatus(c.out, c.self, all, time.Duration(cmp.Or(c.late, age(time.Minute))))
+		printStatus(c.out, c.self, all, cmp.Or(c.late, time.Minute))
 	}
 	if late {
 		return errAlarm
@@ -68,16 +68,16 @@ func printStatus(out io.Writer, self string, all []fleet.Status, late time.Durat
 		switch why, _ := s.Stuck(late); {
 		case why == "":
 		case s.Paused:
-			notes[1].add(name, why, self+" unpause "+quote(s.DefinitionID))
+			notes[1].add(name, why, self+" unpause "+argument(s.DefinitionID))
 		case s.Processes == 0:
 			notes[0].add(name, why, "start one that defines it")
 		case s.DueExecution != "":
-			notes[0].add(name, why, self+" show "+quote(s.DueExecution))
+			notes[0].add(name, why, self+" show "+argument(s.DueExecution))
 		default:
 			notes[0].add(name, why, self+" list -definition "+quote(s.DefinitionID)+" -idle 1m")
 		}
 		if s.Retrying.N > 0 {
-			notes[3].add(name, words.Number(s.Retrying, "event")+" to be tried again", self+" retrying -by error -definition "+quote(s.DefinitionID))
+			notes[3].add(name, words.Number(s.Retrying, "event")+" retrying", self+" retrying -by error -definition "+quote(s.DefinitionID))
 		}
 		if s.Parked.N > 0 {
 			notes[1].add(name, words.Number(s.Parked, "event")+" parked", self+" parked -by error -definition "+quote(s.DefinitionID))
@@ -112,81 +112,67 @@ func printStatus(out io.Writer, self string, all []fleet.Status, late time.Durat
 	}
 }
 
-// quote returns a word as a shell takes it.
-func quote(word string) string {
-	if word != "" && !strings.ContainsFunc(word, func(r rune) bool {
-		return !strings.ContainsRune("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.:/@+,", r)
-	}) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-}
-
 // list shows executions, or counts them by error.
 func list(c *call) error {
-	q, err := c.query()
-	if err != nil {
-		return err
-	}
+	q := c.query()
 	if c.by != "" {
 		return countErrors(c, q)
 	}
 	t := newTable("", "ID", "DEFINITION", "STATUS", " MOVED", "OUTCOME OR ERROR")
 	shown, more := 0, true
 	for more && shown < c.limit {
-		q.Limit = min(1000, c.limit-shown)
-		page, err := c.List(c, q)
+		if q.Limit = 1000; !q.Refined() {
+			q.Limit = min(q.Limit, c.limit-shown)
+		}
+		page, err := q.List(c, c.Fleet)
 		if err != nil {
 			return err
 		}
-		for _, it := range page.Items {
+		items := page.Items[:min(len(page.Items), c.limit-shown)]
+		for _, it := range items {
 			if c.json {
 				if err := c.print(it); err != nil {
 					return err
 				}
 				continue
 			}
-			t.add(line(it.ID, 64), line(it.DefinitionID, 30), strings.ToLower(string(it.Status)), words.Ago(it.MovedAt), line(cmp.Or(it.Error, it.Outcome), 80))
+			t.add(line(it.ID, 64), line(it.DefinitionID, 30), statusName(it.Status), words.Ago(it.MovedAt), errorLine(cmp.Or(it.Error, it.Outcome), 80))
 		}
-		shown += len(page.Items)
-		q.Cursor, more = page.Next, page.Next != ""
+		shown += len(items)
+		q.Cursor, more = page.Next, page.Next != "" || len(items) < len(page.Items)
 	}
-	switch {
-	case c.json:
-	case shown == 0:
-		fmt.Fprintln(c.out, "There is no such execution.")
-	default:
+	if shown == 0 {
+		return c.noneFound("There is no such execution.")
+	}
+	if !c.json {
 		t.print(c.out)
-		if more {
-			fmt.Fprintf(c.out, "\nThese are the first %d: add filters, or -limit %d.\n", shown, 10*c.limit)
-		}
+	}
+	if more {
+		c.footer("These are the first %d: add filters, or -limit %d.", shown, 10*c.limit)
 	}
 	return nil
 }
 
-func countErrors(c *call, q store.ListQuery) error {
-	counts, err := c.Store().Sync().Errors(c, q)
+func countErrors(c *call, q selection.Executions) error {
+	counts, err := c.Store().Sync().Errors(c, q.ListQuery)
+	if len(counts) > 0 && q.Refined() { // there is one group, of which q selects a part
+		counts[0].Count, err = q.Count(c, c.Fleet, 1000)
+	}
 	if err != nil {
 		return err
 	}
-	if c.json {
-		for _, n := range counts {
-			if err := c.print(n); err != nil {
-				return err
-			}
-		}
-		return nil
+	if len(counts) == 0 || counts[0].N == 0 {
+		return c.noneFound("No such execution has an error.")
 	}
-	if len(counts) == 0 {
-		fmt.Fprintln(c.out, "No such execution has an error.")
-		return nil
+	if counts = firstGroups(c, counts); c.json {
+		return printEach(c, counts)
 	}
 	t := newTable("", " EXECUTIONS", "ERROR")
 	for _, n := range counts {
-		t.add(words.Count(n.Count), line(n.Error, 120))
+		t.add(words.Count(n.Count), errorLine(n.Error, 120))
 	}
 	t.print(c.out)
-	fmt.Fprintf(c.out, "\nTo see them: %s list -error %s\n", c.self, quote(line(counts[0].Error, 200)))
+	c.footer("To see them: %s list%s -error %s", c.self, c.sameFilters("error"), quote(cmp.Or(q.Error, counts[0].Error)))
 	return nil
 }
 
@@ -194,20 +180,26 @@ func countErrors(c *call, q store.ListQuery) error {
 func show(c *call) error {
 	id := c.args[0]
 	in, err := c.Inspect(c, id)
+	if bad, ok := errors.AsType[*store.InvalidDataError](err); ok && bad.ID == id {
+		return fmt.Errorf("%w\n  → repair its row in the table executions, or: %s delete %s", err, c.self, argument(id))
+	}
 	if err != nil {
 		return err
 	}
 	if c.json {
-		return c.print(in)
+		return c.print(struct {
+			*fleet.Inspection
+			Waiting []any
+		}{in, entriesJSON(in.Waiting)})
 	}
 	if x := in.Execution; x != nil {
 		fmt.Fprintf(c.out, "%s %s: %s", x.DefinitionID, line(id, 64), strings.ToLower(string(x.Status)))
 		if !x.CreatedAt.IsZero() {
-			fmt.Fprintf(c.out, ", created %s (%s)", x.CreatedAt.UTC().Format("2006-01-02 15:04:05 MST"), words.Ago(x.CreatedAt))
+			fmt.Fprintf(c.out, ", created %s (%s)", stamp(x.CreatedAt), words.Ago(x.CreatedAt))
 		}
 		fmt.Fprintf(c.out, ", %s\n", words.Number(store.Count{N: int(x.Version)}, "commit"))
 		if x.ParentID != "" {
-			fmt.Fprintf(c.out, "Its parent: %s show %s\n", c.self, quote(x.ParentID))
+			fmt.Fprintf(c.out, "Its parent: %s show %s\n", c.self, argument(x.ParentID))
 		}
 	} else {
 		fmt.Fprintf(c.out, "%s %s: not there yet\n", in.Waiting[0].DefinitionID, line(id, 64))
@@ -216,9 +208,9 @@ func show(c *call) error {
 	switch {
 	case in.Execution != nil && in.Execution.Status.Finished():
 	case in.Definition.Paused:
-		fmt.Fprintf(c.out, "  → %s unpause %s\n", c.self, quote(in.Definition.DefinitionID))
+		fmt.Fprintf(c.out, "  → %s unpause %s\n", c.self, argument(in.Definition.DefinitionID))
 	case in.Execution != nil && in.Execution.Status == store.StatusSuspended:
-		do := " resume " + quote(id)
+		do := " resume " + argument(id)
 		for _, e := range in.Waiting {
 			if e.Parked && e.DefinitionID == in.Execution.DefinitionID && in.Execution.Error != "" { // it was suspended for this one
 				do = " replay " + fmt.Sprint(e.Seq)
@@ -243,12 +235,12 @@ func show(c *call) error {
 			}
 			if e.Parked {
 				do := " replay "
-				if x := in.Execution; isStray(e.Error) || x != nil && x.Status.Finished() && x.DefinitionID == e.DefinitionID {
+				if x := in.Execution; isStray(e.Error) || e.Err != nil || x != nil && x.Status.Finished() && x.DefinitionID == e.DefinitionID {
 					do = " discard " // nothing would handle it
 				}
 				due, next = "parked", c.self+do+fmt.Sprint(e.Seq)
 			}
-			t.add(fmt.Sprint(e.Seq), line(words.Kind(&e), 30), due, fmt.Sprint(e.Attempts), next, line(e.Error, 80))
+			t.add(fmt.Sprint(e.Seq), line(words.Kind(&e), 30), due, fmt.Sprint(e.Attempts), next, errorLine(e.Error, 80))
 		}
 		t.print(c.out)
 		if n := len(in.Waiting); n > 50 {
@@ -268,7 +260,7 @@ func show(c *call) error {
 		state, cut := words.Indent(x.Context.Raw(), 1<<20)
 		fmt.Fprintf(c.out, "\nState\n  %s\n", strings.ReplaceAll(state, "\n", "\n  "))
 		if cut {
-			fmt.Fprintf(c.out, "  … and more: %s show -json %s\n", c.self, quote(id))
+			fmt.Fprintf(c.out, "  … and more: %s show -json %s\n", c.self, argument(id))
 		}
 	}
 	return nil
@@ -284,7 +276,7 @@ func tree(t *table, children []fleet.Relative, branch string) {
 		below = "  " + branch
 	}
 	for _, r := range children {
-		t.add(branch+line(r.ID, 64), line(r.DefinitionID, 30), strings.ToLower(string(r.Status)), words.Ago(r.MovedAt), line(cmp.Or(r.Error, r.Outcome), 80))
+		t.add(branch+line(r.ID, 64), line(r.DefinitionID, 30), statusName(r.Status), words.Ago(r.MovedAt), errorLine(cmp.Or(r.Error, r.Outcome), 80))
 		tree(t, r.Children, below)
 	}
 }
@@ -310,87 +302,7 @@ func trace(c *call) error {
 		if _, err := c.Store().Load(c, c.args[0]).Await(c); err != nil {
 			return err
 		}
-		fmt.Fprintln(c.out, "It has no trace: its program keeps none, as fleet.WithTrace would.")
-	}
-	return nil
-}
-
-// parked shows events that were given up.
-func parked(c *call) error { return c.showFailed("parked", "", false) }
-
-// retrying shows events that have failed and are tried again.
-func retrying(c *call) error { return c.showFailed("retrying", " -retrying", true) }
-
-// showFailed shows events that have failed, or counts them by error. flag selects the same ones for
-// other commands.
-func (c *call) showFailed(name, flag string, retrying bool) error {
-	if _, err := c.query(); err != nil {
-		return err
-	}
-	groups, more, err := c.failed(retrying, 0)
-	if err != nil {
-		return err
-	}
-	if c.by != "" {
-		if c.json {
-			for _, g := range groups {
-				if err := c.print(g); err != nil {
-					return err
-				}
-			}
-			return nil
-		}
-		t := newTable("", " EVENTS", "DEFINITION", "LATEST ERROR")
-		for _, g := range groups {
-			t.add(fmt.Sprint(len(g.Seqs)), line(g.DefinitionID, 30), line(g.Error, 120))
-		}
-		if len(groups) == 0 {
-			fmt.Fprintln(c.out, "There is no such event.")
-			return nil
-		}
-		t.print(c.out)
-		if more {
-			fmt.Fprintln(c.out, "\nThese are the latest 10,000 events: there are more.")
-		}
-		switch {
-		case isStray(groups[0].Error):
-			fmt.Fprintf(c.out, "\nTo remove the first ones: %s discard -definition %s -error %s\n", c.self, quote(groups[0].DefinitionID), quote(groups[0].Error))
-		default:
-			fmt.Fprintf(c.out, "\nTo try the first ones again: %s replay%s -definition %s -error %s\n", c.self, flag, quote(groups[0].DefinitionID), quote(line(groups[0].Error, 200)))
-		}
-		return nil
-	}
-	seqs := seqsOf(groups)
-	shown := seqs[:min(c.limit, len(seqs))]
-	if len(shown) == 0 {
-		if !c.json {
-			fmt.Fprintln(c.out, "There is no such event.")
-		}
-		return nil
-	}
-	t := newTable("", " SEQ", "DEFINITION", "EXECUTION", "KIND", " FAILED", "LAST ERROR")
-	for len(shown) > 0 {
-		n := min(len(shown), 500)
-		entries, err := c.Store().Inbox(c, store.InboxQuery{Parked: !retrying, Seqs: shown[:n], Limit: n}).Await(c)
-		if err != nil {
-			return err
-		}
-		shown = shown[n:]
-		for _, e := range entries {
-			if c.json {
-				if err := c.print(e); err != nil {
-					return err
-				}
-				continue
-			}
-			t.add(fmt.Sprint(e.Seq), line(e.DefinitionID, 30), line(e.ExecutionID, 64), line(words.Kind(&e), 30), fmt.Sprint(e.Attempts), line(e.Error, 80))
-		}
-	}
-	if !c.json {
-		t.print(c.out)
-		if len(seqs) > c.limit {
-			fmt.Fprintf(c.out, "\nThese are the first %d of %s. To group them: %s %s -by error\n", c.limit, words.Count(store.Count{N: len(seqs), More: more}), c.self, name)
-		}
+		fmt.Fprintln(c.out, "It has no trace: fleet.WithTrace records one.")
 	}
 	return nil
 }

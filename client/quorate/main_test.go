@@ -219,7 +219,7 @@ Its definition is paused.
 		{"list -definition quorate/fleet", "", 0, "There is no such execution.\n"},
 		{"unpause order", "", 0, "order goes on within seconds.\n"},
 		{"unpause order", "", 0, "order was not paused.\n"},
-		{"pause ordr", "", 4, `There is no definition "ordr" here. Pause it all the same? [y/N] …`},
+		{"pause ordr", "", 4, `There is no definition "ordr" here (did you mean "order"?). Pause it all the same? [y/N] …`},
 		{"send ordr o-9 placed", "", 4, `…nothing was changed…`},
 		{"suspend o-1", "", 0, "Suspended: o-1\n"},
 		{"list -status suspended", "", 0, `…o-1  order…`},
@@ -246,7 +246,7 @@ ok               0  the file is whole
 `},
 		{"list -status lost", "", 2, `quorate: there is no status "lost"…`},
 		{"list -yes", "", 2, "quorate: -yes means nothing for list: see \"quorate help list\"\n"},
-		{"mend", "", 2, "quorate: there is no command \"mend\": see \"quorate help\"\n"},
+		{"mend", "", 2, "quorate: there is no command \"mend\" (did you mean \"send\"?): see \"quorate help\"\n"},
 		{"help", "", 0, `…
   cancel [ID...]        ask executions to end, and their children
 …`},
@@ -385,7 +385,10 @@ func TestWrongDatabases(t *testing.T) {
 		{"postgres://me:secret@" + testkit.DeadAddr(t) + "/x", 1, "→ check that the database runs"},
 		{"mysql://me:secret@" + testkit.DeadAddr(t), 2, "cannot begin with mysql://"},
 		{"me:secret@host/x", 3, "→ check the path"},
-		{"host=db password=secret", 3, "→ check the path"},
+		{"host=" + strings.Replace(testkit.DeadAddr(t), ":", " port=", 1) + " password=secret", 1, "→ check that the database runs"},
+		{"Host=" + strings.Replace(testkit.DeadAddr(t), ":", ";Port=", 1) + ";Password=secret", 2, "semicolons"},
+		{"DSN=x;PWD=secret;" + strings.Repeat("x", 300), 3, "→ check the path"},
+		{"file:" + filepath.Join(dir, "none.db") + "?_auth_pass=secret", 3, "→ check the path"},
 	} {
 		for _, args := range [][]string{{"status"}, {"pause", "order"}} {
 			if got := do(t, c.db, "", c.code, args...); !strings.Contains(got, c.want) || strings.Contains(got, "secret") {

@@ -2,12 +2,18 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/store"
 )
 
 // table prints rows in columns. A heading that begins with a space aligns its column to the
@@ -53,10 +59,13 @@ type visible struct{ io.Writer }
 
 func (v visible) Write(text []byte) (int, error) {
 	_, err := v.Writer.Write(bytes.Map(func(r rune) rune {
-		if r != '\n' && !unicode.IsPrint(r) {
-			return '�'
+		switch {
+		case r == '\t':
+			return ' '
+		case r == '\n', unicode.IsGraphic(r), r == '\u00ad', r == '\u200c', r == '\u200d': // soft hyphens and joiners are ordinary text
+			return r
 		}
-		return r
+		return '�'
 	}, text))
 	return len(text), err
 }
@@ -64,6 +73,7 @@ func (v visible) Write(text []byte) (int, error) {
 // line returns the first line of a text, or at most n characters of it.
 func line(text string, n int) string {
 	text, _, _ = strings.Cut(text, "\n")
+	text = strings.TrimSuffix(text, "\r")
 	if utf8.RuneCountInString(text) > n {
 		text = string([]rune(text)[:n-1]) + "…"
 	}
@@ -91,3 +101,43 @@ func (c *call) done(format string, args ...any) error {
 	_, err := fmt.Fprintln(c.out, text)
 	return err
 }
+
+// note tells people something on standard error, where it does not disturb programs.
+func (c *call) note(format string, args ...any) { fmt.Fprintf(c.stderr, format+"\n", args...) }
+
+// footer prints a remark under a table. With -json it is a note.
+func (c *call) footer(format string, args ...any) {
+	if c.json {
+		c.note(format, args...)
+	} else {
+		fmt.Fprintf(c.out, "\n"+format+"\n", args...)
+	}
+}
+
+func printEach[T any](c *call, values []T) error {
+	for _, v := range values {
+		if err := c.print(v); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// firstGroups applies -limit to the rows of -by, which are all shown by default.
+func firstGroups[T any](c *call, groups []T) []T {
+	if !c.isGiven("limit") || len(groups) <= c.limit {
+		return groups
+	}
+	c.note("These are the largest %d of %d groups.", c.limit, len(groups))
+	return groups[:c.limit]
+}
+
+func errorLine(text string, n int) string { return line(errortext.FirstLine(text), n) }
+
+func number(n int, thing string) string { return words.Number(store.Count{N: n}, thing) }
+
+func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+
+func statusName(s store.Status) string { return cmp.Or(strings.ToLower(string(s)), "unreadable") }
+
+func stamp(t time.Time) string { return t.UTC().Format("2006-01-02 15:04:05 MST") }

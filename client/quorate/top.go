@@ -19,11 +19,11 @@ const topInterval = 2 * time.Second
 
 // top shows the status again and again, until somebody presses q.
 func top(c *call) error {
-	people, _ := c.out.(visible)
-	out, ok := people.Writer.(*os.File)
+	out, ok := c.stdout.(*os.File)
 	if !ok || c.json || !term.IsTerminal(int(out.Fd())) {
 		return status(c)
 	}
+	c.progress.hide()
 	ctx, stop := context.WithCancel(c)
 	defer stop()
 	s := &screen{out: out, dumb: os.Getenv("TERM") == "dumb" || os.Getenv("TERM") == ""}
@@ -100,7 +100,7 @@ func (l *look) waiting() (n int, known bool) {
 
 func printTop(w io.Writer, self string, last, now look, err error) {
 	if now.at.IsZero() {
-		fmt.Fprintln(w, "The database does not answer:", line(err.Error(), 200))
+		fmt.Fprintln(w, "The database is unreachable:", line(err.Error(), 200))
 		return
 	}
 	sent, handled := "-", "-"
@@ -112,9 +112,9 @@ func printTop(w io.Writer, self string, last, now look, err error) {
 			handled = rate(now.sent - last.sent - int64(after-before))
 		}
 	}
-	fmt.Fprintf(w, "%s   events sent %s, handled %s   q ends this\n", now.at.Format("15:04:05"), sent, handled)
+	fmt.Fprintf(w, "%s   events sent %s, handled %s   q quits\n", now.at.Format("15:04:05"), sent, handled)
 	if err != nil {
-		fmt.Fprintln(w, "The database does not answer, so this is old:", line(err.Error(), 200))
+		fmt.Fprintln(w, "The database is unreachable, so this is old:", line(err.Error(), 200))
 	}
 	fmt.Fprintln(w)
 	printStatus(w, self, now.all, time.Minute)

@@ -28,7 +28,7 @@ func TestRates(t *testing.T) {
 		{at(0, 100, store.Count{N: 70}), at(2, 100, store.Count{N: 10}), nil, "12:00:02   events sent 0/s, handled 30/s"},
 		{at(0, 100, store.Count{}), at(2, 5100, store.Count{N: 1000, More: true}), nil, "12:00:02   events sent 2500/s, handled -"},
 		{at(0, 100, store.Count{}), at(2, 300, store.Count{}), errors.New("no route"), "so this is old: no route\n\nDEFINITION"},
-		{look{}, look{}, errors.New("no route"), "The database does not answer: no route\n"},
+		{look{}, look{}, errors.New("no route"), "The database is unreachable: no route\n"},
 	} {
 		var out bytes.Buffer
 		printTop(&out, "quorate", c.last, c.now, c.err)

@@ -1,0 +1,157 @@
+package main
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/words"
+)
+
+const help = `quorate inspects and operates a fleet of durable executions.
+
+  quorate [-db DATABASE] COMMAND [FLAGS] [ARGUMENTS]
+
+DATABASE is the path of a SQLite file, http://node1:4001,http://node2:4001 for
+rqlite, or postgres://user:password@host/db. It defaults to $QUORATE_DB, which
+keeps a password out of the process list.
+`
+
+const helpEnd = `
+"quorate help COMMAND" explains its flags. -json prints one JSON object per line.
+A change that selects by filters shows the count and asks first; -yes confirms.
+
+Exit codes: 0 done, 1 failed, 2 wrong usage, 3 not found (the database, an
+execution), 4 not confirmed, 5 an alarm (status -late, check).
+`
+
+// command is one of the program's commands.
+type command struct {
+	name, args string
+	does       string // in a line
+	more       string // for its own help
+	flags      string // names, apart from those of all commands
+	min, max   int    // arguments
+	writes     bool
+	standalone bool // no database is opened for it
+	run        func(*call) error
+}
+
+const (
+	filters      = "all definition status label parent roots error exact idle finished"
+	eventFilters = "definition execution error exact"
+	many         = 1 << 30
+)
+
+var commands = []command{
+	{name: "status", does: "backlog, failures and processes, by definition", flags: "late", run: status,
+		more: "LATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING ones wait for their backoff, PARKED ones for you, DELAYED ones for their time.\nCounting stops at a thousand: 1000+ is more than that, and ? is unknown."},
+	{name: "top", does: "status, refreshed until you press q", run: top,
+		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
+	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit", run: list},
+	{name: "show", args: "ID", does: "one execution: what it waits for, its mailbox, children and state", min: 1, max: 1, run: show},
+	{name: "trace", args: "ID", does: "the history of an execution, if its definition records one", min: 1, max: 1, run: trace},
+	{name: "parked", does: "parked (dead-lettered) events, with their errors", flags: eventFilters + " by limit", run: parked},
+	{name: "retrying", does: "failed events that wait for a retry, with their errors", flags: eventFilters + " by limit", run: retrying},
+	{name: "replay", args: "[SEQ...]", does: "retry parked events, or skip the backoff of retrying ones", flags: eventFilters + " all retrying yes", max: many, writes: true, run: replay},
+	{name: "retry", args: "[SEQ...]", does: "the same as replay", flags: eventFilters + " all retrying yes", max: many, writes: true, run: replay},
+	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all retrying yes", max: many, writes: true, run: discard},
+	{name: "cancel", args: "[ID...]", does: "ask executions to end, and their children", flags: filters + " yes", max: many, writes: true, run: cancel},
+	{name: "terminate", args: "[ID...]", does: "end executions at once, without cleanup", flags: filters + " yes", max: many, writes: true, run: terminate},
+	{name: "suspend", args: "[ID...]", does: "hold the events and timers of executions", flags: filters + " yes", max: many, writes: true, run: suspend},
+	{name: "resume", args: "[ID...]", does: "continue suspended executions, and retry their failed events now", flags: filters + " yes", max: many, writes: true, run: resume},
+	{name: "delete", args: "[ID...]", does: "delete finished executions with their events and history", flags: filters + " yes", max: many, writes: true, run: remove},
+	{name: "purge", does: "delete old finished executions at a throttled rate: -finished 30d", flags: filters + " yes", writes: true, run: purge},
+	{name: "pause", args: "DEFINITION", does: "stop handling a definition, also across restarts", flags: "yes", min: 1, max: 1, writes: true, run: pause},
+	{name: "unpause", args: "DEFINITION", does: "handle it again", min: 1, max: 1, writes: true, run: unpause},
+	{name: "send", args: "DEFINITION ID KIND [JSON]", does: "send an event to an execution", flags: "yes", min: 3, max: 4, writes: true, run: send,
+		more: "JSON is an object, or - to read one from standard input."},
+	{name: "backup", args: "FILE", does: "copy a SQLite database while it is in use", min: 1, max: 1, run: backup},
+	{name: "serve", does: "the web UI, and /metrics for Prometheus", flags: "listen change", run: serve,
+		more: "The web UI serves this machine only, and is read-only without -change. To let others\nin, serve it from a program of yours: see package actor/fleet/monitor.\n/metrics, /live and /ready are open to everybody."},
+	{name: "check", does: "verify that the tables are consistent", run: check},
+	{name: "completion", args: "SHELL", does: "print the completion script for bash, zsh or fish", min: 1, max: 1, standalone: true, run: completion,
+		more: "Add one of these to the startup file of your shell:\n  eval \"$(quorate completion bash)\"\n  eval \"$(quorate completion zsh)\"    # after compinit\n  quorate completion fish | source"},
+	{name: "version", does: "print the version", standalone: true, run: version},
+}
+
+func commandNames() []string {
+	names := []string{"help"}
+	for _, k := range commands {
+		names = append(names, k.name)
+	}
+	return names
+}
+
+// synonyms are what other tools call the commands. They are suggested, never run.
+var synonyms = map[string]string{"ls": "list", "get": "show", "describe": "show", "inspect": "show", "history": "trace",
+	"rm": "delete", "remove": "delete", "kill": "terminate", "signal": "send", "dlq": "parked", "ui": "serve"}
+
+func findCommand(name string) (*command, error) {
+	if i := slices.IndexFunc(commands, func(k command) bool { return k.name == name }); i >= 0 {
+		return &commands[i], nil
+	}
+	return nil, usagef(`there is no command %q%s: see "quorate help"`, withoutPassword(name), words.DidYouMean(cmp.Or(synonyms[name], name), commandNames()))
+}
+
+func (k *command) takes(flag string) bool {
+	return flag == "db" || flag == "json" || slices.Contains(strings.Fields(k.flags), flag)
+}
+
+// check reports a wrong flag or argument.
+func (k *command) check(f *flags, args []string) error {
+	see := fmt.Sprintf(`: see "quorate help %s"`, k.name)
+	for _, g := range f.given {
+		if !k.takes(g.name) {
+			return usagef("-%s means nothing for %s%s", g.name, k.name, see)
+		}
+	}
+	switch {
+	case len(args) < k.min:
+		return usagef("%s needs %s%s", k.name, k.args, see)
+	case len(args) > k.max:
+		return usagef("%s does not take %q%s", k.name, withoutPassword(args[k.max]), see)
+	case slices.Contains(args, "") && k.name != "unpause": // earlier versions could pause ""
+		return usageError("an argument is empty; is a shell variable unset?")
+	case f.by != "" && f.by != "error":
+		return usageError("-by takes error only")
+	case f.exact && f.errorText == "":
+		return usageError("-exact needs -error TEXT")
+	}
+	return nil
+}
+
+// printHelp lists the commands, or explains the one that follows "help".
+func printHelp(out io.Writer, args []string) error {
+	if len(args) < 2 || args[1] == "help" {
+		fmt.Fprint(out, help, "\nCommands:\n")
+		for _, k := range commands {
+			name := strings.TrimSpace(k.name + " " + k.args)
+			if len(name) > 20 {
+				name += "\n" + strings.Repeat(" ", 24)
+			}
+			fmt.Fprintf(out, "  %-22s%s\n", name, k.does)
+		}
+		fmt.Fprint(out, helpEnd)
+		return nil
+	}
+	k, err := findCommand(args[1])
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(out, "quorate %s\n\n%s.\n", strings.TrimSpace(k.name+" "+k.args), capitalize(k.does))
+	if k.more != "" {
+		fmt.Fprintf(out, "\n%s\n", k.more)
+	}
+	fmt.Fprintln(out, "\nFlags:")
+	new(flags).set().VisitAll(func(f *flag.Flag) {
+		if f.Name != "db" && k.takes(f.Name) {
+			value, usage := flag.UnquoteUsage(f)
+			fmt.Fprintf(out, "  %-22s%s\n", strings.TrimSpace("-"+f.Name+" "+value), usage)
+		}
+	})
+	return nil
+}

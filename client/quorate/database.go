@@ -1,0 +1,150 @@
+package main
+
+import (
+	"log/slog"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/postgres"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+// database is a DATABASE argument. Exactly one of file, nodes and server is set.
+type database struct {
+	file     string
+	nodes    []string // of rqlite
+	server   string   // a connection string for PostgreSQL
+	readOnly bool     // the file's URI says so
+}
+
+var (
+	urlScheme     = regexp.MustCompile(`^(?i:jdbc:)?([a-zA-Z][a-zA-Z0-9]*)(?:\+\w+)?:`) // also as JDBC and SQLAlchemy write it
+	libpqSettings = regexp.MustCompile(`^([a-z_]+\s*=.*\s)?(host|hostaddr|port|dbname|user|service)\s*=`)
+	adoSettings   = regexp.MustCompile(`(?i)^(host|server|data source|database|port|user ?(id|name)|password)\s*=[^\s;']*\s*;`)
+)
+
+// parseDatabase reads the ways in which people name a database. The name of an existing file is
+// always that file. No error contains a password.
+func parseDatabase(text string) (database, error) {
+	if exists(text) {
+		return database{file: text}, nil
+	}
+	text = strings.TrimSpace(text)
+	scheme, rest := "", text
+	if m := urlScheme.FindStringSubmatch(text); m != nil {
+		scheme, rest = strings.ToLower(m[1]), text[len(m[0]):]
+	}
+	switch {
+	case text == "":
+		return database{}, usageError("the name of the database is empty")
+	case scheme == "sqlite" || scheme == "sqlite3" || scheme == "file":
+		return parseFileURI(scheme, rest)
+	case adoSettings.MatchString(text):
+		return database{}, usageError("connection strings with semicolons are not supported: write 'host=… dbname=… user=…', or postgres://…")
+	case libpqSettings.MatchString(text):
+		return database{server: text}, nil
+	case scheme == "" || !strings.HasPrefix(rest, "//"):
+		if home, err := os.UserHomeDir(); err == nil && strings.HasPrefix(text, "~/") { // shells leave -db=~/x alone
+			text = filepath.Join(home, text[2:])
+		}
+		return database{file: text}, nil
+	case scheme == "http" || scheme == "https":
+		return database{nodes: strings.FieldsFunc(text, func(r rune) bool { return r == ',' || unicode.IsSpace(r) })}, nil
+	case scheme == "postgres" || scheme == "postgresql":
+		return database{server: "postgres:" + rest}, nil
+	}
+	return database{}, usagef("a database cannot begin with %s://: give the path of a SQLite file, http://…, or postgres://…", scheme)
+}
+
+// parseFileURI reads what follows "file:" or "sqlite:". Parameters other than the mode tune the
+// application's own connection, and do not change which database is meant.
+func parseFileURI(scheme, rest string) (database, error) {
+	path, query, _ := strings.Cut(rest, "?")
+	path, pathErr := url.PathUnescape(path)
+	params, queryErr := url.ParseQuery(query)
+	if strings.HasPrefix(path, "//localhost/") {
+		path = strings.TrimPrefix(path, "//localhost")
+	} else if after, ok := strings.CutPrefix(path, "//"); ok {
+		path = after
+		// sqlite:///x is the relative path x for SQLAlchemy, and /x for most other tools.
+		if relative, ok := strings.CutPrefix(path, "/"); ok && scheme != "file" && exists(relative) {
+			if exists(path) && !isSameFile(path, relative) {
+				return database{}, usagef("this may mean %s or ./%s, and both exist: give the path alone", path, relative)
+			}
+			path = relative
+		}
+	}
+	switch {
+	case pathErr != nil || queryErr != nil || path == "":
+		return database{}, usagef("the %s: URI cannot be read: give the path of the file alone", scheme)
+	case path == ":memory:" || params.Get("mode") == "memory" || params.Get("vfs") == "memdb":
+		return database{}, usageError("an in-memory database cannot be opened from another process")
+	}
+	return database{file: path, readOnly: params.Get("mode") == "ro" || params.Get("immutable") == "1"}, nil
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+func isSameFile(a, b string) bool {
+	x, errA := os.Stat(a)
+	y, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(x, y)
+}
+
+// access is what a command does to a database.
+type access int
+
+const (
+	reading  access = iota
+	writing         // to a database that exists
+	creating        // a SQLite file is created if it is missing
+)
+
+// sourceOf returns what opens a database.
+func sourceOf(text string, a access) (engine.Source, error) {
+	db, err := parseDatabase(text)
+	if err != nil {
+		return nil, err
+	}
+	quiet := slog.New(slog.DiscardHandler)
+	switch {
+	case db.nodes != nil:
+		return client.Cluster(db.nodes, client.WithLogger(quiet), client.WithConnectAttempts(3)), nil
+	case db.server != "":
+		return postgres.Server(db.server, postgres.WithLogger(quiet), postgres.WithRetryTimeout(5*time.Second)), nil
+	case withoutPassword(db.file) != db.file && !exists(db.file):
+		// A mistyped connection string must not reach an error message, or become the name of a file.
+		return nil, noDatabase(db.file)
+	case a == reading:
+		return sqlite.File(db.file, sqlite.WithReadOnly(), sqlite.WithLogger(quiet)), nil
+	case db.readOnly:
+		return nil, usageError("this command writes, and the URI of the database says read-only")
+	case a == writing:
+		return sqlite.File(db.file, sqlite.WithMustExist(), sqlite.WithLogger(quiet)), nil
+	}
+	return sqlite.File(db.file, sqlite.WithLogger(quiet)), nil
+}
+
+var (
+	secretSetting = regexp.MustCompile(`(?is):.*@|(pass|pwd|secret|token|key)\w*\s*[=:]`)
+	harmlessQuery = regexp.MustCompile(`^((search_path|sslmode|trusted_owners|mode|cache)=[\w,-]*(&|$))*$`)
+)
+
+// withoutPassword returns text, or a placeholder if it may be a connection string with a credential.
+func withoutPassword(text string) string {
+	address, query, _ := strings.Cut(text, "?")
+	if secretSetting.MatchString(text) || strings.Contains(address, ":") && !harmlessQuery.MatchString(query) {
+		return "DATABASE"
+	}
+	return text
+}

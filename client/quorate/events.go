@@ -1,0 +1,210 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/internal/selection"
+	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/store"
+)
+
+const (
+	// How many of the latest failed events are searched, for a list and for a change.
+	searchedToShow   = 10_000
+	searchedToChange = 1_000_000
+
+	eventsPerRequest = 500
+)
+
+func parked(c *call) error { return c.showFailed() }
+
+func retrying(c *call) error {
+	c.retrying = true
+	return c.showFailed()
+}
+
+// showFailed shows events that have failed, or counts them by error.
+func (c *call) showFailed() error {
+	q := c.eventQuery()
+	q.Limit = max(searchedToShow, c.limit)
+	groups, more, err := c.Store().Sync().FailedEvents(c, q)
+	if err != nil {
+		return err
+	}
+	if more {
+		defer c.note("Only the latest %s events were searched; there are more. Add -limit all.", words.Thousands(q.Limit))
+	}
+	switch {
+	case len(groups) == 0:
+		return c.noneFound("There is no such event.")
+	case c.by != "":
+		return c.showGroups(firstGroups(c, groups))
+	}
+	seqs := seqsOf(groups)
+	t := newTable("", " SEQ", "DEFINITION", "EXECUTION", "KIND", " FAILED", "LAST ERROR")
+	for part := range slices.Chunk(seqs[:min(c.limit, len(seqs))], eventsPerRequest) {
+		entries, err := c.Store().Inbox(c, store.InboxQuery{Parked: !c.retrying, Seqs: part, Limit: len(part)}).Await(c)
+		if err != nil {
+			return err
+		}
+		if c.json {
+			if err := c.print(entriesJSON(entries)...); err != nil {
+				return err
+			}
+			continue
+		}
+		for _, e := range entries {
+			t.add(fmt.Sprint(e.Seq), line(e.DefinitionID, 30), line(e.ExecutionID, 64), line(words.Kind(&e), 30), fmt.Sprint(e.Attempts), errorLine(e.Error, 80))
+		}
+	}
+	if !c.json {
+		t.print(c.out)
+	}
+	if len(seqs) > c.limit {
+		c.footer("These are the first %d of %s: add -limit all. To group them: %s %s -by error%s", c.limit, words.Count(store.Count{N: len(seqs), More: more}), c.self, c.name, c.sameFilters())
+	}
+	return nil
+}
+
+func (c *call) showGroups(groups []store.FailedGroup) error {
+	if c.json {
+		return printEach(c, groups)
+	}
+	t := newTable("", " EVENTS", "DEFINITION", "LATEST ERROR")
+	for _, g := range groups {
+		t.add(fmt.Sprint(len(g.Seqs)), line(g.DefinitionID, 30), line(g.Error, 120))
+	}
+	t.print(c.out)
+	first, text := groups[0], selection.ErrorFilter(groups[0])
+	if c.exact {
+		text = c.errorText
+	}
+	filter := " -definition " + quote(first.DefinitionID) + " -error " + quote(text) + c.sameFilters("definition", "error")
+	if first.DefinitionID == "" { // another service's row, which no filter can name
+		filter = " " + strings.Trim(fmt.Sprint(first.Seqs), "[]")
+	}
+	if c.retrying {
+		filter = " -retrying" + filter
+	}
+	if isStray(first.Error) {
+		c.footer("To remove the first ones: %s discard%s", c.self, filter)
+	} else {
+		c.footer("To try the first ones again: %s replay%s", c.self, filter)
+	}
+	return nil
+}
+
+// entriesJSON returns entries for printing. An event that cannot be decoded is null, and Err says why.
+func entriesJSON(entries []store.InboxEntry) (out []any) {
+	type unreadable struct {
+		store.InboxEntry
+		Event *store.Event
+	}
+	if entries != nil {
+		out = make([]any, len(entries))
+	}
+	for i, e := range entries {
+		if out[i] = e; e.Event.ID == "" {
+			out[i] = unreadable{InboxEntry: e}
+		}
+	}
+	return out
+}
+
+func seqsOf(groups []store.FailedGroup) (seqs []int64) {
+	for _, g := range groups {
+		seqs = append(seqs, g.Seqs...)
+	}
+	slices.Sort(seqs)
+	return seqs
+}
+
+func replay(c *call) error  { return c.eachFailed("To be handled again", c.Replay) }
+func discard(c *call) error { return c.eachFailed("Removed", c.Discard) }
+
+// eachFailed calls do with the events that were named, or with those that the filters select.
+func (c *call) eachFailed(done string, do func(context.Context, ...int64) error) error {
+	var seqs []int64
+	var err error
+	switch {
+	case len(c.args) > 0 && c.filtered():
+		return usageError("give sequence numbers or filters, not both")
+	case len(c.args) > 0:
+		seqs, err = c.namedEvents()
+	case c.filtered():
+		seqs, err = c.selectedEvents()
+	default:
+		return usagef(`%s what? Give the sequence numbers that "quorate parked" shows, filters, or -all`, c.name)
+	}
+	switch {
+	case err != nil:
+		return err
+	case len(seqs) == 0 && c.retrying:
+		return c.noneChanged("No such event is tried again.")
+	case len(seqs) == 0:
+		return c.noneChanged("No such event is parked.")
+	}
+	n := 0
+	for part := range slices.Chunk(seqs, eventsPerRequest) {
+		c.progress.show("%s: %s of %s", c.name, words.Thousands(n), words.Thousands(len(seqs)))
+		if err := do(c, part...); err != nil {
+			return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
+		}
+		n += len(part)
+	}
+	return c.done("%s: %s", done, number(n, "event"))
+}
+
+// namedEvents returns the sequence numbers in the arguments, if all of these events exist.
+func (c *call) namedEvents() ([]int64, error) {
+	var seqs []int64
+	for _, arg := range c.args {
+		// "1,024" may be one number or two, so only a trailing comma is accepted.
+		seq, err := strconv.ParseInt(strings.TrimSuffix(strings.TrimSpace(arg), ","), 10, 64)
+		if err != nil {
+			return nil, usagef(`%q is not a sequence number: "quorate parked" shows them; to select by id, use -execution`, withoutPassword(arg))
+		}
+		seqs = append(seqs, seq)
+	}
+	slices.Sort(seqs)
+	seqs = slices.Compact(seqs)
+	found := make(map[int64]bool)
+	for part := range slices.Chunk(seqs, eventsPerRequest) {
+		for _, parked := range []bool{false, true} {
+			entries, err := c.Store().Inbox(c, store.InboxQuery{Parked: parked, Seqs: part, Limit: len(part)}).Await(c)
+			if err != nil {
+				return nil, err
+			}
+			for _, e := range entries {
+				if c.retrying && (parked || e.RetryAt.IsZero()) {
+					return nil, fmt.Errorf("nothing was changed: event %d does not wait for a retry", e.Seq)
+				}
+				found[e.Seq] = true
+			}
+		}
+	}
+	if len(found) < len(seqs) {
+		return nil, fmt.Errorf("nothing was changed: these events do not wait any more: %v", slices.DeleteFunc(seqs, func(seq int64) bool { return found[seq] }))
+	}
+	return seqs, nil
+}
+
+// selectedEvents returns the events that the filters select, after a confirmation.
+func (c *call) selectedEvents() ([]int64, error) {
+	q := c.eventQuery()
+	q.Limit, q.ByText = searchedToChange, q.Error != ""
+	groups, more, err := c.Store().Sync().FailedEvents(c, q)
+	if more {
+		c.note("Only the latest %s events were searched; there are more.", words.Thousands(q.Limit))
+	}
+	if err != nil || len(groups) == 0 {
+		return nil, err
+	}
+	c.nameErrors(selection.EventTexts(groups))
+	seqs := seqsOf(groups)
+	return seqs, c.confirm(fmt.Sprintf("%s %s?", capitalize(c.name), number(len(seqs), "event")))
+}

@@ -1,0 +1,89 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
+	"github.com/quorate/quorate/store"
+)
+
+// send sends an event.
+func send(c *call) error {
+	definition, id, kind := c.args[0], c.args[1], c.args[2]
+	var data store.Object
+	if len(c.args) == 4 {
+		var err error
+		if data, err = c.eventData(c.args[3]); err != nil {
+			return err
+		}
+	}
+	if err := c.checkReceiver(definition, id); err != nil {
+		return err
+	}
+	c.progress.show("sending")
+	if _, err := c.Send(c, definition, id, kind, data).Await(c); err != nil {
+		return err
+	}
+	return c.done("Sent %s to %s %s.", kind, definition, id)
+}
+
+// maxInput bounds what is read from standard input. It is above the store's limit for an event, to
+// leave room for indentation.
+const maxInput = 64 << 20
+
+// eventData returns the JSON object in text, or for "-" the one on standard input.
+func (c *call) eventData(text string) (store.Object, error) {
+	if text == "-" {
+		c.progress.hide()
+		// Windows tools write a byte order mark, and PowerShell writes UTF-16.
+		in := transform.NewReader(c.in, unicode.BOMOverride(transform.Nop))
+		input, err := interruptible(c, func() ([]byte, error) { return io.ReadAll(io.LimitReader(in, maxInput+1)) })
+		switch text = string(input); {
+		case err != nil:
+			return store.Object{}, fmt.Errorf("read standard input: %w", err)
+		case len(input) > maxInput:
+			return store.Object{}, usagef("standard input is larger than %d MiB", maxInput>>20)
+		case strings.TrimSpace(text) == "":
+			return store.Object{}, usageError("standard input is empty: leave out the - to send an event without data")
+		}
+	}
+	object, err := store.ParseObject(strings.TrimPrefix(text, "\uFEFF"))
+	if err != nil {
+		return object, usagef("the event's data is not a JSON object: %v", err)
+	}
+	return object, nil
+}
+
+// checkReceiver refuses an event that no handler would get, and asks about one that looks like a mistake.
+func (c *call) checkReceiver(definition, id string) error {
+	if isPublisher(definition) { // a message has the id of its sender
+		return c.isKnown(definition, "Send")
+	}
+	in, err := c.Inspect(c, id)
+	if errors.Is(err, store.ErrNotFound) {
+		return c.isKnown(definition, "Send")
+	}
+	if err != nil {
+		return fmt.Errorf("nothing was sent: %w", err)
+	}
+	switch x := in.Execution; {
+	case x == nil:
+		if i := slices.IndexFunc(in.Waiting, func(e store.InboxEntry) bool { return e.DefinitionID != definition && !isPublisher(e.DefinitionID) }); i >= 0 {
+			return c.confirm(fmt.Sprintf("An event for %q waits under the definition %q. Send all the same?", id, in.Waiting[i].DefinitionID))
+		}
+		return c.isKnown(definition, "Send")
+	case x.DefinitionID != definition:
+		return fmt.Errorf("nothing was sent: execution %q has the definition %q, not %q", id, x.DefinitionID, definition)
+	case x.Status.Finished():
+		return fmt.Errorf("nothing was sent: execution %q is %s and handles no more events", id, strings.ToLower(string(x.Status)))
+	}
+	return nil
+}
+
+func isPublisher(definition string) bool { return strings.HasPrefix(definition, "publisher:") }

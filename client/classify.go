@@ -116,7 +116,7 @@ func find(rules []rule, text string) (rule, bool) {
 }
 
 // topRules classify the top-level error of an answer with status 200, given by
-// the node that was asked: the client never has a follower forward its writes.
+// the node that was asked: see [failure.forwarded] for one that a follower passes on.
 // They were observed on rqlite 10 under faults. A text that is not listed leaves
 // a write's outcome unknown.
 var topRules = []rule{

@@ -10,6 +10,7 @@ import (
 	"net/http/httptrace"
 	"net/url"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -113,6 +114,7 @@ type call struct {
 	body   *buffer
 
 	write  bool // has effects, so it is sent again only if surely not applied
+	direct bool // a second copy would do harm, so it never goes through a gateway
 	spread bool // any node may serve it
 	probe  bool // one attempt, and not counted as a request
 	urgent bool // exempt from the rate limit
@@ -169,6 +171,10 @@ func (c *cluster) do(ctx context.Context, cl *call) (reply, *engine.Error) {
 			}
 			return reply{}, f.toError(cl.op, cl.write)
 		}
+		if n.forwards && cl.direct {
+			c.lead.release(n)
+			return reply{}, &engine.Error{Op: cl.op, Outcome: engine.NotApplied, Err: errNeedsReceipt}
+		}
 		if f, again := c.admit(ctx, n, cl); f != nil {
 			if last != nil && ctx.Err() != nil {
 				f.err = gaveUp(ctx, last)
@@ -191,6 +197,9 @@ func (c *cluster) do(ctx context.Context, cl *call) (reply, *engine.Error) {
 		if f == nil && cl.accept != nil {
 			if f = cl.accept(r.buf.b, n.version()); f != nil {
 				r.buf.release()
+				if n.forwards {
+					f.forwarded()
+				}
 				f.err = c.explain(n, f.err)
 			}
 		}
@@ -255,7 +264,7 @@ func (c *cluster) route(ctx context.Context, cl *call) (*node, *failure) {
 		return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: err}
 	}
 	if cl.spread {
-		return c.nodes.next()[0], nil
+		return c.anyNode(), nil
 	}
 	return c.awaitLeader(ctx)
 }
@@ -303,14 +312,11 @@ func (c *cluster) learn(ctx context.Context, cl *call, n *node, f *failure) {
 	}
 	switch {
 	case f.redirect != "":
-		leader, err := c.resolveRedirect(ctx, n, f.redirect, cl.path)
+		leader, why := c.pathToLeader(ctx, n, f.redirect, cl.path)
 		switch {
-		case err != nil:
+		case why != nil:
 			c.lead.drop(n)
-			f.err = fmt.Errorf("node %s: %w", n, err)
-			if errors.Is(err, errUnlisted) || errors.Is(err, errBadRedirect) {
-				f.reason, f.transient = engine.ErrProtocol, false
-			}
+			*f = *why
 		case leader == n:
 			c.lead.drop(n)
 		default:
@@ -336,6 +342,9 @@ func (c *cluster) learn(ctx context.Context, cl *call, n *node, f *failure) {
 func (c *cluster) confirm(n *node) {
 	if !c.lead.confirm(n) {
 		return
+	}
+	if n.forwards {
+		c.log.Info("rqlite leader is not reachable at its advertised address, requests are forwarded", "through", n.String())
 	}
 	if c.stats.leaderChanges.Add(1) == 1 {
 		c.log.Debug("rqlite leader found", "node", n.String())
@@ -427,6 +436,9 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (reply, *failu
 		Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1,
 		Header: n.header,
 		Host:   n.base.Host,
+	}
+	if n.forwards && strings.HasPrefix(cl.path, "/db/") {
+		req.URL.RawQuery = withoutRedirect(req.URL.RawQuery)
 	}
 	var body *requestBody
 	if cl.body != nil {

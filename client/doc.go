@@ -22,6 +22,14 @@
 // A node whose disk is full is avoided for 30 s. If it stays leader without being able to store
 // rows, it is asked to step down, for which the user needs rqlite's permission "leader-ops".
 //
+// # Behind a load balancer
+//
+// One address in front of the nodes is enough. If the address that the leader advertises has never
+// answered, requests go to the configured one, and the node that gets them forwards them. A write then
+// leaves a token in the table quorate_forwarded, so that a second copy does nothing; if there was one,
+// the error is [engine.ErrApplied], which the store settles by itself. The first such write creates the
+// table, and it keeps the last 100,000 tokens. A hung node is noticed only by [WithAttemptTimeout].
+//
 // # Who gets the credentials
 //
 // Every request carries them, and requests go to these nodes only:

@@ -26,7 +26,12 @@ type node struct {
 	post   http.Header // the same for requests with a body
 	slots  slots       // one for each connection that there may be
 
-	configured bool // its URL was given to Open
+	configured bool  // its URL was given to Open
+	gateway    *node // the same address as a gateway, if it may be used as one
+	forwards   bool  // it is a gateway
+
+	answered      atomic.Bool // at least once
+	selfRedirects atomic.Int64
 
 	seen atomic.Pointer[version] // what the node said last
 
@@ -51,6 +56,9 @@ type flight struct {
 // String returns the address, which holds no credentials.
 func (n *node) String() string { return n.base.String() }
 
+// reachable reports whether the address is known to work from here while its node is up.
+func (n *node) reachable() bool { return n.configured || n.answered.Load() }
+
 func (n *node) version() version {
 	if v := n.seen.Load(); v != nil {
 		return *v
@@ -70,6 +78,7 @@ func (n *node) noteVersion(s string) {
 
 // noteAnswer and noteSilence note whether the node can be reached.
 func (n *node) noteAnswer() {
+	n.answered.Store(true)
 	n.mu.Lock()
 	n.failures, n.downTill = 0, time.Time{}
 	n.mu.Unlock()
@@ -180,6 +189,12 @@ func newEndpoints(urls []string, o *options) (*endpoints, error) {
 		u.User = nil
 		if !slices.ContainsFunc(e.nodes, func(n *node) bool { return n.String() == u.String() }) {
 			e.nodes = append(e.nodes, e.newNode(*u, true))
+		}
+	}
+	if !e.fixed || len(e.nodes) == 1 { // see WithConfiguredNodesOnly
+		for _, n := range e.nodes {
+			n.gateway = e.newNode(n.base, true)
+			n.gateway.forwards, n.gateway.slots = true, n.slots
 		}
 	}
 	return e, nil

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -41,12 +42,23 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if len(stmts) == 0 {
 		return nil, e.usable("exec")
 	}
+	if n := e.c.lead.proven.Load(); n == nil || !n.forwards {
+		if results, err := e.exec(ctx, stmts, 0); !errors.Is(err, errNeedsReceipt) {
+			return results, err
+		}
+	}
+	return e.execWithReceipt(ctx, stmts)
+}
+
+// exec sends a write, of whose statements the first receiptLen are a receipt.
+func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen int) ([]engine.Result, error) {
 	cl := call{
 		op:     "exec",
 		method: http.MethodPost,
 		path:   "/db/execute",
 		query:  "transaction&redirect",
 		write:  true,
+		direct: receiptLen == 0,
 		whole:  true,
 	}
 	returning := false
@@ -63,12 +75,15 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		// Before a certain version a failing list with RETURNING in it was not always
 		// undone.
 		results, f = readResults(body, len(stmts), e.c.maxResponse, !returning || !v.before(rollbackSince))
+		if f != nil {
+			return f.afterReceipt(receiptLen)
+		}
 		for i := range results {
 			if stmts[i].Returning && results[i].Columns == nil {
-				return &failure{outcome: engine.Applied, reason: engine.ErrProtocol, err: fmt.Errorf("statement %d: no columns in answer to RETURNING", i)}
+				return &failure{outcome: engine.Applied, reason: engine.ErrProtocol, err: fmt.Errorf("statement %d: no columns in answer to RETURNING", i-receiptLen)}
 			}
 		}
-		return f
+		return nil
 	}
 	if err := e.send(ctx, &cl, stmts); err != nil {
 		return nil, err

@@ -362,23 +362,28 @@ func weight(f *failure) int {
 // askWhoLeads sends a node a query that only a leader answers; others name the leader in a
 // redirect. It needs the permission for queries only.
 func (c *cluster) askWhoLeads(ctx context.Context, n *node) finding {
-	r, f := c.probe(ctx, n, http.MethodPost, "/db/query", "level=weak&redirect", leaderQuestion)
+	f := c.probeLeader(ctx, n)
 	switch {
 	case f == nil:
-		_, f = readResults(r.buf.b, 1, maxProbe, true)
-		r.buf.release()
-		if f == nil {
-			return finding{from: n, leader: n}
-		}
-		f.err = c.explain(n, f.err)
+		return finding{from: n, leader: n}
 	case f.redirect != "":
-		leader, err := c.resolveRedirect(ctx, n, f.redirect, "/db/query")
-		if err == nil {
-			return finding{from: n, leader: leader}
-		}
-		f = &failure{outcome: engine.NotApplied, reason: engine.ErrProtocol, err: c.explain(n, err)}
+		leader, why := c.pathToLeader(ctx, n, f.redirect, "/db/query")
+		return finding{from: n, leader: leader, why: why}
 	}
 	return finding{from: n, why: f}
+}
+
+// probeLeader returns nil if n answers as a leader does.
+func (c *cluster) probeLeader(ctx context.Context, n *node) *failure {
+	r, f := c.probe(ctx, n, http.MethodPost, "/db/query", "level=weak&redirect", leaderQuestion)
+	if f != nil {
+		return f
+	}
+	defer r.buf.release()
+	if _, f = readResults(r.buf.b, 1, maxProbe, true); f != nil {
+		f.err = c.explain(n, f.err)
+	}
+	return f
 }
 
 var leaderQuestion = []byte(`["SELECT 1"]`)

@@ -66,7 +66,8 @@ func WithBasicAuth(username, password string) Option {
 
 // WithConfiguredNodesOnly sends requests, and with them the credentials, to no node
 // but those whose URLs were given to [Open]. Give all nodes that may lead then: a
-// leader that is not among them is not followed. By default the nodes that a known node
+// leader that is not among them is not followed. A single URL may be a load balancer: the
+// nodes behind it forward requests to their leader. By default the nodes that a known node
 // lists belong to the cluster as well.
 func WithConfiguredNodesOnly() Option {
 	return func(o *options) { o.configuredOnly = true }

@@ -18,6 +18,9 @@ var (
 
 // suspect starts to watch a node at which a request hangs, unless that is done already.
 func (c *cluster) suspect(n *node) {
+	if n.forwards {
+		return // nothing tells which node has the request
+	}
 	// The watch ends by itself.
 	c.search.DoChan("watch "+n.String(), func() (any, error) {
 		c.watch(n)
@@ -41,7 +44,7 @@ func (c *cluster) watch(n *node) {
 		ctx, cancel := context.WithTimeout(c.base, time.Second)
 		f := c.askAll(ctx, others, c.askWhoLeadsNow)
 		cancel()
-		if f.leader != nil && f.leader.base.Host != n.base.Host {
+		if f.leader != nil && f.leader.reachable() && !f.leader.forwards && f.leader.base.Host != n.base.Host {
 			n.noteSilence()
 			c.lead.replace(n, f.leader)
 			stuck := n.stuck(time.Now().Add(-hangAfter))

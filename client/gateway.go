@@ -1,0 +1,136 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/sync/singleflight"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Behind a load balancer, the address that the leader advertises may be out of reach. A gateway then
+// takes the leader's place: a configured address whose requests ask for no redirect, so that the node
+// which gets them forwards them. See receipt.go for what that means for writes.
+
+const (
+	// reachWait is how long an advertised address has for its first answer before a gateway is used.
+	reachWait = 400 * time.Millisecond
+
+	// maxSelfRedirects is how often an address may redirect to itself, as a node can while it is
+	// being elected, before it is taken for a balancer that the nodes advertise.
+	maxSelfRedirects = 2
+)
+
+// pathToLeader returns where to send requests after a redirect: to the leader that it names, or
+// through the gateway of the node that sent it.
+func (c *cluster) pathToLeader(ctx context.Context, from *node, location, path string) (*node, *failure) {
+	leader, err := c.resolveRedirect(ctx, from, location, path)
+	if err != nil {
+		refusal := &failure{outcome: engine.NotApplied, reason: engine.ErrProtocol, err: c.explain(from, err)}
+		if from.gateway == nil || !errors.Is(err, errUnlisted) {
+			return nil, refusal
+		}
+		f := c.tryGateway(ctx, from.gateway)
+		switch {
+		case f == nil:
+			return from.gateway, nil
+		case f.redirect == "" && (f.transient || ctx.Err() != nil):
+			return nil, f
+		}
+		return nil, refusal
+	}
+	balancer := leader == from && from.selfRedirects.Add(1) > maxSelfRedirects
+	if from.gateway == nil || leader.reachable() && !balancer {
+		return leader, nil
+	}
+	// The gateway is tried first: that tells a leader out of reach from one that has just died.
+	f := c.tryGateway(ctx, from.gateway)
+	switch {
+	case f != nil && f.redirect != "":
+		return leader, nil
+	case f != nil:
+		return nil, f
+	case !balancer && c.awaitReach(ctx, leader):
+		return leader, nil
+	}
+	return from.gateway, nil
+}
+
+// tryGateway sends a query through a gateway that only a leader answers.
+func (c *cluster) tryGateway(ctx context.Context, gateway *node) *failure {
+	f := c.probeLeader(ctx, gateway)
+	if f != nil {
+		f.forwarded()
+		f.outcome = engine.NotApplied
+		f.err = fmt.Errorf("the leader is not known to be reachable at its advertised address, and forwarding to it failed: %w", f.err)
+	}
+	return f
+}
+
+// awaitReach reports whether a listed node answers. It does not wait for one that has failed before.
+func (c *cluster) awaitReach(ctx context.Context, n *node) bool {
+	n.mu.Lock()
+	failed := n.failures > 0
+	n.mu.Unlock()
+	tried := c.reach(n)
+	if !failed {
+		select {
+		case <-tried:
+		case <-time.After(reachWait):
+		case <-ctx.Done():
+		}
+	}
+	return n.reachable()
+}
+
+// reach contacts a listed node in the background. If it leads, it takes over from a gateway.
+func (c *cluster) reach(n *node) <-chan singleflight.Result {
+	return c.search.DoChan("reach "+n.String(), func() (any, error) {
+		if !c.begin() {
+			return nil, nil
+		}
+		defer c.end()
+		if c.probeLeader(c.base, n) == nil {
+			if current := c.lead.current(); current != nil && current.forwards {
+				c.lead.replace(current, n)
+			}
+		}
+		return nil, nil
+	})
+}
+
+// anyNode returns the next reachable node, and tries to reach those that it passes over.
+func (c *cluster) anyNode() *node {
+	nodes := c.nodes.next()
+	i := slices.IndexFunc(nodes, (*node).reachable) // at least one is configured
+	for _, n := range nodes[:i] {
+		c.reach(n)
+	}
+	return nodes[i]
+}
+
+// withoutRedirect returns a query string that lets a follower forward the request.
+func withoutRedirect(query string) string {
+	return strings.Join(slices.DeleteFunc(strings.Split(query, "&"), func(p string) bool { return p == "redirect" }), "&")
+}
+
+// forwarded corrects the failure of a request that a follower may have forwarded. The follower
+// repeats a request when its connection to the leader fails, and reports only the last attempt,
+// or a network error of its own.
+func (f *failure) forwarded() {
+	if top, ok := errors.AsType[*ServerError](f.err); !ok || top.Status != http.StatusOK {
+		return
+	}
+	if f.reason == nil && f.outcome == engine.Unknown {
+		f.reason, f.transient = engine.ErrUnavailable, true
+	}
+	if f.transient {
+		f.outcome = engine.Unknown
+	}
+}

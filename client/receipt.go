@@ -1,0 +1,74 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// A follower may forward a write twice. So a write that goes through a gateway first inserts a
+// receipt, a random token, on which every later copy of the request fails.
+
+// keptReceipts is how many stay. They go by count, since the clients share no clock; the second copy
+// of a request follows the first at once.
+const keptReceipts = 100_000
+
+var errNeedsReceipt = errors.New("the write would be forwarded without a receipt")
+
+func newReceipt() []engine.Statement {
+	return []engine.Statement{
+		{SQL: `CREATE TABLE IF NOT EXISTS quorate_forwarded(n INTEGER PRIMARY KEY,token TEXT NOT NULL UNIQUE)`},
+		{SQL: `INSERT INTO quorate_forwarded(token) VALUES(?)`, Args: []engine.Value{engine.Text(ids.Ordered())}},
+		{SQL: `DELETE FROM quorate_forwarded WHERE n<=(SELECT max(n) FROM quorate_forwarded)-?`, Args: []engine.Value{engine.Int(keptReceipts)}},
+	}
+}
+
+// execWithReceipt is Exec for a write that may be forwarded.
+func (e *Engine) execWithReceipt(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	receipt := newReceipt()
+	results, err := e.exec(ctx, slices.Concat(receipt, stmts), len(receipt))
+	fail, ok := errors.AsType[*engine.Error](err)
+	switch {
+	case err == nil:
+		return results[len(receipt):], nil
+	case !ok:
+	case errors.Is(err, engine.ErrInvalid):
+		_, fail.Err = appendStatements(nil, stmts) // with the caller's positions
+	case fail.Outcome == engine.NotApplied && fail.Reason == nil && refusedByDatabase(err):
+		// Another copy may still be on its way and fare better. Using up the receipt stops it.
+		if _, why := e.exec(ctx, receipt, len(receipt)); why != nil {
+			return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown, Reason: engine.ErrUnavailable,
+				Err: errors.Join(ctx.Err(), fmt.Errorf("a forwarded write was refused (%v), but another copy of it cannot be ruled out: %v", fail.Err, causeOf(why)))}
+		}
+	}
+	return nil, err
+}
+
+func refusedByDatabase(err error) bool {
+	var statement *engine.StatementError
+	var request *ServerError
+	return errors.As(err, &statement) || errors.As(err, &request)
+}
+
+// afterReceipt restates the failure of a request whose first n statements were a receipt.
+func (f *failure) afterReceipt(n int) *failure {
+	switch err := f.err.(type) {
+	case *DecodeError:
+		err.Statement -= n
+	case *engine.StatementError:
+		switch {
+		case err.Index >= n:
+			err.Index -= n
+		case strings.Contains(err.Message, "UNIQUE constraint failed: quorate_forwarded.token"):
+			return &failure{outcome: engine.Applied, reason: engine.ErrUnavailable, err: errors.New("a follower forwarded the write twice, and the results of the first copy are lost")}
+		default:
+			f.reason, f.err = engine.ErrProtocol, fmt.Errorf("writes must be forwarded to the leader, which needs the table quorate_forwarded: %s", err.Message)
+		}
+	}
+	return f
+}

@@ -21,7 +21,7 @@ import (
 //     was set back, where clocks are not shared, knows that it no longer prolongs.
 //   - Moments that have passed (the last tick of a schedule, the writing of a cached
 //     value) and lie more than maxSkew ahead were written by a wrong clock, and do not
-//     count. For ticks where clocks are not shared, see damaged.
+//     count. For ticks where clocks are not shared, see claimWatch.
 
 // maxSkew is how far two clocks may differ before one of them is taken to be wrong.
 const maxSkew = time.Minute

@@ -37,8 +37,8 @@
 // row that keeps the greatest token seen is enough.
 //
 // A clock that is wrong for a while does little harm. A holder that crashes while its clock
-// is ahead blocks the others for one lease at most, a schedule goes on and logs why, and a
-// cached value ends.
+// is ahead blocks the others for one lease at most, and a cached value ends. A job stalls
+// for at most three intervals plus one minute, and logs why: see [Runner].
 //
 // When a process dies, others on its host (Linux, the same PID namespace) see that at once
 // and take over without waiting for the lease. Copies of a running virtual machine look like

@@ -90,8 +90,7 @@ type Job func(ctx context.Context, t Tick) error
 // job that only one process knows is run by that one.
 //
 // The engine's clock says when a tick is due. On rqlite that is each process's own, and a
-// tick runs as early as the fastest clock says. A clock that was far ahead does not stop a
-// job: see [Schedule.Claim].
+// tick runs as early as the fastest clock says.
 //
 // A new job begins with its next tick.
 //
@@ -105,6 +104,19 @@ type Job func(ctx context.Context, t Tick) error
 // harm, take a [Lock] in the job.
 //
 // A panic of a job ends up in its [Run], and harms no other job.
+//
+// # Wrong clocks
+//
+// A clock that is ahead claims ticks in the future, and the job stalls. Once that clock is
+// right again or its process has stopped, the stall lasts at most three of the job's longest
+// intervals plus one minute, not counting outages of the database. The ticks of that time
+// are not run. A warning is logged if the claim is more than 5 s ahead.
+//
+// A claim up to a minute ahead is waited out. After one further ahead the schedule is rewound
+// to now, so the ticks that ran early run again in their time: the one exception to "at most
+// once". SQLite and PostgreSQL have one clock and rewind at once. On rqlite a process first
+// waits until two ticks went unclaimed, since its own clock may be behind, and then for the
+// minute; for only 5 s if it was running before and its own clock has kept time.
 type Runner struct {
 	p    *Provider
 	opts RunnerOptions
@@ -176,6 +188,7 @@ func (r *Runner) add(name string, ticks timetable, fn Job, o JobOptions) error {
 	if err != nil {
 		return err
 	}
+	s.watch.ticks = ticks
 	o.Grace = cmp.Or(o.Grace, r.opts.Grace)
 	switch {
 	case fn == nil:

@@ -45,9 +45,10 @@ type job struct {
 	ticks    timetable
 	fn       Job
 
-	last   time.Time // up to here this process has settled all ticks
-	bodies sync.WaitGroup
-	idle   chan struct{} // closed when the latest body has ended; nil before the first
+	last    time.Time // up to here this process has settled all ticks
+	stalled bool      // the last tick lies in the future, and that was logged
+	bodies  sync.WaitGroup
+	idle    chan struct{} // closed when the latest body has ended; nil before the first
 }
 
 // maxNap bounds the pauses between two looks, so that a clock that was set is noticed before
@@ -77,15 +78,13 @@ func (j *job) step(ctx context.Context) (time.Duration, error) {
 	if err != nil {
 		return 0, err
 	}
-	if fired.Sub(now) > maxSkew {
-		tick := j.ticks.next(now)
-		if after := j.ticks.next(tick); !after.IsZero() {
-			j.schedule.expect(after.Sub(tick))
-		}
-	}
-	if fired.After(j.last) || j.last.Sub(now) > maxSkew {
+	if fired.After(j.last) || j.last.After(now) {
 		j.last = fired
 	}
+	if fired.Sub(now) > minorSkew || j.stalled && fired.After(now) {
+		return j.stall(fired, now), nil
+	}
+	j.stalled = false
 	due := j.ticks.next(j.last)
 	if due.IsZero() { // there is none
 		return maxNap, nil
@@ -94,6 +93,20 @@ func (j *job) step(ctx context.Context) (time.Duration, error) {
 		return 0, j.settle(ctx, now)
 	}
 	return due.Sub(now), nil
+}
+
+// stall logs, once, that a tick in the future has been claimed, and returns when to look again.
+func (j *job) stall(fired, now time.Time) time.Duration {
+	if !j.stalled {
+		j.stalled = true
+		j.r.p.log.Warn("coordination: a job is stalled in this process: its last tick lies in the future, so a clock is or was wrong",
+			"job", j.schedule.name, "ahead", fired.Sub(now))
+	}
+	wait := j.ticks.next(now).Sub(now) // another process may have rewound it by then
+	if left, watching := j.schedule.watch.remaining(now); watching {
+		wait = min(wait, left)
+	}
+	return wait
 }
 
 // settle claims and runs what is due up to now.

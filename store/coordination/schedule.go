@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"sync"
 	"time"
 
 	"github.com/quorate/quorate/internal/retry"
@@ -37,13 +36,9 @@ WHERE quorate_schedules.fired<excluded.fired OR (quorate_schedules.fired=exclude
 // Schedule gives each moment of a series to one process. It is safe for concurrent
 // use. A [Runner] does the rest of a periodic job.
 type Schedule struct {
-	p    *Provider
-	name string
-
-	mu    sync.Mutex
-	ahead watched       // a claimed moment that lies far ahead
-	due   time.Time     // of the latest claim
-	gap   time.Duration // between two ticks; 0 as long as that is not known
+	p     *Provider
+	name  string
+	watch claimWatch
 }
 
 // Schedule returns the schedule with a name. The error is [ErrInvalidName].
@@ -59,11 +54,9 @@ func (p *Provider) Schedule(name string) (*Schedule, error) {
 // a moment that is more than a minute ahead of the engine's clock.
 //
 // Claim first and work afterwards: then each moment is worked on at most once, and a
-// process that crashes in between has used it up. If a clock was wrong and a moment more
-// than a minute ahead has been claimed all the same, that is logged, the schedule goes on
-// from now, and that one moment can be claimed again when it comes. Where each process has
-// a clock of its own, as on rqlite, this one may be behind, so it waits first whether others
-// claim the next moments: about three are missed then.
+// process that crashes in between has used it up. If a wrong clock has claimed a moment
+// more than a minute ahead all the same, the schedule is rewound to now: see "Wrong clocks"
+// under [Runner]. The interval is then the time between the caller's last two claims.
 //
 // A claim whose answer is lost is sent again, until ctx ends or twice the provider's time
 // limit has passed. If that gives no answer, or a later moment has been claimed since, the
@@ -75,15 +68,10 @@ func (s *Schedule) Claim(ctx context.Context, due time.Time) (bool, error) {
 	}
 	const op = "claim schedule"
 	claim := statement(claimSQL, engine.Text(s.name), engine.Int(due.UnixMicro()), engine.Text(rand.Text()), s.p.now(maxSkew))
-	s.mu.Lock()
-	if !s.due.IsZero() && due.After(s.due) {
-		s.gap = due.Sub(s.due)
-	}
-	s.due = due
-	s.mu.Unlock()
+	s.watch.claiming(due)
 	stmts := []engine.Statement{claim}
 	if !s.alone() {
-		stmts = []engine.Statement{s.repair(0, math.MaxInt64), claim}
+		stmts = []engine.Statement{s.repair(maxSkew, 0, math.MaxInt64), claim}
 	}
 	callers := ctx
 	ctx, cancel := context.WithTimeout(ctx, 2*s.p.limit)
@@ -129,32 +117,21 @@ func (s *Schedule) unknown(ctx context.Context, op string, last error) error {
 	return &Error{op, s.name, &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: err}}
 }
 
-// repair returns a statement that repairs the schedule if a moment was claimed that lies
-// too far ahead, and between first and last.
-func (s *Schedule) repair(first, last int64) engine.Statement {
-	return statement(repairSQL, engine.Text(s.name), s.p.now(0), s.p.now(maxSkew), engine.Int(first), engine.Int(last))
+// repair returns a statement that rewinds the schedule to now if the claimed moment lies more
+// than ahead in the future, and between first and last.
+func (s *Schedule) repair(ahead time.Duration, first, last int64) engine.Statement {
+	return statement(repairSQL, engine.Text(s.name), s.p.now(0), s.p.now(ahead), engine.Int(first), engine.Int(last))
 }
 
 // alone reports whether this process has only its own clock to go by.
 func (s *Schedule) alone() bool { return s.p.traits.OwnClock }
 
-// damaged reports whether a claimed moment far ahead is the work of a wrong clock, and not a
-// sign that ours is behind: then others would claim the next moments.
-func (s *Schedule) damaged(moment int64) bool {
-	if !s.alone() {
-		return true
+// damaged reports whether the claimed moment is the work of a clock that was far ahead.
+func (s *Schedule) damaged(fired, now time.Time) bool {
+	if s.alone() {
+		return s.watch.observe(fired, now)
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	idle := s.ahead.idle(moment)
-	return s.gap > 0 && idle > 2*s.gap+maxSkew
-}
-
-// expect says how far the ticks of the schedule are apart.
-func (s *Schedule) expect(gap time.Duration) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.gap = gap
+	return fired.Sub(now) > maxSkew
 }
 
 // repaired logs what repair has found.
@@ -177,6 +154,7 @@ func (s *Schedule) look(ctx context.Context) (fired, now time.Time, err error) {
 	for {
 		res, err := s.p.read(ctx, "read schedule", s.name, statement(firedSQL, engine.Text(s.name), s.p.now(0)))
 		if err != nil {
+			s.watch.interrupt()
 			return fired, now, err
 		}
 		row := res[0].Fields(0, 2)
@@ -189,10 +167,10 @@ func (s *Schedule) look(ctx context.Context) (fired, now time.Time, err error) {
 		if !ok || !ok2 {
 			return fired, now, &Error{"read schedule", s.name, errStored}
 		}
-		if fired := time.UnixMicro(us).UTC(); fired.Sub(now) <= maxSkew || !s.damaged(us) {
+		if fired := time.UnixMicro(us).UTC(); !s.damaged(fired, now) {
 			return fired, now, nil
 		}
-		if res, err = s.p.do(ctx, "repair schedule", s.name, s.repair(us, us)); err != nil {
+		if res, err = s.p.do(ctx, "repair schedule", s.name, s.repair(0, us, us)); err != nil {
 			return fired, now, err
 		}
 		s.repaired(&res[0])

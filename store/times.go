@@ -60,6 +60,9 @@ func appendTime(dst []byte, t time.Time) ([]byte, error) {
 	if t.IsZero() {
 		return append(dst, "null"...), nil
 	}
+	if _, offset := t.Zone(); offset%60 != 0 {
+		t = t.UTC() // RFC 3339 would drop the seconds of the offset
+	}
 	dst, err := t.AppendText(append(dst, '"')) // RFC 3339 with nanoseconds, or an error
 	if err != nil {
 		return nil, fmt.Errorf("store: encode a time of an event: %w", err)

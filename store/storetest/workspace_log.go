@@ -170,6 +170,18 @@ var wsLogCases = []workspaceCase{
 		w.append(ws1, entry("c"))
 		w.dense(ws1)
 	}},
+	{promise: "only earlier events bound an event's time, also before 1970", run: func(w *wsEnv) {
+		at := time.Date(1969, 7, 20, 20, 17, 0, 0, time.FixedZone("", 1172))
+		for i, id := range []string{"a", "b", "c"} {
+			if i > 0 {
+				w.clock.advance(time.Hour)
+				w.transact(ws1, func(_ context.Context, tx *workspace.Tx) { w.must(workspace.Save(tx, "kind", "name", i)) })
+			}
+			w.clock.set(at)
+			w.equal("returned", w.append(ws1, entry(id))[0].TS, at)
+			w.equal("read", w.read(ws1, workspace.Query{})[i].TS, at)
+		}
+	}},
 	{promise: "times keep the zone of the clock, in microseconds", run: func(w *wsEnv) {
 		zone := time.FixedZone("", 5*3600)
 		w.clock.set(time.Date(2026, 1, 1, 5, 0, 0, 123456789, zone))

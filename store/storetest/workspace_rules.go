@@ -98,6 +98,33 @@ var wsRuleCases = []workspaceCase{
 		_, err := w.rules.Runs(w.ctx, ws1, rules.Filter{Limit: -1})
 		w.is(err, workspace.ErrInvalid)
 	})},
+	{promise: "a transaction sees its own runs as they will be stored", run: withRules(func(w *rulesEnv) {
+		w.save(ws1, run("a", "r", 1, status(rules.Succeeded)), run("b", "r", 1, scope("other")), run("c", "other", 1), run("d", "r", 1), run("gone", "r", 1))
+		at := time.Date(1930, 1, 1, 12, 0, 0, 0, time.FixedZone("", 1172))
+		check := func(ctx context.Context, tx *rules.Tx) {
+			all, err := tx.ScopeRuns(ctx, "r", "[]")
+			w.must(err)
+			w.equal("order", runIDs(all), "[first a b c d f e]")
+			for range 2 {
+				a, _, err := tx.Run(ctx, "a")
+				w.must(err)
+				w.equal("time", a.NextAttemptAt.UTC(), at.UTC())
+				w.equal("matched", a.Matched, "[1]")
+				a.Matched[0]++
+			}
+		}
+		var ended *rules.Tx
+		w.in(ws1, func(ctx context.Context, tx *rules.Tx) {
+			a := run("a", "r", 1, func(r *rules.Run) { r.NextAttemptAt = at })
+			w.must(tx.SaveRuns(run("f", "r", 1), run("c", "r", 1), run("e", "r", 1), run("b", "r", 1), a, run("first", "r", 0), run("gone", "other", 1)))
+			a.Matched[0]++
+			check(ctx, tx)
+			ended = tx
+		})
+		w.in(ws1, check)
+		_, _, err := ended.Run(w.ctx, "a")
+		w.is(err, workspace.ErrTxDone)
+	})},
 	{promise: "a run is kept whole, and changes together with the log", run: withRules(func(w *rulesEnv) {
 		at := time.Date(2026, 2, 3, 4, 5, 6, 789123000, time.FixedZone("", 5*3600))
 		want := run("a", "r", 1<<55, scope(`["x<"]`), func(r *rules.Run) {

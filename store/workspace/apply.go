@@ -27,7 +27,8 @@ const (
 	sqlLock = `INSERT INTO quorate_ws_workspaces(tenant_id,workspace_id,revision,token,head_seq,head_ts,hold,hold_us) VALUES(?1,?2,0,'',0,0,'',0)` +
 		` ON CONFLICT(tenant_id,workspace_id) DO UPDATE SET head_seq=quorate_ws_workspaces.head_seq`
 
-	sqlMove = `UPDATE quorate_ws_workspaces SET token=?3,hold='',head_seq=head_seq+?4,head_ts=CASE WHEN head_ts>?5 THEN head_ts ELSE ?5 END`
+	// head_ts is the time of the last event, and means nothing while the log is empty.
+	sqlMove = `UPDATE quorate_ws_workspaces SET token=?3,hold='',head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END`
 	sqlHead = ` RETURNING head_seq,head_ts`
 
 	sqlMoveAppend = sqlMove + ` WHERE ` + ofWorkspace + ` AND hold IN ('',?6)` +

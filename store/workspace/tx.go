@@ -187,9 +187,12 @@ func (t *Tx) ownEvents(ctx context.Context, keep func(e *Envelope) bool) ([]Enve
 		}
 		t.now = engine.Int(us)
 	}
+	if t.base.seq > 0 {
+		us = max(us, t.base.ts)
+	}
 	var out []Envelope
 	for i := range t.log {
-		if e := t.log[i].envelope(t.base.seq+int64(i+1), max(us, t.base.ts), t.zone); keep(&e) {
+		if e := t.log[i].envelope(t.base.seq+int64(i+1), us, t.zone); keep(&e) {
 			out = append(out, e)
 		}
 	}

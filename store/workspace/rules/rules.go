@@ -107,7 +107,7 @@ func New(ctx context.Context, ws *workspace.Store) (*Store, error) {
 // documents and the runs of a workspace.
 func (s *Store) Transact(ctx context.Context, ref workspace.Ref, fn func(ctx context.Context, tx *Tx) error) error {
 	return s.ws.Transact(ctx, ref, func(ctx context.Context, tx *workspace.Tx) error {
-		return fn(ctx, &Tx{Tx: tx, saved: make(map[string]Run)})
+		return fn(ctx, &Tx{Tx: tx, saved: make(map[string]savedRun)})
 	})
 }
 
@@ -134,12 +134,20 @@ func decode(results []engine.Result) ([]Found, error) {
 		f.Tenant, _ = row[0].Text()
 		f.Workspace, _ = row[1].Text()
 		body, _ := row[2].Text()
-		if err := json.Unmarshal([]byte(body), &f.Run); err != nil {
-			return nil, fmt.Errorf("stored run: %w", err)
+		var err error
+		if f.Run, err = decodeRun(body); err != nil {
+			return nil, err
 		}
 		out = append(out, f)
 	}
 	return out, nil
+}
+
+func decodeRun(body string) (r Run, err error) {
+	if err := json.Unmarshal([]byte(body), &r); err != nil {
+		return Run{}, fmt.Errorf("stored run: %w", err)
+	}
+	return r, nil
 }
 
 // Filter narrows [Store.Runs]. Zero fields narrow nothing.

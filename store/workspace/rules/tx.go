@@ -3,6 +3,7 @@ package rules
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"github.com/quorate/quorate/internal/names"
@@ -15,24 +16,35 @@ import (
 // [Store.Transact]. What is said about [workspace.Tx] holds for it too.
 type Tx struct {
 	*workspace.Tx
-	saved map[string]Run
+	saved map[string]savedRun
 	order []string // of first saving
+}
+
+// savedRun is a run that the transaction saved. It is kept encoded, so that it shares no memory
+// with the caller and reads as it will after the commit.
+type savedRun struct {
+	rule, scopeKey string
+	status         Status
+	body           string
 }
 
 // SaveRuns stores runs, each in the place of the one with its id. It does not block. The errors
 // are [workspace.ErrInvalid] and [workspace.ErrTxDone].
 func (t *Tx) SaveRuns(runs ...Run) error {
 	stmts := make([]engine.Statement, len(runs))
+	bodies := make([]string, len(runs))
 	for i, r := range runs {
 		for field, name := range map[string]string{"Run.ID": r.ID, "Run.Rule": r.Rule, "Run.ScopeKey": r.ScopeKey, "Run.Status": string(r.Status)} {
 			if err := names.Check(field, name, workspace.MaxName); err != nil {
 				return err
 			}
 		}
+		r.NextAttemptAt = strictjson.ExactTime(r.NextAttemptAt)
 		body, err := strictjson.Marshal(r)
 		if err != nil {
 			return &engine.InvalidError{Field: "Run", Reason: err.Error()}
 		}
+		bodies[i] = body
 		stmts[i] = engine.Statement{SQL: sqlSave, Args: []engine.Value{
 			engine.Text(t.Ref().Tenant), engine.Text(t.Ref().Workspace), engine.Text(r.ID), engine.Text(r.Rule), engine.Text(r.ScopeKey),
 			engine.Text(string(r.Status)), engine.Int(r.FiredSeq), engine.Int(r.NextAttemptAt.UnixMicro()), engine.Text(body),
@@ -41,55 +53,102 @@ func (t *Tx) SaveRuns(runs ...Run) error {
 	if err := t.Exec(stmts...); err != nil {
 		return err
 	}
-	for _, r := range runs {
+	for i, r := range runs {
 		if _, again := t.saved[r.ID]; !again {
 			t.order = append(t.order, r.ID)
 		}
-		t.saved[r.ID] = r
+		t.saved[r.ID] = savedRun{r.Rule, r.ScopeKey, r.Status, bodies[i]}
 	}
 	return nil
 }
 
 // Run returns the run with this id, and whether there is one.
 func (t *Tx) Run(ctx context.Context, id string) (Run, bool, error) {
-	if r, own := t.saved[id]; own {
-		return r, true, nil
+	if saved, own := t.saved[id]; own {
+		if err := t.Exec(); err != nil { // the transaction is over or has failed
+			return Run{}, false, err
+		}
+		r, err := decodeRun(saved.body)
+		return r, err == nil, err
 	}
-	found, err := t.query(ctx, " AND id=?3", id)
+	found, err := t.query(ctx, t.selectRuns("id=?3", id))
 	if err != nil || len(found) == 0 {
 		return Run{}, false, err
 	}
-	return found[0], true, nil
+	return found[id].Run, true, nil
 }
 
 // ScopeRuns returns the runs of a rule and scope that have not succeeded, in the order in which
 // they fired: by FiredSeq, then by creation.
 func (t *Tx) ScopeRuns(ctx context.Context, rule, scopeKey string) ([]Run, error) {
-	all, err := t.query(ctx, " AND rule=?3 AND scope_key=?4 AND status<>'succeeded' ORDER BY position", rule, scopeKey)
+	all := []Run{}
+	stmts := []engine.Statement{t.selectRuns("rule=?3 AND scope_key=?4 AND status<>'succeeded'", rule, scopeKey)}
+	for _, id := range t.order {
+		saved := t.saved[id]
+		if saved.rule != rule || saved.scopeKey != scopeKey || saved.status == Succeeded {
+			continue
+		}
+		r, err := decodeRun(saved.body)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, r)
+		// It keeps its position even if it is stored as succeeded, or in another scope.
+		stmts = append(stmts, t.selectRuns("id=?3", id))
+	}
+	stored, err := t.query(ctx, stmts...)
 	if err != nil {
 		return nil, err
 	}
-	for _, id := range t.order {
-		if i := slices.IndexFunc(all, func(r Run) bool { return r.ID == id }); i >= 0 {
-			all[i] = t.saved[id]
-		} else {
-			all = append(all, t.saved[id])
+	for id, r := range stored {
+		if _, replaced := t.saved[id]; !replaced {
+			all = append(all, r.Run)
 		}
 	}
-	all = slices.DeleteFunc(all, func(r Run) bool { return r.Rule != rule || r.ScopeKey != scopeKey || r.Status == Succeeded })
-	slices.SortStableFunc(all, func(a, b Run) int { return cmp.Compare(a.FiredSeq, b.FiredSeq) })
+	position := func(r Run) int64 {
+		if s, ok := stored[r.ID]; ok {
+			return s.position
+		}
+		return math.MaxInt64 // new runs come last, in the order of saving
+	}
+	slices.SortStableFunc(all, func(a, b Run) int {
+		return cmp.Or(cmp.Compare(a.FiredSeq, b.FiredSeq), cmp.Compare(position(a), position(b)))
+	})
 	return all, nil
 }
 
-func (t *Tx) query(ctx context.Context, condition string, values ...string) ([]Run, error) {
+// storedRun is a run and its position in the order of creation.
+type storedRun struct {
+	Run
+	position int64
+}
+
+func (t *Tx) selectRuns(condition string, values ...string) engine.Statement {
 	args := []engine.Value{engine.Text(t.Ref().Tenant), engine.Text(t.Ref().Workspace)}
 	for _, v := range values {
 		args = append(args, engine.Text(v))
 	}
-	results, err := t.Query(ctx, engine.Statement{SQL: sqlOf + condition, Args: args})
+	return engine.Statement{SQL: "SELECT position AS position,body AS body FROM quorate_ws_runs WHERE tenant_id=?1 AND workspace_id=?2 AND " + condition, Args: args}
+}
+
+// query returns the runs that the statements find, by id.
+func (t *Tx) query(ctx context.Context, stmts ...engine.Statement) (map[string]storedRun, error) {
+	results, err := t.Query(ctx, stmts...)
 	if err != nil {
 		return nil, err
 	}
-	found, err := decode(results)
-	return runs(found), err
+	found := make(map[string]storedRun)
+	for _, res := range results {
+		for i := range res.Len() {
+			row := res.Fields(i, 2)
+			position, _ := row[0].Int()
+			body, _ := row[1].Text()
+			r, err := decodeRun(body)
+			if err != nil {
+				return nil, err
+			}
+			found[r.ID] = storedRun{r, position}
+		}
+	}
+	return found, nil
 }

@@ -34,11 +34,7 @@ func (s *Store) Counters() Counters { return s.Stats() }
 // Waiting returns how many transactions of this store are queued on a workspace.
 //
 // Deprecated: Use [Stats.Waiting], which counts all workspaces.
-func (s *Store) Waiting(ref Ref) int {
-	s.queues.mu.Lock()
-	defer s.queues.mu.Unlock()
-	return len(s.queues.waiting[ref])
-}
+func (s *Store) Waiting(ref Ref) int { return s.queues.Waiting(ref) }
 
 // Envelope returns the event with this id, and whether there is one.
 //

@@ -1,6 +1,11 @@
 GO ?= go
 STATICCHECK_VERSION = v0.8.2
 GOVULNCHECK_VERSION = v1.11.0
+# Modules within this one, whose dependencies users do not get. They need a C compiler, and
+# build much faster without its optimizer.
+NESTED = $(dir $(shell find . -mindepth 2 -name go.mod -not -path '*/testdata/*' -not -path './.*'))
+IN_NESTED = if [ "$$($(GO) env CGO_ENABLED)" != 1 ]; then echo "note: no C compiler, so nested modules are skipped"; exit; fi; \
+	export CGO_CFLAGS=-O0; set -ex; for module in $(NESTED); do (cd $$module && $(1)); done
 
 .DEFAULT_GOAL := help
 
@@ -21,6 +26,7 @@ test: ## Run all tests, with the race detector if there is a C compiler; RQLITED
 	@race=-race; if [ "$$($(GO) env CGO_ENABLED)" != 1 ]; then \
 		race=; echo "note: no C compiler, so the tests run without the race detector"; fi; \
 	set -x; $(GO) test $$race -timeout 30m ./...
+	@$(call IN_NESTED,$(GO) test ./...)
 
 .PHONY: test-postgres
 test-postgres: ## The same with a private PostgreSQL (needs Debian's postgresql, or PGBIN)
@@ -31,6 +37,20 @@ lint: ## Check formatting, vet and staticcheck
 	@out=$$(gofmt -l .); if [ -n "$$out" ]; then echo "gofmt would change:"; echo "$$out"; exit 1; fi
 	$(GO) vet ./...
 	$(GO) run honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION) ./...
+	@$(call IN_NESTED,$(GO) vet ./... && $(GO) run honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION) ./...)
+
+.PHONY: compat
+compat: ## Compare the API, commands and schema with those of all releases, and upgrade their databases
+	GO=$(GO) .ci/api
+	$(GO) test ./internal/compat ./examples/order
+	$(GO) test -run '^TestCompat' ./client/quorate ./bench/...
+
+.PHONY: baseline
+baseline: ## Record this tree as the release RELEASE, for make compat (needs RQLITED, QUORATE_POSTGRES_URL and pg_dump)
+	@test -n "$(RELEASE)" && test -n "$$QUORATE_POSTGRES_URL" || { echo "set RELEASE and QUORATE_POSTGRES_URL"; exit 2; }
+	mkdir internal/compat/testdata/$(RELEASE)
+	GO=$(GO) .ci/api record $(RELEASE)
+	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Orders)$$)' ./internal/compat ./examples/order ./client/quorate ./bench/...
 
 .PHONY: vuln
 vuln: ## Look for known vulnerabilities in what the code uses

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -48,9 +49,11 @@ const (
 	parkedEvents = `SELECT definition_id AS definition,count(*) AS n FROM (SELECT definition_id FROM quorate_inbox WHERE parked=1 ORDER BY seq LIMIT ?) q GROUP BY definition_id`
 
 	promptEvents = ` FROM (SELECT seq,definition_id,execution_id,slot,attempts,retry_at FROM quorate_inbox WHERE definition_id=? AND due=0 AND parked=0 ORDER BY seq LIMIT ?) q`
-	// The first event that nothing holds back, or else the last one that was looked at.
-	firstEvent = `SELECT retry_at AS retry_at,event AS event,execution_id AS id,error AS error FROM quorate_inbox WHERE seq=? OR seq=coalesce(` +
-		`(SELECT q.seq` + promptEvents + ` WHERE ` + isFree + ` ORDER BY q.seq LIMIT 1),(SELECT CASE WHEN count(*)>? THEN max(q.seq) END` + promptEvents + `))`
+	// The first event that nothing holds back, or else the last one that was looked at. On
+	// rqlite its arrival may not be known, or only roughly, so also the first one of our own.
+	firstEvent = `SELECT retry_at AS retry_at,event AS event,execution_id AS id,error AS error,arrived AS arrived FROM quorate_inbox WHERE seq=? OR seq=coalesce(` +
+		`(SELECT q.seq` + promptEvents + ` WHERE ` + isFree + ` ORDER BY q.seq LIMIT 1),(SELECT CASE WHEN count(*)>? THEN max(q.seq) END` + promptEvents + `))` +
+		` OR seq=(SELECT q.seq` + promptEvents + ` WHERE q.slot>=0 AND ` + isFree + ` ORDER BY q.seq LIMIT 1) ORDER BY seq`
 
 	heldEvents = `sum(CASE WHEN q.retry_at>? THEN 1 ELSE 0 END) AS held,sum(CASE WHEN q.retry_at>? AND ` + hasFailed + ` THEN 1 ELSE 0 END) AS retrying`
 	// hasFailed selects, of the events that wait for another attempt, those that were not just put
@@ -63,7 +66,8 @@ const (
 )
 
 // Backlogs returns what waits for each definition that has executions or events, by name. It
-// blocks for three reads. The errors are those of [Store.List].
+// blocks for three reads. On rqlite, which cannot stamp the arrival of other services' events,
+// it stamps those that it finds without a time, if it may write. The errors are those of [Store.List].
 func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	now := engine.Int(clock.Now(s.eng).UnixMilli())
 	others := engine.Int(maxCounted + 1)
@@ -153,7 +157,7 @@ func (s *Store) prompt(ctx context.Context, all []Backlog, urgent map[string]eng
 		first, _ := urgent[b.DefinitionID].Int()
 		stmts = append(stmts,
 			engine.Statement{Name: "due events", SQL: `SELECT count(*) AS n,` + heldEvents + promptEvents, Args: append([]engine.Value{now, now}, of...)},
-			engine.Statement{Name: "oldest event", SQL: firstEvent, Args: slices.Concat([]engine.Value{engine.Int(first)}, of, []engine.Value{now, engine.Int(maxCounted)}, of)})
+			engine.Statement{Name: "oldest event", SQL: firstEvent, Args: slices.Concat([]engine.Value{engine.Int(first)}, of, []engine.Value{now, engine.Int(maxCounted)}, of, of, []engine.Value{now})})
 	}
 	res, err := s.query(ctx, Linearizable, stmts)
 	if err != nil {
@@ -168,11 +172,14 @@ func (s *Store) prompt(ctx context.Context, all []Backlog, urgent map[string]eng
 		b.Delayed.N = min(b.Delayed.N+held-retrying, maxCounted)
 		for k := range first.Len() {
 			var e Event
-			row := first.Fields(k, 4)
+			row := first.Fields(k, 5)
 			text, _ := row[1].Bytes()
-			since := fromMillis(row[0])
+			since := cmp.Or(fromMillis(row[0]), arrival(row[4]))
 			if e.UnmarshalJSON([]byte(text)) == nil && since.IsZero() {
 				since = e.CreatedTime
+			}
+			if since.IsZero() && s.traits.Name == "rqlite" {
+				s.stampArrivals(ctx, b.DefinitionID, now)
 			}
 			if b.DueSince.IsZero() || !since.IsZero() && since.Before(b.DueSince) {
 				b.DueSince = since

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/retry"
@@ -19,7 +20,8 @@ import (
 // Delete removes an execution and all that is its own, in one transaction: its state,
 // ledger, timers, trace and labels, the events that wait for it, and the children that it
 // asked for and that nobody has created yet. An execution that is created under the same id
-// later begins from nothing. What it has sent stays, in the outbox and in the inboxes of
+// later begins from nothing, and accepts events again that were accepted once.
+// What it has sent stays, in the outbox and in the inboxes of
 // others, and so do the messages that package fleet publishes for it, and children that exist.
 //
 // It goes only if it still is as e was loaded: otherwise nothing is removed, and the error is a
@@ -47,7 +49,7 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 	if err := s.findWaiting(ctx, v); err != nil {
 		return err
 	}
-	if n, err := s.remove(ctx, v); n > 0 || err != nil {
+	if n, err := s.remove(ctx, v, deleteEvents); n > 0 || err != nil {
 		return err
 	}
 	rows, err := s.look(ctx, []string{e.ID})
@@ -78,6 +80,7 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 // Such a loop hardly holds up commits: it works in small transactions, and rests after each.
 // share is the part of the time that it may keep the database busy, 0.1 if it is 0, and 1 at
 // most. FinishedBefore is required. An execution stays if nothing says when it finished.
+// Parked events stay in the inbox, since nobody has decided about them yet.
 //
 // If the database refuses to remove an execution, the others go all the same. The error names
 // it, and the number is still right. Other errors are as for [Store.Delete].
@@ -122,10 +125,10 @@ func (s *Store) purge(ctx context.Context, victims []victim, share float64, refu
 	for len(victims) > 0 {
 		size := min(s.removals.size(), len(victims))
 		began := time.Now()
-		n, err := s.remove(ctx, victims[:size])
+		n, err := s.remove(ctx, victims[:size], purgeEvents)
 		if err != nil && size > 1 && onlyOne(err) {
 			size = 1 // find out which
-			n, err = s.remove(ctx, victims[:size])
+			n, err = s.remove(ctx, victims[:size], purgeEvents)
 		}
 		if err != nil && !onlyOne(err) {
 			return total, err
@@ -136,14 +139,19 @@ func (s *Store) purge(ctx context.Context, victims []victim, share float64, refu
 		total += n
 		victims = victims[size:]
 		work := s.removals.observe(size, time.Since(began))
-		if !retry.Sleep(ctx, time.Duration(float64(work)*(1/share-1))) {
+		if !retry.Sleep(ctx, restAfter(work, share)) {
 			return total, retry.Ended(ctx)
 		}
 	}
-	if reading > 0 && !retry.Sleep(ctx, time.Duration(float64(reading)*(1/share-1))) {
+	if reading > 0 && !retry.Sleep(ctx, restAfter(reading, share)) {
 		return total, retry.Ended(ctx)
 	}
 	return total, nil
+}
+
+// restAfter returns the pause that makes work take its share of the time.
+func restAfter(work time.Duration, share float64) time.Duration {
+	return time.Duration(min(float64(work)/share-float64(work), float64(forever)))
 }
 
 // quickRead is how long findWaiting may take without a rest: it has mostly waited then. Where a
@@ -158,12 +166,27 @@ func onlyOne(err error) bool { return failure.Splittable(err) || engine.HeldUp(e
 type victim struct {
 	id, at         string
 	events, spawns []engine.Value // numbers of what waits for it, and of children to create
+	tokens         []string       // of events that it accepted once
+	received       bool           // it has rows in quorate_received
 }
 
 var (
 	eventsOf = plan.NewText("waiting events", selectOwn+isLasting+` AND execution_id IN ({?})`)
 	dueOf    = plan.NewText("due events", selectOwn+`due=0 AND parked=0 AND name IS NULL AND execution_id IN ({?})`)
 	spawnsOf = plan.NewText("waiting children", `SELECT seq AS seq,parent_id AS id FROM spawns WHERE parent_id IN ({?})`)
+
+	// If there is no execution yet, its events stay, and so does what keeps them from being repeated.
+	receivedOf = plan.NewText("received events", `WITH w(id) AS (VALUES {(?)}) SELECT 1 AS seq,w.id AS id FROM w`+
+		` WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1 AND `+isThere)
+	linksOf = dialects{
+		engine.SQLite:     plan.NewText("keys of events", selectLinks+`quorate_sent s WHERE s.token>=w.a AND s.token<w.b AND `+isThere),
+		engine.PostgreSQL: plan.NewText("keys of events", selectLinks+`LATERAL (SELECT token FROM quorate_sent WHERE token>=w.a AND token<w.b OFFSET 0) s WHERE `+isThere),
+	}
+)
+
+const (
+	selectLinks = `WITH w(id,a,b) AS (VALUES {(?,?,?)}) SELECT s.token AS seq,w.id AS id FROM w CROSS JOIN `
+	isThere     = `(SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1`
 )
 
 // selectOwn begins a query for events of executions. Under the same id, but another definition,
@@ -172,17 +195,23 @@ const selectOwn = `SELECT seq AS seq,execution_id AS id FROM quorate_inbox WHERE
 
 // findWaiting looks for what waits in the inbox and in the list of children. Events that are due
 // have no index by execution, nor have children, which would cost each of them a page. So this
-// goes through them, before the transaction. Numbers are never given twice.
+// goes through them, before the transaction.
 func (s *Store) findWaiting(ctx context.Context, victims []victim) error {
 	traits := s.traits
 	traits.RowsPerStatement = traits.MaxParams // each statement goes through the table
 	at := make(map[string]*victim, len(victims))
 	ids := make([]engine.Value, len(victims))
+	received, links := plan.Rows{Text: receivedOf, Args: ids}, plan.Rows{Text: linksOf[traits.Dialect]}
+	now := clock.Now(s.eng)
 	for i := range victims {
 		at[victims[i].id], ids[i] = &victims[i], engine.Text(victims[i].id)
+		for _, r := range plan.OnceLinks(now, victims[i].id) {
+			links.Args = append(links.Args, ids[i], engine.Text(r.From), engine.Text(r.To))
+		}
 	}
 	events, due, spawns := plan.Rows{Text: eventsOf, Args: ids}, plan.Rows{Text: dueOf, Args: ids}, plan.Rows{Text: spawnsOf, Args: ids}
-	results, err := s.query(ctx, engine.Linearizable, spawns.Emit(due.Emit(events.Emit(nil, &traits), &traits), &traits))
+	stmts := spawns.Emit(due.Emit(events.Emit(nil, &traits), &traits), &traits)
+	results, err := s.query(ctx, engine.Linearizable, links.Emit(received.Emit(stmts, &s.traits), &s.traits))
 	if err != nil {
 		return fmt.Errorf("delete executions: %w", err)
 	}
@@ -199,8 +228,13 @@ func (s *Store) findWaiting(ctx context.Context, victims []victim) error {
 			case v == nil: // the table compares ids in its own way
 			case i < spawns.First:
 				v.events = append(v.events, row[cols[0]])
-			default:
+			case i < received.First:
 				v.spawns = append(v.spawns, row[cols[0]])
+			case i < links.First:
+				v.received = true
+			default:
+				link, _ := row[cols[0]].Bytes()
+				v.tokens = append(v.tokens, plan.LinkedTokens(link)...)
 			}
 		}
 	}
@@ -222,8 +256,14 @@ var (
 		deleteGone("trace", "execution_id"), deleteGone("quorate_labels", "execution_id"),
 		deleteGone("quorate_children", "parent_id"),
 	}
-	deleteEvents = deleteGone("quorate_inbox", "seq")
-	deleteSpawns = deleteGone("spawns", "seq")
+	deleteReceived = deleteGone("quorate_received", "execution_id")
+	deleteTokens   = deleteGone("quorate_sent", "token")
+
+	// A failover may have given their numbers to other rows since they were read. IS TRUE keeps
+	// the planner from finding the rows by that condition.
+	deleteEvents = deleteGoneIf("quorate_inbox", "seq", `(execution_id IN (SELECT w.id FROM w)) IS TRUE`)
+	purgeEvents  = deleteGoneIf("quorate_inbox", "seq", `(execution_id IN (SELECT w.id FROM w) AND parked=0) IS TRUE`)
+	deleteSpawns = deleteGoneIf("spawns", "seq", `(parent_id IN (SELECT w.id FROM w)) IS TRUE`)
 )
 
 // dialects is a statement in each of them.
@@ -232,8 +272,10 @@ type dialects [2]*plan.Text
 // deleteGone returns the text that removes rows, found by a column, of executions that are gone. It
 // looks for each execution once, not for each row, and compares its id with no other table's: tables
 // of others may have another collation.
-func deleteGone(table, by string) dialects {
-	begin := `WITH w(own,id) AS (VALUES {(?,?)}) DELETE FROM ` + table + ` WHERE ` + by
+func deleteGone(table, by string) dialects { return deleteGoneIf(table, by, "true") }
+
+func deleteGoneIf(table, by, condition string) dialects {
+	begin := `WITH w(own,id) AS (VALUES {(?,?)}) DELETE FROM ` + table + ` WHERE ` + condition + ` AND ` + by
 	const gone = `(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL)`
 	return dialects{
 		engine.SQLite:     plan.NewText("delete", begin+` IN `+gone),
@@ -242,8 +284,9 @@ func deleteGone(table, by string) dialects {
 }
 
 // remove deletes executions in one transaction, and returns how many were still as expected.
-func (s *Store) remove(ctx context.Context, victims []victim) (int, error) {
-	executions, events, spawns := plan.Rows{Text: deleteExecutions[s.traits.Dialect]}, plan.Rows{Text: deleteEvents[s.traits.Dialect]}, plan.Rows{Text: deleteSpawns[s.traits.Dialect]}
+func (s *Store) remove(ctx context.Context, victims []victim, ofEvents dialects) (int, error) {
+	executions, events, spawns := plan.Rows{Text: deleteExecutions[s.traits.Dialect]}, plan.Rows{Text: ofEvents[s.traits.Dialect]}, plan.Rows{Text: deleteSpawns[s.traits.Dialect]}
+	received, tokens := plan.Rows{Text: deleteReceived[s.traits.Dialect]}, plan.Rows{Text: deleteTokens[s.traits.Dialect]}
 	var ids []engine.Value
 	victims = slices.SortedFunc(slices.Values(victims), func(v, w victim) int { return strings.Compare(v.id, w.id) }) // as commits lock them
 	for _, v := range victims {
@@ -252,6 +295,12 @@ func (s *Store) remove(ctx context.Context, victims []victim) (int, error) {
 		executions.Args = append(executions.Args, id, engine.Text(v.at))
 		for _, seq := range v.events {
 			events.Args = append(events.Args, seq, id)
+		}
+		if v.received {
+			received.Args = append(received.Args, id, id)
+		}
+		for _, token := range v.tokens {
+			tokens.Args = append(tokens.Args, engine.Text(token), id)
 		}
 		for _, seq := range v.spawns {
 			spawns.Args = append(spawns.Args, seq, id)
@@ -262,7 +311,9 @@ func (s *Store) remove(ctx context.Context, victims []victim) (int, error) {
 		own := plan.Rows{Text: text[s.traits.Dialect], Args: ids}
 		stmts = own.Emit(stmts, &s.traits)
 	}
-	stmts = spawns.Emit(events.Emit(stmts, &s.traits), &s.traits)
+	for _, rows := range []*plan.Rows{&events, &spawns, &received, &tokens} {
+		stmts = rows.Emit(stmts, &s.traits)
+	}
 	results, err := s.exec(ctx, stmts)
 	if err != nil {
 		return 0, fmt.Errorf("delete execution %q: %w", victims[0].id, err)
@@ -301,7 +352,7 @@ const (
 func (s *Store) ForgetEvents(ctx context.Context, before time.Time) (int, error) {
 	began := time.Now()
 	results, err := s.exec(ctx, []engine.Statement{
-		{Name: "forget events", SQL: `DELETE FROM processed_events WHERE (execution_id,event_id) IN (` + oldEvents + `>0 AND quorate_at<?` + forgetBatch, Args: []engine.Value{engine.Int(before.UnixMicro())}},
+		{Name: "forget events", SQL: `DELETE FROM processed_events WHERE (execution_id,event_id) IN (` + oldEvents + `>0 AND quorate_at<?` + forgetBatch, Args: []engine.Value{engine.Int(bounded(before).UnixMicro())}},
 		{Name: "forget events", SQL: `UPDATE processed_events SET quorate_at=? WHERE (execution_id,event_id) IN (` + oldEvents + `=0` + forgetBatch, Args: []engine.Value{engine.Int(time.Now().UnixMicro())}},
 	})
 	if err != nil {

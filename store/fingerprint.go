@@ -14,16 +14,18 @@ import (
 // event's text that contains the id. It needs no column, so it works whoever wrote the row.
 
 // fingerprintReach is how many bytes before and after the start of an id belong to the
-// fingerprint, unless the id is one that is unique by its length.
+// fingerprint, at most.
 const fingerprintReach = 512
 
 // fingerprint returns the piece of an event's stored text that identifies it. The text need
 // not be valid JSON, or valid UTF-8.
 func fingerprint(text string) string {
-	const start, idLength = `{"id":"`, 32
-	if end := len(start) + idLength; strings.HasPrefix(text, start) &&
-		strings.IndexByte(text[len(start):], '"') == idLength && isPortable(text[:end]) {
-		return strings.Clone(text[:end+1])
+	// Our own begin with id, kind and time. The id alone would not do: a step that runs again
+	// gives its events the same ids, and perhaps other data.
+	if strings.HasPrefix(text, `{"id":"`) {
+		if head, _, ok := strings.Cut(text[:min(len(text), fingerprintReach)], `,"received_time"`); ok && isPortable(head) {
+			return strings.Clone(head)
+		}
 	}
 	at := idOffset(text)
 	before, after := text[max(at-fingerprintReach, 0):at], text[at:min(at+fingerprintReach, len(text))]

@@ -90,7 +90,7 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 	}
 	if !q.Until.IsZero() {
 		sql += " AND due<=?"
-		args = append(args, engine.Int(q.Until.UnixMilli()))
+		args = append(args, engine.Int(bounded(q.Until).UnixMilli()))
 	}
 	if q.Seqs != nil {
 		if len(q.Seqs) == 0 {
@@ -119,11 +119,12 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 }
 
 const selectEntries = `SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,` +
+	`CASE WHEN slot<0 THEN arrived END AS arrived,` +
 	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error FROM quorate_inbox`
 
 // entriesIn returns the rows of selectEntries.
 func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
-	sent, err := columns(res, "seq", "definition", "id", "due", "name", "event")
+	sent, err := columns(res, "seq", "definition", "id", "due", "name", "event", "arrived")
 	if err != nil {
 		return nil, err
 	}
@@ -151,6 +152,8 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 		e.fingerprint = fingerprint(event)
 		if e.Event, err = parseEvent(strings.Clone(event)); err != nil {
 			e.Err = &InvalidDataError{ID: fmt.Sprintf("inbox/%d", e.Seq), Reason: "not an event: " + reason(err)}
+		} else if arrived := row[sent[6]]; !arrived.IsNull() {
+			e.readForeign(arrived)
 		}
 	}
 	return out, nil
@@ -211,7 +214,7 @@ func (s *Store) PrepareSend(sends ...Send) (*Write, error) {
 
 // PrepareSendOnce is [Store.PrepareSend] for an event that is accepted once: if another one was
 // sent to the same execution with the same key within the last 24 hours, nothing happens, and
-// that is no error.
+// that is no error. Deleting the execution frees its keys.
 func (s *Store) PrepareSendOnce(key string, e Send) (*Write, error) {
 	w, err := s.PrepareSend(e)
 	if err != nil {
@@ -285,7 +288,7 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	text := strings.ReplaceAll(strings.ToValidUTF8(e.Error, "\uFFFD"), "\x00", "\uFFFD") // PostgreSQL cannot hold a NUL
 	d := plan.Deferral{InboxRow: e.row(), Attempts: e.Attempts, Crashes: e.Crashes, Parked: e.Parked, Passed: e.Passed, Error: text}
 	if !e.RetryAt.IsZero() {
-		d.RetryAt = millis(e.RetryAt)
+		d.RetryAt = max(1, millis(e.RetryAt))
 	}
 	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: d}}, size: int32(128 + len(d.Error) + len(d.Execution) + len(d.Fingerprint))}, nil
 }
@@ -304,7 +307,7 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	}
 	parked := ` FROM quorate_inbox WHERE parked=1 AND seq IN (?` + strings.Repeat(",?", len(seqs)-1) + `)`
 	// They are due since long ago, so they go before all others of their executions.
-	const insert = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,event) SELECT definition_id,execution_id,slot,1,1,event`
+	const insert = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event) SELECT definition_id,execution_id,slot,1,1,arrived,event`
 	stmts := []engine.Statement{
 		{Name: "replay", SQL: insert + parked + ` ORDER BY seq`, Args: args},
 		{Name: "replay", SQL: `DELETE` + parked, Args: args},
@@ -312,7 +315,7 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	if s.traits.Dialect == engine.PostgreSQL {
 		// Another one may replay the same events meanwhile, so only one gets the rows.
 		stmts = []engine.Statement{
-			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,event) ` + insert + ` FROM w ORDER BY seq`, Args: args},
+			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,arrived,event) ` + insert + ` FROM w ORDER BY seq`, Args: args},
 		}
 	}
 	if n, ok := s.eng.(engine.Notifier); ok {

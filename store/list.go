@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/fnv"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -40,7 +41,7 @@ type ListQuery struct {
 	// list by time, the oldest first; all other lists go by id.
 	FinishedBefore time.Time
 	// NotMovedSince keeps executions that have not finished, and whose last commit is older
-	// than this time.
+	// than this time. Neither selects an execution whose time or status is not known.
 	NotMovedSince time.Time
 	// Limit is the size of a page, 100 if it is 0.
 	Limit int
@@ -251,7 +252,7 @@ func (s *Store) countErrors(ctx context.Context, q ListQuery) (map[string]Count,
 			groups[text] = Count{N: min(int(n), 1000), More: n > 1000}
 			continue
 		}
-		if q.Error != "" && ErrorGroup(q.Error) != text {
+		if q.Error != "" && ErrorGroup(q.Error) != text && q.Error != text {
 			continue
 		}
 		one := q
@@ -283,6 +284,7 @@ type listing struct {
 // listing checks a query.
 func (s *Store) listing(q *ListQuery, limit int) (*listing, error) {
 	l := &listing{dialect: s.traits.Dialect, query: q, limit: cmp.Or(q.Limit, limit), filter: filterHash(q)}
+	l.limit = min(l.limit, math.MaxInt-1) // one more is read
 	if l.limit < 1 {
 		return nil, &InvalidError{Field: "Limit", Reason: "is less than 1"}
 	}
@@ -312,7 +314,7 @@ func (s *Store) listing(q *ListQuery, limit int) (*listing, error) {
 	if q.Status != nil || q.DefinitionID != "" || q.RootsOnly || l.timed() {
 		for _, status := range append(slices.Clone(allStatuses), "") { // what others wrote may have none
 			if q.Status != nil && !slices.Contains(q.Status, status) ||
-				!q.FinishedBefore.IsZero() && !status.Finished() || !q.NotMovedSince.IsZero() && status.Finished() {
+				!q.FinishedBefore.IsZero() && !status.Finished() || !q.NotMovedSince.IsZero() && (status.Finished() || status == "") {
 				continue
 			}
 			l.keys = append(l.keys, string(status))
@@ -389,9 +391,12 @@ func (l *listing) with() {
 func (l *listing) from(limit engine.Value) {
 	switch {
 	case len(l.labels) > 0:
-		l.add(" FROM quorate_labels l CROSS JOIN executions e WHERE l.name=? AND l.value=? AND "+l.id("e.id")+"=l.execution_id", engine.Text(l.labels[0].Name), engine.Text(l.labels[0].Value))
+		l.add(" FROM quorate_labels l CROSS JOIN executions e WHERE " + l.id("e.id") + "=l.execution_id")
+		l.hasLabel("l", l.labels[0])
 		for _, label := range l.labels[1:] {
-			l.add(" AND EXISTS(SELECT 1 FROM quorate_labels o WHERE o.execution_id=l.execution_id AND o.name=? AND o.value=?)", engine.Text(label.Name), engine.Text(label.Value))
+			l.add(" AND EXISTS(SELECT 1 FROM quorate_labels o WHERE o.execution_id=l.execution_id")
+			l.hasLabel("o", label)
+			l.add(")")
 		}
 		if l.query.DefinitionID != "" {
 			l.add(" AND e.definition_id=?", engine.Text(l.query.DefinitionID))
@@ -417,15 +422,27 @@ func (l *listing) from(limit engine.Value) {
 	}
 }
 
+// hasLabel appends the condition on a row of quorate_labels. For an error that another service
+// wrote, the trigger has stored the first characters of the text, not its group.
+func (l *listing) hasLabel(table string, label Label) {
+	l.add(" AND "+table+".name=? AND "+table+".value", engine.Text(label.Name))
+	if text := fmt.Sprintf("%.*s", maxError, l.query.Error); label.Name == labelError && text != label.Value && isPortable(text) {
+		l.add(" IN (?,?)", engine.Text(label.Value), engine.Text(text))
+	} else {
+		l.add("=?", engine.Text(label.Value))
+	}
+}
+
 // behind appends the conditions on time, and that an execution is behind the cursor.
 func (l *listing) behind(table string) {
 	moved := " AND " + table + ".quorate_moved"
 	if t := l.query.FinishedBefore; !t.IsZero() {
-		l.add(moved+">0"+moved+"<?", engine.Int(t.UnixMicro())) // 0 is not known
+		l.add(moved+">0"+moved+"<?", engine.Int(bounded(t).UnixMicro())) // 0 is not known
 	}
 	if t := l.query.NotMovedSince; !t.IsZero() {
+		t = bounded(t)
 		// quorate_moved lags behind; where that matters, the token tells.
-		l.add(moved+"<? AND ("+table+".quorate_moved<? OR "+table+".commit_token<?)",
+		l.add(moved+">0"+moved+"<? AND ("+table+".quorate_moved<? OR "+table+".commit_token<?)",
 			engine.Int(t.UnixMicro()), engine.Int(t.UnixMicro()-movedStep), engine.Text(ids.OrderedAt(t)[:12]))
 	}
 	id := l.idOf(table)

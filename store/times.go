@@ -71,11 +71,42 @@ func appendTime(dst []byte, t time.Time) ([]byte, error) {
 }
 
 // millis returns a time in milliseconds since 1970, rounded up, so that nothing is early.
-func millis(t time.Time) int64 { return t.Add(time.Millisecond - 1).UnixMilli() }
+func millis(t time.Time) int64 { return bounded(t).Add(time.Millisecond - 1).UnixMilli() }
+
+// bounded returns the nearest time within the years 1 to 9999, whose microseconds fit an int64.
+func bounded(t time.Time) time.Time {
+	switch s := t.Unix(); { // Before and After are wrong for time.Unix(math.MaxInt64, 0)
+	case s < firstMilli/1000:
+		return time.UnixMilli(firstMilli)
+	case s >= lastMilli/1000:
+		return time.UnixMilli(lastMilli)
+	}
+	return t
+}
+
+// forever is the longest wait. A few of it can be added without overflow.
+const forever = 50 * 365 * 24 * time.Hour
+
+// dueMillis returns the inbox's column due for a time. Its values up to passed are marks, so
+// no time rounds to them.
+func dueMillis(at time.Time) int64 {
+	switch {
+	case at.IsZero():
+		return 0
+	case at.Equal(time.UnixMilli(1)):
+		return 1
+	}
+	return max(millis(at), passed+1)
+}
 
 func fromMillis(v engine.Value) time.Time {
-	if ms, _ := v.Int(); ms != 0 {
-		return time.UnixMilli(min(max(ms, firstMilli), lastMilli)).UTC()
+	ms, isInt := v.Int()
+	if !isInt { // SQLite keeps a fraction that another service wrote
+		f, _ := v.Float()
+		ms = int64(math.Ceil(min(max(f, firstMilli), lastMilli)))
 	}
-	return time.Time{}
+	if ms == 0 {
+		return time.Time{}
+	}
+	return time.UnixMilli(min(max(ms, firstMilli), lastMilli)).UTC()
 }

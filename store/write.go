@@ -391,10 +391,7 @@ func (l *Limits) encodeSends(rows []plan.Send, sends []Send) ([]plan.Send, int, 
 		if err := emit.encode(l, &out, buf); err != nil {
 			return nil, 0, inList("Sends", i, err)
 		}
-		row := plan.Send{Definition: e.DefinitionID, ID: e.ExecutionID, Event: out.Event}
-		if !e.At.IsZero() {
-			row.Due = max(1, millis(e.At))
-		}
+		row := plan.Send{Definition: e.DefinitionID, ID: e.ExecutionID, Due: dueMillis(e.At), Event: out.Event}
 		if e.Name != "" {
 			row.Name = engine.Text(e.Name)
 		}

@@ -141,6 +141,7 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 			}
 			if w.Other != "" {
 				p.add(sent, &Write{Token: w.Other})
+				p.add(sent, &Write{Token: w.link()})
 			}
 		case KindDefer:
 			d := &w.Defer

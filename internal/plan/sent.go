@@ -1,7 +1,11 @@
 package plan
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
+	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -103,4 +107,37 @@ func OnceTokens(now time.Time, key string) (token, other string) {
 		beside = period - 1
 	}
 	return onceToken(period, key), onceToken(beside, key)
+}
+
+// The tokens of a key do not tell its execution. So a third one, the link, lets the deletion of
+// an execution find them. It is forgotten with the later of the two.
+
+func linkPrefix(execution string) string {
+	sum := sha256.Sum256([]byte(execution))
+	return "@" + hex.EncodeToString(sum[:12]) + "/"
+}
+
+// link returns the link of an event that is accepted once.
+func (w *Write) link() string {
+	period, key, _ := strings.Cut(max(w.Token, w.Other), "/")
+	return period + "/" + linkPrefix(w.Plain.Sends[0].ID) + key
+}
+
+// OnceLinks returns where the links of an execution are, as far as their keys still count.
+func OnceLinks(now time.Time, execution string) []Tokens {
+	var ranges []Tokens
+	prefix := linkPrefix(execution)
+	for period := oncePeriod(now.Add(-clockError)); period <= oncePeriod(now.Add(clockError))+1; period++ {
+		from := onceToken(period, prefix)
+		ranges = append(ranges, Tokens{from, from + "g"}) // behind all digits
+	}
+	return ranges
+}
+
+// LinkedTokens returns a link and the tokens that it stands for.
+func LinkedTokens(link string) []string {
+	digits, rest, _ := strings.Cut(strings.TrimPrefix(link, "~"), "/")
+	_, key, _ := strings.Cut(rest, "/")
+	period, _ := strconv.ParseInt(digits, 10, 64) // as OnceLinks wrote it
+	return []string{link, onceToken(period, key), onceToken(period-1, key)}
 }

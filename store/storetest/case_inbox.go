@@ -2,7 +2,9 @@ package storetest
 
 import (
 	"fmt"
+	"math"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/store"
 )
@@ -35,11 +37,72 @@ func taking(x *store.Execution, entry *store.InboxEntry) *store.Commit {
 }
 
 var inboxCases = []storeCase{
+	{promise: "deleting an execution frees the keys of its events, and no others", run: func(e *env) {
+		sendAll := func() {
+			for _, id := range []string{"x", "y"} {
+				e.apply(e.st.PrepareSendOnce("k", store.Send{DefinitionID: "d", ExecutionID: id, Event: event("ours")}))
+				e.insertEvent(id, "0", `{"id":"theirs"}`)
+			}
+		}
+		sendAll()
+		e.must(e.st.Delete(e.ctx, &store.Execution{ID: "x", Version: 1})) // it is not there yet
+		sendAll()
+		e.inbox(store.InboxQuery{}, 4)
+		e.create("y")
+		e.saveForeign("x", `"status":"RUNNING"`)
+		e.must(e.st.Delete(e.ctx, e.load("x")))
+		e.inbox(store.InboxQuery{}, 2)
+		if n := e.count("quorate_sent"); n != 3 {
+			e.Errorf("%d tokens are left, want the 3 of y", n)
+		}
+		sendAll()
+		sendAll()
+		e.inbox(store.InboxQuery{}, 4)
+	}},
+	{promise: "a purge keeps parked events", run: func(e *env) {
+		e.everything("x", store.StatusDone)
+		entry := e.inbox(store.InboxQuery{}, 2)[0]
+		entry.Parked = true
+		e.apply(e.st.PrepareDefer(entry))
+		if n, err := e.st.Purge(e.ctx, store.ListQuery{FinishedBefore: old()}, 1); n != 1 || err != nil {
+			e.Errorf("purged %d, %v", n, err)
+		}
+		e.inbox(store.InboxQuery{}, 0)
+		e.inbox(store.InboxQuery{Parked: true}, 1)
+	}},
+	{promise: "no time is so early or so late that it means something else", options: []store.Option{store.WithTimeLimit(math.MaxInt64)}, run: func(e *env) {
+		past := []time.Time{time.Unix(0, 0), time.Unix(0, 1), time.UnixMilli(2), time.Unix(-1e13, 0), time.Unix(-1e16, 0), time.Unix(math.MinInt64, 0)}
+		future := []time.Time{time.Unix(1e13, 0), time.Unix(1e16, 0), time.Unix(1<<62, 0), time.Unix(math.MaxInt64, 999_999_999)}
+		e.ok(e.Commit(e.ctx, &store.Commit{Execution: execution("x"), ProcessedEvent: "p"}))
+		done := execution("done")
+		done.Status = store.StatusDone
+		e.ok(e.Save(e.ctx, done))
+		send := func(at time.Time) {
+			e.apply(e.st.PrepareSend(store.Send{DefinitionID: "d", ExecutionID: "x", Event: event("e"), At: at}))
+		}
+		for _, at := range past {
+			send(at)
+			e.wantPages(store.ListQuery{FinishedBefore: at}, nil)
+			e.wantPages(store.ListQuery{NotMovedSince: at}, nil)
+			if n, err := e.st.ForgetEvents(e.ctx, at); n != 0 || err != nil {
+				e.Errorf("forgot %d before %v, %v", n, at, err)
+			}
+		}
+		for i, at := range future {
+			send(at)
+			e.wantPages(store.ListQuery{FinishedBefore: at}, []string{"done"})
+			e.wantPages(store.ListQuery{NotMovedSince: at}, []string{"x"})
+			e.inbox(store.InboxQuery{Until: at}, len(past)+i+1)
+		}
+		e.inbox(store.InboxQuery{Until: time.Now()}, len(past))
+		e.inbox(store.InboxQuery{Until: time.UnixMilli(2)}, 0)
+	}},
 	{promise: "a row whose number was given to another event is not taken, dropped or deferred", run: func(e *env) {
 		texts := []string{ // SQL, in which # tells events apart
 			`'{"id":"0123456789abcdef0123456789abcde#","kind":"k"}'`,
 			`'{ "kind": "é\\\"", "id": "a#", "data": {"id": "a1"} }'`,
 			`'{"data":{"text":"` + strings.Repeat("€", 500) + `"},"id":"b#","kind":"k"}'`,
+			`'{"id":"e","kind":"k","created_time":"2026-01-0#T00:00:00Z","received_time":null}'`,
 			`'not JSON, {#}'`,
 			`'x''0#'''`,
 		}

@@ -97,6 +97,7 @@ var groups = []group{
 	{"order", orderCases},
 	{"timers", timerCases},
 	{"inbox", inboxCases},
+	{"other services", foreignCases},
 	{"trace", traceCases},
 	{"large", largeCases},
 	{"sent twice", duplicateRequestCases},

@@ -27,7 +27,7 @@ func (c *cron) nextTimeOfDay(t time.Time) time.Time {
 	day := wallClock{local.Year(), local.Month(), local.Day(), 0}
 	from := (local.Hour()*60+local.Minute())*60 + local.Second() + 1
 	for range cronHorizon {
-		if date := day.utc(); c.onDay(date.Month(), date.Day(), date.Weekday()) {
+		if c.onDay(day.utc()) {
 			for s := c.secondOfDay(from); s >= 0; s = c.secondOfDay(s + 1) {
 				if at := (wallClock{day.year, day.month, day.day, s}).in(c.loc); at.After(t) {
 					return at
@@ -66,7 +66,7 @@ func (c *cron) nextElapsed(t time.Time) time.Time {
 	at := t.Truncate(time.Second).Add(time.Second).In(c.loc)
 	for end := at.AddDate(0, 0, cronHorizon); at.Before(end); {
 		month, day := at.Month(), at.Day()
-		if !c.onDay(month, day, at.Weekday()) {
+		if !c.onDay(at) {
 			at = wallClock{at.Year(), month, day, 0}.tomorrow().in(c.loc)
 			continue
 		}

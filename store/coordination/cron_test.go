@@ -141,31 +141,42 @@ func TestCronCalendar(t *testing.T) {
 
 func TestCronRefuses(t *testing.T) {
 	for expr, word := range map[string]string{
-		"":                "fields",
-		"* * * *":         "fields",
-		"* * * * * * *":   "fields",
-		"60 * * * *":      "minute",
-		"* 24 * * *":      "hour",
-		"* * 0 * *":       "day of month",
-		"* * 32 * *":      "day of month",
-		"* * * 13 *":      "month",
-		"* * * foo *":     "month",
-		"* * * * 8":       "day of week",
-		"* * * * sat-mon": "ends before",
-		"*/0 * * * *":     "step",
-		"*/60 * * * *":    "step",
-		"1,,2 * * * *":    "minute",
-		"-1 * * * *":      "minute",
-		"+1 * * * *":      "minute",
-		"1-2-3 * * * *":   "minute",
-		"a * * * *":       "minute",
-		"0 0 30 2 *":      "never",
-		"0 0 31 4,6,9 *":  "never",
-		"@often":          "not one of",
-		"@every 5m":       "not one of",
-		"* * L * *":       "day of month",
+		"":               "fields",
+		"* * * *":        "fields",
+		"* * * * * * *":  "fields",
+		"60 * * * *":     "minute",
+		"* 24 * * *":     "hour",
+		"* * 0 * *":      "day of month",
+		"* * 32 * *":     "day of month",
+		"* * * 13 *":     "month",
+		"* * * foo *":    "month",
+		"* * * * 8":      "day of week",
+		"* * 28-3/2 * *": "end of the month",
+		"*/0 * * * *":    "step",
+		"*/61 * * * *":   "step",
+		"1,,2 * * * *":   "minute",
+		"-1 * * * *":     "minute",
+		"+1 * * * *":     "minute",
+		"1-2-3 * * * *":  "minute",
+		"a * * * *":      "minute",
+		"0 0 30 2 *":     "never",
+		"0 0 31 4,6,9 *": "never",
+		"@often":         "not one of",
+		"@every":         "interval",
+		"@every 5":       "not a duration",
+		"@every 1 5m":    "not a duration",
+		"@every 1M":      "not a duration",
+		"@every -5m":     "not a duration",
+		"@every 999999d": "a year",
+		"TZ= @daily":     "time zone",
+		"TZ=Mars @daily": "time zone",
+		"TZ=UTC * * *":   "fields",
+		"* * * * mon#6":  "1 to 5",
+		"* * * * L":      "day of week",
+		"0 0 */31 * 1#2": "never",
+		"* * 15W * *":    "not supported",
 	} {
-		_, err := parseCron(expr, time.UTC)
+		_, err := parseSpec(expr, nil)
 		var c *CronError
 		if !errors.Is(err, ErrInvalid) || !errors.As(err, &c) || !strings.Contains(err.Error(), word) || c.Expr != expr {
 			t.Errorf("%q gives %v, want an error about %q", expr, err, word)
@@ -240,7 +251,7 @@ func watch(loc *time.Location, from, to time.Time) (all []minute) {
 // note notes the ticks of an expression that names whole minutes.
 func note(c *cron, all []minute, from, to time.Time) (ticks []time.Time) {
 	named := func(w time.Time) bool {
-		return c.minute>>w.Minute()&1 != 0 && c.hour>>w.Hour()&1 != 0 && c.onDay(w.Month(), w.Day(), w.Weekday())
+		return c.minute>>w.Minute()&1 != 0 && c.hour>>w.Hour()&1 != 0 && c.onDay(w)
 	}
 	tick := func(at time.Time) {
 		if at.After(from) && !at.After(to) && (len(ticks) == 0 || !ticks[len(ticks)-1].Equal(at)) {
@@ -289,9 +300,12 @@ func FuzzCron(f *testing.F) {
 	for _, expr := range []string{"* * * * *", "*/15 * * * * *", "30 2 * * *", "0 0 29 2 *", "@daily", "0 0 */13 * FRI"} {
 		f.Add(expr, int64(1_774_746_000))
 	}
+	for spec := range typedSpecs {
+		f.Add(spec, int64(0))
+	}
 	loc := zone(f, "Europe/Berlin")
 	f.Fuzz(func(t *testing.T, expr string, at int64) {
-		c, err := parseCron(expr, loc)
+		c, err := parseSpec(expr, loc)
 		if err != nil {
 			return
 		}

@@ -166,21 +166,30 @@ func (r *Runner) Every(name string, interval time.Duration, fn Job, o JobOptions
 //
 // An expression has five fields (minute, hour, day of month, month, day of week), or six
 // with seconds first. A field is a list of values, ranges (1-5) and steps (*/15, 10-40/10,
-// 5/20 for 5 to the end). Months and days of the week may be three letters; 0 and 7 are
-// Sunday; ? is *. If neither day field begins with a star, either day is enough. There are
-// also @yearly, @annually, @monthly, @weekly, @daily, @midnight and @hourly.
+// 5/20 for 5 to the end). A range may wrap around (SAT-SUN, 22-6). Months and days of the
+// week may be names, from three letters on; 0 and 7 are Sunday, 1 is Monday; ? is *. L is the
+// last day of the month, FRIL its last Friday, MON#2 its second Monday. If neither day field
+// begins with a star, either day is enough.
+//
+// There are also @yearly, @annually, @monthly, @weekly, @daily, @midnight and @hourly.
+// "@every 1h30m" is [Runner.Every], which ignores time zones; d is 24 hours and w 7 days.
+//
+// "CRON_TZ=Europe/Berlin" or "TZ=Europe/Berlin" in front names the time zone. If Location is
+// set too, it must be the same.
 //
 // When clocks change, an expression whose hour field names every hour (*) follows elapsed
 // time: "every 15 seconds" has no gap, and the repeated hour has its ticks twice. Any other
 // expression runs once for each time of day that it names: in a repeated hour the first time
 // only, and for a skipped time at the first instant after the gap.
 func (r *Runner) Cron(name, expr string, fn Job, o JobOptions) error {
-	o.Location = cmp.Or(o.Location, time.UTC)
-	c, err := parseCron(expr, o.Location)
+	ticks, err := parseSpec(expr, o.Location)
 	if err != nil {
 		return err
 	}
-	return r.add(name, c, fn, o)
+	if c, ok := ticks.(*cron); ok && c.yearLast {
+		r.p.log.Warn("coordination: six cron fields begin with seconds; if the last one is meant as the year, leave it out", "job", name, "expression", expr)
+	}
+	return r.add(name, ticks, fn, o)
 }
 
 func (r *Runner) add(name string, ticks timetable, fn Job, o JobOptions) error {

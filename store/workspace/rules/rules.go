@@ -15,7 +15,7 @@
 // What else a rule engine remembers are documents of the workspace (see
 // [workspace.Tx.Put]): a rule's position, its state for each scope, its versions, events that
 // it could not evaluate, the last tick of a schedule. All of it changes together with the
-// runs, in one transaction.
+// runs, in one transaction. The program in examples/rules is such an engine.
 package rules
 
 import (

@@ -118,6 +118,9 @@ func (o Object) Has(key string) bool {
 // json.RawMessage is checked and then kept literally, apart from white space
 // between tokens. Set fails, and changes nothing, if v cannot be encoded, is nested
 // too deep, or holds a text that is not UTF-8, as a key or a value.
+//
+// Unlike encoding/json, it calls a marshal method with a pointer receiver wherever
+// the value is, and refuses a struct that holds data but has no exported field.
 func (o *Object) Set(key string, v any) error {
 	raw, err := o.with(key, v)
 	if err != nil {

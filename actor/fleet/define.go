@@ -4,19 +4,22 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/store"
 )
 
 // Definition is a kind of execution whose state is a Go type: see [Define].
 type Definition[S any] struct {
-	f *Fleet
-	d *definition
+	f     *Fleet
+	d     *definition
+	codec *statejson.Codec
 }
 
 // Load returns the state of an execution, and what else is stored of it, such as its status and
@@ -29,7 +32,7 @@ func (d *Definition[S]) Load(ctx context.Context, id string) (state S, x *store.
 	if err != nil {
 		return state, nil, err
 	}
-	err = decode(x.Context, &state)
+	_, err = d.decodeState(x, "", &state)
 	return state, x, err
 }
 
@@ -92,17 +95,21 @@ func isOwnKind(kind string) bool {
 const AnyKind = "*"
 
 // Define adds a definition to a fleet. Its executions keep their state as JSON, as package
-// encoding/json encodes S. Fields that S does not know stay as they are, so an old program
-// does not erase what a new one wrote. That holds in lists too: an element is taken for the same one
-// as before if its first field has not changed. Types with methods of their own for JSON have to
-// keep such fields themselves.
+// encoding/json encodes S. A step whose state would not decode to the same value again, such as one
+// with data in an unexported field, is refused: its event is parked with the field's name.
+//
+// Stored fields that S does not declare are kept, so an old program does not erase what a new one
+// wrote. Where that takes a guess, as when a handler edits a list whose elements have such fields,
+// or where S cannot decode the state, the event waits for a program that can handle it. See
+// [Definition.RetireFields] for fields that are gone for good. Types with JSON methods of their own
+// have to keep unknown fields themselves.
 //
 // A generic machine takes [store.Object] for S, and for its events. Define panics if the name is
 // empty or taken, an option is wrong, or [Fleet.Run] is under way.
 func Define[S any](f *Fleet, name string, opts ...Option) *Definition[S] {
 	o, err := f.options.with(ofDefinition, opts)
 	must("define "+name, err)
-	return &Definition[S]{f, f.define(&definition{name: name, options: o, handlers: make(map[string]*handler)})}
+	return &Definition[S]{f, f.define(&definition{name: name, options: o, handlers: make(map[string]*handler)}), statejson.New(reflect.TypeFor[S]())}
 }
 
 // mustNotRun panics if something is defined that Run would not see. It is called with the lock held.
@@ -170,15 +177,17 @@ func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.C
 	}
 	d.d.handlers[kind] = &handler{options: o, call: func(ctx context.Context, raw *step) error {
 		s := &Step[S]{ID: raw.id, Kind: raw.event.Kind, Attempt: raw.attempt, step: raw}
-		e := raw.commit.Execution
-		if err := decode(e.Context, &s.State); err != nil {
-			return Permanent(fmt.Errorf("the state: %w", err))
+		stored, err := d.readState(raw, &s.State)
+		if err != nil {
+			return err
 		}
 		if err := handle(ctx, s); err != nil {
 			return err
 		}
-		var err error
-		e.Context, err = merge(raw, e.Context, s.State)
+		next, err := d.writeState(raw, stored, &s.State)
+		if err == nil {
+			raw.commit.Execution.Context = next
+		}
 		return err
 	}}
 }
@@ -195,13 +204,4 @@ func (d *definition) handler(kind string) *handler {
 // was there.
 func (d *definition) creates(kind string) bool {
 	return !isOwnKind(kind) && (len(d.createdBy) == 0 || kind == Start || slices.Contains(d.createdBy, kind))
-}
-
-// decode sets v to what an object holds. An Object is taken as it is.
-func decode(o store.Object, v any) error {
-	if raw, ok := v.(*store.Object); ok {
-		*raw = o
-		return nil
-	}
-	return o.Decode(v)
 }

@@ -308,10 +308,13 @@ func TestUnknownFieldsSurvive(t *testing.T) {
 	}
 	people := fleet.Define[old](f, "order")
 	fleet.On(people, "move", func(_ context.Context, s *fleet.Step[old], _ struct{}) error {
-		s.State.Past = append([]address{*s.State.Home}, s.State.Past...)
-		s.State.Name, s.State.Home.City, s.State.Next[1].City = "", "Oslo", "Bonn"
-		delete(s.State.Known, "bob")
+		s.State.Past = append(s.State.Past, address{"Bonn"})
+		s.State.Name, s.State.Home.City = "", "Oslo"
 		s.State.Known["ann"].City = "Kiel"
+		return nil
+	})
+	fleet.On(people, "forget", func(_ context.Context, s *fleet.Step[old], _ struct{}) error {
+		delete(s.State.Known, "bob")
 		return nil
 	})
 	e := store.NewExecution("order")
@@ -325,10 +328,11 @@ func TestUnknownFieldsSurvive(t *testing.T) {
 		t.Fatal(err)
 	}
 	send(t, f, "a", "move", nil)
+	send(t, f, "a", "forget", nil)
 	run(t, f)
-	want := `{"big":12345678901234567890,"home":{"city":"Oslo","zip":"1"},"past":[{"city":"Rome"},{"city":"Pisa","zip":"2"}],` +
-		`"next":[{"city":"Lyon","zip":"3"},{"city":"Bonn"}],"known":{"ann":{"city":"Kiel","zip":"6"}}}`
-	until(t, "the event is handled", func() bool { e, _ := load(t, f, "a"); return e.Version == 2 })
+	want := `{"big":12345678901234567890,"home":{"city":"Oslo","zip":"1"},"past":[{"city":"Pisa","zip":"2"},{"city":"Bonn"}],` +
+		`"next":[{"city":"Lyon","zip":"3"},{"zip":"4","city":"Nice"}],"known":{"ann":{"city":"Kiel","zip":"6"}}}`
+	until(t, "the events are handled", func() bool { return len(inbox(t, f)) == 0 })
 	if e, _ := load(t, f, "a"); e.Context.Raw() != want {
 		t.Errorf("%s, want %s", e.Context.Raw(), want)
 	}

@@ -1,70 +1,140 @@
-package fleet
+package fleet_test
 
 import (
-	"encoding/json"
-	"reflect"
+	"context"
+	"errors"
+	"math/big"
+	"strings"
 	"testing"
+	"time"
 
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
-type job struct {
-	ID int `json:"id"`
-	N  int `json:"n"`
+// A value passes through an event, a child's result, a state and a message. The JSON methods of
+// big.Int have pointer receivers.
+func TestValuesSurviveEveryHop(t *testing.T) {
+	type value struct {
+		Sum    big.Int
+		ByName map[string]big.Int
+		Extra  map[string]any
+		N      int
+	}
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		var out fleettest.Target[store.Object]
+		f.Publisher("out", out.Publish)
+		d := fleet.Define[value](f.Fleet, "order")
+		fleet.On(d, "begin", func(_ context.Context, s *fleet.Step[value], v value) error {
+			s.State.Extra = v.Extra
+			s.Spawn("order", v)
+			return nil
+		})
+		fleet.On(d, fleet.Start, func(_ context.Context, s *fleet.Step[value], v value) error {
+			s.Result(v)
+			s.Finish("done")
+			return nil
+		})
+		fleet.OnChild(d, "order", func(_ context.Context, s *fleet.Step[value], c fleet.Child) error {
+			var v value
+			err := c.Result.Decode(&v)
+			s.State.Sum, s.State.ByName = v.Sum, v.ByName
+			s.State.N++
+			s.Publish("out", s.State)
+			return err
+		})
+		f.Send("order", "a", "begin", value{*big.NewInt(5), map[string]big.Int{"b": *big.NewInt(6)}, map[string]any{"id": int64(9007199254740993)}, 0})
+		f.Advance(time.Minute)
+		const want = `{"Sum":5,"ByName":{"b":6},"Extra":{"id":9007199254740993},"N":1}`
+		if got, sent := f.Execution("a").Context.Raw(), out.Messages(); got != want || len(sent) == 0 || sent[0].Raw() != want {
+			t.Errorf("stored %s, published %v", got, sent)
+		}
+	})
 }
 
-var listType = reflect.TypeFor[[]job]()
-
-// Elements of a list keep what their type does not know, wherever they go, and no new one gets it.
-func TestMergeLists(t *testing.T) {
-	const old = `[{"id":1,"n":0,"x":"a"},{"id":2,"n":0,"x":"b"},{"id":2,"n":1,"x":"c"}]`
-	const base = `[{"id":1,"n":0},{"id":2,"n":0},{"id":2,"n":1}]`
-	for next, want := range map[string]string{
-		base: old,
-		`[{"id":2,"n":1},{"id":1,"n":0},{"id":2,"n":0}]`: `[{"id":2,"n":1,"x":"c"},{"id":1,"n":0,"x":"a"},{"id":2,"n":0,"x":"b"}]`,
-		`[{"id":1,"n":9},{"id":2,"n":0},{"id":2,"n":1}]`: `[{"id":1,"n":9,"x":"a"},{"id":2,"n":0,"x":"b"},{"id":2,"n":1,"x":"c"}]`,
-		`[{"id":2,"n":1},{"id":3,"n":0}]`:                `[{"id":2,"n":1,"x":"c"},{"id":3,"n":0}]`,
-		`[{"id":3,"n":0},{"id":2,"n":8},{"id":1,"n":0}]`: `[{"id":3,"n":0},{"id":2,"n":8,"x":"b"},{"id":1,"n":0,"x":"a"}]`,
-		`[]`: `[]`,
-	} {
-		var m merger
-		if got := m.merge(old, base, next, listType); got != want {
-			t.Errorf("%s became\n%s, want\n%s", next, got, want)
+func TestValueThatWouldBeLostIsRefused(t *testing.T) {
+	type state struct{ Cause error }
+	lost := state{errors.New("declined")}
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		uses := map[string]func(*fleet.Step[state]){
+			"state":   func(s *fleet.Step[state]) { s.State = lost },
+			"event":   func(s *fleet.Step[state]) { s.Send("order", "b", "go", lost) },
+			"message": func(s *fleet.Step[state]) { s.Publish("out", lost) },
+			"result":  func(s *fleet.Step[state]) { s.Result(lost) },
 		}
+		fleet.On(fleet.Define[state](f.Fleet, "order"), "go", func(_ context.Context, s *fleet.Step[state], _ struct{}) error {
+			uses[s.ID](s)
+			return nil
+		})
+		for id := range uses {
+			f.Send("order", id, "go", nil)
+			if w := f.Waiting(id); len(w) != 1 || !w[0].Parked || !strings.Contains(w[0].Error, "field Cause") {
+				t.Errorf("%s: %v", id, w)
+			}
+		}
+	})
+}
+
+// cartProgram is a version of a program whose event "go" changes each item, and whose event "seal"
+// finishes the execution.
+func cartProgram[Item any](edit func(*Item), retired ...string) func(*fleet.Fleet) {
+	type cart struct{ Items []Item }
+	return func(f *fleet.Fleet) {
+		d := fleet.Define[cart](f, "order")
+		d.RetireFields(retired...)
+		fleet.On(d, "go", func(_ context.Context, s *fleet.Step[cart], _ struct{}) error {
+			for i := range s.State.Items {
+				edit(&s.State.Items[i])
+			}
+			return nil
+		})
+		fleet.On(d, "seal", func(_ context.Context, s *fleet.Step[cart], _ struct{}) error { s.Finish("sealed"); return nil })
 	}
 }
 
-type tree struct {
-	A int             `json:"a"`
-	B []tree          `json:"b"`
-	C map[string]tree `json:"c"`
-	D *tree           `json:"d"`
-}
-
-func FuzzMerge(f *testing.F) {
-	f.Add(`{"a":1,"b":[{"c":{"x":{"e":2}},"d":null}],"f":0}`, `{"a":1,"b":[{"c":{"x":{}}}]}`, `{"a":2,"b":[{"c":{"x":{"a":1},"y":{}}},{}],"d":{}}`)
-	f.Fuzz(func(t *testing.T, old, base, next string) {
-		var objects [3]store.Object
-		for i, text := range []string{old, base, next} {
-			var err error
-			if objects[i], err = store.ParseObject(text); err != nil {
-				return
-			}
-		}
-		old, base, next = objects[0].Raw(), objects[1].Raw(), objects[2].Raw()
-		value := func(text string) (v any) {
-			if err := json.Unmarshal([]byte(text), &v); err != nil {
-				t.Fatalf("%s: %v", text, err)
-			}
-			return v
-		}
-		var m merger
-		value(m.merge(old, base, next, reflect.TypeFor[tree]()))
-		if got := m.merge(old, base, base, reflect.TypeFor[tree]()); got != old {
-			t.Errorf("without a change, %s became %s", old, got)
-		}
-		if got := m.merge(old, old, next, reflect.TypeFor[map[string][]any]()); !reflect.DeepEqual(value(got), value(next)) { // nothing is unknown
-			t.Errorf("%s became %s, want %s", old, got, next)
-		}
-	})
+func TestEventWaitsForAProgramThatKnowsTheState(t *testing.T) {
+	type oldItem struct{ Qty int }
+	type newItem struct {
+		Qty  float64
+		Size string
+	}
+	increment := func(i *oldItem) { i.Qty++ }
+	newer := cartProgram(func(i *newItem) { i.Qty++ })
+	const sized = `[{"Qty":1,"Size":"S"},{"Qty":2,"Size":"XL"}]`
+	for name, c := range map[string]struct {
+		stored, reason string
+		next           func(*fleet.Fleet)
+		want           string
+	}{
+		"added":   {sized, "field Items.Size", newer, `[{"Qty":2,"Size":"S"},{"Qty":3,"Size":"XL"}]`},
+		"widened": {`[{"Qty":1.5}]`, "field Items[0].Qty", newer, `[{"Qty":2.5,"Size":""}]`},
+		"retired": {sized, `RetireFields("Items.Size")`, cartProgram(increment, "Items.Size"), `[{"Qty":2},{"Qty":3}]`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			onSQLite(t, func(t *testing.T, eng engine.Engine) {
+				f := fleetOn(t, eng)
+				x := store.NewExecution("order")
+				x.ID, x.Status = "a", store.StatusRunning
+				must(t, x.Context.UnmarshalJSON([]byte(`{"Items":`+c.stored+`}`)))
+				_, err := f.Store().Save(t.Context(), x).Await(t.Context())
+				must(t, err)
+				defer process(t, storeOn(t, eng), cartProgram(increment))()
+				send(t, f, "a", "go", nil)
+				send(t, f, "a", "seal", nil)
+				time.Sleep(40 * time.Second)
+				if w := inbox(t, f); len(w) != 2 || w[0].Attempts != 0 || !strings.Contains(w[0].Error, c.reason) {
+					t.Fatalf("waiting: %+v", w)
+				}
+				defer process(t, storeOn(t, eng), c.next)()
+				time.Sleep(70 * time.Second)
+				x, err = f.Store().Load(t.Context(), "a").Await(t.Context())
+				must(t, err)
+				if x.Context.Raw() != `{"Items":`+c.want+`}` || x.Outcome != "sealed" {
+					t.Errorf("%s, outcome %q", x.Context.Raw(), x.Outcome)
+				}
+			})
+		})
+	}
 }

@@ -1,34 +1,77 @@
-// Package strictjson encodes Go values as JSON without changing what they say.
+// Package strictjson encodes and decodes Go values as JSON without changing what they say.
 package strictjson
 
 import (
 	"bytes"
+	"encoding"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
+	"strings"
 	"sync"
 	"unicode/utf8"
+
+	"github.com/quorate/quorate/internal/jsontype"
 )
 
 // ErrText says that a value holds text that is not valid UTF-8.
 var ErrText = errors.New("holds text that is not valid UTF-8")
 
-// Marshal returns v as compact JSON, without the escapes that only HTML needs. Text that is
-// not valid UTF-8 gives [ErrText]; encoding/json would replace it.
+// Marshal returns v as compact JSON, without the escapes that only HTML needs. It differs from
+// encoding/json where that loses data in silence:
+//
+//   - A marshal method with a pointer receiver is called wherever the value is.
+//   - A time whose zone offset has seconds, which RFC 3339 cannot express, is written in UTC.
+//   - Text that is not valid UTF-8 gives [ErrText].
+//   - A struct that holds data but has no field to encode, as most errors do, is refused.
+//
+// Errors name the field.
 func Marshal(v any) (string, error) {
+	if v == nil {
+		return "null", nil
+	}
+	value := reflect.ValueOf(v)
+	t := jsontype.Of(value.Type())
+	if t.Contains(jsontype.PointerMarshaler) && value.Kind() != reflect.Pointer {
+		value = jsontype.Addressable(value)
+		v = value.Addr().Interface()
+	}
+	text, err := encode(v)
+	if err != nil {
+		return "", locateEncodeError(value, t, err, maxPath)
+	}
+	// What is replaced becomes the escape \ufffd. A valid U+FFFD is written as it is, but
+	// a text that is JSON already may hold the escape, and keeps it.
+	if strings.Contains(text, `\ufffd`) {
+		if err := jsontype.Walk(value, t, jsontype.Value, checkText); err != nil {
+			return "", err
+		}
+	}
+	wrong := false
+	err = jsontype.Walk(value, t, repairable|jsontype.Opaque, func(v reflect.Value, t *jsontype.Type) error {
+		if t.Is(jsontype.Opaque) && !v.IsZero() {
+			return fmt.Errorf("%s would be stored as {}: JSON leaves out all its fields, such as %s", t, t.Skipped[0].Name)
+		}
+		wrong = wrong || isMisencoded(v, t)
+		return nil
+	})
+	if err != nil {
+		return "", err
+	}
+	if wrong {
+		return repair(text, value, t)
+	}
+	return text, nil
+}
+
+func encode(v any) (string, error) {
 	e := encoders.Get().(*encoder)
 	defer e.release()
 	if err := e.json.Encode(v); err != nil {
 		return "", fmt.Errorf("cannot be encoded: %w", err)
 	}
-	body := bytes.TrimSuffix(e.text.Bytes(), []byte("\n"))
-	// What is replaced becomes the escape \ufffd. A valid U+FFFD is written as it is, but
-	// a text that is JSON already may hold the escape, and keeps it.
-	if bytes.Contains(body, []byte(`\ufffd`)) && !validTexts(reflect.ValueOf(v), maxDepth) {
-		return "", ErrText
-	}
-	return string(body), nil
+	return string(bytes.TrimSuffix(e.text.Bytes(), []byte("\n"))), nil
 }
 
 // encoder is used again, so that its buffer has grown already.
@@ -51,40 +94,48 @@ func (e *encoder) release() {
 	}
 }
 
-// maxDepth is more than encoding/json goes into.
-const maxDepth = 10_000
+// maxPath bounds the search for the field that caused an error, since the value may be cyclic.
+const maxPath = 16
 
-// validTexts reports whether all texts in v are UTF-8, but for what encodes itself.
-func validTexts(v reflect.Value, depth int) bool {
-	if !v.IsValid() || depth == 0 {
-		return true
+// locateEncodeError adds to err the path of the innermost value that fails to encode.
+func locateEncodeError(v reflect.Value, t *jsontype.Type, err error, depth int) error {
+	if depth == 0 {
+		return err
 	}
-	if _, itself := v.Interface().(json.Marshaler); itself {
-		return true
+	inner := jsontype.Children(v, t, func(v reflect.Value, t *jsontype.Type) error {
+		if !v.CanInterface() {
+			return nil
+		}
+		if _, err := encode(jsontype.Addressable(v).Addr().Interface()); err != nil {
+			return locateEncodeError(v, t, err, depth-1)
+		}
+		return nil
+	})
+	if inner != nil {
+		return inner
 	}
-	switch v.Kind() {
-	case reflect.String:
-		return utf8.ValidString(v.String())
-	case reflect.Pointer, reflect.Interface:
-		return validTexts(v.Elem(), depth-1)
-	case reflect.Slice, reflect.Array:
-		for i := range v.Len() {
-			if !validTexts(v.Index(i), depth-1) {
-				return false
-			}
+	return err
+}
+
+func checkText(v reflect.Value, t *jsontype.Type) error {
+	valid := true
+	switch {
+	case t.Is(jsontype.Marshaler) && v.CanInterface():
+		switch m := jsontype.Addressable(v).Addr().Interface().(type) {
+		case json.Marshaler: // its output is taken as it is
+		case encoding.TextMarshaler:
+			text, err := m.MarshalText()
+			valid = err != nil || utf8.Valid(text)
 		}
-	case reflect.Map:
-		for i := v.MapRange(); i.Next(); {
-			if !validTexts(i.Key(), depth-1) || !validTexts(i.Value(), depth-1) {
-				return false
-			}
-		}
-	case reflect.Struct:
-		for i := range v.NumField() {
-			if v.Type().Field(i).IsExported() && !validTexts(v.Field(i), depth-1) {
-				return false
-			}
+	case v.Kind() == reflect.String:
+		valid = utf8.ValidString(v.String())
+	case v.Kind() == reflect.Map:
+		for key := range v.Seq() {
+			valid = valid && utf8.ValidString(jsontype.KeyName(key))
 		}
 	}
-	return true
+	if !valid {
+		return ErrText
+	}
+	return nil
 }

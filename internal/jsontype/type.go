@@ -1,0 +1,147 @@
+// Package jsontype describes how encoding/json treats a Go type. Each type is analysed once, so
+// that callers can skip the parts of a value that need no checking.
+package jsontype
+
+import (
+	"encoding"
+	"encoding/json"
+	"reflect"
+	"sync"
+	"time"
+)
+
+// Traits are the ways in which a value may fail to survive a round trip through JSON.
+type Traits uint16
+
+const (
+	// Marshaler has MarshalJSON or MarshalText.
+	Marshaler Traits = 1 << iota
+	// PointerMarshaler has such a method on its pointer, which encoding/json ignores unless the
+	// value is addressable.
+	PointerMarshaler
+	// Unmarshaler has UnmarshalJSON or UnmarshalText.
+	Unmarshaler
+	// Time is time.Time. It has no other trait, since its methods are known.
+	Time
+	// Interface is an interface type, so only the value tells what is encoded.
+	Interface
+	// Skips is a struct with [Type.Skipped] fields.
+	Skips
+	// Opaque is a struct that has nothing but skipped fields.
+	Opaque
+	// Fragile may encode to something that it cannot decode: an interface with methods, a map
+	// whose keys have text methods, or a struct that embeds a pointer to an unexported type.
+	Fragile
+	// Value is a trait of every type, for a [Walk] that skips nothing.
+	Value
+)
+
+// Type is the analysis of a Go type. It is immutable.
+type Type struct {
+	reflect.Type
+	// Item is the element type of a pointer, slice, array or map.
+	Item *Type
+	// Members are the fields of a struct that are encoded, including promoted ones.
+	Members []Field
+	// Skipped are the fields that are left out without a `json:"-"` tag: unexported ones, and
+	// those whose name another field takes.
+	Skipped []reflect.StructField
+
+	own, reachable Traits
+	byName         map[string]*Field
+}
+
+// Is reports whether the type itself has one of the traits.
+func (t *Type) Is(traits Traits) bool { return t.own&traits != 0 }
+
+// Contains reports whether the type, or one inside it, has one of the traits.
+func (t *Type) Contains(traits Traits) bool { return t.reachable&traits != 0 }
+
+// Deref returns the type after following all pointers.
+func (t *Type) Deref() *Type {
+	for t.Kind() == reflect.Pointer {
+		t = t.Item
+	}
+	return t
+}
+
+var cache sync.Map // reflect.Type -> *Type
+
+// Of returns the analysis of t.
+func Of(t reflect.Type) *Type {
+	if known, ok := cache.Load(t); ok {
+		return known.(*Type)
+	}
+	g := graph{}
+	root := g.add(t)
+	g.propagate()
+	cache.Store(t, root)
+	return root
+}
+
+// graph holds the types that are reachable from one root. It may have cycles.
+type graph map[reflect.Type]*Type
+
+func (g graph) add(rt reflect.Type) *Type {
+	if t := g[rt]; t != nil {
+		return t
+	}
+	t := &Type{Type: rt, own: Value}
+	g[rt] = t
+	if rt == reflect.TypeFor[time.Time]() {
+		t.own |= Time
+		return t
+	}
+	t.own |= methodsOf(rt)
+	switch rt.Kind() {
+	case reflect.Interface:
+		t.own |= Interface
+		if rt.NumMethod() > 0 {
+			t.own |= Fragile
+		}
+	case reflect.Map:
+		if methodsOf(rt.Key()) != 0 {
+			t.own |= Fragile
+		}
+		t.Item = g.add(rt.Elem())
+	case reflect.Pointer, reflect.Slice, reflect.Array:
+		t.Item = g.add(rt.Elem())
+	case reflect.Struct:
+		g.addFields(t)
+	}
+	return t
+}
+
+func (g graph) propagate() {
+	for changed := true; changed; {
+		changed = false
+		for _, t := range g {
+			all := t.own
+			if t.Item != nil {
+				all |= t.Item.reachable
+			}
+			for _, f := range t.Members {
+				all |= f.Type.reachable
+			}
+			changed = changed || all != t.reachable
+			t.reachable = all
+		}
+	}
+}
+
+func methodsOf(t reflect.Type) (traits Traits) {
+	p := reflect.PointerTo(t)
+	for _, method := range []reflect.Type{reflect.TypeFor[json.Marshaler](), reflect.TypeFor[encoding.TextMarshaler]()} {
+		if p.Implements(method) {
+			traits |= Marshaler
+			if !t.Implements(method) {
+				traits |= PointerMarshaler
+			}
+			break
+		}
+	}
+	if p.Implements(reflect.TypeFor[json.Unmarshaler]()) || p.Implements(reflect.TypeFor[encoding.TextUnmarshaler]()) {
+		traits |= Unmarshaler
+	}
+	return traits
+}

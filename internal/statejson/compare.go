@@ -1,0 +1,152 @@
+package statejson
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/jsontype"
+	"github.com/quorate/quorate/internal/strictjson"
+)
+
+var (
+	errUnexported = errors.New("is unexported, so its value would be lost; export it, or tag it `json:\"-\"` if it need not be stored")
+	errShadowed   = errors.New("shares its JSON name with another field, so its value would be lost")
+)
+
+// checkSkipped refuses a value in a field that encoding/json leaves out.
+func checkSkipped(v reflect.Value, t *jsontype.Type) error {
+	if t.Is(jsontype.Unmarshaler) {
+		return jsontype.ErrSkip // it may derive such fields from the others
+	}
+	for _, f := range t.Skipped {
+		if field, err := v.FieldByIndexErr(f.Index); err != nil || field.IsZero() {
+			continue
+		}
+		if f.IsExported() {
+			return jsontype.InField(f.Name, errShadowed)
+		}
+		return jsontype.InField(f.Name, errUnexported)
+	}
+	return nil
+}
+
+// compare returns an error for the first place where back, which was decoded from the encoding of
+// v, differs from it. Nil and empty are the same.
+func compare(v, back reflect.Value, t *jsontype.Type) error {
+	if t.Is(jsontype.Marshaler) && v.CanInterface() {
+		if reflect.DeepEqual(v.Interface(), back.Interface()) {
+			return nil
+		}
+		if !encodeAlike(v, back) {
+			return differs(t)
+		}
+		// A type with both methods decides what is equal: 1.50 may come back as 1.5. Methods
+		// that are promoted from an embedded field know nothing of the other fields.
+		if t.Is(jsontype.Unmarshaler) && !embedsMarshaler(t) {
+			return nil
+		}
+	}
+	same := true
+	switch kind := v.Kind(); {
+	case t.Is(jsontype.Time):
+		same = !v.CanInterface() || v.Interface().(time.Time).Equal(back.Interface().(time.Time))
+	case kind == reflect.Interface: // keeps its JSON, not its Go type
+		same = !back.IsNil() || encodeAlike(v, back)
+	case kind == reflect.Pointer:
+		if !v.IsNil() && !back.IsNil() {
+			return compare(v.Elem(), back.Elem(), t.Item)
+		}
+		same = v.IsNil() == back.IsNil() || encodeAlike(v, back)
+	case kind == reflect.Struct:
+		for _, f := range t.Members {
+			field, other := f.In(v), f.In(back)
+			if f.Omits(field) && f.Omits(other) {
+				continue
+			}
+			if err := compare(field, other, f.Type); err != nil {
+				return jsontype.InField(f.Name, err)
+			}
+		}
+	case kind == reflect.Slice, kind == reflect.Array:
+		same = v.Len() == back.Len()
+		for i := 0; same && i < v.Len(); i++ {
+			if err := compare(v.Index(i), back.Index(i), t.Item); err != nil {
+				return jsontype.AtIndex(i, err)
+			}
+		}
+	case kind == reflect.Map:
+		return compareMaps(v, back, t)
+	case t.Type == reflect.TypeFor[json.Number](): // "" is written as 0
+		same = encodeAlike(v, back)
+	default:
+		same = v.Comparable() && v.Equal(back) || v.IsZero() && back.IsZero()
+	}
+	if !same {
+		return differs(t)
+	}
+	return nil
+}
+
+func compareMaps(v, back reflect.Value, t *jsontype.Type) error {
+	if v.Len() != back.Len() {
+		return differs(t)
+	}
+	others := jsontype.Entries(back)
+	for name, entry := range jsontype.Entries(v) {
+		other, ok := others[name]
+		if !ok {
+			return differs(t)
+		}
+		if err := compare(entry, other, t.Item); err != nil {
+			return jsontype.AtKey(name, err)
+		}
+	}
+	return nil
+}
+
+func differs(t *jsontype.Type) error {
+	return fmt.Errorf("this %s would be read back as a different value; check the JSON methods of its type and of the types around it", t)
+}
+
+func embedsMarshaler(t *jsontype.Type) bool {
+	if t.Kind() != reflect.Struct || t.NumField() == 1 {
+		return false
+	}
+	for f := range t.Fields() {
+		if f.Anonymous && jsontype.Of(f.Type).Deref().Is(jsontype.Marshaler|jsontype.Time) {
+			return true
+		}
+	}
+	return false
+}
+
+// encodeAlike ignores order, since a set is often written in the order of a map iteration.
+func encodeAlike(a, b reflect.Value) bool {
+	if !a.CanInterface() {
+		return false
+	}
+	x, errX := strictjson.Marshal(a.Interface())
+	y, errY := strictjson.Marshal(b.Interface())
+	return errX == nil && errY == nil && (x == y || sorted(x) == sorted(y))
+}
+
+func sorted(text string) string {
+	var parts []string
+	for key, part := range jsontext.Parts(text) {
+		parts = append(parts, key+sorted(part))
+	}
+	switch {
+	case text == "[]", text == "{}":
+		return "null"
+	case parts == nil:
+		return text
+	}
+	slices.Sort(parts)
+	return text[:1] + strings.Join(parts, ",") + text[len(text)-1:]
+}

@@ -185,8 +185,8 @@ func (f *Fleet) Run(ctx context.Context) error {
 }
 
 // Ready reports whether this process can handle events: nil if [Fleet.Run] is under way and the
-// database answers. Otherwise it returns [ErrNotRunning] or an error of [engine.Engine.Ping]. It
-// blocks for a request, until ctx ends. Package actor/fleet/health makes an HTTP handler of it.
+// database accepts its writes. Otherwise it returns [ErrNotRunning] or the engine's error. It
+// blocks for two requests, until ctx ends. Package actor/fleet/health makes an HTTP handler of it.
 func (f *Fleet) Ready(ctx context.Context) error {
 	f.mu.Lock()
 	life := f.life
@@ -194,5 +194,5 @@ func (f *Fleet) Ready(ctx context.Context) error {
 	if life == nil || life.Err() != nil {
 		return ErrNotRunning
 	}
-	return f.store.Sync().Engine().Ping(ctx)
+	return f.checkWritable(ctx)
 }

@@ -9,7 +9,17 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/health"
 	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/store/engine"
 )
+
+// canRead reports whether the page can be shown, which is needed most while writes fail.
+func (c *call) canRead(ctx context.Context) error {
+	if c.engine.Traits().Dialect != engine.PostgreSQL {
+		return c.engine.Ping(ctx) // passes for a reader
+	}
+	_, err := c.engine.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: "SELECT 1"}})
+	return err
+}
 
 // serve shows the fleet to browsers until it is interrupted.
 func serve(c *call) error {
@@ -30,7 +40,7 @@ func serve(c *call) error {
 	mux.Handle("/{$}", page)
 	mux.Handle("/metrics", newMetrics(c.Fleet))
 	mux.HandleFunc("/live", health.Live)
-	mux.Handle("/ready", health.Ready(c.engine.Ping))
+	mux.Handle("/ready", health.Ready(c.canRead))
 
 	l, err := net.Listen("tcp", c.listen)
 	if err != nil {

@@ -7,6 +7,8 @@ package store
 // quorate_received remembers the latest events of other services. It is bounded by their number,
 // not their age, because the nodes of rqlite have no clock in common. An event's key has more
 // than its id, so that a corrected copy of one that was parked is not taken for a repeat.
+// It is the same text on all engines, so that a database can be copied, unless it is too long
+// for an index of PostgreSQL.
 
 const (
 	// A replayed event is due at 1, and has been here before.
@@ -27,8 +29,8 @@ const (
 
 	receiveTrigger = `CREATE TRIGGER IF NOT EXISTS quorate_inbox_received AFTER INSERT ON quorate_inbox WHEN ` + isForeignEvent + ` BEGIN ` +
 		convertEvents + `seq=new.seq; ` + parkEvents + `seq=new.seq; ` +
-		`INSERT INTO quorate_received(execution_id,event_key) SELECT execution_id,CASE WHEN NOT json_valid(j) THEN NULL WHEN json_extract(j,'$.id')<>''` +
-		` THEN json_array(definition_id,json_extract(j,'$.id'),json_extract(j,'$.kind'),json_type(j,'$.data'),parked) END` +
+		`INSERT INTO quorate_received(execution_id,event_key) SELECT execution_id,CASE WHEN NOT json_valid(j) THEN NULL WHEN json_type(j,'$.id')='text' AND json_extract(j,'$.id')<>''` +
+		` THEN printf('%s|%s|%s|%d|%s',definition_id,json_extract(j,'$.kind'),json_type(j,'$.data')='object',parked,json_extract(j,'$.id')) END` +
 		` FROM (SELECT definition_id,execution_id,parked,CAST(event AS TEXT) AS j FROM quorate_inbox WHERE seq=new.seq) WHERE true ON CONFLICT(execution_id,event_key) DO NOTHING; ` +
 		`DELETE FROM quorate_inbox WHERE seq=new.seq AND changes()=0; ` +
 		`DELETE FROM quorate_received WHERE n<=(SELECT max(n) FROM quorate_received)-` + receivedKept + `; END`
@@ -43,7 +45,7 @@ var stampTrigger = object{"quorate_inbox_stamped", `CREATE TRIGGER IF NOT EXISTS
 // only into Quorate's schemas, and nobody else may attach it to a table.
 const quorateReceive = `DO $do$BEGIN
 CREATE OR REPLACE FUNCTION quorate_receive() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS
-$$DECLARE problem text; id text; latest bigint;
+$$DECLARE problem text; id text; k text; latest bigint;
 BEGIN
 	NEW.arrived:=floor(extract(epoch FROM clock_timestamp())*1000);
 	SELECT ` + inboxProblem + ` INTO problem FROM (SELECT NEW.definition_id,NEW.execution_id,NEW.due) e;
@@ -51,9 +53,12 @@ BEGIN
 		NEW.parked:=1; NEW.due:=0; NEW.error:=problem;
 	END IF;
 	id:=quorate_json(NEW.event,'id');
-	IF id<>'' AND octet_length(NEW.execution_id)<=2600 THEN
-		INSERT INTO quorate_received(execution_id,event_key) VALUES(NEW.execution_id,encode(sha256(convert_to(json_build_array(
-			NEW.definition_id,id,quorate_json_type(NEW.event,'id'),quorate_json(NEW.event,'kind'),quorate_json_type(NEW.event,'data'),NEW.parked)::text,'UTF8')),'base64'))
+	IF id<>'' AND quorate_json_type(NEW.event,'id')='string' AND octet_length(NEW.execution_id)<=2600 THEN
+		k:=format('%s|%s|%s|%s|%s',NEW.definition_id,quorate_json(NEW.event,'kind'),(quorate_json_type(NEW.event,'data')='object')::int,NEW.parked,id);
+		IF octet_length(NEW.execution_id||k)>2600 THEN
+			k:=encode(sha256(convert_to(k,'UTF8')),'base64');
+		END IF;
+		INSERT INTO quorate_received(execution_id,event_key) VALUES(NEW.execution_id,k)
 			ON CONFLICT(execution_id,event_key) DO NOTHING RETURNING n INTO latest;
 		IF NOT FOUND THEN
 			RETURN NULL;

@@ -102,6 +102,9 @@ var foreignCases = []storeCase{
 		if !strings.Contains(fmt.Sprint(got[0].Err), `"payload"`) || got[1].Err != nil || got[2].Err != nil {
 			e.Errorf("%v; %v; %v", got[0].Err, got[1].Err, got[2].Err)
 		}
+		if n := e.number(`SELECT count(*) AS n FROM quorate_received WHERE event_key IN ('d|k||0|a','d|k|1|0|a')`); n != 2 {
+			e.Errorf("%d keys are as on the other engines, want 2", n)
+		}
 	}},
 	{promise: "a sender can repeat an event while it waits, is parked, or was handled", run: func(e *env) {
 		send := func() { e.insertEvent("x", "0", `{"id":"a","kind":"k"}`) }

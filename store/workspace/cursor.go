@@ -17,7 +17,7 @@ const (
 // Cursor returns the position up to which a consumer has handled the log, or 0. It blocks
 // for one linearizable read.
 func (s *Store) Cursor(ctx context.Context, ref Ref, name string) (int64, error) {
-	if err := cmp.Or(ref.check(), checkName("cursor name", name)); err != nil {
+	if err := cmp.Or(ref.checkStored(), checkStoredName("cursor name", name)); err != nil {
 		return 0, err
 	}
 	results, err := s.query(ctx, engine.Linearizable, engine.Statement{SQL: sqlCursor, Args: args(ref, engine.Text(name))})

@@ -200,7 +200,7 @@ func (t *Tx) change(kind string, f func(own *documents)) error {
 // Documents returns all documents of a kind, by name in the order of bytes. It blocks for
 // one linearizable read. Errors: [ErrInvalid], [ErrUnavailable], [ErrClosed], the context's.
 func (s *Store) Documents(ctx context.Context, ref Ref, kind string) ([]Document, error) {
-	if err := cmp.Or(ref.check(), checkName("kind", kind)); err != nil {
+	if err := cmp.Or(ref.checkStored(), checkStoredName("kind", kind)); err != nil {
 		return nil, err
 	}
 	results, err := s.query(ctx, engine.Linearizable, engine.Statement{SQL: documentColumns, Args: args(ref, engine.Text(kind))})

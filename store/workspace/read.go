@@ -135,7 +135,7 @@ func (s *Store) At(ctx context.Context, ref Ref, seqs ...int64) ([]Envelope, err
 }
 
 func (s *Store) events(ctx context.Context, level engine.Consistency, ref Ref, stmts ...engine.Statement) ([]stored, error) {
-	if err := ref.check(); err != nil {
+	if err := ref.checkStored(); err != nil {
 		return nil, err
 	}
 	results, err := s.query(ctx, level, stmts...)
@@ -151,7 +151,7 @@ func (s *Store) events(ctx context.Context, level engine.Consistency, ref Ref, s
 // HeadSeq returns the position of a log's last event, or 0 if it has none. It blocks for
 // one linearizable read.
 func (s *Store) HeadSeq(ctx context.Context, ref Ref) (int64, error) {
-	if err := ref.check(); err != nil {
+	if err := ref.checkStored(); err != nil {
 		return 0, err
 	}
 	results, err := s.query(ctx, engine.Linearizable, engine.Statement{SQL: sqlRow, Args: args(ref)})

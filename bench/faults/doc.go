@@ -4,5 +4,5 @@
 // the time limits of its case exactly; what happens to a file happens to a real
 // one, between real processes.
 //
-// docs/bug-cases.md says which failure each test is about.
+// bug-cases.md says which failure each test is about.
 package faults

@@ -31,11 +31,10 @@ func TestSecurityNamesItsTests(t *testing.T) {
 	}
 }
 
-// TestTableOfCases keeps docs/bug-cases.md true: every test that it names is
+// TestTableOfCases keeps bug-cases.md true: every test that it names is
 // there, and so is every promise of the conformance suite that it quotes.
 func TestTableOfCases(t *testing.T) {
-	root := filepath.Join("..", "..")
-	table, err := os.ReadFile(filepath.Join(root, "docs", "bug-cases.md"))
+	table, err := os.ReadFile("bug-cases.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,12 +1,14 @@
 // Relay hands messages to the world outside, at least once: a handler publishes them in the
 // same commit that stores its state, and the fleet delivers them, again if need be.
 //
-//	go run ./examples/relay                                # to a receiver in this program
-//	go run ./examples/relay -nats nats://localhost:4222    # to NATS JetStream
+//	go run -C examples/relay .                                # to a receiver in this program
+//	go run -C examples/relay . -nats nats://localhost:4222    # to NATS JetStream
 //
 // A delivery may fail, and the fleet may be stopped between a delivery and its
 // acknowledgement; then the message comes again. Its id stays the same, by which the receiver
 // drops it.
+//
+// It is a module of its own, so that users of Quorate do not depend on NATS.
 package main
 
 import (

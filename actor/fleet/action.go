@@ -23,7 +23,8 @@ const (
 	ActionTerminate Action = "terminate"
 	ActionSuspend   Action = "suspend"
 	ActionResume    Action = "resume"
-	// ActionDelete removes an execution that has finished: see [store.Store.Delete].
+	// ActionDelete removes an execution that has finished: see [store.Store.Delete]. A parent
+	// that still waits for it hears of its end.
 	ActionDelete Action = "delete"
 )
 
@@ -63,9 +64,7 @@ func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	case ActionResume:
 		return f.Resume(ctx, it.ID)
 	case ActionDelete:
-		return untilKnown(ctx, func() error {
-			return f.store.Sync().Delete(ctx, &store.Execution{ID: it.ID, Version: it.Version})
-		})
+		return f.delete(ctx, it)
 	}
 	return &store.InvalidError{Field: "Action", Reason: "is not one of the actions"}
 }

@@ -3,10 +3,15 @@ package fleet
 import (
 	"context"
 	"errors"
+	"fmt"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/coordination"
 )
 
 // Control does not queue behind the events of an execution. What must hold at once changes
@@ -27,49 +32,73 @@ var atOnce = time.UnixMilli(1).UTC()
 // sent to create it, the request does nothing. The future resolves when the request is stored.
 // The errors are those of [actor.Store.Send].
 func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFuture {
-	return f.Send(ctx, definition, id, cancelKind, nil, At(atOnce))
+	return f.sendUrgent(ctx, definition, id, cancelKind, nil)
 }
 
 // Terminate ends an execution now, without asking it: whatever handles it at this moment can
-// store nothing any more. Its children are cancelled, its parent hears of it. One that has
-// finished stays as it is. It blocks until that is stored. The errors are those of
-// [actor.Store.Update].
+// store nothing any more. That works also while its first event waits, runs or is parked, and if
+// its JSON is broken. Its children are cancelled, its parent hears of it. One that has finished stays
+// as it is. It blocks until that is stored. The errors are those of [actor.Store.Update].
 func (f *Fleet) Terminate(ctx context.Context, id string) error {
-	return f.control(ctx, id, func(s *step) error {
+	terminate := func(s *step) {
+		s.fail(f.findParent(ctx, s.commit.Execution))
 		s.end(store.StatusCancelled, "terminated", "")
 		s.ended()
-		return s.err
+	}
+	return f.retryConflicts(ctx, func() error {
+		err := f.controlOrCreate(ctx, id, terminate)
+		if errors.Is(err, store.ErrInvalidData) {
+			if _, broken := f.store.Load(ctx, id).Await(ctx); errors.Is(broken, store.ErrInvalidData) {
+				return f.endUnreadable(ctx, id, "terminated", broken)
+			}
+		}
+		return err
 	})
 }
 
-// Suspend holds an execution: its events and timers wait until [Fleet.Resume], except those that are
-// replayed. It can be cancelled meanwhile. It blocks until that is stored. The errors are those of
-// [actor.Store.Update].
+// Suspend holds an execution, also one that has not handled its first event yet: its events and timers
+// wait until [Fleet.Resume], except those that are replayed. It can be cancelled meanwhile. It blocks
+// until that is stored. The errors are those of [actor.Store.Update].
 func (f *Fleet) Suspend(ctx context.Context, id string) error {
-	return f.control(ctx, id, func(s *step) error {
+	suspend := func(s *step) {
 		x := s.commit.Execution
 		x.Status = store.StatusSuspended
 		x.History.Delete(haltedBy) // from now on, somebody else holds it
-		return nil
-	})
+		keepUnstarted(x)
+	}
+	return f.retryConflicts(ctx, func() error { return f.controlOrCreate(ctx, id, suspend) })
 }
 
 // Resume lets a suspended execution go on, and one that waits for another attempt try now, even if
-// it is its first event that has failed. It blocks until that is stored. The errors are those of
-// [actor.Store.Update].
+// it is its first event that has failed. A parent hears of children that were ended or deleted
+// without the fleet. It blocks until that is stored. The errors are those of [actor.Store.Update].
 func (f *Fleet) Resume(ctx context.Context, id string) error {
-	err := f.control(ctx, id, func(s *step) error {
-		if x := s.commit.Execution; x.Status == store.StatusSuspended {
-			goOn(x)
-		}
-		return nil
-	})
-	if errors.Is(err, store.ErrNotFound) {
-		var in *Inspection
-		if in, err = f.Inspect(ctx, id); err == nil {
-			_, err = f.wake(ctx, in.Definition.DefinitionID, id).Await(ctx)
+	if x, err := f.store.Load(ctx, id).Await(ctx); err == nil && !x.Status.Finished() {
+		if err := f.reportEnds(ctx, x); err != nil {
+			return err
 		}
 	}
+	resume := func(s *step) {
+		x := s.commit.Execution
+		if !x.History.Has(haltedBy) { // or else it goes on without the parked event, even its first
+			keepUnstarted(x)
+		}
+		if x.Status == store.StatusSuspended {
+			goOn(x)
+		}
+	}
+	err := f.control(ctx, id, resume)
+	if !errors.Is(err, store.ErrNotFound) {
+		return err
+	}
+	first, err := f.eventsOf("", id).Find(ctx, func(*store.InboxEntry) bool { return true })
+	if err != nil {
+		return err
+	}
+	if first == nil {
+		return f.control(ctx, id, resume) // the event may have been handled meanwhile
+	}
+	_, err = f.wake(ctx, first.DefinitionID, id).Await(ctx)
 	return err
 }
 
@@ -79,28 +108,127 @@ func goOn(x *store.Execution) {
 	x.History.Delete(haltedBy)
 }
 
-// wake lets the owner of an execution try now what waits for another attempt.
-func (f *Fleet) wake(ctx context.Context, definition, id string) *actor.DoneFuture {
-	return f.Send(ctx, definition, id, wakeKind, nil, At(atOnce))
+func newExecution(definition, id string) *store.Execution {
+	return &store.Execution{ID: id, DefinitionID: definition, Status: store.StatusRunning, CreatedAt: time.Now()}
+}
+
+// unstartedAt is where History notes that an execution was stored before it had handled any event.
+// The note names a version, so a commit of a release that does not know it makes it void.
+const unstartedAt = "unstarted_at_version"
+
+// hasStarted reports whether an execution has handled an event.
+func hasStarted(x *store.Execution) bool {
+	return x.Version > 0 && (!x.History.Has(unstartedAt) || historyInt(x, unstartedAt) < x.Version)
+}
+
+// keepUnstarted prepares an execution for a commit that handles no event.
+func keepUnstarted(x *store.Execution) {
+	if !hasStarted(x) {
+		_ = x.History.Set(unstartedAt, x.Version+1) // a number always fits
+	}
+}
+
+// eventsOf selects the events that wait for an execution. definition is "" if it is not known.
+func (f *Fleet) eventsOf(definition, id string) lookup.Events {
+	return lookup.Events{Store: f.store.Sync(), Definition: definition, ID: id}
+}
+
+// newStep returns a step that changes x outside of any handler.
+func (f *Fleet) newStep(ctx context.Context, x *store.Execution) *step {
+	return &step{id: x.ID, event: store.Event{ID: store.NewID()}, commit: store.Commit{Execution: x}, family: &family{ctx: ctx, store: f.store.Sync(), parent: x}}
+}
+
+func (f *Fleet) commitStep(ctx context.Context, s *step) error {
+	if s.err != nil {
+		return s.err
+	}
+	_, err := f.store.Commit(ctx, &s.commit).Await(ctx)
+	return err
+}
+
+// retryConflicts calls do until it meets no conflict, within the store's time limit. A second time
+// it must do no harm.
+func (f *Fleet) retryConflicts(ctx context.Context, do func() error) error {
+	pause, began := retry.Pauses(), time.Now()
+	for {
+		err := do()
+		if !errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrGone) || time.Since(began) > f.store.Sync().TimeLimit() {
+			return err
+		}
+		if !retry.Sleep(ctx, pause.NextBackOff()) {
+			return fmt.Errorf("%w: %w", retry.Ended(ctx), err)
+		}
+	}
 }
 
 // control changes an execution that has not finished, and tells its owner.
-func (f *Fleet) control(ctx context.Context, id string, change func(s *step) error) error {
+func (f *Fleet) control(ctx context.Context, id string, change func(*step)) error {
 	if err := errIfOwn(id); err != nil {
 		return err
 	}
-	key := store.NewID()
 	_, err := f.store.Update(ctx, id, func(c *store.Commit) error {
 		if c.Execution.Status.Finished() {
 			return store.ErrSkip
 		}
-		s := &step{id: id, event: store.Event{ID: key}, commit: *c}
-		if err := change(s); err != nil {
-			return err
-		}
-		s.send(atOnce, "", c.Execution.DefinitionID, id, wakeKind, nil)
+		s := f.newStep(ctx, c.Execution)
+		change(s)
+		s.fail(f.addWake(ctx, s))
 		*c = s.commit
 		return s.err
 	}).Await(ctx)
 	return err
+}
+
+// controlOrCreate is control, but stores a new execution if there is only an event for it so far.
+// The commit of that event's handler then loses, or this one does.
+func (f *Fleet) controlOrCreate(ctx context.Context, id string, change func(*step)) error {
+	if err := f.control(ctx, id, change); !errors.Is(err, store.ErrNotFound) {
+		return err
+	}
+	first, err := f.eventsOf("", id).Find(ctx, func(e *store.InboxEntry) bool {
+		return !isOwn(e) && !strings.HasPrefix(e.DefinitionID, publisherName(""))
+	})
+	if err != nil {
+		return err
+	}
+	if first == nil {
+		return f.control(ctx, id, change) // the event may have been handled meanwhile
+	}
+	x := newExecution(first.DefinitionID, id)
+	adopt(x, first)
+	s := f.newStep(ctx, x)
+	change(s)
+	s.fail(f.addWake(ctx, s))
+	return f.commitStep(ctx, s)
+}
+
+// addWake lets a step tell the owner of its execution.
+func (f *Fleet) addWake(ctx context.Context, s *step) error {
+	definition := s.commit.Execution.DefinitionID
+	needed, err := f.needsWake(ctx, definition, s.id)
+	if needed {
+		s.send(atOnce, "", definition, s.id, wakeKind, nil)
+	}
+	return err
+}
+
+// needsWake reports whether anybody has to hear that an execution has changed. A wake event would stay
+// for ever where its definition is another service's, or retired.
+func (f *Fleet) needsWake(ctx context.Context, definition, id string) (bool, error) {
+	f.mu.Lock()
+	defined := f.definitions[definition] != nil
+	f.mu.Unlock()
+	if defined {
+		return true, nil
+	}
+	shares, err := coordination.LookAtSlots(ctx, f.store.Sync().Engine(), slotsPrefix+definition)
+	if _, runs := shares[slotsPrefix+definition]; runs || err != nil {
+		return runs, err
+	}
+	return f.eventsOf(definition, id).MayBeDue(ctx)
+}
+
+// wake lets the owner of an execution look at it again, and try now what waits for another attempt.
+func (f *Fleet) wake(ctx context.Context, definition, id string) *actor.DoneFuture {
+	return f.sendUrgent(ctx, definition, id, wakeKind, nil)
 }

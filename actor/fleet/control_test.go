@@ -371,7 +371,7 @@ type noWaiting struct {
 }
 
 func (n noWaiting) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if stmts[0].Name == "parked events" && n.fail.Add(-1) >= 0 {
+	if stmts[0].Name == "find event" && n.fail.Add(-1) >= 0 {
 		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: errors.New("cut off")}
 	}
 	return n.Engine.Query(ctx, level, stmts)

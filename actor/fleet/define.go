@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
-	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -85,11 +83,6 @@ const (
 	fleetKind = "fleet:"
 )
 
-// isOwnKind reports whether the fleet itself sends such events.
-func isOwnKind(kind string) bool {
-	return strings.HasPrefix(kind, timerKind) || strings.HasPrefix(kind, childKind) || strings.HasPrefix(kind, fleetKind)
-}
-
 // AnyKind stands for all kinds of events that have no handler of their own: see [On]. Those are also
 // timers and the ends of children, but not the request to cancel, which [OnCancel] is for.
 const AnyKind = "*"
@@ -156,19 +149,29 @@ func OnTimer[S any](d *Definition[S], name string, handle func(ctx context.Conte
 
 // OnChild sets the handler for the end of a child of another definition: see [Step.Spawn].
 func OnChild[S any](d *Definition[S], definition string, handle func(ctx context.Context, s *Step[S], c Child) error, opts ...Option) {
-	On(d, childKind+definition, handle, opts...)
+	On(d, childKind+definition, func(ctx context.Context, s *Step[S], c Child) error {
+		if endedChild(&s.event) == "" {
+			return Permanent(errors.New("the event is not the end of a child"))
+		}
+		return handle(ctx, s, c)
+	}, opts...)
 }
 
 // OnCancel sets the handler for [Fleet.Cancel]. The execution goes on until a handler ends it, most
 // of the time with [Step.Cancel], which cancels its children too. Without this handler that happens
 // at once.
+//
+// If the first event has not been handled yet, the handler gets the zero State, since an attempt
+// may have left something to undo. Unless it ends the execution, its step is not stored, and it runs
+// again after the events that wait. Where the first event cannot run, because it is parked, suspended
+// or not due, the execution ends as cancelled with this step.
 func OnCancel[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S]) error, opts ...Option) {
 	d.on(cancelKind, opts, handle)
 }
 
 func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.Context, s *Step[S]) error) {
 	o, err := d.d.options.with(ofHandler, opts)
-	must(fmt.Sprintf("handler of %s for %q", d.d.name, kind), err)
+	must(fmt.Sprintf("handler of %s for %q", d.d.name, kind), errors.Join(err, errIfReserved(kind)))
 	d.f.mu.Lock()
 	defer d.f.mu.Unlock()
 	d.f.mustNotRun(d.d.name)
@@ -198,10 +201,4 @@ func (d *definition) handler(kind string) *handler {
 		return h
 	}
 	return d.handlers[AnyKind]
-}
-
-// creates reports whether an event may create its execution. Timers and children are of one that
-// was there.
-func (d *definition) creates(kind string) bool {
-	return !isOwnKind(kind) && (len(d.createdBy) == 0 || kind == Start || slices.Contains(d.createdBy, kind))
 }

@@ -21,6 +21,9 @@ type Fleet struct {
 	store *actor.Store
 	owned bool // Open opened store
 
+	drops   dropLog
+	upgrade upgradeWatch
+
 	mu          sync.Mutex
 	definitions map[string]*definition
 	life        context.Context // of Run; nil while it is not under way
@@ -100,8 +103,9 @@ type sending struct {
 	try  bool
 }
 
-// At makes an event due later. Until then it holds up no others.
-func At(t time.Time) SendOption { return func(s *sending) { s.At = t } }
+// At makes an event due later. Until then it holds up no others. A time that has passed means
+// now, and one beyond the year 9999 the end of that year.
+func At(t time.Time) SendOption { return func(s *sending) { s.At = dueAt(t) } }
 
 // Once gives an event a key of your own, such as the number of a payment: an execution accepts
 // one event with that key, however often it is sent within 24 hours. Sending it again is no
@@ -127,9 +131,21 @@ func Traceparent(span string) SendOption {
 // data is encoded as a JSON object; nil means {}. Send blocks only while the store is full, until
 // ctx ends. The errors are those of [actor.Store.Send].
 func (f *Fleet) Send(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) *actor.DoneFuture {
+	if err := errIfReserved(kind); err != nil {
+		return f.store.RejectSend(ctx, err)
+	}
+	return f.sendEvent(ctx, definition, id, kind, data, opts...)
+}
+
+// sendUrgent sends an event of the fleet's own, which goes before all others.
+func (f *Fleet) sendUrgent(ctx context.Context, definition, id, kind string, data any) *actor.DoneFuture {
+	return f.sendEvent(ctx, definition, id, kind, data, func(s *sending) { s.At = atOnce })
+}
+
+func (f *Fleet) sendEvent(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) *actor.DoneFuture {
 	e, err := store.NewEvent(kind, data)
 	if err = cmp.Or(errIfOwn(id), err); err != nil {
-		return actor.Failed[struct{}](err)
+		return f.store.RejectSend(ctx, err)
 	}
 	s := sending{Send: store.Send{DefinitionID: definition, ExecutionID: id, Event: e}}
 	for _, opt := range opts {
@@ -176,6 +192,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 		close(f.ended)
 		f.life, f.stop = nil, nil
 	}()
+	defer f.drops.flush()
 	p, err := coordination.New(ctx, f.store.Sync().Engine(), coordination.WithLogger(f.log))
 	if err != nil {
 		return cmp.Or(context.Cause(ctx), fmt.Errorf("run fleet: %w", err))

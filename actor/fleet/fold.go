@@ -1,12 +1,14 @@
 package fleet
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/store"
 )
 
@@ -18,29 +20,42 @@ type unreachable struct{ error }
 
 func (u unreachable) Unwrap() error { return u.error }
 
+func isUnreachable(err error) bool {
+	_, ok := errors.AsType[unreachable](err)
+	return ok
+}
+
 // load returns the execution as it is stored, or a new one.
 func (l *line) load() (*store.Execution, error) {
 	x, err := l.r.store.Load(l.r.ctx, l.id).Await(l.r.ctx)
-	if errors.Is(err, store.ErrNotFound) {
-		x = store.NewExecution(l.q.name)
-		x.ID, x.Status, x.Priority, x.CreatedAt = l.id, store.StatusRunning, l.q.priority, time.Now()
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		x = newExecution(l.q.name, l.id)
+		x.Priority = l.q.priority
 		return x, nil
+	case errors.Is(err, store.ErrInvalidData) && l.q.handler(cancelKind) == nil:
+		return l.cancelUnreadable(err)
 	}
 	return x, err
 }
 
-// isStray reports whether an event is for nobody if there is no execution.
-func (l *line) isStray(f *fold, kind string) bool {
-	if kind == cancelKind {
-		return !f.awaited
+// cancelUnreadable ends an execution that cannot be read if a request to cancel waits, since that
+// needs no state. Otherwise it returns broken.
+func (l *line) cancelUnreadable(broken error) (*store.Execution, error) {
+	ctx := l.r.ctx
+	cancel, err := l.r.eventsOf(l.q.name, l.id).FindLasting(ctx, func(e *store.InboxEntry) bool {
+		return e.Event.Kind == cancelKind && !e.Parked && e.At.Equal(atOnce)
+	})
+	if cancel == nil {
+		return nil, cmp.Or(err, broken)
 	}
-	return !l.mayCreate(kind)
-}
-
-// mayCreate reports whether an event may create its execution. One whose kind is not known here may do so
-// in a newer program.
-func (l *line) mayCreate(kind string) bool {
-	return l.q.creates(kind) || !isOwnKind(kind) && l.q.handler(kind) == nil
+	if row, err := lookup.Execution(ctx, l.r.store.Sync(), l.id); row.Definition != l.q.name {
+		return nil, cmp.Or(err, broken)
+	}
+	if err := l.r.endUnreadable(ctx, l.id, "cancelled", broken); err != nil {
+		return nil, err
+	}
+	return l.r.store.Load(ctx, l.id).Await(ctx)
 }
 
 // fold is events that one commit handles.
@@ -49,92 +64,224 @@ type fold struct {
 	commit store.Commit
 	ran    bool // a handler has; otherwise there is nothing to store
 
-	family  *family // the execution's children, if they were needed
-	awaited bool    // see isAwaited
+	family family
 
 	failed *store.InboxEntry // the next event, if it failed
 	err    error
 	halted bool // the next events wait, since the execution is suspended
 }
 
+// maxFoldBytes ends a fold of large events, whose results would be too much for one commit.
+const maxFoldBytes = 4 << 20
+
 // fold lets handlers run, each on the state that the one before it has left.
 func (l *line) fold(events []*store.InboxEntry) *fold {
-	f := &fold{events: events[:0:0], commit: store.Commit{Execution: l.state}}
-	if cancel := lastCancel(events); cancel != nil && l.state.Version == 0 {
-		var err error
-		if f.awaited, err = l.isAwaited(cancel); err != nil {
-			f.failed, f.err = events[0], unreachable{err}
-			return f
-		}
+	f := &fold{events: events[:0:0], commit: store.Commit{Execution: l.state}, family: family{ctx: l.r.ctx, store: l.r.store.Sync(), parent: l.state}}
+	if err := f.prefetchChildren(events); isUnreachable(err) { // any other error comes again with its event
+		f.failed, f.err = events[0], err
+		return f
 	}
-	began := time.Now()
+	began, bytes, started := time.Now(), 0, hasStarted(l.state)
 	for i, e := range events {
 		x, kind := f.commit.Execution, e.Event.Kind
-		if h := l.q.handler(kind); i > 0 && (time.Since(began) > maxWait || h != nil && !h.isQuick() || !l.isOwned()) {
+		// Events are dropped only for an end that is stored.
+		full := bytes > maxFoldBytes || f.ran && x.Status.Finished()
+		if h := l.q.handler(kind); i > 0 && (full || time.Since(began) > maxWait || h != nil && !h.isQuick() || !l.isOwned()) {
 			break // the others wait for the next commit
 		}
+		bytes += len(e.Event.Data.Raw())
+		first := !started && !f.ran
 		switch {
 		case e.Err != nil:
-			f.failed, f.err = e, Permanent(e.Err)
+			f.err = Permanent(e.Err)
+		case kind == wakeKind && x.DefinitionID == l.q.name && x.Status.Finished():
+			f.err = l.completeEnd(f, e)
 		case kind == wakeKind, e.Name != "" && slices.Contains(f.commit.Stops, e.Name):
 			// It has done its work, or is a timer that was stopped.
 		case x.DefinitionID != l.q.name:
-			f.failed, f.err = e, Permanent(fmt.Errorf("the execution is of another definition, %q", x.DefinitionID))
+			f.err = Permanent(fmt.Errorf("the execution is of another definition, %q", x.DefinitionID))
 		case x.Status == store.StatusSuspended && !e.At.Equal(atOnce) && !isHaltedBy(x, e):
 			f.halted = true
-		case x.Status.Finished() && !isBirth(x, &e.Event), x.Version == 0 && !f.ran && l.isStray(f, kind):
-			if l.q.parkStrays && !isOwnKind(kind) {
-				f.failed, f.err = e, Permanent(ErrStray)
-			} else if !isOwnKind(kind) && l.r.isNews("strays/"+l.q.name) {
-				l.r.log.Warn("fleet: events are dropped whose executions have finished or were never there; WithStraysParked keeps them", "definition", l.q.name, "kind", kind, "execution", l.id)
+		case x.Status.Finished() && startsChild(e):
+			if x.ParentID == "" { // it has ended before it knew its parent
+				s := l.stepFor(f, e)
+				s.tellParent()
+				f.err = f.add(s)
 			}
+		case kind == cancelKind && !x.Status.Finished():
+			f.err = l.cancelStep(f, e, first)
+		case x.Status.Finished(), first && !l.q.mayCreate(e):
+			f.err = l.stray(x, e)
 		default:
-			if f.err = l.step(f, e); f.err != nil {
-				f.failed = e
+			s := l.stepFor(f, e)
+			if f.err = l.step(s, e, first); f.err == nil {
+				f.err = f.add(s)
 			}
+		}
+		if f.err != nil {
+			f.failed = e
 		}
 		if f.failed != nil || f.halted {
 			break
 		}
 		f.events = append(f.events, e)
-		f.commit.Takes = append(f.commit.Takes, e.Seq)
+		f.commit.Take(e)
 	}
-	f.family.store(f.commit.Execution)
+	f.family.save(&f.commit, func() bool { return l.r.isUpgraded(l.r.ctx, l.q.name) })
 	return f
 }
 
-var errUnhandled = errors.New("no process that runs its definition knows this kind of event")
-
-// step lets the handler of an event run and adds what it made.
-func (l *line) step(f *fold, e *store.InboxEntry) error {
-	s := &step{id: l.id, attempt: e.Attempts + 1, event: e.Event, commit: store.Commit{Execution: f.commit.Execution.Clone()}, own: &l.own, family: f.family, definition: l.q.definition}
-	x := s.commit.Execution
-	if isBirth(x, &e.Event) {
-		if err := isChild(x, &e.Event); err != nil {
-			return err
+// prefetchChildren looks up the children whose ends are among events.
+func (f *fold) prefetchChildren(events []*store.InboxEntry) error {
+	var ids []string
+	for _, e := range events {
+		if id := endedChild(&e.Event); id != "" {
+			ids = append(ids, id)
 		}
 	}
-	childEnds := strings.HasPrefix(e.Event.Kind, childKind)
-	if childEnds {
-		known, err := s.childEnded()
+	if len(ids) == 0 || f.commit.Execution.Status != store.StatusRunning {
+		return nil
+	}
+	return f.family.prefetch(ids...)
+}
+
+// add adds what a step has made, unless it has failed.
+func (f *fold) add(s *step) error {
+	if s.err != nil {
+		return s.err
+	}
+	f.ran = true
+	f.family.apply(s.children)
+	f.commit.Join(&s.commit)
+	return nil
+}
+
+var (
+	errUnhandled   = errors.New("no process that runs its definition knows this kind of event")
+	errFirstParked = errors.New("the event that creates the execution is parked: replay that one first, or both together")
+)
+
+// stray decides about an event whose execution has finished or is not there. It is dropped if the
+// result is nil.
+func (l *line) stray(x *store.Execution, e *store.InboxEntry) error {
+	switch {
+	case isOwn(e):
+		return nil
+	case l.q.parkStrays:
+		return Permanent(ErrStray)
+	case !x.Status.Finished():
+		creator, err := l.r.eventsOf(l.q.name, l.id).FindLasting(l.r.ctx, func(other *store.InboxEntry) bool {
+			return (other.Parked || other.At.Equal(atOnce)) && l.q.mayCreate(other) // parked, or just replayed
+		})
 		if err != nil {
-			return err
+			return unreachable{err}
 		}
-		if !known {
-			f.ran = true // so a commit finds out whether this state is the newest
+		if creator != nil {
+			return Permanent(errFirstParked)
+		}
+	}
+	l.r.drops.add(l.r.log, e)
+	return nil
+}
+
+// changedOutside is what a wake event carries after another service has changed the status.
+type changedOutside struct {
+	Outside bool `json:"outside"`
+}
+
+// completeEnd handles a wake event for an execution that has finished: whoever ended it may not have
+// told its parent, or not all of its children.
+func (l *line) completeEnd(f *fold, e *store.InboxEntry) error {
+	s := l.stepFor(f, e)
+	var changed changedOutside
+	if e.Event.Data.Decode(&changed) == nil && changed.Outside {
+		s.ended()
+	} else if hasChildrenToCancel(s.commit.Execution) {
+		s.cancelChildren()
+	}
+	if len(s.commit.Sends) == 0 {
+		return s.err
+	}
+	return f.add(s)
+}
+
+// cancelStep handles a request to cancel. Without an execution it does nothing, unless an event that
+// was sent before it would create one.
+func (l *line) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
+	s := l.stepFor(f, e)
+	x := s.commit.Execution
+	var creator *store.InboxEntry
+	if first && x.Version == 0 {
+		var err error
+		creator, err = l.r.eventsOf(l.q.name, l.id).Find(l.r.ctx, func(other *store.InboxEntry) bool {
+			return (other.Seq < e.Seq || other.At.Equal(atOnce)) && l.q.mayCreate(other) // a replay gives a new number
+		})
+		if err != nil {
+			return unreachable{err}
+		}
+		if creator == nil {
 			return nil
 		}
+		adopt(x, creator)
 	}
-	h := l.q.handler(e.Event.Kind)
-	switch {
-	case x.Status.Finished(): // it was cancelled before it began, and its parent has not heard of that
-	case h != nil:
-		if err := l.run(h, s, e); err != nil {
+	if err := l.r.findParent(l.r.ctx, x); err != nil {
+		return unreachable{err}
+	}
+	if err := l.step(s, e, first); err != nil {
+		return err
+	}
+	if first && !x.Status.Finished() { // the first event must not run after the last cleanup
+		if creator != nil && !creator.Parked && !creator.At.After(time.Now()) && e.At.Equal(atOnce) {
+			return l.cancelLater(e)
+		}
+		s.end(store.StatusCancelled, "cancelled", "")
+		s.fail(x.History.Set(cancelledUpTo, s.spawned())) // children of the cleanup go on
+		s.ended()
+	}
+	return f.add(s)
+}
+
+// cancelLater repeats a request to cancel behind the events that wait. It gets a new key, so that
+// nobody takes the second cleanup for a repetition of the first.
+func (l *line) cancelLater(e *store.InboxEntry) error {
+	ctx := l.r.ctx
+	if _, err := l.r.sendEvent(ctx, l.q.name, l.id, cancelKind, nil, Once(e.Event.ID)).Await(ctx); err != nil {
+		return unreachable{err}
+	}
+	return nil
+}
+
+// stepFor begins the step for an event, on the state that the fold has reached.
+func (l *line) stepFor(f *fold, e *store.InboxEntry) *step {
+	x := f.commit.Execution.Clone()
+	adopt(x, e)
+	return &step{id: l.id, attempt: e.Attempts + 1, event: e.Event, commit: store.Commit{Execution: x}, own: &l.own, family: &f.family, definition: l.q.definition}
+}
+
+// step lets the handler of an event run. first tells that the execution has handled no event yet.
+func (l *line) step(s *step, e *store.InboxEntry, first bool) error {
+	x, kind := s.commit.Execution, e.Event.Kind
+	if first {
+		x.Priority = l.q.priority
+		x.History.Delete(unstartedAt)
+	}
+	childEnds := endedChild(&e.Event) != ""
+	if childEnds {
+		// An unknown child changes nothing, but the commit finds out whether this state is the newest.
+		if known, err := s.childEnded(&e.Event); err != nil || !known {
 			return err
 		}
-	case e.Event.Kind == cancelKind:
+	}
+	switch h := l.q.handler(kind); {
+	case h != nil:
+		if err := l.run(h, s, e); isUnreachable(s.err) {
+			return s.err
+		} else if err != nil {
+			return err
+		}
+	case kind == cancelKind:
 		s.end(store.StatusCancelled, "cancelled", "")
-	case !childEnds || !isUnheard(e) && x.History.Has(awaits+strings.TrimPrefix(e.Event.Kind, childKind)):
+	case !childEnds || !isUnheard(e) && x.History.Has(awaits+strings.TrimPrefix(kind, childKind)):
 		return errUnhandled
 	}
 	if isHaltedBy(x, e) {
@@ -143,47 +290,5 @@ func (l *line) step(f *fold, e *store.InboxEntry) error {
 	if x.Status.Finished() {
 		s.ended()
 	}
-	if s.err != nil {
-		return s.err
-	}
-	if len(s.children) > 0 {
-		f.family = s.relatives()
-		for _, c := range s.children {
-			f.family.set(c)
-		}
-	}
-	f.ran = true
-	f.commit.Join(&s.commit)
-	return nil
-}
-
-// lastCancel returns the latest request to cancel among events, or nil.
-func lastCancel(events []*store.InboxEntry) (cancel *store.InboxEntry) {
-	for _, e := range events {
-		if e.Event.Kind == cancelKind && (cancel == nil || e.Seq > cancel.Seq) {
-			cancel = e
-		}
-	}
-	return cancel
-}
-
-// isAwaited reports whether an event that was sent before a request to cancel, and is not handled yet,
-// creates the execution.
-func (l *line) isAwaited(cancel *store.InboxEntry) (bool, error) {
-	creates := func(e store.InboxEntry) bool {
-		return e.Seq < cancel.Seq && e.DefinitionID == l.q.name && e.ExecutionID == l.id && l.mayCreate(e.Event.Kind)
-	}
-	events, err := l.r.store.Sync().Waiting(l.r.ctx, l.id, l.q.name)
-	// Waiting does not look through all of a long backlog.
-	q := store.InboxQuery{Slots: []int64{store.Slot(l.q.name, l.id), -1}}
-	for err == nil && !slices.ContainsFunc(events, creates) {
-		if q.After >= cancel.Seq {
-			return false, nil
-		}
-		if events, err = l.r.store.Inbox(l.r.ctx, q).Await(l.r.ctx); len(events) == 0 {
-			return false, err
-		}
-		q.After = events[len(events)-1].Seq
-	}
-	return err == nil, err
+	return s.err
 }

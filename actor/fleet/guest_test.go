@@ -522,7 +522,7 @@ func TestNoTurnsWithoutGuests(t *testing.T) {
 			cancel(t, f, fmt.Sprint(n))
 		}
 		time.Sleep(2 * time.Minute)
-		tried.paused(t, 4, 0)
+		tried.paused(t, 5, 0) // the request to cancel comes again after the first event
 		taken, err := eng.Query(t.Context(), engine.Linearizable, []engine.Statement{{SQL: `SELECT name FROM quorate_locks WHERE name LIKE 'fleet/turn/%'`}})
 		must(t, err)
 		if n := taken[0].Len(); n > 0 {

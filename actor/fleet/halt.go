@@ -24,15 +24,21 @@ func isHaltedBy(x *store.Execution, e *store.InboxEntry) bool {
 // stored.
 func (l *line) halt(out *outcome, e *store.InboxEntry, why error) bool {
 	x := l.state.Clone()
-	if x.Status.Finished() || x.DefinitionID != l.q.name || errors.Is(why, ErrStray) {
+	if x.Status.Finished() || x.DefinitionID != l.q.name || errors.Is(why, ErrStray) || errors.Is(why, errFirstParked) {
 		return true
 	}
 	if x.Status == store.StatusSuspended && !isHaltedBy(x, e) {
 		return true // somebody holds it, or an event that was parked before
 	}
-	x.Status, x.Error = store.StatusSuspended, "an event was parked: "+textOf(why)
+	x.Status, x.Error = store.StatusSuspended, "an event was parked: "+storable(textOf(why), maxText)
+	adopt(x, e)
+	keepUnstarted(x)
 	_ = x.History.Set(haltedBy, e.Event.ID) // which came from JSON
 	done, err := l.r.store.Save(l.r.ctx, x).Await(l.r.ctx)
+	if refused(err) {
+		l.r.log.Error("fleet: an event is parked, but its execution cannot be suspended", "definition", l.q.name, "execution", l.id, "error", err)
+		return true
+	}
 	if err != nil {
 		l.lost(out, nil, err)
 		return false

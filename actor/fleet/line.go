@@ -365,7 +365,7 @@ func (l *line) work() {
 		}
 		l.endTurn()
 		if l.isGuest() && len(out.done) > 0 { // the owner waits for that; if it is lost, it looks after a while
-			r.Send(r.ctx, l.q.name, l.id, wakeKind, discarded{out.done}, At(atOnce))
+			r.sendUrgent(r.ctx, l.q.name, l.id, wakeKind, discarded{out.done})
 		}
 		l.rest(out)
 	}()

@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -21,7 +22,7 @@ func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.Inb
 // [store.Store.Replay].
 func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
 	return inParts(seqs, func(part []int64) error {
-		waiting, err := f.store.Inbox(ctx, store.InboxQuery{Seqs: part, Limit: len(part)}).Await(ctx)
+		waiting, err := f.entries(ctx, part, false)
 		if err != nil {
 			return err
 		}
@@ -34,18 +35,89 @@ func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
 
 // Discard removes parked events for good, or others that wait, in transactions of 500. What waited
 // behind one that was to be tried again goes on at once. An execution that is suspended stays so: see
-// [Fleet.Resume]. The errors are those of [actor.Store.Drop].
+// [Fleet.Resume].
+//
+// A child whose [Start] is discarded ends as cancelled, with the outcome "discarded". A child whose end
+// is discarded counts as finished, without a result, and the handler of [OnChild] does not run.
+// The errors are those of [actor.Store.Drop].
 func (f *Fleet) Discard(ctx context.Context, seqs ...int64) error {
 	return inParts(seqs, func(part []int64) error {
-		waiting, err := f.store.Inbox(ctx, store.InboxQuery{Seqs: part, Limit: len(part)}).Await(ctx)
+		waiting, err := f.entries(ctx, part, false)
 		if err != nil {
 			return err
 		}
-		if _, err := f.store.Drop(ctx, part...).Await(ctx); err != nil {
+		parked, err := f.entries(ctx, part, true)
+		if err != nil {
+			return err
+		}
+		var all []*store.InboxEntry
+		for _, e := range slices.Concat(waiting, parked) {
+			if startsChild(&e) || endedChild(&e.Event) != "" {
+				err := f.retryConflicts(ctx, func() error { return f.discardForChild(ctx, &e) })
+				if err != nil && !errors.Is(err, store.ErrGone) {
+					return err
+				}
+			}
+			all = append(all, &e)
+		}
+		if _, err := f.store.DropEntries(ctx, all...).Await(ctx); err != nil {
 			return err
 		}
 		return f.tellOwners(ctx, waiting, func(seqs []int64) any { return discarded{seqs} })
 	})
+}
+
+// entries reads events by their numbers, in several requests if they are large.
+func (f *Fleet) entries(ctx context.Context, seqs []int64, parked bool) ([]store.InboxEntry, error) {
+	entries, err := f.store.Inbox(ctx, store.InboxQuery{Seqs: seqs, Parked: parked, Limit: len(seqs)}).Await(ctx)
+	if len(seqs) == 1 || !errors.Is(err, store.ErrTooLarge) {
+		return entries, err
+	}
+	if entries, err = f.entries(ctx, seqs[:len(seqs)/2], parked); err != nil {
+		return nil, err
+	}
+	rest, err := f.entries(ctx, seqs[len(seqs)/2:], parked)
+	return append(entries, rest...), err
+}
+
+// discardForChild removes the start or the end of a child with a commit that keeps the parent from
+// waiting for it. Where none is needed, it leaves the event.
+func (f *Fleet) discardForChild(ctx context.Context, e *store.InboxEntry) error {
+	x, err := f.store.Load(ctx, e.ExecutionID).Await(ctx)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		x = newExecution(e.DefinitionID, e.ExecutionID)
+	case errors.Is(err, store.ErrInvalidData), err == nil && x.DefinitionID != e.DefinitionID:
+		return nil
+	case err != nil:
+		return err
+	}
+	s := f.newStep(ctx, x)
+	hadParent := x.ParentID != ""
+	adopt(x, e)
+	switch {
+	case !startsChild(e):
+		if known, err := s.childEnded(&e.Event); isUnreachable(err) {
+			return err
+		} else if !known || x.Status.Finished() {
+			return nil
+		}
+		s.children[0].Child.Result = store.Object{} // which may be why the event was parked
+		s.family.apply(s.children)
+		s.family.save(&s.commit, func() bool { return false }) // that is for its owner to decide
+	case !x.Status.Finished():
+		s.end(store.StatusCancelled, "discarded", "")
+		s.ended()
+		if x.Version > 0 {
+			s.fail(f.addWake(ctx, s))
+		}
+	case hadParent:
+		return nil
+	default:
+		s.tellParent()
+	}
+	s.commit.Take(e)
+	return f.commitStep(ctx, s)
 }
 
 // discarded is what a wake event carries that tells an owner to forget events, and no more.
@@ -64,8 +136,15 @@ func (f *Fleet) tellOwners(ctx context.Context, events []store.InboxEntry, data 
 		}
 	}
 	var told []*actor.DoneFuture
+	needed := make(map[string]bool) // by definition
 	for of, seqs := range seqs {
-		told = append(told, f.Send(ctx, of[0], of[1], wakeKind, data(seqs), At(atOnce)))
+		if !needed[of[0]] {
+			needs, err := f.needsWake(ctx, of[0], of[1])
+			needed[of[0]] = needs || err != nil // one too many does less harm than one too few
+		}
+		if needed[of[0]] {
+			told = append(told, f.sendUrgent(ctx, of[0], of[1], wakeKind, data(seqs)))
+		}
 	}
 	_, err := actor.AwaitAll(ctx, told...)
 	return err

@@ -154,10 +154,9 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	} else {
 		name = in.Waiting[0].DefinitionID
 	}
-	var stuck *store.InboxEntry
+	var waits childWaits
 	if x != nil && !x.Status.Finished() {
-		in.addPending(room)
-		if stuck, err = f.stuck(ctx, in.Children); err != nil {
+		if waits, err = f.inspectChildren(ctx, in, room); err != nil {
 			return nil, err
 		}
 	}
@@ -165,7 +164,7 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	if i := slices.Index(names, name); i >= 0 {
 		in.Definition = all[i]
 	}
-	in.Why = in.why(stuck)
+	in.Why = in.why(waits)
 	return in, nil
 }
 
@@ -194,25 +193,45 @@ func (f *Fleet) relatives(ctx context.Context, id string, room *int) (out []Rela
 	return out, more, nil
 }
 
-// addPending adds the children that were spawned and have not handled their first event.
-func (in *Inspection) addPending(room int) {
-	if in.MoreChildren {
-		return
+// childWaits is why a parent waits for its children.
+type childWaits struct {
+	running    int
+	stuck      *store.InboxEntry // an event that holds up a child, or nil
+	unreported []Child           // ends that the parent has missed
+}
+
+// inspectChildren looks at the children that have not finished, and adds those that have not handled
+// their first event while there is room.
+func (f *Fleet) inspectChildren(ctx context.Context, in *Inspection, room int) (w childWaits, err error) {
+	x := in.Execution
+	s := f.newStep(ctx, x)
+	running, err := s.family.firstRunning(0, len(in.Children)+room+checkedChildren, nil)
+	if err != nil {
+		return w, err
 	}
-	begun := make(map[string]bool)
-	for _, c := range in.Children {
-		begun[c.ID] = true
-	}
-	for _, c := range childrenOf(in.Execution) {
-		if c.Finished || begun[c.ID] {
-			continue
+	var unlisted []Relative
+	for _, row := range running {
+		if !slices.ContainsFunc(in.Children, func(c Relative) bool { return c.ID == row.ID }) {
+			unlisted = append(unlisted, Relative{Summary: store.Summary{ID: row.ID, DefinitionID: row.Child.RootPath, Status: store.StatusPending, ParentID: x.ID}})
 		}
-		if room--; room < 0 {
-			in.MoreChildren = true
-			return
-		}
-		in.Children = append(in.Children, Relative{Summary: store.Summary{ID: c.ID, DefinitionID: c.Definition, Status: store.StatusPending, ParentID: in.Execution.ID}})
 	}
+	all := slices.Concat(in.Children, unlisted)
+	if !in.MoreChildren { // then the others have not started
+		in.Children, in.MoreChildren = append(in.Children, unlisted[:min(len(unlisted), room)]...), len(unlisted) > room
+	}
+	if w.stuck, err = f.stuck(ctx, all); err != nil {
+		return w, err
+	}
+	if w.running = s.Running(); w.running == 0 { // another service may have spawned some
+		w.running = len(slices.DeleteFunc(all, func(c Relative) bool { return c.Status.Finished() }))
+		return w, nil
+	}
+	if w.unreported, err = f.unreported(ctx, x, running[:min(len(running), checkedChildren)]); len(w.unreported) > 0 {
+		if now, err := f.store.Load(ctx, x.ID).Await(ctx); err != nil || now.Version != x.Version {
+			w.unreported = nil // it may have heard of them meanwhile
+		}
+	}
+	return w, err
 }
 
 // stuck returns an event that has failed and holds up one of the first few children that have not
@@ -238,8 +257,8 @@ func (f *Fleet) stuck(ctx context.Context, children []Relative) (*store.InboxEnt
 	return nil, nil
 }
 
-// why says why an execution does not move. stuck is an event that holds up a child, or nil.
-func (in *Inspection) why(stuck *store.InboxEntry) string {
+// why says why an execution does not move.
+func (in *Inspection) why(children childWaits) string {
 	x, name := in.Execution, in.Definition.DefinitionID
 	if x != nil && x.Status.Finished() {
 		switch {
@@ -289,12 +308,7 @@ func (in *Inspection) why(stuck *store.InboxEntry) string {
 	if len(why) > 0 {
 		return strings.Join(why, " ")
 	}
-	running := 0
-	for _, c := range in.Children {
-		if !c.Status.Finished() {
-			running++
-		}
-	}
+	running, stuck := children.running, children.stuck
 	switch {
 	case next != nil && next.Name != "":
 		say("It waits for its timer %q at %s, or for an event before.", next.Name, clockTime(next.At))
@@ -305,6 +319,9 @@ func (in *Inspection) why(stuck *store.InboxEntry) string {
 	}
 	if running > 0 {
 		say("Children of it that have not finished: %d.", running)
+	}
+	if len(children.unreported) > 0 {
+		say("Its child %s has ended or was deleted without telling it; resume this execution to let it hear of that.", children.unreported[0].ID)
 	}
 	if stuck != nil {
 		does := "has failed"

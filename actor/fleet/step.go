@@ -1,9 +1,11 @@
 package fleet
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/store"
@@ -32,8 +34,8 @@ type step struct {
 
 	definition *definition // nil outside of its handlers
 
-	family   *family // before this step; nil until it is needed
-	children []kin   // that have changed in it
+	family   *family          // before this step
+	children []store.ChildRow // that have changed in it
 
 	// own is the last state that held nothing but what its type knows, as text.
 	own *string
@@ -54,12 +56,13 @@ func (s *step) Key() string { return s.event.ID }
 
 // Send sends an event to another execution, or to this one, once this step is stored.
 func (s *step) Send(definition, id, kind string, data any) {
-	s.send(time.Time{}, "", definition, id, kind, data)
+	s.SendAt(time.Time{}, definition, id, kind, data)
 }
 
-// SendAt is Send for an event that is due later.
+// SendAt is Send for an event that is due later: see [At].
 func (s *step) SendAt(at time.Time, definition, id, kind string, data any) {
-	s.send(at, "", definition, id, kind, data)
+	s.fail(Permanent(cmp.Or(errIfOwn(id), errIfReserved(kind))))
+	s.send(dueAt(at), "", definition, id, kind, data)
 }
 
 func (s *step) send(at time.Time, name, definition, id, kind string, data any) {
@@ -110,10 +113,11 @@ func (s *step) SetTraceparent(span string) { s.fail(s.event.Meta.Set(traceparent
 // After sets the timer of that name, in place of one that is set: its handler runs after d.
 func (s *step) After(name string, d time.Duration) { s.At(name, time.Now().Add(d)) }
 
-// At sets the timer of that name, in place of one that is set: its handler runs at t.
+// At sets the timer of that name, in place of one that is set: its handler runs at t, or now if
+// that has passed.
 func (s *step) At(name string, t time.Time) {
 	s.Stop(name)
-	s.send(t, name, s.commit.Execution.DefinitionID, s.id, timerKind+name, nil)
+	s.send(cmp.Or(dueAt(t), time.Now()), name, s.commit.Execution.DefinitionID, s.id, timerKind+name, nil)
 }
 
 // Stop stops the timer of that name, if it is set. It does not run then, even if it was due.
@@ -123,6 +127,7 @@ func (s *step) Stop(name string) {
 
 // Publish hands data to a publisher of the fleet, at least once: see [Fleet.Publisher].
 func (s *step) Publish(target string, data any) {
+	s.fail(Permanent(errIfReserved(target)))
 	s.send(time.Time{}, "", publisherName(target), s.id, target, data)
 }
 
@@ -137,7 +142,8 @@ func (s *step) Label(name, value string) {
 func (s *step) Finish(outcome string) { s.end(store.StatusDone, outcome, "") }
 
 // Fail ends the execution as failed, with the outcome "failed" and the error. This is about
-// the work itself: a handler that could not do its part returns an error and runs again.
+// the work itself: a handler that could not do its part returns an error and runs again. The first
+// 16 KiB of the error's text are kept.
 func (s *step) Fail(err error) { s.end(store.StatusFailed, "failed", fmt.Sprint(err)) }
 
 // Cancel ends the execution as cancelled, and asks its children to end too. This is how a handler of
@@ -158,5 +164,15 @@ func (s *step) Result(v any) {
 
 func (s *step) end(status store.Status, outcome, reason string) {
 	e := s.commit.Execution
-	e.Status, e.Outcome, e.Error, e.FinishedAt = status, outcome, reason, time.Now()
+	e.Status, e.Outcome, e.Error, e.FinishedAt = status, storable(outcome, maxOutcome), storable(reason, maxText), time.Now()
+}
+
+const maxOutcome = 1 << 20
+
+// storable returns a text as valid UTF-8, cut after limit bytes with a mark that says so.
+func storable(text string, limit int) string {
+	if text = strings.ToValidUTF8(text, "\uFFFD"); len(text) > limit {
+		return strings.ToValidUTF8(text[:limit], "") + "..."
+	}
+	return text
 }

@@ -3,6 +3,8 @@ package coordination
 import (
 	"crypto/rand"
 	"strings"
+
+	"github.com/quorate/quorate/internal/lease"
 )
 
 // Each token ends in @ and the identity of the process that made it: the host, since
@@ -13,7 +15,7 @@ import (
 // host: do not copy one that holds leases.)
 
 // newToken returns a token that nobody else has: 130 random bits, and this process.
-func newToken() string { return rand.Text() + "@" + thisProcess() }
+func newToken() string { return lease.TokenPrefix + rand.Text() + "@" + thisProcess() }
 
 // dead reports whether the process that made a token has surely ended.
 func dead(token string) bool {

@@ -21,7 +21,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	fail := e.write(ctx, "define", func(c *conn) (int, error) {
 		c.fresh()
 		for i, sql := range ddl {
-			if err := c.define(sql); err != nil {
+			if err := c.define(sql); err != nil && !isDuplicateColumn(sql, err) {
 				return i, err
 			}
 		}
@@ -36,15 +36,18 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 func (c *conn) define(sql string) error {
 	p, err := compile(c.db, sql, 0)
 	if err != nil {
-		if strings.Contains(err.Error(), "duplicate column name") && addsColumn(sql) {
-			return nil
-		}
 		return err
 	}
 	var discard engine.Result
 	err = p.run(c, nil, &discard)
 	_ = p.stmt.Close() // reports err once more
 	return err
+}
+
+// isDuplicateColumn reports whether sql failed because the column that it adds exists. If another
+// process has just added it, that shows only when the statement runs.
+func isDuplicateColumn(sql string, err error) bool {
+	return strings.Contains(err.Error(), "duplicate column name") && addsColumn(sql)
 }
 
 // addsColumn reports whether sql is an ALTER TABLE ... ADD.

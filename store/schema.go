@@ -217,13 +217,13 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 			return fmt.Errorf("%w: the database has no executions of Quorate; if it is the right one, %s", ErrSchema, migrateHint)
 		case s.mustExist && (len(found.missing) > 0 || older):
 			return fmt.Errorf("%w: an earlier version made it, and this one has not worked on it yet: %s", ErrSchema, migrateHint)
-		case s.mustExist, len(ddl) == 0 && !tried:
+		case s.mustExist, len(ddl) == 0 && !tried && !found.has[upgradeMarker]:
 			return nil
 		case len(ddl) == 0:
-			if err := s.recordVersion(ctx, found); err != nil || found.version == 0 {
+			if err := s.recordVersion(ctx, found); err != nil || !found.has[upgradeMarker] {
 				return err
 			}
-			return s.groupErrors(ctx)
+			return s.finishUpgrade(ctx)
 		case pass > passes:
 			return fmt.Errorf("create schema: %w: this had no effect: %.80s", ErrSchema, ddl[0])
 		}

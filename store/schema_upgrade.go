@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/migration"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -32,12 +33,19 @@ var dropOutdated = [...][]string{
 // columnOfVersion1 is unused, and shows that a database began with version 1.
 const columnOfVersion1 = "executions.quorate_status"
 
+// upgradeMarker is an empty table that is there from the start of an upgrade to its end. Some work
+// follows the new version's record, and the next process must know if that was interrupted.
+const upgradeMarker = "quorate_upgrading"
+
 // changes returns the statements that complete the schema. For an upgrade they also replace
 // the triggers, since a name does not tell which version made one.
 func (s *Store) changes(found catalog, upgrade bool) []string {
 	var ddl []string
 	if upgrade && found.has[columnOfVersion1] {
 		ddl = slices.Clone(dropOutdated[s.traits.Dialect])
+	}
+	if upgrade && found.version > 0 {
+		ddl = append(ddl, `CREATE TABLE IF NOT EXISTS `+upgradeMarker+`(id INTEGER)`)
 	}
 	stamps := s.traits.Name == "sqlite"
 	objects := schemaOf(s.traits.Dialect)
@@ -118,7 +126,7 @@ func (s *Store) recordVersion(ctx context.Context, found catalog) error {
 	}
 }
 
-const migrateHint = `run "quorate migrate" as a user who may change the tables`
+const migrateHint = migration.Hint
 
 // needsMigration says what to do if a change of the schema was refused for lack of rights.
 func needsMigration(err error) error {
@@ -126,6 +134,17 @@ func needsMigration(err error) error {
 		return fmt.Errorf("%w: %s: %w", ErrSchema, migrateHint, err)
 	}
 	return err
+}
+
+func (s *Store) finishUpgrade(ctx context.Context) error {
+	err := s.groupErrors(ctx)
+	if err == nil {
+		err = s.eng.Define(ctx, []string{`DROP TABLE IF EXISTS ` + upgradeMarker})
+	}
+	if err != nil {
+		return fmt.Errorf("finish the upgrade: %w", needsMigration(err))
+	}
+	return nil
 }
 
 // groupErrors gives the executions that an upgrade has listed the error labels that a commit

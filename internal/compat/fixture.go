@@ -1,6 +1,7 @@
 package compat
 
 import (
+	"context"
 	"fmt"
 	"net/url"
 	"os/exec"
@@ -37,12 +38,18 @@ func EachFixture(t *testing.T, name string, test func(t *testing.T, f Fixture)) 
 // behind the fixture, whose retries would not be due and whose leases would not have ended.
 func (f Fixture) Restore(t testing.TB) Database {
 	t.Helper()
+	db := NewDatabase(t, f.Engine)
+	f.RestoreInto(t, db)
+	return db
+}
+
+// RestoreInto is Restore for an empty database of the caller's.
+func (f Fixture) RestoreInto(t testing.TB, db Database) {
+	t.Helper()
 	if age := f.Age(t); age < 0 {
 		t.Skipf("the clock is %v behind the time at which the fixture was written", -age)
 	}
-	db := NewDatabase(t, f.Engine)
 	db.Script(t, f.SQL)
-	return db
 }
 
 // Age returns how long ago the fixture was written.
@@ -63,11 +70,17 @@ func (db Database) Script(t testing.TB, sql string) {
 		check(t, eng.Close())
 		return
 	}
-	conn, err := pgconn.Connect(t.Context(), db.Address)
-	check(t, err)
-	defer conn.Close(t.Context())
-	_, err = conn.Exec(t.Context(), sql).ReadAll()
-	check(t, err)
+	check(t, db.scriptPostgres(t.Context(), sql))
+}
+
+func (db Database) scriptPostgres(ctx context.Context, sql string) error {
+	conn, err := pgconn.Connect(ctx, db.Address)
+	if err != nil {
+		return err
+	}
+	defer conn.Close(ctx)
+	_, err = conn.Exec(ctx, sql).ReadAll()
+	return err
 }
 
 // RecordFixture records a snapshot of the database. While a program is working on it, that is

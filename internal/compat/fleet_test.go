@@ -167,41 +167,45 @@ func TestRecordFleet(t *testing.T) {
 func TestFleetOfAReleaseRunsToTheEnd(t *testing.T) {
 	t.Parallel()
 	compat.EachFixture(t, "fleet", func(t *testing.T, f compat.Fixture) {
-		ctx := t.Context()
-		p := startProgram(t, f.Restore(t), false)
-		p.await("done", "[open close] DONE closed")
-		p.await("failed", "[open lose] FAILED failed")
-		p.await("timer", "[soon] DONE expired")
-		p.await("parent", `[ship {"parcel":1} {"pallet":1}] DONE 2 shipped`)
-		p.await("retry", "[open charge close] DONE closed")
-		p.await("working", "[work close] DONE closed")
-		p.await("delayed", "[close] DONE closed")
-
-		// The rest waits for an operator.
-		p.awaitInbox("1=1", "far-timer halted parked suspended")
-		expect(t, "cancelled", "[cancelled]", ids(t, p.Store().Sync(), store.ListQuery{Status: []store.Status{store.StatusCancelled}}))
-		expect(t, "paused", "[report]", must(p.Paused(ctx))(t))
-		var reasons []string
-		for _, e := range must(p.Parked(ctx, 0, 10))(t) {
-			reasons = append(reasons, e.Error)
-			check(t, p.Replay(ctx, e.Seq))
-		}
-		expect(t, "parked", "[bank refuses books differ]", reasons)
-		p.await("halted", "[open audit close] DONE closed")
-		p.await("parked", "[open refund] RUNNING")
-		check(t, p.Resume(ctx, "suspended"))
-		p.await("suspended", "[open close] DONE closed")
-		p.send("parked", "close")
-		p.send("far-timer", "close")
-		p.awaitInbox("1=1", "")
-
-		expect(t, "running", "[]", ids(t, p.Store().Sync(), store.ListQuery{DefinitionID: "order", Status: []store.Status{store.StatusRunning}}))
-		expect(t, "labelled", "[cancelled done failed halted parked retry suspended]",
-			ids(t, p.Store().Sync(), store.ListQuery{Labels: []store.Label{{Name: "customer", Value: "ann"}}}))
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		expect(t, "mails", `[{"Log":["mail","mail"]} {"Log":["mail"]}]`, slices.Sorted(maps.Values(p.mails)))
+		finishFleet(t, f.Restore(t))
 	})
+}
+
+func finishFleet(t *testing.T, db compat.Database) {
+	ctx := t.Context()
+	p := startProgram(t, db, false)
+	p.await("done", "[open close] DONE closed")
+	p.await("failed", "[open lose] FAILED failed")
+	p.await("timer", "[soon] DONE expired")
+	p.await("parent", `[ship {"parcel":1} {"pallet":1}] DONE 2 shipped`)
+	p.await("retry", "[open charge close] DONE closed")
+	p.await("working", "[work close] DONE closed")
+	p.await("delayed", "[close] DONE closed")
+
+	// The rest waits for an operator.
+	p.awaitInbox("1=1", "far-timer halted parked suspended")
+	expect(t, "cancelled", "[cancelled]", ids(t, p.Store().Sync(), store.ListQuery{Status: []store.Status{store.StatusCancelled}}))
+	expect(t, "paused", "[report]", must(p.Paused(ctx))(t))
+	var reasons []string
+	for _, e := range must(p.Parked(ctx, 0, 10))(t) {
+		reasons = append(reasons, e.Error)
+		check(t, p.Replay(ctx, e.Seq))
+	}
+	expect(t, "parked", "[bank refuses books differ]", reasons)
+	p.await("halted", "[open audit close] DONE closed")
+	p.await("parked", "[open refund] RUNNING")
+	check(t, p.Resume(ctx, "suspended"))
+	p.await("suspended", "[open close] DONE closed")
+	p.send("parked", "close")
+	p.send("far-timer", "close")
+	p.awaitInbox("1=1", "")
+
+	expect(t, "running", "[]", ids(t, p.Store().Sync(), store.ListQuery{DefinitionID: "order", Status: []store.Status{store.StatusRunning}}))
+	expect(t, "labelled", "[cancelled done failed halted parked retry suspended]",
+		ids(t, p.Store().Sync(), store.ListQuery{Labels: []store.Label{{Name: "customer", Value: "ann"}}}))
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	expect(t, "mails", `[{"Log":["mail","mail"]} {"Log":["mail"]}]`, slices.Sorted(maps.Values(p.mails)))
 }
 
 func ids(t *testing.T, s *store.Store, q store.ListQuery) (found []string) {

@@ -88,9 +88,13 @@ var versions = [][]string{
 	},
 }
 
+func migrate(ctx context.Context, eng engine.Engine, name string, version int, ddl []string) error {
+	return migration.Component{Name: name, Version: version, DDL: ddl}.Run(ctx, eng)
+}
+
 func run(t *testing.T, eng engine.Engine, version int) {
 	t.Helper()
-	if err := migration.Run(t.Context(), eng, "parts", version, versions[version-1]); err != nil {
+	if err := migrate(t.Context(), eng, "parts", version, versions[version-1]); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -150,7 +154,7 @@ func TestManyMayStartAtOnce(t *testing.T) {
 		var wg sync.WaitGroup
 		for i := range 12 {
 			wg.Go(func() {
-				if err := migration.Run(t.Context(), open[i%len(open)], "parts", 2, versions[1]); err != nil {
+				if err := migrate(t.Context(), open[i%len(open)], "parts", 2, versions[1]); err != nil {
 					t.Error(err)
 				}
 			})
@@ -169,14 +173,14 @@ func TestASchemaOfANewerReleaseIsRefusedAndLeftAlone(t *testing.T) {
 		run(t, eng, 2)
 		exec(t, eng, "DROP TABLE part") // the newer release may not need it
 		want := ask(t, eng, db.schema)
-		if err := migration.Run(t.Context(), eng, "parts", 1, versions[0]); !errors.Is(err, engine.ErrSchema) {
+		if err := migrate(t.Context(), eng, "parts", 1, versions[0]); !errors.Is(err, engine.ErrSchema) {
 			t.Errorf("got %v", err)
 		}
 		if got := ask(t, eng, db.schema); got != want {
 			t.Errorf("it made %s", got)
 		}
 		// Another component's versions are its own.
-		if err := migration.Run(t.Context(), eng, "others", 1, nil); err != nil {
+		if err := migrate(t.Context(), eng, "others", 1, nil); err != nil {
 			t.Error(err)
 		}
 	})
@@ -216,7 +220,7 @@ func TestALostAnswerIsAskedForAgain(t *testing.T) {
 	for _, before := range []bool{true, false} {
 		eng, err := sqlite.Open(":memory:")
 		closing(t, eng, err)
-		if err := migration.Run(t.Context(), &lossy{Engine: eng, losses: 2, before: before}, "parts", 2, versions[1]); err != nil {
+		if err := migrate(t.Context(), &lossy{Engine: eng, losses: 2, before: before}, "parts", 2, versions[1]); err != nil {
 			t.Fatal(err)
 		}
 		if got := ask(t, eng, "SELECT version AS v FROM quorate_migrations"); got != "[2]\n" {
@@ -229,8 +233,25 @@ func TestAStatementThatIsRefusedIsAnError(t *testing.T) {
 	engines(t, func(t *testing.T, fresh func(t *testing.T) database) {
 		eng := fresh(t).open(t)
 		var refused *engine.StatementError
-		if err := migration.Run(t.Context(), eng, "parts", 1, []string{"CREATE INDEX IF NOT EXISTS i ON nowhere(a)"}); !errors.As(err, &refused) {
+		if err := migrate(t.Context(), eng, "parts", 1, []string{"CREATE INDEX IF NOT EXISTS i ON nowhere(a)"}); !errors.As(err, &refused) {
 			t.Errorf("got %v", err)
+		}
+	})
+}
+
+// SQLite notices such a column only when it runs the statement, not when it compiles it.
+func TestAddingAColumnThatAnotherProcessHasJustAdded(t *testing.T) {
+	engines(t, func(t *testing.T, fresh func(t *testing.T) database) {
+		db := fresh(t)
+		slow, quick := db.open(t), db.open(t)
+		run(t, slow, 1)
+		run(t, quick, 2)
+		add := "ALTER TABLE part ADD COLUMN colour TEXT"
+		if slow.Traits().Dialect == engine.PostgreSQL {
+			add = "ALTER TABLE part ADD COLUMN IF NOT EXISTS colour TEXT"
+		}
+		if err := slow.Define(t.Context(), []string{add}); err != nil {
+			t.Error(err)
 		}
 	})
 }

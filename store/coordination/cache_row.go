@@ -31,29 +31,6 @@ const tombstone = time.Hour
 // clearedTag is the tag that every key has.
 const clearedTag = "*"
 
-var cacheDDL = []string{
-	`CREATE TABLE IF NOT EXISTS quorate_cache (
-	space TEXT NOT NULL,
-	key TEXT NOT NULL,
-	value TEXT NOT NULL,
-	expires BIGINT NOT NULL,
-	until BIGINT NOT NULL,
-	took BIGINT NOT NULL,
-	version BIGINT NOT NULL,
-	written BIGINT NOT NULL,
-	PRIMARY KEY (space, key))`,
-	`CREATE INDEX IF NOT EXISTS quorate_cache_until ON quorate_cache (until)`,
-	`CREATE TABLE IF NOT EXISTS quorate_cache_tags (
-	space TEXT NOT NULL,
-	tag TEXT NOT NULL,
-	key TEXT NOT NULL,
-	mark BIGINT NOT NULL,
-	until BIGINT NOT NULL,
-	PRIMARY KEY (space, tag, key))`,
-	`CREATE INDEX IF NOT EXISTS quorate_cache_tags_key ON quorate_cache_tags (space, key)`,
-	`CREATE INDEX IF NOT EXISTS quorate_cache_tags_until ON quorate_cache_tags (until)`,
-}
-
 const (
 	cacheGetSQL = `SELECT value,expires,took,version,expires-?3 AS remaining,until-?3 AS reserve,written-?3 AS ahead
 FROM quorate_cache WHERE space=?1 AND key=?2`

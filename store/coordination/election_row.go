@@ -12,19 +12,6 @@ import (
 // Rows are never deleted, since terms must only grow. A row is vacant if expires is 0, as
 // a release leaves it; holder then still names the last leader. version changes with
 // every write.
-var electionDDL = []string{
-	`CREATE TABLE IF NOT EXISTS quorate_elections (
-	name TEXT PRIMARY KEY,
-	holder TEXT NOT NULL,
-	lease BIGINT NOT NULL,
-	acquired BIGINT NOT NULL,
-	renewed BIGINT NOT NULL,
-	expires BIGINT NOT NULL,
-	transitions BIGINT NOT NULL,
-	term BIGINT NOT NULL,
-	version BIGINT NOT NULL,
-	metadata TEXT NOT NULL)`,
-}
 
 // standSQL acquires or renews. It writes nothing over the live lease of another.
 //

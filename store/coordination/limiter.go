@@ -56,16 +56,6 @@ type Limiter struct {
 // A row is removed when its tat has passed, which changes nothing for the key. stamp is the
 // instant of the last write, granted the cost it charged: 0 if it only corrected a tat that
 // was too far ahead.
-var limiterDDL = []string{
-	`CREATE TABLE IF NOT EXISTS quorate_limits (
-	name TEXT NOT NULL,
-	key TEXT NOT NULL,
-	tat BIGINT NOT NULL,
-	stamp BIGINT NOT NULL,
-	granted BIGINT NOT NULL,
-	PRIMARY KEY (name, key))`,
-	`CREATE INDEX IF NOT EXISTS quorate_limits_tat ON quorate_limits (tat)`,
-}
 
 // ?3 is now, ?4 now and the charge, ?5 now and the capacity, ?6 the charge, ?7 the
 // cost. The row changes if the charge is allowed, or if tat is too far ahead.

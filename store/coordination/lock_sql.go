@@ -14,16 +14,6 @@ import (
 // released is the token of the latest holder that released in time. It tells a release
 // whose answer was lost from a lease that was lost, and keeps an acquire that arrives
 // after the release of its own token from taking the lock.
-var lockDDL = []string{
-	`CREATE TABLE IF NOT EXISTS quorate_locks (
-		name TEXT NOT NULL PRIMARY KEY,
-		token TEXT NOT NULL,
-		released TEXT NOT NULL,
-		fence BIGINT NOT NULL,
-		version BIGINT NOT NULL,
-		lease_us BIGINT NOT NULL,
-		deadline_us BIGINT NOT NULL)`,
-}
 
 // never is a version that no row has.
 const never = -1

@@ -14,26 +14,6 @@ import (
 // make the answer to a release true that is sent again, and keep a request that arrives
 // after the release of its token from taking the lock. Expired rows go when the lock is
 // next acquired.
-var rwlockDDL = []string{
-	`CREATE TABLE IF NOT EXISTS quorate_rwlocks (
-		name TEXT NOT NULL PRIMARY KEY,
-		writer TEXT NOT NULL,
-		released TEXT NOT NULL,
-		version BIGINT NOT NULL,
-		lease_us BIGINT NOT NULL,
-		deadline_us BIGINT NOT NULL,
-		generation BIGINT NOT NULL,
-		poisoned BIGINT NOT NULL)`,
-	`CREATE TABLE IF NOT EXISTS quorate_rwlock_holders (
-		name TEXT NOT NULL,
-		kind TEXT NOT NULL,
-		token TEXT NOT NULL,
-		version BIGINT NOT NULL,
-		lease_us BIGINT NOT NULL,
-		deadline_us BIGINT NOT NULL,
-		generation BIGINT NOT NULL,
-		PRIMARY KEY (name, kind, token))`,
-}
 
 const (
 	kindReader = "r"

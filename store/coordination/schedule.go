@@ -12,13 +12,6 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-var scheduleDDL = []string{
-	`CREATE TABLE IF NOT EXISTS quorate_schedules (
-	name TEXT PRIMARY KEY,
-	fired BIGINT NOT NULL,
-	claimed_by TEXT NOT NULL)`,
-}
-
 const (
 	// A moment that was claimed too far ahead was claimed by a wrong clock. It would stop
 	// the schedule until that moment, so the schedule goes on from now.

@@ -30,7 +30,7 @@ func LookAtSlots(ctx context.Context, eng engine.Engine, prefix string) (map[str
 	from := "~" + prefix
 	args := []engine.Value{engine.Text(from), engine.Text(from + "\U0010FFFF"), engine.Now(0)}
 	results, err := eng.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: takenSQL, Args: args}, {SQL: membersSQL, Args: args}})
-	if _, ok := errors.AsType[*engine.StatementError](err); ok {
+	if _, ok := errors.AsType[*engine.StatementError](err); ok && !errors.Is(err, engine.ErrUnauthorized) {
 		return nil, nil // the tables are not there
 	}
 	if err != nil {

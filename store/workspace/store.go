@@ -68,7 +68,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 		s.notify, _ = eng.(engine.Notifier)
 	}
 	s.watch.kick = make(chan struct{}, 1)
-	if err := migration.Run(ctx, eng, "workspace", 1, schema); err != nil {
+	if err := migration.Workspace.Run(ctx, eng); err != nil {
 		return nil, fmt.Errorf("open workspaces on %s: %w", eng.Traits().Name, err)
 	}
 	s.closing, s.stop = context.WithCancel(context.Background())

@@ -71,14 +71,6 @@ type Run struct {
 	Data json.RawMessage `json:"data,omitempty"`
 }
 
-// The position orders the runs of a workspace by their creation.
-var schema = []string{
-	`CREATE TABLE IF NOT EXISTS quorate_ws_runs(tenant_id TEXT NOT NULL,workspace_id TEXT NOT NULL,id TEXT NOT NULL,position BIGINT NOT NULL,rule TEXT NOT NULL,scope_key TEXT NOT NULL,status TEXT NOT NULL,fired_seq BIGINT NOT NULL,next_attempt_at BIGINT NOT NULL,body TEXT NOT NULL,PRIMARY KEY(tenant_id,workspace_id,id))`,
-	`CREATE INDEX IF NOT EXISTS quorate_ws_runs_position ON quorate_ws_runs(tenant_id,workspace_id,position)`,
-	`CREATE INDEX IF NOT EXISTS quorate_ws_runs_scope ON quorate_ws_runs(tenant_id,workspace_id,rule,scope_key,status,fired_seq,position)`,
-	`CREATE INDEX IF NOT EXISTS quorate_ws_runs_due ON quorate_ws_runs(status,next_attempt_at)`,
-}
-
 const (
 	sqlRuns = `SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body FROM quorate_ws_runs r WHERE `
 	sqlOf   = sqlRuns + `tenant_id=?1 AND workspace_id=?2`
@@ -97,7 +89,7 @@ func New(ctx context.Context, ws *workspace.Store) (*Store, error) {
 	if ws == nil {
 		return nil, &engine.InvalidError{Field: "store", Reason: "is nil"}
 	}
-	if err := migration.Run(ctx, ws.Engine(), "rules", 1, schema); err != nil {
+	if err := migration.Rules.Run(ctx, ws.Engine()); err != nil {
 		return nil, fmt.Errorf("open rules: %w", err)
 	}
 	return &Store{ws}, nil

@@ -1,0 +1,48 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/quorate/quorate/internal/migration"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Migrate creates or upgrades all of Quorate's tables: those of executions and fleets, and of
+// packages coordination, workspace and rules. Each package does that for its own tables when it
+// opens, so Migrate is needed only where the application may not change the schema.
+//
+// It writes nothing if the tables are up to date. Several processes may call it at once, and one
+// call finishes what an interrupted one began. The engine stays open. The errors are those of [New].
+func Migrate(ctx context.Context, eng engine.Engine) error {
+	if _, err := New(ctx, eng); err != nil {
+		return err
+	}
+	for _, c := range migration.All {
+		if err := c.Run(ctx, eng); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// SchemaSQL returns a SQL script that does to an empty database what [Migrate] does. It upgrades
+// nothing: its first statement fails where a store's tables exist. The engine is "sqlite", "rqlite"
+// or "postgres"; another name is [ErrInvalid].
+func SchemaSQL(engineName string) (string, error) {
+	s := Store{traits: engine.Traits{Name: engineName}}
+	switch engineName {
+	case "sqlite", "rqlite":
+		s.traits.Dialect = engine.SQLite
+	case "postgres":
+		s.traits.Dialect = engine.PostgreSQL
+	default:
+		return "", &InvalidError{Field: "engine", Reason: "is none of sqlite, rqlite and postgres"}
+	}
+	// If a tool goes on after an error, an older version stays on record, so its upgrade still runs.
+	stmts := append(s.changes(catalog{}, false), fmt.Sprintf(`INSERT INTO quorate_schema(id,version) VALUES(1,%d) ON CONFLICT(id) DO NOTHING`, schemaVersion))
+	stmts = append(stmts, migration.Statements(s.traits.Dialect)...)
+	stmts[0] = strings.Replace(stmts[0], " IF NOT EXISTS", "", 1)
+	return strings.Join(stmts, ";\n\n") + ";\n", nil
+}

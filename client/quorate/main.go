@@ -142,8 +142,8 @@ func complain(to io.Writer, self string, err error) int {
 		next = "give a new name: no file is replaced"
 	case errors.As(err, &missing):
 		code, next = exitMissing, "find its id with: "+self+" list"
-	case errors.Is(err, store.ErrSchema):
-		code, next = exitMissing, "check the name of the database; if it is right, start a process of this version of your fleet first"
+	case errors.Is(err, store.ErrSchema) && !errors.Is(err, engine.ErrUnauthorized):
+		code, next = exitMissing, "check the name of the database, and that quorate has the same version as your fleet"
 	case errors.Is(err, engine.ErrReadOnly):
 		next = "run it as a user who may write to the database"
 	case errors.Is(err, engine.ErrUnauthorized):

@@ -15,6 +15,8 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/compat"
+	"github.com/quorate/quorate/internal/pgcluster"
+	"github.com/quorate/quorate/store"
 )
 
 // service is the example on a real database, in real time.
@@ -105,6 +107,20 @@ func TestRecordOrders(t *testing.T) {
 		newService(t, db, time.Hour, nil).post("paying/payment", "accepted", "accepted/payment")
 		db.RecordFixture(t, "order")
 	})
+}
+
+func TestBehindPgBouncerWithoutDDLRights(t *testing.T) {
+	roles := compat.NewRoles(t)
+	if err := store.Migrate(t.Context(), roles.Owner.Open(t)); err != nil {
+		t.Fatal(err)
+	}
+	s := newService(t, compat.Database{Engine: compat.Postgres, Address: pgcluster.NewBouncer(t, roles.App.Address).URL}, time.Second, nil)
+	s.post("paid", "paid/payment") // before the fleet runs, so that it cannot expire
+	compat.Run(t, s.fleet)
+	s.post("unpaid")
+	s.await("paid", "paid")
+	s.await("expired", "unpaid")
+	s.awaitReceipts("paid")
 }
 
 func TestOrdersOfAReleaseGoOn(t *testing.T) {

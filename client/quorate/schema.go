@@ -1,0 +1,48 @@
+package main
+
+import (
+	"errors"
+	"io"
+	"strings"
+
+	"github.com/quorate/quorate/store"
+)
+
+// migrate creates or upgrades all tables.
+func migrate(c *call) error {
+	if c.db == "" {
+		return errWhichDatabase
+	}
+	source, err := sourceOf(c.db, creating)
+	if err != nil {
+		return err
+	}
+	eng, err := source(c)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(store.Migrate(c, eng), eng.Close()); err != nil {
+		return err
+	}
+	return c.done("The tables are up to date.")
+}
+
+// printSchema prints the SQL that creates all tables.
+func printSchema(c *call) error {
+	name := strings.ToLower(c.args[0])
+	switch name {
+	case "postgresql", "pg":
+		name = "postgres"
+	case "sqlite3":
+		name = "sqlite"
+	}
+	script, err := store.SchemaSQL(name)
+	if err != nil {
+		return err
+	}
+	if c.json {
+		return c.print(map[string]string{"engine": name, "sql": script})
+	}
+	_, err = io.WriteString(afterProgress{c.progress, c.stdout}, script) // c.out would replace its tabs
+	return err
+}

@@ -1,0 +1,60 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/quorate/quorate/internal/compat"
+	"github.com/quorate/quorate/store"
+)
+
+func expectOutput(t *testing.T, db, args string, code int, want string) {
+	t.Helper()
+	var out strings.Builder
+	if got := run(t.Context(), strings.Fields(args), db, strings.NewReader(""), &out, &out); got != code || !strings.Contains(out.String(), want) {
+		t.Errorf("quorate %s: exit code %d, want %d and %.80q in:\n%s", args, got, code, want, out.String())
+	}
+}
+
+func TestSchemaCommand(t *testing.T) {
+	for typed, name := range map[string]string{"sqlite": "sqlite", "rqlite": "rqlite", "PostgreSQL": "postgres"} {
+		script, err := store.SchemaSQL(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		expectOutput(t, "", "schema "+typed, 0, script)
+	}
+	expectOutput(t, "", "schema sqlite -json", 0, `{"engine":"sqlite","sql":"CREATE TABLE `)
+	expectOutput(t, "", "schema mysql", 2, "sqlite, rqlite and postgres")
+}
+
+func TestMigrateCommand(t *testing.T) {
+	expectOutput(t, "", "migrate", 2, "QUORATE_DB")
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		db := compat.NewDatabase(t, name)
+		expectOutput(t, db.Address, "migrate", 0, "up to date")
+		expectOutput(t, db.Address, "check", 0, "ok")
+		db.Script(t, "INSERT INTO quorate_migrations VALUES('rules',99)")
+		expectOutput(t, db.Address, "migrate", 3, "newer release")
+	})
+}
+
+func TestCommandsWithoutDDLRights(t *testing.T) {
+	roles := compat.NewRoles(t)
+	app := roles.App.Address
+	expectOutput(t, app, "status", 3, "quorate migrate")
+	compat.Fixture{SQL: compat.Recorded(t, "fleet.postgres.sql")["17c8888"]}.RestoreInto(t, roles.Owner)
+	expectOutput(t, app, "status", 3, "quorate migrate")
+	expectOutput(t, app, "migrate", 1, "permission denied")
+	expectOutput(t, roles.Owner.Address, "migrate", 0, "up to date")
+
+	expectOutput(t, app, "migrate", 0, "up to date")
+	expectOutput(t, app, "status", 0, "ledger")
+	expectOutput(t, app, "show retry", 0, "bank busy")
+	expectOutput(t, app, "replay -all -yes", 0, "2 events")
+	expectOutput(t, app, "terminate timer", 0, "timer")
+	expectOutput(t, app, "delete timer", 0, "timer")
+	expectOutput(t, app, "check", 0, "ok")
+	untrusting, _, _ := strings.Cut(app, "&trusted_owners")
+	expectOutput(t, untrusting, "status", 1, "trusted_owners")
+}

@@ -6,11 +6,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -264,10 +262,6 @@ func (t *Tx) SaveProgress(ctx context.Context, rule string, p Progress) error {
 	c, err := t.creationOf(ctx, progressKind, rule)
 	if err != nil {
 		return err
-	}
-	p.Deadlines = maps.Clone(p.Deadlines)
-	for scope, at := range p.Deadlines {
-		p.Deadlines[scope] = strictjson.ExactTime(at)
 	}
 	return Save(t, progressKind, rule, progressBody{c, p})
 }

@@ -39,7 +39,6 @@ func (t *Tx) SaveRuns(runs ...Run) error {
 				return err
 			}
 		}
-		r.NextAttemptAt = strictjson.ExactTime(r.NextAttemptAt)
 		body, err := strictjson.Marshal(r)
 		if err != nil {
 			return &engine.InvalidError{Field: "Run", Reason: err.Error()}

@@ -3,7 +3,6 @@ package actor
 import (
 	"cmp"
 	"context"
-	"errors"
 
 	"github.com/quorate/quorate/store"
 )
@@ -29,26 +28,8 @@ func newLoads(st *store.Store, o *options) (*reads[loadKey, *store.Read], error)
 		for i, op := range ops {
 			reads[i] = op.value
 		}
-		fetchSplit(ctx, st, reads, 0, report)
+		st.FetchEach(ctx, reads, report)
 	})
-}
-
-// fetchSplit sends reads in one request, and in two if the answer is too large for
-// one. The reads of a lane need not be of one state.
-func fetchSplit(ctx context.Context, s *store.Store, reads []*store.Read, first int, report func(i int, err error)) {
-	tooLarge := false
-	s.Fetch(ctx, reads, func(i int, err error) {
-		if len(reads) > 1 && errors.Is(err, store.ErrTooLarge) {
-			tooLarge = true
-			return
-		}
-		report(first+i, err)
-	})
-	if tooLarge {
-		half := len(reads) / 2
-		fetchSplit(ctx, s, reads[:half], first, report)
-		fetchSplit(ctx, s, reads[half:], first+half, report)
-	}
 }
 
 // submitLoad queues a load for r; err is the error of its preparation.

@@ -233,7 +233,7 @@ func (s *Store) Waiting(ctx context.Context, executionID string, definitionIDs .
 		stmts = append(stmts, engine.Statement{Name: "due events", Args: []engine.Value{engine.Text(definition), engine.Int(waitingEvents), id},
 			SQL: selectEntries + ` WHERE seq IN (SELECT q.seq FROM (SELECT seq,execution_id FROM quorate_inbox WHERE definition_id=? AND due=0 AND parked=0 ORDER BY seq LIMIT ?) q WHERE q.execution_id=?) AND name IS NULL ORDER BY seq LIMIT 1000`})
 	}
-	results, err := s.query(ctx, Linearizable, stmts)
+	results, err := s.queryInParts(ctx, inboxEvents, 1000, stmts)
 	if err != nil {
 		return nil, fmt.Errorf("events of execution %q: %w", executionID, err)
 	}

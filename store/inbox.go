@@ -111,7 +111,7 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 			args = append(args, engine.Int(run.First), engine.Int(run.At(run.Len-1)))
 		}
 	}
-	res, _, err := s.scan(ctx, "inbox", q.Limit, sql+" ORDER BY "+order+" LIMIT ?", args)
+	res, _, err := s.scanLarge(ctx, inboxEvents, "inbox", q.Limit, sql+" ORDER BY "+order+" LIMIT ?", args)
 	if err != nil {
 		return nil, err
 	}

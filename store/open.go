@@ -42,6 +42,9 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 		return nil, err
 	}
 	s := &Store{options: o, eng: eng, traits: eng.Traits()}
+	if s.traits.Name == "rqlite" {
+		s.large = newLargeReads(maxReadBytes)
+	}
 	if err := s.ensureSchema(ctx); err != nil {
 		return nil, fmt.Errorf("open store on %s: %w", s.traits.Name, err)
 	}

@@ -79,7 +79,7 @@ func (s *Store) PendingOutbox(ctx context.Context, q OutboxQuery) ([]OutboxEntry
 		sql = `SELECT seq AS seq,target_id AS target,event AS event FROM outbox WHERE target_id=? AND seq>? ORDER BY seq LIMIT ?`
 		args = []engine.Value{engine.Text(q.Target), engine.Int(q.After)}
 	}
-	res, cols, err := s.scan(ctx, "pending outbox", q.Limit, sql, args, "seq", "target", "event")
+	res, cols, err := s.scanLarge(ctx, outboxEvents, "pending outbox", q.Limit, sql, args, "seq", "target", "event")
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ type SpawnQuery struct {
 // [Store.PendingOutbox].
 func (s *Store) PendingSpawns(ctx context.Context, q SpawnQuery) ([]SpawnEntry, error) {
 	const sql = `SELECT seq AS seq,parent_id AS parent,child_id AS child,root_path AS root_path,context AS context FROM spawns WHERE seq>? ORDER BY seq LIMIT ?`
-	res, cols, err := s.scan(ctx, "pending spawns", q.Limit, sql, []engine.Value{engine.Int(q.After)}, "seq", "parent", "child", "root_path", "context")
+	res, cols, err := s.scanLarge(ctx, spawnContexts, "pending spawns", q.Limit, sql, []engine.Value{engine.Int(q.After)}, "seq", "parent", "child", "root_path", "context")
 	if err != nil {
 		return nil, err
 	}
@@ -208,7 +208,7 @@ func (s *Store) ReadTrace(ctx context.Context, id string) ([]TraceStep, error) {
 	if err := s.limits.name("id", id); err != nil {
 		return nil, err
 	}
-	results, err := s.query(ctx, Linearizable, []engine.Statement{{Name: "read trace", SQL: `SELECT idx AS idx,entry AS entry FROM trace WHERE execution_id=? ORDER BY idx`, Args: []engine.Value{engine.Text(id)}}})
+	results, err := s.queryInParts(ctx, traceEntries(id), cmp.Or(s.traceMax, 1000), []engine.Statement{{Name: "read trace", SQL: `SELECT idx AS idx,entry AS entry FROM trace WHERE execution_id=? ORDER BY idx`, Args: []engine.Value{engine.Text(id)}}})
 	if err != nil {
 		return nil, fmt.Errorf("read trace of execution %q: %w", id, err)
 	}
@@ -244,12 +244,17 @@ func reason(err error) string {
 
 // scan runs one bounded query whose last parameter is the limit.
 func (s *Store) scan(ctx context.Context, what string, limit int, sql string, args []engine.Value, names ...string) (*engine.Result, [9]int, error) {
+	return s.scanLarge(ctx, nil, what, limit, sql, args, names...)
+}
+
+// scanLarge is scan for rows with a column of large values.
+func (s *Store) scanLarge(ctx context.Context, col *largeColumn, what string, limit int, sql string, args []engine.Value, names ...string) (*engine.Result, [9]int, error) {
 	limit = cmp.Or(limit, 100)
 	if limit < 0 {
 		return nil, [9]int{}, &InvalidError{Field: "Limit", Reason: "is negative"}
 	}
 	args = append(args, engine.Int(int64(limit)))
-	results, err := s.query(ctx, Linearizable, []engine.Statement{{Name: what, SQL: sql, Args: args}})
+	results, err := s.queryInParts(ctx, col, limit, []engine.Statement{{Name: what, SQL: sql, Args: args}})
 	if err != nil {
 		return nil, [9]int{}, fmt.Errorf("%s: %w", what, err)
 	}

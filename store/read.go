@@ -21,7 +21,12 @@ type Read struct {
 	before    known // of the execution, when the read was sent
 	exec      *Execution
 	processed bool
+	stamp     rowStamp
+	withheld  int64 // the size of an execution that the answer has left out
 }
+
+// rowStamp tells the states of an execution's row apart. It is zero if there is no row.
+type rowStamp struct{ version, created int64 }
 
 type readKind uint8
 
@@ -153,17 +158,17 @@ func (s *Store) fetch(ctx context.Context, r *Read) (err error) {
 	return err
 }
 
-// Fetch sends reads in one request, so that all see one state, and reports each
-// through report, by its position, exactly once and on the calling goroutine. A
-// row that holds invalid data fails only the reads of that row.
-func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err error)) {
+// fetchOnce sends reads in one request. It returns those whose executions were withheld,
+// and reports the others.
+func (s *Store) fetchOnce(reads []*Read, q fetchQuery, report func(i int, err error)) (large []largeValue) {
 	if len(reads) == 0 {
-		return
+		return nil
 	}
 	d := s.traits.Dialect
 	loads, forEvent, ledger := plan.Rows{Text: plan.Load[d]}, plan.Rows{Text: plan.LoadForEvent[d]}, plan.Rows{Text: plan.IsProcessed}
 	byID := make([]int, 0, len(reads)) // positions of the loads
 	for i, r := range reads {
+		*r = Read{kind: r.kind, id: r.id, event: r.event}
 		if r.kind != readIsProcessed {
 			r.before = s.versions.of(r.id)
 		}
@@ -188,12 +193,12 @@ func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err
 			stmts = r.Emit(stmts, &s.traits)
 		}
 	}
-	results, err := s.query(ctx, engine.Linearizable, stmts)
+	results, err := q.run(stmts)
 	if err != nil {
 		for i := range reads {
 			report(i, fmt.Errorf("load: %w", err))
 		}
-		return
+		return nil
 	}
 	errs := make(map[int]error)
 	stray := false
@@ -203,7 +208,7 @@ func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err
 				for i := range reads {
 					report(i, fmt.Errorf("load: %w", err))
 				}
-				return
+				return nil
 			}
 		}
 	}
@@ -217,6 +222,10 @@ func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err
 		switch {
 		case errs[i] != nil:
 			report(i, errs[i])
+		case r.withheld > 0 && q.withholds:
+			large = append(large, largeValue{int64(i), r.withheld})
+		case r.withheld > 0:
+			report(i, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("the answer lacks the execution's data")})
 		case r.kind == readLoad && r.exec == nil && stray:
 			// In a table that others made, ids may compare in ways of their own.
 			report(i, &InvalidDataError{ID: r.id, Reason: "the id in the row is another text, or none"})
@@ -226,6 +235,7 @@ func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err
 			report(i, nil)
 		}
 	}
+	return large
 }
 
 // take puts the rows of one result into the reads they are for. byID holds the
@@ -245,7 +255,7 @@ func take(reads []*Read, byID []int, load, ledger bool, res *engine.Result, errs
 	if err != nil {
 		return err
 	}
-	next := 0
+	next, withheld := 0, res.Column("withheld")
 	for i := range res.Len() {
 		row := res.Row(i)
 		if load {
@@ -261,7 +271,7 @@ func take(reads []*Read, byID []int, load, ledger bool, res *engine.Result, errs
 				}
 			}
 			for ; next < len(byID) && reads[byID[next]].id == id; next++ {
-				if err := reads[byID[next]].take(row, &cols); err != nil {
+				if err := reads[byID[next]].take(row, &cols, withheldSize(row, withheld)); err != nil {
 					errs[byID[next]] = err
 				}
 			}
@@ -276,7 +286,7 @@ func take(reads []*Read, byID []int, load, ledger bool, res *engine.Result, errs
 			r.processed = true
 			continue
 		}
-		if err := r.take(row, &cols); err != nil {
+		if err := r.take(row, &cols, withheldSize(row, withheld)); err != nil {
 			errs[int(n)] = err
 			continue
 		}
@@ -287,10 +297,15 @@ func take(reads []*Read, byID []int, load, ledger bool, res *engine.Result, errs
 }
 
 // take puts one row of executions into the read.
-func (r *Read) take(row []engine.Value, cols *[9]int) error {
+func (r *Read) take(row []engine.Value, cols *[9]int, withheld int64) error {
 	version, ok := row[cols[1]].Int()
 	if !ok {
 		return &InvalidDataError{ID: r.id, Reason: invalidVersion}
+	}
+	created, _ := row[cols[5]].Int()
+	r.stamp, r.withheld = rowStamp{version, created}, withheld
+	if withheld > 0 {
+		return nil
 	}
 	data, ok := row[cols[3]].Bytes()
 	if !ok {
@@ -304,7 +319,6 @@ func (r *Read) take(row []engine.Value, cols *[9]int) error {
 	// The row's own definition, which others may have written differently from the
 	// JSON's.
 	definition, _ := row[cols[4]].Bytes()
-	created, _ := row[cols[5]].Int()
 	moved, _ := row[cols[6]].Int()
 	if ok {
 		e.base = base{token: token, definition: definition, list: listKey(e.Status, e.ParentID), parent: e.ParentID, err: e.Error, created: created, moved: moved}

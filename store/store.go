@@ -29,6 +29,7 @@ type Store struct {
 	eng        engine.Engine
 	owned      bool // Open opened eng
 	traits     engine.Traits
+	large      *largeReads // nil where the engine bounds reads itself
 	contention contention
 	updating   turns.Queues[string] // by execution
 	versions   versions

@@ -1,0 +1,113 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Fetch sends reads so that all see one state, and reports each through report, by
+// its position, exactly once and on the calling goroutine. A row that holds invalid
+// data fails only the reads of that row.
+//
+// It takes one request. On rqlite, large executions follow in requests of up to
+// 16 MiB; if one of them changes meanwhile, all are read again in a single request.
+func (s *Store) Fetch(ctx context.Context, reads []*Read, report func(i int, err error)) {
+	if s.large == nil {
+		s.fetchOnce(reads, s.smallRows(ctx, len(reads)), report)
+		return
+	}
+	deadline := time.Now().Add(s.timeLimit)
+	errs := make([]error, len(reads))
+	note := func(i int, err error) { errs[i] = err }
+	large := s.fetchOnce(reads, s.smallRows(ctx, len(reads)), note)
+	stamps := make([]rowStamp, len(large))
+	for i, v := range large {
+		stamps[i] = reads[v.key].stamp
+	}
+	s.fetchLarge(ctx, deadline, reads, large, note)
+	for i, v := range large {
+		if _, failed := errors.AsType[*engine.Error](errs[v.key]); !failed && len(reads) > 1 && reads[v.key].stamp != stamps[i] {
+			s.fetchOnce(reads, s.largeRows(ctx, deadline, s.large.page), func(i int, err error) {
+				if !errors.Is(errs[i], ErrRolledBack) { // which is found only once
+					errs[i] = err
+				}
+			})
+			break
+		}
+	}
+	for i, err := range errs {
+		report(i, err)
+	}
+}
+
+// FetchEach is [Store.Fetch] for reads that need not see the same state; each is still
+// linearizable. Reads whose answer is too large for one request are split over several,
+// and each is reported as soon as it is done.
+func (s *Store) FetchEach(ctx context.Context, reads []*Read, report func(i int, err error)) {
+	deadline := time.Now().Add(s.timeLimit)
+	large := s.fetchSplit(reads, s.smallRows(ctx, len(reads)), report)
+	s.fetchLarge(ctx, deadline, reads, large, report)
+}
+
+// fetchSplit is fetchOnce, which halves the reads while the engine finds their answer too large.
+func (s *Store) fetchSplit(reads []*Read, q fetchQuery, report func(i int, err error)) []largeValue {
+	tooLarge := false
+	large := s.fetchOnce(reads, q, func(i int, err error) {
+		if len(reads) > 1 && errors.Is(err, ErrTooLarge) {
+			tooLarge = true
+			return
+		}
+		report(i, err)
+	})
+	if !tooLarge {
+		return large
+	}
+	half := len(reads) / 2
+	large = s.fetchSplit(reads[:half], q, report)
+	for _, v := range s.fetchSplit(reads[half:], q, func(i int, err error) { report(half+i, err) }) {
+		large = append(large, largeValue{int64(half) + v.key, v.size})
+	}
+	return large
+}
+
+// fetchLarge repeats the reads whose executions were withheld, a few at a time.
+func (s *Store) fetchLarge(ctx context.Context, deadline time.Time, reads []*Read, large []largeValue, report func(i int, err error)) {
+	for len(large) > 0 {
+		part, size, rest := s.large.cut(large)
+		large = rest
+		some := make([]*Read, len(part))
+		for i, v := range part {
+			some[i] = reads[v.key]
+		}
+		s.fetchSplit(some, s.largeRows(ctx, deadline, size), func(i int, err error) { report(int(part[i].key), err) })
+	}
+}
+
+// fetchQuery is how the statements of reads are sent.
+type fetchQuery struct {
+	run       func([]engine.Statement) ([]engine.Result, error)
+	withholds bool // large executions
+}
+
+func (s *Store) smallRows(ctx context.Context, rows int) fetchQuery {
+	return fetchQuery{withholds: s.large != nil, run: func(stmts []engine.Statement) ([]engine.Result, error) {
+		return s.querySmall(ctx, executionData, rows, stmts)
+	}}
+}
+
+// largeRows reads executions of a known total size, until the store's deadline for the whole call.
+func (s *Store) largeRows(ctx context.Context, deadline time.Time, size int64) fetchQuery {
+	return fetchQuery{run: func(stmts []engine.Statement) ([]engine.Result, error) {
+		limited, cancel := context.WithDeadlineCause(ctx, deadline, failure.ErrTimeout)
+		defer cancel()
+		results, err := s.queryLarge(limited, size, stmts)
+		if err != nil && limited.Err() != nil && ctx.Err() == nil {
+			err = &engine.Error{Op: "read", Outcome: engine.NotApplied, Reason: ErrUnavailable, Err: failure.WithEnd(limited, err)}
+		}
+		return results, err
+	}}
+}

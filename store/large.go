@@ -1,0 +1,204 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync/atomic"
+
+	"golang.org/x/sync/semaphore"
+
+	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// An rqlite node builds a whole answer in memory before it sends any of it, and a leader busy with
+// hundreds of megabytes loses its followers. So a query returns only the size of each large value,
+// and those values are read afterwards, a few megabytes at a time. The other engines produce rows
+// one by one and stop at their own limit.
+
+// largeReads bounds the read requests of a store, in bytes.
+type largeReads struct {
+	request  int64 // of the values in one answer, unless there is only one
+	page     int64 // of all large values of a scan
+	inFlight *semaphore.Weighted
+
+	oldServer atomic.Bool // its SQLite cannot tell sizes
+}
+
+const maxReadBytes = 16 << 20
+
+func newLargeReads(request int64) *largeReads {
+	return &largeReads{request: request, page: 16 * request, inFlight: semaphore.NewWeighted(2 * request)}
+}
+
+// largeColumn is a column whose values may have megabytes.
+type largeColumn struct {
+	expr, name string // a query selects it as "expr AS name"
+
+	// A scan finds a row again by "FROM from key IN (…)", with args for the parameters of from.
+	from, key string
+	args      []engine.Value
+}
+
+var (
+	executionData = &largeColumn{expr: "e.data", name: "data"}
+	inboxEvents   = &largeColumn{expr: "event", name: "event", from: "quorate_inbox WHERE", key: "seq"}
+	outboxEvents  = &largeColumn{expr: "event", name: "event", from: "outbox WHERE", key: "seq"}
+	spawnContexts = &largeColumn{expr: "context", name: "context", from: "spawns WHERE", key: "seq"}
+)
+
+func traceEntries(id string) *largeColumn {
+	return &largeColumn{expr: "entry", name: "entry", from: "trace WHERE execution_id=? AND", key: "idx", args: []engine.Value{engine.Text(id)}}
+}
+
+// querySmall is query for about so many rows. It withholds values of col that are larger than
+// their share of a request: see withheldSize.
+func (s *Store) querySmall(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) ([]engine.Result, error) {
+	if s.large == nil || s.large.oldServer.Load() {
+		return s.query(ctx, Linearizable, stmts)
+	}
+	share := s.large.request / int64(min(max(rows, 16), 4096))
+	selected := fmt.Sprintf("CASE WHEN octet_length(%[1]s)<=%[2]d THEN %[1]s END AS %[3]s,"+
+		"CASE WHEN octet_length(%[1]s)>%[2]d THEN octet_length(%[1]s) END AS withheld", col.expr, share, col.name)
+	bounded := slices.Clone(stmts)
+	for i := range bounded {
+		bounded[i].SQL = strings.Replace(stmts[i].SQL, col.expr+" AS "+col.name, selected, 1)
+	}
+	results, err := s.query(ctx, Linearizable, bounded)
+	if refused, ok := errors.AsType[*engine.StatementError](err); ok && strings.Contains(refused.Message, "no such function: octet_length") {
+		if !s.large.oldServer.Swap(true) {
+			s.log.Warn("the server's SQLite is older than 3.43, so reads are not bounded in bytes")
+		}
+		return s.query(ctx, Linearizable, stmts)
+	}
+	return results, err
+}
+
+// withheldSize returns the size of the value that querySmall has left out of a row, or 0. At is the
+// position of the column "withheld", or -1.
+func withheldSize(row []engine.Value, at int) int64 {
+	if at < 0 {
+		return 0
+	}
+	size, _ := row[at].Int()
+	return min(max(size, 0), 1<<31) // no value of SQLite is larger
+}
+
+// queryLarge is query for an answer of a known size. It waits while others are in flight.
+func (s *Store) queryLarge(ctx context.Context, size int64, stmts []engine.Statement) ([]engine.Result, error) {
+	size = min(size, 2*s.large.request)
+	if err := s.large.inFlight.Acquire(ctx, size); err != nil {
+		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: failure.WithTrouble(s.eng, fmt.Errorf("waiting behind other large reads: %w", err))}
+	}
+	defer s.large.inFlight.Release(size)
+	return s.query(ctx, Linearizable, stmts)
+}
+
+// largeValue is a value that was withheld.
+type largeValue struct {
+	key  int64 // of its row in a scan; the position of its read in a fetch
+	size int64
+}
+
+// cut returns the first values that fit into one request, their size, and the rest.
+func (l *largeReads) cut(values []largeValue) (part []largeValue, size int64, rest []largeValue) {
+	n := 0
+	for ; n < len(values) && n < 1000 && (n == 0 || size+values[n].size <= l.request); n++ {
+		size += values[n].size
+	}
+	return values[:n], size, values[n:]
+}
+
+// queryInParts is query for about so many rows, whose values of col never change. Col may be nil.
+// If a row is removed before its value is read, it begins again: callers take a short page for the
+// last one.
+func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) (results []engine.Result, err error) {
+	if s.large == nil || col == nil {
+		return s.query(ctx, Linearizable, stmts)
+	}
+	err = s.limited(ctx, func(ctx context.Context) (err error) {
+		values := make(map[largeValue]engine.Value)
+		for complete := false; !complete && err == nil; {
+			if results, err = s.querySmall(ctx, col, rows, stmts); err == nil {
+				complete, err = s.fillIn(ctx, col, results, values)
+			}
+		}
+		return err
+	})
+	return results, err
+}
+
+// fillIn puts the withheld values into results, and reports whether all were still there. Values
+// keeps those that were read for the next attempt.
+func (s *Store) fillIn(ctx context.Context, col *largeColumn, results []engine.Result, values map[largeValue]engine.Value) (bool, error) {
+	gaps := make(map[largeValue][]*engine.Value)
+	var unread []largeValue
+	var total int64
+	for i := range results {
+		res := &results[i]
+		cols, err := columns(res, col.key, col.name)
+		if err != nil {
+			return false, err
+		}
+		withheld := res.Column("withheld")
+		for r := range res.Len() {
+			row := res.Row(r)
+			v := largeValue{size: withheldSize(row, withheld)}
+			if v.size == 0 {
+				continue
+			}
+			v.key, _ = row[cols[0]].Int()
+			if _, ok := values[v]; !ok {
+				unread = append(unread, v)
+			}
+			gaps[v] = append(gaps[v], &row[cols[1]])
+			total += v.size
+		}
+	}
+	if total > s.large.page && len(gaps) > 1 {
+		return false, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: ErrTooLarge,
+			Err: fmt.Errorf("the rows hold %d bytes, above the limit of %d: ask for fewer", total, s.large.page)}
+	}
+	maps.DeleteFunc(values, func(v largeValue, _ engine.Value) bool { return gaps[v] == nil })
+	if err := s.readValues(ctx, col, unread, values); err != nil {
+		return false, err
+	}
+	for v, places := range gaps {
+		value, ok := values[v]
+		if !ok {
+			return false, nil
+		}
+		for _, place := range places {
+			*place = value
+		}
+	}
+	return true, nil
+}
+
+// readValues adds those of unread to values that are still there.
+func (s *Store) readValues(ctx context.Context, col *largeColumn, unread []largeValue, values map[largeValue]engine.Value) error {
+	for len(unread) > 0 {
+		part, size, rest := s.large.cut(unread)
+		unread = rest
+		args := slices.Clone(col.args)
+		for _, v := range part {
+			args = append(args, engine.Int(v.key))
+		}
+		sql := fmt.Sprintf("SELECT %[1]s,octet_length(%[2]s),%[2]s FROM %[3]s %[1]s IN (?%[4]s)", col.key, col.expr, col.from, strings.Repeat(",?", len(part)-1))
+		results, err := s.queryLarge(ctx, size, []engine.Statement{{Name: "large values", SQL: sql, Args: args}})
+		if err != nil {
+			return err
+		}
+		for i := range results[0].Len() {
+			row := results[0].Fields(i, 3)
+			key, _ := row[0].Int()
+			size, _ := row[1].Int()
+			values[largeValue{key, size}] = row[2]
+		}
+	}
+	return nil
+}

@@ -213,6 +213,8 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 		switch {
 		case found.version > schemaVersion:
 			return fmt.Errorf("%w: version %d was made by a newer release, this one knows up to %d", ErrSchema, found.version, schemaVersion)
+		case found.has["quorate_copy"]:
+			return fmt.Errorf(`%w: a copy into this database is unfinished: run "quorate copy" again`, ErrSchema)
 		case s.mustExist && found.version == 0:
 			return fmt.Errorf("%w: the database has no executions of Quorate; if it is the right one, %s", ErrSchema, migrateHint)
 		case s.mustExist && (len(found.missing) > 0 || older):

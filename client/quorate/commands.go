@@ -70,6 +70,8 @@ var commands = []command{
 	{name: "send", args: "DEFINITION ID KIND [JSON]", does: "send an event to an execution", flags: "yes", min: 3, max: 4, writes: true, run: send,
 		more: "JSON is an object, or - to read one from standard input."},
 	{name: "backup", args: "FILE", does: "copy a SQLite database while it is in use", min: 1, max: 1, run: backup},
+	{name: "copy", args: "[SOURCE] TARGET", does: "copy a stopped fleet into an empty database of any engine", min: 1, max: 2, standalone: true, run: copyAll,
+		more: "SOURCE defaults to -db, and is only read. Stop all workers and senders first.\nThe copy is verified at the end. If it is interrupted, run the same command again."},
 	{name: "serve", does: "the web UI, and /metrics for Prometheus", flags: "listen change", run: serve,
 		more: "The web UI serves this machine only, and is read-only without -change. To let others\nin, serve it from a program of yours: see package actor/fleet/monitor.\n/metrics, /live and /ready are open to everybody."},
 	{name: "check", does: "verify that the tables are consistent", run: check},

@@ -60,7 +60,7 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 		return err
 	}
 	if len(unreadable) > 0 {
-		if err := c.confirm(fmt.Sprintf("The stored JSON of %s cannot be read, and will be lost. %s all the same?", strings.Join(unreadable, " "), capitalize(string(a)))); err != nil {
+		if err := c.confirm(fmt.Sprintf("The stored JSON of %s cannot be read. %s all the same?", strings.Join(unreadable, " "), capitalize(string(a)))); err != nil {
 			return err
 		}
 	}
@@ -143,7 +143,7 @@ func purge(c *call) error {
 		}
 		if removed == 0 {
 			if n < total.N {
-				c.note("Some were kept, because they have parked events or changed meanwhile.")
+				c.note("Some were kept, because they changed meanwhile.")
 			}
 			return c.done("Removed: %s", number(n, "execution"))
 		}

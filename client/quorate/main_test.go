@@ -237,7 +237,7 @@ Its definition is paused.
 		{"send order o-9 placed {\"Cents\":7}", "", 0, "Sent placed to order o-9.\n"},
 		{"show o-9", "", 0, "order o-9: not there yet\n…"},
 		{"resume o-9", "", 0, "Resumed: o-9\n"},
-		{"terminate o-9", "", 3, `quorate: execution "o-9": not found…`},
+		{"terminate o-8", "", 3, `quorate: execution "o-8": not found…`},
 		{"cancel o-9", "", 0, "Asked to end: o-9\n"},
 		{"show o-9", "", 0, "…  request to cancel  …"},
 		{"send order o-9 placed 7", "", 2, `…not a JSON object…`},

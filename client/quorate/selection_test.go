@@ -239,6 +239,9 @@ func TestRowsOfOtherServices(t *testing.T) {
 		o.expect(exitUnconfirmed, "cannot be read", "delete", "broken")
 		o.expect(0, "Deleted", "delete", "broken", "-yes")
 		o.expect(exitMissing, "not found", "show", "broken")
+		o.sql(`INSERT INTO executions(id,definition_id,version,data) VALUES('torn','t',2,'{')`)
+		o.expect(0, "Terminated", "terminate", "torn", "p-a", "-yes") // p-a has nothing but parked events
+		o.objects(2, "", "list", "-status", "cancelled")
 	})
 }
 

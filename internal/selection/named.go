@@ -41,10 +41,10 @@ func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 	return n, nil
 }
 
-// Allows reports whether the action applies. An unreadable execution can only be deleted.
+// Allows reports whether the action applies. An unreadable execution can only be terminated or deleted.
 func (n Named) Allows(a fleet.Action) bool {
 	if n.Unreadable != nil {
-		return a == fleet.ActionDelete
+		return a == fleet.ActionTerminate || a == fleet.ActionDelete
 	}
 	return slices.Contains(a.Statuses(), n.Status)
 }

@@ -120,6 +120,10 @@ func TestBrowser(t *testing.T) {
 	if wide := b.js(`document.documentElement.scrollWidth > innerWidth`); wide != false {
 		t.Error("the page is wider than the window")
 	}
+	b.do("Emulation.setDeviceMetricsOverride", map[string]any{"width": 320, "height": 640, "deviceScaleFactor": 1, "mobile": true}, nil)
+	if fits := b.js(`document.documentElement.scrollWidth <= 320 && document.querySelector("[value=pause]").checkVisibility()`); fits != true {
+		t.Error("on a phone the overview is too wide, or has no button to pause")
+	}
 	if problems := b.complaints(); len(problems) > 0 {
 		t.Errorf("the browser complains: %s", problems)
 	}

@@ -111,7 +111,7 @@ func (r *request) execution(w http.ResponseWriter) error {
 			}
 		}
 	} else {
-		v.Actions = append(v.Actions, fleet.ActionCancel)
+		v.Actions = append(v.Actions, fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionSuspend)
 		if v.retries() {
 			v.Actions = append(v.Actions, fleet.ActionResume)
 		}

@@ -65,7 +65,7 @@ func (r *request) definitions() ([]string, error) {
 		names = append(names, s.DefinitionID)
 	}
 	if d := r.Get("definition"); d != "" && !slices.Contains(names, d) {
-		r.Note = "There is no definition “" + d + "”" + words.DidYouMean(d, names) + "."
+		r.Note = "There is no definition " + strconv.Quote(d) + words.DidYouMean(d, names) + "."
 		names = append(names, d)
 	}
 	return names, nil

@@ -15,6 +15,7 @@ type remains struct {
 	rows      []row
 	stored    map[string][]int // the numbers of the events that were stored for each chain, in their order
 	delivered []delivery       // what the publishers got, in its order
+	parked    []parkedEvent
 }
 
 // row is an execution.
@@ -83,6 +84,9 @@ func (r *run) read(ctx context.Context) (*remains, error) {
 	if left.rows, err = r.rows(ctx); err != nil {
 		return nil, err
 	}
+	if left.parked, err = r.parked(ctx); err != nil {
+		return nil, err
+	}
 	err = r.each(ctx, "chaos_world", "seq,execution,id,n", engine.Int(0), func(v []engine.Value) error {
 		n, _ := v[3].Int()
 		left.delivered = append(left.delivered, delivery{text(v[1]), text(v[2]), int(n)})
@@ -109,20 +113,30 @@ func text(v engine.Value) string {
 	return s
 }
 
+// parked reads the events that were given up.
+func (r *run) parked(ctx context.Context) (parked []parkedEvent, err error) {
+	err = r.each(ctx, "(SELECT * FROM quorate_inbox WHERE parked=1) p", "seq,execution_id,event,error", engine.Int(0), func(v []engine.Value) error {
+		var e struct{ Kind string }
+		err := json.Unmarshal([]byte(text(v[2])), &e)
+		parked = append(parked, parkedEvent{text(v[1]), e.Kind, text(v[3])})
+		return err
+	})
+	return parked, err
+}
+
 // waiting returns how many events wait, and the last number that one got. It reports those that
-// were given up.
+// were wrongly given up.
 func (r *run) waiting(ctx context.Context) (n, last int64, err error) {
-	res, err := r.ask(ctx, "SELECT count(*),coalesce(max(seq),0),count(CASE WHEN parked=1 THEN 1 END) FROM quorate_inbox")
+	res, err := r.ask(ctx, "SELECT count(*),coalesce(max(seq),0) FROM quorate_inbox WHERE parked<>1")
 	if err != nil {
 		return 0, 0, err
 	}
 	v := res.Row(0)
 	n, _ = v[0].Int()
 	last, _ = v[1].Int()
-	if parked, _ := v[2].Int(); parked > 0 {
-		r.report.Violated("%d events were given up:%s", parked, r.describe(ctx, "parked=1"))
-	}
-	return n, last, nil
+	parked, err := r.parked(ctx)
+	judgeParked(parked, r.report)
+	return n, last, err
 }
 
 // describe returns some of the events that wait.

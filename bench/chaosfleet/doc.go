@@ -12,7 +12,12 @@
 //     it; one that was refused did not; one of unknown outcome did at most once;
 //   - the same holds for what handlers sent on, for their timers and their children;
 //   - what was published was delivered at least once, and in order;
-//   - no event was given up, and none waits.
+//   - no event waits, and none was given up but those that kill their process.
+//
+// Some handlers misbehave (-handlers). Long ones outlast the lease, and must not run in two
+// processes at once. Hanging ones ignore their context, which must end all the same, and later
+// events must wait for them. Killing ones end their process, and must be parked for that reason,
+// while the events before and behind them take effect.
 //
 // The database is a SQLite file, a cluster of three real nodes of rqlite, whose leader is killed
 // and stopped as well, or PostgreSQL:
@@ -20,6 +25,18 @@
 //	go run ./bench/chaosfleet -duration 1m -seed 7
 //	RQLITED=/path/to/rqlited go run ./bench/chaosfleet -duration 10m
 //	go run ./bench/chaosfleet -engine postgres -postgres postgres://...
+//
+// Two flags start a PostgreSQL of their own, alone or together. With -pgbouncer, PgBouncer loses
+// answers and its link to the server. With -failover, the synchronous standby is cut off and then
+// takes over, again and again:
+//
+//	go run ./bench/chaosfleet -pgbouncer -failover
+//
+// A rolling upgrade begins with the tables and workers of an older build of this program, and
+// replaces the workers one by one under the same load and faults:
+//
+//	go build -C /path/to/older/checkout -o /tmp/chaosfleet-old ./bench/chaosfleet
+//	go run ./bench/chaosfleet -upgrade-from /tmp/chaosfleet-old
 //
 // The exit status is 0 if all of that holds, 1 as soon as something does not, and 2 if the run
 // itself failed.

@@ -2,9 +2,13 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
+	"fmt"
 	"io"
 	"os"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/trouble"
@@ -21,10 +25,43 @@ type config struct {
 	engine, postgres   string
 	processes, senders int
 	lease, patience    time.Duration
+	deployment         trouble.Deployment
+	handlers           []string // kinds of unruly ones
+	upgradeFrom        string
+}
+
+// ownServers reports whether the run starts PostgreSQL itself.
+func (c *config) ownServers() bool { return c.deployment != trouble.Deployment{} }
+
+func (c *config) setHandlers(list string) error {
+	c.handlers = nil
+	if list == "none" {
+		return nil
+	}
+	for kind := range strings.SplitSeq(list, ",") {
+		if kind = strings.TrimSpace(kind); !slices.Contains(unrulyKinds, kind) {
+			return fmt.Errorf("want none, or some of %s", strings.Join(unrulyKinds, ","))
+		}
+		c.handlers = append(c.handlers, kind)
+	}
+	return nil
+}
+
+// check refuses flags that contradict each other.
+func (c *config) check(fs *flag.FlagSet) (err error) {
+	if c.upgradeFrom != "" && c.processes < 2 {
+		return errors.New("-upgrade-from needs at least 2 processes")
+	}
+	fs.Visit(func(f *flag.Flag) {
+		if c.ownServers() && (f.Name == "postgres" || f.Name == "engine" && c.engine != "postgres") {
+			err = fmt.Errorf("-pgbouncer and -failover start their own PostgreSQL: leave out -%s", f.Name)
+		}
+	})
+	return err
 }
 
 func command(args []string, stdout, stderr io.Writer) int {
-	var cfg config
+	cfg := config{handlers: unrulyKinds}
 	engine := "sqlite"
 	if _, real := rqlited.Find(); real {
 		engine = "rqlite"
@@ -36,7 +73,14 @@ func command(args []string, stdout, stderr io.Writer) int {
 	fs.IntVar(&cfg.senders, "senders", 4, "goroutines that send, in each process")
 	fs.DurationVar(&cfg.lease, "lease", 0, "lease of the executions (default 1s on SQLite, else 3s)")
 	fs.DurationVar(&cfg.patience, "patience", time.Minute, "how long nothing may move in the end, while events wait")
+	fs.BoolVar(&cfg.deployment.Bouncer, "pgbouncer", false, "start PostgreSQL behind PgBouncer, and cut the link between them")
+	fs.BoolVar(&cfg.deployment.Failover, "failover", false, "start PostgreSQL with a synchronous standby, and fail over repeatedly")
+	fs.Func("handlers", "`kinds` of handlers that misbehave, or none (default long,hanging,killing)", cfg.setHandlers)
+	fs.StringVar(&cfg.upgradeFrom, "upgrade-from", "", "`path` of an older build of this program, whose workers are replaced one by one")
 	return trouble.Command(fs, args, stdout, stderr, func(ctx context.Context, s trouble.Settings) (*trouble.Report, error) {
+		if err := cfg.check(fs); err != nil {
+			return nil, err
+		}
 		return execute(ctx, s, cfg)
 	})
 }

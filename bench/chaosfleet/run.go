@@ -6,7 +6,10 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/internal/retry"
@@ -20,15 +23,22 @@ type run struct {
 	report  *trouble.Report
 	eng     engine.Engine
 	workers *trouble.Workers
+	opened  atomic.Bool // a worker of this build has opened the database
 
 	mu      sync.Mutex
 	sent    map[string]*sending
+	trials  map[string]*trial
 	sending []bool // by worker
 }
 
 // execute runs the workers and the faults, and judges.
 func execute(ctx context.Context, s trouble.Settings, cfg config) (report *trouble.Report, err error) {
-	db, err := trouble.Open(ctx, cfg.engine, cfg.postgres)
+	var db *trouble.Database
+	if cfg.ownServers() {
+		db, err = cfg.deployment.Open(ctx)
+	} else {
+		db, err = trouble.Open(ctx, cfg.engine, cfg.postgres)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -38,41 +48,79 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, eng.Close()) }()
-	r := &run{cfg: cfg, report: new(trouble.Report), eng: eng, sent: make(map[string]*sending), sending: make([]bool, cfg.processes+1)}
+	r := &run{
+		cfg: cfg, report: new(trouble.Report), eng: eng,
+		sent: make(map[string]*sending), trials: make(map[string]*trial), sending: make([]bool, cfg.processes+1),
+	}
+	r.workers = &trouble.Workers{Settings: s, Report: r.report, Database: db, Lease: db.Lease(cfg.lease), KeepFirst: cfg.upgradeFrom != ""}
 	if err := r.prepare(ctx); err != nil {
 		return nil, err
 	}
-	r.workers = &trouble.Workers{Settings: s, Report: r.report, Database: db, Lease: db.Lease(cfg.lease)}
 	until := time.Now().Add(s.Duration)
 	r.workers.Spawn = func(i, life int) (*trouble.Process, error) { return r.spawn(i, life, until) }
 	defer r.workers.End()
 	if err := r.workers.Start(cfg.processes + 1); err != nil {
 		return nil, err
 	}
-	if err := r.torment(ctx, until); err != nil {
-		return nil, err
-	}
-	ctx = context.WithoutCancel(ctx) // a run that was interrupted is judged as well
-	if err := r.drain(ctx); err != nil {
+	if err := r.supervised(ctx, until); err != nil {
 		return nil, err
 	}
 	if len(r.report.Violations()) > 0 {
 		return r.report, nil // the rest follows from that
 	}
 	r.workers.End()
-	left, err := r.read(ctx)
+	left, err := r.read(context.WithoutCancel(ctx))
 	if err != nil {
 		return nil, err
 	}
 	judge(r.sent, left, r.report)
-	r.report.Require(20, eventsAcknowledged)
-	r.report.Require(1, eventsSentOn, timersFired, childrenSpawned, messagesPublished)
+	judgeTrials(r.trials, left, r.report)
+	r.requireWork(left)
 	return r.report, nil
 }
 
+// requireWork fails a run that has not met what it was to test.
+func (r *run) requireWork(left *remains) {
+	r.report.Require(20, eventsAcknowledged)
+	r.report.Require(1, eventsSentOn, timersFired, childrenSpawned, messagesPublished)
+	if r.cfg.deployment.Bouncer {
+		r.report.Require(1, "faults: "+trouble.AnswerLost, "faults: "+trouble.LinkCut)
+	}
+	if r.cfg.deployment.Failover {
+		r.report.Require(1, "faults: "+trouble.FailedOver)
+	}
+	if r.cfg.upgradeFrom != "" {
+		_, byNew := handled(left.rows)
+		r.report.Count(handledByNew, byNew)
+		r.report.Require(20, handledByOld, handledByNew)
+	}
+}
+
+// supervised runs the faults and waits for the rest of the work, while crashed workers are replaced.
+func (r *run) supervised(ctx context.Context, until time.Time) error {
+	lasting, stop := context.WithCancel(context.WithoutCancel(ctx)) // a run that was interrupted is judged as well
+	var supervisor sync.WaitGroup
+	defer supervisor.Wait()
+	defer stop()
+	supervisor.Go(func() {
+		if err := r.workers.Supervise(lasting); err != nil {
+			r.report.Violated("%v", err)
+		}
+	})
+	if err := r.torment(ctx, until); err != nil {
+		return err
+	}
+	return r.drain(lasting)
+}
+
 // prepare makes the tables that the run needs.
-func (r *run) prepare(ctx context.Context) error {
-	if _, err := store.New(ctx, r.eng); err != nil {
+func (r *run) prepare(ctx context.Context) (err error) {
+	if r.cfg.upgradeFrom != "" {
+		err = r.createOldTables(ctx)
+	} else {
+		_, err = store.New(ctx, r.eng)
+	}
+	if err != nil {
 		return err
 	}
 	if left, err := r.ask(ctx, "SELECT id FROM executions LIMIT 1"); err != nil {
@@ -100,11 +148,19 @@ func (r *run) prepare(ctx context.Context) error {
 // keepStored keeps events when they are stored, since they are removed when they take effect.
 const keepStored = " INSERT INTO chaos_stored(seq,execution,event) VALUES(new.seq,new.execution_id,new.event)"
 
+func (r *run) name(i, life int) string {
+	name := fmt.Sprintf("w%d.%d", i, life)
+	if r.isOld(life) {
+		return oldPrefix + name
+	}
+	return name
+}
+
 // spawn starts worker i, of which the last one only sends.
 func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 	lease := r.workers.Lease
 	j := job{
-		Database: *r.workers.Database, Name: fmt.Sprintf("w%d.%d", i, life), Senders: r.cfg.senders,
+		Database: *r.workers.Database, Name: r.name(i, life), Senders: r.cfg.senders,
 		Handles: i < r.cfg.processes, Newer: i == 0 || (i+life)%2 == 0, // one process always knows all kinds
 		Until: until, Lease: lease, Seed: r.workers.Seed + uint64(1000*i+life),
 		Jumps: r.eng.Traits().OwnClock && i%2 == 1, Verbose: r.workers.Progress.Verbose,
@@ -115,7 +171,13 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 	r.mu.Lock()
 	r.sending[i] = true
 	r.mu.Unlock()
-	return trouble.Spawn(j, r.workers.Progress, func(l line) {
+	// A process needs a moment to notice that its lease has ended. If another one's clock has
+	// jumped ahead, it may not notice for a whole lease.
+	overlap := lease / 2
+	if r.eng.Traits().OwnClock {
+		overlap += lease
+	}
+	tell := func(l line) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		switch l.Kind {
@@ -126,6 +188,14 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 				r.sent[l.Execution] = s
 			}
 			s.ok, s.refused, s.unknown = append(s.ok, l.OK...), append(s.refused, l.Refused...), append(s.unknown, l.Unknown...)
+		case "opened":
+			if !r.isOld(life) {
+				r.opened.Store(true)
+			}
+		case "ran":
+			r.trials[l.Execution].ran(l.Execution, l.Span, overlap, r.report)
+		case "dying":
+			r.trials[l.Execution].died(l.Execution, r.report)
 		case "cut":
 			r.report.Fault(r.workers.Progress, "process cut off from the database", nil)
 		case "idle":
@@ -133,21 +203,36 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 		case "wrong":
 			r.report.Violated("%s", l.Text)
 		}
-	})
+	}
+	if r.isOld(life) {
+		return trouble.SpawnProgram(r.cfg.upgradeFrom, j, r.workers.Progress, tell)
+	}
+	return trouble.Spawn(j, r.workers.Progress, tell)
 }
 
 // torment lets the workers fail until the time is over or something is wrong.
 func (r *run) torment(ctx context.Context, until time.Time) error {
+	if r.cfg.upgradeFrom != "" {
+		if err := r.awaitOldWorkers(ctx); err != nil {
+			return err
+		}
+	}
 	ctx, cancel := context.WithDeadline(ctx, until)
 	defer cancel()
-	var watch sync.WaitGroup
-	watch.Go(func() {
+	g, ctx := errgroup.WithContext(ctx)
+	g.Go(func() error {
 		defer cancel()
 		r.watch(ctx)
+		return nil
 	})
-	defer watch.Wait()
-	defer cancel()
-	return r.workers.Torment(ctx)
+	g.Go(func() error { return r.workers.Torment(ctx) })
+	provoke := func() { g.Go(func() error { return r.provoke(ctx) }) }
+	if r.cfg.upgradeFrom != "" {
+		g.Go(func() error { return r.upgrade(ctx, until, provoke) }) // opening a fleet earlier would migrate the tables
+	} else {
+		provoke()
+	}
+	return g.Wait()
 }
 
 // watch looks for what is wrong while the processes fail, and returns if there is anything.

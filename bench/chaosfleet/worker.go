@@ -36,13 +36,14 @@ type job struct {
 
 // line is a line of JSON that a worker reports.
 type line struct {
-	Kind string // "sent", "cut", "idle" or "wrong"
+	Kind string // "opened", "sent", "cut", "ran", "dying", "idle" or "wrong"
 
 	// Sent were events to this execution. Those of these numbers were acknowledged, those
 	// were surely not accepted, and of those nobody can tell.
 	Execution            string `json:",omitempty"`
 	OK, Refused, Unknown []int  `json:",omitempty"`
 
+	Span span   `json:",omitzero"`  // in which a long handler of the execution ran
 	Text string `json:",omitempty"` // what is wrong
 }
 
@@ -88,10 +89,12 @@ func (w *worker) run(ctx context.Context) (err error) {
 		defer cancel()
 		err = errors.Join(err, w.f.Close(closing))
 	}()
+	w.tell(line{Kind: "opened"})
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	if w.Handles {
 		define(w.f, w.Name, w.Newer)
+		w.defineUnruly()
 		wg.Go(func() {
 			if err := w.f.Run(ctx); ctx.Err() == nil {
 				w.tell(line{Kind: "wrong", Text: fmt.Sprintf("Run of process %s ended by itself: %v", w.Name, err)})

@@ -24,7 +24,8 @@ type Database struct {
 	// Cluster is what Open has started for "rqlite", else nil.
 	Cluster *rqlited.Cluster `json:"-"`
 
-	dir string
+	dir     string
+	servers *servers // of a Deployment
 }
 
 // Open returns a database for a run: a file in a folder of its own for "sqlite", three nodes that it
@@ -65,11 +66,14 @@ func (d *Database) Lease(wish time.Duration) time.Duration {
 	return cmp.Or(wish, 3*time.Second)
 }
 
-// Close ends the cluster, or removes the file.
+// Close ends the servers, or removes the file.
 func (d *Database) Close() error {
 	var err error
 	if d.Cluster != nil {
 		err = d.Cluster.Close()
+	}
+	if d.servers != nil {
+		err = d.servers.close()
 	}
 	if d.dir != "" {
 		err = errors.Join(err, os.RemoveAll(d.dir))

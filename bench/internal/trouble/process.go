@@ -26,15 +26,20 @@ const envJob = "QUORATE_CHAOS_JOB"
 // Spawn starts a worker with a job: see [Serve]. tell gets each line of JSON that it writes, one
 // after the other.
 func Spawn[T any](job any, progress Progress, tell func(T)) (*Process, error) {
-	spec, err := json.Marshal(job)
-	if err != nil {
-		return nil, err
-	}
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
 	}
-	p := &Process{cmd: exec.Command(self), done: make(chan struct{})}
+	return SpawnProgram(self, job, progress, tell)
+}
+
+// SpawnProgram is [Spawn] for another build of this program.
+func SpawnProgram[T any](program string, job any, progress Progress, tell func(T)) (*Process, error) {
+	spec, err := json.Marshal(job)
+	if err != nil {
+		return nil, err
+	}
+	p := &Process{cmd: exec.Command(program), done: make(chan struct{})}
 	p.cmd.Env = append(os.Environ(), envJob+"="+string(spec))
 	p.cmd.Stderr = progress.Writer
 	if p.in, err = p.cmd.StdinPipe(); err != nil {
@@ -86,6 +91,15 @@ func Serve[J any](work func(ctx context.Context, job J) error) {
 	os.Exit(0)
 }
 
+// crashStatus tells a crash on purpose from a panic, whose status is 2.
+const crashStatus = 42
+
+// Crash ends this worker at once, without any cleanup. [Workers] starts another in its place.
+func Crash() { os.Exit(crashStatus) }
+
+// crashed reports whether the worker has ended by [Crash].
+func (p *Process) crashed() bool { return p.Ended() && p.cmd.ProcessState.ExitCode() == crashStatus }
+
 // Ended reports whether the worker has ended, whoever wanted that.
 func (p *Process) Ended() bool {
 	select {
@@ -107,7 +121,7 @@ func (p *Process) End() bool {
 	_ = p.in.Close()
 	select {
 	case <-p.done:
-		return p.cmd.ProcessState.Success()
+		return p.cmd.ProcessState.Success() || p.crashed()
 	case <-time.After(30 * time.Second):
 		p.Kill()
 		return false

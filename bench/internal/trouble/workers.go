@@ -2,9 +2,15 @@ package trouble
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"math/rand/v2"
+	"os"
 	"sync"
+	"sync/atomic"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/internal/retry"
 )
@@ -15,10 +21,20 @@ type Workers struct {
 	Report   *Report
 	Database *Database
 	Lease    time.Duration
-	// Spawn starts worker i. life counts those before it in its place.
+	// Spawn starts worker i. life is 0 for the first ones, and a new number for each later one.
 	Spawn func(i, life int) (*Process, error)
+	// KeepFirst keeps Torment from killing the first workers, which are left to Replace.
+	KeepFirst bool
 
-	list []*Process
+	list  []*place
+	lives atomic.Int64
+}
+
+// place is where one worker after the other runs.
+type place struct {
+	mu      sync.Mutex // held during a fault
+	process *Process
+	life    int
 }
 
 // Start starts n workers.
@@ -29,48 +45,104 @@ func (w *Workers) Start(n int) error {
 		if err != nil {
 			return err
 		}
-		w.list = append(w.list, p)
+		w.list = append(w.list, &place{process: p})
 	}
 	return nil
 }
 
 // Torment pauses workers for longer than their leases, kills and replaces them, and makes the
-// cluster's leader fail, until ctx ends.
+// database's servers fail, until ctx ends.
 func (w *Workers) Torment(ctx context.Context) error {
-	var leaders sync.WaitGroup
-	defer leaders.Wait()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
+	g, ctx := errgroup.WithContext(ctx)
 	if w.Database.Cluster != nil {
-		leaders.Go(func() { w.failLeaders(ctx) })
+		g.Go(func() error { w.failLeaders(ctx); return nil })
 	}
-	rng := w.Rand(1)
-	for life := 1; ; life++ {
-		retry.Sleep(ctx, Between(rng, w.Lease/5, w.Lease))
-		if ctx.Err() != nil {
-			return nil
-		}
-		i := rng.IntN(len(w.list))
-		p := w.list[i]
-		if p.Ended() {
-			return fmt.Errorf("process %d ended by itself", i)
-		}
-		if rng.IntN(3) > 0 {
-			d := Between(rng, w.Lease*3/4, 3*w.Lease)
-			w.Report.Fault(w.Progress, "process paused (SIGSTOP)", nil)
-			if err := p.Pause(ctx, d); err != nil {
+	if s := w.Database.servers; s != nil && s.bouncer != nil {
+		g.Go(func() error { w.failLink(ctx, s.bouncer.Link); return nil })
+	}
+	if s := w.Database.servers; s != nil && s.standby != nil {
+		g.Go(func() error { return w.failPrimaries(ctx, s) })
+	}
+	g.Go(func() error {
+		for rng := w.Rand(1); retry.Sleep(ctx, Between(rng, w.Lease/5, w.Lease)); {
+			if err := w.failWorker(ctx, rng); err != nil {
 				return err
 			}
-			continue
 		}
-		w.Report.Fault(w.Progress, "process killed (SIGKILL)", nil)
-		p.Kill()
-		next, err := w.Spawn(i, life)
-		if err != nil {
-			return err
-		}
-		w.list[i] = next
+		return nil
+	})
+	return g.Wait()
+}
+
+func (w *Workers) failWorker(ctx context.Context, rng *rand.Rand) error {
+	i := rng.IntN(len(w.list))
+	at := w.list[i]
+	at.mu.Lock()
+	defer at.mu.Unlock()
+	if at.process.Ended() {
+		return w.revive(i)
 	}
+	if rng.IntN(3) > 0 || w.KeepFirst && at.life == 0 {
+		w.Report.Fault(w.Progress, "process paused (SIGSTOP)", nil)
+		err := at.process.Pause(ctx, Between(rng, w.Lease*3/4, 3*w.Lease))
+		if errors.Is(err, os.ErrProcessDone) {
+			<-at.process.done
+			return w.revive(i)
+		}
+		return err
+	}
+	w.Report.Fault(w.Progress, "process killed (SIGKILL)", nil)
+	at.process.Kill()
+	return w.respawn(i)
+}
+
+// Replace shuts worker i down or kills it, and starts another in its place.
+func (w *Workers) Replace(i int, gracefully bool) error {
+	at := w.list[i]
+	at.mu.Lock()
+	defer at.mu.Unlock()
+	switch {
+	case at.process.Ended():
+		return w.revive(i)
+	case !gracefully:
+		at.process.Kill()
+	case !at.process.End():
+		w.Report.Violated("process %d did not end as it should", i)
+	}
+	return w.respawn(i)
+}
+
+// Supervise replaces the workers that call [Crash], until ctx ends or one ends in another way.
+func (w *Workers) Supervise(ctx context.Context) (err error) {
+	for err == nil && retry.Sleep(ctx, 50*time.Millisecond) {
+		for i, at := range w.list {
+			if at.mu.TryLock() {
+				if at.process.Ended() {
+					err = errors.Join(err, w.revive(i))
+				}
+				at.mu.Unlock()
+			}
+		}
+	}
+	return err
+}
+
+// revive replaces a worker that has ended by itself. The caller holds its place.
+func (w *Workers) revive(i int) error {
+	if p := w.list[i].process; !p.crashed() {
+		return fmt.Errorf("process %d ended by itself: %v", i, p.cmd.ProcessState)
+	}
+	return w.respawn(i)
+}
+
+// respawn starts the next worker in a place, which the caller holds.
+func (w *Workers) respawn(i int) error {
+	life := int(w.lives.Add(1))
+	p, err := w.Spawn(i, life)
+	if err == nil {
+		w.list[i].process, w.list[i].life = p, life
+	}
+	return err
 }
 
 func (w *Workers) failLeaders(ctx context.Context) {
@@ -87,9 +159,9 @@ func (w *Workers) failLeaders(ctx context.Context) {
 // End ends all workers in order.
 func (w *Workers) End() {
 	var wg sync.WaitGroup
-	for i, p := range w.list {
+	for i, at := range w.list {
 		wg.Go(func() {
-			if !p.End() {
+			if !at.process.End() {
 				w.Report.Violated("process %d did not end as it should", i)
 			}
 		})

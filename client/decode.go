@@ -122,12 +122,18 @@ func (p *parser) result(out *decoded) error {
 	err := p.object(func(key string) error {
 		switch key {
 		case "columns":
+			if sawCols {
+				return p.Fail("two lists of columns")
+			}
 			sawCols = true
 			if p.null() {
 				return nil
 			}
 			res.Columns = []string{}
 			return p.array(func() error {
+				if len(res.Columns) == maxColumns {
+					return p.Fail("more columns than SQLite allows")
+				}
 				s, err := p.string()
 				if err == nil {
 					res.Columns = append(res.Columns, s)
@@ -141,6 +147,9 @@ func (p *parser) result(out *decoded) error {
 				return nil
 			}
 			return p.array(func() error {
+				if len(classes) == maxColumns {
+					return p.Fail("more types than SQLite allows columns")
+				}
 				s, err := p.string()
 				classes = append(classes, classOf(s))
 				return err
@@ -186,6 +195,9 @@ func (p *parser) result(out *decoded) error {
 	return nil
 }
 
+// maxColumns is the most that SQLite can be built to allow (sqlite.org/limits.html).
+const maxColumns = 32767
+
 // What the parts of a result take in memory, beside their texts.
 const (
 	valueSize  = int(unsafe.Sizeof(engine.Value{}))
@@ -201,7 +213,7 @@ func (p *parser) rows(out *decoded, index int, res *engine.Result, classes []cla
 	if res.Values != nil {
 		return p.Fail("two lists of values")
 	}
-	n := p.countValues()
+	n := p.countValues(width)
 	if err := p.take(n * valueSize); err != nil {
 		return err
 	}

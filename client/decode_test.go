@@ -3,6 +3,7 @@ package client
 import (
 	"encoding/json"
 	"math"
+	"runtime"
 	"strconv"
 	"strings"
 	"testing"
@@ -260,4 +261,27 @@ func FuzzNumber(f *testing.F) {
 			}
 		}
 	})
+}
+
+// An empty name takes three bytes in an answer and sixteen in memory.
+func TestEndlessColumnsAreRefusedEarly(t *testing.T) {
+	widest := strings.Repeat(`"",`, 32766) + `""`
+	if _, err := decodeAnswer([]byte(`{"results":[{"columns":[`+widest+`],"types":[`+widest+`]}]}`), 1, 256<<20); err != nil {
+		t.Errorf("the widest result that SQLite can have: %v", err)
+	}
+	for name, shape := range map[string][3]string{
+		"columns":          {`"columns":[`, `"",`, `""]`},
+		"types":            {`"types":[`, `"",`, `""]`},
+		"lists of columns": {``, `"columns":[` + widest + `],`, `"types":[]`},
+		"one endless row":  {`"columns":["a"],"types":[""],"values":[[`, `100,`, `1]]`},
+	} {
+		body := []byte(`{"results":[{` + shape[0] + strings.Repeat(shape[1], 32<<20/len(shape[1])) + shape[2] + `}]}`)
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		_, f := readResults(body, 1, 256<<20, true)
+		runtime.ReadMemStats(&after)
+		if used := (after.TotalAlloc - before.TotalAlloc) >> 20; f == nil || f.reason != engine.ErrProtocol || used > 8 {
+			t.Errorf("%s: took %d MiB, failure %+v", name, used, f)
+		}
+	}
 }

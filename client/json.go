@@ -66,10 +66,14 @@ func (p *parser) list(open, end byte, element func() error) error {
 
 // countValues returns how many values the list of rows holds that begins here. If it is malformed,
 // reading it says so.
-func (p *parser) countValues() (n int) {
+func (p *parser) countValues(width int) (n int) {
 	ahead := parser{Scanner: p.Scanner}
 	_ = ahead.array(func() error {
+		end := n + width
 		return ahead.array(func() error {
+			if n == end {
+				return ahead.Fail("more values than columns")
+			}
 			n++
 			return ahead.skip()
 		})

@@ -328,6 +328,9 @@ func (c *cluster) learn(ctx context.Context, cl *call, n *node, f *failure) {
 	case f.reason == engine.ErrFull:
 		c.avoidFull(n, cl, f)
 	case f.transient:
+		if n.forwards {
+			c.pool.dropIdle() // a new connection may lead to another node
+		}
 		c.lead.drop(n)
 		c.setTrouble(f)
 	case f.reason == nil && !f.noAnswer:

@@ -64,10 +64,13 @@ func (c *cluster) define(ctx context.Context, ddl []string) error {
 	if err == nil {
 		_, err = conn.WriteContext(ctx, ddl)
 	}
-	if err != nil && d.err == nil { // it was not sent
-		return &engine.Error{Op: "define", Outcome: engine.NotApplied, Err: cmp.Or(context.Cause(ctx), err)}
+	switch {
+	case err == nil || d.err != nil:
+		return d.err
+	case d.answered: // and gorqlite found fault with an answer that looked like success
+		return &engine.Error{Op: "define", Outcome: engine.Unknown, Reason: engine.ErrProtocol, Err: errors.New(c.nodes.scrubber.Text(err.Error()))}
 	}
-	return d.err
+	return &engine.Error{Op: "define", Outcome: engine.NotApplied, Err: cmp.Or(context.Cause(ctx), err)}
 }
 
 // definition is the transport of schema statements. Gorqlite turns errors into texts; this keeps
@@ -75,10 +78,11 @@ func (c *cluster) define(ctx context.Context, ddl []string) error {
 type definition struct {
 	c          *cluster
 	statements int
+	answered   bool
 	err        error
 }
 
-// RoundTrip sends the request to the leader, and judges the answer.
+// RoundTrip sends the request to the leader, and returns the answer once it is validated.
 func (d *definition) RoundTrip(req *http.Request) (*http.Response, error) {
 	cl := &call{op: "define", method: req.Method, path: req.URL.Path, query: "transaction&redirect", write: true, maxAnswer: maxProbe, body: newBuffer()}
 	defer cl.body.release()
@@ -96,8 +100,7 @@ func (d *definition) RoundTrip(req *http.Request) (*http.Response, error) {
 		d.err = fail
 		return nil, fail
 	}
-	r.buf.release()
-	// Gorqlite reads JSON less strictly. It gets the verdict, not a text in which it may find another.
-	done := `{"results":[` + strings.Repeat("{},", d.statements-1) + `{}]}`
-	return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(done)), Request: req}, nil
+	defer r.buf.release()
+	d.answered = true
+	return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(string(r.buf.b))), Request: req}, nil
 }

@@ -39,7 +39,7 @@ func TestEveryModeDoesEveryOperation(t *testing.T) {
 	for _, c := range []struct{ engine, ops, modes string }{
 		{"null", "commit,commit-full,load", "sync-pool actor"},
 		{"sqlite", "commit,commit-full,load", "sync-pool raw-batch actor"},
-		{"rqlite", "commit,commit-full", "sync-pool queued raw-batch actor"},
+		{"rqlite", "commit,commit-full", "sync-pool queued gorqlite raw-batch actor"},
 		{"rqlite", "load", "sync-pool raw-batch actor"},
 		{"postgres", "commit,commit-full,load", "sync-pool actor"},
 		{"sqlite", "event,event-backlog,event-hot,event-pickup,event-remote", "raw-batch fleet"},

@@ -42,6 +42,10 @@ var modes = []*mode{
 		func(cfg *config, o *op) bool {
 			return cfg.engine == "rqlite" && !cfg.contended && (o == opCommit || o == opCommitFull)
 		}, openQueued},
+	{"gorqlite", "gorqlite alone, one guarded commit per request and a connection for each caller: a program without Quorate",
+		func(cfg *config, o *op) bool {
+			return cfg.engine == "rqlite" && !cfg.contended && (o == opCommit || o == opCommitFull)
+		}, openGorqlite},
 	{"raw-batch", "a loop by hand that sends full batches with as many operations outstanding, makes no futures and decodes nothing: the ceiling",
 		func(cfg *config, o *op) bool {
 			return (cfg.engine == "sqlite" || cfg.engine == "rqlite") && !cfg.contended && o.events == 0

@@ -46,3 +46,33 @@ func ExampleOpen() {
 	// added: 1
 	// refused: UNIQUE constraint failed: pets.name
 }
+
+// A rate limit keeps a bulk job from crowding out the other users of a cluster.
+func ExampleWithRateLimit() {
+	cluster, err := rqlitetest.New()
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer cluster.Close()
+
+	// One request a minute, to show the effect.
+	ctx := context.Background()
+	e, err := client.Open(ctx, cluster.URLs(), client.WithRateLimit(1.0/60, 1))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer e.Close()
+
+	query := []engine.Statement{{SQL: `SELECT 1`}}
+	_, err = e.Query(ctx, engine.Linearizable, query)
+	fmt.Println("first:", err)
+
+	// A call waits for its turn as long as its context allows. If it gives up, it was not sent.
+	impatient, cancel := context.WithTimeout(ctx, 10*time.Millisecond)
+	defer cancel()
+	_, err = e.Query(impatient, engine.Linearizable, query)
+	fmt.Println("second:", err)
+	// Output:
+	// first: <nil>
+	// second: query: database unavailable: waiting for the rate limit: context deadline exceeded
+}

@@ -181,6 +181,10 @@ const (
 		` WHERE c.relkind IN ('r','p') AND c.relname IN ` + ownTables + ` AND pg_table_is_visible(c.oid)` +
 		` UNION ALL SELECT t.tgname::text FROM pg_trigger t WHERE t.tgrelid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND NOT t.tgisinternal` +
 		` UNION ALL SELECT p.proname::text FROM pg_proc p WHERE p.proname IN ('quorate_json','quorate_json_type','quorate_micros','quorate_others','quorate_receive','quorate_relabel') AND pg_function_is_visible(p.oid)` +
+		// A table further down the search_path leaves room for ours in the first schema. Not so on
+		// the default path, where ours would hide it from the application too.
+		` UNION ALL SELECT 'elsewhere:'||c.relname FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace WHERE c.relname IN ` + ownTables +
+		` AND pg_table_is_visible(c.oid) AND n.nspname<>current_schema() AND current_setting('search_path') NOT LIKE '"$user"%'` +
 		// The primary key orders by bytes, if its column does.
 		` UNION ALL SELECT 'executions.quorate_executions_id' FROM pg_attribute a JOIN pg_collation l ON l.oid=a.attcollation` +
 		` WHERE a.attrelid=to_regclass('executions') AND a.attname='id' AND l.collname='C'` +
@@ -277,6 +281,10 @@ func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
 	}
 	for _, column := range required {
 		if table, name, _ := strings.Cut(column, "."); there[table] && !there[column] {
+			if there["elsewhere:"+table] {
+				delete(there, table)
+				continue
+			}
 			return catalog{}, fmt.Errorf("%w: the table %s is another application's, it has no column %s: use a database or schema of its own", ErrSchema, table, name)
 		}
 	}

@@ -20,7 +20,7 @@ func TestReadsWorkOnAPrimaryThatRefusesWrites(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer st.Close()
-	db += "&default_transaction_read_only=on"
+	db += "&default_transaction_read_only=on&role=pg_read_all_data"
 	for _, command := range []string{"status", "list", "parked"} {
 		var out strings.Builder
 		if code := run(t.Context(), []string{command}, db, nil, &out, &out); code != 0 {

@@ -82,6 +82,14 @@ chaos-coordination: ## Stop and kill processes that fight for locks, and check t
 chaos-fleet: ## Kill, stop and cut off processes that run a fleet, and check that each event takes effect once and in order
 	$(GO) run ./bench/chaosfleet -duration 1m $(ARGS)
 
+.PHONY: simulate
+simulate: ## Simulate the scheduler with SEEDS (default 10000) seeds from FROM on, or FOR a time such as 10m
+	$(GO) test ./actor/fleet/internal/sim -count 1 -timeout 0 -v -run Seeds -from $${FROM:-1} -seeds $${SEEDS:-10000} -for $${FOR:-0}
+
+.PHONY: simulate-faults
+simulate-faults: ## Put known faults into the scheduler, one at a time, and see the simulation find each
+	$(GO) test ./actor/fleet/internal/sim -count 1 -v -run Faults -mutate
+
 .PHONY: fuzz
 fuzz: ## Fuzz every decoder, FUZZTIME (default 10s) each
 	@set -e; for pkg in $$($(GO) list ./...); do \

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -19,12 +20,12 @@ import (
 // event tells its owner, which might go on with what it remembers.
 
 const (
-	cancelKind = fleetKind + "cancel"
-	wakeKind   = fleetKind + "wake"
+	cancelKind = inboxrow.CancelKind
+	wakeKind   = inboxrow.WakeKind
 )
 
 // atOnce is when events are due that go before all others.
-var atOnce = time.UnixMilli(1).UTC()
+var atOnce = inboxrow.UrgentAt
 
 // Cancel asks an execution to end, as soon as a handler that runs has returned; [Fleet.Terminate]
 // does not wait for that. Its definition may handle that, see [OnCancel]; otherwise

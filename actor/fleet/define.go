@@ -80,7 +80,6 @@ func (h *handler) isQuick() bool {
 const (
 	timerKind = "timer:"
 	childKind = "child:"
-	fleetKind = "fleet:"
 )
 
 // AnyKind stands for all kinds of events that have no handler of their own: see [On]. Those are also

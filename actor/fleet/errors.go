@@ -10,7 +10,7 @@ var (
 	// long: see [WithTimeout].
 	ErrTimeout = errors.New("fleet: the handler has run for too long")
 	// ErrStopped is the cause with which the context of a handler ends when its process
-	// does not own the execution any more, or is to stop.
+	// does not own the execution any more or is to stop, or the execution was terminated.
 	ErrStopped = errors.New("fleet: this process gives the execution back")
 	// ErrStray is why an event is parked whose execution has finished or was never there: see
 	// [WithStraysParked].

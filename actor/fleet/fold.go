@@ -26,36 +26,36 @@ func isUnreachable(err error) bool {
 }
 
 // load returns the execution as it is stored, or a new one.
-func (l *line) load() (*store.Execution, error) {
-	x, err := l.r.store.Load(l.r.ctx, l.id).Await(l.r.ctx)
+func (t *task) load() (*store.Execution, error) {
+	x, err := t.r.store.Load(t.r.ctx, t.id).Await(t.r.ctx)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		x = newExecution(l.q.name, l.id)
-		x.Priority = l.q.priority
+		x = newExecution(t.q.name, t.id)
+		x.Priority = t.q.priority
 		return x, nil
-	case errors.Is(err, store.ErrInvalidData) && l.q.handler(cancelKind) == nil:
-		return l.cancelUnreadable(err)
+	case errors.Is(err, store.ErrInvalidData) && t.q.handler(cancelKind) == nil:
+		return t.cancelUnreadable(err)
 	}
 	return x, err
 }
 
 // cancelUnreadable ends an execution that cannot be read if a request to cancel waits, since that
 // needs no state. Otherwise it returns broken.
-func (l *line) cancelUnreadable(broken error) (*store.Execution, error) {
-	ctx := l.r.ctx
-	cancel, err := l.r.eventsOf(l.q.name, l.id).FindLasting(ctx, func(e *store.InboxEntry) bool {
-		return e.Event.Kind == cancelKind && !e.Parked && e.At.Equal(atOnce)
+func (t *task) cancelUnreadable(broken error) (*store.Execution, error) {
+	ctx := t.r.ctx
+	cancel, err := t.r.eventsOf(t.q.name, t.id).FindLasting(ctx, func(e *store.InboxEntry) bool {
+		return e.Event.Kind == cancelKind && !e.Parked && isUrgent(e)
 	})
 	if cancel == nil {
 		return nil, cmp.Or(err, broken)
 	}
-	if row, err := lookup.Execution(ctx, l.r.store.Sync(), l.id); row.Definition != l.q.name {
+	if row, err := lookup.Execution(ctx, t.r.store.Sync(), t.id); row.Definition != t.q.name {
 		return nil, cmp.Or(err, broken)
 	}
-	if err := l.r.endUnreadable(ctx, l.id, "cancelled", broken); err != nil {
+	if err := t.r.endUnreadable(ctx, t.id, "cancelled", broken); err != nil {
 		return nil, err
 	}
-	return l.r.store.Load(ctx, l.id).Await(ctx)
+	return t.r.store.Load(ctx, t.id).Await(ctx)
 }
 
 // fold is events that one commit handles.
@@ -75,18 +75,18 @@ type fold struct {
 const maxFoldBytes = 4 << 20
 
 // fold lets handlers run, each on the state that the one before it has left.
-func (l *line) fold(events []*store.InboxEntry) *fold {
-	f := &fold{events: events[:0:0], commit: store.Commit{Execution: l.state}, family: family{ctx: l.r.ctx, store: l.r.store.Sync(), parent: l.state}}
+func (t *task) fold(events []*store.InboxEntry) *fold {
+	f := &fold{events: events[:0:0], commit: store.Commit{Execution: t.state}, family: family{ctx: t.r.ctx, store: t.r.store.Sync(), parent: t.state}}
 	if err := f.prefetchChildren(events); isUnreachable(err) { // any other error comes again with its event
 		f.failed, f.err = events[0], err
 		return f
 	}
-	began, bytes, started := time.Now(), 0, hasStarted(l.state)
+	began, bytes, started := time.Now(), 0, hasStarted(t.state)
 	for i, e := range events {
 		x, kind := f.commit.Execution, e.Event.Kind
 		// Events are dropped only for an end that is stored.
 		full := bytes > maxFoldBytes || f.ran && x.Status.Finished()
-		if h := l.q.handler(kind); i > 0 && (full || time.Since(began) > maxWait || h != nil && !h.isQuick() || !l.isOwned()) {
+		if h := t.q.handler(kind); i > 0 && (full || time.Since(began) > maxWait || h != nil && !h.isQuick() || !t.isOwned()) {
 			break // the others wait for the next commit
 		}
 		bytes += len(e.Event.Data.Raw())
@@ -94,27 +94,27 @@ func (l *line) fold(events []*store.InboxEntry) *fold {
 		switch {
 		case e.Err != nil:
 			f.err = Permanent(e.Err)
-		case kind == wakeKind && x.DefinitionID == l.q.name && x.Status.Finished():
-			f.err = l.completeEnd(f, e)
+		case kind == wakeKind && x.DefinitionID == t.q.name && x.Status.Finished():
+			f.err = t.completeEnd(f, e)
 		case kind == wakeKind, e.Name != "" && slices.Contains(f.commit.Stops, e.Name):
 			// It has done its work, or is a timer that was stopped.
-		case x.DefinitionID != l.q.name:
+		case x.DefinitionID != t.q.name:
 			f.err = Permanent(fmt.Errorf("the execution is of another definition, %q", x.DefinitionID))
-		case x.Status == store.StatusSuspended && !e.At.Equal(atOnce) && !isHaltedBy(x, e):
+		case x.Status == store.StatusSuspended && !isUrgent(e) && !isHaltedBy(x, e):
 			f.halted = true
 		case x.Status.Finished() && startsChild(e):
 			if x.ParentID == "" { // it has ended before it knew its parent
-				s := l.stepFor(f, e)
+				s := t.stepFor(f, e)
 				s.tellParent()
 				f.err = f.add(s)
 			}
 		case kind == cancelKind && !x.Status.Finished():
-			f.err = l.cancelStep(f, e, first)
-		case x.Status.Finished(), first && !l.q.mayCreate(e):
-			f.err = l.stray(x, e)
+			f.err = t.cancelStep(f, e, first)
+		case x.Status.Finished(), first && !t.q.mayCreate(e):
+			f.err = t.stray(x, e)
 		default:
-			s := l.stepFor(f, e)
-			if f.err = l.step(s, e, first); f.err == nil {
+			s := t.stepFor(f, e)
+			if f.err = t.step(s, e, first); f.err == nil {
 				f.err = f.add(s)
 			}
 		}
@@ -127,7 +127,7 @@ func (l *line) fold(events []*store.InboxEntry) *fold {
 		f.events = append(f.events, e)
 		f.commit.Take(e)
 	}
-	f.family.save(&f.commit, func() bool { return l.r.isUpgraded(l.r.ctx, l.q.name) })
+	f.family.save(&f.commit, func() bool { return t.r.isUpgraded(t.r.ctx, t.q.name) })
 	return f
 }
 
@@ -163,15 +163,15 @@ var (
 
 // stray decides about an event whose execution has finished or is not there. It is dropped if the
 // result is nil.
-func (l *line) stray(x *store.Execution, e *store.InboxEntry) error {
+func (t *task) stray(x *store.Execution, e *store.InboxEntry) error {
 	switch {
 	case isOwn(e):
 		return nil
-	case l.q.parkStrays:
+	case t.q.parkStrays:
 		return Permanent(ErrStray)
 	case !x.Status.Finished():
-		creator, err := l.r.eventsOf(l.q.name, l.id).FindLasting(l.r.ctx, func(other *store.InboxEntry) bool {
-			return (other.Parked || other.At.Equal(atOnce)) && l.q.mayCreate(other) // parked, or just replayed
+		creator, err := t.r.eventsOf(t.q.name, t.id).FindLasting(t.r.ctx, func(other *store.InboxEntry) bool {
+			return (other.Parked || isUrgent(other)) && t.q.mayCreate(other) // parked, or just replayed
 		})
 		if err != nil {
 			return unreachable{err}
@@ -180,7 +180,7 @@ func (l *line) stray(x *store.Execution, e *store.InboxEntry) error {
 			return Permanent(errFirstParked)
 		}
 	}
-	l.r.drops.add(l.r.log, e)
+	t.r.drops.add(t.r.log, e)
 	return nil
 }
 
@@ -191,8 +191,8 @@ type changedOutside struct {
 
 // completeEnd handles a wake event for an execution that has finished: whoever ended it may not have
 // told its parent, or not all of its children.
-func (l *line) completeEnd(f *fold, e *store.InboxEntry) error {
-	s := l.stepFor(f, e)
+func (t *task) completeEnd(f *fold, e *store.InboxEntry) error {
+	s := t.stepFor(f, e)
 	var changed changedOutside
 	if e.Event.Data.Decode(&changed) == nil && changed.Outside {
 		s.ended()
@@ -207,14 +207,14 @@ func (l *line) completeEnd(f *fold, e *store.InboxEntry) error {
 
 // cancelStep handles a request to cancel. Without an execution it does nothing, unless an event that
 // was sent before it would create one.
-func (l *line) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
-	s := l.stepFor(f, e)
+func (t *task) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
+	s := t.stepFor(f, e)
 	x := s.commit.Execution
 	var creator *store.InboxEntry
 	if first && x.Version == 0 {
 		var err error
-		creator, err = l.r.eventsOf(l.q.name, l.id).Find(l.r.ctx, func(other *store.InboxEntry) bool {
-			return (other.Seq < e.Seq || other.At.Equal(atOnce)) && l.q.mayCreate(other) // a replay gives a new number
+		creator, err = t.r.eventsOf(t.q.name, t.id).Find(t.r.ctx, func(other *store.InboxEntry) bool {
+			return (other.Seq < e.Seq || isUrgent(other)) && t.q.mayCreate(other) // a replay gives a new number
 		})
 		if err != nil {
 			return unreachable{err}
@@ -224,15 +224,15 @@ func (l *line) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
 		}
 		adopt(x, creator)
 	}
-	if err := l.r.findParent(l.r.ctx, x); err != nil {
+	if err := t.r.findParent(t.r.ctx, x); err != nil {
 		return unreachable{err}
 	}
-	if err := l.step(s, e, first); err != nil {
+	if err := t.step(s, e, first); err != nil {
 		return err
 	}
 	if first && !x.Status.Finished() { // the first event must not run after the last cleanup
 		if creator != nil && !creator.Parked && !creator.At.After(time.Now()) && e.At.Equal(atOnce) {
-			return l.cancelLater(e)
+			return t.cancelLater(e)
 		}
 		s.end(store.StatusCancelled, "cancelled", "")
 		s.fail(x.History.Set(cancelledUpTo, s.spawned())) // children of the cleanup go on
@@ -243,26 +243,26 @@ func (l *line) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
 
 // cancelLater repeats a request to cancel behind the events that wait. It gets a new key, so that
 // nobody takes the second cleanup for a repetition of the first.
-func (l *line) cancelLater(e *store.InboxEntry) error {
-	ctx := l.r.ctx
-	if _, err := l.r.sendEvent(ctx, l.q.name, l.id, cancelKind, nil, Once(e.Event.ID)).Await(ctx); err != nil {
+func (t *task) cancelLater(e *store.InboxEntry) error {
+	ctx := t.r.ctx
+	if _, err := t.r.sendEvent(ctx, t.q.name, t.id, cancelKind, nil, Once(e.Event.ID)).Await(ctx); err != nil {
 		return unreachable{err}
 	}
 	return nil
 }
 
 // stepFor begins the step for an event, on the state that the fold has reached.
-func (l *line) stepFor(f *fold, e *store.InboxEntry) *step {
+func (t *task) stepFor(f *fold, e *store.InboxEntry) *step {
 	x := f.commit.Execution.Clone()
 	adopt(x, e)
-	return &step{id: l.id, attempt: e.Attempts + 1, event: e.Event, commit: store.Commit{Execution: x}, own: &l.own, family: &f.family, definition: l.q.definition}
+	return &step{id: t.id, attempt: e.Attempts + 1, event: e.Event, commit: store.Commit{Execution: x}, own: &t.own, family: &f.family, definition: t.q.definition}
 }
 
 // step lets the handler of an event run. first tells that the execution has handled no event yet.
-func (l *line) step(s *step, e *store.InboxEntry, first bool) error {
+func (t *task) step(s *step, e *store.InboxEntry, first bool) error {
 	x, kind := s.commit.Execution, e.Event.Kind
 	if first {
-		x.Priority = l.q.priority
+		x.Priority = t.q.priority
 		x.History.Delete(unstartedAt)
 	}
 	childEnds := endedChild(&e.Event) != ""
@@ -272,9 +272,9 @@ func (l *line) step(s *step, e *store.InboxEntry, first bool) error {
 			return err
 		}
 	}
-	switch h := l.q.handler(kind); {
+	switch h := t.q.handler(kind); {
 	case h != nil:
-		if err := l.run(h, s, e); isUnreachable(s.err) {
+		if err := t.run(h, s, e); isUnreachable(s.err) {
 			return s.err
 		} else if err != nil {
 			return err

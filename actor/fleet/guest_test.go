@@ -478,8 +478,8 @@ func (a ahead) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Res
 	for i, s := range stmts {
 		if s.Name == "defer" {
 			stmts[i].Args = slices.Clone(s.Args)
-			at, _ := s.Args[2].Int()
-			stmts[i].Args[2] = engine.Int(at + time.Hour.Milliseconds())
+			at, _ := s.Args[5].Int()
+			stmts[i].Args[5] = engine.Int(at + time.Hour.Milliseconds())
 		}
 	}
 	return a.Engine.Exec(ctx, stmts)

@@ -3,6 +3,7 @@ package fleet
 import (
 	"errors"
 
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/store"
 )
 
@@ -20,29 +21,27 @@ func isHaltedBy(x *store.Execution, e *store.InboxEntry) bool {
 	return found && id == e.Event.ID
 }
 
-// halt suspends the execution, if there is one that could go on. It reports whether that was
-// stored.
-func (l *line) halt(out *outcome, e *store.InboxEntry, why error) bool {
-	x := l.state.Clone()
-	if x.Status.Finished() || x.DefinitionID != l.q.name || errors.Is(why, ErrStray) || errors.Is(why, errFirstParked) {
-		return true
+// halt suspends the execution, if there is one that could go on.
+func (t *task) halt(e *store.InboxEntry, why error) error {
+	x := t.state.Clone()
+	if x.Status.Finished() || x.DefinitionID != t.q.name || errors.Is(why, ErrStray) || errors.Is(why, errFirstParked) {
+		return nil
 	}
 	if x.Status == store.StatusSuspended && !isHaltedBy(x, e) {
-		return true // somebody holds it, or an event that was parked before
+		return nil // somebody holds it, or an event that was parked before
 	}
-	x.Status, x.Error = store.StatusSuspended, "an event was parked: "+storable(textOf(why), maxText)
+	x.Status, x.Error = store.StatusSuspended, "an event was parked: "+textOf(why)
 	adopt(x, e)
 	keepUnstarted(x)
 	_ = x.History.Set(haltedBy, e.Event.ID) // which came from JSON
-	done, err := l.r.store.Save(l.r.ctx, x).Await(l.r.ctx)
-	if refused(err) {
-		l.r.log.Error("fleet: an event is parked, but its execution cannot be suspended", "definition", l.q.name, "execution", l.id, "error", err)
-		return true
+	done, err := t.r.store.Save(t.r.ctx, x).Await(t.r.ctx)
+	if attempt.Refused(err) {
+		t.r.log.Error("fleet: an event is parked, but its execution cannot be suspended", "definition", t.q.name, "execution", t.id, "error", err)
+		return nil
 	}
 	if err != nil {
-		l.lost(out, nil, err)
-		return false
+		return err
 	}
-	l.state = done.Execution()
-	return true
+	t.state = done.Execution()
+	return nil
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -19,6 +21,9 @@ func isOwn(e *store.InboxEntry) bool {
 	}
 	return endedChild(&e.Event) != ""
 }
+
+// isUrgent reports whether an event has priority.
+func isUrgent(e *store.InboxEntry) bool { return feed.RowOf(e).Class <= inboxrow.Urgent }
 
 // mayCreate reports whether an event may create its execution. One whose kind is not known here may
 // do so in a newer program.

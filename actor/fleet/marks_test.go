@@ -18,7 +18,7 @@ import (
 // On PostgreSQL an event may appear long after others with higher numbers. It is handled then, and
 // its transaction has held up nobody, also if somebody had forgotten it.
 func TestEventsOfATransactionThatStaysOpen(t *testing.T) {
-	for open, within := range map[time.Duration]time.Duration{time.Second: 3 * time.Second, 30 * time.Second: 65 * time.Second} {
+	for open, within := range map[time.Duration]time.Duration{time.Second: 3 * time.Second, 30 * time.Second: 3 * time.Second} {
 		t.Run(fmt.Sprint("for ", open), func(t *testing.T) {
 			url := postgrestest.Schema(t)
 			source := outside(t, postgres.Server(url))

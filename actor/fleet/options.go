@@ -76,11 +76,10 @@ func WithLease(d time.Duration) Option {
 	return func(o *options) { o.at(ofFleet, "WithLease", d >= 0); o.lease = d }
 }
 
-// WithGrace sets how long handlers may go on when their process gives executions back: because
-// another process has joined, the definition is paused, or [Fleet.Run] is to end. Then their contexts
-// end, and their events are handled again, which does not count as an attempt. Executions are given
-// back in groups, so others of the group wait meanwhile. 0 means the default of 20 s. For [Open] and
-// [New].
+// WithGrace sets how long handlers may go on when their definition is paused or [Fleet.Run] is to end.
+// Then their contexts are cancelled, and their events are handled again, which does not count as an
+// attempt. Other executions move to other processes at once, and a process that joins interrupts no
+// handler. 0 means the default of 20 s. For [Open] and [New].
 func WithGrace(d time.Duration) Option {
 	return func(o *options) { o.at(ofFleet, "WithGrace", d >= 0); o.grace = d }
 }
@@ -139,8 +138,9 @@ func WithMaxAttempts(n int) Option {
 	return func(o *options) { o.at(anywhere, "WithMaxAttempts", n >= 0); o.maxAttempts = n }
 }
 
-// WithRetryPause sets the pause after the first failure of an event; the next ones double,
-// up to 5 minutes. 0 means the default of 100 ms. For all levels.
+// WithRetryPause sets the backoff after the first failure of an event. It doubles up to 5 minutes; a
+// longer one stays as it is. Jitter shortens each by up to half, and by 2.5 minutes at most. 0 means
+// the default of 100 ms. For all levels.
 func WithRetryPause(d time.Duration) Option {
 	return func(o *options) { o.at(anywhere, "WithRetryPause", d >= 0); o.firstPause = d }
 }
@@ -171,6 +171,9 @@ func (o *options) with(l level, opts []Option) (options, error) {
 	}
 	preset(&next.log, slog.Default())
 	preset(&next.observer, Observer(NoObserver{}))
+	if l == ofFleet && next.isObserved() {
+		next.observer = &guardedObserver{to: next.observer, log: next.log}
+	}
 	preset(&next.grace, 20*time.Second)
 	preset(&next.maxAttempts, o.maxAttempts)
 	preset(&next.firstPause, o.firstPause)

@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/sqlite"
@@ -26,17 +27,25 @@ func TestNoHandlerRunsAfterTheLease(t *testing.T) {
 		slot, end := leased(t, f)
 		defer end()
 		r := newRunner(f)
-		defer func() { synctest.Wait(); close(r.pool.hands) }()
-		r.life, r.ctx = t.Context(), t.Context()
-		p := &part{slot: slotOf("order", slot.Number), q: r.queues["order"], held: slot, ctx: t.Context(), lines: make(map[string]*line), read: true}
+		r.ctx = t.Context()
+		ctx, stop := context.WithCancel(t.Context())
+		r.startDriver(ctx)
+		owned, _ := r.gain(r.queues["order"], slot) // and nothing tells the scheduler when the lease ends
+		defer func() {
+			r.input(func(c *sched.Core) { c.Drain(owned) })
+			stop()
+			r.stopDriver()
+			r.tasks.Wait()
+		}()
 		handle := func() {
-			e, err := store.NewEvent("go", nil)
-			if err != nil {
+			id := NewID()
+			for store.Slot("order", id) != slotOf("order", slot.Number) {
+				id = NewID()
+			}
+			if _, err := f.Send(t.Context(), "order", id, "go", nil).Await(t.Context()); err != nil {
 				t.Fatal(err)
 			}
-			r.mu.Lock()
-			r.put(p, &store.InboxEntry{Seq: time.Now().UnixNano(), Send: store.Send{DefinitionID: "order", ExecutionID: e.ID, Event: e}})
-			r.mu.Unlock()
+			time.Sleep(3 * time.Second)
 			synctest.Wait()
 		}
 		if handle(); handled != 1 {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -63,7 +64,7 @@ func (f *Fleet) Discard(ctx context.Context, seqs ...int64) error {
 		if _, err := f.store.DropEntries(ctx, all...).Await(ctx); err != nil {
 			return err
 		}
-		return f.tellOwners(ctx, waiting, func(seqs []int64) any { return discarded{seqs} })
+		return f.tellOwners(ctx, waiting, func(seqs []int64) any { return inboxrow.Discarded{Seqs: seqs} })
 	})
 }
 
@@ -118,11 +119,6 @@ func (f *Fleet) discardForChild(ctx context.Context, e *store.InboxEntry) error 
 	}
 	s.commit.Take(e)
 	return f.commitStep(ctx, s)
-}
-
-// discarded is what a wake event carries that tells an owner to forget events, and no more.
-type discarded struct {
-	Seqs []int64 `json:"discarded"`
 }
 
 // tellOwners wakes the executions that events are for, with data that follows from the numbers of their

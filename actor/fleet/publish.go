@@ -188,3 +188,10 @@ func (o *outlet) pass(call int) {
 		ring(o.waiting[0].wake)
 	}
 }
+
+func ring(bell chan struct{}) {
+	select {
+	case bell <- struct{}{}:
+	default:
+	}
+}

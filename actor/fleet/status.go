@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -43,8 +44,8 @@ func (s *Status) Stuck(late time.Duration) (why, detail string) {
 		return "events are due, and no process runs it", ""
 	case s.Late() > late:
 		why = "the oldest due event has waited for " + words.Short(s.Late())
-		if i := strings.LastIndex(s.DueError, runningSince); i >= 0 {
-			return why, "its handler is " + s.DueError[i:]
+		if _, note := inboxrow.SplitNote(s.DueError); note != "" {
+			return why, "its handler is " + note
 		}
 		detail, _, _ = strings.Cut(s.DueError, "\n")
 	}
@@ -270,14 +271,15 @@ func (in *Inspection) why(children childWaits) string {
 		return sentence("It is done", x.Outcome)
 	}
 	var next, parked *store.InboxEntry
+	var note string // of the handler that runs
 	for i := range in.Waiting {
 		e := &in.Waiting[i]
-		switch {
+		switch _, running := inboxrow.SplitNote(e.Error); {
 		case e.DefinitionID != name: // a message, which holds up nothing
 		case e.Parked:
 			parked = e
-		case next == nil:
-			next = e
+		case next == nil, running != "":
+			next, note = e, running
 		}
 	}
 	now := time.Now()
@@ -289,16 +291,20 @@ func (in *Inspection) why(children childWaits) string {
 		say("Its definition is paused.")
 	case x != nil && x.Status == store.StatusSuspended:
 		say("%s", sentence("It is suspended", x.Error))
-	case due && next.Passed && next.Attempts == 0 && !next.RetryAt.After(now) && !strings.Contains(next.Error, runningSince): // nobody has taken it
-		say("No process that runs %s knows events of the kind %q. What is behind it waits; if that kind is a mistake, discard event %d.", name, words.Kind(next), next.Seq)
+	case due && next.Passed && next.Attempts == 0 && next.RetryAt.IsZero() && next.Error != "" && note == "": // nobody has taken it
+		if next.Error == errUnhandled.Error() {
+			say("No process that runs %s knows events of the kind %q. What is behind it waits; if that kind is a mistake, discard event %d.", name, words.Kind(next), next.Seq)
+		} else {
+			say("%s", sentence(fmt.Sprintf("No process has taken the event %q", words.Kind(next)), next.Error))
+		}
 	case due && next.RetryAt.After(now) && next.Attempts == 0:
 		say("Its handler has put the event %q off until %s.", words.Kind(next), clockTime(next.RetryAt))
 	case due && next.RetryAt.After(now):
 		say("%s", sentence(fmt.Sprintf("The event %q has failed %s, and is tried again at %s", words.Kind(next), times(next.Attempts), clockTime(next.RetryAt)), next.Error))
 	case due && in.Definition.Processes == 0:
 		say("No process runs %s.", name)
-	case due && strings.Contains(next.Error, runningSince):
-		say("The handler of the event %q is %s.", words.Kind(next), next.Error[strings.LastIndex(next.Error, runningSince):])
+	case due && note != "":
+		say("The handler of the event %q is %s.", words.Kind(next), note)
 	case due:
 		say("The event %q is due, and waits for its turn.", words.Kind(next))
 	}

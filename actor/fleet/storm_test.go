@@ -240,6 +240,10 @@ func TestFamiliesInAStorm(t *testing.T) {
 		}
 		time.Sleep(3 * time.Minute)
 		storm.end()
+		done, _, err := f.Find(t.Context(), store.ListQuery{DefinitionID: "c", Status: []store.Status{store.StatusDone}}, 10_000)
+		if waiting := inbox(t, f); err != nil || len(done) == 0 || len(waiting) > 0 {
+			t.Errorf("%d grandchildren are done, and %d events wait: %v", len(done), len(waiting), err)
+		}
 		left, _, err := f.Find(t.Context(), store.ListQuery{Status: fleet.ActionSuspend.Statuses()}, 10_000)
 		must(t, err)
 		for _, it := range left {

@@ -80,7 +80,7 @@ func TestAnyNumberOfAttempts(t *testing.T) {
 		}
 		f.Advance(time.Minute)
 		for i := range 5 {
-			if w := f.Waiting(fmt.Sprint(i)); len(w) != 1 || w[0].Error != "no stock" || w[0].In <= 0 || w[0].In > 5*time.Minute {
+			if w := f.Waiting(fmt.Sprint(i)); len(w) != 1 || w[0].Error != "no stock" || w[0].In < math.MaxInt64-5*time.Minute {
 				t.Errorf("%d: %v", i, w)
 			}
 		}

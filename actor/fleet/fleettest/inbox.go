@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -106,6 +108,9 @@ func (f *Fleet) inbox(ctx context.Context) (all []store.InboxEntry) {
 		if err != nil {
 			f.t.Fatalf("fleettest: %v", err)
 		}
+		if !parked {
+			inboxrow.Sort(entries, time.Now(), feed.RowOf)
+		}
 		all = append(all, entries...)
 	}
 	return all
@@ -125,28 +130,19 @@ func (f *Fleet) next() (next *store.InboxEntry) {
 	f.t.Helper()
 	now := time.Now()
 	type execution struct{ definition, id string }
-	held := make(map[execution]bool) // whose events wait behind one that has failed, or until they may go on
+	seen := make(map[execution]bool) // only the first event of each can be next
 	entries := f.inbox(f.t.Context())
 	for i := range entries {
 		e := &entries[i]
-		if e.Parked {
-			break
+		x := execution{e.DefinitionID, e.ExecutionID}
+		if e.Parked || seen[x] {
+			continue
 		}
-		if e.Attempts == 0 && strings.HasSuffix(e.Error, "knows this kind of event") {
+		seen[x] = true
+		if _, note := inboxrow.SplitNote(e.Error); e.Passed && e.Attempts == 0 && e.RetryAt.IsZero() && e.Error != "" && note == "" {
 			f.nobody(e)
 		}
-		x := execution{e.DefinitionID, e.ExecutionID}
-		if !due(e).After(now) {
-			if _, known := held[x]; !known {
-				held[x] = f.onHold(e)
-			}
-			if held[x] {
-				continue
-			}
-		} else if !e.RetryAt.IsZero() {
-			held[x] = true
-		}
-		if next == nil || due(e).Before(due(next)) {
+		if (due(e).After(now) || !f.onHold(e)) && (next == nil || due(e).Before(due(next))) {
 			next = e
 		}
 	}
@@ -170,7 +166,7 @@ func (f *Fleet) onHold(e *store.InboxEntry) bool {
 // nobody ends the test because of an event that nobody handles.
 func (f *Fleet) nobody(e *store.InboxEntry) {
 	f.t.Helper()
-	f.t.Fatalf("fleettest: nothing handles %s: define it before the first Send, or a stand-in for it", describe(e))
+	f.t.Fatalf("fleettest: nothing handles %s: define it before the first Send, or a stand-in for it (%s)", describe(e), e.Error)
 }
 
 // describe names an event and its execution.

@@ -1,0 +1,84 @@
+package feed
+
+import (
+	"maps"
+	"slices"
+	"time"
+)
+
+// audit notices that the database was rolled back, by a restore or a failover to an asynchronous
+// standby. Sequence numbers are then given out again, and new rows appear where no scan looks.
+type audit struct {
+	server  string
+	probed  time.Time
+	audited time.Time // the rows just below the live scan
+	roamed  time.Time // a page of older rows
+	roamAt  int64     // where the next such page begins
+}
+
+const (
+	markInterval  = 20 * time.Millisecond
+	auditInterval = 2 * time.Second
+	auditWindow   = 256
+	roamInterval  = time.Minute
+)
+
+// planProbes adds the probes that are due to the read of a scan.
+func (f *Feed) planProbes(now time.Time, r *Read) {
+	r.probeAfter = len(f.stragglers) > 0
+	since := now.Sub(f.probed)
+	r.probeBefore = since >= auditInterval || f.Concurrent && f.top > f.stable && since >= markInterval
+	if done := f.live.done; r.scan == &f.live && now.Sub(f.audited) >= auditInterval {
+		f.audited, r.probeBefore = now, true
+		r.audit = []Span{{max(0, done-auditWindow), done, auditWindow}}
+		if now.Sub(f.roamed) >= roamInterval {
+			f.roamed = now
+			r.audit = append(r.audit, Span{f.roamAt, done, f.Page})
+		}
+	}
+	if r.probeBefore {
+		f.probed = now
+	}
+}
+
+// rolledBack reports whether a probe shows a rollback, and starts over if so.
+func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
+	p := res.before
+	if p == nil {
+		return false
+	}
+	why := ""
+	switch {
+	case f.server != "" && p.Server != f.server:
+		why = "the server was restarted or replaced"
+	case p.LastIsExact && p.Last < r.top:
+		why = "sequence numbers went back"
+	case len(f.stragglers) == 0 && slices.ContainsFunc(slices.Concat(p.Plain...), f.missed):
+		why = "an event appeared among those that were read"
+	}
+	f.server, f.top = p.Server, max(f.top, p.Last)
+	if len(p.Plain) > 1 {
+		if f.roamAt = 0; len(p.Plain[1]) == f.Page {
+			f.roamAt = p.Plain[1][f.Page-1].Seq
+		}
+	}
+	if why == "" {
+		return false
+	}
+	f.top, f.live, f.backlogs, f.watermark = p.Last, scan{}, nil, watermark{}
+	f.dropKnown()
+	for _, id := range slices.Sorted(maps.Keys(f.slots)) {
+		f.Add(now, f.slots[id].definition, id)
+	}
+	f.sink.Reset(why)
+	return true
+}
+
+// missed reports whether the live scan has passed a row without delivering it.
+func (f *Feed) missed(row Ref) bool {
+	if _, gone := f.gone[row.Seq]; gone || !f.isLive(f.slotOf(row.Definition, row.Execution)) {
+		return false
+	}
+	_, has := f.sink.Has(row)
+	return !has
+}

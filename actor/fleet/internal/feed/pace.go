@@ -1,0 +1,143 @@
+package feed
+
+import "time"
+
+// pace decides when the next read begins.
+type pace struct {
+	listening bool // the database notifies of new events
+	demand    demand
+	notified  time.Time // first, since the last poll
+	heldSince time.Time // see shortcut.held
+	lastPoll  time.Time
+	interval  time.Duration // between polls that nothing asked for
+	// settle is the pause between a notification and its poll. It grows while notifications are only
+	// about this process's own events.
+	settle    time.Duration
+	expecting time.Time // more delegated events until then
+	retryAt   time.Time // after a read failed
+}
+
+// demand is how soon the live scan has to poll.
+type demand uint8
+
+const (
+	none demand = iota
+	soon
+	atOnce
+)
+
+const (
+	minInterval, maxInterval = 10 * time.Millisecond, 500 * time.Millisecond
+	minSettle, maxSettle     = time.Millisecond, 16 * time.Millisecond
+
+	listeningInterval = 2 * time.Second
+	urgentInterval    = time.Second
+	delegatedInterval = 200 * time.Millisecond
+	retryInterval     = time.Second
+
+	// fewHeld events behind a gap are read at once. With more the process is busy, and the gap is
+	// probably a batch of its own whose response is on its way.
+	fewHeld = 8
+)
+
+// Notify tells that there may be new events.
+func (f *Feed) Notify(now time.Time) {
+	if f.demand == none {
+		f.demand, f.notified = soon, now
+	}
+}
+
+// SetListening tells whether Notify is called for the events of other processes.
+func (f *Feed) SetListening(listening bool) { f.listening = listening }
+
+// ExpectDelegated polls often for delegated events for a while: where there was one, others follow.
+func (f *Feed) ExpectDelegated(now time.Time) { f.expecting = now.Add(f.Horizon) }
+
+func (p *pace) polled(now time.Time, news, more bool) {
+	p.interval, p.settle = min(2*p.interval, maxInterval), min(2*p.settle, maxSettle)
+	if news {
+		p.interval = minInterval
+	}
+	if news || now.Sub(p.lastPoll) > 100*time.Millisecond {
+		p.settle = minSettle
+	}
+	p.lastPoll = now
+	if more {
+		p.demand = atOnce
+	}
+}
+
+// failed lets a poll with an audit come first when the database is back.
+func (f *Feed) failed(now time.Time) {
+	f.retryAt, f.demand, f.live.served = now.Add(retryInterval), atOnce, 0
+	f.probed, f.audited = time.Time{}, time.Time{}
+}
+
+func (f *Feed) pollDue(now time.Time) time.Time {
+	settled := func(since time.Time) time.Time {
+		if since.Before(f.lastPoll) {
+			since = f.lastPoll
+		}
+		return since.Add(f.settle)
+	}
+	switch {
+	case f.demand == atOnce, len(f.held) > 0 && len(f.held) <= fewHeld:
+		return now
+	case f.demand == soon:
+		return settled(f.notified)
+	case len(f.held) > 0:
+		return settled(f.heldSince)
+	case f.listening:
+		return f.lastPoll.Add(listeningInterval)
+	}
+	return f.lastPoll.Add(f.interval)
+}
+
+// Next returns the read to perform now. If there is none, it returns when to ask again, at the
+// latest. Scans and sweeps that are due take turns.
+func (f *Feed) Next(now time.Time) (*Read, time.Time) {
+	wake := now.Add(f.Horizon)
+	if f.reading != nil {
+		return nil, wake
+	}
+	if now.Before(f.retryAt) {
+		return nil, f.retryAt
+	}
+	var nextScan *scan
+	var nextSweep *sweep
+	oldest := f.reads + 1
+	consider := func(due time.Time, served int64, s *scan, w *sweep) {
+		if !due.After(now) && served < oldest {
+			oldest, nextScan, nextSweep = served, s, w
+		} else if due.After(now) && due.Before(wake) {
+			wake = due
+		}
+	}
+	if len(f.live.slots) > 0 {
+		consider(f.pollDue(now), f.live.served, &f.live, nil)
+	}
+	behind := false
+	for _, b := range f.backlogs {
+		plenty := f.sink.Room(b.definition) == Plenty
+		if plenty {
+			consider(b.start, b.served, b, nil)
+		}
+		behind = behind || !plenty || b.served > 0
+	}
+	consider(f.ahead.due(now, f.Horizon/2), f.ahead.served, nil, &f.ahead)
+	if now.Before(f.expecting) {
+		consider(f.urgent.due(now, delegatedInterval), f.urgent.served, nil, &f.urgent)
+	} else if behind {
+		consider(f.urgent.due(now, urgentInterval), f.urgent.served, nil, &f.urgent)
+	}
+	if nextScan == nil && nextSweep == nil {
+		return nil, wake
+	}
+	if f.reads++; nextScan != nil {
+		f.reading = f.scanRead(now, nextScan)
+	} else {
+		f.reading = f.sweepRead(now, nextSweep)
+	}
+	f.reading.top = f.top
+	return f.reading, wake
+}

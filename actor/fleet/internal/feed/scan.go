@@ -1,0 +1,138 @@
+package feed
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// scan reads the rows of some slots by sequence number, in passes. Each pass begins after the last
+// number below which no row can appear any more.
+type scan struct {
+	definition string // of a backlog
+	slots      []*slot
+	start      time.Time // of a backlog
+	served     int64     // its last read
+
+	done int64 // all rows up to here were delivered
+	at   int64 // how far this pass has come; done between passes
+	// When the pass began: the highest number given out, and the watermark. A row above top may have
+	// been sent after one that an earlier page could not see yet, so only the first page delivers such.
+	top, stable int64
+}
+
+func (s *scan) add(slot *slot) {
+	slot.scan = s
+	s.slots = append(s.slots, slot)
+}
+
+func (s *scan) rewind(to int64) {
+	s.done = min(s.done, to)
+	s.at = s.done
+}
+
+// anySlot is the slot of rows that every process reads: those of other services, and delegated ones.
+const anySlot = -1
+
+func slotsOf(scans ...*scan) []int64 {
+	ids := []int64{anySlot}
+	for _, s := range scans {
+		for _, slot := range s.slots {
+			ids = append(ids, slot.id)
+		}
+	}
+	return ids
+}
+
+// scanRead prepares the next page of a scan.
+func (f *Feed) scanRead(now time.Time, s *scan) *Read {
+	live := s == &f.live
+	if !live && s.at <= f.stable {
+		s.at = s.done // a new pass settles what this one has read
+	}
+	s.served = f.reads
+	r := &Read{scan: s, first: s.at == s.done, query: store.InboxQuery{Slots: slotsOf(s), After: s.at, Until: inboxrow.DelegatedAt, Limit: f.Page}}
+	if live {
+		r.query.Until = now.Add(f.Horizon)
+		if r.first {
+			f.demand, f.held = none, f.held[:0]
+		}
+	}
+	if !live || now.After(f.covered) {
+		r.siblingsUntil = now.Add(f.Horizon)
+	}
+	f.planProbes(now, r)
+	return r
+}
+
+// scanned takes a page of a scan.
+func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
+	s, rows := r.scan, res.rows
+	var last int64
+	if len(rows) > 0 {
+		last = rows[len(rows)-1].Seq
+	}
+	f.top = max(f.top, last)
+	if r.first {
+		s.top, s.stable = max(r.top, last), f.stable
+		if res.before != nil {
+			s.top = max(s.top, res.before.Last)
+		}
+		if !f.Concurrent {
+			s.stable = math.MaxInt64
+		}
+	}
+	withheld := last > s.top
+	if withheld {
+		rows = rows[:slices.IndexFunc(rows, func(e store.InboxEntry) bool { return e.Seq > s.top })]
+	}
+	complete := len(rows) < f.Page
+	reached := last
+	if complete {
+		reached = s.top
+	}
+	s.done = max(s.done, min(reached, s.stable))
+	s.at = max(s.done, reached)
+
+	f.deliver(rows, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
+	if len(res.siblings) > 0 {
+		// Events of the next page may be older than a timer that fell due after those of this one arrived.
+		arrived := int64(math.MinInt64)
+		for i := range rows {
+			arrived = max(arrived, rows[i].Event.CreatedTime.UnixMicro())
+		}
+		f.deliver(res.siblings, func(slot *slot, e *store.InboxEntry) bool {
+			row := RowOf(e)
+			return slot.scan == s && (complete || row.Class != inboxrow.Delayed || row.Since <= arrived)
+		})
+	}
+	if complete {
+		s.at = s.done
+	}
+	switch {
+	case s == &f.live:
+		f.polled(now, last > r.top, withheld || !complete)
+		f.prune()
+		f.advance(now)
+	case complete && len(s.slots) > 0:
+		f.goLive(now, s)
+	}
+}
+
+// goLive merges a backlog that has caught up into the live scan, which has skipped its new rows.
+func (f *Feed) goLive(now time.Time, b *scan) {
+	f.dropKnown()
+	if len(f.live.slots) == 0 {
+		f.live.done = b.done
+	}
+	f.live.rewind(b.done)
+	for _, s := range b.slots {
+		f.live.add(s)
+	}
+	f.backlogs = slices.DeleteFunc(f.backlogs, func(other *scan) bool { return other == b })
+	f.ahead, f.covered = sweep{}, time.Time{}
+	f.Notify(now)
+}

@@ -1,0 +1,90 @@
+package feed
+
+import (
+	"maps"
+	"time"
+
+	"github.com/quorate/quorate/store"
+)
+
+// shortcut delivers what this process sends without reading it, as long as no sequence number is
+// missing before it: then nothing that others sent earlier can be unread.
+type shortcut struct {
+	// known are the numbers after the live scan that need no read, with their event if that is still
+	// to be delivered.
+	known map[int64]*store.InboxEntry
+	held  []int64 // of those events, the ones that came since the last pass began
+	floor int64   // numbers up to this one are left to reads, which may have delivered them
+}
+
+// knownPages bounds the known numbers, in pages.
+const knownPages = 20
+
+// Sent takes events that this process has stored. A number of 0 is not known.
+func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
+	for i := range sent {
+		e := &sent[i]
+		f.top = max(f.top, e.Seq)
+		if _, seen := f.known[e.Seq]; seen || len(f.live.slots) == 0 || e.Seq > 0 && e.Seq <= f.live.done {
+			continue
+		}
+		wanted := f.isLive(f.slotOf(e.DefinitionID, e.ExecutionID)) && (e.At.IsZero() || !e.At.After(now.Add(f.Horizon)))
+		switch {
+		case e.Seq <= f.floor:
+			f.Notify(now)
+		case e.Seq == f.live.done+1 && f.mayAdvance(now):
+			f.live.done++
+			if wanted {
+				f.sink.Put(e, false)
+			}
+		case wanted:
+			if len(f.held) == 0 {
+				f.heldSince = now
+			}
+			f.known[e.Seq], f.held = e, append(f.held, e.Seq)
+		default:
+			f.known[e.Seq] = nil
+		}
+	}
+	f.advance(now)
+}
+
+// mayAdvance reports whether all that could go before a new event was delivered: due timers, and
+// rows of transactions that the watermark did not wait for.
+func (f *Feed) mayAdvance(now time.Time) bool { return len(f.stragglers) == 0 && !now.After(f.covered) }
+
+// advance moves the live scan on as far as no number is missing.
+func (f *Feed) advance(now time.Time) {
+	for len(f.known) > 0 && f.mayAdvance(now) {
+		e, known := f.known[f.live.done+1]
+		if !known {
+			break
+		}
+		f.live.done++
+		delete(f.known, f.live.done)
+		if e != nil && f.isLive(f.slotOf(e.DefinitionID, e.ExecutionID)) {
+			f.sink.Put(e, e.Name != "") // a timer may have been stopped while it was held
+		}
+	}
+	f.live.at = max(f.live.at, f.live.done)
+	for len(f.held) > 0 && f.known[f.held[0]] == nil {
+		f.held = f.held[1:]
+	}
+	if len(f.known) > knownPages*f.Page {
+		if len(f.held) > 0 {
+			f.Notify(now)
+		}
+		f.dropKnown()
+	}
+}
+
+// prune forgets the numbers that the live scan has passed.
+func (f *Feed) prune() {
+	maps.DeleteFunc(f.known, func(seq int64, _ *store.InboxEntry) bool { return seq <= f.live.done })
+}
+
+// dropKnown leaves all that was sent so far to the next poll.
+func (f *Feed) dropKnown() {
+	clear(f.known)
+	f.held, f.floor = nil, f.top
+}

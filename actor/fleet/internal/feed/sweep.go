@@ -1,0 +1,71 @@
+package feed
+
+import (
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// sweep reads rows by due time, from the earliest one on, again and again.
+type sweep struct {
+	after  *store.InboxEntry // the last row of the page before; nil between passes
+	until  time.Time         // of this pass
+	ended  time.Time         // the last pass
+	served int64             // its last read
+}
+
+func (w *sweep) due(now time.Time, interval time.Duration) time.Time {
+	if w.after != nil {
+		return now
+	}
+	return w.ended.Add(interval)
+}
+
+// sweepRead prepares the next page of a sweep.
+func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
+	w.served = f.reads
+	r := &Read{sweep: w, query: store.InboxQuery{Delayed: true, Behind: w.after, Limit: f.Page}}
+	if w == &f.ahead {
+		if w.after == nil {
+			w.until = now.Add(f.Horizon)
+		}
+		r.query.Slots, r.query.Until = slotsOf(&f.live), w.until
+		return r
+	}
+	r.query.Slots, r.query.Until = slotsOf(f.backlogs...), inboxrow.DelegatedAt
+	if len(f.backlogs) > 0 {
+		r.siblingsUntil = inboxrow.DelegatedAt // an owner must know that an execution is delegated
+	}
+	return r
+}
+
+// swept takes a page of a sweep.
+func (f *Feed) swept(now time.Time, r *Read, res *Result) {
+	w := r.sweep
+	if len(res.rows) == f.Page {
+		last := res.rows[f.Page-1]
+		w.after = &last
+	} else {
+		w.after, w.ended = nil, now
+	}
+	if w == &f.ahead {
+		f.deliver(res.rows, func(s *slot, _ *store.InboxEntry) bool { return f.isLive(s) })
+		if w.after == nil {
+			f.covered = w.until
+		}
+		return
+	}
+	var full []string // decided beforehand, so that an execution gets all of its rows or none
+	for _, b := range f.backlogs {
+		if f.sink.Room(b.definition) == Full {
+			full = append(full, b.definition)
+		}
+	}
+	f.deliver(res.rows, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && e.Passed })
+	f.deliver(res.siblings, func(s *slot, e *store.InboxEntry) bool {
+		mailbox, _ := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
+		return s.added < f.reads && (mailbox || !slices.Contains(full, s.definition))
+	})
+}

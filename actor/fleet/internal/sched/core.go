@@ -1,0 +1,161 @@
+// Package sched decides which events a process handles next. It owns the mailboxes, the slots, the
+// memory budget, the cached states and all deadlines.
+//
+// A [Core] has no goroutine, lock, clock, connection or randomness, and nothing it decides depends on
+// the order of a map. Its driver calls [Core.Tick] with the time, then any inputs, then [Core.Flush],
+// and carries out the effects.
+package sched
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/store"
+)
+
+// Config holds the limits of a Core.
+type Config struct {
+	Feed feed.Config
+	// Workers bounds the tasks that run handlers, and Commits those that store what handlers made.
+	Workers, Commits int
+	// Batch bounds the events of a task.
+	Batch int
+	// Bytes bounds the events in memory. Of others only their place in the order is kept.
+	Bytes int
+	// For each definition: a backlog is read while fewer than Ahead mailboxes are ready, and new events
+	// while fewer than Active are ready or at work and fewer than Mailboxes have events.
+	Ahead, Active, Mailboxes int
+	// Cached and CachedBytes bound the states of executions that have no events.
+	Cached, CachedBytes int
+	// Suspects is how many starts are recorded in a slot whose last owner died.
+	Suspects int
+	// Grace is how long a handler may go on that has to stop.
+	Grace time.Duration
+}
+
+// Defaults returns the limits of a fleet.
+func Defaults() Config {
+	return Config{
+		Feed:    feed.Config{Page: 1000, Horizon: 10 * time.Second, Patience: 10 * time.Second},
+		Workers: 256, Commits: 4096, Batch: 100, Bytes: 64 << 20, Ahead: 5_000, Active: 100_000, Mailboxes: 1_000_000,
+		Cached: 20_000, CachedBytes: 64 << 20, Suspects: 128, Grace: 20 * time.Second,
+	}
+}
+
+// Definition is what the scheduler needs of a definition or publisher.
+type Definition struct {
+	Name     string
+	Priority int
+	// Workers bounds its tasks that run handlers; 0 means that only the process's limit does.
+	Workers int
+	// OwnWorkers exempts it from the process's limit.
+	OwnWorkers bool
+	// Knows reports whether it has a handler for a kind of event.
+	Knows func(kind string) bool
+}
+
+type definition struct {
+	Definition
+	guests *Slot // nil while the definition does not run
+	count  [states]int
+	ready  [Priorities]list
+	busy   list // mailboxes with a task
+	full   bool // it is in Core.full
+}
+
+// Action is what an effect asks of the driver.
+type Action uint8
+
+// The actions. Note, HandOver, Acquit and Check are chores: they run beside a task's handler, one at a
+// time, and are answered with [Core.ChoreDone].
+const (
+	Read     Action = iota // perform the read, and answer with [Core.ReadDone]
+	Start                  // run the task
+	Note                   // write into the event's row that its handler runs for long
+	HandOver               // take the execution's lock and delegate the event
+	Acquit                 // take back the recorded start
+	Check                  // cancel the handler's context if the execution has ended
+	Cancel                 // cancel the handler's context
+	Abandon                // wait no longer for the task, and release its lock
+	Release                // release the slot
+	Rollback               // report that the inbox is read again
+	Overflow               // report that a definition has as many mailboxes as it may
+)
+
+// Effect is something that the driver has to do.
+type Effect struct {
+	Action Action
+	Read   *feed.Read
+	Task   *Task
+	Slot   *Slot
+	Text   string // of a report
+}
+
+// Core is the scheduler of one process. It is not safe for concurrent use.
+type Core struct {
+	cfg         Config
+	now         time.Time
+	feed        *feed.Feed
+	definitions map[string]*definition
+	slots       map[int64]*Slot // that take events
+	effects     []Effect
+
+	deadlines deadlines
+	fairness
+	trial
+	workers, commits int
+	bytes            int  // of events
+	cache            list // idle mailboxes, least recently used first
+	cachedBytes      int
+	full             []*definition // to be throttled
+	made             uint64        // mailboxes
+}
+
+// New returns a Core that owns no slots.
+func New(cfg Config, definitions []Definition) *Core {
+	c := &Core{cfg: cfg, definitions: make(map[string]*definition), slots: make(map[int64]*Slot)}
+	c.feed = feed.New(cfg.Feed, sink{c})
+	for _, d := range definitions {
+		c.definitions[d.Name] = &definition{Definition: d}
+	}
+	return c
+}
+
+// Tick sets the time for the inputs that follow.
+func (c *Core) Tick(now time.Time) { c.now = now }
+
+// Sent takes events that this process has stored.
+func (c *Core) Sent(events []store.InboxEntry) { c.feed.Sent(c.now, events) }
+
+// Notified tells that others may have sent events, and whether notifications work from now on.
+func (c *Core) Notified(listening bool) {
+	c.feed.SetListening(listening)
+	c.feed.Notify(c.now)
+}
+
+// ReadDone takes the result of a Read.
+func (c *Core) ReadDone(res *feed.Result) { c.feed.Done(c.now, res) }
+
+// Flush decides what follows from the inputs and the time. It returns the effects, which are valid
+// until the next input, and when it has to be called again at the latest.
+func (c *Core) Flush() (effects []Effect, wake time.Time) {
+	for len(c.deadlines) > 0 && !c.deadlines[0].deadline.After(c.now) {
+		c.review(c.deadlines[0])
+	}
+	c.nextTrial()
+	for m := c.pick(); m != nil; m = c.pick() {
+		c.start(m)
+	}
+	c.shed()
+	read, wake := c.feed.Next(c.now)
+	if read != nil {
+		c.emit(Effect{Action: Read, Read: read})
+	}
+	if len(c.deadlines) > 0 && c.deadlines[0].deadline.Before(wake) {
+		wake = c.deadlines[0].deadline
+	}
+	effects, c.effects = c.effects, c.effects[:0]
+	return effects, wake
+}
+
+func (c *Core) emit(e Effect) { c.effects = append(c.effects, e) }

@@ -1,0 +1,104 @@
+package sched
+
+import (
+	"math"
+
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// sink is the Core as its feed sees it.
+type sink struct{ *Core }
+
+func (c sink) Put(e *store.InboxEntry, stale bool) {
+	c.put(c.slots[store.Slot(e.DefinitionID, e.ExecutionID)], e, stale)
+}
+
+func (c sink) Offer(e *store.InboxEntry) {
+	if d := c.definitions[e.DefinitionID]; d != nil && d.guests != nil && d.Knows(e.Event.Kind) {
+		c.put(d.guests, e, false)
+	}
+}
+
+func (c sink) Has(row feed.Ref) (mailbox, event bool) {
+	m := c.slots[store.Slot(row.Definition, row.Execution)].mailboxes[row.Execution]
+	return m != nil, m != nil && m.events.Has(row.Seq)
+}
+
+func (c sink) Room(definition string) feed.Room { return c.room(c.definitions[definition]) }
+
+func (c sink) Reset(why string) {
+	for _, s := range c.slots {
+		c.vacate(s)
+	}
+	c.emit(Effect{Action: Rollback, Text: why})
+}
+
+// put adds an event to its execution's mailbox, unless it is there.
+func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
+	m := s.mailboxes[e.ExecutionID]
+	switch {
+	case m == nil:
+		c.made++
+		m = &mailbox{id: e.ExecutionID, number: c.made, slot: s, batch: c.cfg.Batch}
+		s.mailboxes[m.id] = m
+	case e.Passed: // other processes change its attempts and backoff
+		c.remove(m, e.Seq)
+	case m.events.Has(e.Seq):
+		return
+	}
+	m.shared = m.shared || e.Passed
+	if c.add(m, e, stale) == inboxrow.Wake {
+		c.woken(m, e)
+	}
+	c.review(m)
+	if d := s.def; !d.full && c.room(d) == feed.Full {
+		d.full, c.full = true, append(c.full, d)
+	}
+}
+
+// woken does what cannot wait until a task gets to a wake event.
+func (c *Core) woken(m *mailbox, e *store.InboxEntry) {
+	for _, seq := range Discarded(e) {
+		c.feed.Gone(seq)
+		c.remove(m, seq)
+	}
+	if m.task != nil {
+		m.task.checkAt = c.now
+	}
+}
+
+// Discarded returns the events that a wake event reports as gone.
+func Discarded(wake *store.InboxEntry) []int64 {
+	var d inboxrow.Discarded
+	if wake.Event.Data.Decode(&d) != nil {
+		return nil // it counts as a plain wake event, after which all rows are read again
+	}
+	return d.Seqs
+}
+
+func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
+	row := feed.RowOf(e)
+	b := body{generation: m.generation, crashes: uint8(min(e.Crashes, math.MaxUint8))}
+	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
+	if !stale && c.bytes < c.cfg.Bytes && row.Class != inboxrow.Started && row.Class != inboxrow.Urgent {
+		b.entry = e
+	}
+	c.bytes += b.size()
+	m.events.Add(inboxrow.Item[body]{Row: row, Value: b})
+	return row.Class
+}
+
+func (c *Core) remove(m *mailbox, seq int64) bool {
+	it, found := m.events.Remove(seq)
+	c.bytes -= it.Value.size()
+	return found
+}
+
+func (c *Core) empty(m *mailbox) {
+	for it := range m.events.All {
+		c.bytes -= it.Value.size()
+	}
+	m.events = inboxrow.Queue[body]{}
+}

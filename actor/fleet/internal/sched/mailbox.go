@@ -1,0 +1,176 @@
+package sched
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// state is what a mailbox does.
+type state uint8
+
+const (
+	closed      state = iota // not scheduled: just made, or dropped
+	idle                     // no events; it caches the execution's state
+	blocked                  // until its deadline: the first event is not due, in backoff, or held
+	quarantined              // the first event may crash the process, and waits for its trial
+	ready                    // waits for a worker
+	preparing                // its task reads and locks
+	running                  // its task calls handlers
+	stuck                    // its handler ignores its context, and no longer counts as a worker
+	committing               // its task stores what the handlers made
+	states
+)
+
+// mailbox holds the events of one execution.
+type mailbox struct {
+	id     string
+	number uint64 // orders equal deadlines
+	slot   *Slot
+	state  state
+	events inboxrow.Queue[body]
+	// generation grows when others may have changed rows. Bodies of an earlier one are stale.
+	generation uint32
+	// shared tells that another process may run a handler of the execution, so tasks take its lock.
+	shared bool
+	hold   hold
+	batch  int // bounds the next task
+	cache  Cache
+	task   *Task
+
+	link
+	deadline time.Time
+	heapAt   int // its place among the deadlines, from 1 on
+}
+
+// body is what a mailbox keeps of an event besides its place.
+type body struct {
+	entry      *store.InboxEntry // nil if there was no room, or it was stale when it came
+	generation uint32
+	crashes    uint8
+}
+
+// Reason is why a task could not handle the first event.
+type Reason uint8
+
+// The reasons.
+const (
+	NoReason  Reason = iota
+	Suspended        // the execution is
+	Delegated        // the event waits for a program that can handle it
+	Locked           // another process has the execution's lock
+	Conflict         // somebody else changed the execution or its events
+	Database         // it does not answer
+)
+
+// backoffs says when a held event is tried again: after first, then doubling up to a limit. Nobody
+// wakes a guest, and many guests may wait for one lock, so they have limits of their own.
+var backoffs = [...]struct{ first, owner, guest time.Duration }{
+	Suspended: {time.Second, 5 * time.Minute, 30 * time.Second},
+	Delegated: {30 * time.Second, 30 * time.Second, 30 * time.Second},
+	Locked:    {50 * time.Millisecond, 2 * time.Second, 10 * time.Second},
+	Conflict:  {10 * time.Microsecond, 100 * time.Millisecond, 100 * time.Millisecond},
+	Database:  {time.Second, time.Second, time.Second},
+}
+
+// hold keeps one event waiting. An event that goes before it, such as a request to cancel, is not held.
+type hold struct {
+	reason  Reason
+	seq     int64
+	backoff time.Duration
+	until   time.Time
+}
+
+func (m *mailbox) setHold(now time.Time, reason Reason, seq int64) {
+	if reason == NoReason {
+		m.hold = hold{}
+		return
+	}
+	b := backoffs[reason]
+	backoff, limit := b.first, b.owner
+	if m.slot.guest {
+		limit = b.guest
+	}
+	if m.hold.reason == reason && m.hold.seq == seq {
+		backoff = min(2*m.hold.backoff, limit)
+	}
+	m.hold = hold{reason, seq, backoff, now.Add(backoff)}
+}
+
+// maxSleep bounds a wait for a time of day, since the clock may be set meanwhile.
+const maxSleep = 10 * time.Minute
+
+// review puts a mailbox into the state that its events and the time call for.
+func (c *Core) review(m *mailbox) {
+	if m.task != nil {
+		c.supervise(m.task)
+		return
+	}
+	m.events.Advance(c.now)
+	switch head := m.events.Head(); {
+	case head == nil && (m.slot.guest || m.cache.State == nil && !m.shared):
+		c.drop(m)
+	case head == nil:
+		c.enter(m, idle)
+	case !head.Due(c.now):
+		c.enter(m, blocked)
+		c.deadlines.set(m, c.now.Add(min(time.UnixMicro(head.NotBefore).Sub(c.now), maxSleep)))
+	case head.Seq == m.hold.seq && m.hold.until.After(c.now):
+		c.enter(m, blocked)
+		c.deadlines.set(m, m.hold.until)
+	case head.Value.crashes >= TrialAfter && c.defendant != m:
+		c.enter(m, quarantined)
+	default:
+		c.enter(m, ready)
+	}
+}
+
+// enter is the one place where a mailbox changes its state, and with it lists and counters.
+func (c *Core) enter(m *mailbox, s state) {
+	if m.state == s {
+		return
+	}
+	c.count(m, -1)
+	m.unlink()
+	c.deadlines.remove(m)
+	m.state = s
+	c.count(m, 1)
+	switch s {
+	case idle:
+		c.cache.push(m)
+	case quarantined:
+		c.accused.push(m)
+	case ready:
+		c.enqueue(m)
+	case preparing, running, stuck, committing:
+		m.slot.def.busy.push(m)
+	}
+	if c.defendant == m && s < ready {
+		c.defendant = nil
+	}
+}
+
+func (c *Core) count(m *mailbox, n int) {
+	d := m.slot.def
+	switch m.state {
+	case closed:
+		return
+	case idle:
+		c.cachedBytes += n * m.cache.size()
+	case preparing, running:
+		if !d.OwnWorkers {
+			c.workers += n
+		}
+	case committing:
+		c.commits += n
+	}
+	d.count[m.state] += n
+}
+
+// drop forgets a mailbox and its events.
+func (c *Core) drop(m *mailbox) {
+	c.empty(m)
+	c.enter(m, closed)
+	delete(m.slot.mailboxes, m.id)
+}

@@ -1,0 +1,116 @@
+package sched
+
+import "time"
+
+// Slot is one tenure of a slot. Taking the slot again makes a new Slot, so what answers late for an
+// earlier tenure cannot touch the mailboxes of a later one.
+type Slot struct {
+	id        int64
+	def       *definition
+	guest     bool // it holds the delegated events of all slots that others own
+	state     slotState
+	mailboxes map[string]*mailbox
+	tasks     int // that run under its lease
+
+	gained   time.Time
+	suspects int // starts that are still to be recorded
+}
+
+type slotState uint8
+
+const (
+	owned    slotState = iota // the feed knows whether it is live or catching up
+	draining                  // it starts nothing, and waits until its tasks end or are handed over
+	released
+)
+
+// Gain begins a tenure. abandoned tells that the last owner did not release the slot.
+func (c *Core) Gain(definition string, id int64, abandoned bool) *Slot {
+	s := &Slot{id: id, def: c.definitions[definition], mailboxes: make(map[string]*mailbox), gained: c.now}
+	if abandoned {
+		s.suspects = c.cfg.Suspects
+	}
+	c.slots[id] = s
+	c.feed.Add(c.now, definition, id)
+	return s
+}
+
+// drainTime is how long a task may take to end by itself before it is handed over, which costs writes.
+const drainTime = 100 * time.Millisecond
+
+// Drain gives a slot up. Release follows as soon as its handlers have ended or run under locks of
+// their own.
+func (c *Core) Drain(s *Slot) {
+	if s.state != owned {
+		return
+	}
+	s.state = draining
+	delete(c.slots, s.id)
+	c.feed.Remove(s.id)
+	c.vacate(s)
+	c.eachTask(s.def, func(t *Task) {
+		if t.Slot == s {
+			t.handOverAt, t.evictAt = c.now.Add(drainTime), c.now.Add(c.cfg.Grace)
+		}
+	})
+	c.releaseIfDrained(s)
+}
+
+// Lose tells that the lease of a slot is lost. Handlers that run under it are cancelled.
+func (c *Core) Lose(s *Slot) {
+	c.Drain(s)
+	c.eachTask(s.def, func(t *Task) {
+		if t.Slot == s && t.right == byLease {
+			t.evictAt = c.now
+		}
+	})
+}
+
+// Open lets the process handle delegated events of a definition.
+func (c *Core) Open(definition string) {
+	d := c.definitions[definition]
+	d.guests = &Slot{def: d, guest: true, mailboxes: make(map[string]*mailbox)}
+}
+
+// Stop ends what Open began, and gives the definition's handlers the grace to finish. Its slots are
+// drained one by one.
+func (c *Core) Stop(definition string) {
+	d := c.definitions[definition]
+	d.guests.state = released
+	c.vacate(d.guests)
+	d.guests = nil
+	c.eachTask(d, c.limit)
+}
+
+func (c *Core) limit(t *Task) {
+	if t.stopAt.IsZero() {
+		t.stopAt = c.now.Add(c.cfg.Grace)
+	}
+}
+
+// vacate forgets the events and states of a slot. Only mailboxes with a task stay.
+func (c *Core) vacate(s *Slot) {
+	for _, m := range s.mailboxes {
+		if m.task == nil {
+			c.drop(m)
+		} else {
+			c.empty(m)
+			m.task.outdated = true
+		}
+	}
+}
+
+// eachTask changes the tasks of a definition, and has Flush supervise them.
+func (c *Core) eachTask(d *definition, change func(*Task)) {
+	for m := d.busy.first; m != nil; m = m.next {
+		change(m.task)
+		c.deadlines.set(m, c.now)
+	}
+}
+
+func (c *Core) releaseIfDrained(s *Slot) {
+	if s.state == draining && s.tasks == 0 {
+		s.state = released
+		c.emit(Effect{Action: Release, Slot: s})
+	}
+}

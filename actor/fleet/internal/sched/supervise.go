@@ -1,0 +1,111 @@
+package sched
+
+import "time"
+
+// right is what entitles a task to run.
+type right uint8
+
+const (
+	byLease right = iota // of its slot, which is not released before the task ends
+	byLock               // of its execution alone: it is a guest, or was handed over
+	revoked              // it has finished or was abandoned
+)
+
+// supervision is what happens beside a task that takes long. A zero time means that nothing is planned.
+type supervision struct {
+	right   right
+	began   time.Time
+	crashes uint8 // of its event
+	inChore bool
+
+	noteAt, checkAt, handOverAt, acquitAt time.Time
+	// The task is cancelled at stopAt, or at evictAt if it still runs under its slot's lease.
+	stopAt, evictAt time.Time
+	abandonAt       time.Time // after it was cancelled
+}
+
+const (
+	// longRun is how long a handler runs before its row says so.
+	longRun = time.Second
+	// checkInterval is how often a task asks whether its execution has ended, if wake events go to
+	// another process.
+	checkInterval = time.Second
+	choreRetry    = 500 * time.Millisecond
+	// Patience is how long a handler may take to return after its context was cancelled.
+	Patience = time.Second
+)
+
+// supervise does what is due for a task, and sets the deadline for what is not.
+func (c *Core) supervise(t *Task) {
+	var next time.Time
+	due := func(at time.Time) bool {
+		if at.After(c.now) && (next.IsZero() || at.Before(next)) {
+			next = at
+		}
+		return !at.IsZero() && !at.After(c.now)
+	}
+	if t.abandonAt.IsZero() && (due(t.stopAt) || t.right == byLease && due(t.evictAt)) {
+		t.abandonAt = c.now.Add(Patience)
+		c.emit(Effect{Action: Cancel, Task: t})
+	}
+	m := t.mailbox
+	if due(t.abandonAt) {
+		c.emit(Effect{Action: Abandon, Task: t})
+		m.generation++
+		c.end(t)
+		return
+	}
+	if (m.state == running || m.state == stuck) && t.abandonAt.IsZero() {
+		for _, chore := range [...]Action{HandOver, Check, Acquit, Note} {
+			if at := t.planned(chore); !t.inChore && due(*at) {
+				*at, t.inChore = time.Time{}, true
+				c.emit(Effect{Action: chore, Task: t})
+			}
+		}
+	}
+	if next.IsZero() {
+		c.deadlines.remove(m)
+	} else {
+		c.deadlines.set(m, next)
+	}
+}
+
+func (s *supervision) planned(chore Action) *time.Time {
+	switch chore {
+	case HandOver:
+		return &s.handOverAt
+	case Check:
+		return &s.checkAt
+	case Acquit:
+		return &s.acquitAt
+	}
+	return &s.noteAt
+}
+
+// ChoreDone takes the result of a chore. One that has failed is tried again.
+func (c *Core) ChoreDone(t *Task, chore Action, ok bool) {
+	if t.right == revoked {
+		return
+	}
+	t.inChore = false
+	switch {
+	case !ok:
+		*t.planned(chore) = c.now.Add(choreRetry)
+	case chore == HandOver:
+		c.setRight(t, byLock)
+	case chore == Acquit && c.defendant == t.mailbox:
+		c.defendant = nil
+	}
+	if t.right == byLock && t.checkAt.IsZero() {
+		t.checkAt = c.now.Add(checkInterval)
+	}
+	c.supervise(t)
+}
+
+func (c *Core) setRight(t *Task, r right) {
+	if t.right == byLease {
+		t.Slot.tasks--
+		c.releaseIfDrained(t.Slot)
+	}
+	t.right = r
+}

@@ -1,0 +1,231 @@
+package sched
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Task is a batch of one execution's events. Its exported fields never change. Its worker calls
+// [Core.Begin] before the first handler, [Core.Returned] after the last, and always [Core.Finish].
+type Task struct {
+	Definition, Execution string
+	Slot                  *Slot
+	// Class is that of the first event.
+	Class  inboxrow.Class
+	Events []Event
+	// Tried are, for wake events, the events whose backoff they may end.
+	Tried []Event
+	Cache Cache
+	// Guest tells that another process owns the execution, and Shared that handlers need its lock.
+	Guest, Shared bool
+	// Declined tells that this process has found that it cannot handle the first event.
+	Declined bool
+	// Suspect tells that the start is to be recorded, and OnTrial that no other event runs that may
+	// have crashed a process several times.
+	Suspect, OnTrial bool
+
+	mailbox  *mailbox
+	outdated bool // the mailbox was emptied meanwhile
+	supervision
+	one [1]Event // spares most tasks an allocation
+}
+
+// Event is an event of a task.
+type Event struct {
+	Seq int64
+	// Entry is nil if the row has to be read.
+	Entry *store.InboxEntry
+}
+
+// Result is what became of a task.
+type Result struct {
+	// Gone are the events that were handled, parked, or not there any more.
+	Gone []int64
+	// Changed are rows that stay, as they are now.
+	Changed []*store.InboxEntry
+	// Stopped names the timers that the commit stopped, and Set the ids of the events that it sent.
+	Stopped, Set []string
+	// Doubt tells that any row of the execution may have changed.
+	Doubt bool
+	// Hold is why the first event that is left has to wait, besides its backoff.
+	Hold Reason
+	// Batch bounds the next task; 0 means the default.
+	Batch   int
+	Sharing Sharing
+	Cache   Cache
+}
+
+// Sharing is what a task found out about other processes that may handle its execution.
+type Sharing uint8
+
+// The findings.
+const (
+	SharingUnknown Sharing = iota
+	Shared                 // an event is delegated, or may be
+	Exclusive              // none was when the task released the lock
+)
+
+// start makes a task of the first events of a ready mailbox.
+func (c *Core) start(m *mailbox) {
+	if c.review(m); m.state != ready {
+		return // a timer has fallen due, or the clock was set
+	}
+	s, head := m.slot, m.events.Head()
+	t := &Task{
+		Definition: s.def.Name, Execution: m.id, Slot: s, Class: head.Class, Guest: s.guest, Shared: m.shared || s.guest,
+		Declined: m.hold.reason == Delegated && m.hold.seq == head.Seq, OnTrial: c.defendant == m, mailbox: m,
+	}
+	t.Events = t.one[:0]
+	if head.Class >= inboxrow.Started && !t.Shared { // otherwise somebody may have changed the state
+		t.Cache = m.cache
+	}
+	if s.suspects > 0 && head.Class != inboxrow.Wake && head.Since <= s.gained.UnixMicro() {
+		s.suspects--
+		t.Suspect = true
+	}
+	limit := m.batch
+	if t.Suspect || t.Guest || head.Class == inboxrow.Started {
+		limit = 1
+	}
+	m.events.All(func(it *inboxrow.Item[body]) bool {
+		// Events with priority may change what becomes of the others.
+		if len(t.Events) == limit || !it.Due(c.now) || head.Class < inboxrow.Delayed && it.Class != head.Class {
+			return false
+		}
+		e := Event{Seq: it.Seq}
+		if it.Value.generation == m.generation {
+			e.Entry = it.Value.entry
+		}
+		t.Events = append(t.Events, e)
+		return true
+	})
+	if head.Class == inboxrow.Wake {
+		for it := range m.events.Special {
+			if it.Class == inboxrow.Started || it.Class == inboxrow.Urgent && (!it.Due(c.now) || len(t.Tried) == 0) {
+				t.Tried = append(t.Tried, Event{Seq: it.Seq})
+			}
+		}
+	}
+	if t.right = byLock; !s.guest {
+		t.right = byLease
+		s.tasks++
+	}
+	if s.def.guests == nil {
+		c.limit(t)
+	}
+	t.crashes = head.Value.crashes
+	m.task, m.cache = t, Cache{}
+	c.enter(m, preparing)
+	c.emit(Effect{Action: Start, Task: t})
+}
+
+// Begin reports whether a task may call handlers.
+func (c *Core) Begin(t *Task) bool {
+	if t.outdated || t.right == revoked {
+		return false
+	}
+	t.began, t.noteAt = c.now, c.now.Add(longRun)
+	if t.right == byLock {
+		t.checkAt = t.noteAt
+	}
+	c.enter(t.mailbox, running)
+	c.supervise(t)
+	return true
+}
+
+// Returned frees the worker of a task whose handlers have returned. No chore begins after it.
+func (c *Core) Returned(t *Task) {
+	if t.right != revoked {
+		c.enter(t.mailbox, committing)
+		c.supervise(t)
+	}
+}
+
+// Stuck frees the worker of a task whose handler goes on after its timeout, and reports whether
+// it had one.
+func (c *Core) Stuck(t *Task) bool {
+	if t.right == revoked || t.mailbox.state != running {
+		return false
+	}
+	if c.enter(t.mailbox, stuck); c.defendant == t.mailbox {
+		t.acquitAt = c.now // its trial would never end
+	}
+	c.supervise(t)
+	return true
+}
+
+// Finish ends a task.
+func (c *Core) Finish(t *Task, res *Result) {
+	if t.right == revoked {
+		return
+	}
+	m := t.mailbox
+	if t.Guest && len(res.Gone) > 0 {
+		c.feed.ExpectDelegated(c.now)
+	}
+	if t.outdated { // its sequence numbers may belong to other events by now
+		res = &Result{Doubt: true, Sharing: res.Sharing}
+	}
+	c.settle(m, res)
+	var held int64
+	if i := slices.IndexFunc(t.Events, func(e Event) bool { return res.Hold != NoReason && m.events.Has(e.Seq) }); i >= 0 {
+		held = t.Events[i].Seq
+	}
+	m.setHold(c.now, res.Hold, held)
+	c.end(t)
+}
+
+// settle applies a result to the events of a mailbox.
+func (c *Core) settle(m *mailbox, res *Result) {
+	for _, seq := range res.Gone {
+		c.feed.Gone(seq)
+		c.remove(m, seq)
+	}
+	if len(res.Stopped) > 0 {
+		var timers []int64 // those without a body are read before they run
+		for it := range m.events.Special {
+			if e := it.Value.entry; e != nil && slices.Contains(res.Stopped, e.Name) && !slices.Contains(res.Set, e.Event.ID) {
+				timers = append(timers, it.Seq)
+			}
+		}
+		for _, seq := range timers {
+			c.remove(m, seq)
+		}
+	}
+	if res.Doubt || len(res.Stopped) > 0 {
+		c.feed.Doubt(m.slot.def.Name, m.id)
+	}
+	if res.Doubt {
+		m.generation++
+	}
+	for _, e := range res.Changed {
+		if c.remove(m, e.Seq) {
+			c.add(m, e, res.Doubt)
+		}
+	}
+	if res.Sharing != SharingUnknown {
+		m.shared = res.Sharing == Shared
+	}
+	m.batch = cmp.Or(res.Batch, c.cfg.Batch)
+	if res.Hold == NoReason && len(res.Changed) == 0 { // a million mailboxes may wait, so they keep no state
+		m.cache = res.Cache
+	}
+}
+
+// end takes a task from its mailbox.
+func (c *Core) end(t *Task) {
+	m := t.mailbox
+	c.setRight(t, revoked)
+	m.task = nil
+	if c.defendant == m {
+		c.defendant = nil
+	}
+	if t.Slot.state == owned {
+		c.review(m)
+	} else {
+		c.drop(m)
+	}
+}

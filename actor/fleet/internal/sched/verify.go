@@ -1,0 +1,56 @@
+package sched
+
+import "fmt"
+
+// Verify recounts what the Core keeps count of, and checks that no mailbox is forgotten. The
+// simulation calls it after each Flush.
+func (c *Core) Verify() error {
+	var workers, commits, bytes, cachedBytes int
+	var err error
+	for _, d := range c.definitions {
+		var count [states]int
+		visit := func(m *mailbox) {
+			count[m.state]++
+			for it := range m.events.All {
+				bytes += it.Value.size()
+			}
+			if m.state == idle {
+				cachedBytes += m.cache.size()
+			}
+			switch {
+			case m.state == closed, (m.task != nil) != (m.state > ready), m.task == nil && (m.state == idle) != (m.events.Len() == 0):
+				err = fmt.Errorf("mailbox %s is in state %d with %d events", m.id, m.state, m.events.Len())
+			case m.state == blocked && m.heapAt == 0, m.state == quarantined && c.defendant == nil,
+				m.state == ready && c.hasWorker(d) && c.commits < c.cfg.Commits:
+				err = fmt.Errorf("mailbox %s waits in state %d for nothing", m.id, m.state)
+			}
+		}
+		visitSlot := func(s *Slot) {
+			if s == nil || s.def != d {
+				return
+			}
+			for _, m := range s.mailboxes {
+				if m.in != &d.busy {
+					visit(m)
+				}
+			}
+		}
+		visitSlot(d.guests)
+		for _, s := range c.slots {
+			visitSlot(s)
+		}
+		for m := d.busy.first; m != nil; m = m.next {
+			visit(m)
+		}
+		if count != d.count {
+			return fmt.Errorf("%s has %v mailboxes by state, and counts %v", d.Name, count, d.count)
+		}
+		if commits += count[committing]; !d.OwnWorkers {
+			workers += count[preparing] + count[running]
+		}
+	}
+	if is, counted := [...]int{workers, commits, bytes, cachedBytes}, [...]int{c.workers, c.commits, c.bytes, c.cachedBytes}; is != counted || workers > c.cfg.Workers {
+		return fmt.Errorf("workers, commits, bytes and cached bytes are %v, and counted as %v", is, counted)
+	}
+	return err
+}

@@ -1,0 +1,68 @@
+package sim
+
+import (
+	"encoding/json"
+	"flag"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+var mutate = flag.Bool("mutate", false, "build the simulation with each known fault, and expect it to fail")
+
+// faults are put into the scheduler one at a time. The first five are faults that it once had.
+var faults = []struct{ name, file, right, wrong string }{
+	{"a timer that is set again during a read is taken for the stopped one", "feed/shortcut.go",
+		"			if wanted {", `			if _, stopped := f.doubted[execution{e.DefinitionID, e.ExecutionID}]; wanted && !(stopped && e.Name != "") {`},
+	{"a timer that is stopped behind a gap fires", "feed/shortcut.go", `f.sink.Put(e, e.Name != "")`, "f.sink.Put(e, false)"},
+	{"numbers that become visible late are skipped", "feed/scan.go", "if !f.Concurrent {", "if true {"},
+	{"mailboxes in backoff take the room of others", "sched/memory.go", "return d.count[ready] +", "return d.count[blocked] + d.count[ready] +"},
+	{"guests take no lock", "attempt/sharing.go", "if !a.Task.Shared && !a.events[0].Passed {", "if true {"},
+	{"no handler runs", "sched/fairness.go", "if c.commits >= c.cfg.Commits {", "if true {"},
+	{"a handover delegates nothing", "attempt/sharing.go", "row.Passed = true", "row.Passed = false"},
+	{"a read brings back a stopped timer", "feed/feed.go", "f.sink.Put(e, stale)", "f.sink.Put(e, stale && false)"},
+	{"the end of a long transaction goes unnoticed", "feed/watermark.go", "f.live.rewind(s.after)", ""},
+	{"a rollback goes unnoticed", "feed/audit.go", `if why == "" {`, "if true {"},
+	{"crashes are not counted", "attempt/marks.go", "row.Crashes++", ""},
+}
+
+// Without -mutate this only checks that the faults still fit the code.
+func TestFaultsAreFound(t *testing.T) {
+	for _, f := range faults {
+		t.Run(f.name, func(t *testing.T) {
+			file, err := filepath.Abs(filepath.Join("..", f.file))
+			must(t, err)
+			source, err := os.ReadFile(file)
+			must(t, err)
+			if n := strings.Count(string(source), f.right); n != 1 {
+				t.Fatalf("%s has %q %d times", f.file, f.right, n)
+			}
+			if !*mutate {
+				return
+			}
+			dir := t.TempDir()
+			mutant, overlay := filepath.Join(dir, "mutant.go"), filepath.Join(dir, "overlay.json")
+			replace, err := json.Marshal(map[string]map[string]string{"Replace": {file: mutant}})
+			must(t, err)
+			must(t, os.WriteFile(overlay, replace, 0o600))
+			must(t, os.WriteFile(mutant, []byte(strings.Replace(string(source), f.right, f.wrong, 1)), 0o600))
+			cmd := exec.Command("go", "test", "-vet=off", "-overlay", overlay, "-run", "TestSeeds", ".", "-seeds", "5000", "-failures", "1")
+			cmd.Env = append(os.Environ(), "TMPDIR="+dir)
+			out, _ := cmd.CombinedOutput()
+			found := regexp.MustCompile(`seed \d+: [^;]*`).Find(out)
+			if t.Logf("%s", found); found == nil {
+				t.Errorf("not found:\n%s", out)
+			}
+		})
+	}
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,72 @@
+package sim
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"go.uber.org/goleak"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+var (
+	only     = flag.Uint64("seed", 0, "run this seed alone and print its trace")
+	from     = flag.Uint64("from", 1, "the first seed")
+	seeds    = flag.Uint64("seeds", 300, "how many seeds to run")
+	most     = flag.Int("failures", 10, "stop after so many failing seeds")
+	duration = flag.Duration("for", 0, "run seeds for this long, in place of a number of them")
+)
+
+func traceOf(seed uint64) (trace, failure string) {
+	var b strings.Builder
+	failure = simulate(seed, make(map[string]int), &b)
+	return b.String(), failure
+}
+
+func TestSeeds(t *testing.T) {
+	if *only != 0 {
+		trace, failure := traceOf(*only)
+		if fmt.Print(trace); failure != "" {
+			t.Error(failure)
+		}
+		return
+	}
+	seen, n, failures := make(map[string]int), uint64(0), 0
+	for end := time.Now().Add(*duration); *duration == 0 && n < *seeds || time.Now().Before(end); n++ {
+		seed := *from + n
+		if simulate(seed, seen, nil) == "" {
+			continue
+		}
+		trace, failure := traceOf(seed)
+		file := filepath.Join(os.TempDir(), fmt.Sprintf("quorate-seed-%d.txt", seed))
+		if err := os.WriteFile(file, []byte(trace), 0o600); err != nil {
+			t.Error(err)
+		}
+		t.Errorf("seed %d: %s; its trace is in %s", seed, failure, file)
+		if failures++; failures == *most {
+			return
+		}
+	}
+	t.Logf("%d seeds: %v", n, seen)
+	for _, what := range []string{"handled", "checked call", "guest", "handover", "replay", "stopped timer", "crash loop parked", "rollback noticed"} {
+		if n >= 300 && seen[what] == 0 {
+			t.Errorf("no seed came to this: %s", what)
+		}
+	}
+}
+
+func TestSeedGivesTheSameTrace(t *testing.T) {
+	last := ""
+	for seed := range uint64(30) {
+		first, _ := traceOf(seed)
+		if second, _ := traceOf(seed); second != first || first == last {
+			t.Fatalf("seed %d gives two traces, or that of another seed", seed)
+		}
+		last = first
+	}
+}

@@ -31,6 +31,12 @@ func upgradeWorkspaces(ctx context.Context, eng engine.Engine) error {
 		if err := Coordination.Run(ctx, eng); err != nil { // leases become locks
 			return err
 		}
+		if eng.Traits().Dialect == engine.PostgreSQL {
+			// Without statistics the planner may scan a whole log for each row or page.
+			if err := define(ctx, eng, `ANALYZE quorate_ws_events(tenant_id,workspace_id,event_id,headers),quorate_ws_runs(tenant_id,workspace_id,id)`); err != nil {
+				return err
+			}
+		}
 		now := clock.Now(eng)
 		for _, c := range []conversion{oldEvents, oldRuns(now), oldLeases(now)} {
 			if err := c.run(ctx, eng, `UPDATE quorate_ws_events SET clock='' WHERE 1=0`); err != nil {

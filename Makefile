@@ -1,11 +1,16 @@
 GO ?= go
 STATICCHECK_VERSION = v0.8.2
 GOVULNCHECK_VERSION = v1.11.0
-# Modules within this one, whose dependencies users do not get. They need a C compiler, and
-# build much faster without its optimizer.
+
+# IN_NESTED runs a command in each module within this one; users do not get their dependencies.
+# One compiles SQLite from C, which takes minutes with the optimizer.
 NESTED = $(dir $(shell find . -mindepth 2 -name go.mod -not -path '*/testdata/*' -not -path './.*'))
-IN_NESTED = if [ "$$($(GO) env CGO_ENABLED)" != 1 ]; then echo "note: no C compiler, so nested modules are skipped"; exit; fi; \
-	export CGO_CFLAGS=-O0; set -ex; for module in $(NESTED); do (cd $$module && $(1)); done
+IN_NESTED = set -e; for module in $(NESTED); do ( \
+	cd $$module; echo "in $$module"; race=-race; [ "$$($(GO) env CGO_ENABLED)" = 1 ] || race=; \
+	if grep -q mattn/go-sqlite3 go.mod; then \
+		[ -n "$$race" ] || { echo "note: no C compiler, so it is skipped"; exit; }; \
+		export CGO_CFLAGS=-O0; race=; \
+	fi; $(1) ); done
 
 .DEFAULT_GOAL := help
 
@@ -26,7 +31,7 @@ test: ## Run all tests, with the race detector if there is a C compiler; RQLITED
 	@race=-race; if [ "$$($(GO) env CGO_ENABLED)" != 1 ]; then \
 		race=; echo "note: no C compiler, so the tests run without the race detector"; fi; \
 	set -x; $(GO) test $$race -timeout 30m ./...
-	@$(call IN_NESTED,$(GO) test ./...)
+	@$(call IN_NESTED,$(GO) test $$race ./...)
 
 .PHONY: test-postgres
 test-postgres: ## The same with a private PostgreSQL (needs Debian's postgresql, or PGBIN)
@@ -68,7 +73,8 @@ bench: ## Compare the asynchronous with the synchronous store on SQLite
 
 .PHONY: bench-once
 bench-once: ## Run every Go benchmark once
-	$(GO) test -run '^$$' -bench . -benchtime 1x ./...
+	$(GO) test -run '^$$' -bench . -benchtime 1x \
+		$$(for dir in $$($(GO) list -f '{{.Dir}}' ./...); do grep -qs '^func Benchmark' $$dir/*_test.go && echo $$dir; done)
 
 .PHONY: chaos
 chaos: ## Break a cluster under load for a minute and check the history (RQLITED, ARGS=flags)

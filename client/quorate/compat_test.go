@@ -50,6 +50,7 @@ func TestCompatExitCodesAndJSON(t *testing.T) {
 		"terminate -all", "discard -all", "pause nothing",
 		"send order timer open {}", "pause order", "unpause order", "suspend timer", "resume timer", "cancel timer",
 		"replay SEQ", "replay -retrying -all -yes", "discard -all -yes", "terminate far-timer", "delete done", "purge -finished 1s -yes",
+		"migrate", "schema sqlite",
 	} {
 		args := append(strings.Fields(line), "-json")
 		for i := range args {

@@ -159,7 +159,7 @@ func TestRecordFleet(t *testing.T) {
 		time.Sleep(time.Second) // until the handler hangs
 		must(p.Cancel(t.Context(), "order", "cancelled").Await(t.Context()))(t)
 		check(t, p.Pause(t.Context(), "report"))
-		p.awaitInbox("error<>''", "halted mail parked retry")
+		p.awaitInbox("attempts>0", "halted mail parked retry")
 		db.RecordFixture(t, "fleet")
 	})
 }

@@ -56,6 +56,13 @@ func (s *Store) DropEntries(ctx context.Context, entries ...*store.InboxEntry) *
 	return s.acknowledge(ctx, len(entries), w, err)
 }
 
+// Reply removes an entry of the inbox and answers it: see [store.Store.PrepareReply]. The rest is as
+// for [Store.Send].
+func (s *Store) Reply(ctx context.Context, e *store.InboxEntry, r store.Reply) *DoneFuture {
+	w, err := s.st.PrepareReply(e, r)
+	return s.done(ctx, "reply", w, err)
+}
+
 // Defer notes that handling an entry of the inbox has failed: see [store.Store.PrepareDefer].
 // An entry that another process has tried more often stays as it is. The rest is as for
 // [Store.Send].

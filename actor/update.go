@@ -364,7 +364,7 @@ func (o *owner) gather() {
 		if c.ProcessedEvent != "" || c.Trace != nil {
 			return
 		}
-		if len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children) > 0 {
+		if len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0 {
 			bytes += w.Size()
 		}
 	}

@@ -58,6 +58,9 @@ type Commit struct {
 	// removed; it is no error if there are none.
 	Stops []string
 
+	// Replies answer calls among the events that this step handles.
+	Replies []Reply
+
 	// Labels are texts by which the execution is found from now on, such as a customer: see
 	// [ListQuery]. One takes the place of an earlier label of the same name. They stay until
 	// they are replaced, so most are set once, when the execution is created.
@@ -138,6 +141,7 @@ func (c *Commit) Join(next *Commit) {
 		c.take(next.takenRow(i))
 	}
 	c.Sends = append(c.Sends, next.Sends...)
+	c.Replies = append(c.Replies, next.Replies...)
 	c.Stops = append(c.Stops, next.Stops...)
 	c.Labels = append(c.Labels, next.Labels...)
 	c.Children = append(c.Children, next.Children...)

@@ -167,7 +167,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 	if err != nil {
 		return 0, err
 	}
-	n := len(c.Emits) + len(c.Fires) + len(c.Timers) + len(c.Spawns) + len(c.Takes) + len(c.Sends) + len(c.Stops) + len(labels)
+	n := len(c.Emits) + len(c.Fires) + len(c.Timers) + len(c.Spawns) + len(c.Takes) + len(c.Sends) + len(c.Stops) + len(c.Replies) + len(labels)
 	switch {
 	case n > l.MaxRows:
 		return 0, tooLarge("number of side writes", n, l.MaxRows)
@@ -213,6 +213,13 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 		entries := appendEntries(nil, c.Sends, rows)
 		b.Sends, w.sends = rows, &entries
 		size += bytes
+	}
+	if len(c.Replies) > 0 {
+		rows, bytes, err := l.encodeReplies(c.Replies)
+		if err != nil {
+			return 0, err
+		}
+		b.Replies, size = rows, size+bytes
 	}
 	for i, name := range c.Stops {
 		if err := l.name("name", name); err != nil {

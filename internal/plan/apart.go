@@ -71,6 +71,7 @@ var apart = form{
 
 	child: NewText("child", `WITH w(id,place,child,finished,bytes,data) AS (VALUES {(?,?,?,?,?,?)}) `+insertChildren+
 		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isNotLost+replaceChildren).id(),
+	reply: replyApart, replyDropped: replyDroppedSQLite,
 	label: NewText("label", `WITH w(id,name,value) AS (VALUES {(?,?,?)}) INSERT INTO quorate_labels(execution_id,name,value)`+
 		` SELECT w.id,w.name,w.value FROM w WHERE `+isNotLost+` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).id(),
 

@@ -96,6 +96,7 @@ var interleaved = form{
 
 	child: NewText("child", `WITH w(id,token,place,child,finished,bytes,data) AS (VALUES {(?,?,?,?,?,?,?)}) `+insertChildren+
 		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isWinner+replaceChildren).id().token(),
+	reply: replyInterleaved, replyDropped: replyDroppedPostgres,
 	label: NewText("label", `WITH w(id,token,name,value) AS (VALUES {(?,?,?,?)}) INSERT INTO quorate_labels(execution_id,name,value)`+
 		` SELECT w.id,w.name,w.value FROM w WHERE `+isWinner+` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).id().token(),
 
@@ -157,8 +158,8 @@ func (p *Plan) emitInterleaved() {
 	p.emit(lockExecutions)
 	p.emitDecisions(relist, nil)
 	p.emitDecisions(relistTaking, nil)
-	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendOnce, forgetSent, deferEvent, dropEvents,
-		take, fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, label, child)
+	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendOnce, forgetSent, deferEvent, replyDropped, dropEvents,
+		take, fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child)
 }
 
 // firesJSON is the list of a commit's fired timers in one parameter.

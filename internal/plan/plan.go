@@ -28,6 +28,7 @@ const (
 	trim
 	stop
 	send
+	reply
 	label
 	child
 
@@ -40,6 +41,7 @@ const (
 	sendOnce // in place of it, where a request may arrive twice
 	sent
 	forgetSent
+	replyDropped
 	deferEvent
 	dropEvents
 
@@ -59,8 +61,8 @@ type form [statements]*Text
 var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
-		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, forgetSent, deferEvent, dropEvents,
-		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, label, child,
+		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, forgetSent, deferEvent, replyDropped, dropEvents,
+		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child,
 	}
 )
 
@@ -155,6 +157,9 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 				engine.Int(int64(d.Attempts)), engine.Int(int64(d.Crashes)), engine.Int(d.RetryAt), engine.Int(parked), engine.Text(d.Error))
 		case KindDrop:
 			for _, row := range w.Drops {
+				if r := w.Reply; r != nil {
+					p.add(replyDropped, w, engine.Int(row.Seq), engine.Text(row.Execution), engine.Text(row.Fingerprint), engine.Text(r.Call), engine.Int(r.Expires), engine.Text(r.Data))
+				}
 				p.add(dropEvents, w, engine.Int(row.Seq), engine.Text(row.Execution), engine.Text(row.Fingerprint))
 			}
 		}
@@ -253,6 +258,9 @@ func (p *Plan) addBeside(w *Write, keep int) {
 	}
 	if w.Processed.Event != "" {
 		p.add(processed, w, engine.Text(w.Processed.Event), engine.Int(w.Processed.At))
+	}
+	for _, r := range w.Replies {
+		p.add(reply, w, engine.Text(r.Call), engine.Int(r.Expires), engine.Text(r.Data))
 	}
 	for _, l := range w.Labels {
 		p.add(label, w, engine.Text(l.Name), engine.Text(l.Value))

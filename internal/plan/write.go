@@ -76,6 +76,7 @@ type SideRows struct {
 	Takes     []InboxRow // rows of the inbox that must be there; they are removed
 	Stops     []string   // names of delayed events of the execution, which are removed
 	Sends     []Send
+	Replies   []Reply
 	Labels    []Label
 	Children  []Child
 }
@@ -157,6 +158,7 @@ type Spawn struct{ Child, RootPath, Context string }
 type Plain struct {
 	Seqs   []int64 // acknowledged
 	Drops  []InboxRow
+	Reply  *Reply // to the one event of Drops
 	Sends  []Send
 	Forget []Tokens // that older requests left behind
 	Defer  Deferral
@@ -185,7 +187,7 @@ func (c *Commit) count() int {
 	if c.Beside == nil {
 		return 0
 	}
-	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Labels) + len(c.Children)
+	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Replies) + len(c.Labels) + len(c.Children)
 	if c.Processed.Event != "" {
 		n++
 	}

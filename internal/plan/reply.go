@@ -1,0 +1,27 @@
+package plan
+
+// Reply is the answer to a call, Expires in milliseconds since 1970.
+type Reply struct {
+	Call    string
+	Expires int64
+	Data    string
+}
+
+// The expiry is part of the primary key, so an expired reply that is still there is not in the way
+// when its call's key is used again.
+const (
+	insertReplies = `INSERT INTO quorate_replies(execution_id,call_id,expires,data)`
+	selectReplies = insertReplies + ` SELECT w.id,w.call_id,w.expires,w.data FROM w WHERE `
+	keepReplies   = ` ON CONFLICT DO NOTHING`
+	dropReplies   = `WITH w(seq,id,fingerprint,call_id,expires,data) AS (VALUES {(?,?,?,?,?,?)}) ` + selectReplies
+)
+
+var (
+	replyTogether    = NewText("reply", insertReplies+` VALUES {(?,?,?,?)}`+keepReplies).id()
+	replyApart       = NewText("reply", `WITH w(id,call_id,expires,data) AS (VALUES {(?,?,?,?)}) `+selectReplies+isNotLost+keepReplies).id()
+	replyInterleaved = NewText("reply", `WITH w(id,token,call_id,expires,data) AS (VALUES {(?,?,?,?,?)}) `+selectReplies+isWinner+keepReplies).id().token()
+
+	// Only the transaction that removes an event answers it.
+	replyDroppedSQLite   = NewText("reply", dropReplies+`(SELECT `+isSameEvent+` FROM quorate_inbox i WHERE i.seq=w.seq)`+keepReplies)
+	replyDroppedPostgres = NewText("reply", dropReplies+`(SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)`+keepReplies)
+)

@@ -1,0 +1,46 @@
+package store
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/quorate/quorate/internal/plan"
+)
+
+// Reply is an execution's answer to a call. Package actor/fleet reads replies, and removes those
+// that have expired.
+type Reply struct {
+	// CallID identifies the call among those of its execution.
+	CallID string
+	// Expires is when the reply may be removed.
+	Expires time.Time
+	// Data is the answer.
+	Data Object
+}
+
+// PrepareReply is [Store.PrepareDropEntries] for one entry that is answered without a commit. The
+// reply is stored only if this write removes the entry.
+func (s *Store) PrepareReply(e *InboxEntry, r Reply) (*Write, error) {
+	w, err := s.PrepareDropEntries(e)
+	if err != nil {
+		return nil, err
+	}
+	rows, size, err := s.limits.encodeReplies([]Reply{r})
+	if err = cmp.Or(err, s.limits.name("ExecutionID", e.ExecutionID)); err != nil {
+		return nil, err
+	}
+	w.rows.Plain.Reply, w.size = &rows[0], 2*w.size+int32(size)
+	return w, nil
+}
+
+func (l *Limits) encodeReplies(replies []Reply) (rows []plan.Reply, size int, err error) {
+	rows = make([]plan.Reply, len(replies))
+	for i, r := range replies {
+		if err := cmp.Or(l.name("CallID", r.CallID), document("Data", r.Data.Raw(), l.MaxState)); err != nil {
+			return nil, 0, inList("Replies", i, err)
+		}
+		rows[i] = plan.Reply{Call: r.CallID, Expires: millis(r.Expires), Data: r.Data.Raw()}
+		size += len(r.CallID) + len(rows[i].Data)
+	}
+	return rows, size, nil
+}

@@ -3,7 +3,6 @@ package fleet_test
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/bubble"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
@@ -85,58 +85,18 @@ func each(t *testing.T, test func(t *testing.T, source engine.Source)) {
 	})
 	t.Run("rqlitetest", func(t *testing.T) {
 		t.Parallel()
-		test(t, troubled)
+		test(t, bubble.Troubled)
 	})
 	t.Run("rqlited", func(t *testing.T) {
 		urls := realCluster(t)
 		t.Parallel()
-		test(t, outside(t, client.Cluster(urls)))
+		test(t, bubble.Outside(t, client.Cluster(urls)))
 	})
 	t.Run("postgres", func(t *testing.T) {
 		postgrestest.Require(t)
 		t.Parallel()
-		test(t, outside(t, postgres.Server(postgrestest.Schema(t))))
+		test(t, bubble.Outside(t, postgres.Server(postgrestest.Schema(t))))
 	})
-}
-
-// troubled opens a double of rqlite within a bubble. Now and then it loses the answer to a write, does
-// not take one, or applies it twice, and every few seconds it loses its leader.
-func troubled(ctx context.Context) (engine.Engine, error) {
-	c, err := rqlitetest.New(rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0), rqlitetest.ElectionTimeout(200*time.Millisecond))
-	if err != nil {
-		return nil, err
-	}
-	for _, a := range []rqlitetest.Action{
-		rqlitetest.ResetApplied(), rqlitetest.CutAnswer(-1), rqlitetest.ErrorApplied(rqlitetest.TextLeadershipLost),
-		rqlitetest.Reset(), rqlitetest.ErrorUnapplied(rqlitetest.TextNotLeader), rqlitetest.NoLeader(), rqlitetest.ApplyTwice(),
-	} {
-		c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute, Probability: 0.02}, a)
-	}
-	eng, err := client.Open(ctx, c.URLs(), client.WithDialContext(c.DialContext), client.WithLogger(slog.New(slog.DiscardHandler)))
-	d := &double{Engine: eng, cluster: c}
-	d.elections = time.AfterFunc(time.Hour, d.elect)
-	d.elections.Reset(electionPause)
-	return d, err
-}
-
-const electionPause = 7 * time.Second
-
-// double is an engine with a cluster of its own.
-type double struct {
-	engine.Engine
-	cluster   *rqlitetest.Cluster
-	elections *time.Timer
-}
-
-func (d *double) elect() {
-	d.cluster.LoseLeader(100 * time.Millisecond)
-	d.elections.Reset(electionPause)
-}
-
-func (d *double) Close() error {
-	d.elections.Stop()
-	defer d.cluster.Close()
-	return d.Engine.Close()
 }
 
 // shared is the real cluster that all tests use, one after the other.

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/bubble"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
@@ -21,7 +22,7 @@ func TestEventsOfATransactionThatStaysOpen(t *testing.T) {
 	for open, within := range map[time.Duration]time.Duration{time.Second: 3 * time.Second, 30 * time.Second: 3 * time.Second} {
 		t.Run(fmt.Sprint("for ", open), func(t *testing.T) {
 			url := postgrestest.Schema(t)
-			source := outside(t, postgres.Server(url))
+			source := bubble.Outside(t, postgres.Server(url))
 			synctest.Test(t, func(t *testing.T) {
 				eng, err := source(t.Context())
 				must(t, err)

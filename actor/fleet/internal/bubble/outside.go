@@ -1,4 +1,5 @@
-package fleet_test
+// Package bubble has databases for the fleet's tests in fake time.
+package bubble
 
 import (
 	"context"
@@ -10,13 +11,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// outside opens an engine that works outside of the bubble of the test that uses it. The clock of
+// Outside opens an engine that works outside of the bubble of the test that uses it. The clock of
 // the bubble stands still while it works, and is the database's clock as well.
-func outside(t *testing.T, source engine.Source) engine.Source {
+func Outside(t *testing.T, source engine.Source) engine.Source {
 	t.Helper()
 	eng, err := source(t.Context())
-	must(t, err)
-	t.Cleanup(func() { must(t, eng.Close()) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := eng.Close(); err != nil {
+			t.Error(err)
+		}
+	})
 	o := &outsider{Engine: eng, idle: make(chan worker, eng.Traits().Readers+eng.Traits().Writers)}
 	for range cap(o.idle) {
 		w := worker{make(chan func()), make(chan struct{})}

@@ -1,0 +1,51 @@
+package bubble
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Troubled opens a double of rqlite within a bubble. Now and then it loses the answer to a write, does
+// not take one, or applies it twice, and every few seconds it loses its leader.
+func Troubled(ctx context.Context) (engine.Engine, error) {
+	c, err := rqlitetest.New(rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0), rqlitetest.ElectionTimeout(200*time.Millisecond))
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range []rqlitetest.Action{
+		rqlitetest.ResetApplied(), rqlitetest.CutAnswer(-1), rqlitetest.ErrorApplied(rqlitetest.TextLeadershipLost),
+		rqlitetest.Reset(), rqlitetest.ErrorUnapplied(rqlitetest.TextNotLeader), rqlitetest.NoLeader(), rqlitetest.ApplyTwice(),
+	} {
+		c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute, Probability: 0.02}, a)
+	}
+	eng, err := client.Open(ctx, c.URLs(), client.WithDialContext(c.DialContext), client.WithLogger(slog.New(slog.DiscardHandler)))
+	d := &double{Engine: eng, cluster: c}
+	d.elections = time.AfterFunc(time.Hour, d.elect)
+	d.elections.Reset(electionPause)
+	return d, err
+}
+
+const electionPause = 7 * time.Second
+
+// double is an engine with a cluster of its own.
+type double struct {
+	engine.Engine
+	cluster   *rqlitetest.Cluster
+	elections *time.Timer
+}
+
+func (d *double) elect() {
+	d.cluster.LoseLeader(100 * time.Millisecond)
+	d.elections.Reset(electionPause)
+}
+
+func (d *double) Close() error {
+	d.elections.Stop()
+	defer d.cluster.Close()
+	return d.Engine.Close()
+}

@@ -1,0 +1,3 @@
+// Package jobstest has black-box tests of calls, jobs, checkpoints and schedules. They run on each
+// engine in fake time.
+package jobstest

@@ -220,20 +220,29 @@ func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 	return groups, nil
 }
 
-// countListed counts the errors of executions that fit on a page.
+// countListed counts the errors of executions that fit on a page. It goes by their labels, as a
+// filter does: a summary may be cut, and another service's label is the text itself.
 func (s *Store) countListed(ctx context.Context, q ListQuery) (map[string]Count, error) {
-	page, err := s.List(ctx, q)
+	l, err := s.listing(&q, maxCounted)
+	if err != nil || l.nothing {
+		return nil, err
+	}
+	limit := engine.Int(int64(l.limit))
+	l.with()
+	l.add(`SELECT (SELECT g.value FROM quorate_labels g WHERE g.execution_id=` + l.id("e.id") + ` AND g.name='` + labelError + `') AS error`)
+	l.from(limit)
+	l.add(" LIMIT ?", limit)
+	results, err := s.query(ctx, q.Consistency, []engine.Statement{{Name: "errors", SQL: l.sql.String(), Args: l.args}})
+	if err != nil {
+		return nil, fmt.Errorf("errors: %w", err)
+	}
 	groups := make(map[string]Count)
-	for _, it := range page.Items {
-		if len(it.Error) > maxError-utf8.UTFMax {
-			return s.countErrors(ctx, q) // it may be cut, and only the label has the group of all of it
-		}
-		if it.Error != "" {
-			group := ErrorGroup(it.Error)
+	for i := range results[0].Len() {
+		if group, _ := results[0].Fields(i, 1)[0].Bytes(); group != "" {
 			groups[group] = Count{N: groups[group].N + 1}
 		}
 	}
-	return groups, err
+	return groups, nil
 }
 
 // countErrors counts errors by the labels, group by group if q has filters.

@@ -155,7 +155,8 @@ func list(c *call) error {
 
 func countErrors(c *call, q selection.Executions) error {
 	counts, err := c.Store().Sync().Errors(c, q.ListQuery)
-	if len(counts) > 0 && q.Refined() { // there is one group, of which q selects a part
+	if len(counts) > 0 && q.Refined() { // they are one group, of which q selects a part
+		counts = counts[:1]
 		counts[0].Count, err = q.Count(c, c.Fleet, 1000)
 	}
 	if err != nil {

@@ -242,6 +242,8 @@ func TestRowsOfOtherServices(t *testing.T) {
 		o.sql(`INSERT INTO executions(id,definition_id,version,data) VALUES('torn','t',2,'{')`)
 		o.expect(0, "Terminated", "terminate", "torn", "p-a", "-yes") // p-a has nothing but parked events
 		o.objects(2, "", "list", "-status", "cancelled")
+		o.sql(`INSERT INTO executions(id,definition_id,version,data) VALUES('f','python',1,'{"id":"f","status":"FAILED","error":"try 3"}')`)
+		o.objects(1, "", o.paste(o.expect(0, "", "list", "-by", "error", "-definition", "python"))...)
 	})
 }
 

@@ -49,6 +49,9 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 	if err := s.findWaiting(ctx, v); err != nil {
 		return err
 	}
+	if err := s.findTokens(ctx, &v[0]); err != nil {
+		return err
+	}
 	if n, err := s.remove(ctx, v, deleteEvents); n > 0 || err != nil {
 		return err
 	}
@@ -80,7 +83,8 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 // Such a loop hardly holds up commits: it works in small transactions, and rests after each.
 // share is the part of the time that it may keep the database busy, 0.1 if it is 0, and 1 at
 // most. FinishedBefore is required. An execution stays if nothing says when it finished.
-// Parked events stay in the inbox, since nobody has decided about them yet.
+// Parked events stay in the inbox, since nobody has decided about them yet, and the keys of
+// [Store.PrepareSendOnce] last, since their senders may still repeat.
 //
 // If the database refuses to remove an execution, the others go all the same. The error names
 // it, and the number is still right. Other errors are as for [Store.Delete].
@@ -185,7 +189,7 @@ var (
 )
 
 const (
-	selectLinks = `WITH w(id,a,b) AS (VALUES {(?,?,?)}) SELECT s.token AS seq,w.id AS id FROM w CROSS JOIN `
+	selectLinks = `WITH w(id,a,b) AS (VALUES {(?,?,?)}) SELECT s.token AS token FROM w CROSS JOIN `
 	isThere     = `(SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1`
 )
 
@@ -201,17 +205,13 @@ func (s *Store) findWaiting(ctx context.Context, victims []victim) error {
 	traits.RowsPerStatement = traits.MaxParams // each statement goes through the table
 	at := make(map[string]*victim, len(victims))
 	ids := make([]engine.Value, len(victims))
-	received, links := plan.Rows{Text: receivedOf, Args: ids}, plan.Rows{Text: linksOf[traits.Dialect]}
-	now := clock.Now(s.eng)
+	received := plan.Rows{Text: receivedOf, Args: ids}
 	for i := range victims {
 		at[victims[i].id], ids[i] = &victims[i], engine.Text(victims[i].id)
-		for _, r := range plan.OnceLinks(now, victims[i].id) {
-			links.Args = append(links.Args, ids[i], engine.Text(r.From), engine.Text(r.To))
-		}
 	}
 	events, due, spawns := plan.Rows{Text: eventsOf, Args: ids}, plan.Rows{Text: dueOf, Args: ids}, plan.Rows{Text: spawnsOf, Args: ids}
 	stmts := spawns.Emit(due.Emit(events.Emit(nil, &traits), &traits), &traits)
-	results, err := s.query(ctx, engine.Linearizable, links.Emit(received.Emit(stmts, &s.traits), &s.traits))
+	results, err := s.query(ctx, engine.Linearizable, received.Emit(stmts, &s.traits))
 	if err != nil {
 		return fmt.Errorf("delete executions: %w", err)
 	}
@@ -230,12 +230,28 @@ func (s *Store) findWaiting(ctx context.Context, victims []victim) error {
 				v.events = append(v.events, row[cols[0]])
 			case i < received.First:
 				v.spawns = append(v.spawns, row[cols[0]])
-			case i < links.First:
-				v.received = true
 			default:
-				link, _ := row[cols[0]].Bytes()
-				v.tokens = append(v.tokens, plan.LinkedTokens(link)...)
+				v.received = true
 			}
+		}
+	}
+	return nil
+}
+
+// findTokens looks for the tokens of the events that an execution has accepted once.
+func (s *Store) findTokens(ctx context.Context, v *victim) error {
+	links := plan.Rows{Text: linksOf[s.traits.Dialect]}
+	for _, r := range plan.OnceLinks(clock.Now(s.eng), v.id) {
+		links.Args = append(links.Args, engine.Text(v.id), engine.Text(r.From), engine.Text(r.To))
+	}
+	results, err := s.query(ctx, engine.Linearizable, links.Emit(nil, &s.traits))
+	if err != nil {
+		return fmt.Errorf("delete execution %q: %w", v.id, err)
+	}
+	for i := range results {
+		for k := range results[i].Len() {
+			link, _ := results[i].Fields(k, 1)[0].Bytes()
+			v.tokens = append(v.tokens, plan.LinkedTokens(link)...)
 		}
 	}
 	return nil

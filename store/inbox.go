@@ -214,7 +214,7 @@ func (s *Store) PrepareSend(sends ...Send) (*Write, error) {
 
 // PrepareSendOnce is [Store.PrepareSend] for an event that is accepted once: if another one was
 // sent to the same execution with the same key within the last 24 hours, nothing happens, and
-// that is no error. Deleting the execution frees its keys.
+// that is no error. [Store.Delete] frees the keys of an execution.
 func (s *Store) PrepareSendOnce(key string, e Send) (*Write, error) {
 	w, err := s.PrepareSend(e)
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor"
@@ -20,6 +21,8 @@ type Fleet struct {
 	options
 	store *actor.Store
 	owned bool // Open opened store
+
+	watching atomic.Bool // see watchChanges
 
 	drops   dropLog
 	upgrade upgradeWatch
@@ -110,6 +113,7 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = dueAt(t) } }
 // Once gives an event a key of your own, such as the number of a payment: an execution accepts
 // one event with that key, however often it is sent within 24 hours. Sending it again is no
 // error, and lets the time begin again. After 60 hours without it the key is free for certain.
+// Deleting the execution frees its keys at once; retention does not.
 func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 
 // Try makes Send never block: where the store is full, the future fails with

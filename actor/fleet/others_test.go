@@ -128,7 +128,7 @@ func TestDefinitionThatNobodyRuns(t *testing.T) {
 }
 
 // After an execution was removed, another one of its id knows nothing of it: no state, no timer,
-// no event that was parked, and no child.
+// and no child. A parked event stays until somebody decides about it.
 func TestIDOfARemovedExecution(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		orders := fleet.Define[order](f.Fleet, "order", fleet.WithRetention(time.Hour, time.Hour))
@@ -148,7 +148,7 @@ func TestIDOfARemovedExecution(t *testing.T) {
 		f.Waiting("a")
 		f.Advance(time.Hour)
 		time.Sleep(2 * time.Minute)
-		if w := f.Waiting("a"); len(w) != 0 {
+		if w := f.Waiting("a"); len(w) != 1 || !w[0].Parked {
 			t.Errorf("waiting: %v", w)
 		}
 		f.Send("order", "a", "go", nil)
@@ -461,8 +461,8 @@ func TestPagesOfDelayedEvents(t *testing.T) {
 	})
 }
 
-// An event with a key of the sender's is accepted once, whatever becomes of its execution, until the
-// key was not sent for a day or more.
+// An event with a key of the sender's is accepted once, also if its execution is purged, until the
+// key was not sent for a day or more, or somebody deletes the execution.
 func TestOnceWithinADay(t *testing.T) {
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		handled := 0
@@ -476,9 +476,17 @@ func TestOnceWithinADay(t *testing.T) {
 			if handled != c.want {
 				t.Errorf("after %s more: handled %d times, want %d", c.after, handled, c.want)
 			}
-			if x, err := f.Store().Load(t.Context(), "a").Await(t.Context()); err == nil {
-				remove(t, f, x)
+			if c.want == 1 {
+				surely(t, func() error {
+					_, err := f.Store().Sync().Purge(t.Context(), store.ListQuery{FinishedBefore: time.Now().Add(time.Hour)}, 1)
+					return err
+				})
 			}
+		}
+		remove(t, f, f.Execution("a"))
+		f.Send("order", "a", "go", nil, fleet.Once("payment 17"))
+		if handled != 3 {
+			t.Errorf("after a deletion: handled %d times, want 3", handled)
 		}
 	})
 }

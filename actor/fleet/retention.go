@@ -10,7 +10,8 @@ import (
 
 // WithRetention removes executions some time after they have finished, with all that is their
 // own: done is for those that were done or cancelled, failed for those that failed. 0 keeps
-// them, as is the default. For [Define].
+// them, as is the default. Parked events stay until they are discarded or replayed, and the keys
+// of [Once] last as long as they would have. For [Define].
 func WithRetention(done, failed time.Duration) Option {
 	return func(o *options) {
 		o.at(ofDefinition, "WithRetention", done >= 0 && failed >= 0)
@@ -26,6 +27,7 @@ const purgeInterval = 10 * time.Second
 // slot of a definition does so. One kind does not wait for the other: where executions finish all
 // the time, there is always one more that is too old.
 func (r *runner) purge(ctx context.Context, q *queue) {
+	r.tasks.Go(func() { r.watchChanges(ctx) })
 	r.purgeAll(ctx, q, q.keepDone, store.StatusDone, store.StatusCancelled)
 	r.purgeAll(ctx, q, q.keepFailed, store.StatusFailed)
 }

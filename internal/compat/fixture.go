@@ -19,6 +19,9 @@ const writtenLayout = "-- Written at " + time.RFC3339
 // separator ends a statement. A trigger has semicolons within it, but no empty line.
 const separator = ";\n\n"
 
+// schemaPlaceholder stands for the name of the PostgreSQL schema that a fixture is restored into.
+const schemaPlaceholder = "fixture_schema"
+
 // Fixture is the dump of a database that a release wrote.
 type Fixture struct {
 	Release, Engine string
@@ -49,7 +52,13 @@ func (f Fixture) RestoreInto(t testing.TB, db Database) {
 	if age := f.Age(t); age < 0 {
 		t.Skipf("the clock is %v behind the time at which the fixture was written", -age)
 	}
-	db.Script(t, f.SQL)
+	sql := f.SQL
+	if db.Engine == Postgres {
+		u, err := url.Parse(db.Address)
+		check(t, err)
+		sql = strings.ReplaceAll(sql, schemaPlaceholder, u.Query().Get("search_path"))
+	}
+	db.Script(t, sql)
 }
 
 // Age returns how long ago the fixture was written.
@@ -123,5 +132,5 @@ func (db Database) dumpPostgres(t testing.TB) string {
 	u.RawQuery = query.Encode()
 	out, err := exec.CommandContext(t.Context(), "pg_dump", "--no-owner", "--rows-per-insert=100", "--schema", schema, u.String()).Output()
 	check(t, err)
-	return strings.NewReplacer(schema+".", "", "TO '"+schema+"'", "FROM CURRENT").Replace(dumpSettings.ReplaceAllString(string(out), ""))
+	return strings.NewReplacer(schema+".", "", schema, schemaPlaceholder).Replace(dumpSettings.ReplaceAllString(string(out), ""))
 }

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/permit"
+	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -17,14 +19,17 @@ import (
 type driver struct {
 	coreMu  sync.Mutex // taken by input alone
 	core    *sched.Core
-	timer   *time.Timer // nil when the driver has stopped
-	alarm   time.Time   // of the timer
+	timer   *time.Timer     // nil when the driver has stopped
+	alarm   time.Time       // of the timer
+	permits *permitdb.Lease // nil while there is none
 	tenures map[*sched.Slot]tenure
 	active  map[*sched.Task]*task // neither finished nor abandoned
 
 	stopping context.Context
 	working  sync.WaitGroup // counts the active tasks
 	reads    chan *feed.Read
+	asks     chan []permit.Ask
+	endAsks  context.CancelFunc
 	hands    chan *task
 	spare    atomic.Int64 // goroutines that wait for hands
 }
@@ -49,13 +54,17 @@ func (r *runner) startDriver(ctx context.Context) {
 			Name: name, Priority: q.priority, Workers: q.concurrency, OwnWorkers: q.outlet != nil,
 			Knows: func(kind string) bool { return q.handler(kind) != nil },
 		})
+		r.applyLimits(q.definition, &definitions[len(definitions)-1])
 	}
+	asking, endAsks := context.WithCancel(r.ctx) // handlers hold permits during the grace too
 	r.driver = driver{
+		asks: make(chan []permit.Ask, 1), endAsks: endAsks,
 		core: sched.New(cfg, definitions), tenures: make(map[*sched.Slot]tenure), active: make(map[*sched.Task]*task),
 		stopping: ctx, reads: make(chan *feed.Read, 1), hands: make(chan *task),
 		timer: time.AfterFunc(time.Hour, func() { r.input(func(*sched.Core) {}) }),
 	}
 	r.tasks.Go(func() { r.read(ctx) })
+	r.tasks.Go(func() { r.exchange(asking) })
 	r.tasks.Go(func() { r.listen(ctx) })
 }
 
@@ -66,6 +75,7 @@ func (r *runner) stopDriver() {
 		r.timer.Stop()
 		r.timer = nil
 	})
+	r.endAsks()
 	close(r.hands)
 }
 
@@ -94,9 +104,11 @@ func (r *runner) perform(e sched.Effect) {
 	switch t := r.active[e.Task]; e.Action {
 	case sched.Read:
 		r.reads <- e.Read
+	case sched.Exchange:
+		r.asks <- e.Asks
 	case sched.Start:
 		t := newTask(r, e.Task, r.tenures[e.Task.Slot].lease)
-		r.active[e.Task] = t
+		t.permits, r.active[e.Task] = r.permits, t
 		r.working.Add(1)
 		select {
 		case r.hands <- t:

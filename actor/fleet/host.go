@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/source"
 	"github.com/quorate/quorate/internal/inboxrow"
@@ -39,12 +40,14 @@ type task struct {
 	q       *queue
 	id      string             // of the execution
 	lease   *coordination.Slot // nil for a guest
+	permits *permitdb.Lease    // nil without limits
 	attempt attempt.Attempt
 
 	// These belong to its worker.
 	state  *store.Execution
 	own    string // see step
 	folded *fold
+	calls  int // of handlers
 
 	chores    sync.WaitGroup
 	lock      atomic.Pointer[heldLock]
@@ -78,7 +81,7 @@ func (t *task) work() {
 // before any context is cancelled.
 func (t *task) isOwned() bool {
 	lock := t.lock.Load()
-	return !t.Cancelled() && (t.lease == nil || t.lease.Valid()) && (lock == nil || lock.Valid())
+	return !t.Cancelled() && (t.lease == nil || t.lease.Valid()) && (lock == nil || lock.Valid()) && (t.permits == nil || t.permits.Valid())
 }
 
 // cancel ends the context of the handler that runs, and lets no other one start.
@@ -108,7 +111,7 @@ func (t *task) Begin() (ok bool) {
 }
 
 func (t *task) Returned() {
-	t.r.input(func(c *sched.Core) { c.Returned(t.attempt.Task) })
+	t.r.input(func(c *sched.Core) { c.Returned(t.attempt.Task, t.calls) })
 	t.chores.Wait()
 }
 

@@ -27,6 +27,7 @@ type call struct {
 
 // run calls a handler.
 func (t *task) run(h *handler, s *step, e *store.InboxEntry) error {
+	t.calls++
 	c := t.begin(h.timeout, e)
 	if span := t.r.observer.Traceparent(c.ctx); span != "" {
 		s.SetTraceparent(span)

@@ -33,6 +33,8 @@ type options struct {
 
 	keepDone, keepFailed time.Duration
 
+	limits []limit
+
 	maxAttempts int
 	firstPause  time.Duration
 	timeout     time.Duration

@@ -165,7 +165,13 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	if i := slices.Index(names, name); i >= 0 {
 		in.Definition = all[i]
 	}
-	in.Why = in.why(waits)
+	var limits string
+	if len(in.Waiting) > 0 {
+		if limits, err = f.reachedLimits(ctx, name); err != nil {
+			return nil, err
+		}
+	}
+	in.Why = in.why(waits, limits)
 	return in, nil
 }
 
@@ -259,7 +265,7 @@ func (f *Fleet) stuck(ctx context.Context, children []Relative) (*store.InboxEnt
 }
 
 // why says why an execution does not move.
-func (in *Inspection) why(children childWaits) string {
+func (in *Inspection) why(children childWaits, limits string) string {
 	x, name := in.Execution, in.Definition.DefinitionID
 	if x != nil && x.Status.Finished() {
 		switch {
@@ -307,6 +313,9 @@ func (in *Inspection) why(children childWaits) string {
 		say("The handler of the event %q is %s.", words.Kind(next), note)
 	case due:
 		say("The event %q is due, and waits for its turn.", words.Kind(next))
+		if limits != "" {
+			say("%s", limits)
+		}
 	}
 	if parked != nil {
 		say("%s", sentence(fmt.Sprintf("The event %q was parked after it had failed %s", words.Kind(parked), times(parked.Attempts)), parked.Error))

@@ -77,6 +77,15 @@ var Coordination = Component{Name: "coordination", Version: 2, Upgrade: upgradeC
 	granted BIGINT NOT NULL,
 	PRIMARY KEY (name, key))`,
 	`CREATE INDEX IF NOT EXISTS quorate_limits_tat ON quorate_limits (tat)`,
+	// The ledgers of the fleet's limits: see actor/fleet/internal/permit.
+	`CREATE TABLE IF NOT EXISTS quorate_permits (
+	definition_id TEXT NOT NULL,
+	name TEXT NOT NULL,
+	group_id TEXT NOT NULL,
+	version TEXT NOT NULL,
+	ledger TEXT NOT NULL,
+	until BIGINT NOT NULL,
+	PRIMARY KEY (definition_id, name, group_id))`,
 }}
 
 // upgradeCache adds the column that the first release lacks. Its entries count as written long ago.

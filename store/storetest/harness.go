@@ -128,7 +128,7 @@ func Reset(ctx context.Context, eng engine.Engine) error {
 		"quorate_migrations",
 		"quorate_ws_workspaces", "quorate_ws_commits", "quorate_ws_events", "quorate_ws_documents", "quorate_ws_cursors", "quorate_ws_runs",
 		"quorate_locks", "quorate_rwlocks", "quorate_rwlock_holders", "quorate_elections", "quorate_schedules", "quorate_cache",
-		"quorate_cache_tags", "quorate_limits",
+		"quorate_cache_tags", "quorate_limits", "quorate_permits",
 		"storetest", "storetest_other",
 	} {
 		ddl = append(ddl, "DROP TABLE IF EXISTS "+table)

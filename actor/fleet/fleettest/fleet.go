@@ -98,8 +98,11 @@ func (f *Fleet) Send(definition, id, kind string, data any, opts ...fleet.SendOp
 // patience is how long an event may be due, in fake time.
 const patience = time.Minute
 
+// settling is ample for all to start that no rate limit holds back.
+const settling = 20 * time.Millisecond
+
 // Wait waits until the fleet is idle: everything that was due has been handled, or has failed
-// and waits for its next attempt. No time passes unless a handler takes time. One that takes
+// and waits for its next attempt, or waits for a rate limit. No time passes unless a handler takes time. One that takes
 // more than a minute ends the test: let it run during [Fleet.Advance], after a Send of the
 // embedded fleet, which does not wait.
 func (f *Fleet) Wait() {
@@ -108,7 +111,7 @@ func (f *Fleet) Wait() {
 	for {
 		f.run()
 		next := f.next()
-		if next == nil || due(next).After(time.Now()) {
+		if next == nil || due(next).After(time.Now()) || time.Since(began) >= settling && f.throttled(next) {
 			return
 		}
 		if since := due(next); time.Since(began) > patience && !since.IsZero() && time.Since(since) < patience {
@@ -154,7 +157,9 @@ func (f *Fleet) Advance(d time.Duration) {
 		if until.After(now) {
 			busy = until
 		} else if now.Sub(busy) > patience {
-			f.handling(next)
+			if !f.throttled(next) {
+				f.handling(next)
+			}
 			busy = now
 		}
 		if until.Sub(now) > stride {

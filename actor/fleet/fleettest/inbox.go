@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -161,6 +162,16 @@ func (f *Fleet) onHold(e *store.InboxEntry) bool {
 	}
 	x, err := f.Store().Sync().Load(f.t.Context(), e.ExecutionID)
 	return err == nil && x.DefinitionID == e.DefinitionID && x.Status == store.StatusSuspended
+}
+
+// throttled reports whether no handler runs, and a rate limit of the event's definition is reached.
+func (f *Fleet) throttled(e *store.InboxEntry) bool {
+	f.t.Helper()
+	reached, err := permitdb.Reached(f.t.Context(), f.Store().Sync(), e.DefinitionID)
+	if err != nil {
+		f.t.Fatalf("fleettest: %v", err)
+	}
+	return slices.ContainsFunc(reached, func(u permitdb.Use) bool { return u.IsRate }) && stacks(f.bubble, handles) == ""
 }
 
 // nobody ends the test because of an event that nobody handles.

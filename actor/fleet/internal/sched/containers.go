@@ -3,6 +3,7 @@ package sched
 import (
 	"cmp"
 	"container/heap"
+	"slices"
 	"time"
 )
 
@@ -48,44 +49,73 @@ func (m *mailbox) unlink() {
 	m.link = link{}
 }
 
-// deadlines is a heap of the mailboxes that wait for a time.
-type deadlines []*mailbox
+func (l *list) moveToFront(m *mailbox) {
+	if l.first != m {
+		m.unlink()
+		m.link = link{in: l, next: l.first}
+		l.first.prev, l.first = m, m
+		l.len++
+	}
+}
 
-func (d *deadlines) set(m *mailbox, t time.Time) {
-	if m.deadline = t; m.heapAt == 0 {
-		heap.Push(d, m)
+// alarm is a place among deadlines.
+type alarm struct {
+	deadline time.Time
+	number   uint64 // orders equal deadlines
+	heapAt   int    // from 1 on
+}
+
+func (a *alarm) place() *alarm { return a }
+
+// deadlines is a heap of what waits for a time.
+type deadlines[T interface{ place() *alarm }] []T
+
+func (d *deadlines[T]) set(x T, t time.Time) {
+	a := x.place()
+	if a.deadline = t; a.heapAt == 0 {
+		heap.Push(d, x)
 	} else {
-		heap.Fix(d, m.heapAt-1)
+		heap.Fix(d, a.heapAt-1)
 	}
 }
 
-func (d *deadlines) remove(m *mailbox) {
-	if m.heapAt > 0 {
-		heap.Remove(d, m.heapAt-1)
+func (d *deadlines[T]) remove(x T) {
+	if at := x.place().heapAt; at > 0 {
+		heap.Remove(d, at-1)
 	}
 }
 
-func (d deadlines) Len() int { return len(d) }
+func (d deadlines[T]) due(now time.Time) bool { return len(d) > 0 && !d[0].place().deadline.After(now) }
 
-func (d deadlines) Less(i, j int) bool {
-	return cmp.Or(d[i].deadline.Compare(d[j].deadline), cmp.Compare(d[i].number, d[j].number)) < 0
+// before returns the first deadline, or t if that is earlier.
+func (d deadlines[T]) before(t time.Time) time.Time {
+	if d.due(t) {
+		return d[0].place().deadline
+	}
+	return t
 }
 
-func (d deadlines) Swap(i, j int) {
+func (d deadlines[T]) Len() int { return len(d) }
+
+func (d deadlines[T]) Less(i, j int) bool {
+	a, b := d[i].place(), d[j].place()
+	return cmp.Or(a.deadline.Compare(b.deadline), cmp.Compare(a.number, b.number)) < 0
+}
+
+func (d deadlines[T]) Swap(i, j int) {
 	d[i], d[j] = d[j], d[i]
-	d[i].heapAt, d[j].heapAt = i+1, j+1
+	d[i].place().heapAt, d[j].place().heapAt = i+1, j+1
 }
 
-func (d *deadlines) Push(x any) {
-	m := x.(*mailbox)
-	*d = append(*d, m)
-	m.heapAt = len(*d)
+func (d *deadlines[T]) Push(x any) {
+	*d = append(*d, x.(T))
+	x.(T).place().heapAt = len(*d)
 }
 
-func (d *deadlines) Pop() any {
+func (d *deadlines[T]) Pop() any {
 	last := len(*d) - 1
-	m := (*d)[last]
-	(*d)[last], m.heapAt = nil, 0
-	*d = (*d)[:last]
-	return m
+	x := (*d)[last]
+	x.place().heapAt = 0
+	*d = slices.Delete(*d, last, last+1)
+	return x
 }

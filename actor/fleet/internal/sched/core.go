@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -52,13 +53,17 @@ type Definition struct {
 	OwnWorkers bool
 	// Knows reports whether it has a handler for a kind of event.
 	Knows func(kind string) bool
+	// Needs returns the limits that apply to an event, or nil. It is nil if the definition has none.
+	Needs func(*store.InboxEntry) *Needs
+	// Grouped tells that one of them counts by group.
+	Grouped bool
 }
 
 type definition struct {
 	Definition
 	guests *Slot // nil while the definition does not run
 	count  [states]int
-	ready  [Priorities]list
+	ready  [Priorities]lanes
 	busy   list // mailboxes with a task
 	full   bool // it is in Core.full
 }
@@ -70,6 +75,7 @@ type Action uint8
 // time, and are answered with [Core.ChoreDone].
 const (
 	Read     Action = iota // perform the read, and answer with [Core.ReadDone]
+	Exchange               // ask the ledgers for permits, and answer with [Core.Exchanged]
 	Start                  // run the task
 	Note                   // write into the event's row that its handler runs for long
 	HandOver               // take the execution's lock and delegate the event
@@ -86,6 +92,7 @@ const (
 type Effect struct {
 	Action Action
 	Read   *feed.Read
+	Asks   []permit.Ask
 	Task   *Task
 	Slot   *Slot
 	Text   string // of a report
@@ -100,7 +107,8 @@ type Core struct {
 	slots       map[int64]*Slot // that take events
 	effects     []Effect
 
-	deadlines deadlines
+	deadlines deadlines[*mailbox]
+	limits
 	fairness
 	trial
 	workers, commits int
@@ -108,12 +116,13 @@ type Core struct {
 	cache            list // idle mailboxes, least recently used first
 	cachedBytes      int
 	full             []*definition // to be throttled
-	made             uint64        // mailboxes
+	made             uint64        // mailboxes and pools
 }
 
 // New returns a Core that owns no slots.
 func New(cfg Config, definitions []Definition) *Core {
 	c := &Core{cfg: cfg, definitions: make(map[string]*definition), slots: make(map[int64]*Slot)}
+	c.gates, c.pools = make(map[gateKey]*gate), make(map[permit.Key]*pool)
 	c.feed = feed.New(cfg.Feed, sink{c})
 	for _, d := range definitions {
 		c.definitions[d.Name] = &definition{Definition: d}
@@ -139,23 +148,36 @@ func (c *Core) ReadDone(res *feed.Result) { c.feed.Done(c.now, res) }
 // Flush decides what follows from the inputs and the time. It returns the effects, which are valid
 // until the next input, and when it has to be called again at the latest.
 func (c *Core) Flush() (effects []Effect, wake time.Time) {
-	for len(c.deadlines) > 0 && !c.deadlines[0].deadline.After(c.now) {
-		c.review(c.deadlines[0])
+	for c.step() {
 	}
-	c.nextTrial()
-	for m := c.pick(); m != nil; m = c.pick() {
-		c.start(m)
-	}
+	c.sendAsks()
 	c.shed()
 	read, wake := c.feed.Next(c.now)
 	if read != nil {
 		c.emit(Effect{Action: Read, Read: read})
 	}
-	if len(c.deadlines) > 0 && c.deadlines[0].deadline.Before(wake) {
-		wake = c.deadlines[0].deadline
-	}
 	effects, c.effects = c.effects, c.effects[:0]
-	return effects, wake
+	return effects, c.alarms.before(c.deadlines.before(wake))
+}
+
+// step makes one decision, and reports whether there may be another.
+func (c *Core) step() bool {
+	switch {
+	case c.alarms.due(c.now):
+		c.tend(c.alarms[0])
+	case c.deadlines.due(c.now):
+		m := c.deadlines[0]
+		c.deadlines.remove(m)
+		c.review(m)
+	default:
+		c.nextTrial()
+		m := c.pick()
+		if m == nil {
+			return false
+		}
+		c.start(m)
+	}
+	return true
 }
 
 func (c *Core) emit(e Effect) { c.effects = append(c.effects, e) }

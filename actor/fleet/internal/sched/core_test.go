@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -269,5 +270,40 @@ func TestBackoffsAreTheirOwn(t *testing.T) {
 	r.Tick(r.now.Add(time.Second))
 	if tasks := r.flush(); len(tasks) != 1 || len(tasks[0].Events) != 1 || tasks[0].Events[0].Seq != 2 {
 		t.Errorf("after a second, tasks are %+v", tasks)
+	}
+}
+
+// Behind 100,000 events of one group, another group's first event gets one of the next two permits.
+func TestGroupsTakeTurns(t *testing.T) {
+	each, total := &permit.Limit{Definition: "order", Running: 10}, &permit.Limit{Definition: "order", Running: 1}
+	r := newRig(t, 10, Definition{Name: "order", Grouped: true, Needs: func(e *store.InboxEntry) *Needs {
+		return &Needs{Keys: []permit.Key{{Limit: each, Group: e.ExecutionID[:1]}, {Limit: total}}}
+	}})
+	next := func() *Task {
+		for range 10 {
+			if tasks := r.flush(); len(tasks) > 0 {
+				return tasks[0]
+			}
+			var grants []permit.Grant
+			for _, p := range r.inFlight {
+				grants = append(grants, permit.Grant{Status: permit.Granted, Permits: p.Running, Share: p.Running})
+			}
+			r.Exchanged(grants)
+		}
+		return nil
+	}
+	for seq := range int64(100_000) {
+		r.send(event(seq+1, "order", fmt.Sprint("a", seq)))
+	}
+	task := next()
+	if r.send(event(100_001, "order", "b")); next() != nil {
+		t.Fatal("two run at once")
+	}
+	for range 2 {
+		r.Finish(task, &Result{Gone: []int64{task.Events[0].Seq}})
+		task = next()
+	}
+	if task.Execution != "b" {
+		t.Errorf("%s runs", task.Execution)
 	}
 }

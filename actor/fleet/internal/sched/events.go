@@ -41,7 +41,7 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	switch {
 	case m == nil:
 		c.made++
-		m = &mailbox{id: e.ExecutionID, number: c.made, slot: s, batch: c.cfg.Batch}
+		m = &mailbox{id: e.ExecutionID, alarm: alarm{number: c.made}, slot: s, batch: c.cfg.Batch}
 		s.mailboxes[m.id] = m
 	case e.Passed: // other processes change its attempts and backoff
 		c.remove(m, e.Seq)
@@ -49,23 +49,19 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 		return
 	}
 	m.shared = m.shared || e.Passed
-	if c.add(m, e, stale) == inboxrow.Wake {
-		c.woken(m, e)
+	class := c.add(m, e, stale)
+	if class == inboxrow.Wake {
+		for _, seq := range Discarded(e) {
+			c.feed.Gone(seq)
+			c.remove(m, seq)
+		}
+	}
+	if class <= inboxrow.Cancel && m.task != nil {
+		m.task.checkAt = c.now
 	}
 	c.review(m)
 	if d := s.def; !d.full && c.room(d) == feed.Full {
 		d.full, c.full = true, append(c.full, d)
-	}
-}
-
-// woken does what cannot wait until a task gets to a wake event.
-func (c *Core) woken(m *mailbox, e *store.InboxEntry) {
-	for _, seq := range Discarded(e) {
-		c.feed.Gone(seq)
-		c.remove(m, seq)
-	}
-	if m.task != nil {
-		m.task.checkAt = c.now
 	}
 }
 
@@ -84,6 +80,9 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
 	if !stale && c.bytes < c.cfg.Bytes && row.Class != inboxrow.Started && row.Class != inboxrow.Urgent {
 		b.entry = e
+	}
+	if needs := m.slot.def.Needs; needs != nil && row.Class != inboxrow.Wake {
+		b.needs = needs(e)
 	}
 	c.bytes += b.size()
 	m.events.Add(inboxrow.Item[body]{Row: row, Value: b})

@@ -1,6 +1,7 @@
 package sched
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 )
@@ -21,10 +22,29 @@ func (f *fairness) enqueue(m *mailbox) {
 	if x := m.cache.State; x != nil {
 		level = min(max(level, x.Priority), Priorities-1)
 	}
-	if d.ready[level].len == 0 && !slices.Contains(f.turns[level], d) {
+	if d.ready[level].len() == 0 && !slices.Contains(f.turns[level], d) {
 		f.turns[level] = append(f.turns[level], d)
 	}
-	d.ready[level].push(m)
+	if m.gate == nil {
+		d.ready[level].free.push(m)
+	} else {
+		d.ready[level].gated.push(m)
+	}
+}
+
+// lanes are ready mailboxes. The head of a gate stands for many, so such heads get every other turn.
+type lanes struct {
+	free, gated list
+	gatedNext   bool
+}
+
+func (l *lanes) len() int { return l.free.len + l.gated.len }
+
+func (l *lanes) next() *mailbox {
+	if l.gatedNext = !l.gatedNext; l.gatedNext {
+		return cmp.Or(l.free.first, l.gated.first)
+	}
+	return cmp.Or(l.gated.first, l.free.first)
 }
 
 // pick returns the next mailbox to start, or nil. It looks at the highest priority first. Every
@@ -37,18 +57,20 @@ func (c *Core) pick() *mailbox {
 	first := min(bits.TrailingZeros64(c.picked+1)/2, Priorities-1)
 	for i := range Priorities {
 		level := Priorities - 1 - (first+i)%Priorities
-		turns := slices.DeleteFunc(c.turns[level], func(d *definition) bool { return d.ready[level].len == 0 })
+		turns := slices.DeleteFunc(c.turns[level], func(d *definition) bool { return d.ready[level].len() == 0 })
 		c.turns[level] = turns
 		if at := slices.IndexFunc(turns, c.hasWorker); at >= 0 {
 			d := turns[at]
 			c.turns[level] = append(slices.Delete(turns, at, at+1), d)
 			c.picked++
-			return d.ready[level].first
+			return d.ready[level].next()
 		}
 	}
 	return nil
 }
 
 func (c *Core) hasWorker(d *definition) bool {
-	return (d.OwnWorkers || c.workers < c.cfg.Workers) && (d.Workers == 0 || d.count[preparing]+d.count[running] < d.Workers)
+	return (d.OwnWorkers || c.workers < c.cfg.Workers) && (d.Workers == 0 || d.workers() < d.Workers)
 }
+
+func (d *definition) workers() int { return d.count[asking] + d.count[preparing] + d.count[running] }

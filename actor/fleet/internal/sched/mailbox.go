@@ -14,6 +14,9 @@ const (
 	closed      state = iota // not scheduled: just made, or dropped
 	idle                     // no events; it caches the execution's state
 	blocked                  // until its deadline: the first event is not due, in backoff, or held
+	queued                   // behind the head of its gate
+	asking                   // for permits that are probably there, so it keeps its worker
+	throttled                // waits for a permit
 	quarantined              // the first event may crash the process, and waits for its trial
 	ready                    // waits for a worker
 	preparing                // its task reads and locks
@@ -26,7 +29,6 @@ const (
 // mailbox holds the events of one execution.
 type mailbox struct {
 	id     string
-	number uint64 // orders equal deadlines
 	slot   *Slot
 	state  state
 	events inboxrow.Queue[body]
@@ -37,16 +39,17 @@ type mailbox struct {
 	hold   hold
 	batch  int // bounds the next task
 	cache  Cache
+	gate   *gate // from queued to ready, if limits apply to the first event
 	task   *Task
 
 	link
-	deadline time.Time
-	heapAt   int // its place among the deadlines, from 1 on
+	alarm
 }
 
 // body is what a mailbox keeps of an event besides its place.
 type body struct {
 	entry      *store.InboxEntry // nil if there was no room, or it was stale when it came
+	needs      *Needs
 	generation uint32
 	crashes    uint8
 }
@@ -119,6 +122,9 @@ func (c *Core) review(m *mailbox) {
 	case head.Seq == m.hold.seq && m.hold.until.After(c.now):
 		c.enter(m, blocked)
 		c.deadlines.set(m, m.hold.until)
+	case !c.leads(m, head.Value.needs):
+		c.enter(m, queued)
+	case m.state == asking || m.state == throttled: // its pool wakes it
 	case head.Value.crashes >= TrialAfter && c.defendant != m:
 		c.enter(m, quarantined)
 	default:
@@ -136,7 +142,14 @@ func (c *Core) enter(m *mailbox, s state) {
 	c.deadlines.remove(m)
 	m.state = s
 	c.count(m, 1)
+	if m.gate != nil && (s < queued || s > ready) {
+		c.leaveGate(m)
+	}
 	switch s {
+	case queued:
+		m.gate.queue.push(m)
+	case asking, throttled:
+		m.gate.pools[m.gate.lacks].waiters.push(m)
 	case idle:
 		c.cache.push(m)
 	case quarantined:
@@ -158,12 +171,17 @@ func (c *Core) count(m *mailbox, n int) {
 		return
 	case idle:
 		c.cachedBytes += n * m.cache.size()
-	case preparing, running:
+	case asking, preparing, running:
 		if !d.OwnWorkers {
 			c.workers += n
 		}
 	case committing:
 		c.commits += n
+	}
+	if m.state == asking || m.state == throttled {
+		for _, p := range m.gate.pools[:m.gate.lacks] {
+			p.pins += n
+		}
 	}
 	d.count[m.state] += n
 }

@@ -30,17 +30,30 @@ func (b body) size() int {
 	return overhead + len(b.entry.Event.Data.Raw()) + len(b.entry.Error)
 }
 
-// active counts the mailboxes that make progress. Those that wait must not keep others out.
-func (d *definition) active() int {
-	return d.count[ready] + d.count[preparing] + d.count[running] + d.count[committing]
+// runnable counts the mailboxes that only wait for a worker. Those at a gate do not count if events
+// behind them could overtake: of other groups, or while a limit is reached.
+func (d *definition) runnable() int {
+	if d.Grouped || d.count[throttled] > 0 {
+		return d.count[ready]
+	}
+	return d.count[ready] + d.count[queued]
 }
 
-func (d *definition) waiting() int { return d.count[blocked] + d.count[quarantined] + d.count[stuck] }
+// active counts the mailboxes that make progress. Those that wait must not keep others out.
+func (d *definition) active() int { return d.runnable() + d.workers() + d.count[committing] }
+
+// mailboxes counts those that have events.
+func (d *definition) mailboxes() (n int) {
+	for _, count := range d.count[blocked:] {
+		n += count
+	}
+	return n
+}
 
 func (c *Core) room(d *definition) feed.Room {
-	busy := d.count[ready] >= c.cfg.Ahead
+	busy := d.runnable() >= c.cfg.Ahead
 	switch {
-	case d.active() >= c.cfg.Active, d.active()+d.waiting() >= c.cfg.Mailboxes, busy && c.bytes >= c.cfg.Bytes:
+	case d.active() >= c.cfg.Active, d.mailboxes() >= c.cfg.Mailboxes, busy && c.bytes >= c.cfg.Bytes:
 		return feed.Full
 	case busy:
 		return feed.Busy
@@ -56,7 +69,7 @@ func (c *Core) shed() {
 	for _, d := range c.full {
 		d.full = false
 		c.feed.Throttle(d.Name)
-		if d.active()+d.waiting() >= c.cfg.Mailboxes {
+		if d.mailboxes() >= c.cfg.Mailboxes {
 			c.emit(Effect{Action: Overflow, Text: d.Name})
 		}
 	}

@@ -28,7 +28,9 @@ type Task struct {
 	Suspect, OnTrial bool
 
 	mailbox  *mailbox
-	outdated bool // the mailbox was emptied meanwhile
+	outdated bool    // the mailbox was emptied meanwhile
+	pools    []*pool // whose permits it holds
+	receipts []int64 // of the blocks that they are from
 	supervision
 	one [1]Event // spares most tasks an allocation
 }
@@ -73,7 +75,12 @@ func (c *Core) start(m *mailbox) {
 	if c.review(m); m.state != ready {
 		return // a timer has fallen due, or the clock was set
 	}
-	s, head := m.slot, m.events.Head()
+	s, head, limit := m.slot, m.events.Head(), m.batch
+	if m.gate != nil {
+		if limit = c.admit(m, limit); limit == 0 {
+			return
+		}
+	}
 	t := &Task{
 		Definition: s.def.Name, Execution: m.id, Slot: s, Class: head.Class, Guest: s.guest, Shared: m.shared || s.guest,
 		Declined: m.hold.reason == Delegated && m.hold.seq == head.Seq, OnTrial: c.defendant == m, mailbox: m,
@@ -86,13 +93,12 @@ func (c *Core) start(m *mailbox) {
 		s.suspects--
 		t.Suspect = true
 	}
-	limit := m.batch
 	if t.Suspect || t.Guest || head.Class == inboxrow.Started {
 		limit = 1
 	}
 	m.events.All(func(it *inboxrow.Item[body]) bool {
 		// Events with priority may change what becomes of the others.
-		if len(t.Events) == limit || !it.Due(c.now) || head.Class < inboxrow.Delayed && it.Class != head.Class {
+		if len(t.Events) == limit || !it.Due(c.now) || head.Class < inboxrow.Delayed && it.Class != head.Class || !it.Value.needs.equal(head.Value.needs) {
 			return false
 		}
 		e := Event{Seq: it.Seq}
@@ -116,6 +122,13 @@ func (c *Core) start(m *mailbox) {
 	if s.def.guests == nil {
 		c.limit(t)
 	}
+	if m.gate != nil {
+		t.pools = m.gate.pools
+		for _, p := range t.pools {
+			p.take(len(t.Events))
+			t.receipts = append(t.receipts, p.receipt)
+		}
+	}
 	t.crashes = head.Value.crashes
 	m.task, m.cache = t, Cache{}
 	c.enter(m, preparing)
@@ -136,9 +149,11 @@ func (c *Core) Begin(t *Task) bool {
 	return true
 }
 
-// Returned frees the worker of a task whose handlers have returned. No chore begins after it.
-func (c *Core) Returned(t *Task) {
+// Returned frees the worker and the permits of a task after so many calls of handlers. No chore
+// begins after it.
+func (c *Core) Returned(t *Task, calls int) {
 	if t.right != revoked {
+		c.giveBack(t, calls)
 		c.enter(t.mailbox, committing)
 		c.supervise(t)
 	}
@@ -218,6 +233,11 @@ func (c *Core) settle(m *mailbox, res *Result) {
 // end takes a task from its mailbox.
 func (c *Core) end(t *Task) {
 	m := t.mailbox
+	if m.state == preparing {
+		c.giveBack(t, 0)
+	} else {
+		c.giveBack(t, len(t.Events))
+	}
 	c.setRight(t, revoked)
 	m.task = nil
 	if c.defendant == m {

@@ -21,6 +21,8 @@ func (c *Core) Verify() error {
 			case m.state == closed, (m.task != nil) != (m.state > ready), m.task == nil && (m.state == idle) != (m.events.Len() == 0):
 				err = fmt.Errorf("mailbox %s is in state %d with %d events", m.id, m.state, m.events.Len())
 			case m.state == blocked && m.heapAt == 0, m.state == quarantined && c.defendant == nil,
+				m.state == queued && m.gate.head == nil && m.gate.queue.first.heapAt == 0,
+				(m.state == asking || m.state == throttled) && !m.gate.pools[m.gate.lacks].asked && m.gate.pools[m.gate.lacks].heapAt == 0,
 				m.state == ready && c.hasWorker(d) && c.commits < c.cfg.Commits:
 				err = fmt.Errorf("mailbox %s waits in state %d for nothing", m.id, m.state)
 			}
@@ -46,7 +48,7 @@ func (c *Core) Verify() error {
 			return fmt.Errorf("%s has %v mailboxes by state, and counts %v", d.Name, count, d.count)
 		}
 		if commits += count[committing]; !d.OwnWorkers {
-			workers += count[preparing] + count[running]
+			workers += d.workers()
 		}
 	}
 	if is, counted := [...]int{workers, commits, bytes, cachedBytes}, [...]int{c.workers, c.commits, c.bytes, c.cachedBytes}; is != counted || workers > c.cfg.Workers {

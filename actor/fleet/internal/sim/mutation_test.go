@@ -19,13 +19,15 @@ var faults = []struct{ name, file, right, wrong string }{
 		"			if wanted {", `			if _, stopped := f.doubted[execution{e.DefinitionID, e.ExecutionID}]; wanted && !(stopped && e.Name != "") {`},
 	{"a timer that is stopped behind a gap fires", "feed/shortcut.go", `f.sink.Put(e, e.Name != "")`, "f.sink.Put(e, false)"},
 	{"numbers that become visible late are skipped", "feed/scan.go", "if !f.Concurrent {", "if true {"},
-	{"mailboxes in backoff take the room of others", "sched/memory.go", "return d.count[ready] +", "return d.count[blocked] + d.count[ready] +"},
+	{"mailboxes in backoff take the room of others", "sched/memory.go", "return d.runnable() +", "return d.count[blocked] + d.runnable() +"},
 	{"guests take no lock", "attempt/sharing.go", "if !a.Task.Shared && !a.events[0].Passed {", "if true {"},
 	{"no handler runs", "sched/fairness.go", "if c.commits >= c.cfg.Commits {", "if true {"},
 	{"a handover delegates nothing", "attempt/sharing.go", "row.Passed = true", "row.Passed = false"},
 	{"a read brings back a stopped timer", "feed/feed.go", "f.sink.Put(e, stale)", "f.sink.Put(e, stale && false)"},
 	{"the end of a long transaction goes unnoticed", "feed/watermark.go", "f.live.rewind(s.after)", ""},
 	{"a rollback goes unnoticed", "feed/audit.go", `if why == "" {`, "if true {"},
+	{"permits of other processes are not counted", "permit/ledger.go", "free -= a.Held", ""},
+	{"a rate is not shared", "permit/ledger.go", "first := max(l.Next, ", "first := max(0, "},
 	{"crashes are not counted", "attempt/marks.go", "row.Crashes++", ""},
 }
 

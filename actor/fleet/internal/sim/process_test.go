@@ -22,6 +22,7 @@ type process struct {
 
 	tenures []*tenure
 	tasks   []*task
+	holder  *holder
 
 	dead, stopping        bool
 	frozenUntil, cutUntil time.Duration
@@ -49,7 +50,7 @@ type tenure struct {
 func (w *world) start(old bool) {
 	w.started++
 	p := &process{w: w, name: fmt.Sprint("p", w.started), old: old, skew: w.upTo(2*w.skew+1) - w.skew}
-	p.core = sched.New(w.config, []sched.Definition{{Name: "order", Knows: p.knows}, {Name: "child", Priority: 1, Workers: 1, Knows: p.knows}})
+	p.core = sched.New(w.config, []sched.Definition{{Name: "order", Knows: p.knows, Needs: w.needs, Grouped: true}, {Name: "child", Priority: 1, Workers: 1, Knows: p.knows}})
 	w.processes = append(w.processes, p)
 	w.log("%s starts, old: %t", p.name, old)
 	p.input(func() { p.core.Open("order"); p.core.Open("child"); p.core.Notified(w.notifies) })
@@ -93,6 +94,8 @@ func (p *process) perform(e sched.Effect) {
 			res := e.Read.Perform(connection{p, th})
 			p.input(func() { p.core.ReadDone(res) })
 		})
+	case sched.Exchange:
+		p.exchange(e.Asks)
 	case sched.Start:
 		p.startTask(e.Task)
 	case sched.Note, sched.HandOver, sched.Acquit, sched.Check:
@@ -122,6 +125,7 @@ func (p *process) balance() {
 	w := p.w
 	if p.stopping && len(p.tenures)+len(p.tasks) == 0 {
 		p.dead = true
+		p.term++
 		return
 	}
 	w.after(500*time.Millisecond+w.upTo(500*time.Millisecond), p, p.balance)
@@ -177,6 +181,7 @@ func (p *process) stall(until *time.Duration, d time.Duration) {
 			w.processes = append(w.processes[1:], w.processes[0])
 		}
 		w.after(w.upTo(50*time.Millisecond), p, func() {
+			p.checkHolder()
 			for _, t := range p.tasks {
 				t.cancelled = t.cancelled || t.lock != nil && !t.lock.valid()
 			}

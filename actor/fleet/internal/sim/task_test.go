@@ -23,6 +23,9 @@ type task struct {
 	worker, choreThread *thread
 	inChore             bool
 	lock                *lease
+	calls               int
+	started             time.Duration
+	holder              *holder // of the permits when it started
 	cancelled           bool
 	first, running      *store.InboxEntry
 
@@ -36,7 +39,7 @@ type task struct {
 }
 
 func (p *process) startTask(st *sched.Task) {
-	t := &task{Task: st, w: p.w, p: p}
+	t := &task{Task: st, w: p.w, p: p, holder: p.holder, started: p.w.now}
 	if !st.Guest {
 		t.tenure = p.tenures[slices.IndexFunc(p.tenures, func(t *tenure) bool { return t.slot == st.Slot })]
 	}
@@ -147,7 +150,7 @@ func (t *task) Begin() (ok bool) {
 }
 
 func (t *task) Returned() {
-	t.p.input(func() { t.p.core.Returned(t.Task) })
+	t.p.input(func() { t.p.core.Returned(t.Task, t.calls) })
 	for t.inChore {
 		t.worker.sleep(5 * time.Millisecond)
 	}
@@ -245,6 +248,8 @@ func (t *task) call(e *store.InboxEntry) error {
 	w, s := t.w, t.w.scripts[e.Event.ID]
 	w.log("%s calls %s #%d %s, guest %t, locked %t", t.p.name, t.Execution, e.Seq, e.Event.Kind, t.Guest, t.lock != nil)
 	w.checkCall(t, e)
+	w.checkLimits(t, e)
+	t.calls++
 	t.running, w.running = e, append(w.running, t)
 	for began := w.now; w.now < began+s.takes && (s.hangs || !t.cancelled); {
 		t.worker.sleep(min(began+s.takes-w.now, 300*time.Millisecond))

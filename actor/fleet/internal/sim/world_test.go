@@ -31,6 +31,7 @@ type world struct {
 	locks     map[string]*lease
 	scripts   map[string]*script // by event id
 
+	limits
 	stormy, rolledBack bool
 	running            []*task
 	excused            map[string]bool
@@ -93,6 +94,7 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 	if w.config.Feed.Concurrent {
 		w.db.server = "primary"
 	}
+	w.chooseLimits()
 	w.storm()
 	w.calm()
 	w.endAll()
@@ -383,4 +385,5 @@ func (w *world) endAll() {
 		w.drain(nil)
 	}
 	w.checkEnd()
+	w.checkLeaks()
 }

@@ -1,0 +1,121 @@
+package permit
+
+import (
+	"slices"
+	"time"
+)
+
+// Ledger is the state of a limit for one group. Its JSON is a stored format. Times are nanoseconds
+// since 1970.
+type Ledger struct {
+	// Accounts are those of the processes that hold or need permits, in the order of their turns.
+	Accounts []Account `json:"accounts,omitempty"`
+	// Next is the time of the first start that nobody has reserved.
+	Next int64 `json:"next,omitempty"`
+	// Limit is how many handlers may run, as the last writer had it. It is for operators.
+	Limit int `json:"limit,omitempty"`
+}
+
+// Account is what a process holds and needs.
+type Account struct {
+	Holder
+	Held int `json:"held"`
+	Need int `json:"need"`
+	// Since is when it last got more.
+	Since int64 `json:"since"`
+}
+
+// turn is how long a process keeps a permit that cannot be divided, if another needs it.
+const turn = 2 * time.Second
+
+// lease updates a process's account. Nobody takes permits from a live holder: it learns its share, and
+// gives up the rest as its handlers return.
+func (l *Ledger) lease(ask Ask, me Holder, now time.Time, alive func(Holder) bool) (g Grant, changed bool) {
+	before := l.Accounts
+	all := slices.DeleteFunc(slices.Clone(before), func(a Account) bool { return a.Holder != me && !alive(a.Holder) })
+	at := slices.IndexFunc(all, func(a Account) bool { return a.Holder == me })
+	if at < 0 {
+		at, all = len(all), append(all, Account{Holder: me})
+	}
+	mine, free := all[at], ask.Running
+	for _, a := range all {
+		if a.Holder != me {
+			free -= a.Held
+			g.Contended = g.Contended || a.Held < a.Need
+		}
+	}
+	all[at].Need = ask.Need
+	g.Share = max(ask.Need, ask.Wish, ask.Keep)
+	if g.Contended {
+		g.Share = shareOf(all, at, ask.Running)
+		last := append(slices.Delete(slices.Clone(all), at, at+1), all[at])
+		if less := shareOf(last, len(all)-1, ask.Running); less < g.Share && ask.Keep >= g.Share && now.Sub(time.Unix(0, mine.Since)).Abs() >= turn {
+			all, at, g.Share = last, len(all)-1, less
+		}
+	}
+	g.Status, g.Permits = Granted, ask.Keep
+	if more := min(g.Share, free); more > ask.Keep && ask.Need > ask.Keep {
+		g.Permits, all[at].Since = more, now.UnixNano()
+	}
+	g.Share = min(g.Share, max(free, 0)) // the limit may have been lowered
+	all[at].Held = g.Permits
+	switch {
+	case g.Permits == 0 && ask.Need == 0:
+		all = slices.Delete(all, at, at+1)
+	case !g.Contended && g.Permits == mine.Held && max(mine.Need, ask.Need) <= g.Permits:
+		all[at].Need = mine.Need // nobody cares, so it is not worth a write
+	}
+	l.Accounts, l.Limit = all, ask.Running
+	return g, ask.Unsure || g.Permits > ask.Keep || !slices.Equal(all, before)
+}
+
+// shareOf divides a limit evenly, as far as accounts need it. What cannot be divided goes to the first.
+func shareOf(all []Account, at, limit int) int {
+	shares := make([]int, len(all))
+	for hungry := len(all); hungry > 0 && limit > 0; {
+		each := max(1, limit/hungry)
+		hungry = 0
+		for i, a := range all {
+			n := max(0, min(each, a.Need-shares[i], limit))
+			shares[i], limit = shares[i]+n, limit-n
+			if shares[i] < a.Need {
+				hungry++
+			}
+		}
+	}
+	return shares[at]
+}
+
+const (
+	// block is for how long a process reserves starts at a time, and horizon how far ahead it may.
+	block   = 100 * time.Millisecond
+	horizon = 2 * time.Second
+	// tolerance is how much of the past can still be used, so that the time of a request is not lost.
+	tolerance = 50 * time.Millisecond
+	// maxSkew is how far ahead another clock may be before what it wrote counts as wrong.
+	maxSkew = time.Minute
+)
+
+// reserve takes the next starts of a timetable that all processes share.
+func (l *Ledger) reserve(ask Ask, at time.Time) (g Grant, changed bool) {
+	before, now, interval := l.Next, at.UnixNano(), int64(ask.Interval)
+	if l.Next == ask.Receipt { // otherwise later starts are reserved, and these are lost
+		l.Next -= int64(ask.Unused) * interval
+	}
+	if l.Next > now+interval+int64(maxSkew) { // or the limit was raised
+		l.Next = now + interval
+	}
+	first := max(l.Next, now-max(int64(ask.Burst-1)*interval, int64(tolerance)))
+	g.Status, g.Wait = Granted, time.Duration(first-now)
+	if g.Wait > horizon {
+		g.Wait -= horizon
+		return g, l.Next != before
+	}
+	saved := max(0, now-first) / interval
+	g.Permits = int(max(min(int64(ask.Need), saved+1+int64(block)/interval), min(int64(ask.Wish), saved/2)))
+	if g.Permits > 0 {
+		l.Next = first + int64(g.Permits)*interval
+	}
+	g.Receipt = l.Next
+	return g, g.Permits > 0 || l.Next != before
+}

@@ -1,0 +1,122 @@
+// Package permit shares limits among processes. Each limit has a ledger for each group: one row, which
+// a process reads, changes by a pure function, and writes back if nobody else has. Permits leave it in
+// blocks, so that most handlers start without a request.
+package permit
+
+import "time"
+
+// Limit bounds either the handlers that run or those that start.
+type Limit struct {
+	Definition, Name string
+	// Running bounds the handlers at a time. If it is 0, starts are Interval apart, and Burst of them
+	// can be saved up.
+	Running  int
+	Interval time.Duration
+	Burst    int
+}
+
+// Key names a ledger.
+type Key struct {
+	*Limit
+	Group string
+}
+
+// Ask is what a process wants of a ledger.
+type Ask struct {
+	Key
+	// Need is how many permits it can use now, with those in use, and Wish how many it takes if nobody
+	// else needs them.
+	Need, Wish int
+	// Keep is how many it may be using, of a limit on running handlers. It has given up all others.
+	Keep int
+	// Unsure tells that an earlier write may still land, which this one has to prevent.
+	Unsure bool
+	// Unused is how many starts of its last block it gives back, and Receipt that block's.
+	Unused  int
+	Receipt int64
+}
+
+// Grant is the answer to an Ask.
+type Grant struct {
+	Status Status
+	// Permits is how many the process holds in all, or how many starts a new block has.
+	Permits int
+	// Share is how many of them it may go on using. Contended tells that another process lacks some.
+	Share     int
+	Contended bool
+	// Wait is the time until the first start of the block, which may have passed. Without a block it is
+	// the time until one can be had.
+	Wait    time.Duration
+	Receipt int64
+}
+
+// Status is what became of an Ask.
+type Status uint8
+
+// The statuses.
+const (
+	Failed Status = iota // its write may have been applied, or be later
+	Raced                // another write came first
+	Granted
+)
+
+// Holder is a process for as long as one lease lasts: the number of a lock, and its fencing token.
+type Holder struct {
+	Lock  int   `json:"lock"`
+	Fence int64 `json:"fence"`
+}
+
+// Row is a ledger as it is stored. Version is empty if there is no row.
+type Row struct {
+	Key
+	Version string
+	Ledger
+}
+
+// Table is where ledgers are kept. Its methods block.
+type Table interface {
+	// Read returns a row for each key, and the database's time.
+	Read([]Key) ([]Row, time.Time, error)
+	// Swap writes each row whose version is still the stored one, and reports which.
+	Swap([]Row) ([]bool, error)
+	// Alive reports false only for a holder whose lease has ended.
+	Alive(Holder) bool
+}
+
+// Exchange answers asks with one read and at most one write. It returns a grant for each, also with an
+// error.
+func Exchange(t Table, me Holder, asks []Ask) ([]Grant, error) {
+	keys, grants := make([]Key, len(asks)), make([]Grant, len(asks))
+	for i := range asks {
+		keys[i] = asks[i].Key
+	}
+	rows, now, err := t.Read(keys)
+	if err != nil {
+		return grants, err
+	}
+	var writes []Row
+	var written []*Grant
+	for i, ask := range asks {
+		var changed bool
+		if ask.Running > 0 {
+			grants[i], changed = rows[i].lease(ask, me, now, t.Alive)
+		} else {
+			grants[i], changed = rows[i].reserve(ask, now)
+		}
+		if changed {
+			writes, written = append(writes, rows[i]), append(written, &grants[i])
+		}
+	}
+	if len(writes) == 0 {
+		return grants, nil
+	}
+	won, err := t.Swap(writes)
+	for i, g := range written {
+		if err != nil {
+			*g = Grant{Status: Failed}
+		} else if !won[i] {
+			*g = Grant{Status: Raced}
+		}
+	}
+	return grants, err
+}

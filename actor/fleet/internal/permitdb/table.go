@@ -1,0 +1,156 @@
+// Package permitdb keeps the ledgers of package permit in a database, under a lease of package
+// coordination.
+package permitdb
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/actor/fleet/internal/permit"
+	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+const (
+	isRow     = ` WHERE definition_id=?1 AND name=?2 AND group_id=?3`
+	readSQL   = `SELECT version AS version,ledger AS ledger FROM quorate_permits` + isRow
+	insertSQL = `INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until) VALUES(?1,?2,?3,?4,?5,?6) ON CONFLICT(definition_id,name,group_id) DO NOTHING`
+	updateSQL = `UPDATE quorate_permits SET version=?4,ledger=?5,until=?6` + isRow + ` AND version=?7`
+	sweepSQL  = `DELETE FROM quorate_permits WHERE until<?1`
+	// inUseSQL leaves out the ledgers whose last accounts were closed, and those of rates at rest.
+	inUseSQL = `SELECT name AS name,group_id AS group_id,ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND until>?2 ORDER BY name,group_id LIMIT 1000`
+)
+
+var nowStatement = engine.Statement{Name: "permits", SQL: `SELECT CAST(?1 AS BIGINT) AS now`, Args: []engine.Value{engine.Now(0)}}
+
+// table is a [permit.Table] for one exchange.
+type table struct {
+	*Client
+	ctx context.Context
+	now time.Time // of the read
+}
+
+// stored returns a text that every engine can index.
+func stored(text string) engine.Value {
+	if len(text) > 200 || !utf8.ValidString(text) || strings.ContainsRune(text, 0) {
+		text = fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(text)))
+	}
+	return engine.Text(text)
+}
+
+func argsOf(k permit.Key, more ...engine.Value) []engine.Value {
+	return append([]engine.Value{stored(k.Definition), stored(k.Name), stored(k.Group)}, more...)
+}
+
+// query runs statements, and returns their results and the database's time.
+func query(ctx context.Context, eng engine.Engine, stmts ...engine.Statement) ([]engine.Result, time.Time, error) {
+	results, err := eng.Query(ctx, engine.Linearizable, append(stmts, nowStatement))
+	if err != nil {
+		return nil, time.Time{}, err
+	}
+	if len(results) != len(stmts)+1 || results[len(stmts)].Len() != 1 {
+		return nil, time.Time{}, engine.ErrProtocol
+	}
+	now, _ := results[len(stmts)].Fields(0, 1)[0].Int()
+	return results, time.UnixMicro(now), nil
+}
+
+func decode(v engine.Value, l *permit.Ledger) error {
+	text, _ := v.Bytes()
+	if err := json.Unmarshal([]byte(text), l); err != nil {
+		return fmt.Errorf("a row of quorate_permits is damaged: %w", err)
+	}
+	return nil
+}
+
+func (t *table) Read(keys []permit.Key) (rows []permit.Row, now time.Time, err error) {
+	stmts := make([]engine.Statement, len(keys))
+	for i, k := range keys {
+		stmts[i] = engine.Statement{Name: "permits", SQL: readSQL, Args: argsOf(k)}
+	}
+	var results []engine.Result
+	results, t.now, err = query(t.ctx, t.store.Engine(), stmts...)
+	rows = make([]permit.Row, len(keys))
+	for i := 0; i < len(rows) && err == nil; i++ {
+		if rows[i].Key = keys[i]; results[i].Len() > 0 {
+			fields := results[i].Fields(0, 2)
+			rows[i].Version, _ = fields[0].Bytes()
+			err = decode(fields[1], &rows[i].Ledger)
+		}
+	}
+	return rows, t.now, err
+}
+
+func (t *table) Swap(rows []permit.Row) ([]bool, error) {
+	order := make([]int, len(rows)) // in which all processes lock rows
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortFunc(order, func(i, j int) int {
+		a, b := rows[i], rows[j]
+		return cmp.Or(cmp.Compare(a.Definition, b.Definition), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Group, b.Group))
+	})
+	stmts := make([]engine.Statement, len(rows))
+	for at, i := range order {
+		row := rows[i]
+		text, err := json.Marshal(row.Ledger)
+		if err != nil {
+			return nil, err
+		}
+		// From then on the row says no more than its absence.
+		until := max(t.now.UnixMicro(), time.Unix(0, row.Next).Add(time.Duration(row.Burst)*row.Interval).UnixMicro())
+		if len(row.Accounts) > 0 {
+			until = math.MaxInt64
+		}
+		stmts[at] = engine.Statement{Name: "permits", SQL: insertSQL, Args: argsOf(row.Key, engine.Text(store.NewID()), engine.Text(string(text)), engine.Int(until))}
+		if row.Version != "" {
+			stmts[at].SQL, stmts[at].Args = updateSQL, append(stmts[at].Args, engine.Text(row.Version))
+		}
+	}
+	results, err := t.store.Engine().Exec(t.ctx, stmts)
+	if err != nil {
+		return nil, err
+	}
+	won := make([]bool, len(rows))
+	for at, i := range order {
+		won[i] = results[at].RowsAffected == 1
+	}
+	return won, nil
+}
+
+// Use is a limit that is reached, for one group.
+type Use struct {
+	Name, Group string
+	IsRate      bool
+}
+
+// Reached returns limits of a definition that hold events back, of the first thousand in use.
+func Reached(ctx context.Context, s *store.Store, definition string) (reached []Use, err error) {
+	results, now, err := query(ctx, s.Engine(), engine.Statement{Name: "permits", SQL: inUseSQL, Args: []engine.Value{stored(definition), engine.Now(0)}})
+	if failure.Refused(err) {
+		return nil, nil // no fleet of this release has made the table yet
+	}
+	for i := 0; err == nil && i < results[0].Len(); i++ {
+		var l permit.Ledger
+		fields, needed := results[0].Fields(i, 3), 0
+		err = decode(fields[2], &l)
+		for _, a := range l.Accounts {
+			needed += a.Need
+		}
+		if l.Next > now.UnixNano() || l.Limit > 0 && needed >= l.Limit {
+			name, _ := fields[0].Bytes()
+			group, _ := fields[1].Bytes()
+			reached = append(reached, Use{name, group, l.Limit == 0})
+		}
+	}
+	return reached, err
+}

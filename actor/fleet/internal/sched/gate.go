@@ -1,0 +1,127 @@
+package sched
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/permit"
+)
+
+// MaxLimits is how many limits can apply to one event.
+const MaxLimits = 8
+
+// Needs are the limits that apply to an event. Those of one definition are always in the same order,
+// so that processes do not wait for each other in a circle.
+type Needs struct{ Keys []permit.Key }
+
+func (n *Needs) equal(other *Needs) bool {
+	return n == other || n != nil && other != nil && slices.Equal(n.Keys, other.Keys)
+}
+
+type gateKey [MaxLimits]permit.Key
+
+func (n *Needs) key() (k gateKey) {
+	copy(k[:], n.Keys)
+	return k
+}
+
+// gate queues the mailboxes whose first events have the same needs. Only its head competes for workers
+// and permits, so groups take turns however long their queues are.
+type gate struct {
+	needs *Needs
+	pools []*pool
+	head  *mailbox
+	queue list
+	// lacks is the index of the pool that the head waits for, while it is asking or throttled.
+	lacks int
+}
+
+// leads puts a mailbox at the gate of its needs, and reports whether it is the head there.
+func (c *Core) leads(m *mailbox, needs *Needs) bool {
+	if m.gate != nil && !m.gate.needs.equal(needs) {
+		c.enter(m, closed)
+	}
+	if needs == nil {
+		return true
+	}
+	if m.gate == nil {
+		if m.state == ready { // it moves to the other lane
+			c.enter(m, closed)
+		}
+		m.gate = c.gateOf(needs)
+	}
+	g := m.gate
+	if g.head == nil && (g.queue.len == 0 || g.queue.first == m) {
+		g.head = m
+	}
+	return g.head == m
+}
+
+func (c *Core) gateOf(needs *Needs) *gate {
+	if g := c.lastGate; g != nil && g.needs.equal(needs) {
+		return g
+	}
+	g := c.gates[needs.key()]
+	if g == nil {
+		g = &gate{needs: needs}
+		for _, key := range needs.Keys {
+			p := c.poolOf(key)
+			p.gates++
+			g.pools = append(g.pools, p)
+		}
+		c.gates[needs.key()] = g
+	}
+	c.lastGate = g
+	return g
+}
+
+func (c *Core) leaveGate(m *mailbox) {
+	g := m.gate
+	if m.gate = nil; g.head == m {
+		g.head = nil
+	}
+	switch {
+	case g.head != nil:
+	case g.queue.len > 0:
+		c.deadlines.set(g.queue.first, c.now)
+	default:
+		delete(c.gates, g.needs.key())
+		c.lastGate = nil
+		for _, p := range g.pools {
+			p.gates--
+			c.touch(p)
+		}
+	}
+}
+
+// admit returns how many events of a gate's head may start now, up to limit. If none may, the mailbox
+// waits for the first pool that has no permit.
+func (c *Core) admit(m *mailbox, limit int) int {
+	g := m.gate
+	for i, p := range g.pools {
+		free := p.free(c.now)
+		if free == 0 {
+			if g.lacks = i; p.short {
+				c.enter(m, throttled)
+			} else {
+				c.enter(m, asking)
+			}
+			for _, p := range g.pools { // what it has not taken is for others
+				c.touch(p)
+			}
+			return 0
+		}
+		if p.Running == 0 { // later events of a batch may not run, so they take only what nobody waits for
+			limit = min(limit, max(1, free-g.queue.len-p.waiters.len))
+		}
+	}
+	return limit
+}
+
+// demand is how many permits the gate could use of the pool that it lacks.
+func (c *Core) demand(g *gate) int {
+	n := 1 + g.queue.len
+	for _, p := range g.pools[:g.lacks] {
+		n = min(n, max(1, p.free(c.now)))
+	}
+	return n
+}

@@ -1,0 +1,247 @@
+package sched
+
+import (
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/permit"
+)
+
+// pool holds this process's permits of one limit and group.
+type pool struct {
+	permit.Key
+	alarm
+	gates   int  // that need it
+	pins    int  // heads that wait for a later pool, and keep a permit of this one meanwhile
+	waiters list // heads that lack it
+	short   bool // the last grant was less than it needed, so waiting may take long
+
+	asked  bool // it is in Core.asks, or its ask is in flight
+	askAt  time.Time
+	need   int  // of its last ask
+	listed bool // the ledger may have an account of it
+	unsure bool
+
+	// used is the permits in use, of a limit on running handlers, or the starts taken from the last block.
+	used int
+
+	// Of a limit on running handlers.
+	held, share, peak int
+	contended         bool
+
+	// Of a rate: starts are left of a block, of which the first is due at next.
+	starts        int
+	next, expires time.Time
+	receipt       int64
+}
+
+// limits is the Core's state for limits over all processes.
+type limits struct {
+	gates    map[gateKey]*gate
+	lastGate *gate
+	pools    map[permit.Key]*pool
+	alarms   deadlines[*pool]
+	asks     []*pool // not sent yet
+	inFlight []*pool
+	pollAt   time.Time // pools poll together
+}
+
+const (
+	// permitPoll is how often a process reads the ledgers of permits that it holds or waits for; less
+	// often if they are many.
+	permitPoll  = 100 * time.Millisecond
+	pollPerPool = 500 * time.Microsecond
+	maxAsks     = 500
+	// blockLife is how long after its last start was due a block can be used.
+	blockLife = 300 * time.Millisecond
+)
+
+func (c *Core) poolOf(key permit.Key) *pool {
+	p := c.pools[key]
+	if p == nil {
+		c.made++
+		p = &pool{Key: key, alarm: alarm{number: c.made}}
+		c.pools[key] = p
+	}
+	return p
+}
+
+// touch has Flush tend a pool.
+func (c *Core) touch(p *pool) { c.alarms.set(p, c.now) }
+
+func (p *pool) free(now time.Time) int {
+	switch {
+	case p.Running > 0:
+		return max(0, min(p.held, p.share)-p.used)
+	case now.Before(p.next) || !now.Before(p.expires):
+		return 0
+	}
+	return int(min(int64(p.starts), int64(now.Sub(p.next)/p.Interval)+1))
+}
+
+// take takes the permits for a task of n events.
+func (p *pool) take(n int) {
+	if p.Running > 0 {
+		p.used++
+		p.peak = max(p.peak, p.used)
+		return
+	}
+	p.used, p.starts, p.next = p.used+n, p.starts-n, p.next.Add(time.Duration(n)*p.Interval)
+}
+
+// giveBack returns a task's permits, and the starts of the handlers that it has not called.
+func (c *Core) giveBack(t *Task, calls int) {
+	for i, p := range t.pools {
+		switch {
+		case p.Running > 0:
+			p.used--
+		case calls < len(t.Events) && p.receipt == t.receipts[i] && !p.asked && c.pools[p.Key] == p:
+			p.take(calls - len(t.Events))
+		default:
+			continue
+		}
+		if p.waiters.len > 0 || p.contended || p.heapAt == 0 {
+			c.touch(p)
+		}
+	}
+	t.pools = nil
+}
+
+// tend wakes waiters of a pool, and decides when it asks its ledger.
+func (c *Core) tend(p *pool) {
+	c.alarms.remove(p)
+	for n := p.free(c.now); n > 0 && p.waiters.len > 0; n-- {
+		m := p.waiters.first
+		hadWorker := m.state == asking
+		if c.enter(m, ready); hadWorker {
+			m.in.moveToFront(m)
+		}
+	}
+	if p.asked {
+		return
+	}
+	switch at, ask := c.nextAsk(p); {
+	case at.After(c.now):
+		c.alarms.set(p, at)
+	case ask:
+		p.asked, c.asks = true, append(c.asks, p)
+	case p.gates == 0:
+		delete(c.pools, p.Key)
+	}
+}
+
+// nextAsk returns when a pool has to be tended again, and whether it asks then.
+func (c *Core) nextAsk(p *pool) (at time.Time, ask bool) {
+	waits := p.waiters.len > 0
+	if p.Running > 0 {
+		surplus := p.held > max(p.share, p.used) || p.contended && p.gates == 0 && p.held > p.used
+		if !p.unsure && (surplus || waits && !p.short) {
+			return c.now, true
+		}
+		return p.askAt, p.listed || waits || p.used > 0
+	}
+	switch {
+	case waits && p.starts > 0 && c.now.Before(p.expires):
+		return c.now.Add(max(p.next.Sub(c.now), time.Millisecond)), false
+	case waits:
+		return p.askAt, true
+	}
+	return p.expires, p.starts > 0
+}
+
+// sendAsks begins an exchange with the ledgers, unless one is in flight.
+func (c *Core) sendAsks() {
+	if len(c.asks) == 0 || c.inFlight != nil {
+		return
+	}
+	n := min(len(c.asks), maxAsks)
+	c.inFlight = slices.Clone(c.asks[:n])
+	c.asks = slices.Delete(c.asks, 0, n)
+	asks := make([]permit.Ask, n)
+	for i, p := range c.inFlight {
+		asks[i] = c.askOf(p)
+		p.need = asks[i].Need
+	}
+	c.emit(Effect{Action: Exchange, Asks: asks})
+}
+
+func (c *Core) askOf(p *pool) permit.Ask {
+	ask := permit.Ask{Key: p.Key, Unsure: p.unsure}
+	for m := p.waiters.first; m != nil; m = m.next {
+		ask.Need += c.demand(m.gate)
+	}
+	workers := c.cfg.Workers
+	if own := c.definitions[p.Definition].Workers; own > 0 {
+		workers = min(workers, own)
+	}
+	if p.Running == 0 {
+		if ask.Need > 0 {
+			ask.Need, ask.Wish = min(ask.Need, max(workers, 2*p.used)), 4*p.used
+		}
+		ask.Unused, ask.Receipt, p.starts = p.starts, p.receipt, 0
+		return ask
+	}
+	if p.contended && p.gates == 0 {
+		p.peak = 0
+	}
+	ask.Need = min(p.Running, max(p.peak, p.used+min(ask.Need+p.pins, workers)))
+	ask.Wish = 2 * ask.Need
+	if p.contended || ask.Need == 0 {
+		p.held = min(p.held, ask.Need)
+	}
+	p.held = min(p.held, max(p.share, p.used))
+	ask.Keep, p.peak = p.held, p.used
+	return ask
+}
+
+// Exchanged takes the grants of an Exchange.
+func (c *Core) Exchanged(grants []permit.Grant) {
+	if !c.pollAt.After(c.now) {
+		c.pollAt = c.now.Add(max(permitPoll, time.Duration(len(c.pools))*pollPerPool))
+	}
+	for i, p := range c.inFlight {
+		g := grants[i]
+		p.asked, p.askAt, p.unsure = false, c.now, g.Status != permit.Granted
+		switch {
+		case g.Status == permit.Failed:
+			p.askAt, p.listed, p.short = c.now.Add(choreRetry), true, true
+		case g.Status == permit.Raced:
+			p.listed = true // the write that came first may be a copy of its own
+		case p.Running > 0:
+			p.held, p.share, p.contended, p.askAt = g.Permits, g.Share, g.Contended, c.pollAt
+			usable := min(p.held, p.share)
+			p.listed, p.short = p.held+p.need > 0, usable < p.need || usable >= p.Running
+		case g.Permits > 0:
+			p.starts, p.used, p.receipt, p.next = g.Permits, 0, g.Receipt, c.now.Add(g.Wait)
+			last := g.Wait + time.Duration(g.Permits-1)*p.Interval
+			p.expires, p.short = c.now.Add(max(last, 0)+blockLife), last > 0 || g.Permits < p.need
+		default:
+			p.askAt, p.short = c.now.Add(g.Wait), g.Wait > 0
+		}
+		c.tend(p)
+		for range p.waiters.len { // in their order
+			if m := p.waiters.first; p.short && m.state == asking {
+				c.enter(m, throttled)
+			} else {
+				m.unlink()
+				p.waiters.push(m)
+			}
+		}
+	}
+	c.inFlight = nil
+}
+
+// LosePermits tells that the lease of the permits has ended. Handlers that hold one are cancelled.
+// The grants of an exchange in flight have to be reported as failed.
+func (c *Core) LosePermits() {
+	for _, p := range c.pools {
+		p.held = 0
+	}
+	for _, d := range c.definitions {
+		c.eachTask(d, func(t *Task) {
+			if slices.ContainsFunc(t.pools, func(p *pool) bool { return p.Running > 0 }) {
+				t.stopAt = c.now
+			}
+		})
+	}
+}

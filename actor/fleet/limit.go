@@ -1,0 +1,151 @@
+package fleet
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/permit"
+	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/store"
+)
+
+// Limit bounds handlers over all processes: see [WithLimit]. Set Running, Rate, or both.
+type Limit struct {
+	// Running is how many handlers may run at the same time.
+	Running int
+
+	// Rate is how many may start in each Per, which is a second by default. Starts are spaced evenly,
+	// and each attempt counts.
+	Rate int
+	Per  time.Duration
+	// Burst is how many may start at once after a rest: by default those of 50 ms, and at least one.
+	Burst int
+
+	// By gives each group, such as a tenant, a limit of its own, and lets groups take turns. It returns
+	// the group of an execution. The scheduler waits for it, so it must only compute.
+	By func(id string) (group string)
+}
+
+// WithLimit sets a limit over all processes: for [Define] on all handlers of the definition together,
+// for [On] on that handler. It may be given several times, such as for each tenant and in total. An
+// event waits until all of its limits admit it, which takes no worker and counts as no attempt. A
+// definition's limits leave out requests to cancel.
+func WithLimit(l Limit) Option {
+	return func(o *options) {
+		const year = 366 * 24 * time.Hour
+		per, levels := cmp.Or(l.Per, time.Second), ofDefinition|ofHandler
+		o.at(levels, "WithLimit", true)
+		o.at(levels, "Limit.Running", l.Running > 0 || l.Running == 0 && l.Rate != 0)
+		o.at(levels, "Limit.Per", per > 0 && per <= year)
+		o.at(levels, "Limit.Rate", l.Rate > 0 && time.Duration(l.Rate) <= per || l.Rate == 0 && l.Per == 0 && l.Burst == 0)
+		if o.wrong == nil && l.Running > 0 {
+			o.addLimit(l.By, permit.Limit{Name: "running", Running: l.Running})
+		}
+		if o.wrong == nil && l.Rate > 0 {
+			interval := (per + time.Duration(l.Rate) - 1) / time.Duration(l.Rate)
+			o.at(levels, "Limit.Burst", l.Burst >= 0 && time.Duration(l.Burst) <= 10*year/interval)
+			o.addLimit(l.By, permit.Limit{Name: "rate per " + per.String(), Interval: interval, Burst: max(l.Burst, 1)})
+		}
+	}
+}
+
+// limit is one of the two bounds of a Limit. Its name is that of its ledgers, so it must not change.
+type limit struct {
+	permit.Limit
+	by    func(id string) string
+	level level
+}
+
+func (o *options) addLimit(by func(string) string, l permit.Limit) {
+	if by != nil {
+		l.Name += " by group"
+	}
+	switch {
+	case o.wrong != nil:
+	case slices.ContainsFunc(o.limits, func(other limit) bool { return other.level == o.level && other.Name == l.Name }):
+		o.wrong = &store.InvalidError{Field: "WithLimit", Reason: fmt.Sprintf("sets %q twice", l.Name)}
+	case len(o.limits) == sched.MaxLimits:
+		o.wrong = &store.InvalidError{Field: "WithLimit", Reason: fmt.Sprintf("sets more than %d bounds on one handler", sched.MaxLimits)}
+	}
+	o.limits = append(slices.Clip(o.limits), limit{l, by, o.level})
+}
+
+// rank orders the limits of an event. Starts expire, so they are taken last; and what is shared most
+// widely is held for the shortest time.
+func (l *limit) rank() (n int) {
+	for _, later := range [...]bool{l.Running == 0, l.by == nil, l.level == ofDefinition} {
+		if n *= 2; later {
+			n++
+		}
+	}
+	return n
+}
+
+// applyLimits tells the scheduler which limits apply to the events of a definition.
+func (r *runner) applyLimits(d *definition, to *sched.Definition) {
+	byName, byHandler := make(map[string]*limit), make(map[*handler][]*limit)
+	for kind, h := range d.handlers {
+		for _, l := range h.limits {
+			if l.Definition = d.name; l.level == ofHandler {
+				l.Name += " of " + kind
+			}
+			byName[l.Name] = cmp.Or(byName[l.Name], &l)
+			byHandler[h], to.Grouped = append(byHandler[h], byName[l.Name]), to.Grouped || l.by != nil
+		}
+		slices.SortStableFunc(byHandler[h], func(a, b *limit) int { return a.rank() - b.rank() })
+	}
+	if len(byName) == 0 {
+		return
+	}
+	last := &sched.Needs{} // most events have the needs of the one before
+	to.Needs = func(e *store.InboxEntry) *sched.Needs {
+		keys := make([]permit.Key, 0, sched.MaxLimits)
+		for _, l := range byHandler[d.handler(e.Event.Kind)] {
+			if e.Event.Kind != cancelKind || l.level == ofHandler {
+				keys = append(keys, permit.Key{Limit: &l.Limit, Group: r.groupOf(l, e.ExecutionID)})
+			}
+		}
+		if len(keys) == 0 {
+			return nil
+		}
+		if !slices.Equal(keys, last.Keys) {
+			last = &sched.Needs{Keys: append([]permit.Key(nil), keys...)}
+		}
+		return last
+	}
+}
+
+func (r *runner) groupOf(l *limit, id string) (group string) {
+	if l.by == nil {
+		return ""
+	}
+	if err := safely(func() error { group = l.by(id); return nil }); err != nil && r.isNews("group/"+l.Definition) {
+		go r.log.Error("fleet: Limit.By panics, so such executions share one group", "definition", l.Definition, "execution", id, "error", err)
+	}
+	return group
+}
+
+// reachedLimits says which limits hold events of a definition back, or returns "".
+func (f *Fleet) reachedLimits(ctx context.Context, definition string) (string, error) {
+	reached, err := permitdb.Reached(ctx, f.store.Sync(), definition)
+	if len(reached) == 0 {
+		return "", err
+	}
+	var names []string
+	for i, use := range reached {
+		if i == 5 {
+			names = append(names, "and more")
+			break
+		}
+		if use.Group != "" {
+			use.Name += fmt.Sprintf(" (%q)", use.Group)
+		}
+		names = append(names, use.Name)
+	}
+	return fmt.Sprintf("Limits of %s that are reached: %s.", definition, strings.Join(names, ", ")), err
+}

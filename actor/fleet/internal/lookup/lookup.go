@@ -47,7 +47,10 @@ func (q Events) FindLasting(ctx context.Context, match func(*store.InboxEntry) b
 	return q.find(ctx, lasting, "seq+0", page, match)
 }
 
-const page = 32
+const (
+	page   = 32
+	passed = 2 // the due time of an event that is for any process
+)
 
 func (q Events) find(ctx context.Context, condition, order string, limit int, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
 	args := []engine.Value{engine.Text(q.ID)}
@@ -55,7 +58,7 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 		condition += " AND definition_id=?"
 		args = append(args, engine.Text(q.Definition))
 	}
-	sql := `SELECT seq,definition_id,due,name,parked,event FROM quorate_inbox WHERE execution_id=? AND ` + condition +
+	sql := `SELECT seq,definition_id,due,name,parked,event,replayed FROM quorate_inbox WHERE execution_id=? AND ` + condition +
 		` AND ` + order + `>? ORDER BY ` + order + ` LIMIT ?`
 	for after := int64(0); ; {
 		res, err := query(ctx, q.Store, "find event", sql, append(args, engine.Int(after), engine.Int(int64(limit)))...)
@@ -67,7 +70,7 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 			return nil, err
 		}
 		for i := range res.Len() {
-			e := q.entry(res.Fields(i, 6))
+			e := q.entry(res.Fields(i, 7))
 			if match(e) {
 				return e, nil
 			}
@@ -84,12 +87,16 @@ func (q Events) entry(row []engine.Value) *store.InboxEntry {
 	e := &store.InboxEntry{Send: store.Send{ExecutionID: q.ID}}
 	e.Seq, _ = row[0].Int()
 	e.DefinitionID, _ = row[1].Bytes()
-	if due, _ := row[2].Int(); due > 0 {
+	if due, _ := row[2].Int(); due == passed {
+		e.Passed = true
+	} else if due > 0 {
 		e.At = time.UnixMilli(due)
 	}
 	e.Name, _ = row[3].Bytes()
 	parked, _ := row[4].Int()
 	e.Parked = parked == 1
+	replayed, _ := row[6].Int()
+	e.Replayed = replayed == 1
 	text, _ := row[5].Bytes()
 	e.Err = e.Event.UnmarshalJSON([]byte(text))
 	return e

@@ -63,7 +63,7 @@ func (cfg *config) window() time.Duration { return cfg.duration / time.Duration(
 // refer to sync-pool, the stronger baseline.
 func (cfg *config) selects(m *mode) bool {
 	if len(cfg.modes) == 0 {
-		return m.Name != "sync"
+		return m.Name != "sync" && !slices.Contains(limitModes, m)
 	}
 	return slices.Contains(cfg.modes, m.Name) || slices.Contains(cfg.modes, "all")
 }
@@ -100,7 +100,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.StringVar(&cfg.url, "url", "", "rqlite: `URLs` of nodes, comma-separated; without it a cluster is started; postgres: the server's URL, without it "+postgresVariable)
 	fs.StringVar(&cfg.db, "db", "", "sqlite: `path` of the database, or :memory: (default a temporary file)")
 	fs.StringVar(&cfg.durability, "durability", "full", "sqlite: `level` of durability, full or normal")
-	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync)")
+	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync and limit-…)")
 	opList := fs.String("op", "commit,load", "comma-separated `operations` of those below")
 	callerList := fs.String("callers", "1,16,256", "comma-separated `numbers` of concurrent callers")
 	fs.DurationVar(&cfg.duration, "duration", 3*time.Second, "measured `time` of each mode, operation and number of callers, over all rounds")

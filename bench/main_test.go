@@ -93,7 +93,7 @@ func (d twice) send(ctx context.Context, due time.Time, e event) error {
 }
 
 func TestEventsThatTakeEffectTwiceAreFound(t *testing.T) {
-	fleet := modes[len(modes)-1]
+	fleet := modes[len(modes)-len(limitModes)-1]
 	defer func(open func(context.Context, *environment) (target, error)) { fleet.open = open }(fleet.open)
 	fleet.open = openEvents(func(ctx context.Context, s *actor.Store, definition string, handle func(*eventState, event)) (driver, error) {
 		d, err := openFleet(ctx, s, definition, handle)

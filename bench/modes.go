@@ -33,7 +33,7 @@ type environment struct {
 
 // modes lists all modes, in the order in which reports show them. The first one that takes
 // part is what the others are compared with.
-var modes = []*mode{
+var modes = append([]*mode{
 	{"sync", "the synchronous store with the engine's default number of connections",
 		func(_ *config, o *op) bool { return o.events == 0 }, openSync},
 	{"sync-pool", "the synchronous store with a connection for each caller: the honest baseline",
@@ -56,4 +56,4 @@ var modes = []*mode{
 		func(cfg *config, o *op) bool { return cfg.engine != "null" && o.events > 0 && o != opTimers }, openEvents(openByHand)},
 	{"fleet", "package actor/fleet as it comes",
 		func(cfg *config, o *op) bool { return cfg.engine != "null" && o.events > 0 }, openEvents(openFleet)},
-}
+}, limitModes...)

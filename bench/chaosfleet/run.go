@@ -28,7 +28,8 @@ type run struct {
 	mu      sync.Mutex
 	sent    map[string]*sending
 	trials  map[string]*trial
-	sending []bool // by worker
+	limited map[string][]span // by kind
+	sending []bool            // by worker
 }
 
 // execute runs the workers and the faults, and judges.
@@ -49,7 +50,7 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 	}
 	defer func() { err = errors.Join(err, eng.Close()) }()
 	r := &run{
-		cfg: cfg, report: new(trouble.Report), eng: eng,
+		cfg: cfg, report: new(trouble.Report), eng: eng, limited: make(map[string][]span),
 		sent: make(map[string]*sending), trials: make(map[string]*trial), sending: make([]bool, cfg.processes+1),
 	}
 	r.workers = &trouble.Workers{Settings: s, Report: r.report, Database: db, Lease: db.Lease(cfg.lease), KeepFirst: cfg.upgradeFrom != ""}
@@ -75,6 +76,7 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 	}
 	judge(r.sent, left, r.report)
 	judgeTrials(r.trials, left, r.report)
+	judgeLimits(r.limited, r.report)
 	r.requireWork(left)
 	return r.report, nil
 }
@@ -83,6 +85,9 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 func (r *run) requireWork(left *remains) {
 	r.report.Require(20, eventsAcknowledged)
 	r.report.Require(1, eventsSentOn, timersFired, childrenSpawned, messagesPublished)
+	if r.workers.Duration >= 30*time.Second {
+		r.report.Require(1, limitedCalls)
+	}
 	if r.cfg.deployment.Bouncer {
 		r.report.Require(1, "faults: "+trouble.AnswerLost, "faults: "+trouble.LinkCut)
 	}
@@ -110,7 +115,10 @@ func (r *run) supervised(ctx context.Context, until time.Time) error {
 	if err := r.torment(ctx, until); err != nil {
 		return err
 	}
-	return r.drain(lasting)
+	if err := r.drain(lasting); err != nil {
+		return err
+	}
+	return r.awaitPermits(lasting)
 }
 
 // prepare makes the tables that the run needs.
@@ -194,6 +202,8 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 			}
 		case "ran":
 			r.trials[l.Execution].ran(l.Execution, l.Span, overlap, r.report)
+		case narrow, paced:
+			r.limited[l.Kind] = append(r.limited[l.Kind], l.Span)
 		case "dying":
 			r.trials[l.Execution].died(l.Execution, r.report)
 		case "cut":

@@ -95,6 +95,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 	if w.Handles {
 		define(w.f, w.Name, w.Newer)
 		w.defineUnruly()
+		w.defineLimited()
 		wg.Go(func() {
 			if err := w.f.Run(ctx); ctx.Err() == nil {
 				w.tell(line{Kind: "wrong", Text: fmt.Sprintf("Run of process %s ended by itself: %v", w.Name, err)})
@@ -110,6 +111,9 @@ func (w *worker) run(ctx context.Context) (err error) {
 	for i := range w.Senders {
 		rng := rand.New(rand.NewPCG(w.Seed, uint64(i)))
 		senders.Go(func() { w.send(busy, i, rng) })
+	}
+	if !w.Handles {
+		senders.Go(func() { w.sendLimited(busy) })
 	}
 	senders.Wait()
 	w.tell(line{Kind: "idle"})

@@ -188,7 +188,7 @@ func (a *Attempt) fetch(batch []sched.Event, events []*store.InboxEntry) ([]*sto
 	}
 	for _, e := range batch {
 		for i := 0; e.Entry == nil && i < len(rows); i++ {
-			if rows[i].Seq == e.Seq && a.owns(&rows[i]) {
+			if e.Is(&rows[i]) && a.owns(&rows[i]) {
 				e.Entry = &rows[i]
 			}
 		}

@@ -77,7 +77,7 @@ func (a *Attempt) fail(e *store.InboxEntry, err error) {
 		a.lost(err)
 		return
 	}
-	if there, _ := a.fetch([]sched.Event{{Seq: e.Seq}}, nil); len(there) == 0 {
+	if there, _ := a.fetch([]sched.Event{sched.Reread(e)}, nil); len(there) == 0 {
 		return
 	}
 	switch current, err := a.Executor.Current(); {

@@ -52,7 +52,7 @@ func (a *Attempt) share() bool {
 	a.complete = true
 	batch := make([]sched.Event, len(a.events))
 	for i, e := range a.events {
-		batch[i].Seq = e.Seq
+		batch[i] = sched.Reread(e)
 	}
 	if !a.prepare(batch) {
 		return false

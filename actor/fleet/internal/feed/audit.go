@@ -1,6 +1,7 @@
 package feed
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -9,14 +10,18 @@ import (
 // audit notices that the database was rolled back, by a restore or a failover to an asynchronous
 // standby. Sequence numbers are then given out again, and new rows appear where no scan looks.
 type audit struct {
-	server  string
-	probed  time.Time
-	audited time.Time // the rows just below the live scan
-	roamed  time.Time // a page of older rows
-	roamAt  int64     // where the next such page begins
+	server     string
+	suspicious bool // until the next audit is done
+	probed     time.Time
+	audited    time.Time // the rows just below the live scan
+	roamed     time.Time // a page of older rows
+	roamAt     int64     // where the next such page begins
+	roamTop    int64     // the highest number then: an idle process does not go through its timers again
 }
 
 const (
+	// failoverTime is less than any failover takes.
+	failoverTime  = 100 * time.Millisecond
 	markInterval  = 20 * time.Millisecond
 	auditInterval = 2 * time.Second
 	auditWindow   = 256
@@ -27,36 +32,46 @@ const (
 func (f *Feed) planProbes(now time.Time, r *Read) {
 	r.probeAfter = len(f.stragglers) > 0
 	since := now.Sub(f.probed)
-	r.probeBefore = since >= auditInterval || f.Concurrent && f.top > f.stable && since >= markInterval
+	r.probeBefore = since >= auditInterval || f.Concurrent && since >= markInterval
 	if done := f.live.done; r.scan == &f.live && now.Sub(f.audited) >= auditInterval {
 		f.audited, r.probeBefore = now, true
 		r.audit = []Span{{max(0, done-auditWindow), done, auditWindow}}
-		if now.Sub(f.roamed) >= roamInterval {
-			f.roamed = now
+		if now.Sub(f.roamed) >= roamInterval && (f.roamAt > 0 || f.roamTop != f.top) {
+			f.roamed, f.roamTop = now, f.top
 			r.audit = append(r.audit, Span{f.roamAt, done, f.Page})
 		}
 	}
 	if r.probeBefore {
 		f.probed = now
 	}
+	if f.Concurrent {
+		r.trustedUntil = f.probed.Add(failoverTime)
+	}
+}
+
+// suspect lets an audit come before any further event is delivered.
+func (f *Feed) suspect() {
+	f.suspicious, f.demand, f.live.served = true, atOnce, 0
+	f.probed, f.audited = time.Time{}, time.Time{}
 }
 
 // rolledBack reports whether a probe shows a rollback, and starts over if so.
 func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
-	p := res.before
+	p := cmp.Or(res.before, res.after)
 	if p == nil {
 		return false
 	}
-	why := ""
+	why, latest := "", cmp.Or(res.after, p)
+	f.suspicious = f.suspicious && (r.audit == nil || f.audited.IsZero())
 	switch {
-	case f.server != "" && p.Server != f.server:
+	case f.server != "" && latest.Server != f.server:
 		why = "the server was restarted or replaced"
 	case p.LastIsExact && p.Last < r.top:
 		why = "sequence numbers went back"
 	case len(f.stragglers) == 0 && slices.ContainsFunc(slices.Concat(p.Plain...), f.missed):
 		why = "an event appeared among those that were read"
 	}
-	f.server, f.top = p.Server, max(f.top, p.Last)
+	f.server, f.top = latest.Server, max(f.top, p.Last)
 	if len(p.Plain) > 1 {
 		if f.roamAt = 0; len(p.Plain[1]) == f.Page {
 			f.roamAt = p.Plain[1][f.Page-1].Seq
@@ -65,7 +80,7 @@ func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
 	if why == "" {
 		return false
 	}
-	f.top, f.live, f.backlogs, f.watermark = p.Last, scan{}, nil, watermark{}
+	f.top, f.live, f.backlogs, f.watermark = latest.Last, scan{}, nil, watermark{}
 	f.dropKnown()
 	for _, id := range slices.Sorted(maps.Keys(f.slots)) {
 		f.Add(now, f.slots[id].definition, id)

@@ -174,7 +174,8 @@ func (f *Feed) Done(now time.Time, res *Result) {
 	r := f.reading
 	switch {
 	case res.Err != nil:
-		f.failed(now)
+		f.retryAt = now.Add(retryInterval)
+		f.suspect()
 	case f.rolledBack(now, r, res), f.overtaken(now, r, res):
 		f.Notify(now) // the rows do not count
 	case r.scan != nil:

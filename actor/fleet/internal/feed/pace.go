@@ -67,12 +67,6 @@ func (p *pace) polled(now time.Time, news, more bool) {
 	}
 }
 
-// failed lets a poll with an audit come first when the database is back.
-func (f *Feed) failed(now time.Time) {
-	f.retryAt, f.demand, f.live.served = now.Add(retryInterval), atOnce, 0
-	f.probed, f.audited = time.Time{}, time.Time{}
-}
-
 func (f *Feed) pollDue(now time.Time) time.Time {
 	settled := func(since time.Time) time.Time {
 		if since.Before(f.lastPoll) {

@@ -9,6 +9,7 @@ import (
 
 // Source is the database, as reads need it. Its methods block.
 type Source interface {
+	Now() time.Time
 	// Inbox is [store.Store.Inbox].
 	Inbox(store.InboxQuery) ([]store.InboxEntry, error)
 	// Probe tells how the inbox stands, and which plain rows are in the spans.
@@ -41,7 +42,9 @@ type Probe struct {
 type Read struct {
 	query                   store.InboxQuery
 	probeBefore, probeAfter bool
-	audit                   []Span
+	// trustedUntil, if set, is when another server could answer than the one that was last probed.
+	trustedUntil time.Time
+	audit        []Span
 	// siblingsUntil, if set, adds the rows of the page's executions that have a due time up to it.
 	siblingsUntil time.Time
 
@@ -76,7 +79,8 @@ func (r *Read) Perform(src Source) *Result {
 		slices.Sort(ids)
 		res.siblings, res.Err = Timed(src.Inbox, slices.Compact(ids), r.siblingsUntil, r.query.Limit)
 	}
-	if res.Err == nil && r.probeAfter {
+	late := !r.trustedUntil.IsZero() && src.Now().After(r.trustedUntil)
+	if res.Err == nil && (r.probeAfter || late) {
 		res.after, res.Err = src.Probe(nil)
 	}
 	return res

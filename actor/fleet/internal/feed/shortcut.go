@@ -26,6 +26,10 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 		e := &sent[i]
 		f.top = max(f.top, e.Seq)
 		if _, seen := f.known[e.Seq]; seen || len(f.live.slots) == 0 || e.Seq > 0 && e.Seq <= f.live.done {
+			// A poll may have been faster. If there was none, the number was given out before.
+			if len(f.live.slots) > 0 && now.Sub(f.lastPoll) > failoverTime {
+				f.suspect()
+			}
 			continue
 		}
 		wanted := f.isLive(f.slotOf(e.DefinitionID, e.ExecutionID)) && (e.At.IsZero() || !e.At.After(now.Add(f.Horizon)))
@@ -49,9 +53,11 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 	f.advance(now)
 }
 
-// mayAdvance reports whether all that could go before a new event was delivered: due timers, and
-// rows of transactions that the watermark did not wait for.
-func (f *Feed) mayAdvance(now time.Time) bool { return len(f.stragglers) == 0 && !now.After(f.covered) }
+// mayAdvance reports whether all that could go before a new event was delivered: due timers, rows
+// of transactions that the watermark did not wait for, and rows whose numbers came again.
+func (f *Feed) mayAdvance(now time.Time) bool {
+	return !f.suspicious && len(f.stragglers) == 0 && !now.After(f.covered)
+}
 
 // advance moves the live scan on as far as no number is missing.
 func (f *Feed) advance(now time.Time) {

@@ -23,6 +23,7 @@ type rig struct {
 type rows []store.InboxEntry
 
 func (r rows) Inbox(store.InboxQuery) ([]store.InboxEntry, error) { return r, nil }
+func (rows) Now() time.Time                                       { return time.Time{} }
 func (rows) Probe([]feed.Span) (*feed.Probe, error)               { return &feed.Probe{}, nil }
 
 func newRig(t *testing.T, workers int, definitions ...Definition) *rig {

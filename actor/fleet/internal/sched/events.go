@@ -76,7 +76,7 @@ func Discarded(wake *store.InboxEntry) []int64 {
 
 func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	row := feed.RowOf(e)
-	b := body{generation: m.generation, crashes: uint8(min(e.Crashes, math.MaxUint8))}
+	b := body{generation: m.generation, digest: digestOf(e), crashes: uint8(min(e.Crashes, math.MaxUint8))}
 	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
 	if !stale && c.bytes < c.cfg.Bytes && row.Class != inboxrow.Started && row.Class != inboxrow.Urgent {
 		b.entry = e

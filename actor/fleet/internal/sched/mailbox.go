@@ -51,6 +51,7 @@ type body struct {
 	entry      *store.InboxEntry // nil if there was no room, or it was stale when it came
 	needs      *Needs
 	generation uint32
+	digest     uint16 // see Event
 	crashes    uint8
 }
 
@@ -71,7 +72,7 @@ const (
 // wakes a guest, and many guests may wait for one lock, so they have limits of their own.
 var backoffs = [...]struct{ first, owner, guest time.Duration }{
 	Suspended: {time.Second, 5 * time.Minute, 30 * time.Second},
-	Delegated: {30 * time.Second, 30 * time.Second, 30 * time.Second},
+	Delegated: {time.Second, 30 * time.Second, 30 * time.Second},
 	Locked:    {50 * time.Millisecond, 2 * time.Second, 10 * time.Second},
 	Conflict:  {10 * time.Microsecond, 100 * time.Millisecond, 100 * time.Millisecond},
 	Database:  {time.Second, time.Second, time.Second},

@@ -40,6 +40,21 @@ type Event struct {
 	Seq int64
 	// Entry is nil if the row has to be read.
 	Entry *store.InboxEntry
+	// digest tells it from another event that has its number after a rollback.
+	digest uint16
+}
+
+// Reread returns an event whose row has to be read again.
+func Reread(e *store.InboxEntry) Event { return Event{Seq: e.Seq, digest: digestOf(e)} }
+
+// Is reports whether a row holds the event.
+func (e Event) Is(row *store.InboxEntry) bool { return row.Seq == e.Seq && digestOf(row) == e.digest }
+
+func digestOf(e *store.InboxEntry) (digest uint16) {
+	for i := range len(e.Event.ID) {
+		digest = digest*31 + uint16(e.Event.ID[i])
+	}
+	return digest
 }
 
 // Result is what became of a task.
@@ -101,7 +116,7 @@ func (c *Core) start(m *mailbox) {
 		if len(t.Events) == limit || !it.Due(c.now) || head.Class < inboxrow.Delayed && it.Class != head.Class || !it.Value.needs.equal(head.Value.needs) {
 			return false
 		}
-		e := Event{Seq: it.Seq}
+		e := Event{Seq: it.Seq, digest: it.Value.digest}
 		if it.Value.generation == m.generation {
 			e.Entry = it.Value.entry
 		}
@@ -111,7 +126,7 @@ func (c *Core) start(m *mailbox) {
 	if head.Class == inboxrow.Wake {
 		for it := range m.events.Special {
 			if it.Class == inboxrow.Started || it.Class == inboxrow.Urgent && (!it.Due(c.now) || len(t.Tried) == 0) {
-				t.Tried = append(t.Tried, Event{Seq: it.Seq})
+				t.Tried = append(t.Tried, Event{Seq: it.Seq, digest: it.Value.digest})
 			}
 		}
 	}

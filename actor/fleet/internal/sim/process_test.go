@@ -231,6 +231,8 @@ func (c connection) request(rows []row, apply func(*database) error) (err error)
 	return err
 }
 
+func (c connection) Now() time.Time { return c.p.clock() }
+
 func (c connection) Inbox(q store.InboxQuery) (rows []store.InboxEntry, err error) {
 	err = c.request(nil, func(d *database) error { rows = d.inbox(q); return nil })
 	if w := c.p.w; w.trace != nil && len(rows) > 0 {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
@@ -20,6 +21,9 @@ type Store struct {
 
 // New returns a source whose requests end with ctx.
 func New(ctx context.Context, s *actor.Store) Store { return Store{ctx, s} }
+
+// Now returns the time.
+func (Store) Now() time.Time { return time.Now() }
 
 // Inbox reads events, in several requests if they are too large for one response.
 func (s Store) Inbox(q store.InboxQuery) ([]store.InboxEntry, error) {

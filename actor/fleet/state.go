@@ -3,9 +3,7 @@ package fleet
 import (
 	"errors"
 	"fmt"
-	"iter"
 
-	"github.com/quorate/quorate/internal/jsontext"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
@@ -86,6 +84,3 @@ func decode(o store.Object, v any) error {
 	}
 	return strictjson.Unmarshal(o.Raw(), v)
 }
-
-// parts yields the members of a compact object, or the elements of a list, whose keys are empty.
-func parts(text string) iter.Seq2[string, string] { return jsontext.Parts(text) }

@@ -38,6 +38,10 @@ func main() {
 		stop()
 		return nil
 	})
-	f.Send(ctx, "order", fleet.NewID(), "placed", Order{"teapot"})
-	f.Run(ctx) // until stop is called
+	if _, err := f.Send(ctx, "order", fleet.NewID(), "placed", Order{"teapot"}).Await(ctx); err != nil {
+		log.Fatal(err)
+	}
+	if err := f.Run(ctx); ctx.Err() == nil { // runs until stop is called
+		log.Fatal(err)
+	}
 }

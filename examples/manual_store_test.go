@@ -4,9 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"os"
-	"regexp"
-	"strings"
 	"testing"
 
 	"github.com/quorate/quorate/actor"
@@ -70,31 +67,7 @@ func receipt(order *store.Execution) store.Event {
 
 var bill func(context.Context, *workspace.Tx, workspace.Envelope) error
 
-func TestReadmeShowsOnlyCodeOfTests(t *testing.T) {
-	var sources strings.Builder
-	for _, name := range []string{"readme_test.go", "first/main.go", "order/main.go", "order/main_test.go", "../store/coordination/example_readme_test.go"} {
-		text, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		sources.Write(text)
-	}
-	readme, err := os.ReadFile("../README.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(string(readme), -1)
-	if len(blocks) < 4 {
-		t.Errorf("found %d programs in README.md", len(blocks))
-	}
-	for _, block := range blocks {
-		if !strings.Contains(sources.String(), block[1]) {
-			t.Errorf("no test has this code of README.md:\n%s", block[1])
-		}
-	}
-}
-
-func TestReadmeCodeWorks(t *testing.T) {
+func TestManualStoreAndEventLog(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	s, err := actor.Open(ctx, sqlite.File(":memory:"), actor.WithLogger(slog.New(slog.DiscardHandler)))

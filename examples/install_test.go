@@ -1,0 +1,182 @@
+//go:build unix
+
+package examples
+
+import (
+	"archive/zip"
+	"bytes"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+)
+
+const module = "github.com/quorate/quorate"
+
+// newcomer is a user with an empty folder and an empty module cache. Quorate comes from this
+// source tree and its dependencies from the real module cache, so nothing needs the network.
+type newcomer struct {
+	t     *testing.T
+	dir   string
+	env   []string
+	proxy string // a directory in the layout of a module proxy
+}
+
+func arrive(t *testing.T) *newcomer {
+	if os.Getenv("QUORATE_LONG") == "" {
+		t.Skip("builds Quorate from scratch: set QUORATE_LONG=1")
+	}
+	u := &newcomer{t: t, dir: t.TempDir(), env: os.Environ(), proxy: t.TempDir()}
+	cache, bin := strings.TrimSpace(u.run("go env GOMODCACHE")), t.TempDir()
+	u.env = append(u.env,
+		"GOPROXY=file://"+u.proxy+",file://"+cache+"/cache/download", "GONOPROXY=none", "GOSUMDB=off", "GOTOOLCHAIN=local",
+		"GOMODCACHE="+t.TempDir(), "GOFLAGS=-modcacherw -trimpath", "GOWORK=off", "GOBIN="+bin, "PATH="+bin+":"+os.Getenv("PATH"),
+		"GIT_ALLOW_PROTOCOL=file", "GIT_CONFIG_GLOBAL="+os.DevNull, "GIT_CONFIG_NOSYSTEM=1", "QUORATE_DB=")
+	return u
+}
+
+func (u *newcomer) command(script string) *exec.Cmd {
+	cmd := exec.CommandContext(u.t.Context(), "sh", "-ec", script)
+	cmd.Dir, cmd.Env = u.dir, u.env
+	return cmd
+}
+
+func (u *newcomer) run(script string) string {
+	u.t.Helper()
+	out, err := u.command(script).CombinedOutput()
+	if err != nil {
+		u.t.Fatalf("%s: %v\n%s", script, err, out)
+	}
+	return string(out)
+}
+
+func write(t *testing.T, dir, name, text string) {
+	t.Helper()
+	name = filepath.Join(dir, name)
+	must(t, os.MkdirAll(filepath.Dir(name), 0o755))
+	must(t, os.WriteFile(name, []byte(text), 0o644))
+}
+
+// fromGit makes the go command clone Quorate from a local repository.
+func (u *newcomer) fromGit() {
+	if _, err := exec.LookPath("git"); err != nil {
+		u.t.Skip("no git on PATH")
+	}
+	origin := &newcomer{t: u.t, dir: u.t.TempDir(), env: u.env}
+	for name, text := range repository(u.t, "") {
+		write(u.t, origin.dir, name, text)
+	}
+	origin.run("git init -q; git add .; git -c user.name=test -c user.email=test@example.com -c maintenance.auto=false commit -qm snapshot")
+	u.env = append(u.env, "GONOPROXY="+module, "GIT_CONFIG_COUNT=1",
+		"GIT_CONFIG_KEY_0=url.file://"+origin.dir+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+module)
+}
+
+// fromZip makes the go command download Quorate as a module zip, which leaves out nested modules.
+func (u *newcomer) fromZip() {
+	const version = "v0.0.1"
+	files := repository(u.t, "")
+	var archive bytes.Buffer
+	w := zip.NewWriter(&archive)
+	for name, text := range files {
+		dir := path.Dir(name)
+		for dir != "." && files[dir+"/go.mod"] == "" {
+			dir = path.Dir(dir)
+		}
+		if dir == "." {
+			f, err := w.CreateHeader(&zip.FileHeader{Name: module + "@" + version + "/" + name})
+			must(u.t, err)
+			_, err = f.Write([]byte(text))
+			must(u.t, err)
+		}
+	}
+	must(u.t, w.Close())
+	dir := filepath.Join(u.proxy, module, "@v")
+	write(u.t, dir, "list", version)
+	write(u.t, dir, version+".info", `{"Version":"`+version+`"}`)
+	write(u.t, dir, version+".mod", files["go.mod"])
+	write(u.t, dir, version+".zip", archive.String())
+}
+
+func TestInstallAsTheReadmeSays(t *testing.T) {
+	for name, publish := range map[string]func(*newcomer){"git": (*newcomer).fromGit, "zip": (*newcomer).fromZip} {
+		t.Run(name, func(t *testing.T) {
+			u := arrive(t)
+			publish(u)
+			first := make(map[string]string) // block of each language
+			for _, block := range fenced.FindAllStringSubmatch(repository(t, "README.md")["README.md"], -1) {
+				if first[block[1]] == "" {
+					first[block[1]] = block[2]
+				}
+			}
+			u.run(first["sh"])
+			write(t, u.dir, "main.go", first["go"])
+			if out := u.run("go run ."); out != "nobody has paid for the teapot\n" {
+				t.Errorf("the first program prints %q", out)
+			}
+			if out := u.run("quorate -db fleet.db list"); !strings.Contains(out, "expired") {
+				t.Errorf("the CLI lists %q", out)
+			}
+		})
+	}
+}
+
+// In the tutorial, a go block is saved under the file name that precedes it, a sh block is run,
+// and a console block is one command with parts of its output, which "…" separates.
+func TestInstallAndFollowTheTutorial(t *testing.T) {
+	u := arrive(t)
+	u.fromZip()
+	page := repository(t, "tutorial.md")["docs/tutorial.md"]
+	fileName := regexp.MustCompile("`(\\w+\\.go)`:\n\n$")
+	stopWorker, checked := func() {}, 0
+	defer func() { stopWorker() }()
+	for _, at := range fenced.FindAllStringSubmatchIndex(page, -1) {
+		switch text := page[at[4]:at[5]]; page[at[2]:at[3]] {
+		case "go":
+			name := fileName.FindStringSubmatch(page[:at[0]])
+			if name == nil {
+				t.Fatalf("no file name for:\n%s", text)
+			}
+			write(t, u.dir, name[1], text)
+		case "sh":
+			stopped := strings.HasSuffix(page[:at[0]], "while it is down:\n\n")
+			if stopped {
+				stopWorker()
+			}
+			u.run(text)
+		case "console":
+			command, want, _ := strings.Cut(strings.TrimPrefix(text, "$ "), "\n")
+			if command == "./shop" {
+				write(t, u.dir, "worker.log", "")
+				worker := u.command("exec ./shop >>worker.log 2>&1")
+				must(t, worker.Start())
+				stopWorker = func() { _ = worker.Process.Kill(); _ = worker.Wait() }
+				command = "cat worker.log"
+			}
+			u.await(command, want)
+			checked++
+		}
+	}
+	if checked < 5 {
+		t.Errorf("checked only %d outputs", checked)
+	}
+}
+
+// await repeats a command until it prints what the page shows, apart from white space.
+func (u *newcomer) await(command, want string) {
+	u.t.Helper()
+	squeeze := func(s string) string { return strings.Join(strings.Fields(s), "") }
+	pattern := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(squeeze(want)), "…", ".*"))
+	for deadline := time.Now().Add(time.Minute); ; time.Sleep(200 * time.Millisecond) {
+		out, err := u.command(command).CombinedOutput()
+		if err == nil && pattern.MatchString(squeeze(string(out))) {
+			return
+		}
+		if time.Now().After(deadline) {
+			u.t.Fatalf("%s: %v\n%s\nwant:\n%s", command, err, out, want)
+		}
+	}
+}

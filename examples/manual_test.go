@@ -1,0 +1,109 @@
+package examples
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/store"
+)
+
+// The code that the manual shows of the fleet, with tests of what it says about it.
+
+type Order struct{ Paid, Reminders int }
+
+type Payment struct{ Cents int }
+
+func saveAll(ctx context.Context, s *actor.Store, executions []*store.Execution) error {
+	var futures []*actor.CommitFuture
+	for _, x := range executions {
+		futures = append(futures, s.Save(ctx, x)) // returns at once
+	}
+	_, err := actor.AwaitAll(ctx, futures...) // they share requests and disk syncs
+	return err
+}
+
+func payAndWait(ctx context.Context, f *fleet.Fleet, orders *fleet.Definition[Order]) (Order, error) {
+	if _, err := f.Send(ctx, "order", "o-17", "paid", Payment{500}, fleet.Once("payment-81")).Await(ctx); err != nil {
+		return Order{}, err
+	}
+	order, _, err := orders.Wait(ctx, "o-17", func(o Order, _ *store.Execution) bool { return o.Paid > 0 })
+	return order, err
+}
+
+func TestManualHandlers(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, test *fleettest.Fleet) {
+		f := test.Fleet
+		orders := fleet.Define[Order](f, "order")
+		orders.RetireFields("Coupon", "Items.Size")
+		fleet.On(orders, "paid", func(ctx context.Context, s *fleet.Step[Order], p Payment) error {
+			s.State.Paid += p.Cents
+			return nil
+		})
+		for range 3 {
+			test.Wait()
+			if order, err := payAndWait(t.Context(), f, orders); err != nil || order.Paid != 500 {
+				t.Errorf("%+v, %v", order, err)
+			}
+		}
+		x := store.NewExecution("note")
+		if err := saveAll(t.Context(), f.Store(), []*store.Execution{x}); err != nil || test.Execution(x.ID).Version != 1 {
+			t.Errorf("not saved: %v", err)
+		}
+	})
+}
+
+func TestManualFailures(t *testing.T) {
+	errDeclined, errRateLimited := errors.New("declined"), errors.New("rate limited")
+	results := []error{errRateLimited, errors.New("timeout"), errDeclined}
+	keys := make(map[string]int)
+	charge := func(_ context.Context, key string, _ int) error {
+		keys[key]++
+		return results[keys[key]-1]
+	}
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		orders := fleet.Define[Order](f.Fleet, "order")
+		fleet.On(orders, "charge", func(ctx context.Context, s *fleet.Step[Order], p Payment) error {
+			switch err := charge(ctx, s.Key(), p.Cents); {
+			case errors.Is(err, errDeclined):
+				return fleet.Permanent(err)
+			case errors.Is(err, errRateLimited):
+				return fleet.Again(time.Minute)
+			case err != nil:
+				return err
+			}
+			s.State.Paid += p.Cents
+			return nil
+		}, fleet.WithMaxAttempts(10), fleet.WithTimeout(30*time.Second))
+		f.Send("order", "o-17", "charge", Payment{500})
+		f.Advance(2 * time.Minute)
+		if w := f.Waiting("o-17"); len(w) != 1 || !w[0].Parked || w[0].Attempts != 2 || len(keys) != 1 {
+			t.Errorf("waiting: %v; keys: %v", w, keys)
+		}
+	})
+}
+
+func TestManualTimers(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		orders := fleet.Define[Order](f.Fleet, "order")
+		fleet.On(orders, "invoiced", func(_ context.Context, s *fleet.Step[Order], _ struct{}) error {
+			s.After("remind", 24*time.Hour)
+			return nil
+		})
+		fleet.OnTimer(orders, "remind", func(_ context.Context, s *fleet.Step[Order]) error {
+			if s.State.Reminders++; s.State.Reminders < 3 {
+				s.After("remind", 24*time.Hour) // a timer fires once
+			}
+			return nil
+		})
+		f.Send("order", "o-17", "invoiced", nil)
+		f.Advance(7 * 24 * time.Hour)
+		if n := fleettest.State[Order](f, "o-17").Reminders; n != 3 {
+			t.Errorf("%d reminders", n)
+		}
+	})
+}

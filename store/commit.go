@@ -179,6 +179,10 @@ type InboxEntry struct {
 	Error    string
 	// Crashes counts the recorded starts of its handler that never ended.
 	Crashes int `json:",omitempty"`
+	// ExhaustedAfter is the number of attempts after which its handler was given up and the event went
+	// to a fleet's OnFailure handler, or 0. ExhaustedBy is the error of the last one.
+	ExhaustedAfter int    `json:",omitempty"`
+	ExhaustedBy    string `json:",omitempty"`
 	// RetryAt is when it is to be tried again; zero if nothing stands in the way.
 	RetryAt time.Time
 	// Parked tells that it waits for somebody to decide about it.

@@ -119,7 +119,7 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 }
 
 const selectEntries = `SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,` +
-	`CASE WHEN slot<0 THEN arrived END AS arrived,` +
+	`CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,` +
 	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error FROM quorate_inbox`
 
 // entriesIn returns the rows of selectEntries.
@@ -128,7 +128,7 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 	if err != nil {
 		return nil, err
 	}
-	tried, err := columns(res, "attempts", "crashes", "retry_at", "error", "replayed")
+	tried, err := columns(res, "attempts", "crashes", "retry_at", "error", "replayed", "exhausted_after", "exhausted_by")
 	if err != nil {
 		return nil, err
 	}
@@ -148,6 +148,8 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 		e.RetryAt = fromMillis(row[tried[2]])
 		e.Error, _ = row[tried[3]].Bytes()
 		e.Parked, e.Replayed = parked, counterOf(row[tried[4]]) > 0
+		e.ExhaustedAfter = counterOf(row[tried[5]])
+		e.ExhaustedBy, _ = row[tried[6]].Bytes()
 		event, _ := row[sent[5]].Bytes()
 		e.fingerprint = fingerprint(event)
 		if e.Event, err = parseEvent(strings.Clone(event)); err != nil {
@@ -282,19 +284,23 @@ func (s *Store) prepareDrop(rows []plan.InboxRow) (*Write, error) {
 }
 
 // PrepareDefer prepares to note that handling an entry has failed: its Attempts, Crashes,
-// Error, RetryAt, Parked and Passed. A row that is parked already stays as it is, and so does
+// Error, RetryAt, Parked, Passed, ExhaustedAfter and ExhaustedBy.
+// A row that is parked already stays as it is, and so does
 // one that holds another event by now: see [Commit.Take].
 func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
-	text := strings.ReplaceAll(strings.ToValidUTF8(e.Error, "\uFFFD"), "\x00", "\uFFFD") // PostgreSQL cannot hold a NUL
-	d := plan.Deferral{InboxRow: e.row(), Attempts: e.Attempts, Crashes: e.Crashes, Parked: e.Parked, Passed: e.Passed, Error: text}
+	storable := func(text string) string {
+		return strings.ReplaceAll(strings.ToValidUTF8(text, "\uFFFD"), "\x00", "\uFFFD") // PostgreSQL cannot hold a NUL
+	}
+	d := plan.Deferral{InboxRow: e.row(), Attempts: e.Attempts, Crashes: e.Crashes, Parked: e.Parked, Passed: e.Passed, Error: storable(e.Error)}
+	d.ExhaustedAfter, d.ExhaustedBy = e.ExhaustedAfter, storable(e.ExhaustedBy)
 	if !e.RetryAt.IsZero() {
 		d.RetryAt = max(1, millis(e.RetryAt))
 	}
-	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: d}}, size: int32(128 + len(d.Error) + len(d.Execution) + len(d.Fingerprint))}, nil
+	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: d}}, size: int32(128 + len(d.Error) + len(d.ExhaustedBy) + len(d.Execution) + len(d.Fingerprint))}, nil
 }
 
 // Replay sends events again that were parked. They go before all others of their executions.
-// Their ids stay, and so does what a handler derives from them. An event that is not there or not parked is left
+// Their ids and checkpoints stay, and so does what a handler derives from them. An event that is not there or not parked is left
 // alone, so after any error Replay may be called again. It blocks until the database has
 // answered. The errors are those of the engine's Exec.
 func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
@@ -307,7 +313,8 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	}
 	parked := ` FROM quorate_inbox WHERE parked=1 AND seq IN (?` + strings.Repeat(",?", len(seqs)-1) + `)`
 	// They are due since long ago, so they go before all others of their executions.
-	const insert = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event) SELECT definition_id,execution_id,slot,1,1,arrived,event`
+	const insert = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by)` +
+		` SELECT definition_id,execution_id,slot,1,1,arrived,event,checkpoints,exhausted_after,exhausted_after,exhausted_by`
 	stmts := []engine.Statement{
 		{Name: "replay", SQL: insert + parked + ` ORDER BY seq`, Args: args},
 		{Name: "replay", SQL: `DELETE` + parked, Args: args},
@@ -315,7 +322,7 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	if s.traits.Dialect == engine.PostgreSQL {
 		// Another one may replay the same events meanwhile, so only one gets the rows.
 		stmts = []engine.Statement{
-			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,arrived,event) ` + insert + ` FROM w ORDER BY seq`, Args: args},
+			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,arrived,event,checkpoints,exhausted_after,exhausted_by) ` + insert + ` FROM w ORDER BY seq`, Args: args},
 		}
 	}
 	if n, ok := s.eng.(engine.Notifier); ok {

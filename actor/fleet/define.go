@@ -61,6 +61,8 @@ type definition struct {
 	options
 	handlers map[string]*handler // by the kind of event
 	publish  Publisher           // in place of handlers, for messages: see publish.go
+
+	onFailure *handler // or nil
 }
 
 // handler handles an event: it changes the step's execution and says what else shall happen.
@@ -68,12 +70,15 @@ type handler struct {
 	options
 	call func(ctx context.Context, s *step) error
 	took atomic.Int64 // how long it ran the last time, in nanoseconds; 0 before
+
+	// checkpoints tells that it has used some. They should not rest on a state that is not stored.
+	checkpoints atomic.Bool
 }
 
 // isQuick reports whether what was handled before may wait for this one to share its commit.
 func (h *handler) isQuick() bool {
 	took := h.took.Load()
-	return took > 0 && took < int64(5*time.Millisecond)
+	return took > 0 && took < int64(5*time.Millisecond) && !h.checkpoints.Load()
 }
 
 // What the kinds of events begin with that the fleet sends itself.
@@ -177,7 +182,11 @@ func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.C
 	if d.d.handlers[kind] != nil {
 		panic(fmt.Sprintf("fleet: %s has two handlers for %q", d.d.name, kind))
 	}
-	d.d.handlers[kind] = &handler{options: o, call: func(ctx context.Context, raw *step) error {
+	d.d.handlers[kind] = d.newHandler(o, handle)
+}
+
+func (d *Definition[S]) newHandler(o options, handle func(ctx context.Context, s *Step[S]) error) *handler {
+	return &handler{options: o, call: func(ctx context.Context, raw *step) error {
 		s := &Step[S]{ID: raw.id, Kind: raw.event.Kind, Attempt: raw.attempt, step: raw}
 		stored, err := d.readState(raw, &s.State)
 		if err != nil {

@@ -104,7 +104,7 @@ func (t *task) Parking(e *store.InboxEntry, f attempt.Failure) error {
 
 func (t *task) Explain(e *store.InboxEntry, err error) attempt.Failure {
 	o := &t.q.options
-	if h := t.q.handler(e.Event.Kind); h != nil {
+	if h := t.q.handlerFor(e); h != nil {
 		o = &h.options
 	}
 	f := attempt.Failure{Err: err, Text: textOf(err), Backoff: o.firstPause, MaxAttempts: o.maxAttempts}
@@ -122,5 +122,6 @@ func (t *task) Explain(e *store.InboxEntry, err error) attempt.Failure {
 	if panicked, _ := errors.AsType[*actor.PanicError](err); panicked != nil {
 		f.Text += "\n" + string(panicked.Stack[:min(len(panicked.Stack), maxText)])
 	}
+	t.explainLast(e, &f)
 	return f
 }

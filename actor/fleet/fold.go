@@ -272,7 +272,7 @@ func (t *task) step(s *step, e *store.InboxEntry, first bool) error {
 			return err
 		}
 	}
-	switch h := t.q.handler(kind); {
+	switch h := t.q.handlerFor(e); {
 	case h != nil:
 		if err := t.run(h, s, e); isUnreachable(s.err) {
 			return s.err

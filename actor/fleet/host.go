@@ -148,7 +148,10 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 		if r.isNews("unreadable/" + t.q.name) {
 			r.log.Error("fleet: an execution cannot be read, so its events wait", "definition", t.q.name, "execution", t.id, "error", f.Text)
 		}
-	case attempt.Retry, attempt.Permanent:
+	case attempt.Retry, attempt.Permanent, attempt.Declined:
+		if e.ExhaustedAfter == e.Attempts {
+			r.log.Warn("fleet: an event goes to its OnFailure handler", "definition", t.q.name, "kind", e.Event.Kind, "execution", t.id, "event", e.Event.ID, "attempts", e.Attempts, "error", f.Text)
+		}
 		if e.Parked {
 			r.log.Error("fleet: an event is parked", "definition", t.q.name, "kind", e.Event.Kind, "execution", t.id, "event", e.Event.ID, "attempts", e.Attempts, "error", textOf(f.Err))
 		}

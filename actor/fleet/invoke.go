@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
@@ -16,13 +18,41 @@ import (
 
 // call is a handler that runs.
 type call struct {
-	task    *task
-	event   *store.InboxEntry
-	began   time.Time
-	timeout *time.Timer
-	ctx     context.Context // for the handler
-	cancel  context.CancelCauseFunc
-	shown   *Handling // to the observer, if there is one
+	task   *task
+	event  *store.InboxEntry
+	began  time.Time
+	ctx    context.Context // for the handler
+	cancel context.CancelCauseFunc
+	shown  *Handling // to the observer, if there is one
+
+	scope   handlerContext
+	journal atomic.Pointer[journal] // nil until the handler uses a checkpoint
+
+	mu      sync.Mutex // keeps a restart of the timer from undoing its end
+	timer   *time.Timer
+	timeout time.Duration
+}
+
+// handlerContext leads from a handler's context to its call. It is part of the call, which spares
+// the allocation of [context.WithValue].
+type handlerContext struct {
+	context.Context
+	call *call
+}
+
+type callKey struct{}
+
+func (c *handlerContext) Value(key any) any {
+	if key == (callKey{}) {
+		return c.call
+	}
+	return c.Context.Value(key)
+}
+
+// callOf returns the call of a handler that ctx is derived from, or nil. It may have ended.
+func callOf(ctx context.Context) *call {
+	c, _ := ctx.Value(callKey{}).(*call)
+	return c
 }
 
 // run calls a handler.
@@ -32,24 +62,30 @@ func (t *task) run(h *handler, s *step, e *store.InboxEntry) error {
 	if span := t.r.observer.Traceparent(c.ctx); span != "" {
 		s.SetTraceparent(span)
 	}
-	err := safely(func() error { return h.call(c.ctx, s) })
+	c.scope = handlerContext{c.ctx, c}
+	err := safely(func() error { return h.call(&c.scope, s) })
+	if c.journal.Load() != nil {
+		h.checkpoints.Store(true)
+	}
 	h.took.Store(int64(time.Since(c.began)) + 1)
 	return c.end(err)
 }
 
 // begin makes the context for a handler that is about to run. Call end with its error.
 func (t *task) begin(timeout time.Duration, e *store.InboxEntry) *call {
-	c := &call{task: t, event: e, began: time.Now()}
+	c := &call{task: t, event: e, began: time.Now(), timeout: timeout}
 	c.ctx, c.cancel = context.WithCancelCause(t.r.ctx)
 	if t.call.Store(c); t.Cancelled() {
 		c.cancel(ErrStopped)
 	}
-	c.timeout = time.AfterFunc(timeout, c.expire)
+	c.timer = time.AfterFunc(timeout, c.expire)
 	if t.r.isObserved() {
 		c.shown = &Handling{Definition: t.q.name, Execution: t.id, Kind: e.Event.Kind, Handler: e.Event.Kind, Key: e.Event.ID, Attempt: e.Attempts + 1, Traceparent: traceOf(&e.Event)}
 		switch {
 		case t.q.outlet != nil:
 			c.shown.Handler = strings.TrimPrefix(t.q.name, publisherName(""))
+		case isExhausted(e):
+			c.shown.Handler = "OnFailure"
 		case t.q.handlers[e.Event.Kind] == nil:
 			c.shown.Handler = AnyKind
 		}
@@ -60,6 +96,15 @@ func (t *task) begin(timeout time.Duration, e *store.InboxEntry) *call {
 		c.ctx = t.r.observer.Begin(c.ctx, *c.shown)
 	}
 	return c
+}
+
+// restartTimeout gives the handler its whole timeout again, unless that has passed.
+func (c *call) restartTimeout() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.timer.Stop() {
+		c.timer.Reset(c.timeout)
+	}
 }
 
 // expire cancels a handler's context, and frees its worker if it goes on all the same.
@@ -77,7 +122,9 @@ func (c *call) expire() {
 // end returns the handler's error, with the reason if its context has ended.
 func (c *call) end(err error) error {
 	c.task.call.Store(nil)
-	c.timeout.Stop()
+	c.mu.Lock()
+	c.timer.Stop()
+	c.mu.Unlock()
 	if cause := context.Cause(c.ctx); err != nil && cause != nil && !errors.Is(err, cause) {
 		err = fmt.Errorf("%w: %w", cause, err)
 	}

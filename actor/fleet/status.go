@@ -111,6 +111,10 @@ type Inspection struct {
 	Children []Relative
 	// MoreChildren tells that there are others.
 	MoreChildren bool
+	// Checkpoints are up to 20 of those that the events in Waiting have: cursors, and then results, the
+	// latest first. MoreCheckpoints counts the others.
+	Checkpoints     []CheckpointSummary `json:",omitempty"`
+	MoreCheckpoints int                 `json:",omitempty"`
 }
 
 // Relative is a child, with its own children.
@@ -144,6 +148,9 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	}
 	if in.Execution == nil && len(in.Waiting) == 0 {
 		return nil, missing
+	}
+	if err := f.inspectCheckpoints(ctx, in); err != nil {
+		return nil, err
 	}
 	room := 100
 	if in.Children, in.MoreChildren, err = f.relatives(ctx, id, &room); err != nil {
@@ -316,6 +323,9 @@ func (in *Inspection) why(children childWaits, limits string) string {
 		if limits != "" {
 			say("%s", limits)
 		}
+	}
+	if next != nil && isExhausted(next) {
+		say("%s", sentence("It has gone to the OnFailure handler after it had failed "+times(next.ExhaustedAfter), next.ExhaustedBy))
 	}
 	if parked != nil {
 		say("%s", sentence(fmt.Sprintf("The event %q was parked after it had failed %s", words.Kind(parked), times(parked.Attempts)), parked.Error))

@@ -115,6 +115,8 @@ var interleaved = form{
 		` WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=w.token AND s.tx=pg_current_xact_id() LIMIT 1)=1 ORDER BY w.n RETURNING seq`).number().token(),
 	forgetSent: NewText("forget", `WITH w(a,b) AS (VALUES {(?,?)}) DELETE FROM quorate_sent WHERE ctid=ANY(ARRAY(`+
 		`SELECT s.ctid FROM w JOIN quorate_sent s ON s.token>=w.a AND s.token<w.b FOR UPDATE OF s SKIP LOCKED))`),
+	markEvent:  markEventPostgres,
+	checkpoint: checkpointPostgres,
 	deferEvent: deferWhere(`quorate_inbox.seq=ANY(ARRAY[w.seq]) AND ` + isSameEventPostgres),
 	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq=ANY(ARRAY(SELECT w.seq FROM w`+
 		` WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq)))`),
@@ -158,7 +160,7 @@ func (p *Plan) emitInterleaved() {
 	p.emit(lockExecutions)
 	p.emitDecisions(relist, nil)
 	p.emitDecisions(relistTaking, nil)
-	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendOnce, forgetSent, deferEvent, replyDropped, dropEvents,
+	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendOnce, forgetSent, markEvent, checkpoint, deferEvent, replyDropped, dropEvents,
 		take, fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child)
 }
 

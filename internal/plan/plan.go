@@ -44,6 +44,8 @@ const (
 	replyDropped
 	deferEvent
 	dropEvents
+	markEvent
+	checkpoint
 
 	loseExecutions // only apart
 	loseTimers
@@ -61,7 +63,7 @@ type form [statements]*Text
 var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
-		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, forgetSent, deferEvent, replyDropped, dropEvents,
+		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, forgetSent, markEvent, checkpoint, deferEvent, replyDropped, dropEvents,
 		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child,
 	}
 )
@@ -154,7 +156,10 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 				parked = 2
 			}
 			p.add(deferEvent, w, engine.Int(d.Seq), engine.Text(d.Execution), engine.Text(d.Fingerprint),
-				engine.Int(int64(d.Attempts)), engine.Int(int64(d.Crashes)), engine.Int(d.RetryAt), engine.Int(parked), engine.Text(d.Error))
+				engine.Int(int64(d.Attempts)), engine.Int(int64(d.Crashes)), engine.Int(d.RetryAt), engine.Int(parked), engine.Text(d.Error),
+				engine.Int(int64(d.ExhaustedAfter)), engine.Text(d.ExhaustedBy))
+		case KindCheckpoint:
+			p.addCheckpoint(w)
 		case KindDrop:
 			for _, row := range w.Drops {
 				if r := w.Reply; r != nil {
@@ -372,6 +377,7 @@ func (p *Plan) Read(results []engine.Result) bool {
 	}
 	if ok {
 		p.assignSeqs(results)
+		p.readCheckpoints(results)
 	}
 	return ok
 }

@@ -78,6 +78,8 @@ var together = form{
 		` WHERE NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token) ORDER BY w.n`).number().token(),
 	sent:       NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).token(),
 	forgetSent: NewText("forget", `WITH w(a,b) AS (VALUES {(?,?)}) DELETE FROM quorate_sent WHERE token IN (SELECT s.token FROM w JOIN quorate_sent s ON s.token>=w.a AND s.token<w.b)`),
+	markEvent:  markEventSQLite,
+	checkpoint: checkpointSQLite,
 	deferEvent: deferWhere(`quorate_inbox.seq=w.seq AND ` + isSameEvent),
 	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
 		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+`)`),
@@ -100,8 +102,9 @@ const trimTrace = `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (
 
 // deferWhere returns the text that puts events off, which finds them by the given condition.
 func deferWhere(isIts string) *Text {
-	return NewText("defer", `WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
+	return NewText("defer", `WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by) AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})`+
 		` UPDATE quorate_inbox SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,`+
+		`exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,`+
 		`slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END FROM w WHERE `+isIts+` AND quorate_inbox.parked=0 AND quorate_inbox.attempts<=w.attempts`)
 }
 

@@ -10,7 +10,7 @@ import (
 // Write is one write as rows of the tables.
 type Write struct {
 	Kind Kind
-	Won  bool // set by [Plan.Read], for commits
+	Won  bool // set by [Plan.Read], for commits and checkpoints
 	// Uncertain is set by the sender when a request that carried this write ended
 	// without a definite answer. From then on a lost compare-and-swap may be this
 	// write's own doing, and is looked into before it is called a conflict.
@@ -38,6 +38,7 @@ const (
 	KindSend
 	KindDefer
 	KindDrop
+	KindCheckpoint
 )
 
 // Commit is the new row of an execution, and what belongs to it.
@@ -149,6 +150,9 @@ type Deferral struct {
 	Parked   bool
 	Passed   bool // all processes get it
 	Error    string
+
+	ExhaustedAfter int
+	ExhaustedBy    string
 }
 
 // Spawn is a child to create.
@@ -164,6 +168,8 @@ type Plain struct {
 	Defer  Deferral
 	Timer  Timer  // deleted
 	Step   string // appended to the trace
+
+	Checkpoint *Checkpoint
 
 	// Request is the write whose token stands for this one and all that were first sent with
 	// it; nil for its own. See [Share].

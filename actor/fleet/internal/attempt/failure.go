@@ -15,11 +15,12 @@ type Kind uint8
 // The kinds.
 const (
 	Retry       Kind = iota // counts as an attempt
-	Permanent               // parks the event
+	Permanent               // makes this attempt the last
 	Snooze                  // the handler wants it again later
 	Unhandled               // another program has to handle it
 	Unreadable              // the execution cannot be read
 	Unreachable             // the database did not answer
+	Declined                // the fallback does not take it, so it is parked as if there were none
 )
 
 // Failure is why an event was not handled, and what its handler's options say about that.
@@ -31,6 +32,10 @@ type Failure struct {
 	// Backoff is the wait after the first attempt, or that of a Snooze.
 	Backoff     time.Duration
 	MaxAttempts int
+	// HasFallback tells that after the last attempt the event is not parked but exhausted: its row
+	// keeps Reason, and the Executor calls another handler for it, whose attempts and crashes count anew.
+	HasFallback bool
+	Reason      string
 }
 
 const (
@@ -52,11 +57,19 @@ func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.I
 		e.RetryAt = now.Add(f.Backoff)
 	case Unreadable: // it never parks, but shows as failing
 		e.RetryAt, e.Attempts = now.Add(unreadableBackoff), max(1, e.Attempts)
+	case Declined:
+		e.Parked, e.ExhaustedAfter, e.ExhaustedBy = true, 0, ""
 	default:
 		e.Attempts++
-		if e.Parked = f.Kind == Permanent || e.Attempts >= f.MaxAttempts; !e.Parked {
+		attempts := e.Attempts - e.ExhaustedAfter
+		switch last := f.Kind == Permanent || attempts >= f.MaxAttempts; {
+		case last && f.HasFallback && e.ExhaustedAfter == 0:
+			e.ExhaustedAfter, e.ExhaustedBy = e.Attempts, f.Reason
+		case last:
+			e.Parked = true
+		default:
 			wait := f.Backoff
-			for n := 1; n < e.Attempts && wait > 0 && wait < maxBackoff; n++ {
+			for n := 1; n < attempts && wait > 0 && wait < maxBackoff; n++ {
 				wait = min(2*wait, maxBackoff)
 			}
 			e.RetryAt = now.Add(wait - time.Duration(random*float64(min(wait, maxBackoff)/2)))

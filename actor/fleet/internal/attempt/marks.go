@@ -14,7 +14,7 @@ type marks struct {
 	marked []*store.InboxEntry // as they are now
 }
 
-// ErrCrashed is why an event is parked during whose handler too many processes have died.
+// ErrCrashed is why an event is given up during whose handler too many processes have died.
 var ErrCrashed = errors.New("the process crashed or was killed each time the handler of this event ran")
 
 // recordStart counts the start of a handler that may crash the process, and reports whether it may run.

@@ -138,6 +138,7 @@ func (d *database) deferRow(e store.InboxEntry) {
 		return
 	}
 	r.Attempts, r.Crashes, r.RetryAt, r.Error, r.Parked = e.Attempts, e.Crashes, e.RetryAt, e.Error, e.Parked
+	r.ExhaustedAfter = e.ExhaustedAfter
 	if e.Passed && !e.Parked {
 		r.Passed, r.At, r.slot = true, time.Time{}, -1
 	}
@@ -151,7 +152,7 @@ func (d *database) replay(step int, wanted func(*row) bool) int {
 			return false
 		}
 		r.At, r.Name = inboxrow.UrgentAt, ""
-		again = append(again, row{InboxEntry: store.InboxEntry{Send: r.Send, Replayed: true}, slot: r.slot, sent: step, delayed: true})
+		again = append(again, row{InboxEntry: store.InboxEntry{Send: r.Send, Replayed: true, Attempts: r.ExhaustedAfter, ExhaustedAfter: r.ExhaustedAfter}, slot: r.slot, sent: step, delayed: true})
 		return true
 	})
 	d.number(again)

@@ -43,6 +43,9 @@ func (w *world) checkCall(t *task, e *store.InboxEntry) {
 	if r := w.db.find(e); r != nil && (r.Parked || r.RetryAt.After(t.Now())) {
 		w.fail("#%d is retried early", e.Seq)
 	}
+	if r := w.db.find(e); r != nil && r.ExhaustedAfter != e.ExhaustedAfter {
+		w.fail("#%d gets the wrong one of its handler and its fallback", e.Seq)
+	}
 }
 
 // checkOrder holds when an event takes effect. It does not use the order under test.

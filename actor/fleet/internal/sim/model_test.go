@@ -49,6 +49,7 @@ func compare(t *testing.T, from engine.Source) {
 		case op < 6:
 			e := pick(l, model.rows...).InboxEntry
 			e.Attempts, e.Crashes, e.Passed, e.Parked, e.RetryAt = w.rand.IntN(3), w.rand.IntN(3), w.oneIn(3), w.oneIn(3), pick(l, time.Time{}, someTime())
+			e.ExhaustedAfter = e.Attempts / 2
 			model.deferRow(e)
 			_, err = s.Defer(ctx, e).Await(ctx)
 		case op == 6:
@@ -87,7 +88,7 @@ func compare(t *testing.T, from engine.Source) {
 
 func describe(rows []store.InboxEntry) (texts []string) {
 	for _, e := range rows {
-		texts = append(texts, fmt.Sprint(feed.RowOf(&e), e.Event.ID, e.Attempts, e.Crashes, e.Passed, e.Replayed))
+		texts = append(texts, fmt.Sprint(feed.RowOf(&e), e.Event.ID, e.Attempts, e.Crashes, e.Passed, e.Replayed, e.ExhaustedAfter))
 	}
 	return texts
 }

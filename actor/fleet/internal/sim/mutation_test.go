@@ -29,6 +29,7 @@ var faults = []struct{ name, file, right, wrong string }{
 	{"permits of other processes are not counted", "permit/ledger.go", "free -= a.Held", ""},
 	{"a rate is not shared", "permit/ledger.go", "first := max(l.Next, ", "first := max(0, "},
 	{"crashes are not counted", "attempt/marks.go", "row.Crashes++", ""},
+	{"a fallback is never given up", "attempt/failure.go", " && e.ExhaustedAfter == 0", ""},
 }
 
 // Without -mutate this only checks that the faults still fit the code.

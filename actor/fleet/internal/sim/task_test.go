@@ -157,9 +157,13 @@ func (t *task) Returned() {
 }
 
 func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
+	t.w.checkParked(e, f)
 	if f.Err == attempt.ErrCrashed {
-		if t.w.seen["crash loop parked"]++; !t.w.scripts[e.Event.ID].kills {
-			t.w.fail("the bystander #%d is parked for crashes", e.Seq)
+		if e.Parked {
+			t.w.seen["crash loop parked"]++
+		}
+		if !t.w.scripts[e.Event.ID].kills {
+			t.w.fail("the bystander #%d is given up for crashes", e.Seq)
 		}
 	}
 }
@@ -210,7 +214,10 @@ var errUnhandled, errSnooze, errFailed = errors.New("unhandled"), errors.New("la
 
 func (t *task) Explain(e *store.InboxEntry, err error) attempt.Failure {
 	f := attempt.Failure{Err: err, Text: err.Error(), Backoff: 500 * time.Millisecond, MaxAttempts: 3}
+	f.HasFallback = t.w.fallbackOf(e) != noFallback
 	switch err {
+	case errDeclined:
+		f.Kind = attempt.Declined
 	case errUnhandled:
 		f.Kind = attempt.Unhandled
 	case errSnooze:
@@ -259,6 +266,10 @@ func (t *task) call(e *store.InboxEntry) error {
 	}
 	t.running, w.running = nil, slices.DeleteFunc(w.running, func(other *task) bool { return other == t })
 	switch {
+	case e.ExhaustedAfter > 0 && s.fallback == compensates:
+		w.seen["compensated"]++
+	case e.ExhaustedAfter > 0 && s.fallback == declines:
+		return errDeclined
 	case s.kills:
 		t.p.crash()
 		t.worker.park()

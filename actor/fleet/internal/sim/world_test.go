@@ -44,6 +44,7 @@ type script struct {
 	failures             int
 	stops, hangs, kills  bool
 	sendsTo              string
+	fallback             fallback
 }
 
 const day = 24 * time.Hour

@@ -1,0 +1,100 @@
+package fleet
+
+import (
+	"context"
+	"fmt"
+	"reflect"
+
+	"github.com/quorate/quorate/internal/statejson"
+	"github.com/quorate/quorate/internal/strictjson"
+)
+
+// Memo calls do and stores its result as a checkpoint of the event that is handled. Later attempts
+// get that result without a call, also in other processes and after [Fleet.Replay]. Errors of do are
+// returned as they are, and not stored. ctx is the handler's, or derived from it; several goroutines
+// of a handler may use it at once.
+//
+// If the process dies before the result is stored, do runs again. Its key is the same each time, so
+// that another service can tell: [Step.Key], a slash and the name. The first stored result wins.
+//
+// A name may succeed once in an attempt, so number the names in a loop. It has at most 200 bytes,
+// and a result 1 MiB of JSON that decodes to the same value. An event has at most 10,000 checkpoints
+// with 16 MiB in all. Breaking these rules is a [Permanent] error. If the handler returns an error
+// that says that the database is unreachable, no attempt is counted.
+func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, key string) (T, error)) (T, error) {
+	var zero T
+	j, err := journalOf(ctx, name)
+	if err != nil {
+		return zero, checkpointError(name, err)
+	}
+	text, found, err := j.claim(ctx, name)
+	if err != nil {
+		return zero, checkpointError(name, err)
+	}
+	if !found {
+		defer j.releaseUnlessStored(name)
+		result, err := do(ctx, j.event.Event.ID+"/"+name)
+		if err != nil {
+			return zero, err
+		}
+		if text, err = encodeCheckpoint(result); err == nil {
+			text, err = j.saveResult(name, text)
+		}
+		if err != nil {
+			return zero, checkpointError(name, err)
+		}
+	}
+	return decodeCheckpoint[T](name, text) // also the first time, so that all attempts see the same
+}
+
+// Progress stores how far a handler has come, in place of the last cursor of that name, and restarts
+// the handler's timeout. The next attempt reads it with [Recall], and operators see it in
+// [Fleet.Inspect]. If ctx has ended, Progress still tries to store the cursor, and returns the
+// context's cause. Limits and other errors are as for [Memo].
+func Progress[T any](ctx context.Context, name string, cursor T) error {
+	j, err := journalOf(ctx, name)
+	if err != nil {
+		return checkpointError(name, err)
+	}
+	j.call.restartTimeout()
+	text, err := encodeCheckpoint(cursor)
+	if err == nil {
+		err = j.saveCursor(name, text)
+	}
+	if err != nil {
+		return checkpointError(name, err)
+	}
+	return context.Cause(ctx)
+}
+
+// Recall returns what [Progress] or [Memo] has stored under a name for the event that is handled, in
+// this attempt or an earlier one. The errors are as for Memo.
+func Recall[T any](ctx context.Context, name string) (value T, found bool, err error) {
+	j, err := journalOf(ctx, name)
+	if err != nil {
+		return value, false, checkpointError(name, err)
+	}
+	stored, found := j.lookUp(name)
+	if !found {
+		return value, false, nil
+	}
+	value, err = decodeCheckpoint[T](name, stored.Value)
+	return value, err == nil, err
+}
+
+func encodeCheckpoint[T any](value T) (string, error) {
+	text, err := statejson.New(reflect.TypeFor[T]()).Encode("{}", new(string), &value)
+	return text, Permanent(err)
+}
+
+func decodeCheckpoint[T any](name, text string) (T, error) {
+	var value, zero T
+	if err := strictjson.Unmarshal(text, &value); err != nil {
+		return zero, checkpointError(name, Permanent(fmt.Errorf("the stored value does not fit %s: %w", reflect.TypeFor[T](), err)))
+	}
+	return value, nil
+}
+
+func checkpointError(name string, err error) error {
+	return fmt.Errorf("checkpoint %.200q: %w", name, err)
+}

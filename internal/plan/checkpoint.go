@@ -1,0 +1,60 @@
+package plan
+
+import "github.com/quorate/quorate/store/engine"
+
+// Checkpoint is a row of quorate_checkpoints, At in microseconds since 1970.
+type Checkpoint struct {
+	Event    InboxRow
+	Name     string
+	Revision int64
+	At       int64
+	Data     string
+}
+
+// The event's row is marked first, so that its removal takes the checkpoints along. On PostgreSQL
+// the mark is written each time: it locks the row against a removal that would miss the new checkpoint.
+var (
+	markEventSQLite   = markEventWhere(`quorate_inbox.seq=w.seq AND checkpoints=0 AND ` + isSameEvent)
+	markEventPostgres = markEventWhere(`quorate_inbox.seq=ANY(ARRAY[w.seq]) AND ` + isSameEventPostgres)
+
+	checkpointSQLite   = checkpointFrom(`quorate_inbox i WHERE i.seq=w.seq AND ` + isSameEvent)
+	checkpointPostgres = checkpointFrom(`LATERAL (SELECT checkpoints FROM quorate_inbox WHERE seq=w.seq AND ` + isSameEventPostgres + ` OFFSET 0) i`)
+)
+
+func markEventWhere(condition string) *Text {
+	return NewText("mark event", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)})`+
+		` UPDATE quorate_inbox SET checkpoints=coalesce(nullif(checkpoints,0),w.seq) FROM w WHERE `+condition)
+}
+
+func checkpointFrom(event string) *Text {
+	return NewText("checkpoint", `WITH w(seq,id,fingerprint,name,revision,at,bytes,data) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
+		` INSERT INTO quorate_checkpoints(execution_id,scope,name,revision,stored_at,bytes,data)`+
+		` SELECT w.id,i.checkpoints,w.name,w.revision,w.at,w.bytes,w.data FROM w CROSS JOIN `+event+
+		` ON CONFLICT(execution_id,scope,name) DO UPDATE SET revision=excluded.revision,stored_at=excluded.stored_at,bytes=excluded.bytes,data=excluded.data`+
+		` WHERE quorate_checkpoints.revision>0 AND quorate_checkpoints.revision<excluded.revision`)
+}
+
+func (p *Plan) addCheckpoint(w *Write) {
+	c := w.Checkpoint
+	seq, id, fingerprint := engine.Int(c.Event.Seq), engine.Text(c.Event.Execution), engine.Text(c.Event.Fingerprint)
+	p.add(markEvent, w, seq, id, fingerprint)
+	p.add(checkpoint, w, seq, id, fingerprint, engine.Text(c.Name), engine.Int(c.Revision), engine.Int(c.At), engine.Int(int64(len(c.Data))), engine.Text(c.Data))
+}
+
+// readCheckpoints sets Won if all checkpoints of the batch were written. Otherwise the counts do not
+// tell which.
+func (p *Plan) readCheckpoints(results []engine.Result) {
+	r := p.of(checkpoint)
+	if r.Count == 0 {
+		return
+	}
+	written := 0
+	for i := range r.Count {
+		written += int(results[r.First+i].RowsAffected)
+	}
+	for _, w := range p.writes {
+		if w.Kind == KindCheckpoint {
+			w.Won = written == r.Len()
+		}
+	}
+}

@@ -1,0 +1,104 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+
+	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Checkpoint is a named value that is stored for an event before the event's commit. It stays while
+// the event is parked or replayed, and is removed with it.
+type Checkpoint struct {
+	// Name identifies it among those of its event.
+	Name string
+	// Revision is 0 for a value that is never replaced. Any other is replaced by a higher one.
+	Revision int64
+	// Value is JSON.
+	Value string
+}
+
+// PrepareCheckpoint prepares to store a checkpoint. The write does nothing, without an error, if the
+// event is gone or has a checkpoint of that name that c does not replace: see [Write.Checkpointed].
+// The errors are [*InvalidError].
+func (s *Store) PrepareCheckpoint(e InboxEntry, c Checkpoint) (*Write, error) {
+	switch err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.name("Name", c.Name), document("Value", c.Value, s.limits.MaxState)); {
+	case err != nil:
+		return nil, err
+	case c.Revision < 0:
+		return nil, &InvalidError{Field: "Revision", Reason: "is negative"}
+	case !json.Valid([]byte(c.Value)):
+		return nil, &InvalidError{Field: "Value", Reason: "is not JSON"}
+	}
+	row := &plan.Checkpoint{
+		Event: plan.InboxRow{Seq: e.Seq, Execution: e.ExecutionID, Fingerprint: e.fingerprint},
+		Name:  c.Name, Revision: c.Revision, At: clock.Now(s.eng).UnixMicro(), Data: c.Value,
+	}
+	key := fmt.Sprintf("~checkpoint/%d/%s", e.Seq, c.Name) // PostgreSQL refuses to write a row twice in one statement
+	size := 128 + 2*(len(e.ExecutionID)+len(e.fingerprint)) + len(c.Name) + len(c.Value)
+	return &Write{rows: plan.Write{Kind: plan.KindCheckpoint, ID: key, Plain: &plan.Plain{Checkpoint: row}}, size: int32(size)}, nil
+}
+
+// Checkpointed reports whether a write that was reported as applied is known to have stored its
+// checkpoint. If not, [Store.Checkpoints] tells.
+func (w *Write) Checkpointed() bool { return w.rows.Kind == plan.KindCheckpoint && w.rows.Won }
+
+// A page of checkpoints ends after this many rows, or with the row that reaches this many bytes.
+const (
+	checkpointPageRows  = 1000
+	checkpointPageBytes = 1 << 20
+)
+
+// Checkpoints returns the checkpoint of an event that has this name, if there is one; with an empty
+// name, all of them in the order of their names. The error matches [ErrGone] if the event is not in
+// the inbox. Others are those of [Store.Inbox].
+func (s *Store) Checkpoints(ctx context.Context, e InboxEntry, name string) ([]Checkpoint, error) {
+	if err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.text("name", name)); err != nil {
+		return nil, err
+	}
+	contains, filter := "instr", "name>?4"
+	if s.traits.Dialect == engine.PostgreSQL {
+		contains = "strpos"
+	}
+	if name != "" {
+		filter = "name=?4"
+	}
+	// One statement, so that the event cannot go between two reads. Without checkpoints it yields nulls.
+	sql := fmt.Sprintf(`WITH i AS (SELECT checkpoints AS scope FROM quorate_inbox WHERE seq=?1 AND execution_id=?2 AND %s(event,?3)>0)`+
+		` SELECT p.name AS name,p.revision AS revision,p.earlier+p.bytes AS total,`+
+		`(SELECT c.data FROM quorate_checkpoints c WHERE c.execution_id=?2 AND c.scope=i.scope AND c.name=p.name) AS data`+
+		` FROM i LEFT JOIN (SELECT name,revision,bytes,CAST(sum(bytes) OVER (ORDER BY name) AS BIGINT)-bytes AS earlier`+
+		` FROM (SELECT name,revision,bytes FROM quorate_checkpoints WHERE execution_id=?2 AND scope=(SELECT scope FROM i) AND %s ORDER BY name LIMIT %d) q) p`+
+		` ON p.earlier<%d ORDER BY p.name`, contains, filter, checkpointPageRows, checkpointPageBytes)
+	var all []Checkpoint
+	for from := name; ; from = all[len(all)-1].Name {
+		args := []engine.Value{engine.Int(e.Seq), engine.Text(e.ExecutionID), engine.Text(e.fingerprint), engine.Text(from)}
+		results, err := s.query(ctx, Linearizable, []engine.Statement{{Name: "checkpoints", SQL: sql, Args: args}})
+		if err == nil && results[0].Len() == 0 {
+			err = ErrGone
+		}
+		if err != nil {
+			return nil, fmt.Errorf("checkpoints of event %d: %w", e.Seq, err)
+		}
+		var bytes int64
+		for i := range results[0].Len() {
+			row := results[0].Fields(i, 4)
+			if row[0].IsNull() {
+				return all, nil
+			}
+			var c Checkpoint
+			c.Name, _ = row[0].Bytes()
+			c.Revision, _ = row[1].Int()
+			bytes, _ = row[2].Int()
+			c.Value, _ = row[3].Bytes()
+			all = append(all, c)
+		}
+		if name != "" || results[0].Len() < checkpointPageRows && bytes < checkpointPageBytes {
+			return all, nil
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/strictjson"
 )
 
 // Target stands in for what messages are published to, such as a mail server, and keeps those
@@ -27,7 +28,7 @@ func (t *Target[M]) Publish(_ context.Context, messages []fleet.Message) error {
 	}
 	got := make([]M, len(messages))
 	for i, m := range messages {
-		if err := m.Data.Decode(&got[i]); err != nil {
+		if err := strictjson.Unmarshal(m.Data.Raw(), &got[i]); err != nil {
 			return fmt.Errorf("message %s: %w", m.ID, err)
 		}
 	}

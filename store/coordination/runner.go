@@ -6,6 +6,8 @@ import (
 	"log/slog"
 	"sync"
 	"time"
+
+	"github.com/quorate/quorate/internal/cron"
 )
 
 // RunnerOptions set up a [Runner]. The zero value means the defaults.
@@ -158,7 +160,7 @@ func (r *Runner) Every(name string, interval time.Duration, fn Job, o JobOptions
 	case interval%time.Microsecond != 0:
 		return invalid("interval", "is not in whole microseconds")
 	}
-	return r.add(name, every(interval), fn, o)
+	return r.add(name, cron.Every(interval), fn, o)
 }
 
 // Cron adds a job that is due by a cron expression, in the time zone of
@@ -186,13 +188,13 @@ func (r *Runner) Cron(name, expr string, fn Job, o JobOptions) error {
 	if err != nil {
 		return err
 	}
-	if c, ok := ticks.(*cron); ok && c.yearLast {
+	if cron.EndsWithYear(ticks) {
 		r.p.log.Warn("coordination: six cron fields begin with seconds; if the last one is meant as the year, leave it out", "job", name, "expression", expr)
 	}
 	return r.add(name, ticks, fn, o)
 }
 
-func (r *Runner) add(name string, ticks timetable, fn Job, o JobOptions) error {
+func (r *Runner) add(name string, ticks cron.Schedule, fn Job, o JobOptions) error {
 	s, err := r.p.Schedule(name)
 	if err != nil {
 		return err

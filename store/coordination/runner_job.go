@@ -8,23 +8,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/cron"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
-
-// timetable says when a job is due.
-type timetable interface {
-	// next returns the first tick after t, or the zero time if there is none.
-	next(t time.Time) time.Time
-}
-
-// every is due at the multiples of itself.
-type every time.Duration
-
-func (e every) next(t time.Time) time.Time {
-	step := time.Duration(e).Microseconds()
-	return time.UnixMicro((t.UnixMicro()/step + 1) * step).UTC()
-}
 
 // PanicError is the error of a job that panicked.
 type PanicError struct {
@@ -42,7 +29,7 @@ type job struct {
 	JobOptions
 	r        *Runner
 	schedule *Schedule
-	ticks    timetable
+	ticks    cron.Schedule
 	fn       Job
 
 	last    time.Time // up to here this process has settled all ticks
@@ -85,7 +72,7 @@ func (j *job) step(ctx context.Context) (time.Duration, error) {
 		return j.stall(fired, now), nil
 	}
 	j.stalled = false
-	due := j.ticks.next(j.last)
+	due := j.ticks.Next(j.last)
 	if due.IsZero() { // there is none
 		return maxNap, nil
 	}
@@ -102,7 +89,7 @@ func (j *job) stall(fired, now time.Time) time.Duration {
 		j.r.p.log.Warn("coordination: a job is stalled in this process: its last tick lies in the future, so a clock is or was wrong",
 			"job", j.schedule.name, "ahead", fired.Sub(now))
 	}
-	wait := j.ticks.next(now).Sub(now) // another process may have rewound it by then
+	wait := j.ticks.Next(now).Sub(now) // another process may have rewound it by then
 	if left, watching := j.schedule.watch.remaining(now); watching {
 		wait = min(wait, left)
 	}
@@ -195,7 +182,7 @@ const maxCount = 1000
 
 // recent returns the last n ticks in (after, now], the oldest first. There is at
 // least one. However long the time, it looks only at its end.
-func recent(ticks timetable, after, now time.Time, n int) []time.Time {
+func recent(ticks cron.Schedule, after, now time.Time, n int) []time.Time {
 	for window := time.Second; ; window *= 4 {
 		from := now.Add(-window)
 		whole := !from.After(after) || window > maxLease
@@ -203,7 +190,7 @@ func recent(ticks timetable, after, now time.Time, n int) []time.Time {
 			from = after
 		}
 		var found []time.Time
-		for t := ticks.next(from); !t.IsZero() && !t.After(now); t = ticks.next(t) {
+		for t := ticks.Next(from); !t.IsZero() && !t.After(now); t = ticks.Next(t) {
 			if len(found) == n {
 				copy(found, found[1:])
 				found = found[:n-1]
@@ -218,8 +205,8 @@ func recent(ticks timetable, after, now time.Time, n int) []time.Time {
 
 // count returns how many ticks are in (after, before), up to maxCount, and the last
 // of them all.
-func count(ticks timetable, after, before time.Time) (n int, last time.Time) {
-	for t := ticks.next(after); !t.IsZero() && t.Before(before); t = ticks.next(t) {
+func count(ticks cron.Schedule, after, before time.Time) (n int, last time.Time) {
+	for t := ticks.Next(after); !t.IsZero() && t.Before(before); t = ticks.Next(t) {
 		if n++; n == maxCount {
 			break
 		}

@@ -3,6 +3,8 @@ package coordination
 import (
 	"sync"
 	"time"
+
+	"github.com/quorate/quorate/internal/cron"
 )
 
 // minorSkew is how far a clock may seem to be off because a request was slow.
@@ -13,7 +15,7 @@ const minorSkew = 5 * time.Second
 // ticks twice. But then others keep claiming, so it waits until two ticks went unclaimed.
 type claimWatch struct {
 	mu    sync.Mutex
-	ticks timetable     // nil without a Runner
+	ticks cron.Schedule // nil without a Runner
 	due   time.Time     // of our latest claim
 	gap   time.Duration // between our last two claims; stands in for ticks
 
@@ -65,7 +67,7 @@ func (w *claimWatch) remainingLocked(now time.Time) (left time.Duration, watchin
 	}
 	second := w.suspect.Add(w.gap).Add(w.gap)
 	if w.ticks != nil {
-		second = w.ticks.next(w.ticks.next(w.suspect))
+		second = w.ticks.Next(w.ticks.Next(w.suspect))
 	}
 	slack := maxSkew
 	if !w.baseMono.IsZero() && (now.Sub(w.baseNow)-time.Since(w.baseMono)).Abs() <= minorSkew {

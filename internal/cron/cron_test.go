@@ -1,13 +1,9 @@
-package coordination
+package cron
 
 import (
-	"errors"
-	"log/slog"
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/quorate/quorate/internal/testkit"
 )
 
 // typedSpecs have their first three ticks, in UTC, after noon on Thursday 15 January 2026.
@@ -38,42 +34,18 @@ var typedSpecs = map[string]string{
 
 func TestCronTakesWhatPeopleType(t *testing.T) {
 	for spec, want := range typedSpecs {
-		ticks, err := parseSpec(spec, nil)
+		ticks, err := Parse(spec, nil)
 		if err != nil {
 			t.Error(err)
 			continue
 		}
 		var got []string
 		for at := time.Date(2026, 1, 15, 12, 0, 0, 0, time.UTC); len(got) < 3; {
-			at = ticks.next(at)
+			at = ticks.Next(at)
 			got = append(got, at.UTC().Format("01-02 15:04"))
 		}
 		if strings.Join(got, ", ") != want {
 			t.Errorf("%q: got %v, want %s", spec, got, want)
 		}
 	}
-}
-
-func TestCronRunnerTakesAZoneAndWarnsOfAYearField(t *testing.T) {
-	bubble(t, func(f *fixture) {
-		var l logbook
-		var log testkit.Buffer
-		r, run := f.runner(f.provider(WithLogger(slog.New(slog.NewTextHandler(&log, nil)))), l.options())
-		const spec = "CRON_TZ=Europe/Berlin 1 1 * * ?"
-		f.ok(r.Cron("zone", spec, l.job, JobOptions{}))
-		f.ok(r.Cron("both", spec, l.job, JobOptions{Location: zone(t, "Europe/Berlin")}))
-		err := r.Cron("other", spec, l.job, JobOptions{Location: time.UTC})
-		if e, ok := errors.AsType[*CronError](err); !ok || e.Field != "time zone" {
-			t.Errorf("two zones: %v", err)
-		}
-		f.ok(r.Cron("year", "0 12 * * ? *", l.job, JobOptions{}))
-		if text := log.String(); strings.Count(text, "\n") != 1 || !strings.Contains(text, "job=year") {
-			t.Errorf("logged %q", text)
-		}
-		defer run()()
-		after(2 * time.Minute) // from midnight in UTC
-		if len(l.of("zone")) != 1 || len(l.of("both")) != 1 {
-			t.Errorf("ran at %v and %v", l.of("zone"), l.of("both"))
-		}
-	})
 }

@@ -1,4 +1,4 @@
-package coordination
+package cron
 
 import (
 	"math/bits"
@@ -9,10 +9,10 @@ import (
 // most 8 years away, a given day of the week on it 40 years.
 const cronHorizon = 41 * 366
 
-// next returns the first tick after t. When clocks change it follows the rule of
-// [Runner.Cron]: an expression that names every hour follows elapsed time; any other runs
+// Next returns the first tick after t. When clocks change it follows the rule of
+// coordination's Runner.Cron: an expression that names every hour follows elapsed time; any other runs
 // once for each time of day that it names.
-func (c *cron) next(t time.Time) time.Time {
+func (c *cron) Next(t time.Time) time.Time {
 	if c.hour == everyHour {
 		return c.nextElapsed(t)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
@@ -42,7 +43,7 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 	if e.Version < 1 {
 		return &InvalidError{Field: "Execution.Version", Reason: "is less than 1"}
 	}
-	v := []victim{{id: e.ID, at: strconv.FormatInt(e.Version, 10)}}
+	v := []victim{{id: e.ID, at: strconv.FormatInt(e.Version, 10), replies: true}}
 	if e.base.known() {
 		v[0].at += ":" + e.base.token
 	}
@@ -84,7 +85,8 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 // share is the part of the time that it may keep the database busy, 0.1 if it is 0, and 1 at
 // most. FinishedBefore is required. An execution stays if nothing says when it finished.
 // Parked events stay in the inbox, since nobody has decided about them yet, and the keys of
-// [Store.PrepareSendOnce] last, since their senders may still repeat.
+// [Store.PrepareSendOnce] last, since their senders may still repeat; so do replies, until they
+// expire. An execution that a fleet may start again stays while an event waits for it.
 //
 // If the database refuses to remove an execution, the others go all the same. The error names
 // it, and the number is still right. Other errors are as for [Store.Delete].
@@ -124,6 +126,7 @@ func (s *Store) purge(ctx context.Context, victims []victim, share float64, refu
 	if err := s.findWaiting(ctx, victims); err != nil {
 		return 0, err
 	}
+	victims = slices.DeleteFunc(victims, func(v victim) bool { return v.restarts })
 	reading := time.Since(began) - quickRead
 	total := 0
 	for len(victims) > 0 {
@@ -172,6 +175,8 @@ type victim struct {
 	events, spawns []engine.Value // numbers of what waits for it, and of children to create
 	tokens         []string       // of events that it accepted once
 	received       bool           // it has rows in quorate_received
+	replies        bool           // its replies go too
+	restarts       bool           // an event waits that may start it again
 }
 
 var (
@@ -195,7 +200,10 @@ const (
 
 // selectOwn begins a query for events of executions. Under the same id, but another definition,
 // the inbox has the messages that an execution has published; these are not its own.
-const selectOwn = `SELECT seq AS seq,execution_id AS id FROM quorate_inbox WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate_inbox.execution_id) AND `
+const selectOwn = `SELECT seq AS seq,execution_id AS id,` + mayRestart + ` AS restarts FROM quorate_inbox WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate_inbox.execution_id) AND `
+
+const mayRestart = `CASE WHEN name IS NULL AND parked=0 THEN (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id` +
+	` AND CAST(e.data AS TEXT) LIKE '%"` + inboxrow.Reusable + `"%') END`
 
 // findWaiting looks for what waits in the inbox and in the list of children. Events that are due
 // have no index by execution, nor have children, which would cost each of them a page. So this
@@ -228,6 +236,7 @@ func (s *Store) findWaiting(ctx context.Context, victims []victim) error {
 			case v == nil: // the table compares ids in its own way
 			case i < spawns.First:
 				v.events = append(v.events, row[cols[0]])
+				v.restarts = v.restarts || !results[i].Fields(k, 3)[2].IsNull()
 			case i < received.First:
 				v.spawns = append(v.spawns, row[cols[0]])
 			default:
@@ -273,6 +282,7 @@ var (
 		deleteGone("quorate_children", "parent_id"),
 	}
 	deleteReceived = deleteGone("quorate_received", "execution_id")
+	deleteReplies  = deleteGone("quorate_replies", "execution_id")
 	deleteTokens   = deleteGone("quorate_sent", "token")
 
 	// A failover may have given their numbers to other rows since they were read. IS TRUE keeps
@@ -303,6 +313,7 @@ func deleteGoneIf(table, by, condition string) dialects {
 func (s *Store) remove(ctx context.Context, victims []victim, ofEvents dialects) (int, error) {
 	executions, events, spawns := plan.Rows{Text: deleteExecutions[s.traits.Dialect]}, plan.Rows{Text: ofEvents[s.traits.Dialect]}, plan.Rows{Text: deleteSpawns[s.traits.Dialect]}
 	received, tokens := plan.Rows{Text: deleteReceived[s.traits.Dialect]}, plan.Rows{Text: deleteTokens[s.traits.Dialect]}
+	replies := plan.Rows{Text: deleteReplies[s.traits.Dialect]}
 	var ids []engine.Value
 	victims = slices.SortedFunc(slices.Values(victims), func(v, w victim) int { return strings.Compare(v.id, w.id) }) // as commits lock them
 	for _, v := range victims {
@@ -311,6 +322,9 @@ func (s *Store) remove(ctx context.Context, victims []victim, ofEvents dialects)
 		executions.Args = append(executions.Args, id, engine.Text(v.at))
 		for _, seq := range v.events {
 			events.Args = append(events.Args, seq, id)
+		}
+		if v.replies {
+			replies.Args = append(replies.Args, id, id)
 		}
 		if v.received {
 			received.Args = append(received.Args, id, id)
@@ -327,7 +341,7 @@ func (s *Store) remove(ctx context.Context, victims []victim, ofEvents dialects)
 		own := plan.Rows{Text: text[s.traits.Dialect], Args: ids}
 		stmts = own.Emit(stmts, &s.traits)
 	}
-	for _, rows := range []*plan.Rows{&events, &spawns, &received, &tokens} {
+	for _, rows := range []*plan.Rows{&events, &spawns, &received, &replies, &tokens} {
 		stmts = rows.Emit(stmts, &s.traits)
 	}
 	results, err := s.exec(ctx, stmts)

@@ -12,6 +12,9 @@ const (
 	CancelKind = "fleet:cancel"
 )
 
+// Reusable is in the History of an execution that an event may start again after it has finished.
+const Reusable = "quorate_reusable"
+
 // The stored format reserves the two earliest due times.
 var (
 	// UrgentAt is the due time of rows that have priority.

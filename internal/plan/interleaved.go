@@ -24,7 +24,7 @@ import (
 //
 // Everything that can make a transaction wait for another is done in one order, the
 // same in every batch, so that no two wait for each other: acknowledged numbers in
-// their order, locks on traces, executions that are created, and then those that are
+// their order, locks on traces and calls, executions that are created, and then those that are
 // there, each in the order of their ids. Statements for several rows follow the order
 // of their list, since the engine's plans go through it from the start; should a
 // server choose otherwise after all, it finds the deadlock, undoes one of the two, and
@@ -96,7 +96,7 @@ var interleaved = form{
 
 	child: NewText("child", `WITH w(id,token,place,child,finished,bytes,data) AS (VALUES {(?,?,?,?,?,?,?)}) `+insertChildren+
 		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isWinner+replaceChildren).id().token(),
-	reply: replyInterleaved, replyDropped: replyDroppedPostgres,
+	reply: replyInterleaved, replyDropped: replyDroppedPostgres, lockCalls: lockCallsPostgres,
 	label: NewText("label", `WITH w(id,token,name,value) AS (VALUES {(?,?,?,?)}) INSERT INTO quorate_labels(execution_id,name,value)`+
 		` SELECT w.id,w.name,w.value FROM w WHERE `+isWinner+` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).id().token(),
 
@@ -154,14 +154,15 @@ func (p *Plan) emitInterleaved() {
 		}
 	}
 	p.addLocks()
-	p.emit(ackOutbox, ackSpawns, lockTraces)
+	p.addCallLocks(sorted)
+	p.emit(ackOutbox, ackSpawns, lockTraces, lockCalls)
 	p.emitDecisions(create, nil)
 	p.emitDecisions(createTaking, nil)
 	p.emit(lockExecutions)
 	p.emitDecisions(relist, nil)
 	p.emitDecisions(relistTaking, nil)
-	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendOnce, forgetSent, markEvent, checkpoint, deferEvent, replyDropped, dropEvents,
-		take, fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child)
+	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendOnce, forgetSent, markEvent, checkpoint, deferEvent, take, replyDropped, dropEvents,
+		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child)
 }
 
 // firesJSON is the list of a commit's fired timers in one parameter.

@@ -53,6 +53,7 @@ const (
 
 	lockExecutions // only interleaved
 	lockTraces
+	lockCalls
 
 	statements
 )

@@ -1,5 +1,7 @@
 package plan
 
+import "github.com/quorate/quorate/store/engine"
+
 // Reply is the answer to a call, Expires in milliseconds since 1970.
 type Reply struct {
 	Call    string
@@ -25,3 +27,17 @@ var (
 	replyDroppedSQLite   = NewText("reply", dropReplies+`(SELECT `+isSameEvent+` FROM quorate_inbox i WHERE i.seq=w.seq)`+keepReplies)
 	replyDroppedPostgres = NewText("reply", dropReplies+`(SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)`+keepReplies)
 )
+
+var lockCallsPostgres = NewText("lock", `WITH w(seq) AS (VALUES {(?)}) SELECT count((SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)) AS n FROM w`)
+
+// addCallLocks locks the events of commits that reply. Otherwise a drop could answer one of them after
+// the commit has found it.
+func (p *Plan) addCallLocks(commits []*Write) {
+	for _, w := range commits {
+		if w.Beside != nil && len(w.Replies) > 0 {
+			for _, row := range w.Takes {
+				p.add(lockCalls, nil, engine.Int(row.Seq))
+			}
+		}
+	}
+}

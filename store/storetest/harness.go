@@ -108,6 +108,7 @@ var groups = []group{
 	{"list", listCases},
 	{"delete", deleteCases},
 	{"children", childCases},
+	{"replies", replyCases},
 	{"read", readCases},
 	{"linearizable", linearizableCases},
 	{"input", inputCases},

@@ -1,0 +1,50 @@
+package storetest
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+var replyCases = []storeCase{
+	{promise: "only the write that removes an event stores its reply", run: func(e *env) {
+		prepared := func(w *store.Write, err error) *store.Write { e.must(err); return w }
+		apply := func(writes ...*store.Write) {
+			e.st.Apply(e.ctx, writes, func(_ int, err error) {
+				if err != nil && !errors.Is(err, store.ErrConflict) {
+					e.Error(err)
+				}
+			})
+		}
+		for _, id := range []string{"a", "b", "c"} {
+			apply(prepared(e.st.PrepareSend(store.Send{DefinitionID: "d", ExecutionID: id, Event: store.Event{ID: id}})))
+		}
+		events, err := e.st.Inbox(e.ctx, store.InboxQuery{})
+		e.must(err)
+		drop := func(i int) *store.Write {
+			return prepared(e.st.PrepareReply(&events[i], store.Reply{CallID: "drop", Expires: time.Now()}))
+		}
+		commit := func(i int) *store.Write {
+			c := &store.Commit{Execution: execution(events[i].ExecutionID), Replies: []store.Reply{{CallID: "commit", Expires: time.Now()}}}
+			c.Take(&events[i])
+			return prepared(e.st.PrepareCommit(c))
+		}
+		apply(drop(0))
+		apply(commit(0), commit(1))
+		apply(drop(1))
+		apply(drop(2), commit(2))
+		results, err := e.st.Engine().Query(e.ctx, engine.Linearizable, []engine.Statement{{SQL: `SELECT call_id FROM quorate_replies ORDER BY execution_id`}})
+		e.must(err)
+		var got []string
+		for _, v := range results[0].Values {
+			text, _ := v.Bytes()
+			got = append(got, text)
+		}
+		if fmt.Sprint(got) != "[drop commit commit]" {
+			e.Errorf("replies %v, want those of a drop and of two commits", got)
+		}
+	}},
+}

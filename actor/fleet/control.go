@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,7 +29,7 @@ const (
 var atOnce = inboxrow.UrgentAt
 
 // Cancel asks an execution to end, as soon as a handler that runs has returned; [Fleet.Terminate]
-// does not wait for that. Its definition may handle that, see [OnCancel]; otherwise
+// does not wait for that, and a [Job] has its context cancelled. Its definition may handle that, see [OnCancel]; otherwise
 // it is cancelled, and so are its children. Where there is no such execution, nor an event that was
 // sent to create it, the request does nothing. The future resolves when the request is stored.
 // The errors are those of [actor.Store.Send].
@@ -43,6 +44,7 @@ func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFu
 func (f *Fleet) Terminate(ctx context.Context, id string) error {
 	terminate := func(s *step) {
 		s.fail(f.findParent(ctx, s.commit.Execution))
+		s.fail(f.withdrawAll(ctx, s.commit.Execution))
 		s.end(store.StatusCancelled, "terminated", "")
 		s.ended()
 	}
@@ -169,7 +171,11 @@ func (f *Fleet) control(ctx context.Context, id string, change func(*step)) erro
 	}
 	_, err := f.store.Update(ctx, id, func(c *store.Commit) error {
 		if c.Execution.Status.Finished() {
-			return store.ErrSkip
+			next, err := f.nextRun(ctx, c.Execution)
+			if next == nil {
+				return cmp.Or(err, store.ErrSkip)
+			}
+			c.Execution = next
 		}
 		s := f.newStep(ctx, c.Execution)
 		change(s)

@@ -62,7 +62,8 @@ type definition struct {
 	handlers map[string]*handler // by the kind of event
 	publish  Publisher           // in place of handlers, for messages: see publish.go
 
-	onFailure *handler // or nil
+	onFailure *handler                  // or nil
+	tenures   [store.Slots]atomic.Int32 // above 0 for the slots that this process owns
 }
 
 // handler handles an event: it changes the step's execution and says what else shall happen.

@@ -34,7 +34,7 @@ func (t *task) Cache() sched.Cache {
 }
 
 func (t *task) Declines(e *store.InboxEntry, before bool) bool {
-	if t.state.Status.Finished() {
+	if t.state.Status.Finished() && !t.q.restarts(t.state, e) {
 		return false
 	}
 	if t.q.handler(e.Event.Kind) == nil {
@@ -58,8 +58,7 @@ func (t *task) Handle(events []*store.InboxEntry) attempt.Outcome {
 func (t *task) Commit() (stopped, set []string, err error) {
 	r, f := t.r, t.folded
 	if !f.ran {
-		_, err := r.store.DropEntries(r.ctx, f.events...).Await(r.ctx)
-		return nil, nil, err
+		return nil, nil, r.drop(r.ctx, f.events, f.commit.Replies)
 	}
 	if t.q.trace {
 		if err := f.trace(); err != nil {
@@ -71,6 +70,9 @@ func (t *task) Commit() (stopped, set []string, err error) {
 		return nil, nil, err
 	}
 	t.state = committed.Execution()
+	if len(f.commit.Replies) > 0 {
+		r.replies.Deliver(f.commit.Replies)
+	}
 	if len(f.commit.Stops) > 0 {
 		for i := range f.commit.Sends {
 			set = append(set, f.commit.Sends[i].Event.ID)
@@ -85,8 +87,13 @@ func (t *task) Current() (bool, error) {
 }
 
 func (t *task) Interrupt() error {
+	if t.q.job {
+		if err := t.interruptJob(); err != nil {
+			return err
+		}
+	}
 	x, err := t.r.store.Load(t.r.ctx, t.id).Await(t.r.ctx)
-	if err == nil && x.Status.Finished() {
+	if err == nil && x.Status.Finished() && x.Version != t.state.Version { // a reused id runs on a finished row
 		t.cancel()
 	}
 	if errors.Is(err, store.ErrNotFound) {

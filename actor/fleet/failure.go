@@ -90,6 +90,6 @@ func (t *task) explainLast(e *store.InboxEntry, f *attempt.Failure) {
 func (t *task) reachesHandler(e *store.InboxEntry, err error) bool {
 	x := t.state
 	return e.Err == nil && e.Event.Kind != wakeKind && t.q.handler(e.Event.Kind) != nil &&
-		x != nil && x.DefinitionID == t.q.name && !x.Status.Finished() &&
+		x != nil && x.DefinitionID == t.q.name && (!x.Status.Finished() || t.q.restarts(x, e)) &&
 		!errors.Is(err, ErrStray) && !errors.Is(err, errFirstParked)
 }

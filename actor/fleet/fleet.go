@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -26,6 +27,8 @@ type Fleet struct {
 
 	drops   dropLog
 	upgrade upgradeWatch
+	replies replies.Hub
+	answers atomic.Bool // it has handlers for calls, or has answered one
 
 	mu          sync.Mutex
 	definitions map[string]*definition
@@ -88,6 +91,7 @@ func (f *Fleet) Close(ctx context.Context) error {
 			err = fmt.Errorf("fleet: Run has not ended: %w", context.Cause(ctx))
 		}
 	}
+	f.replies.Close()
 	if !f.owned {
 		return err
 	}

@@ -90,7 +90,12 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 			break // the others wait for the next commit
 		}
 		bytes += len(e.Event.Data.Raw())
+		if t.q.restarts(x, e) {
+			f.restart()
+			x, started = f.commit.Execution, false
+		}
 		first := !started && !f.ran
+		replied, stepped := len(f.commit.Replies), false
 		switch {
 		case e.Err != nil:
 			f.err = Permanent(e.Err)
@@ -108,15 +113,21 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 				s.tellParent()
 				f.err = f.add(s)
 			}
+		case t.q.reuse && isWithdrawn(x, e):
+			// It was cancelled with an earlier run.
 		case kind == cancelKind && !x.Status.Finished():
 			f.err = t.cancelStep(f, e, first)
 		case x.Status.Finished(), first && !t.q.mayCreate(e):
 			f.err = t.stray(x, e)
 		default:
+			stepped = true
 			s := t.stepFor(f, e)
 			if f.err = t.step(s, e, first); f.err == nil {
 				f.err = f.add(s)
 			}
+		}
+		if isCall(&e.Event) {
+			t.answer(f, e, replied, stepped)
 		}
 		if f.err != nil {
 			f.failed = e
@@ -126,6 +137,9 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 		}
 		f.events = append(f.events, e)
 		f.commit.Take(e)
+	}
+	if t.q.reuse {
+		t.markReusable(f)
 	}
 	f.family.save(&f.commit, func() bool { return t.r.isUpgraded(t.r.ctx, t.q.name) })
 	return f
@@ -211,10 +225,10 @@ func (t *task) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
 	s := t.stepFor(f, e)
 	x := s.commit.Execution
 	var creator *store.InboxEntry
-	if first && x.Version == 0 {
+	if first && (x.Version == 0 || t.state.Status.Finished()) {
 		var err error
 		creator, err = t.r.eventsOf(t.q.name, t.id).Find(t.r.ctx, func(other *store.InboxEntry) bool {
-			return (other.Seq < e.Seq || isUrgent(other)) && t.q.mayCreate(other) // a replay gives a new number
+			return (other.Seq < e.Seq || isUrgent(other)) && t.q.mayCreate(other) && !isWithdrawn(x, other) // a replay gives a new number
 		})
 		if err != nil {
 			return unreachable{err}
@@ -237,6 +251,9 @@ func (t *task) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
 		s.end(store.StatusCancelled, "cancelled", "")
 		s.fail(x.History.Set(cancelledUpTo, s.spawned())) // children of the cleanup go on
 		s.ended()
+	}
+	if t.q.reuse && x.Status.Finished() {
+		withdraw(x, e.Seq)
 	}
 	return f.add(s)
 }
@@ -264,6 +281,9 @@ func (t *task) step(s *step, e *store.InboxEntry, first bool) error {
 	if first {
 		x.Priority = t.q.priority
 		x.History.Delete(unstartedAt)
+		if err := t.stopOldTimers(s); err != nil {
+			return err
+		}
 	}
 	childEnds := endedChild(&e.Event) != ""
 	if childEnds {

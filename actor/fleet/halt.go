@@ -24,6 +24,9 @@ func isHaltedBy(x *store.Execution, e *store.InboxEntry) bool {
 // halt suspends the execution, if there is one that could go on.
 func (t *task) halt(e *store.InboxEntry, why error) error {
 	x := t.state.Clone()
+	if t.q.restarts(x, e) {
+		x = restarted(x)
+	}
 	if x.Status.Finished() || x.DefinitionID != t.q.name || errors.Is(why, ErrStray) || errors.Is(why, errFirstParked) {
 		return nil
 	}

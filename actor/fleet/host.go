@@ -153,6 +153,9 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 			r.log.Warn("fleet: an event goes to its OnFailure handler", "definition", t.q.name, "kind", e.Event.Kind, "execution", t.id, "event", e.Event.ID, "attempts", e.Attempts, "error", f.Text)
 		}
 		if e.Parked {
+			if isCall(&e.Event) {
+				r.replies.Check(callID(&e.Event))
+			}
 			r.log.Error("fleet: an event is parked", "definition", t.q.name, "kind", e.Event.Kind, "execution", t.id, "event", e.Event.ID, "attempts", e.Attempts, "error", textOf(f.Err))
 		}
 		r.observer.Failed(Handling{Definition: t.q.name, Execution: t.id, Kind: e.Event.Kind, Key: e.Event.ID, Attempt: e.Attempts, Traceparent: traceOf(&e.Event), Err: f.Err}, e.Parked)

@@ -28,6 +28,8 @@ type options struct {
 	priority    int
 	createdBy   []string
 	parkStrays  bool
+	reuse       bool
+	job         bool // defined by Job
 	halt        bool
 	trace       bool
 

@@ -61,7 +61,7 @@ func (f *Fleet) Discard(ctx context.Context, seqs ...int64) error {
 			}
 			all = append(all, &e)
 		}
-		if _, err := f.store.DropEntries(ctx, all...).Await(ctx); err != nil {
+		if err := f.discard(ctx, all); err != nil {
 			return err
 		}
 		return f.tellOwners(ctx, waiting, func(seqs []int64) any { return inboxrow.Discarded{Seqs: seqs} })

@@ -42,6 +42,7 @@ func (r *runner) run(ctx context.Context, p *coordination.Provider) error {
 	if r.isObserved() {
 		r.tasks.Go(func() { r.reportStatus(ctx, p) })
 	}
+	r.tasks.Go(func() { r.expireReplies(ctx) })
 	var definitions sync.WaitGroup
 	for name, q := range r.queues {
 		slots, err := p.Slots(slotsPrefix+name, store.Slots, coordination.SlotsOptions{Lease: r.lease})
@@ -87,7 +88,9 @@ func (r *runner) own(ctx context.Context, q *queue, lease *coordination.Slot) {
 	if lease.Number == 0 {
 		r.purge(ctx, q)
 	}
+	q.tenures[lease.Number].Add(1)
 	<-ctx.Done()
+	q.tenures[lease.Number].Add(-1)
 	r.input(func(c *sched.Core) { c.Drain(slot) })
 	if errors.Is(context.Cause(ctx), coordination.ErrLost) {
 		r.observer.Lost(q.name)

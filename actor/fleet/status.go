@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -115,6 +116,8 @@ type Inspection struct {
 	// latest first. MoreCheckpoints counts the others.
 	Checkpoints     []CheckpointSummary `json:",omitempty"`
 	MoreCheckpoints int                 `json:",omitempty"`
+	// Replies are up to ten of its replies to calls, those that expire last first.
+	Replies []store.Reply `json:",omitempty"`
 }
 
 // Relative is a child, with its own children.
@@ -150,6 +153,9 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 		return nil, missing
 	}
 	if err := f.inspectCheckpoints(ctx, in); err != nil {
+		return nil, err
+	}
+	if in.Replies, err = replies.Latest(ctx, f.store.Sync(), id); err != nil {
 		return nil, err
 	}
 	room := 100
@@ -274,7 +280,7 @@ func (f *Fleet) stuck(ctx context.Context, children []Relative) (*store.InboxEnt
 // why says why an execution does not move.
 func (in *Inspection) why(children childWaits, limits string) string {
 	x, name := in.Execution, in.Definition.DefinitionID
-	if x != nil && x.Status.Finished() {
+	if x != nil && x.Status.Finished() && !in.nextRunWaits() {
 		switch {
 		case x.Status == store.StatusFailed:
 			return sentence("It has failed", x.Error)

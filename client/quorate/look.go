@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -236,7 +237,7 @@ func show(c *call) error {
 			}
 			if e.Parked {
 				do := " replay "
-				if x := in.Execution; isStray(e.Error) || e.Err != nil || x != nil && x.Status.Finished() && x.DefinitionID == e.DefinitionID {
+				if x := in.Execution; isStray(e.Error) || e.Err != nil || x != nil && x.Status.Finished() && !x.History.Has(inboxrow.Reusable) && x.DefinitionID == e.DefinitionID {
 					do = " discard " // nothing would handle it
 				}
 				due, next = "parked", c.self+do+fmt.Sprint(e.Seq)
@@ -247,6 +248,14 @@ func show(c *call) error {
 		if n := len(in.Waiting); n > 50 {
 			fmt.Fprintf(c.out, "  … and %d more\n", n-50)
 		}
+	}
+	if len(in.Replies) > 0 {
+		fmt.Fprintln(c.out, "\nReplies (up to 10)")
+		t := newTable("  ", "CALL", "EXPIRES", "REPLY")
+		for _, r := range in.Replies {
+			t.add(line(r.CallID, 32), words.Ago(r.Expires), line(r.Data.Raw(), 80))
+		}
+		t.print(c.out)
 	}
 	if len(in.Children) > 0 {
 		fmt.Fprintln(c.out, "\nChildren")

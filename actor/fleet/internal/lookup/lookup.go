@@ -110,6 +110,16 @@ func (q Events) MayBeDue(ctx context.Context) (bool, error) {
 	return err == nil && res.Len() > 0, err
 }
 
+// LastSeq returns the highest number in the inbox, or 0.
+func LastSeq(ctx context.Context, s *store.Store) (int64, error) {
+	res, err := query(ctx, s, "last event", `SELECT coalesce(max(seq),0) AS seq FROM quorate_inbox`)
+	if err != nil {
+		return 0, err
+	}
+	seq, _ := res.Fields(0, 1)[0].Int()
+	return seq, nil
+}
+
 // Row is an execution as it is stored, whether or not its JSON is valid.
 type Row struct {
 	Definition string

@@ -1,0 +1,178 @@
+package fleet
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Errors of [Method.Call], for errors.Is.
+var (
+	// ErrParked means that the call's event is parked. It matches [store.ErrOutcomeUnknown] too, since
+	// [Fleet.Replay] may still let it take effect.
+	ErrParked = errors.New("the call is parked")
+	// ErrDiscarded means that the call's event was discarded, or its job cancelled. No step was stored.
+	ErrDiscarded = errors.New("the call was discarded or cancelled")
+	// ErrFailed means that the call's handler failed for the last time, and the step of [OnFailure] was
+	// stored instead.
+	ErrFailed = errors.New("the call has failed")
+	// ErrNoReply means that no reply will come: it has expired, the execution was deleted, or the [Once]
+	// key belongs to another event. It matches [store.ErrOutcomeUnknown] too.
+	ErrNoReply = errors.New("there is neither the call nor its reply")
+)
+
+var errInHandler = &store.InvalidError{Field: "ctx", Reason: "is a handler's, where waiting for a call can deadlock; use Step.Send or Step.Spawn"}
+
+// Call sends the event, and returns a future that resolves with the handler's reply once that is durable.
+// Calls with the same [Once] key get the same reply, in any process, for 24 hours after the first.
+//
+// When ctx ends or the fleet closes, the future fails with [store.ErrOutcomeUnknown], and the event stays.
+// The other errors are a [*RejectedError], [ErrStray], [ErrDiscarded], [ErrFailed], [ErrParked],
+// [ErrNoReply], and those of [Fleet.Send]. A handler's context is refused with [store.ErrInvalid].
+func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...SendOption) *CallFuture[Out] {
+	hub := &m.f.replies
+	future := &CallFuture[Out]{hub: hub, kind: m.kind, call: replies.Call{Definition: m.definition, Execution: id}}
+	c := &future.call
+	var asked sending
+	for _, opt := range opts {
+		opt(&asked)
+	}
+	c.ID = store.NewID()
+	eventID, meta := c.ID, plainCall
+	if asked.once != "" {
+		sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%q/%s", m.definition, id, m.kind, asked.once))
+		c.ID, c.Since = hex.EncodeToString(sum[:replies.IDLength/2]), time.Now()
+		eventID, meta = c.ID+ids.Random()[:16], onceCall // Step.Key differs when the key is used anew
+	}
+	var sent *actor.DoneFuture
+	switch {
+	case !hub.Add(m.f.store.Sync(), c):
+		sent = m.f.store.RejectSend(ctx, &engine.Error{Op: "send", Outcome: engine.NotApplied, Reason: store.ErrClosed})
+	case inHandler(ctx):
+		sent = m.f.store.RejectSend(ctx, errInHandler)
+	default:
+		sent = m.Send(ctx, id, in, append(slices.Clip(opts), func(s *sending) {
+			s.Event.ID = eventID
+			_ = s.Event.Meta.Set(callMeta, meta) // a constant always fits
+		})...)
+	}
+	if _, _, err := sent.Poll(); err != nil {
+		hub.Abort(c, err)
+		return future
+	}
+	hub.Watch(ctx, c, func(trouble error) error { return unanswered(retry.Ended(ctx), trouble) })
+	local := meta == plainCall && m.f.owns(m.definition, id) // a repetition's reply may be stored already
+	go func() {
+		if _, err := sent.Await(context.Background()); err != nil { // within the store's time limit
+			hub.Abort(c, err)
+		} else {
+			hub.Sent(c, local)
+		}
+	}()
+	return future
+}
+
+// owns reports whether this process owns an execution at the moment.
+func (f *Fleet) owns(definition, id string) bool {
+	f.mu.Lock()
+	d := f.definitions[definition]
+	f.mu.Unlock()
+	return d != nil && d.tenures[store.Slot(definition, id)%store.Slots].Load() > 0
+}
+
+func unanswered(why, trouble error) error {
+	if trouble != nil {
+		why = fmt.Errorf("%w; %v", why, trouble) // not wrapped: a read's outcome is not the call's
+	}
+	return withOutcome(why, store.ErrOutcomeUnknown)
+}
+
+// callError is why a call failed, with the sentinel for what became of it.
+type callError struct{ why, outcome error }
+
+func withOutcome(why, outcome error) error { return callError{why, outcome} }
+
+func (e callError) Unwrap() []error { return []error{e.why, e.outcome} }
+
+func (e callError) Error() string {
+	if errors.Is(e.outcome, store.ErrOutcomeUnknown) {
+		return fmt.Sprintf("%v (%v)", e.why, e.outcome)
+	}
+	return e.why.Error()
+}
+
+func inHandler(ctx context.Context) bool {
+	c := callOf(ctx)
+	return c != nil && c.task.q.outlet == nil && c.task.call.Load() == c
+}
+
+// CallFuture is the reply to a [Method.Call]. Its methods may be called any number of times, from any
+// goroutine. It works with [actor.AwaitAll].
+type CallFuture[T any] struct {
+	hub  *replies.Hub
+	kind string
+	call replies.Call
+}
+
+// Done returns a channel that is closed when the future is resolved.
+func (f *CallFuture[T]) Done() <-chan struct{} { return f.call.Done() }
+
+// Await waits for the reply. If ctx ends first, the error matches [actor.ErrPending] and
+// [store.ErrOutcomeUnknown], and the future can be awaited again. With a handler's context it gives up
+// at once.
+func (f *CallFuture[T]) Await(ctx context.Context) (reply T, err error) {
+	if !inHandler(ctx) {
+		select {
+		case <-f.Done():
+		case <-ctx.Done():
+		}
+	}
+	select {
+	case <-f.Done():
+		err = decodeResult(f.call.Result(), &reply)
+	default:
+		if inHandler(ctx) {
+			err = unanswered(fmt.Errorf("%w: %v", actor.ErrPending, errInHandler), nil)
+		} else {
+			err = unanswered(fmt.Errorf("%w: %w", actor.ErrPending, retry.Ended(ctx)), f.hub.Trouble())
+		}
+	}
+	if err != nil {
+		return *new(T), fmt.Errorf("call %q of %q: %w", f.kind, f.call.Execution, err)
+	}
+	return reply, nil
+}
+
+// decodeResult sets reply, or returns the call's error.
+func decodeResult(r replies.Result, reply any) error {
+	switch r.State {
+	case replies.Aborted:
+		return r.Err
+	case replies.Parked:
+		return withOutcome(fmt.Errorf("%w: %s", ErrParked, r.Text), store.ErrOutcomeUnknown)
+	case replies.Lost:
+		return withOutcome(ErrNoReply, store.ErrOutcomeUnknown)
+	}
+	answer, err := store.ParseObject(r.Text)
+	if err != nil {
+		return withOutcome(fmt.Errorf("%w: the reply: %v", store.ErrInvalidData, err), store.ErrOutcomeUnknown)
+	}
+	for key, text := range jsontext.Parts(answer.Raw()) {
+		if known, err := verdict(jsontext.Unquote(key)).decode(text, reply); known {
+			return err
+		}
+	}
+	return withOutcome(fmt.Errorf("%w: the reply has an unknown form", store.ErrInvalidData), store.ErrOutcomeUnknown)
+}

@@ -1,0 +1,271 @@
+// Package replies brings replies to the calls of one process. A reply that this process has committed
+// is handed over in memory. For all others, one poller reads on behalf of every waiting call.
+package replies
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/store"
+)
+
+// IDLength is the length of a call's id, with which the id of its event begins.
+const IDLength = 32
+
+// State is how a call stands.
+type State uint8
+
+// The states.
+const (
+	Waiting  State = iota
+	Answered       // Text is the reply
+	Parked         // Text is the event's error
+	Lost           // there is neither an event nor a reply
+	Aborted        // this process waits no longer, because of Err
+)
+
+// Result is what is known of a call.
+type Result struct {
+	State State
+	Text  string
+	Err   error
+}
+
+// Call is a call that waits. Set the exported fields and give it to [Hub.Add].
+type Call struct {
+	Definition, Execution, ID string
+	// Since hides replies that had expired by then: they answer an earlier use of the call's key.
+	Since time.Time
+
+	done   chan struct{}
+	result Result
+	sent   time.Time   // zero until the event is stored
+	next   time.Time   // of its next read
+	stop   func() bool // stops watching its context
+}
+
+// Done is closed when the call has its result.
+func (c *Call) Done() <-chan struct{} { return c.done }
+
+// Result may be called once Done is closed.
+func (c *Call) Result() Result { return c.result }
+
+// A call is read again after a quarter of its age, within these bounds.
+const (
+	minPause = 2 * time.Millisecond
+	maxPause = 500 * time.Millisecond
+)
+
+// auditAfter is the age from which a call is checked for being lost, and the least time between checks.
+const auditAfter = time.Second
+
+// Hub holds the calls that wait. The zero value is ready, and without calls it does nothing.
+type Hub struct {
+	mu      sync.Mutex
+	store   *store.Store
+	calls   map[string][]*Call // by id; repetitions share one
+	closed  bool
+	trouble error // of the last poll
+
+	timer     *time.Timer
+	alarm     time.Time          // zero if the timer is not set
+	interrupt context.CancelFunc // nil unless a poll is under way
+	polls     sync.WaitGroup
+	nextAudit time.Time
+}
+
+// Add registers a call before its event is sent. It reports false if the hub is closed.
+func (h *Hub) Add(s *store.Store, c *Call) bool {
+	c.done = make(chan struct{})
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.closed {
+		return false
+	}
+	if h.calls == nil {
+		h.store, h.calls = s, make(map[string][]*Call)
+	}
+	h.calls[c.ID] = append(h.calls[c.ID], c)
+	return true
+}
+
+// Watch aborts a call when ctx ends, with what explain makes of the last poll's error.
+func (h *Hub) Watch(ctx context.Context, c *Call, explain func(trouble error) error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if c.result.State == Waiting && ctx.Done() != nil {
+		c.stop = context.AfterFunc(ctx, func() { h.Abort(c, explain(h.Trouble())) })
+	}
+}
+
+// Trouble returns the error of the last poll.
+func (h *Hub) Trouble() error {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.trouble
+}
+
+// Sent tells that the call's event is stored. local means that this process expects to commit the reply.
+func (h *Hub) Sent(c *Call, local bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if c.result.State != Waiting {
+		return
+	}
+	switch c.sent = time.Now(); {
+	case !c.next.IsZero(): // Check came first
+	case local:
+		c.next = c.sent.Add(maxPause)
+	default:
+		c.next = c.sent.Add(minPause)
+	}
+	h.schedule(c.next)
+}
+
+// Deliver hands over replies that are known to be stored.
+func (h *Hub) Deliver(replies []store.Reply) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, r := range replies {
+		calls := h.calls[r.CallID]
+		delete(h.calls, r.CallID)
+		for _, c := range calls {
+			h.end(c, Result{State: Answered, Text: r.Data.Raw()})
+		}
+	}
+}
+
+// Check has a call read at once, because something has probably happened to it.
+func (h *Hub) Check(id string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, c := range h.calls[id] {
+		c.next = time.Now()
+		h.schedule(c.next)
+	}
+}
+
+// Abort ends a call, unless it has a result.
+func (h *Hub) Abort(c *Call, err error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.end(c, Result{State: Aborted, Err: err})
+}
+
+var errClosed = fmt.Errorf("%w (%w)", store.ErrClosed, store.ErrOutcomeUnknown)
+
+// Close aborts all calls and waits for the poller.
+func (h *Hub) Close() {
+	defer h.polls.Wait()
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	all := h.calls
+	h.closed, h.calls = true, nil
+	for _, calls := range all {
+		for _, c := range calls {
+			h.end(c, Result{State: Aborted, Err: errClosed})
+		}
+	}
+	if h.timer != nil {
+		h.timer.Stop()
+	}
+	if h.interrupt != nil {
+		h.interrupt()
+	}
+}
+
+// end is called with the lock held. A call's first result counts.
+func (h *Hub) end(c *Call, r Result) {
+	if c.result.State != Waiting || r.State == Waiting {
+		return
+	}
+	if others := slices.DeleteFunc(h.calls[c.ID], func(other *Call) bool { return other == c }); len(others) > 0 {
+		h.calls[c.ID] = others
+	} else {
+		delete(h.calls, c.ID)
+	}
+	if c.stop != nil {
+		c.stop()
+	}
+	c.result = r
+	close(c.done)
+}
+
+// schedule asks for a poll no later than at. It is called with the lock held.
+func (h *Hub) schedule(at time.Time) {
+	if h.interrupt != nil || !h.alarm.IsZero() && !at.Before(h.alarm) {
+		return // each poll schedules the next
+	}
+	if h.alarm = at; h.timer == nil {
+		h.timer = time.AfterFunc(time.Until(at), h.poll)
+	} else {
+		h.timer.Reset(time.Until(at))
+	}
+}
+
+func (h *Hub) poll() {
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.closed || h.interrupt != nil {
+		return
+	}
+	h.polls.Add(1)
+	defer h.polls.Done()
+	h.alarm, h.interrupt = time.Time{}, cancel
+	began := time.Now()
+	due, audit := h.due(began)
+	for calls := range slices.Chunk(due, page) {
+		h.mu.Unlock()
+		results, err := read(ctx, h.store, calls, audit)
+		h.mu.Lock()
+		h.trouble = err
+		for i, c := range calls {
+			if err == nil {
+				h.end(c, results[i])
+			} else if errors.Is(err, store.ErrClosed) {
+				h.end(c, Result{State: Aborted, Err: errClosed})
+			}
+		}
+	}
+	if audit { // which goes through the backlog
+		h.nextAudit = time.Now().Add(min(max(auditAfter, 20*time.Since(began)), time.Minute))
+	}
+	h.interrupt = nil
+	for c := range h.stored {
+		h.schedule(c.next)
+	}
+}
+
+// due returns the calls to read now, and whether to look for lost ones.
+func (h *Hub) due(now time.Time) (calls []*Call, audit bool) {
+	if !now.Before(h.nextAudit) {
+		for c := range h.stored {
+			audit = audit || now.Sub(c.sent) >= auditAfter
+		}
+	}
+	for c := range h.stored {
+		age := now.Sub(c.sent)
+		pause := min(max(age/4, minPause), maxPause)
+		if c.next.Sub(now) <= pause/2 || audit && age >= auditAfter { // a little early, so that calls share reads
+			calls, c.next = append(calls, c), now.Add(pause)
+		}
+	}
+	return calls, audit
+}
+
+// stored yields the calls whose events are stored.
+func (h *Hub) stored(yield func(*Call) bool) {
+	for _, calls := range h.calls {
+		for _, c := range calls {
+			if !c.sent.IsZero() && !yield(c) {
+				return
+			}
+		}
+	}
+}

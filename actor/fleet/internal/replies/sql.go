@@ -1,0 +1,134 @@
+package replies
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// MaxSize is the size of the largest reply. A page of them fits into one response of every engine.
+const (
+	MaxSize = 1 << 20
+	page    = 128
+)
+
+const (
+	callID = `substr(event,8,32)` // the store writes an event's id first
+	// The conditions of the inbox's indexes by definition and by execution.
+	plain   = `due=0 AND parked=0`
+	lasting = `(name IS NOT NULL OR due>0 OR parked=1)`
+
+	selectEvents = `SELECT ` + callID + ` AS call_id FROM quorate_inbox WHERE ` + callID + ` IN (SELECT w.call_id FROM w) AND `
+)
+
+var (
+	// A parked call has no reply: its row is the answer, which a replay takes back.
+	answers = plan.NewText("replies", `WITH w(n,id,call_id,since) AS (VALUES {(?,?,?,?)}) SELECT w.n AS n,`+
+		`(SELECT r.data FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0>w.since ORDER BY r.expires+0 LIMIT 1) AS reply,`+
+		`(SELECT coalesce(error,'') FROM quorate_inbox WHERE execution_id=w.id AND `+lasting+` AND parked+0=1 AND `+callID+`=w.call_id LIMIT 1) AS parked FROM w`)
+	events = plan.NewText("waiting calls", `WITH w(definition,id,call_id) AS (VALUES {(?,?,?)}) `+
+		selectEvents+plain+` AND definition_id IN (SELECT w.definition FROM w) UNION ALL `+
+		selectEvents+lasting+` AND execution_id IN (SELECT w.id FROM w)`)
+)
+
+// read finds out on one snapshot how calls stand. Only an audit tells that one is lost.
+func read(ctx context.Context, s *store.Store, calls []*Call, audit bool) ([]Result, error) {
+	answered, waiting := plan.Rows{Text: answers}, plan.Rows{Text: events}
+	for i, c := range calls {
+		answered.Args = append(answered.Args, engine.Int(int64(i)), engine.Text(c.Execution), engine.Text(c.ID), engine.Int(c.Since.UnixMilli()))
+		if audit {
+			waiting.Args = append(waiting.Args, engine.Text(c.Definition), engine.Text(c.Execution), engine.Text(c.ID))
+		}
+	}
+	traits := s.Traits()
+	stmts := answered.Emit(nil, &traits)
+	traits.RowsPerStatement = page // each statement goes through the backlog
+	found, err := query(ctx, s, waiting.Emit(stmts, &traits)...)
+	if err != nil {
+		return nil, err
+	}
+	inInbox := make(map[string]bool)
+	for _, res := range found[len(stmts):] {
+		for i := range res.Len() {
+			id, _ := res.Fields(i, 1)[0].Bytes()
+			inInbox[id] = true
+		}
+	}
+	results := make([]Result, len(calls))
+	for _, res := range found[:len(stmts)] {
+		for i := range res.Len() {
+			row := res.Fields(i, 3)
+			n, ok := row[0].Int()
+			if !ok || n < 0 || n >= int64(len(calls)) {
+				return nil, fmt.Errorf("read replies: %w", engine.ErrProtocol)
+			}
+			if text, ok := row[1].Bytes(); ok {
+				results[n] = Result{State: Answered, Text: text}
+			} else if text, ok := row[2].Bytes(); ok {
+				results[n] = Result{State: Parked, Text: text}
+			} else if audit && !inInbox[calls[n].ID] {
+				results[n].State = Lost
+			}
+		}
+	}
+	return results, nil
+}
+
+// Latest returns up to ten replies of an execution, those that expire last first.
+func Latest(ctx context.Context, s *store.Store, id string) ([]store.Reply, error) {
+	found, err := query(ctx, s, engine.Statement{
+		Name: "latest replies", Args: []engine.Value{engine.Text(id), engine.Int(time.Now().UnixMilli())},
+		SQL: `SELECT call_id,expires,data FROM quorate_replies WHERE execution_id=? AND expires+0>? ORDER BY expires+0 DESC LIMIT 10`,
+	})
+	if err != nil {
+		return nil, err
+	}
+	var all []store.Reply
+	for i := range found[0].Len() {
+		row := found[0].Fields(i, 3)
+		call, _ := row[0].Bytes()
+		expires, _ := row[1].Int()
+		text, _ := row[2].Bytes()
+		data, err := store.ParseObject(text)
+		if err != nil {
+			return nil, &store.InvalidDataError{ID: id, Reason: fmt.Sprintf("reply %q: %v", call, err)}
+		}
+		all = append(all, store.Reply{CallID: call, Expires: time.UnixMilli(expires).UTC(), Data: data})
+	}
+	return all, nil
+}
+
+// Sweep removes the replies that have expired, in short transactions.
+func Sweep(ctx context.Context, s *store.Store) error {
+	const batch = 1000
+	const expired = ` FROM quorate_replies WHERE expires<? ORDER BY expires LIMIT ?`
+	sql := `DELETE FROM quorate_replies WHERE (execution_id,call_id,expires) IN (SELECT execution_id,call_id,expires` + expired + `)`
+	if s.Traits().Dialect == engine.PostgreSQL {
+		sql = `DELETE FROM quorate_replies WHERE ctid=ANY(ARRAY(SELECT ctid` + expired + ` FOR UPDATE SKIP LOCKED))`
+	}
+	for {
+		limited, cancel := context.WithTimeout(ctx, s.TimeLimit())
+		results, err := s.Engine().Exec(limited, []engine.Statement{{Name: "expire replies", SQL: sql, Args: []engine.Value{engine.Int(time.Now().UnixMilli()), engine.Int(batch)}}})
+		cancel()
+		if err != nil || len(results) != 1 || results[0].RowsAffected < batch {
+			return err
+		}
+	}
+}
+
+func query(ctx context.Context, s *store.Store, stmts ...engine.Statement) ([]engine.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
+	defer cancel()
+	results, err := s.Engine().Query(ctx, engine.Linearizable, stmts)
+	if err == nil && len(results) != len(stmts) {
+		err = engine.ErrProtocol
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read replies: %w", err)
+	}
+	return results, nil
+}

@@ -1,0 +1,103 @@
+package fleet
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/store"
+)
+
+// Method sends one kind of event, with a payload and a reply that the compiler checks. Both may be any
+// JSON value. [OnCall], [Job] and [NewMethod] return one. It is safe for concurrent use.
+type Method[In, Out any] struct {
+	f                *Fleet
+	definition, kind string
+}
+
+// NewMethod returns a method without its handler, for a process that only sends. The kind of a [Job] is
+// [Start]. It panics if a name is empty or the kind is reserved.
+func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] {
+	if definition == "" || kind == "" || kind == AnyKind || strings.HasPrefix(kind, "fleet:") {
+		panic(fmt.Sprintf("fleet: method %q of %q: a name is empty or reserved", kind, definition))
+	}
+	return &Method[In, Out]{f, definition, kind}
+}
+
+// OnCall is [On] for a handler that replies. The reply, 1 MiB of JSON at most, is stored with the step.
+// An error leads to another attempt while the caller waits, unless it comes from [Reject] or [Permanent].
+func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], in In) (Out, error), opts ...Option) *Method[In, Out] {
+	m := NewMethod[In, Out](d.f, d.d.name, kind)
+	d.on(kind, opts, func(ctx context.Context, s *Step[S]) error {
+		var in In
+		if err := unpack(s.event.Data, &in); err != nil {
+			return Permanent(fmt.Errorf("the event's data: %w", err))
+		}
+		out, err := handle(ctx, s, in)
+		if err != nil {
+			return err
+		}
+		return s.replyWith(out)
+	})
+	d.f.answers.Store(true)
+	return m
+}
+
+// Job defines executions that run one function and finish, with its result as their state and as what
+// a parent gets. An id may be used again, as with [WithReuse]: a job that is sent while its id runs, runs
+// afterwards. [Fleet.Cancel] cancels the function's context. The options and panics are those of [Define].
+func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In) (Out, error), opts ...Option) *Method[In, Out] {
+	d := Define[store.Object](f, name, append([]Option{WithReuse(), func(o *options) { o.job = true }}, opts...)...)
+	return OnCall(d, Start, func(ctx context.Context, s *Step[store.Object], in In) (Out, error) {
+		out, err := run(ctx, in)
+		if err != nil {
+			return out, err
+		}
+		if s.State, err = pack(out); err != nil {
+			return out, Permanent(fmt.Errorf("the result: %w", err))
+		}
+		if s.commit.Execution.ParentID != "" {
+			s.Result(s.State)
+		}
+		s.Finish("done")
+		return out, nil
+	})
+}
+
+// Send sends the event without asking for a reply: see [Fleet.Send].
+func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...SendOption) *actor.DoneFuture {
+	data, err := pack(in)
+	if err != nil {
+		return m.f.store.RejectSend(ctx, &store.InvalidError{Field: "payload", Reason: "cannot be encoded: " + err.Error()})
+	}
+	return m.f.sendEvent(ctx, m.definition, id, m.kind, data, opts...)
+}
+
+// packed is the only member of an object that stands for another JSON value.
+const packed = "$value"
+
+// pack encodes any JSON value as an object. An object stays as it is, so untyped senders can send it too.
+func pack(v any) (store.Object, error) {
+	text, err := strictjson.Marshal(v)
+	if err != nil {
+		return store.Object{}, err
+	}
+	if text[0] == '{' {
+		if o, err := store.ParseObject(text); err != nil || !o.Has(packed) {
+			return o, err
+		}
+	}
+	return store.ParseObject(`{"` + packed + `":` + text + `}`)
+}
+
+func unpack(o store.Object, v any) error {
+	if o.Has(packed) && len(o.Keys()) == 1 {
+		for _, text := range jsontext.Parts(o.Raw()) {
+			return strictjson.Unmarshal(text, v)
+		}
+	}
+	return decode(o, v)
+}

@@ -1,0 +1,98 @@
+package fleet
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// This file is the stored format of calls and replies.
+
+// callMeta is the name in an event's Meta that asks for a reply.
+const (
+	callMeta  = "quorate_call"
+	plainCall = "plain"
+	onceCall  = "once"
+)
+
+const (
+	replyLife = 10 * time.Minute // from the reply on
+	onceLife  = 24 * time.Hour   // from the call on, so that the reply does not outlive its key
+)
+
+// isCall reports whether an event's sender has asked for a reply.
+func isCall(e *store.Event) bool { return e.Meta.Has(callMeta) && len(e.ID) >= replies.IDLength }
+
+func callID(e *store.Event) string { return e.ID[:replies.IDLength] }
+
+// verdict is the name of a reply's only member.
+type verdict string
+
+const (
+	callReplied   verdict = "value"
+	callRejected  verdict = "rejected" // with a RejectedError
+	callFailed    verdict = "failed"   // with the error's text
+	callHandled   verdict = "handled"  // by a handler that does not reply
+	callStrayed   verdict = "stray"
+	callDiscarded verdict = "discarded"
+)
+
+// encode returns the reply to a call.
+func (v verdict) encode(e *store.Event, value any) (store.Reply, error) {
+	r := store.Reply{CallID: callID(e), Expires: time.Now().Add(replyLife)}
+	var meta string
+	if _, _ = e.Meta.Get(callMeta, &meta); meta == onceCall && e.CreatedTime.Add(onceLife).After(r.Expires) {
+		r.Expires = e.CreatedTime.Add(onceLife)
+	}
+	text, err := strictjson.Marshal(value)
+	if len(text) > replies.MaxSize {
+		err = fmt.Errorf("%w: %d bytes, and the limit is %d", store.ErrTooLarge, len(text), replies.MaxSize)
+	}
+	if err == nil {
+		r.Data, err = store.ParseObject(`{"` + string(v) + `":` + text + `}`)
+	}
+	if err != nil {
+		return r, Permanent(fmt.Errorf("the reply: %w", err))
+	}
+	return r, nil
+}
+
+// to returns a reply that carries nothing but the verdict.
+func (v verdict) to(e *store.Event) store.Reply {
+	r, _ := v.encode(e, true) // which always fits
+	return r
+}
+
+// decode sets reply, or returns the call's error.
+func (v verdict) decode(text string, reply any) (known bool, err error) {
+	switch v {
+	case callReplied:
+		if err := strictjson.Unmarshal(text, reply); err != nil {
+			return true, withOutcome(fmt.Errorf("the reply does not fit the caller's type: %w", err), engine.ErrApplied)
+		}
+		return true, nil
+	case callHandled:
+		if _, empty := reply.(*struct{}); !empty {
+			return true, withOutcome(errors.New("the handler does not reply: it was not set with OnCall"), engine.ErrApplied)
+		}
+		return true, nil
+	case callRejected:
+		rejected := new(RejectedError)
+		err := strictjson.Unmarshal(text, rejected)
+		return err == nil, withOutcome(rejected, engine.ErrNotApplied)
+	case callFailed:
+		var why string
+		err := strictjson.Unmarshal(text, &why)
+		return err == nil, withOutcome(fmt.Errorf("%w: %s", ErrFailed, why), engine.ErrApplied)
+	case callStrayed:
+		return true, withOutcome(ErrStray, engine.ErrNotApplied)
+	case callDiscarded:
+		return true, withOutcome(ErrDiscarded, engine.ErrNotApplied)
+	}
+	return false, nil
+}

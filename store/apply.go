@@ -107,6 +107,10 @@ func (a *applying) run(batch []*Write) {
 				a.judge(batch, nil)
 				return
 			}
+			if p.Guarded() {
+				a.runWithoutLosers(batch)
+				return
+			}
 			p = plan.Build(rows, &a.s.traits, a.s.traceMax, true)
 			continue
 		case engine.HeldUp(err) && len(batch) > 1 && !onlySends(batch):
@@ -118,7 +122,7 @@ func (a *applying) run(batch []*Write) {
 		case engine.HeldUp(err) && a.pause():
 			continue // events wait too, for an earlier copy of their request, and keep their order
 		case engine.OutcomeOf(err) == engine.NotApplied:
-			a.refused(batch, err)
+			a.refused(batch, p.Blame(err))
 			return
 		}
 		for _, w := range batch {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsql"
 	"github.com/quorate/quorate/internal/plan"
 )
 
@@ -70,7 +71,8 @@ type Commit struct {
 	// Position. They count towards [Limits.MaxCommit], but not towards [Limits.MaxRows].
 	Children []ChildRow
 
-	taken []plan.InboxRow // what Take knows about Takes, at the same positions
+	statements []appsql.Statement // see Exec
+	taken      []plan.InboxRow    // what Take knows about Takes, at the same positions
 }
 
 // Take adds an entry to Takes, and makes the commit lose unless its row still holds that
@@ -145,6 +147,7 @@ func (c *Commit) Join(next *Commit) {
 	c.Stops = append(c.Stops, next.Stops...)
 	c.Labels = append(c.Labels, next.Labels...)
 	c.Children = append(c.Children, next.Children...)
+	c.statements = append(c.statements, next.statements...)
 }
 
 // Emit is an event for the outbox.

@@ -222,11 +222,15 @@ func (s *Store) PrepareSendOnce(key string, e Send) (*Write, error) {
 	if err != nil {
 		return nil, err
 	}
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%s", e.DefinitionID, e.ExecutionID, key))
-	key = hex.EncodeToString(sum[:16])
+	key = onceKey(&e, key)
 	w.rows.Token, w.rows.Other = plan.OnceTokens(clock.Now(s.eng), key)
 	w.rows.ID = "~" + key // two of them never share a transaction
 	return w, nil
+}
+
+func onceKey(e *Send, key string) string {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%s", e.DefinitionID, e.ExecutionID, key))
+	return hex.EncodeToString(sum[:16])
 }
 
 // Sent returns the events that a write, which was reported as applied, has put into the

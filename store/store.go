@@ -36,6 +36,7 @@ type Store struct {
 	counters   counters
 	removals   removals
 	sender     plan.Sender
+	sendTables atomic.Pointer[plan.SendTables] // nil until they are needed
 }
 
 type counters struct {

@@ -110,7 +110,11 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if err != nil {
 		return nil, err
 	}
-	size += len(r.Data) + 2*len(e.ID) + len(r.Definition) + len(r.Summary) + 160
+	bytes, err := w.addStatements(c, &s.traits)
+	if err != nil {
+		return nil, err
+	}
+	size += bytes + len(r.Data) + 2*len(e.ID) + len(r.Definition) + len(r.Summary) + 160
 	if size > l.MaxCommit {
 		return nil, tooLarge("commit", size, l.MaxCommit)
 	}
@@ -167,7 +171,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 	if err != nil {
 		return 0, err
 	}
-	n := len(c.Emits) + len(c.Fires) + len(c.Timers) + len(c.Spawns) + len(c.Takes) + len(c.Sends) + len(c.Stops) + len(c.Replies) + len(labels)
+	n := len(c.Emits) + len(c.Fires) + len(c.Timers) + len(c.Spawns) + len(c.Takes) + len(c.Sends) + len(c.Stops) + len(c.Replies) + len(labels) + len(c.statements)
 	switch {
 	case n > l.MaxRows:
 		return 0, tooLarge("number of side writes", n, l.MaxRows)

@@ -23,7 +23,8 @@ type Fleet struct {
 	store *actor.Store
 	owned bool // Open opened store
 
-	watching atomic.Bool // see watchChanges
+	watching atomic.Bool  // see watchChanges
+	nudged   atomic.Int64 // the minute of the last nudge
 
 	drops   dropLog
 	upgrade upgradeWatch
@@ -151,16 +152,9 @@ func (f *Fleet) sendUrgent(ctx context.Context, definition, id, kind string, dat
 }
 
 func (f *Fleet) sendEvent(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) *actor.DoneFuture {
-	e, err := store.NewEvent(kind, data)
-	if err = cmp.Or(errIfOwn(id), err); err != nil {
+	s, err := f.newSending(ctx, definition, id, kind, data, opts)
+	if err != nil {
 		return f.store.RejectSend(ctx, err)
-	}
-	s := sending{Send: store.Send{DefinitionID: definition, ExecutionID: id, Event: e}}
-	for _, opt := range opts {
-		opt(&s)
-	}
-	if span := f.observer.Traceparent(ctx); span != "" && traceOf(&s.Event) == "" {
-		_ = s.Event.Meta.Set(traceparent, span)
 	}
 	to := f.store
 	if s.try {
@@ -170,6 +164,21 @@ func (f *Fleet) sendEvent(ctx context.Context, definition, id, kind string, data
 		return to.SendOnce(ctx, s.once, s.Send)
 	}
 	return to.Send(ctx, s.Send)
+}
+
+func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, data any, opts []SendOption) (*sending, error) {
+	e, err := store.NewEvent(kind, data)
+	if err = cmp.Or(errIfOwn(id), err); err != nil {
+		return nil, err
+	}
+	s := sending{Send: store.Send{DefinitionID: definition, ExecutionID: id, Event: e}}
+	for _, opt := range opts {
+		opt(&s)
+	}
+	if span := f.observer.Traceparent(ctx); span != "" && traceOf(&s.Event) == "" {
+		_ = s.Event.Meta.Set(traceparent, span)
+	}
+	return &s, nil
 }
 
 // Run handles events, publishes what handlers published, and goes on until ctx ends. Then it

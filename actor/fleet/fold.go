@@ -63,6 +63,7 @@ type fold struct {
 	events []*store.InboxEntry
 	commit store.Commit
 	ran    bool // a handler has; otherwise there is nothing to store
+	hasSQL bool // the next handler may want to read what it writes
 
 	family family
 
@@ -85,7 +86,7 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 	for i, e := range events {
 		x, kind := f.commit.Execution, e.Event.Kind
 		// Events are dropped only for an end that is stored.
-		full := bytes > maxFoldBytes || f.ran && x.Status.Finished()
+		full := bytes > maxFoldBytes || f.hasSQL || f.ran && x.Status.Finished()
 		if h := t.q.handler(kind); i > 0 && (full || time.Since(began) > maxWait || h != nil && !h.isQuick() || !t.isOwned()) {
 			break // the others wait for the next commit
 		}
@@ -164,7 +165,7 @@ func (f *fold) add(s *step) error {
 	if s.err != nil {
 		return s.err
 	}
-	f.ran = true
+	f.ran, f.hasSQL = true, s.hasSQL
 	f.family.apply(s.children)
 	f.commit.Join(&s.commit)
 	return nil

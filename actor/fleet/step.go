@@ -30,6 +30,7 @@ type step struct {
 	event   store.Event
 	commit  store.Commit // the new state, and what shall happen beside it
 	events  int          // that were sent or published
+	hasSQL  bool         // Exec was called
 	err     error        // of a method that cannot return one
 
 	definition *definition // nil outside of its handlers

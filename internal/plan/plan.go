@@ -80,6 +80,8 @@ type Plan struct {
 	states  [take]Rows               // of the executions themselves
 	others  *[statements - take]Rows // all else; nil if there is nothing
 
+	sends bool // a write is of KindSend
+
 	byID      map[string]*Write          // the commits, built when first needed
 	decided   [relistTaking + 1][]*Write // whose rows the deciding statements have
 	decisions []decision
@@ -128,6 +130,7 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 				p.add(trimAppended, w, engine.Text(w.ID), engine.Int(int64(keep)))
 			}
 		case KindSend:
+			p.sends = true
 			for _, f := range w.Forget {
 				p.add(forgetSent, nil, engine.Text(f.From), engine.Text(f.To))
 			}
@@ -180,6 +183,7 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 		p.addDecisions()
 		p.emitTogether()
 	}
+	p.emitApplication()
 	return p
 }
 
@@ -383,7 +387,8 @@ func (p *Plan) Read(results []engine.Result) bool {
 	return ok
 }
 
-// Sends reports whether the plan puts events into the inbox.
+// Sends reports whether the plan puts events into the inbox. A send without events
+// counts, so that it wakes the readers.
 func (p *Plan) Sends() bool {
-	return len(p.of(send).Args)+len(p.of(sendAlone).Args)+len(p.of(sendOnce).Args) > 0
+	return p.sends || len(p.of(send).Args) > 0
 }

@@ -178,7 +178,7 @@ func Undoable(writes []*Write, traits *engine.Traits) bool {
 }
 
 // Undone reports whether err says that a batch was taken back because not all of its
-// commits won. [Build] it again then, apart.
+// commits won. [Build] it again then, apart, unless it was [Plan.Guarded].
 func (p *Plan) Undone(err error) bool {
 	var refused *engine.StatementError
 	return engine.OutcomeOf(err) == engine.NotApplied && errors.As(err, &refused) &&

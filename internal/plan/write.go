@@ -80,6 +80,8 @@ type SideRows struct {
 	Replies   []Reply
 	Labels    []Label
 	Children  []Child
+
+	Statements []engine.Statement // the application's
 }
 
 // Child is a row that says what the execution knows of one of its children.
@@ -193,7 +195,7 @@ func (c *Commit) count() int {
 	if c.Beside == nil {
 		return 0
 	}
-	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Replies) + len(c.Labels) + len(c.Children)
+	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Replies) + len(c.Labels) + len(c.Children) + len(c.Statements)
 	if c.Processed.Event != "" {
 		n++
 	}

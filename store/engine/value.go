@@ -15,7 +15,7 @@ const (
 	KindInt
 	KindFloat
 	KindText
-	KindBlob // only ever read, never bound: rows that others wrote may hold one
+	KindBlob // the store writes none, but others may
 	KindNow  // only ever bound, never read: see [Now]
 )
 
@@ -42,9 +42,10 @@ func (k Kind) String() string {
 // text, or a blob. It is immutable, and its zero value is null. Passing values this way, not as
 // interfaces, keeps a batch of thousands of parameters free of allocations.
 type Value struct {
-	text string
-	bits uint64
-	kind Kind
+	text    string
+	bits    uint64
+	kind    Kind
+	untyped bool
 }
 
 // Null returns the null value.
@@ -58,6 +59,13 @@ func Float(v float64) Value { return Value{kind: KindFloat, bits: math.Float64bi
 
 // Text returns a text value.
 func Text(v string) Value { return Value{kind: KindText, text: v} }
+
+// Untyped returns a text that PostgreSQL converts to the type that the statement needs there,
+// such as uuid or timestamptz. For other databases it is the same as [Text].
+func Untyped(v string) Value { return Value{kind: KindText, text: v, untyped: true} }
+
+// IsUntyped reports whether [Untyped] made the value.
+func (v Value) IsUntyped() bool { return v.untyped }
 
 // Blob returns a blob value; v holds its bytes.
 func Blob(v string) Value { return Value{kind: KindBlob, text: v} }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/sqllex"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -106,10 +107,10 @@ func FuzzParse(f *testing.F) {
 func without(sql string, n int) string {
 	var b strings.Builder
 	from := 0
-	for l := (lexer{sql: sql}); l.next(); {
-		if l.kind == tokenParam && n > 0 && isNumber(sql[l.start+1:l.end]) {
-			b.WriteString(sql[from:l.start])
-			from = l.end
+	for l := (sqllex.Lexer{SQL: sql}); l.Next(); {
+		if l.Kind == sqllex.Param && n > 0 && isNumber(sql[l.Start+1:l.End]) {
+			b.WriteString(sql[from:l.Start])
+			from = l.End
 		}
 	}
 	return b.String() + sql[from:]

@@ -45,10 +45,10 @@ type prepared struct {
 }
 
 // fits reports whether the arguments are of the types that it was prepared for.
-// Null is of any.
+// Null and untyped texts are of any.
 func (p *prepared) fits(args []engine.Value) bool {
 	for i, v := range args {
-		if (v.Kind() == engine.KindNow) != p.now[i] || !v.IsNull() && p.desc.ParamOIDs[i] != typeOf(v) && !(p.desc.ParamOIDs[i] == oidVarchar && typeOf(v) == oidText) {
+		if (v.Kind() == engine.KindNow) != p.now[i] || typeOf(v) != 0 && p.desc.ParamOIDs[i] != typeOf(v) && !(p.desc.ParamOIDs[i] == oidVarchar && typeOf(v) == oidText) {
 			return false
 		}
 	}

@@ -41,7 +41,9 @@ func typeOf(v engine.Value) uint32 {
 	case engine.KindFloat:
 		return oidFloat8
 	case engine.KindText:
-		return oidText
+		if !v.IsUntyped() {
+			return oidText
+		}
 	case engine.KindBlob:
 		return oidBytes
 	}

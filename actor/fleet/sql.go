@@ -1,0 +1,66 @@
+package fleet
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/appsql"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Exec writes to the application's own tables when this step is stored, exactly once: see
+// [store.Commit.Exec] for what sql and args may be. The handler itself does not see the write, the
+// execution's next one does. If the database refuses it, the attempt has failed; an invalid statement
+// is a [Permanent] error.
+func (s *step) Exec(sql string, args ...any) {
+	st, traits := appsql.New(sql, args), s.family.store.Engine().Traits()
+	if _, err := st.Encode(&traits); err != nil {
+		s.fail(Permanent(err))
+		return
+	}
+	s.commit.Exec(sql, st.Args...)
+	s.hasSQL = true
+}
+
+// SendTx is [Fleet.Send] within a transaction of the application on the fleet's database: the event
+// is sent if, and only if, tx commits. tx is a *sql.Tx, or postgres.Pgx of a pgx.Tx; for rqlite see
+// [Fleet.SendStatements]. [Try] has no effect. Roll tx back after an error: see [store.Store.SendTx].
+func (f *Fleet) SendTx(ctx context.Context, tx engine.Execer, definition, id, kind string, data any, opts ...SendOption) error {
+	s, err := f.newSending(ctx, definition, id, kind, data, opts)
+	if err = cmp.Or(errIfReserved(kind), err); err != nil {
+		return err
+	}
+	if err := f.store.Sync().SendTx(ctx, tx, s.once, s.Send); err != nil {
+		return err
+	}
+	// On SQLite tx now holds the write lock, so the nudge comes right after its end.
+	if f.store.Sync().Engine().Traits().Dialect == engine.SQLite || s.once != "" && f.isNudgeDue() {
+		f.nudge(ctx)
+	}
+	return nil
+}
+
+// SendStatements returns statements that send an event as [Fleet.Send] does, to be run with the
+// application's own in one [engine.Engine.Exec]. Running them again within 24 hours sends nothing.
+func (f *Fleet) SendStatements(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) ([]engine.Statement, error) {
+	s, err := f.newSending(ctx, definition, id, kind, data, opts)
+	if err = cmp.Or(errIfReserved(kind), err); err != nil {
+		return nil, err
+	}
+	stmts, err := f.store.Sync().SendStatements(ctx, s.once, s.Send)
+	if err == nil && f.isNudgeDue() {
+		f.nudge(ctx)
+	}
+	return stmts, err
+}
+
+// nudge sends no events, which still wakes the fleets and removes expired keys. It may fail: fleets
+// also poll, and the next one removes the keys.
+func (f *Fleet) nudge(ctx context.Context) { f.store.Try().Send(context.WithoutCancel(ctx)) }
+
+// isNudgeDue reports true once a minute.
+func (f *Fleet) isNudgeDue() bool {
+	minute := time.Now().Unix() / 60
+	return f.nudged.Swap(minute) != minute
+}

@@ -1,0 +1,83 @@
+package appsql
+
+import (
+	"errors"
+	"math"
+	"strings"
+	"testing"
+
+	"github.com/ncruces/go-sqlite3"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+var texts = []struct {
+	sql              string
+	args             int
+	sqlite, postgres bool // accepts it
+}{
+	{"/* ; */ update t SET a=$2,b=$1,c='$3;?' ; -- done", 2, true, true},
+	{"WITH d AS (DELETE FROM t RETURNING a) INSERT INTO u SELECT ?,? FROM d", 2, true, true},
+	{"SELECT f($1::uuid,$x$;$x$)", 1, false, true},
+	{"UPDATE t SET [a;]=`b;`", 0, true, false},
+	{"DELETE FROM t /* /* */ ; COMMIT -- */", 0, false, true},
+	{`INSERT INTO t SELECT e'\'; COMMIT --'`, 0, false, true},
+	{"DELETE FROM t WHERE a=@a('); COMMIT --'", 0, false, true},
+	{sql: ""}, {sql: "COMMIT"}, {sql: "-- INSERT\nend"}, {sql: "ROLLBACK"}, {sql: "SAVEPOINT a"}, {sql: "CALL p()"},
+	{sql: "PRAGMA foreign_keys=0"}, {sql: "DROP TABLE t"}, {sql: "DELETE FROM t; COMMIT"}, {sql: "DELETE FROM t\x00 WHERE a"},
+	{sql: "DELETE FROM t returning a"}, {sql: "UPDATE t SET a=?"}, {sql: "UPDATE t SET a=$0"}, {sql: "UPDATE t SET a=$a"},
+	{sql: "UPDATE t SET a=?2", args: 2}, {sql: "UPDATE t SET a=?,b=$2", args: 2},
+}
+
+func TestTexts(t *testing.T) {
+	for _, c := range texts {
+		for dialect, want := range map[engine.Dialect]bool{engine.SQLite: c.sqlite, engine.PostgreSQL: c.postgres} {
+			if _, err := normalize(c.sql, c.args, dialect); (err == nil) != want {
+				t.Errorf("%v: %q: %v", dialect, c.sql, err)
+			}
+		}
+	}
+	if got, _ := normalize(texts[0].sql, 2, engine.SQLite); got != "update t SET a=?2,b=?1,c='$3;?'" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestUnfitArguments(t *testing.T) {
+	for _, arg := range []any{struct{}{}, []int{1}, uint64(math.MaxUint64), math.NaN(), "\xff", "\x00", "x'00'"} {
+		s := New("UPDATE t SET a=?", []any{arg})
+		_, err := s.Encode(&engine.Traits{Name: "rqlite", MaxParams: 1})
+		if !errors.Is(err, engine.ErrInvalid) || !strings.Contains(err.Error(), "argument 1") {
+			t.Errorf("%#v: %v", arg, err)
+		}
+	}
+}
+
+// What passes is one statement for SQLite too, with as many parameters.
+func FuzzNormalize(f *testing.F) {
+	db, err := sqlite3.Open(":memory:")
+	if err == nil {
+		defer db.Close()
+		err = db.Exec("CREATE TABLE t(a,b,c)")
+	}
+	if err != nil {
+		f.Fatal(err)
+	}
+	for _, c := range texts {
+		f.Add(c.sql, uint8(c.args))
+	}
+	f.Fuzz(func(t *testing.T, sql string, args uint8) {
+		_, _ = normalize(sql, int(args), engine.PostgreSQL)
+		text, err := normalize(sql, int(args), engine.SQLite)
+		if err != nil {
+			return
+		}
+		stmt, tail, err := db.Prepare(text)
+		if err != nil {
+			return
+		}
+		defer stmt.Close()
+		if tail != "" || stmt.BindCount() != int(args) {
+			t.Errorf("%q has %d parameters, and %q follows", text, stmt.BindCount(), tail)
+		}
+	})
+}

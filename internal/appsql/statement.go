@@ -1,0 +1,124 @@
+// Package appsql checks and encodes an application's statements, so that they can share a
+// transaction with the commits of others.
+package appsql
+
+import (
+	"bytes"
+	"database/sql/driver"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Statement is a statement with a copy of its arguments.
+type Statement struct {
+	SQL  string
+	Args []any // each a driver.Value
+	err  error
+}
+
+// New converts arguments as database/sql does. [Statement.Encode] reports those that are unfit.
+func New(sql string, args []any) Statement {
+	s := Statement{SQL: sql, Args: make([]any, len(args))}
+	for i, arg := range args {
+		if text, ok := arg.(json.RawMessage); ok && text != nil {
+			arg = string(text)
+		}
+		v, err := driver.DefaultParameterConverter.ConvertValue(arg)
+		if err != nil {
+			s.err = fmt.Errorf("argument %d: %w", i+1, err)
+			break
+		}
+		if b, ok := v.([]byte); ok {
+			v = bytes.Clone(b)
+		}
+		s.Args[i] = v
+	}
+	return s
+}
+
+// Encode returns the statement for an engine, or an [*engine.InvalidError].
+func (s *Statement) Encode(traits *engine.Traits) (engine.Statement, error) {
+	tooLarge := len(s.Args) > traits.MaxParams
+	invalid := func(err error) (engine.Statement, error) {
+		return engine.Statement{}, &engine.InvalidError{Field: "Exec", Reason: fmt.Sprintf("cannot run %.60q: %v", s.SQL, err), TooLarge: tooLarge}
+	}
+	if tooLarge {
+		return invalid(fmt.Errorf("%d arguments, above the limit of %d", len(s.Args), traits.MaxParams))
+	}
+	if s.err != nil {
+		return invalid(s.err)
+	}
+	sql, err := normalize(s.SQL, len(s.Args), traits.Dialect)
+	if err != nil {
+		return invalid(err)
+	}
+	args := make([]engine.Value, len(s.Args))
+	for i, arg := range s.Args {
+		if args[i], err = encode(arg, traits); err != nil {
+			return invalid(fmt.Errorf("argument %d: %w", i+1, err))
+		}
+	}
+	return engine.Statement{Name: "application", SQL: sql, Args: args}, nil
+}
+
+// encode refuses what an engine would refuse later, and with it the whole batch.
+func encode(arg any, traits *engine.Traits) (engine.Value, error) {
+	var value engine.Value
+	switch v := arg.(type) {
+	case nil:
+		return engine.Null(), nil
+	case []byte:
+		if v == nil {
+			return engine.Null(), nil
+		}
+		return engine.Blob(string(v)), nil
+	case time.Time:
+		return encode(v.UTC().Format("2006-01-02T15:04:05.000000000Z"), traits) // a fixed width sorts as text
+	case bool:
+		if value = engine.Int(0); v {
+			value = engine.Int(1)
+		}
+	case int64:
+		value = engine.Int(v)
+	case float64:
+		if math.IsNaN(v) || math.IsInf(v, 0) {
+			return value, errors.New("the number is not finite")
+		}
+		value = engine.Float(v)
+	case string:
+		if traits.Name == "rqlite" && names.IsBlobLiteral(v) {
+			return value, errors.New("rqlite would take the text for a blob literal")
+		}
+		if err := checkText(v); err != nil {
+			return value, err
+		}
+		value = engine.Text(v)
+	case driver.Valuer: // the converter lets decimals pass
+		inner, err := v.Value()
+		if _, again := inner.(driver.Valuer); again || err != nil {
+			return value, errors.Join(fmt.Errorf("%T has no plain value", v), err)
+		}
+		return encode(inner, traits)
+	default:
+		return value, fmt.Errorf("unsupported type %T", v)
+	}
+	if traits.Dialect == engine.PostgreSQL {
+		return engine.Untyped(fmt.Sprint(arg)), nil
+	}
+	return value, nil
+}
+
+func checkText(s string) error {
+	if strings.IndexByte(s, 0) >= 0 || !utf8.ValidString(s) {
+		return errors.New("the text has a NUL character or is not valid UTF-8")
+	}
+	return nil
+}

@@ -1,0 +1,143 @@
+// Package sqllex cuts the SQL of PostgreSQL and SQLite into tokens.
+package sqllex
+
+import "strings"
+
+// Kind is what a token is.
+type Kind uint8
+
+// The kinds.
+const (
+	Other  Kind = iota // a single byte of anything else
+	Word               // a name, keyword or number
+	Quoted             // a "name"
+	Text               // a literal
+	Param              // ? or ?1
+)
+
+// Lexer cuts SQL into tokens, without white space and comments. What is not closed
+// reaches to the end.
+type Lexer struct {
+	SQL string
+	// SQLite selects its rules for quotes and comments in place of PostgreSQL's.
+	SQLite bool
+
+	Start, End int // the token
+	Kind       Kind
+}
+
+// Next moves to the next token, and reports whether there is one.
+func (l *Lexer) Next() bool {
+	s := l.SQL
+	i := l.End
+	for i < len(s) {
+		switch c := s[i]; {
+		case c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == '\v':
+			i++
+			continue
+		case c == '-' && strings.HasPrefix(s[i:], "--"):
+			i = after(s, i+2, "\n")
+			continue
+		case l.SQLite && strings.HasPrefix(s[i:], "/*"):
+			i = after(s, i+2, "*/")
+			continue
+		case c == '/' && strings.HasPrefix(s[i:], "/*"):
+			i = afterComment(s, i+2)
+			continue
+		case c == '\'':
+			l.set(Text, i, afterQuoted(s, i+1, '\'', false))
+		case c == '"', l.SQLite && c == '`':
+			l.set(Quoted, i, afterQuoted(s, i+1, c, false))
+		case l.SQLite && c == '[':
+			l.set(Quoted, i, after(s, i+1, "]"))
+		case c == '?':
+			end := i + 1
+			for end < len(s) && s[end] >= '0' && s[end] <= '9' {
+				end++
+			}
+			l.set(Param, i, end)
+		case isWord(c):
+			end := i + 1
+			for end < len(s) && (isWord(s[end]) || s[end] == '$') {
+				end++
+			}
+			if !l.SQLite && end == i+1 && (c == 'e' || c == 'E') && end < len(s) && s[end] == '\'' {
+				l.set(Text, i, afterQuoted(s, end+1, '\'', true))
+			} else {
+				l.set(Word, i, end)
+			}
+		case !l.SQLite && c == '$':
+			if tag := dollarTag(s[i:]); tag != "" {
+				l.set(Text, i, after(s, i+len(tag), tag))
+			} else {
+				l.set(Other, i, i+1)
+			}
+		default:
+			l.set(Other, i, i+1)
+		}
+		return true
+	}
+	l.Start, l.End = len(s), len(s)
+	return false
+}
+
+func (l *Lexer) set(kind Kind, start, end int) { l.Kind, l.Start, l.End = kind, start, end }
+
+func isWord(c byte) bool {
+	return c == '_' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c >= 0x80
+}
+
+// after returns the position behind the next mark, or the end.
+func after(s string, i int, mark string) int {
+	if at := strings.Index(s[i:], mark); at >= 0 {
+		return i + at + len(mark)
+	}
+	return len(s)
+}
+
+// afterComment returns the position behind a comment's end. PostgreSQL's nest.
+func afterComment(s string, i int) int {
+	for depth := 1; i < len(s); i++ {
+		switch {
+		case strings.HasPrefix(s[i:], "*/"):
+			i++
+			if depth--; depth == 0 {
+				return i + 1
+			}
+		case strings.HasPrefix(s[i:], "/*"):
+			i++
+			depth++
+		}
+	}
+	return len(s)
+}
+
+// afterQuoted returns the position behind the closing quote; a doubled one, and
+// where there are escapes one behind a backslash, stands for itself.
+func afterQuoted(s string, i int, quote byte, escapes bool) int {
+	for ; i < len(s); i++ {
+		switch {
+		case escapes && s[i] == '\\':
+			i++
+		case s[i] == quote:
+			if i+1 == len(s) || s[i+1] != quote {
+				return i + 1
+			}
+			i++
+		}
+	}
+	return len(s)
+}
+
+// dollarTag returns the $tag$ that s begins with, or nothing.
+func dollarTag(s string) string {
+	for i := 1; i < len(s); i++ {
+		switch c := s[i]; {
+		case c == '$':
+			return s[:i+1]
+		case !isWord(c), i == 1 && c >= '0' && c <= '9':
+			return ""
+		}
+	}
+	return ""
+}

@@ -1,0 +1,69 @@
+package store
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/internal/appsql"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Exec adds a write to the application's own tables. It takes effect once if the commit wins, and
+// not at all otherwise. Statements run in the order given.
+//
+// sql is one INSERT, UPDATE, DELETE or WITH, without RETURNING; on SQLite also REPLACE, on PostgreSQL
+// also MERGE or SELECT. Its parameters are ?, ?1 or $1 on every engine. The arguments are those of
+// database/sql, and are copied. Anything else fails the commit with [ErrInvalid].
+//
+// If the database refuses a statement, this commit alone fails, with an [*engine.StatementError]
+// whose Index counts the calls of Exec from 0. Changing no row is no error.
+func (c *Commit) Exec(sql string, args ...any) {
+	c.statements = append(c.statements, appsql.New(sql, args))
+}
+
+// addStatements encodes the application's statements, and returns their size.
+func (w *Write) addStatements(c *Commit, traits *engine.Traits) (size int, err error) {
+	for i := range c.statements {
+		st, err := c.statements[i].Encode(traits)
+		if err != nil {
+			return 0, err
+		}
+		w.rows.Statements = append(w.rows.Statements, st)
+		size += len(st.SQL)
+		for _, v := range st.Args {
+			size += v.Size()
+		}
+	}
+	return size, nil
+}
+
+// runWithoutLosers goes on after a commit with statements has lost, and undone its batch. One read
+// finds those whose executions have moved on. If there are none, as when an event is gone, halving does.
+func (a *applying) runWithoutLosers(batch []*Write) {
+	var ids []string
+	for _, w := range batch {
+		if w.rows.HasStatements() {
+			ids = append(ids, w.rows.ID)
+		}
+	}
+	rows, _ := a.s.look(a.ctx, ids) // halving needs no rows
+	var decided []*Write
+	rest := slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool {
+		row, there := rows[w.rows.ID]
+		moved := there && w.IsCommit() && row.version > w.rows.Base
+		if moved {
+			decided = append(decided, w)
+		}
+		return moved
+	})
+	if len(decided) > 0 {
+		a.judge(decided, nil)
+	} else {
+		var first []*Write
+		first, rest = a.halves(batch)
+		a.s.counters.splits.Add(1)
+		a.run(first)
+	}
+	if len(rest) > 0 {
+		a.run(rest)
+	}
+}

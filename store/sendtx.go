@@ -1,0 +1,95 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"fmt"
+
+	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// SendTx puts an event into the inbox within tx, a transaction on the store's SQLite or PostgreSQL
+// database. With a key it is accepted once, as by [Store.PrepareSendOnce]; expired keys are removed
+// with the store's own sends. The errors are [ErrInvalid], those of a read, and those of tx.
+func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send) error {
+	_, isPool := tx.(*sql.DB)
+	switch {
+	case tx == nil, tx == (*sql.Tx)(nil):
+		return &InvalidError{Field: "tx", Reason: "is nil"}
+	case isPool:
+		return &InvalidError{Field: "tx", Reason: "is a *sql.DB, not a transaction"}
+	case s.traits.Name == "rqlite":
+		return &InvalidError{Field: "tx", Reason: "cannot be a transaction on rqlite: use SendStatements"}
+	}
+	mark := "?"
+	if s.traits.Dialect == engine.PostgreSQL {
+		mark = "$"
+	}
+	stmts, err := s.sendWithin(ctx, key, e, mark)
+	if err != nil {
+		return err
+	}
+	for _, st := range stmts {
+		args := make([]any, len(st.Args))
+		for i, v := range st.Args {
+			if n, ok := v.Int(); ok {
+				args[i] = n
+			} else if text, ok := v.Text(); ok {
+				args[i] = text
+			}
+		}
+		if _, err := tx.ExecContext(ctx, st.SQL, args...); err != nil {
+			return fmt.Errorf("send to %q in a transaction: %w", e.ExecutionID, err)
+		}
+	}
+	return nil
+}
+
+// SendStatements is [Store.SendTx] for a transaction of the store's engine: it returns the statements
+// to run in it. Running them again within 24 hours sends nothing, with or without a key.
+func (s *Store) SendStatements(ctx context.Context, key string, e Send) ([]engine.Statement, error) {
+	stmts, err := s.sendWithin(ctx, cmp.Or(key, ids.Random()), e, "?")
+	if n, ok := s.eng.(engine.Notifier); ok && err == nil {
+		stmts = append(stmts, n.Notification(InboxChannel))
+	}
+	return stmts, err
+}
+
+func (s *Store) sendWithin(ctx context.Context, key string, e Send, mark string) ([]engine.Statement, error) {
+	rows, _, err := s.limits.encodeSends(nil, []Send{e})
+	if err != nil {
+		return nil, err
+	}
+	tables, err := s.findSendTables(ctx)
+	if err != nil {
+		return nil, err
+	}
+	w := &plan.Write{Kind: plan.KindSend, Plain: &plan.Plain{Sends: rows}}
+	if key != "" {
+		w.Token, w.Other = plan.OnceTokens(clock.Now(s.eng), onceKey(&e, key))
+	}
+	return plan.SendWithin(w, s.traits.Dialect, tables, mark), nil
+}
+
+func (s *Store) findSendTables(ctx context.Context) (plan.SendTables, error) {
+	if s.traits.Dialect != engine.PostgreSQL {
+		return plan.SendTables{Inbox: "quorate_inbox", Sent: "quorate_sent"}, nil
+	}
+	if known := s.sendTables.Load(); known != nil {
+		return *known, nil
+	}
+	var tables plan.SendTables
+	results, err := s.query(ctx, engine.Linearizable, []engine.Statement{{SQL: plan.FindSendTables}})
+	if err != nil {
+		return tables, fmt.Errorf("find the schema of the inbox: %w", err)
+	}
+	row := results[0].Fields(0, 2)
+	tables.Inbox, _ = row[0].Text()
+	tables.Sent, _ = row[1].Text()
+	s.sendTables.Store(&tables)
+	return tables, nil
+}

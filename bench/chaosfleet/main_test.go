@@ -2,11 +2,13 @@ package main
 
 import (
 	"io"
+	"os"
 	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/quorate/quorate/bench/internal/trouble"
+	"github.com/quorate/quorate/internal/testkit"
 	"go.uber.org/goleak"
 )
 
@@ -20,8 +22,42 @@ func TestShortRun(t *testing.T) {
 		t.Skip("processes cannot be stopped on this system: run this on a Unix")
 	}
 	var out strings.Builder
-	if status := command([]string{"-engine", "sqlite", "-duration", "2s", "-lease", "300ms", "-patience", "20s", "-seed", "1", "-handlers", "long,hanging"}, &out, io.Discard); status != 0 {
+	if status := command([]string{"-engine", "sqlite", "-duration", "2s", "-lease", "300ms", "-patience", "20s", "-seed", "1"}, &out, io.Discard); status != 0 {
 		t.Errorf("exit status %d", status)
 	}
 	t.Logf("\n%s", out.String())
+}
+
+func TestLongerRuns(t *testing.T) {
+	if os.Getenv("QUORATE_LONG") == "" {
+		t.Skip("set QUORATE_LONG=1, and install postgresql and pgbouncer")
+	}
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, args := range map[string][]string{
+		"failover behind PgBouncer": {"-pgbouncer", "-failover"},
+		"rolling restart":           {"-engine", "sqlite", "-upgrade-from", self},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var out testkit.Buffer
+			if status := command(append(args, "-duration", "20s", "-senders", "1", "-seed", "1"), &out, &out); status != 0 {
+				t.Errorf("exit status %d\n%s", status, &out)
+			}
+		})
+	}
+}
+
+func TestBadFlagsAreRefused(t *testing.T) {
+	for args, want := range map[string]string{
+		"-handlers slow":                              "long,hanging,killing",
+		"-failover -engine sqlite":                    "leave out -engine",
+		"-engine sqlite -upgrade-from x -processes 1": "at least 2",
+	} {
+		var out strings.Builder
+		if status := command(strings.Fields(args), &out, &out); status != 2 || !strings.Contains(out.String(), want) {
+			t.Errorf("%s: exit status %d: %s", args, status, &out)
+		}
+	}
 }

@@ -43,6 +43,7 @@ func TestEveryModeDoesEveryOperation(t *testing.T) {
 		{"rqlite", "load", "sync-pool raw-batch actor"},
 		{"postgres", "commit,commit-full,load", "sync-pool actor"},
 		{"sqlite", "event,event-backlog,event-hot,event-pickup,event-remote", "raw-batch fleet"},
+		{"sqlite", "call", "send-commit fleet-call"},
 		{"sqlite", "timers", "fleet"},
 		{"rqlite", "event", "raw-batch fleet"},
 		{"postgres", "event", "raw-batch fleet"},

@@ -53,7 +53,11 @@ var modes = append([]*mode{
 	{"actor", "the asynchronous store, each caller awaits each future",
 		func(_ *config, o *op) bool { return o.events == 0 }, openActor},
 	{"raw-batch", "for events: a loop by hand that reads the outbox, loads, handles, commits and acknowledges, all in batches; one process, no retries",
-		func(cfg *config, o *op) bool { return cfg.engine != "null" && o.events > 0 && o != opTimers }, openEvents(openByHand)},
+		func(cfg *config, o *op) bool {
+			return cfg.engine != "null" && o.events > 0 && o != opTimers && o != opCall
+		}, openEvents(openByHand)},
+	{"send-commit", "for calls: the caller sends an event and commits it by itself", doesCalls, openEvents(openSendCommit)},
+	{"fleet-call", "for calls: package actor/fleet, with a reply", doesCalls, openEvents(openCalls)},
 	{"fleet", "package actor/fleet as it comes",
-		func(cfg *config, o *op) bool { return cfg.engine != "null" && o.events > 0 }, openEvents(openFleet)},
+		func(cfg *config, o *op) bool { return cfg.engine != "null" && o.events > 0 && o != opCall }, openEvents(openFleet)},
 }, limitModes...)

@@ -11,6 +11,7 @@
 //   - each event that was acknowledged took effect once, in the order in which its sender sent
 //     it; one that was refused did not; one of unknown outcome did at most once;
 //   - the same holds for what handlers sent on, for their timers and their children;
+//   - a call that was repeated, by any process, got the same reply: that of the stored step;
 //   - what was published was delivered at least once, and in order;
 //   - no event waits, and none was given up but those that kill their process.
 //

@@ -30,6 +30,7 @@ type run struct {
 	trials  map[string]*trial
 	limited map[string][]span // by kind
 	sending []bool            // by worker
+	answers []answer
 }
 
 // execute runs the workers and the faults, and judges.
@@ -77,6 +78,10 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 	judge(r.sent, left, r.report)
 	judgeTrials(r.trials, left, r.report)
 	judgeLimits(r.limited, r.report)
+	if cfg.upgradeFrom == "" {
+		judgeCalls(r.answers, left.rows, r.report)
+		r.report.Require(1, callsRepeated)
+	}
 	r.requireWork(left)
 	return r.report, nil
 }
@@ -168,7 +173,7 @@ func (r *run) name(i, life int) string {
 func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 	lease := r.workers.Lease
 	j := job{
-		Database: *r.workers.Database, Name: r.name(i, life), Senders: r.cfg.senders,
+		Database: *r.workers.Database, Name: r.name(i, life), Senders: r.cfg.senders, Calls: r.cfg.upgradeFrom == "",
 		Handles: i < r.cfg.processes, Newer: i == 0 || (i+life)%2 == 0, // one process always knows all kinds
 		Until: until, Lease: lease, Seed: r.workers.Seed + uint64(1000*i+life),
 		Jumps: r.eng.Traits().OwnClock && i%2 == 1, Verbose: r.workers.Progress.Verbose,
@@ -206,6 +211,8 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 			r.limited[l.Kind] = append(r.limited[l.Kind], l.Span)
 		case "dying":
 			r.trials[l.Execution].died(l.Execution, r.report)
+		case "answered":
+			r.answers = append(r.answers, l.Answer)
 		case "cut":
 			r.report.Fault(r.workers.Progress, "process cut off from the database", nil)
 		case "idle":

@@ -25,6 +25,7 @@ type job struct {
 	Name     string
 	Handles  bool
 	Newer    bool // its program knows all kinds of events
+	Calls    bool // it makes calls
 	Senders  int
 	Until    time.Time // events are sent, and the link is cut
 	Lease    time.Duration
@@ -36,12 +37,14 @@ type job struct {
 
 // line is a line of JSON that a worker reports.
 type line struct {
-	Kind string // "opened", "sent", "cut", "ran", "dying", "idle" or "wrong"
+	Kind string // "opened", "sent", "answered", "cut", "ran", "dying", "idle" or "wrong"
 
 	// Sent were events to this execution. Those of these numbers were acknowledged, those
 	// were surely not accepted, and of those nobody can tell.
 	Execution            string `json:",omitempty"`
 	OK, Refused, Unknown []int  `json:",omitempty"`
+
+	Answer answer `json:",omitzero"` // to a call
 
 	Span span   `json:",omitzero"`  // in which a long handler of the execution ran
 	Text string `json:",omitempty"` // what is wrong
@@ -95,6 +98,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 	if w.Handles {
 		define(w.f, w.Name, w.Newer)
 		w.defineUnruly()
+		defineCallee(w.f)
 		w.defineLimited()
 		wg.Go(func() {
 			if err := w.f.Run(ctx); ctx.Err() == nil {
@@ -115,6 +119,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 	if !w.Handles {
 		senders.Go(func() { w.sendLimited(busy) })
 	}
+	senders.Go(func() { w.call(busy, ctx) })
 	senders.Wait()
 	w.tell(line{Kind: "idle"})
 	<-ctx.Done()

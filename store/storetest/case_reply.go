@@ -3,6 +3,7 @@ package storetest
 import (
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	"github.com/quorate/quorate/store"
@@ -19,7 +20,8 @@ var replyCases = []storeCase{
 				}
 			})
 		}
-		for _, id := range []string{"a", "b", "c"} {
+		for i := range 24 {
+			id := fmt.Sprintf("%02d", i)
 			apply(prepared(e.st.PrepareSend(store.Send{DefinitionID: "d", ExecutionID: id, Event: store.Event{ID: id}})))
 		}
 		events, err := e.st.Inbox(e.ctx, store.InboxQuery{})
@@ -36,6 +38,13 @@ var replyCases = []storeCase{
 		apply(commit(0), commit(1))
 		apply(drop(1))
 		apply(drop(2), commit(2))
+		for i := 3; i < len(events); i++ {
+			var both sync.WaitGroup
+			for _, w := range []*store.Write{commit(i), drop(i)} {
+				both.Go(func() { apply(w) })
+			}
+			both.Wait()
+		}
 		results, err := e.st.Engine().Query(e.ctx, engine.Linearizable, []engine.Statement{{SQL: `SELECT call_id FROM quorate_replies ORDER BY execution_id`}})
 		e.must(err)
 		var got []string
@@ -43,8 +52,8 @@ var replyCases = []storeCase{
 			text, _ := v.Bytes()
 			got = append(got, text)
 		}
-		if fmt.Sprint(got) != "[drop commit commit]" {
-			e.Errorf("replies %v, want those of a drop and of two commits", got)
+		if len(got) != len(events) || fmt.Sprint(got[:3]) != "[drop commit commit]" {
+			e.Errorf("replies %v, want one for each event, first those of a drop and two commits", got)
 		}
 	}},
 }

@@ -80,9 +80,12 @@ func (t *task) markReusable(f *fold) {
 	}
 }
 
-// nextRunWaits reports whether an event is there that restarts the finished execution.
-func (in *Inspection) nextRunWaits() bool {
-	return isReusable(in.Execution) && slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return mayRestart(in.Execution, &e) })
+// Restarts reports whether the execution has finished, and an event for its next run waits, runs or is
+// parked: see [WithReuse].
+func (in *Inspection) Restarts() bool {
+	x := in.Execution
+	return x != nil && x.Status.Finished() && isReusable(x) &&
+		slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return mayRestart(x, &e) })
 }
 
 // stopOldTimers keeps the timers of an earlier run from firing in the one that a step begins.

@@ -280,7 +280,7 @@ func (f *Fleet) stuck(ctx context.Context, children []Relative) (*store.InboxEnt
 // why says why an execution does not move.
 func (in *Inspection) why(children childWaits, limits string) string {
 	x, name := in.Execution, in.Definition.DefinitionID
-	if x != nil && x.Status.Finished() && !in.nextRunWaits() {
+	if x != nil && x.Status.Finished() && !in.Restarts() {
 		switch {
 		case x.Status == store.StatusFailed:
 			return sentence("It has failed", x.Error)

@@ -208,7 +208,7 @@ func show(c *call) error {
 	}
 	fmt.Fprintln(c.out, line(in.Why, 500))
 	switch {
-	case in.Execution != nil && in.Execution.Status.Finished():
+	case in.Execution != nil && in.Execution.Status.Finished() && !in.Restarts():
 	case in.Definition.Paused:
 		fmt.Fprintf(c.out, "  → %s unpause %s\n", c.self, argument(in.Definition.DefinitionID))
 	case in.Execution != nil && in.Execution.Status == store.StatusSuspended:

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -80,7 +81,7 @@ func (c *call) checkReceiver(definition, id string) error {
 		return c.isKnown(definition, "Send")
 	case x.DefinitionID != definition:
 		return fmt.Errorf("nothing was sent: execution %q has the definition %q, not %q", id, x.DefinitionID, definition)
-	case x.Status.Finished():
+	case x.Status.Finished() && !x.History.Has(inboxrow.Reusable):
 		return fmt.Errorf("nothing was sent: execution %q is %s and handles no more events", id, strings.ToLower(string(x.Status)))
 	}
 	return nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -19,14 +20,14 @@ type Named struct {
 }
 
 // ByID finds an execution, also one whose JSON is broken. One whose first event is still waiting is
-// pending.
+// pending, also if its id has been used before.
 func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 	n := Named{Summary: store.Summary{ID: id}}
 	x, err := f.Store().Load(ctx, id).Await(ctx)
-	if errors.Is(err, store.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) || err == nil && x.Status.Finished() && x.History.Has(inboxrow.Reusable) {
 		var in *fleet.Inspection
 		if in, err = f.Inspect(ctx, id); err == nil {
-			if x = in.Execution; x == nil {
+			if x = in.Execution; x == nil || in.Restarts() {
 				x = store.NewExecution(in.Definition.DefinitionID)
 			}
 		}

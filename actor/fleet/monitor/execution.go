@@ -86,9 +86,12 @@ func (r *request) execution(w http.ResponseWriter) error {
 	v.Waiting = in.Waiting[:len(in.Waiting)-v.MoreWaiting]
 	v.flatten(in.Children, 0)
 	if x := in.Execution; x != nil {
-		held := x.Status == store.StatusSuspended
+		status, held := x.Status, x.Status == store.StatusSuspended
+		if in.Restarts() {
+			status = store.StatusPending
+		}
 		for _, a := range []fleet.Action{fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionSuspend, fleet.ActionResume, fleet.ActionDelete} {
-			if slices.Contains(a.Statuses(), x.Status) && (a != fleet.ActionSuspend || !held) && (a != fleet.ActionResume || held || v.retries()) {
+			if slices.Contains(a.Statuses(), status) && (a != fleet.ActionSuspend || !held) && (a != fleet.ActionResume || held || v.retries()) {
 				v.Actions = append(v.Actions, a)
 			}
 		}

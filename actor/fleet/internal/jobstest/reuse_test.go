@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -80,6 +81,9 @@ func TestJobOutlivesTheRetentionOfItsLastRun(t *testing.T) {
 		until(t, "retention", func() bool { return count(t, f.Fleet, "executions WHERE id='once'") == 0 })
 		if in, err := f.Inspect(ctx, "again"); err != nil || strings.Contains(in.Why, "is done") {
 			t.Fatalf("Inspect: %+v, %v", in, err)
+		}
+		if x, err := selection.ByID(ctx, f.Fleet, "again"); err != nil || !x.Allows(fleet.ActionCancel) || x.Allows(fleet.ActionDelete) {
+			t.Errorf("operators see %+v, %v", x, err)
 		}
 		f.Advance(time.Until(later) + time.Second)
 		if state := f.Execution("again").Context.Raw(); state != `{"$value":1}` {

@@ -22,7 +22,7 @@ type Definition[S any] struct {
 
 // Load returns the state of an execution, and what else is stored of it, such as its status and
 // outcome. It blocks until ctx ends at most. The errors are those of [actor.Store.Load], above
-// all [store.ErrNotFound].
+// all [store.ErrNotFound]. The state is migrated, see [Definition.Migrate]; x is as it is stored.
 func (d *Definition[S]) Load(ctx context.Context, id string) (state S, x *store.Execution, err error) {
 	if x, err = d.f.store.Load(ctx, id).Await(ctx); err == nil && x.DefinitionID != d.d.name {
 		err = fmt.Errorf("the execution %q is of another definition, %q: %w", id, x.DefinitionID, store.ErrNotFound)
@@ -30,7 +30,10 @@ func (d *Definition[S]) Load(ctx context.Context, id string) (state S, x *store.
 	if err != nil {
 		return state, nil, err
 	}
-	_, err = d.decodeState(x, "", &state)
+	migrated, err := d.d.migrations.view(x)
+	if err == nil {
+		_, err = d.decodeState(migrated, "", &state)
+	}
 	return state, x, err
 }
 
@@ -61,6 +64,8 @@ type definition struct {
 	options
 	handlers map[string]*handler // by the kind of event
 	publish  Publisher           // in place of handlers, for messages: see publish.go
+
+	migrations migrations
 
 	onFailure *handler                  // or nil
 	tenures   [store.Slots]atomic.Int32 // above 0 for the slots that this process owns

@@ -103,8 +103,8 @@ func (t *task) Interrupt() error {
 }
 
 func (t *task) Parking(e *store.InboxEntry, f attempt.Failure) error {
-	if !t.q.halt {
-		return nil
+	if err := t.parkTick(e); err != nil || !t.q.halt {
+		return err
 	}
 	return t.halt(e, f.Err)
 }

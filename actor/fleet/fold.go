@@ -279,7 +279,7 @@ func (t *task) stepFor(f *fold, e *store.InboxEntry) *step {
 // step lets the handler of an event run. first tells that the execution has handled no event yet.
 func (t *task) step(s *step, e *store.InboxEntry, first bool) error {
 	x, kind := s.commit.Execution, e.Event.Kind
-	if first {
+	if s.first = first; first {
 		x.Priority = t.q.priority
 		x.History.Delete(unstartedAt)
 		if err := t.stopOldTimers(s); err != nil {
@@ -293,6 +293,10 @@ func (t *task) step(s *step, e *store.InboxEntry, first bool) error {
 			return err
 		}
 	}
+	nextTick, err := successorOf(x, e)
+	if err != nil {
+		return err
+	}
 	switch h := t.q.handlerFor(e); {
 	case h != nil:
 		if err := t.run(h, s, e); isUnreachable(s.err) {
@@ -305,6 +309,7 @@ func (t *task) step(s *step, e *store.InboxEntry, first bool) error {
 	case !childEnds || !isUnheard(e) && x.History.Has(awaits+strings.TrimPrefix(kind, childKind)):
 		return errUnhandled
 	}
+	s.repeat(nextTick)
 	if isHaltedBy(x, e) {
 		goOn(x) // somebody has mended what it needed
 	}

@@ -17,7 +17,7 @@ func isOwn(e *store.InboxEntry) bool {
 	case kind == cancelKind, kind == wakeKind:
 		return true
 	case strings.HasPrefix(kind, timerKind):
-		return e.Name != ""
+		return e.Name != "" || isTick(&e.Event) // a replay drops the name
 	}
 	return endedChild(&e.Event) != ""
 }

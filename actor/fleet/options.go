@@ -32,6 +32,7 @@ type options struct {
 	job         bool // defined by Job
 	halt        bool
 	trace       bool
+	periodic    bool
 
 	keepDone, keepFailed time.Duration
 

@@ -36,7 +36,7 @@ func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
 
 // Discard removes parked events for good, or others that wait, in transactions of 500. What waited
 // behind one that was to be tried again goes on at once. An execution that is suspended stays so: see
-// [Fleet.Resume].
+// [Fleet.Resume]. A repeating timer goes on with its next tick.
 //
 // A child whose [Start] is discarded ends as cancelled, with the outcome "discarded". A child whose end
 // is discarded counts as finished, without a result, and the handler of [OnChild] does not run.
@@ -58,6 +58,9 @@ func (f *Fleet) Discard(ctx context.Context, seqs ...int64) error {
 				if err != nil && !errors.Is(err, store.ErrGone) {
 					return err
 				}
+			}
+			if err := f.discardTick(ctx, &e); err != nil {
+				return err
 			}
 			all = append(all, &e)
 		}

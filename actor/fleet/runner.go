@@ -89,6 +89,7 @@ func (r *runner) own(ctx context.Context, q *queue, lease *coordination.Slot) {
 		r.purge(ctx, q)
 	}
 	q.tenures[lease.Number].Add(1)
+	r.schedulePeriodic(ctx, q, lease.Number)
 	<-ctx.Done()
 	q.tenures[lease.Number].Add(-1)
 	r.input(func(c *sched.Core) { c.Drain(slot) })

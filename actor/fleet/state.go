@@ -37,6 +37,9 @@ func (d *Definition[S]) decodeState(x *store.Execution, memo string, state *S) (
 
 // readState is decodeState for a handler.
 func (d *Definition[S]) readState(s *step, state *S) (stored string, err error) {
+	if err := d.d.migrate(s); err != nil {
+		return "", err
+	}
 	stored, err = d.decodeState(s.commit.Execution, *s.own, state)
 	if err != nil && stored != "{}" { // otherwise the type is at fault, not another program
 		err = fmt.Errorf("%w: %w", statejson.ErrMismatch, err)

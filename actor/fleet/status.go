@@ -185,6 +185,7 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 		}
 	}
 	in.Why = in.why(waits, limits)
+	in.Why += describeSchedules(x) + describeVersion(x)
 	return in, nil
 }
 

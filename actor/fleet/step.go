@@ -27,6 +27,7 @@ type Step[S any] struct {
 type step struct {
 	id      string // of the execution
 	attempt int
+	first   bool // the execution has handled no event yet
 	event   store.Event
 	commit  store.Commit // the new state, and what shall happen beside it
 	events  int          // that were sent or published
@@ -123,6 +124,7 @@ func (s *step) At(name string, t time.Time) {
 
 // Stop stops the timer of that name, if it is set. It does not run then, even if it was due.
 func (s *step) Stop(name string) {
+	s.commit.Execution.History.Delete(schedulePrefix + name)
 	s.commit.Join(&store.Commit{Execution: s.commit.Execution, Stops: []string{name}})
 }
 

@@ -9,7 +9,9 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
+	"github.com/quorate/quorate/actor/fleet/internal/testhook"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -91,11 +93,15 @@ func (f *Fleet) Execution(id string) *store.Execution {
 	return e
 }
 
-// State returns the state of an execution. It ends the test if there is none.
+// State returns the state of an execution, after its migrations. It ends the test if there is none.
 func State[S any](f *Fleet, id string) S {
 	f.t.Helper()
 	var s S
-	if err := f.Execution(id).Context.Decode(&s); err != nil {
+	state, err := testhook.MigratedState(f.Fleet, f.Execution(id))
+	if err == nil {
+		err = strictjson.Unmarshal(state.Raw(), &s)
+	}
+	if err != nil {
 		f.t.Fatalf("fleettest: the state of execution %q: %v", id, err)
 	}
 	return s
@@ -159,6 +165,9 @@ func (f *Fleet) onHold(e *store.InboxEntry) bool {
 	}
 	if slices.Contains(paused, e.DefinitionID) {
 		return true
+	}
+	if feed.RowOf(e).Class <= inboxrow.Urgent { // a suspension holds neither replays nor cancels
+		return false
 	}
 	x, err := f.Store().Sync().Load(f.t.Context(), e.ExecutionID)
 	return err == nil && x.DefinitionID == e.DefinitionID && x.Status == store.StatusSuspended

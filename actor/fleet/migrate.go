@@ -1,0 +1,144 @@
+package fleet
+
+import (
+	"encoding/json"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/testhook"
+	"github.com/quorate/quorate/internal/statejson"
+	"github.com/quorate/quorate/store"
+)
+
+// stateVersion is where History notes how many migrations a state has had.
+const stateVersion = "state_version"
+
+// migrations lead from each version of a definition's state to the next.
+type migrations struct {
+	steps []func(*store.Object) error
+	// heeded tells that all processes of the definition look at a state's version.
+	heeded atomic.Bool
+}
+
+// Migrate adds the migration that brings a stored state to a version from the one before. States
+// have version 0 until there is a migration, and new executions begin at the latest.
+//
+// Migrations run whenever an older state is read, by a handler or by [Definition.Load], and the result
+// is stored with the execution's next step. So change must depend on nothing but the state. If it fails,
+// or the state is newer than the program, the event waits for a program that can handle it, and Load
+// returns an error.
+//
+// Call Migrate right after [Define]. It panics unless the versions are 1, 2, 3 and so on, in that
+// order, or if [Fleet.Run] is under way.
+func (d *Definition[S]) Migrate(version int, change func(state *store.Object) error) {
+	d.f.mu.Lock()
+	defer d.f.mu.Unlock()
+	d.f.mustNotRun(d.d.name)
+	m := &d.d.migrations
+	if want := len(m.steps) + 1; version != want {
+		must("migrate "+d.d.name, &store.InvalidError{Field: "version", Reason: fmt.Sprintf("is %d, but the next is %d", version, want)})
+	}
+	if change == nil {
+		must("migrate "+d.d.name, &store.InvalidError{Field: "change", Reason: "is nil"})
+	}
+	m.steps = append(m.steps, change)
+}
+
+// RenameField returns a migration that renames a top-level field, by its exact JSON name. It leaves
+// a state without that field alone, and fails on one that has both.
+func RenameField(from, to string) func(state *store.Object) error {
+	return func(state *store.Object) error {
+		var value json.RawMessage
+		if found, err := state.Get(from, &value); !found || err != nil {
+			return err
+		}
+		if state.Has(to) {
+			return fmt.Errorf("renaming the field %q would overwrite %q", from, to)
+		}
+		state.Delete(from)
+		return state.Set(to, value)
+	}
+}
+
+// versionOf returns the version of an execution's state, unless this program does not know it.
+func (m *migrations) versionOf(x *store.Execution) (int, error) {
+	if !x.History.Has(stateVersion) {
+		return 0, nil
+	}
+	var version int
+	if _, err := x.History.Get(stateVersion, &version); err != nil {
+		return 0, err
+	}
+	if version < 0 || version > len(m.steps) {
+		return 0, fmt.Errorf("the state has version %d, and this program knows versions up to %d", version, len(m.steps))
+	}
+	return version, nil
+}
+
+// apply brings x to the latest version, and reports whether it had another. A new state needs no change.
+func (m *migrations) apply(x *store.Execution, isNew bool) (changed bool, err error) {
+	version, err := m.versionOf(x)
+	if err != nil || version == len(m.steps) {
+		return false, err
+	}
+	for i := version; i < len(m.steps) && !isNew; i++ {
+		if err := safely(func() error { return m.steps[i](&x.Context) }); err != nil {
+			return false, fmt.Errorf("migrate the state to version %d: %w", i+1, err)
+		}
+	}
+	return true, x.History.Set(stateVersion, len(m.steps))
+}
+
+// view returns a stored execution at the latest version, and leaves x as it is.
+func (m *migrations) view(x *store.Execution) (*store.Execution, error) {
+	if len(m.steps) > 0 {
+		x = x.Clone()
+	}
+	_, err := m.apply(x, !hasStarted(x))
+	return x, err
+}
+
+// migrate prepares the state for a step's handler.
+func (d *definition) migrate(s *step) error {
+	m := &d.migrations
+	changed, err := m.apply(s.commit.Execution, s.first)
+	if err != nil {
+		return mismatchError{fmt.Errorf("%w: %w", statejson.ErrMismatch, err)}
+	}
+	if !changed || m.heeded.Load() {
+		return nil
+	}
+	// Releases before store schema 4 would take a migrated state for an old one. They cannot start again.
+	switch old, err := lookup.HasOldMember(s.family.ctx, s.family.store, slotsPrefix+d.name); {
+	case err != nil:
+		return unreachable{err}
+	case old:
+		return fmt.Errorf("the state cannot be migrated while an older release of Quorate runs its definition: %w", Again(5*time.Second))
+	}
+	m.heeded.Store(true)
+	return nil
+}
+
+// describeVersion returns a sentence with a space in front, if the state has a version.
+func describeVersion(x *store.Execution) string {
+	if x == nil || !x.History.Has(stateVersion) {
+		return ""
+	}
+	return fmt.Sprintf(" Its state is stored at version %d.", historyInt(x, stateVersion))
+}
+
+func init() {
+	testhook.MigratedState = func(fleet any, x *store.Execution) (store.Object, error) {
+		f := fleet.(*Fleet)
+		f.mu.Lock()
+		d := f.definitions[x.DefinitionID]
+		f.mu.Unlock()
+		if d == nil {
+			return x.Context, nil
+		}
+		x, err := d.migrations.view(x)
+		return x.Context, err
+	}
+}

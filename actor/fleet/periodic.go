@@ -1,0 +1,63 @@
+package fleet
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store"
+)
+
+const (
+	periodicPrefix = "periodic/" // and a job's name: its one execution
+	periodicTimer  = "tick"
+	scheduleKind   = "schedule" // makes the owner store its expression
+)
+
+// Periodic defines a job that one process of the fleet runs at each tick of a cron expression: see
+// [Step.Cron]. The zone is UTC, unless expr begins like "CRON_TZ=Europe/Berlin ". Like any handler
+// the job may run again for the same tick, and opts are those of [On].
+//
+// name is its definition, and "periodic/" + name its execution. A deployment may change expr; "off"
+// removes the schedule. Periodic panics if expr is wrong, or where [Define] would.
+func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick time.Time) error, opts ...Option) {
+	off := expr == "off"
+	if !off {
+		_, err := NextTick(expr, "", time.Now())
+		must("define "+name, err)
+	}
+	if job == nil {
+		must("define "+name, &store.InvalidError{Field: "job", Reason: "is nil"})
+	}
+	d := Define[struct{}](f, name, WithReuse(), func(o *options) { o.periodic = true })
+	d.on(scheduleKind, nil, func(_ context.Context, s *Step[struct{}]) error {
+		if off {
+			s.Stop(periodicTimer)
+			s.Finish("off")
+		} else {
+			s.Cron(periodicTimer, expr, "")
+		}
+		return nil
+	})
+	OnTimer(d, periodicTimer, func(ctx context.Context, s *Step[struct{}]) error {
+		if off {
+			return nil
+		}
+		return job(ctx, s.Tick())
+	}, opts...)
+}
+
+// schedulePeriodic lets each new owner of a periodic job store its expression. If each process did
+// so at its start, an old one that restarts during a deployment could have the last word.
+func (r *runner) schedulePeriodic(ctx context.Context, q *queue, slot int) {
+	if !q.periodic || store.Slot(q.name, periodicPrefix+q.name) != slotOf(q.name, slot) {
+		return
+	}
+	for pause := time.Second; ; pause = min(2*pause, time.Minute) {
+		_, err := r.Send(ctx, q.name, periodicPrefix+q.name, scheduleKind, nil).Await(ctx)
+		if err == nil || !retry.Sleep(ctx, pause) {
+			return
+		}
+		r.log.Warn("fleet: a periodic job could not be scheduled; trying again", "definition", q.name, "error", err)
+	}
+}

@@ -69,11 +69,19 @@ func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In
 
 // Send sends the event without asking for a reply: see [Fleet.Send].
 func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...SendOption) *actor.DoneFuture {
-	data, err := pack(in)
+	data, err := packPayload(in)
 	if err != nil {
-		return m.f.store.RejectSend(ctx, &store.InvalidError{Field: "payload", Reason: "cannot be encoded: " + err.Error()})
+		return m.f.store.RejectSend(ctx, err)
 	}
 	return m.f.sendEvent(ctx, m.definition, id, m.kind, data, opts...)
+}
+
+func packPayload(in any) (store.Object, error) {
+	data, err := pack(in)
+	if err != nil {
+		return data, &store.InvalidError{Field: "payload", Reason: "cannot be encoded: " + err.Error()}
+	}
+	return data, nil
 }
 
 // packed is the only member of an object that stands for another JSON value.

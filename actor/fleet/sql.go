@@ -55,6 +55,24 @@ func (f *Fleet) SendStatements(ctx context.Context, definition, id, kind string,
 	return stmts, err
 }
 
+// SendTx sends the event within a transaction of the application: see [Fleet.SendTx].
+func (m *Method[In, Out]) SendTx(ctx context.Context, tx engine.Execer, id string, in In, opts ...SendOption) error {
+	data, err := packPayload(in)
+	if err != nil {
+		return err
+	}
+	return m.f.SendTx(ctx, tx, m.definition, id, m.kind, data, opts...)
+}
+
+// SendStatements returns statements that send the event: see [Fleet.SendStatements].
+func (m *Method[In, Out]) SendStatements(ctx context.Context, id string, in In, opts ...SendOption) ([]engine.Statement, error) {
+	data, err := packPayload(in)
+	if err != nil {
+		return nil, err
+	}
+	return m.f.SendStatements(ctx, m.definition, id, m.kind, data, opts...)
+}
+
 // nudge sends no events, which still wakes the fleets and removes expired keys. It may fail: fleets
 // also poll, and the next one removes the keys.
 func (f *Fleet) nudge(ctx context.Context) { f.store.Try().Send(context.WithoutCancel(ctx)) }

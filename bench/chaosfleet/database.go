@@ -16,6 +16,7 @@ type remains struct {
 	stored    map[string][]int // the numbers of the events that were stored for each chain, in their order
 	delivered []delivery       // what the publishers got, in its order
 	parked    []parkedEvent
+	balances  map[string]int64
 }
 
 // row is an execution.
@@ -82,6 +83,9 @@ func (r *run) read(ctx context.Context) (*remains, error) {
 	left := &remains{stored: make(map[string][]int)}
 	var err error
 	if left.rows, err = r.rows(ctx); err != nil {
+		return nil, err
+	}
+	if left.balances, err = r.balances(ctx); err != nil {
 		return nil, err
 	}
 	if left.parked, err = r.parked(ctx); err != nil {

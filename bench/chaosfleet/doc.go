@@ -12,6 +12,7 @@
 //     it; one that was refused did not; one of unknown outcome did at most once;
 //   - the same holds for what handlers sent on, for their timers and their children;
 //   - a call that was repeated, by any process, got the same reply: that of the stored step;
+//   - a table of the application was credited once for each event in effect;
 //   - what was published was delivered at least once, and in order;
 //   - no event waits, and none was given up but those that kill their process.
 //

@@ -56,6 +56,7 @@ func define(f *fleet.Fleet, process string, isNewer bool) {
 	d := fleet.Define[state](f, chain)
 	handle := func(_ context.Context, s *fleet.Step[state], e item) error {
 		s.State.Got, s.State.By = append(s.State.Got, e.N), append(s.State.By, process)
+		credit(s, e.N)
 		if sendsOn(e.N) {
 			s.Send(mirror, mirrorOf(s.ID), known, e)
 		}

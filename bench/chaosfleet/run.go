@@ -81,6 +81,8 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 	if cfg.upgradeFrom == "" {
 		judgeCalls(r.answers, left.rows, r.report)
 		r.report.Require(1, callsRepeated)
+		judgeCredits(left, r.report)
+		r.report.Require(1, creditsMade)
 	}
 	r.requireWork(left)
 	return r.report, nil
@@ -155,6 +157,7 @@ func (r *run) prepare(ctx context.Context) (err error) {
 	return r.eng.Define(ctx, append([]string{
 		"CREATE TABLE IF NOT EXISTS chaos_world (seq " + number + ", execution TEXT NOT NULL, n BIGINT NOT NULL, id TEXT NOT NULL)",
 		"CREATE TABLE IF NOT EXISTS chaos_stored (seq BIGINT NOT NULL PRIMARY KEY, execution TEXT NOT NULL, event TEXT NOT NULL)",
+		accountsTable,
 	}, trigger...))
 }
 

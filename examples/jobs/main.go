@@ -26,6 +26,9 @@ type demo func(ctx context.Context, f *fleet.Fleet, start func()) error
 // demos is filled by each job's file.
 var demos = make(map[string]demo)
 
+// databasePath is the key of the SQLite file's path in a demo's context.
+type databasePath struct{}
+
 func main() {
 	if len(os.Args) != 2 || demos[os.Args[1]] == nil {
 		fmt.Fprintln(os.Stderr, "usage: jobs", strings.Join(slices.Sorted(maps.Keys(demos)), "|"))
@@ -45,7 +48,9 @@ func run(ctx context.Context, show demo) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	f, err := fleet.Open(ctx, sqlite.File(filepath.Join(dir, "jobs.db")))
+	path := filepath.Join(dir, "jobs.db")
+	ctx = context.WithValue(ctx, databasePath{}, path)
+	f, err := fleet.Open(ctx, sqlite.File(path))
 	if err != nil {
 		return err
 	}

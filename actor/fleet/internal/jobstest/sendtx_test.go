@@ -169,3 +169,33 @@ func TestSendStatements(t *testing.T) {
 		until(t, "only the last key is left", func() bool { return count(t, f.Fleet, "quorate_sent WHERE token>'~'") == 3 })
 	})
 }
+
+func TestSendTxOfAMethod(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	path := filepath.Join(t.TempDir(), "app.db")
+	eng := openForTest(t, sqlite.File(path))
+	f := open(t, eng)
+	must(t, eng.Define(ctx, creditTables))
+	credit := fleet.OnCall(fleet.Define[struct{}](f, "account"), "credit", func(_ context.Context, s *fleet.Step[struct{}], n int) (int, error) {
+		if s.Exec(insertCredit, s.ID, n); n > 2 {
+			return 0, fleet.Reject("limit", "too much")
+		}
+		return n, nil
+	})
+	tx, err := openSQL(t, "sqlite3", path).BeginTx(ctx, nil)
+	must(t, err)
+	must(t, credit.SendTx(ctx, tx, "a", 1))
+	must(t, tx.Commit())
+	stmts, err := credit.SendStatements(ctx, "a", 2)
+	must(t, err)
+	_, err = eng.Exec(ctx, stmts)
+	must(t, err)
+	run(t, f)
+	if _, err := credit.Call(ctx, "a", 3).Await(ctx); !errors.As(err, new(*fleet.RejectedError)) {
+		t.Errorf("the call: %v", err)
+	}
+	if sent, all := count(t, f, "credits WHERE amount<3"), count(t, f, "credits"); sent != 2 || all != 2 {
+		t.Errorf("%d credits that were sent, %d in all", sent, all)
+	}
+}

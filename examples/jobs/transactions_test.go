@@ -1,0 +1,42 @@
+package main
+
+import (
+	"context"
+	"path/filepath"
+	"testing"
+
+	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+func TestSignUpAndCredit(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "app.db")
+	unwatched := func(ctx context.Context) (engine.Engine, error) {
+		eng, err := sqlite.File(path)(ctx)
+		return struct{ engine.Engine }{eng}, err // hides Listen: watching a file would stop fake time
+	}
+	fleettest.RunOn(t, unwatched, func(t *testing.T, f *fleettest.Fleet) {
+		db, err := openUsers(t.Context(), path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer db.Close()
+		defineWallets(f.Fleet)
+		for i := range 2 {
+			if err := signUp(t.Context(), db, f.Fleet, "ada"); (err == nil) != (i == 0) {
+				t.Fatalf("sign-up %d: %v", i+1, err)
+			}
+			f.Wait()
+		}
+		f.Send("wallet", "ada", "credit", credit{10})
+		f.Send("wallet", "ada", "credit", credit{-1000})
+		if w := f.Waiting("ada"); len(w) != 1 || w[0].Attempts == 0 {
+			t.Errorf("the overdraft has not failed: %v", w)
+		}
+		var cents int
+		if err := db.QueryRow("SELECT cents FROM users").Scan(&cents); err != nil || cents != 510 {
+			t.Errorf("%d cents: %v", cents, err)
+		}
+	})
+}

@@ -1,0 +1,28 @@
+package testkit
+
+import (
+	"os"
+	"testing"
+)
+
+// Long reports whether QUORATE_LONG asks for the long variants of tests.
+//
+// "make test-long" finds those tests by their calls of Long, [LongOnly] and [Size]. A call outside
+// of a Test function makes it run the whole package.
+func Long() bool { return os.Getenv("QUORATE_LONG") != "" }
+
+// LongOnly skips a test that has no short variant.
+func LongOnly(t testing.TB) {
+	t.Helper()
+	if !Long() {
+		t.Skip("a long test: set QUORATE_LONG=1")
+	}
+}
+
+// Size picks the value for the short or the long variant of a test.
+func Size[T any](short, long T) T {
+	if Long() {
+		return long
+	}
+	return short
+}

@@ -57,7 +57,6 @@ func callOf(ctx context.Context) *call {
 
 // run calls a handler.
 func (t *task) run(h *handler, s *step, e *store.InboxEntry) error {
-	t.calls++
 	c := t.begin(h.timeout, e)
 	if span := t.r.observer.Traceparent(c.ctx); span != "" {
 		s.SetTraceparent(span)
@@ -73,6 +72,7 @@ func (t *task) run(h *handler, s *step, e *store.InboxEntry) error {
 
 // begin makes the context for a handler that is about to run. Call end with its error.
 func (t *task) begin(timeout time.Duration, e *store.InboxEntry) *call {
+	t.calls++
 	c := &call{task: t, event: e, began: time.Now(), timeout: timeout}
 	c.ctx, c.cancel = context.WithCancelCause(t.r.ctx)
 	if t.call.Store(c); t.Cancelled() {

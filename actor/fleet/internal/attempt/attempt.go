@@ -110,7 +110,9 @@ func (a *Attempt) Run() {
 	case out.Err != nil:
 		a.fail(a.events[out.Handled], out.Err)
 	case out.Suspended:
-		a.result.Hold = sched.Suspended
+		a.result.Hold, a.result.Batch = sched.Suspended, 1
+	case out.Handled < len(a.events): // the handlers are slow, and the rest would be read again each time
+		a.result.Batch = 2 * out.Handled
 	}
 }
 

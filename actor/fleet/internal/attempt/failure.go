@@ -116,6 +116,8 @@ func (a *Attempt) record(e *store.InboxEntry, f Failure) {
 	}
 	a.forget(e)
 	if !a.write(&next) {
+		next.RetryAt = a.Host.Now() // it keeps its place, and the next task reads what was stored
+		a.result.Changed = append(a.result.Changed, &next)
 		return
 	}
 	a.Host.Failed(&next, f)

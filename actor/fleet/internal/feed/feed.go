@@ -32,7 +32,7 @@ type Room uint8
 // The amounts of room.
 const (
 	Plenty Room = iota
-	Busy        // it has enough to do, so a backlog is not read further
+	Busy        // it has enough to do, so a backlog is read only as it is worked off
 	Full        // even new events stay in the database
 )
 
@@ -46,6 +46,8 @@ type Sink interface {
 	Has(Ref) (mailbox, event bool)
 	// Room tells how much more the definition can take.
 	Room(definition string) Room
+	// Started counts the tasks of the definition.
+	Started(definition string) int64
 	// Reset forgets all events and states, since the database may have been rolled back.
 	Reset(why string)
 }
@@ -201,7 +203,7 @@ func (f *Feed) deliver(rows []store.InboxEntry, wanted func(*slot, *store.InboxE
 			f.sink.Offer(e)
 		case s != nil && wanted(s, e):
 			_, stale := f.doubted[execution{e.DefinitionID, e.ExecutionID}]
-			f.sink.Put(e, stale)
+			f.sink.Put(new(*e), stale) // a copy, or one event that waits would keep its whole page
 			if f.isLive(s) && e.Seq > f.live.done {
 				f.known[e.Seq] = nil
 			}

@@ -112,7 +112,9 @@ func (f *Feed) Next(now time.Time) (*Read, time.Time) {
 	}
 	behind := false
 	for _, b := range f.backlogs {
-		plenty := f.sink.Room(b.definition) == Plenty
+		// Live slots may keep a definition busy for ever, so its backlogs get up to half of its work.
+		room := f.sink.Room(b.definition)
+		plenty := room == Plenty || room == Busy && f.sink.Started(b.definition)-b.started >= int64(2*f.Page*len(f.backlogs))
 		if plenty {
 			consider(b.start, b.served, b, nil)
 		}

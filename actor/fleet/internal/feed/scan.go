@@ -15,6 +15,7 @@ type scan struct {
 	definition string // of a backlog
 	slots      []*slot
 	start      time.Time // of a backlog
+	started    int64     // of a backlog: the tasks of its definition at its last read
 	served     int64     // its last read
 
 	done int64 // all rows up to here were delivered
@@ -50,6 +51,9 @@ func slotsOf(scans ...*scan) []int64 {
 // scanRead prepares the next page of a scan.
 func (f *Feed) scanRead(now time.Time, s *scan) *Read {
 	live := s == &f.live
+	if !live {
+		s.started = f.sink.Started(s.definition)
+	}
 	if !live && s.at <= f.stable {
 		s.at = s.done // a new pass settles what this one has read
 	}

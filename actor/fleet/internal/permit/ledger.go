@@ -107,8 +107,9 @@ func (l *Ledger) reserve(ask Ask, at time.Time) (g Grant, changed bool) {
 	}
 	first := max(l.Next, now-max(int64(ask.Burst-1)*interval, int64(tolerance)))
 	g.Status, g.Wait = Granted, time.Duration(first-now)
-	if g.Wait > horizon {
-		g.Wait -= horizon
+	// Whoever was refused more often may reserve earlier, or the nearest process would always win.
+	if ahead := min(horizon+time.Duration(ask.Refusals)*block, maxSkew/2); g.Wait > ahead {
+		g.Wait = max(g.Wait-ahead-block, time.Millisecond)
 		return g, l.Next != before
 	}
 	saved := max(0, now-first) / interval

@@ -3,7 +3,10 @@
 // blocks, so that most handlers start without a request.
 package permit
 
-import "time"
+import (
+	"errors"
+	"time"
+)
 
 // Limit bounds either the handlers that run or those that start.
 type Limit struct {
@@ -31,6 +34,8 @@ type Ask struct {
 	Keep int
 	// Unsure tells that an earlier write may still land, which this one has to prevent.
 	Unsure bool
+	// Refusals counts its asks for starts since the last that got any.
+	Refusals int
 	// Unused is how many starts of its last block it gives back, and Receipt that block's.
 	Unused  int
 	Receipt int64
@@ -71,6 +76,10 @@ type Row struct {
 	Key
 	Version string
 	Ledger
+	// Aging tells that the row is removed soon unless it is written.
+	Aging bool
+	// Err is why the row cannot be read.
+	Err error
 }
 
 // Table is where ledgers are kept. Its methods block.
@@ -94,21 +103,26 @@ func Exchange(t Table, me Holder, asks []Ask) ([]Grant, error) {
 	if err != nil {
 		return grants, err
 	}
+	var damaged error
 	var writes []Row
 	var written []*Grant
 	for i, ask := range asks {
+		if rows[i].Err != nil {
+			damaged = rows[i].Err
+			continue
+		}
 		var changed bool
 		if ask.Running > 0 {
 			grants[i], changed = rows[i].lease(ask, me, now, t.Alive)
 		} else {
 			grants[i], changed = rows[i].reserve(ask, now)
 		}
-		if changed {
+		if changed || rows[i].Aging && len(rows[i].Accounts) > 0 {
 			writes, written = append(writes, rows[i]), append(written, &grants[i])
 		}
 	}
 	if len(writes) == 0 {
-		return grants, nil
+		return grants, damaged
 	}
 	won, err := t.Swap(writes)
 	for i, g := range written {
@@ -118,5 +132,5 @@ func Exchange(t Table, me Holder, asks []Ask) ([]Grant, error) {
 			*g = Grant{Status: Raced}
 		}
 	}
-	return grants, err
+	return grants, errors.Join(err, damaged)
 }

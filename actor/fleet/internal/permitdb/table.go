@@ -8,7 +8,6 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"time"
@@ -22,13 +21,16 @@ import (
 
 const (
 	isRow     = ` WHERE definition_id=?1 AND name=?2 AND group_id=?3`
-	readSQL   = `SELECT version AS version,ledger AS ledger FROM quorate_permits` + isRow
+	readSQL   = `SELECT version AS version,ledger AS ledger,until AS until FROM quorate_permits` + isRow
 	insertSQL = `INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until) VALUES(?1,?2,?3,?4,?5,?6) ON CONFLICT(definition_id,name,group_id) DO NOTHING`
 	updateSQL = `UPDATE quorate_permits SET version=?4,ledger=?5,until=?6` + isRow + ` AND version=?7`
 	sweepSQL  = `DELETE FROM quorate_permits WHERE until<?1`
 	// inUseSQL leaves out the ledgers whose last accounts were closed, and those of rates at rest.
 	inUseSQL = `SELECT name AS name,group_id AS group_id,ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND until>?2 ORDER BY name,group_id LIMIT 1000`
 )
+
+// accountLife is how long a ledger counts as in use that none of its holders writes.
+const accountLife = 10 * time.Minute
 
 var nowStatement = engine.Statement{Name: "permits", SQL: `SELECT CAST(?1 AS BIGINT) AS now`, Args: []engine.Value{engine.Now(0)}}
 
@@ -82,9 +84,13 @@ func (t *table) Read(keys []permit.Key) (rows []permit.Row, now time.Time, err e
 	rows = make([]permit.Row, len(keys))
 	for i := 0; i < len(rows) && err == nil; i++ {
 		if rows[i].Key = keys[i]; results[i].Len() > 0 {
-			fields := results[i].Fields(0, 2)
+			fields := results[i].Fields(0, 3)
 			rows[i].Version, _ = fields[0].Bytes()
-			err = decode(fields[1], &rows[i].Ledger)
+			until, _ := fields[2].Int()
+			rows[i].Aging = time.UnixMicro(until).Sub(t.now) < accountLife/2
+			if err := decode(fields[1], &rows[i].Ledger); err != nil {
+				rows[i].Err = fmt.Errorf("limit %q of %s, group %q: %w", keys[i].Name, keys[i].Definition, keys[i].Group, err)
+			}
 		}
 	}
 	return rows, t.now, err
@@ -109,7 +115,7 @@ func (t *table) Swap(rows []permit.Row) ([]bool, error) {
 		// From then on the row says no more than its absence.
 		until := max(t.now.UnixMicro(), time.Unix(0, row.Next).Add(time.Duration(row.Burst)*row.Interval).UnixMicro())
 		if len(row.Accounts) > 0 {
-			until = math.MaxInt64
+			until = t.now.Add(accountLife).UnixMicro()
 		}
 		stmts[at] = engine.Statement{Name: "permits", SQL: insertSQL, Args: argsOf(row.Key, engine.Text(store.NewID()), engine.Text(string(text)), engine.Int(until))}
 		if row.Version != "" {

@@ -49,15 +49,6 @@ func (m *mailbox) unlink() {
 	m.link = link{}
 }
 
-func (l *list) moveToFront(m *mailbox) {
-	if l.first != m {
-		m.unlink()
-		m.link = link{in: l, next: l.first}
-		l.first.prev, l.first = m, m
-		l.len++
-	}
-}
-
 // alarm is a place among deadlines.
 type alarm struct {
 	deadline time.Time

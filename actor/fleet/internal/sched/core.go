@@ -61,11 +61,12 @@ type Definition struct {
 
 type definition struct {
 	Definition
-	guests *Slot // nil while the definition does not run
-	count  [states]int
-	ready  [Priorities]lanes
-	busy   list // mailboxes with a task
-	full   bool // it is in Core.full
+	guests  *Slot // nil while the definition does not run
+	count   [states]int
+	started int64 // tasks
+	ready   [Priorities]lanes
+	busy    list // mailboxes with a task
+	full    bool // it is in Core.full
 }
 
 // Action is what an effect asks of the driver.

@@ -177,10 +177,7 @@ func TestOwnEventsNeedNoReading(t *testing.T) {
 	r.send(event(5, "order", "a"))
 	r.send(event(4, "order", "a"))
 	r.holds(t, 1, 2)
-	for range 2 {
-		r.send(event(3, "order", "a"))
-		r.holds(t, 1, 2, 3, 4, 5)
-	}
+	r.send(event(3, "order", "a"))
 	if r.flush(); r.read != nil {
 		t.Error("the inbox is read")
 	}
@@ -188,6 +185,8 @@ func TestOwnEventsNeedNoReading(t *testing.T) {
 	if r.flush(); r.read == nil {
 		t.Error("an event behind a gap is not read at once")
 	}
+	r.send(event(3, "order", "a")) // its response came twice
+	r.holds(t, 1, 2, 3, 4, 5)
 }
 
 func TestLongMailboxIsReadAgain(t *testing.T) {

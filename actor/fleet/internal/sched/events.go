@@ -28,6 +28,8 @@ func (c sink) Has(row feed.Ref) (mailbox, event bool) {
 
 func (c sink) Room(definition string) feed.Room { return c.room(c.definitions[definition]) }
 
+func (c sink) Started(definition string) int64 { return c.definitions[definition].started }
+
 func (c sink) Reset(why string) {
 	for _, s := range c.slots {
 		c.vacate(s)

@@ -2,6 +2,7 @@ package sched
 
 import (
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
 )
@@ -33,6 +34,8 @@ type gate struct {
 	queue list
 	// lacks is the index of the pool that the head waits for, while it is asking or throttled.
 	lacks int
+	// reserved are the pools that keep a permit for the head while it is asking.
+	reserved []*pool
 }
 
 // leads puts a mailbox at the gate of its needs, and reports whether it is the head there.
@@ -104,6 +107,7 @@ func (c *Core) admit(m *mailbox, limit int) int {
 				c.enter(m, throttled)
 			} else {
 				c.enter(m, asking)
+				g.reserve(c.now)
 			}
 			for _, p := range g.pools { // what it has not taken is for others
 				c.touch(p)
@@ -115,6 +119,22 @@ func (c *Core) admit(m *mailbox, limit int) int {
 		}
 	}
 	return limit
+}
+
+func (g *gate) reserve(now time.Time) {
+	for _, p := range g.pools {
+		if p.free(now) > 0 {
+			p.reserved, g.reserved = p.reserved+1, append(g.reserved, p)
+		}
+	}
+}
+
+func (c *Core) unreserve(g *gate) {
+	for _, p := range g.reserved {
+		p.reserved--
+		c.touch(p)
+	}
+	g.reserved = g.reserved[:0]
 }
 
 // demand is how many permits the gate could use of the pool that it lacks.

@@ -138,7 +138,9 @@ func (c *Core) enter(m *mailbox, s state) {
 	if m.state == s {
 		return
 	}
-	c.count(m, -1)
+	if c.count(m, -1); m.state == asking {
+		c.unreserve(m.gate)
+	}
 	m.unlink()
 	c.deadlines.remove(m)
 	m.state = s

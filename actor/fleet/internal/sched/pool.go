@@ -11,10 +11,11 @@ import (
 type pool struct {
 	permit.Key
 	alarm
-	gates   int  // that need it
-	pins    int  // heads that wait for a later pool, and keep a permit of this one meanwhile
-	waiters list // heads that lack it
-	short   bool // the last grant was less than it needed, so waiting may take long
+	gates    int  // that need it
+	pins     int  // heads that wait for a later pool, and keep a permit of this one meanwhile
+	reserved int  // by heads that are asking another pool
+	waiters  list // heads that lack it
+	short    bool // the last grant was less than it needed, so waiting may take long
 
 	asked  bool // it is in Core.asks, or its ask is in flight
 	askAt  time.Time
@@ -33,6 +34,9 @@ type pool struct {
 	starts        int
 	next, expires time.Time
 	receipt       int64
+	// spareUntil is how long one start more is left, which came back when the next block was asked for.
+	spareUntil time.Time
+	refusals   int // in a row
 }
 
 // limits is the Core's state for limits over all processes.
@@ -69,52 +73,75 @@ func (c *Core) poolOf(key permit.Key) *pool {
 // touch has Flush tend a pool.
 func (c *Core) touch(p *pool) { c.alarms.set(p, c.now) }
 
-func (p *pool) free(now time.Time) int {
+func (p *pool) free(now time.Time) (n int) {
 	switch {
 	case p.Running > 0:
-		return max(0, min(p.held, p.share)-p.used)
-	case now.Before(p.next) || !now.Before(p.expires):
-		return 0
+		n = min(p.held, p.share) - p.used
+	case now.Before(p.spareUntil):
+		n = 1
+	case !now.Before(p.next) && now.Before(p.expires):
+		n = int(min(int64(p.starts), int64(now.Sub(p.next)/p.Interval)+1))
 	}
-	return int(min(int64(p.starts), int64(now.Sub(p.next)/p.Interval)+1))
+	return max(0, n-p.reserved)
 }
 
-// take takes the permits for a task of n events.
-func (p *pool) take(n int) {
-	if p.Running > 0 {
+// loan is what a task has of a pool.
+type loan struct {
+	*pool
+	block int64 // the receipt of its starts
+	spare bool
+}
+
+// lend takes the permits for a task of n events.
+func (p *pool) lend(now time.Time, n int) loan {
+	l := loan{p, p.receipt, now.Before(p.spareUntil)}
+	switch {
+	case p.Running > 0:
 		p.used++
 		p.peak = max(p.peak, p.used)
-		return
+	case l.spare:
+		p.spareUntil = time.Time{}
+	default:
+		p.take(n)
 	}
-	p.used, p.starts, p.next = p.used+n, p.starts-n, p.next.Add(time.Duration(n)*p.Interval)
+	return l
+}
+
+func (p *pool) take(starts int) {
+	p.used, p.starts, p.next = p.used+starts, p.starts-starts, p.next.Add(time.Duration(starts)*p.Interval)
 }
 
 // giveBack returns a task's permits, and the starts of the handlers that it has not called.
 func (c *Core) giveBack(t *Task, calls int) {
-	for i, p := range t.pools {
+	for _, l := range t.loans {
+		p, unused := l.pool, len(t.Events)-calls
 		switch {
 		case p.Running > 0:
 			p.used--
-		case calls < len(t.Events) && p.receipt == t.receipts[i] && !p.asked && c.pools[p.Key] == p:
-			p.take(calls - len(t.Events))
-		default:
+		case unused <= 0 || c.pools[p.Key] != p:
 			continue
+		case l.spare || p.asked || p.receipt != l.block || p.refusals > 0:
+			p.spareUntil = c.now.Add(blockLife)
+		default:
+			p.take(-unused)
 		}
 		if p.waiters.len > 0 || p.contended || p.heapAt == 0 {
 			c.touch(p)
 		}
 	}
-	t.pools = nil
+	t.loans = nil
 }
 
 // tend wakes waiters of a pool, and decides when it asks its ledger.
 func (c *Core) tend(p *pool) {
 	c.alarms.remove(p)
-	for n := p.free(c.now); n > 0 && p.waiters.len > 0; n-- {
+	for woken := 0; p.free(c.now) > woken && p.waiters.len > 0; {
 		m := p.waiters.first
-		hadWorker := m.state == asking
-		if c.enter(m, ready); hadWorker {
-			m.in.moveToFront(m)
+		hasWorker := m.state == asking
+		if c.enter(m, ready); hasWorker {
+			c.start(m)
+		} else {
+			woken++
 		}
 	}
 	if p.asked {
@@ -126,6 +153,7 @@ func (c *Core) tend(p *pool) {
 	case ask:
 		p.asked, c.asks = true, append(c.asks, p)
 	case p.gates == 0:
+		c.alarms.remove(p)
 		delete(c.pools, p.Key)
 	}
 }
@@ -166,7 +194,7 @@ func (c *Core) sendAsks() {
 }
 
 func (c *Core) askOf(p *pool) permit.Ask {
-	ask := permit.Ask{Key: p.Key, Unsure: p.unsure}
+	ask := permit.Ask{Key: p.Key, Unsure: p.unsure, Refusals: p.refusals}
 	for m := p.waiters.first; m != nil; m = m.next {
 		ask.Need += c.demand(m.gate)
 	}
@@ -184,7 +212,7 @@ func (c *Core) askOf(p *pool) permit.Ask {
 	if p.contended && p.gates == 0 {
 		p.peak = 0
 	}
-	ask.Need = min(p.Running, max(p.peak, p.used+min(ask.Need+p.pins, workers)))
+	ask.Need = min(p.Running, max(p.peak, p.used+min(ask.Need+max(p.pins, p.reserved), workers)))
 	ask.Wish = 2 * ask.Need
 	if p.contended || ask.Need == 0 {
 		p.held = min(p.held, ask.Need)
@@ -212,11 +240,12 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 			usable := min(p.held, p.share)
 			p.listed, p.short = p.held+p.need > 0, usable < p.need || usable >= p.Running
 		case g.Permits > 0:
-			p.starts, p.used, p.receipt, p.next = g.Permits, 0, g.Receipt, c.now.Add(g.Wait)
+			p.starts, p.used, p.refusals, p.receipt, p.next = g.Permits, 0, 0, g.Receipt, c.now.Add(g.Wait)
 			last := g.Wait + time.Duration(g.Permits-1)*p.Interval
 			p.expires, p.short = c.now.Add(max(last, 0)+blockLife), last > 0 || g.Permits < p.need
 		default:
 			p.askAt, p.short = c.now.Add(g.Wait), g.Wait > 0
+			p.refusals++
 		}
 		c.tend(p)
 		for range p.waiters.len { // in their order
@@ -239,7 +268,7 @@ func (c *Core) LosePermits() {
 	}
 	for _, d := range c.definitions {
 		c.eachTask(d, func(t *Task) {
-			if slices.ContainsFunc(t.pools, func(p *pool) bool { return p.Running > 0 }) {
+			if slices.ContainsFunc(t.loans, func(l loan) bool { return l.Running > 0 }) {
 				t.stopAt = c.now
 			}
 		})

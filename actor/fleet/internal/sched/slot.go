@@ -13,7 +13,7 @@ type Slot struct {
 	tasks     int // that run under its lease
 
 	gained   time.Time
-	suspects int // starts that are still to be recorded
+	suspects int // recorded handlers that have to return before recording ends
 }
 
 type slotState uint8
@@ -50,7 +50,7 @@ func (c *Core) Drain(s *Slot) {
 	c.vacate(s)
 	c.eachTask(s.def, func(t *Task) {
 		if t.Slot == s {
-			t.handOverAt, t.evictAt = c.now.Add(drainTime), c.now.Add(c.cfg.Grace)
+			t.handOverAt, t.evictAt = c.now.Add(drainTime), c.now.Add(max(c.cfg.Grace, drainTime+Patience))
 		}
 	})
 	c.releaseIfDrained(s)

@@ -28,9 +28,8 @@ type Task struct {
 	Suspect, OnTrial bool
 
 	mailbox  *mailbox
-	outdated bool    // the mailbox was emptied meanwhile
-	pools    []*pool // whose permits it holds
-	receipts []int64 // of the blocks that they are from
+	outdated bool // the mailbox was emptied meanwhile
+	loans    []loan
 	supervision
 	one [1]Event // spares most tasks an allocation
 }
@@ -104,10 +103,7 @@ func (c *Core) start(m *mailbox) {
 	if head.Class >= inboxrow.Started && !t.Shared { // otherwise somebody may have changed the state
 		t.Cache = m.cache
 	}
-	if s.suspects > 0 && head.Class != inboxrow.Wake && head.Since <= s.gained.UnixMicro() {
-		s.suspects--
-		t.Suspect = true
-	}
+	t.Suspect = s.suspects > 0 && head.Class != inboxrow.Wake && head.Since <= s.gained.UnixMicro() && m.hold.reason != Suspended
 	if t.Suspect || t.Guest || head.Class == inboxrow.Started {
 		limit = 1
 	}
@@ -138,12 +134,11 @@ func (c *Core) start(m *mailbox) {
 		c.limit(t)
 	}
 	if m.gate != nil {
-		t.pools = m.gate.pools
-		for _, p := range t.pools {
-			p.take(len(t.Events))
-			t.receipts = append(t.receipts, p.receipt)
+		for _, p := range m.gate.pools {
+			t.loans = append(t.loans, p.lend(c.now, len(t.Events)))
 		}
 	}
+	s.def.started++
 	t.crashes = head.Value.crashes
 	m.task, m.cache = t, Cache{}
 	c.enter(m, preparing)
@@ -167,8 +162,11 @@ func (c *Core) Begin(t *Task) bool {
 // Returned frees the worker and the permits of a task after so many calls of handlers. No chore
 // begins after it.
 func (c *Core) Returned(t *Task, calls int) {
+	c.giveBack(t, calls)
 	if t.right != revoked {
-		c.giveBack(t, calls)
+		if t.Suspect && calls > 0 {
+			t.Slot.suspects--
+		}
 		c.enter(t.mailbox, committing)
 		c.supervise(t)
 	}
@@ -239,7 +237,7 @@ func (c *Core) settle(m *mailbox, res *Result) {
 	if res.Sharing != SharingUnknown {
 		m.shared = res.Sharing == Shared
 	}
-	m.batch = cmp.Or(res.Batch, c.cfg.Batch)
+	m.batch = min(cmp.Or(res.Batch, c.cfg.Batch), c.cfg.Batch)
 	if res.Hold == NoReason && len(res.Changed) == 0 { // a million mailboxes may wait, so they keep no state
 		m.cache = res.Cache
 	}
@@ -248,10 +246,8 @@ func (c *Core) settle(m *mailbox, res *Result) {
 // end takes a task from its mailbox.
 func (c *Core) end(t *Task) {
 	m := t.mailbox
-	if m.state == preparing {
+	if m.state == preparing { // an abandoned handler keeps its permits until it returns
 		c.giveBack(t, 0)
-	} else {
-		c.giveBack(t, len(t.Events))
 	}
 	c.setRight(t, revoked)
 	m.task = nil

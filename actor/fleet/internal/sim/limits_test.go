@@ -148,7 +148,7 @@ func (w *world) checkLimits(t *task, e *store.InboxEntry) {
 }
 
 // checkLeaks holds when all is done: no live process has a permit, and no rate was exceeded by more
-// than a start may be late.
+// than a start may be late, and a spare start of each process.
 func (w *world) checkLeaks() {
 	if len(w.chosen) == 0 {
 		return
@@ -168,7 +168,7 @@ func (w *world) checkLeaks() {
 		w.seen["rate checked"]++
 		for j := range starts {
 			for i := range j {
-				if j-i+1 > key.Burst+int((starts[j]-starts[i]+late)/key.Interval) {
+				if j-i+1 > key.Burst+w.started+int((starts[j]-starts[i]+late)/key.Interval) {
 					w.fail("a rate is exceeded")
 				}
 			}

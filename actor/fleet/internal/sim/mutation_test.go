@@ -23,7 +23,7 @@ var faults = []struct{ name, file, right, wrong string }{
 	{"guests take no lock", "attempt/sharing.go", "if !a.Task.Shared && !a.events[0].Passed {", "if true {"},
 	{"no handler runs", "sched/fairness.go", "if c.commits >= c.cfg.Commits {", "if true {"},
 	{"a handover delegates nothing", "attempt/sharing.go", "row.Passed = true", "row.Passed = false"},
-	{"a read brings back a stopped timer", "feed/feed.go", "f.sink.Put(e, stale)", "f.sink.Put(e, stale && false)"},
+	{"a read brings back a stopped timer", "feed/feed.go", "f.sink.Put(new(*e), stale)", "f.sink.Put(new(*e), stale && false)"},
 	{"the end of a long transaction goes unnoticed", "feed/watermark.go", "f.live.rewind(s.after)", ""},
 	{"a rollback goes unnoticed", "feed/audit.go", `if why == "" {`, "if true {"},
 	{"permits of other processes are not counted", "permit/ledger.go", "free -= a.Held", ""},

@@ -44,6 +44,7 @@ func TestEveryModeDoesEveryOperation(t *testing.T) {
 		{"postgres", "commit,commit-full,load", "sync-pool actor"},
 		{"sqlite", "event,event-backlog,event-hot,event-pickup,event-remote", "raw-batch fleet"},
 		{"sqlite", "call", "send-commit fleet-call"},
+		{"sqlite", "idle", "cron-ten cron-many"},
 		{"sqlite", "timers", "fleet"},
 		{"rqlite", "event", "raw-batch fleet"},
 		{"postgres", "event", "raw-batch fleet"},

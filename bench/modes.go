@@ -54,10 +54,14 @@ var modes = append([]*mode{
 		func(_ *config, o *op) bool { return o.events == 0 }, openActor},
 	{"raw-batch", "for events: a loop by hand that reads the outbox, loads, handles, commits and acknowledges, all in batches; one process, no retries",
 		func(cfg *config, o *op) bool {
-			return cfg.engine != "null" && o.events > 0 && o != opTimers && o != opCall
+			return cfg.engine != "null" && o.events > 0 && o != opTimers && o != opCall && o != opIdle
 		}, openEvents(openByHand)},
 	{"send-commit", "for calls: the caller sends an event and commits it by itself", doesCalls, openEvents(openSendCommit)},
 	{"fleet-call", "for calls: package actor/fleet, with a reply", doesCalls, openEvents(openCalls)},
+	idleMode("cron-ten", "for idle: ten schedules", func(*config) int { return 10 }),
+	idleMode("cron-many", "for idle: -ids schedules", func(cfg *config) int { return cfg.ids }),
 	{"fleet", "package actor/fleet as it comes",
-		func(cfg *config, o *op) bool { return cfg.engine != "null" && o.events > 0 && o != opCall }, openEvents(openFleet)},
+		func(cfg *config, o *op) bool {
+			return cfg.engine != "null" && o.events > 0 && o != opCall && o != opIdle
+		}, openEvents(openFleet)},
 }, limitModes...)

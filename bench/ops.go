@@ -24,5 +24,5 @@ var (
 
 var ops = []*op{
 	opCommit, opCommitFull, opLoad,
-	opEvent, opEventBacklog, opEventHot, opEventPickup, opEventRemote, opTimers, opCall,
+	opEvent, opEventBacklog, opEventHot, opEventPickup, opEventRemote, opTimers, opCall, opIdle,
 }

@@ -79,6 +79,7 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 	judgeTrials(r.trials, left, r.report)
 	judgeLimits(r.limited, r.report)
 	if cfg.upgradeFrom == "" {
+		judgeTicks(left.rows, r.report)
 		judgeCalls(r.answers, left.rows, r.report)
 		r.report.Require(1, callsRepeated)
 		judgeCredits(left, r.report)
@@ -181,6 +182,7 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 		Until: until, Lease: lease, Seed: r.workers.Seed + uint64(1000*i+life),
 		Jumps: r.eng.Traits().OwnClock && i%2 == 1, Verbose: r.workers.Progress.Verbose,
 	}
+	j.Ticks = r.cfg.upgradeFrom == ""
 	if life%2 == 0 {
 		j.Limit = lease // short enough that the outcome of some writes stays unknown
 	}

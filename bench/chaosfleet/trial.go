@@ -50,6 +50,9 @@ func (t *trial) ran(id string, s span, tolerance time.Duration, report *trouble.
 // judgeParked finds what is wrong at any time: only killers may be parked, and only for that.
 func judgeParked(parked []parkedEvent, report *trouble.Report) {
 	for _, p := range parked {
+		if strings.Contains(p.reason, tickRefusal) {
+			continue
+		}
 		if p.kind != killing || !strings.Contains(p.reason, "crashed") {
 			report.Violated("event %q of %s was given up: %s", p.kind, p.execution, p.reason)
 		}

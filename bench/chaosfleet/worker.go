@@ -26,6 +26,7 @@ type job struct {
 	Handles  bool
 	Newer    bool // its program knows all kinds of events
 	Calls    bool // it makes calls
+	Ticks    bool // it starts schedules
 	Senders  int
 	Until    time.Time // events are sent, and the link is cut
 	Lease    time.Duration
@@ -97,6 +98,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 	defer wg.Wait()
 	if w.Handles {
 		define(w.f, w.Name, w.Newer)
+		w.defineTicking()
 		w.defineUnruly()
 		defineCallee(w.f)
 		w.defineLimited()
@@ -120,6 +122,9 @@ func (w *worker) run(ctx context.Context) (err error) {
 		senders.Go(func() { w.sendLimited(busy) })
 	}
 	senders.Go(func() { w.call(busy, ctx) })
+	if w.Ticks {
+		senders.Go(func() { w.tendTicks(busy) })
+	}
 	senders.Wait()
 	w.tell(line{Kind: "idle"})
 	<-ctx.Done()

@@ -14,6 +14,7 @@
 //   - a call that was repeated, by any process, got the same reply: that of the stored step;
 //   - a table of the application was credited once for each event in effect;
 //   - what was published was delivered at least once, and in order;
+//   - a stored checkpoint never ran again, reached OnFailure unchanged, and went with its event;
 //   - no event waits, and none was given up but those that kill their process.
 //
 // Some handlers misbehave (-handlers). Long ones outlast the lease, and must not run in two

@@ -31,6 +31,7 @@ type run struct {
 	limited map[string][]span // by kind
 	sending []bool            // by worker
 	answers []answer
+	memos   []memoCall
 }
 
 // execute runs the workers and the faults, and judges.
@@ -84,6 +85,9 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 		r.report.Require(1, callsRepeated)
 		judgeCredits(left, r.report)
 		r.report.Require(1, creditsMade)
+		if err := r.checkSagas(context.WithoutCancel(ctx), left.rows); err != nil {
+			return nil, err
+		}
 	}
 	r.requireWork(left)
 	return r.report, nil
@@ -183,6 +187,7 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 		Jumps: r.eng.Traits().OwnClock && i%2 == 1, Verbose: r.workers.Progress.Verbose,
 	}
 	j.Ticks = r.cfg.upgradeFrom == ""
+	j.Sagas = !j.Handles && r.cfg.upgradeFrom == ""
 	if life%2 == 0 {
 		j.Limit = lease // short enough that the outcome of some writes stays unknown
 	}
@@ -214,6 +219,8 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 			r.trials[l.Execution].ran(l.Execution, l.Span, overlap, r.report)
 		case narrow, paced:
 			r.limited[l.Kind] = append(r.limited[l.Kind], l.Span)
+		case saga:
+			r.memos = append(r.memos, l.Memo)
 		case "dying":
 			r.trials[l.Execution].died(l.Execution, r.report)
 		case "answered":

@@ -34,6 +34,7 @@ type job struct {
 	Jumps    bool          // its clock does
 	Seed     uint64
 	Verbose  bool
+	Sagas    bool `json:",omitempty"` // it sends some
 }
 
 // line is a line of JSON that a worker reports.
@@ -49,6 +50,8 @@ type line struct {
 
 	Span span   `json:",omitzero"`  // in which a long handler of the execution ran
 	Text string `json:",omitempty"` // what is wrong
+
+	Memo memoCall `json:",omitzero"`
 }
 
 func work(ctx context.Context, j job) error { return (&worker{job: j}).run(ctx) }
@@ -102,6 +105,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 		w.defineUnruly()
 		defineCallee(w.f)
 		w.defineLimited()
+		w.defineSaga()
 		wg.Go(func() {
 			if err := w.f.Run(ctx); ctx.Err() == nil {
 				w.tell(line{Kind: "wrong", Text: fmt.Sprintf("Run of process %s ended by itself: %v", w.Name, err)})
@@ -124,6 +128,9 @@ func (w *worker) run(ctx context.Context) (err error) {
 	senders.Go(func() { w.call(busy, ctx) })
 	if w.Ticks {
 		senders.Go(func() { w.tendTicks(busy) })
+	}
+	if w.Sagas {
+		senders.Go(func() { w.sendSagas(busy) })
 	}
 	senders.Wait()
 	w.tell(line{Kind: "idle"})

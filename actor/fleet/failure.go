@@ -37,6 +37,9 @@ func OnFailure[S any](d *Definition[S], handle func(ctx context.Context, s *Step
 	inherited := d.d.options
 	inherited.maxAttempts = 1
 	o, err := inherited.with(ofHandler, opts)
+	if err == nil && len(o.limits) > len(inherited.limits) {
+		err = &store.InvalidError{Field: "WithLimit", Reason: "means nothing here: the limits of the event's handler apply"}
+	}
 	must("OnFailure of "+d.d.name, err)
 	d.f.mu.Lock()
 	defer d.f.mu.Unlock()

@@ -42,8 +42,8 @@ type Observer interface {
 type Handling struct {
 	// Definition, Execution and Kind say what is handled. Key is as for [Step.Key].
 	Definition, Execution, Kind, Key string
-	// Handler is the kind for which the handler was set: Kind, or [AnyKind]. So there are few of
-	// them, whatever is sent. For Begin and End.
+	// Handler is the kind for which the handler was set: Kind, [AnyKind] or "OnFailure". So there are
+	// few of them, whatever is sent. For Begin and End.
 	Handler string
 	// Attempt is 1 for the first try.
 	Attempt int

@@ -9,11 +9,15 @@ import (
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5/pgconn"
+
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/postgres"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
 func memoOf[T any](ctx context.Context, name string, value T) error {
@@ -259,4 +263,32 @@ func TestMemoWhenTheHandlerMustStop(t *testing.T) {
 		log.want(t, "late", fleet.ErrTimeout.Error(), "retried", "retried", fleet.ErrStopped.Error())
 		wantCheckpoints(t, f.Fleet, 0)
 	})
+}
+
+func TestCheckpointBesideARemovalOnPostgres(t *testing.T) {
+	ctx, url := t.Context(), postgrestest.Schema(t)
+	f, err := fleet.Open(ctx, postgres.Server(url))
+	must(t, err)
+	defer f.Close(ctx)
+	_, err = f.Send(ctx, "d", "x", "go", nil).Await(ctx)
+	must(t, err)
+	entries, err := f.Store().Sync().Inbox(ctx, store.InboxQuery{})
+	must(t, err)
+	save := func(name string) error {
+		_, err := f.Store().SaveCheckpoint(ctx, entries[0], store.Checkpoint{Name: name, Value: "1"})
+		return err
+	}
+	must(t, save("first"))
+	remover, err := pgconn.Connect(ctx, url)
+	must(t, err)
+	defer remover.Close(ctx)
+	must(t, remover.Exec(ctx, "BEGIN; DELETE FROM quorate_inbox").Close())
+	saved := make(chan error, 1)
+	go func() { saved <- save("second") }()
+	until(t, "the write waits or ends", func() bool {
+		return len(saved) > 0 || count(t, f, fmt.Sprintf("pg_stat_activity WHERE %d=ANY(pg_blocking_pids(pid))", remover.PID())) > 0
+	})
+	must(t, remover.Exec(ctx, "COMMIT").Close())
+	testkit.WantErr(t, <-saved, store.ErrGone)
+	wantCheckpoints(t, f, 0)
 }

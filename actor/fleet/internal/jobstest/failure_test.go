@@ -184,3 +184,20 @@ func TestOnFailureAfterCrashes(t *testing.T) {
 		log.want(t, "undo handler")
 	})
 }
+
+func TestOnFailureDefinedWrongly(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		d := fleet.Define[diary](f.Fleet, "d", fleet.WithLimit(fleet.Limit{Running: 2}))
+		define := func(opt fleet.Option) (panicked any) {
+			defer func() { panicked = recover() }()
+			fleet.OnFailure(d, func(context.Context, *diaryStep, fleet.Failure) error { return nil }, opt)
+			return nil
+		}
+		got := []any{define(fleet.WithHalt()), define(fleet.WithLimit(fleet.Limit{Running: 1})), define(nil), define(nil)}
+		for i, want := range []string{"WithHalt", "WithLimit", "<nil>", "two OnFailure"} {
+			if !strings.Contains(fmt.Sprint(got[i]), want) {
+				t.Errorf("%v, want %s", got[i], want)
+			}
+		}
+	})
+}

@@ -307,3 +307,12 @@ func TestGroupsTakeTurns(t *testing.T) {
 		t.Errorf("%s runs", task.Execution)
 	}
 }
+
+func TestWakeFromBeforeARollback(t *testing.T) {
+	r := newRig(t, 0, order)
+	wake := event(2, "order", "a")
+	wake.At, wake.Event.Kind = inboxrow.UrgentAt, inboxrow.WakeKind
+	wake.Event.Data, _ = store.NewObject(inboxrow.Discarded{Seqs: []int64{1, 2}})
+	r.send(event(1, "order", "a"), wake)
+	r.holds(t, 2)
+}

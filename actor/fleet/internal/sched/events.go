@@ -2,6 +2,7 @@ package sched
 
 import (
 	"math"
+	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/internal/inboxrow"
@@ -73,7 +74,7 @@ func Discarded(wake *store.InboxEntry) []int64 {
 	if wake.Event.Data.Decode(&d) != nil {
 		return nil // it counts as a plain wake event, after which all rows are read again
 	}
-	return d.Seqs
+	return slices.DeleteFunc(d.Seqs, func(seq int64) bool { return seq >= wake.Seq }) // from before a rollback
 }
 
 func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {

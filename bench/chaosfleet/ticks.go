@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store"
 )
 
 // ticking is the definition whose executions note the ticks of a repeating timer.
@@ -20,6 +21,8 @@ const (
 
 	ticksInEffect = "ticks in effect"
 )
+
+var tickers = []string{"ticking/1", "ticking/2", "ticking/3"}
 
 // defineTicking parks every fourth tick until a later one has taken effect.
 func (w *worker) defineTicking() {
@@ -44,10 +47,11 @@ func (w *worker) defineTicking() {
 // tendTicks starts the schedules, and replays or discards their parked ticks. What fails here is a
 // fault like any other.
 func (w *worker) tendTicks(ctx context.Context) {
-	for i := range 3 {
-		w.f.Send(ctx, ticking, fmt.Sprint(ticking, "/", i), fleet.Start, nil, fleet.Once("start"))
+	for _, id := range tickers {
+		w.f.Send(ctx, ticking, id, fleet.Start, nil, fleet.Once("start"))
 	}
 	for retry.Sleep(ctx, 5*tickInterval) {
+		w.checkPendingTicks(ctx)
 		parked, _ := w.f.Parked(ctx, 0, 1000)
 		for _, e := range parked {
 			switch {
@@ -56,6 +60,19 @@ func (w *worker) tendTicks(ctx context.Context) {
 				_ = w.f.Discard(ctx, e.Seq)
 			default:
 				_ = w.f.Replay(ctx, e.Seq)
+			}
+		}
+	}
+}
+
+// checkPendingTicks reports a schedule that has two ticks ahead.
+func (w *worker) checkPendingTicks(ctx context.Context) {
+	ticks, _ := w.f.Store().Inbox(ctx, store.InboxQuery{Delayed: true, Executions: tickers}).Await(ctx)
+	ahead := make(map[string]int)
+	for _, e := range ticks {
+		if e.At.After(time.Now()) {
+			if ahead[e.ExecutionID]++; ahead[e.ExecutionID] == 2 {
+				w.tell(line{Kind: "wrong", Text: "the schedule of " + e.ExecutionID + " has doubled"})
 			}
 		}
 	}

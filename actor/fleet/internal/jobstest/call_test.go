@@ -261,3 +261,46 @@ func TestCallIsAnsweredAfterOnFailure(t *testing.T) {
 		}
 	})
 }
+
+// lateSend applies the first send, and reports an unknown outcome some seconds later.
+type lateSend struct {
+	engine.Engine
+	happened atomic.Bool
+}
+
+func (e *lateSend) Traits() engine.Traits {
+	traits := e.Engine.Traits()
+	traits.Writers = 4
+	return traits
+}
+
+func (e *lateSend) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	results, err := e.Engine.Exec(ctx, stmts)
+	if stmts[0].Name == "send" && !e.happened.Swap(true) {
+		time.Sleep(3 * time.Second)
+		return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown, Reason: engine.ErrUnavailable}
+	}
+	return results, err
+}
+
+// Deleting frees the key, so a send that the store is still repeating would be accepted again.
+func TestCallEndsAfterItsSend(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx := t.Context()
+		inner, err := sqlite.File(":memory:")(ctx)
+		must(t, err)
+		t.Cleanup(func() { must(t, inner.Close()) })
+		late := &lateSend{Engine: inner}
+		f := open(t, late)
+		d, add := defineTill(f)
+		run(t, f)
+		wantReply(t, add.Call(ctx, "a", 1, fleet.Once("k")), 1)
+		_, x, err := d.Load(ctx, "a")
+		must(t, err)
+		must(t, f.Store().Sync().Delete(ctx, x))
+		time.Sleep(6 * time.Second)
+		if n := count(t, f, "executions"); n != 0 || !late.happened.Load() {
+			t.Errorf("%d executions; the answer was lost: %t", n, late.happened.Load())
+		}
+	})
+}

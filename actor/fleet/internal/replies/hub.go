@@ -43,6 +43,7 @@ type Call struct {
 
 	done   chan struct{}
 	result Result
+	early  Result      // a reply from memory, which may come before the send has ended
 	sent   time.Time   // zero until the event is stored
 	next   time.Time   // of its next read
 	stop   func() bool // stops watching its context
@@ -113,7 +114,7 @@ func (h *Hub) Trouble() error {
 func (h *Hub) Sent(c *Call, local bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if c.result.State != Waiting {
+	if h.end(c, c.early); c.result.State != Waiting {
 		return
 	}
 	switch c.sent = time.Now(); {
@@ -126,15 +127,16 @@ func (h *Hub) Sent(c *Call, local bool) {
 	h.schedule(c.next)
 }
 
-// Deliver hands over replies that are known to be stored.
+// Deliver hands over replies that are known to be stored. A call still waits for its send: if the caller
+// went on and deleted the execution, a repetition of that request would be accepted again.
 func (h *Hub) Deliver(replies []store.Reply) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, r := range replies {
-		calls := h.calls[r.CallID]
-		delete(h.calls, r.CallID)
-		for _, c := range calls {
-			h.end(c, Result{State: Answered, Text: r.Data.Raw()})
+		for _, c := range slices.Backward(h.calls[r.CallID]) { // end removes them
+			if c.early = (Result{State: Answered, Text: r.Data.Raw()}); !c.sent.IsZero() {
+				h.end(c, c.early)
+			}
 		}
 	}
 }
@@ -153,6 +155,7 @@ func (h *Hub) Check(id string) {
 func (h *Hub) Abort(c *Call, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	h.end(c, c.early)
 	h.end(c, Result{State: Aborted, Err: err})
 }
 

@@ -144,7 +144,7 @@ func TestProgressAcrossProcesses(t *testing.T) {
 		until(t, "all have begun", func() bool { return count(t, first, "quorate_checkpoints WHERE revision>0") == executions })
 		run(t, second)
 		time.Sleep(3 * time.Second)
-		if in, err := second.Inspect(t.Context(), "x0"); err != nil || !in.Checkpoints[0].Progress || in.Checkpoints[0].Name != "rows" {
+		if in, err := second.Inspect(t.Context(), "x0"); err != nil || len(in.Checkpoints) == 0 || !in.Checkpoints[0].Progress || in.Checkpoints[0].Name != "rows" {
 			t.Errorf("%+v, %v", in, err)
 		}
 		stop()

@@ -28,6 +28,8 @@ type FailedQuery struct {
 	Error string
 	// Exact requires Error to be the event's error, or its first line, to the letter.
 	Exact bool
+	// Contains keeps events that have this text in the first line of their error, ignoring case.
+	Contains string
 	// ByText makes a group of each different first line, even if only a number differs.
 	ByText bool
 	// Limit is how many events are looked at, the latest first: 10,000 if it is 0.
@@ -73,6 +75,9 @@ func (s *Store) FailedEvents(ctx context.Context, q FailedQuery) (groups []Faile
 	at := make(map[[2]string]int)
 	for _, e := range found[:min(len(found), limit)] {
 		if q.Error != "" && e.group != wanted && ErrorGroup(e.error) != q.Error {
+			continue
+		}
+		if q.Contains != "" && !errortext.Contains(e.error, q.Contains) {
 			continue
 		}
 		key := [2]string{e.definition, e.group}

@@ -28,6 +28,8 @@ type ListQuery struct {
 	Status []Status
 	// DefinitionID keeps executions of this definition; empty keeps all.
 	DefinitionID string
+	// IDPrefix keeps executions whose id begins with these bytes; empty keeps all.
+	IDPrefix string
 	// RootsOnly keeps executions without a parent.
 	RootsOnly bool
 	// ParentID keeps the children of this execution; empty keeps all.
@@ -37,12 +39,18 @@ type ListQuery struct {
 	// Error keeps executions with this error, or one that differs from it only in words
 	// with digits, such as numbers and ids. It is the text of [Summary]; empty keeps all.
 	Error string
-	// FinishedBefore keeps executions that finished before this time. It and NotMovedSince
-	// list by time, the oldest first; all other lists go by id.
+	// FinishedBefore keeps executions that finished before this time. Each filter by time
+	// lists by time, the oldest first; other lists go by id.
 	FinishedBefore time.Time
 	// NotMovedSince keeps executions that have not finished, and whose last commit is older
 	// than this time. Neither selects an execution whose time or status is not known.
 	NotMovedSince time.Time
+	// MovedSince keeps executions that last moved at this time or later.
+	MovedSince time.Time
+	// NewestFirst lists by time, the latest first. In lists by time, a commit that leaves the status
+	// as it is changes an execution's place at most once in ten minutes. Together with IDPrefix,
+	// Labels, ParentID or Error, a page by time may read many more rows than it holds.
+	NewestFirst bool
 	// Limit is the size of a page, 100 if it is 0.
 	Limit int
 	// Cursor continues after an earlier page: its Next. It goes with the same
@@ -109,7 +117,11 @@ func (s *Store) list(ctx context.Context, q ListQuery) (Page, []string, error) {
 		}
 	}
 	if res.Len() > l.limit {
-		page.Next = makeCursor(moved, page.Items[n-1].ID, l.filter)
+		last := page.Items[n-1].ID
+		if q.NewestFirst && len(last) > maxCursorID { // makeCursor would round it up, and repeat it
+			last = strings.ToValidUTF8(last[:maxCursorID], "")
+		}
+		page.Next = makeCursor(moved, last, l.filter)
 	}
 	return page, tokens, nil
 }
@@ -297,7 +309,7 @@ func (s *Store) listing(q *ListQuery, limit int) (*listing, error) {
 	if l.limit < 1 {
 		return nil, &InvalidError{Field: "Limit", Reason: "is less than 1"}
 	}
-	if err := errors.Join(s.limits.text("DefinitionID", q.DefinitionID), s.limits.text("ParentID", q.ParentID)); err != nil {
+	if err := errors.Join(s.limits.text("DefinitionID", q.DefinitionID), s.limits.text("ParentID", q.ParentID), s.limits.text("IDPrefix", q.IDPrefix)); err != nil {
 		return nil, err
 	}
 	for i, label := range q.Labels {
@@ -340,7 +352,8 @@ func (s *Store) listing(q *ListQuery, limit int) (*listing, error) {
 
 // timed reports whether the list goes by time.
 func (l *listing) timed() bool {
-	return !l.query.FinishedBefore.IsZero() || !l.query.NotMovedSince.IsZero()
+	q := l.query
+	return q.NewestFirst || !q.FinishedBefore.IsZero() || !q.NotMovedSince.IsZero() || !q.MovedSince.IsZero()
 }
 
 // add appends to the statement, with its parameters.
@@ -363,10 +376,7 @@ func (l *listing) page() {
 	} else {
 		l.add("executions e WHERE e.id=q.id ORDER BY ")
 	}
-	if l.timed() {
-		l.add("e.quorate_moved,")
-	}
-	l.add(l.id("e.id"))
+	l.add(l.orderBy("e", l.id("e.id")))
 }
 
 func (l *listing) count() {
@@ -454,32 +464,70 @@ func (l *listing) behind(table string) {
 		l.add(moved+">0"+moved+"<? AND ("+table+".quorate_moved<? OR "+table+".commit_token<?)",
 			engine.Int(t.UnixMicro()), engine.Int(t.UnixMicro()-movedStep), engine.Text(ids.OrderedAt(t)[:12]))
 	}
-	id := l.idOf(table)
-	if l.dialect == engine.SQLite {
+	if t := l.query.MovedSince; !t.IsZero() {
+		since := max(1, bounded(t).UnixMicro())
+		token := func(micros int64) engine.Value { return engine.Text(ids.OrderedAt(time.UnixMicro(micros))[:12]) }
+		l.add(moved+">? AND ("+table+".quorate_moved>=? OR "+table+".commit_token BETWEEN ? AND ?)",
+			engine.Int(max(0, since-movedStep)), engine.Int(since), token(since), token(since+movedStep))
+	}
+	// Each end of the range of ids gets one bound, since SQLite's index search uses only one.
+	id, prefix := l.idOf(table), l.query.IDPrefix
+	if end := prefixEnd(prefix); end != "" {
+		l.addID(" AND "+id+"<", end)
+	} else if l.dialect == engine.SQLite {
 		// An id that is a blob cannot be loaded, nor can a list go on behind it. Every
 		// text is less than any blob.
 		l.add(" AND " + id + "<x''")
 	}
-	if l.query.Cursor == "" {
-		return
+	if prefix != "" && (l.timed() || l.after < prefix) {
+		l.addID(" AND "+id+">=", prefix)
 	}
-	after, param := l.after, "?"
-	if l.dialect == engine.SQLite && names.IsBlobLiteral(after) {
-		// rqlite would take it for a blob, behind which there is no text.
-		after, param = "-"+after, "substr(?,2)"
-	}
-	if l.timed() {
-		l.add(" AND ("+table+".quorate_moved,"+id+")>(?,"+param+")", engine.Int(l.moved), engine.Text(after))
-	} else {
-		l.add(" AND "+id+">"+param, engine.Text(after))
+	switch {
+	case l.query.Cursor == "":
+	case l.timed():
+		beyond := ">"
+		if l.query.NewestFirst {
+			beyond = "<"
+		}
+		l.add(" AND ("+table+".quorate_moved,"+id+")"+beyond+"(?", engine.Int(l.moved))
+		l.addID(",", l.after)
+		l.add(")")
+	default:
+		l.addID(" AND "+id+">", l.after)
 	}
 }
 
-func (l *listing) order(table string) string {
-	if l.timed() {
-		return table + ".quorate_moved," + l.idOf(table)
+// addID appends sql, and an id as a parameter.
+func (l *listing) addID(sql, id string) {
+	if l.dialect == engine.SQLite && names.IsBlobLiteral(id) {
+		// rqlite would take it for a blob, behind which there is no text.
+		l.add(sql+"substr(?,2)", engine.Text("-"+id))
+	} else {
+		l.add(sql+"?", engine.Text(id))
 	}
-	return l.idOf(table)
+}
+
+// prefixEnd returns the first text after all that begin with prefix, or "" if there is none.
+func prefixEnd(prefix string) string {
+	runes := []rune(strings.TrimRight(prefix, string(utf8.MaxRune)))
+	if last := len(runes) - 1; last >= 0 {
+		for runes[last]++; !utf8.ValidRune(runes[last]); {
+			runes[last]++
+		}
+	}
+	return string(runes)
+}
+
+func (l *listing) order(table string) string { return l.orderBy(table, l.idOf(table)) }
+
+func (l *listing) orderBy(table, id string) string {
+	switch {
+	case l.query.NewestFirst:
+		return table + ".quorate_moved DESC," + id + " DESC"
+	case l.timed():
+		return table + ".quorate_moved," + id
+	}
+	return id
 }
 
 // idOf is the column by which the index in use finds ids.
@@ -515,6 +563,9 @@ func filterHash(q *ListQuery) uint64 {
 	statuses := slices.Clone(q.Status)
 	slices.Sort(statuses)
 	fmt.Fprintf(h, "%q %q %t %q %q %q %d %d", slices.Compact(statuses), q.DefinitionID, q.RootsOnly, q.ParentID, q.Labels, q.Error, q.FinishedBefore.UnixMicro(), q.NotMovedSince.UnixMicro())
+	if q.IDPrefix != "" || q.NewestFirst || !q.MovedSince.IsZero() { // cursors of earlier releases stay valid
+		fmt.Fprintf(h, " %q %t %d", q.IDPrefix, q.NewestFirst, q.MovedSince.UnixMicro())
+	}
 	return h.Sum64()
 }
 

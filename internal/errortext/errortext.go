@@ -65,3 +65,8 @@ func Equal(filter, text string) bool {
 	filter = strings.Trim(filter, Blank)
 	return filter == FirstLine(text) || filter == strings.Trim(text, Blank)
 }
+
+// Contains reports whether part is in text, ignoring case.
+func Contains(text, part string) bool {
+	return strings.Contains(strings.ToLower(text), strings.ToLower(part))
+}

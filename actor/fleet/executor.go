@@ -103,6 +103,7 @@ func (t *task) Interrupt() error {
 }
 
 func (t *task) Parking(e *store.InboxEntry, f attempt.Failure) error {
+	t.traceParking(e, f.Text)
 	if err := t.parkTick(e); err != nil || !t.q.halt {
 		return err
 	}

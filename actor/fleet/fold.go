@@ -66,6 +66,7 @@ type fold struct {
 	hasSQL bool // the next handler may want to read what it writes
 
 	family family
+	tracer *tracer
 
 	failed *store.InboxEntry // the next event, if it failed
 	err    error
@@ -78,6 +79,7 @@ const maxFoldBytes = 4 << 20
 // fold lets handlers run, each on the state that the one before it has left.
 func (t *task) fold(events []*store.InboxEntry) *fold {
 	f := &fold{events: events[:0:0], commit: store.Commit{Execution: t.state}, family: family{ctx: t.r.ctx, store: t.r.store.Sync(), parent: t.state}}
+	f.tracer = t.newTracer()
 	if err := f.prefetchChildren(events); isUnreachable(err) { // any other error comes again with its event
 		f.failed, f.err = events[0], err
 		return f
@@ -86,7 +88,7 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 	for i, e := range events {
 		x, kind := f.commit.Execution, e.Event.Kind
 		// Events are dropped only for an end that is stored.
-		full := bytes > maxFoldBytes || f.hasSQL || f.ran && x.Status.Finished()
+		full := bytes > maxFoldBytes || f.tracer.isFull() || f.hasSQL || f.ran && x.Status.Finished()
 		if h := t.q.handler(kind); i > 0 && (full || time.Since(began) > maxWait || h != nil && !h.isQuick() || !t.isOwned()) {
 			break // the others wait for the next commit
 		}
@@ -95,6 +97,7 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 			f.restart()
 			x, started = f.commit.Execution, false
 		}
+		f.tracer.begin(e)
 		first := !started && !f.ran
 		replied, stepped := len(f.commit.Replies), false
 		switch {
@@ -128,6 +131,7 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 			}
 		}
 		if isCall(&e.Event) {
+			f.tracer.answered(f.err)
 			t.answer(f, e, replied, stepped)
 		}
 		if f.err != nil {
@@ -138,6 +142,7 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 		}
 		f.events = append(f.events, e)
 		f.commit.Take(e)
+		f.tracer.end()
 	}
 	if t.q.reuse {
 		t.markReusable(f)
@@ -166,6 +171,7 @@ func (f *fold) add(s *step) error {
 		return s.err
 	}
 	f.ran, f.hasSQL = true, s.hasSQL
+	f.tracer.add(&s.commit)
 	f.family.apply(s.children)
 	f.commit.Join(&s.commit)
 	return nil

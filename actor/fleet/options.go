@@ -31,6 +31,7 @@ type options struct {
 	reuse       bool
 	job         bool // defined by Job
 	halt        bool
+	payloads    bool // in the trace
 	trace       bool
 	periodic    bool
 

@@ -17,6 +17,14 @@ import (
 // newToken returns a token that nobody else has: 130 random bits, and this process.
 func newToken() string { return lease.TokenPrefix + rand.Text() + "@" + thisProcess() }
 
+// tokenFor returns a new token for a lock. Those of slots also name the worker.
+func tokenFor(lock string) string {
+	if isSlot(lock) {
+		return strings.Replace(newToken(), "@", lease.WorkerTag()+"@", 1)
+	}
+	return newToken()
+}
+
 // dead reports whether the process that made a token has surely ended.
 func dead(token string) bool {
 	i := strings.LastIndexByte(token, '@')

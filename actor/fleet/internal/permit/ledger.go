@@ -14,6 +14,8 @@ type Ledger struct {
 	Next int64 `json:"next,omitempty"`
 	// Limit is how many handlers may run, as the last writer had it. It is for operators.
 	Limit int `json:"limit,omitempty"`
+	// Interval is the time between two starts, also for operators.
+	Interval time.Duration `json:"interval,omitempty"`
 }
 
 // Account is what a process holds and needs.
@@ -117,6 +119,6 @@ func (l *Ledger) reserve(ask Ask, at time.Time) (g Grant, changed bool) {
 	if g.Permits > 0 {
 		l.Next = first + int64(g.Permits)*interval
 	}
-	g.Receipt = l.Next
+	g.Receipt, l.Interval = l.Next, ask.Interval
 	return g, g.Permits > 0 || l.Next != before
 }

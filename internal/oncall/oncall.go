@@ -1,0 +1,104 @@
+// Package oncall reads what the CLI and the web UI list beside executions and events, and keeps the
+// audit log of their changes.
+package oncall
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Row is a line of a list. Its JSON is what the CLI prints.
+type Row interface {
+	// Cells has a text for each heading.
+	Cells() []string
+}
+
+// Query selects rows. Each list takes one of the two filters.
+type Query struct {
+	Definition, Execution string
+	Limit                 int
+}
+
+// List is a table for operators.
+type List[R Row] struct {
+	Title, About, Empty string
+	Headings            []string
+
+	read func(context.Context, *store.Store, Query) ([]R, error) // may return more than Limit
+}
+
+// Read returns the first rows, and whether there are more.
+func (l List[R]) Read(ctx context.Context, s *store.Store, q Query) (rows []R, more bool, err error) {
+	limit := q.Limit
+	q.Limit++
+	if rows, err = l.read(ctx, s, q); err != nil {
+		return nil, false, fmt.Errorf("read %s: %w", strings.ToLower(l.Title), err)
+	}
+	return rows[:min(len(rows), limit)], len(rows) > limit, nil
+}
+
+// Labels returns the labels that the application has given an execution.
+func Labels(ctx context.Context, s *store.Store, id string) (map[string]string, error) {
+	rows, err := query(ctx, s, 2, `SELECT name,value FROM quorate_labels WHERE execution_id=?`, engine.Text(id))
+	labels := make(map[string]string)
+	for _, row := range rows {
+		if name, value := text(row[0]), text(row[1]); value != "" && !strings.HasPrefix(name, ".") {
+			labels[name] = value
+		}
+	}
+	return labels, err
+}
+
+func query(ctx context.Context, s *store.Store, columns int, sql string, args ...engine.Value) ([][]engine.Value, error) {
+	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
+	defer cancel()
+	results, err := s.Engine().Query(ctx, engine.Linearizable, []engine.Statement{{Name: "on call", SQL: sql, Args: args}})
+	if err != nil {
+		return nil, err
+	}
+	if len(results) != 1 {
+		return nil, engine.ErrProtocol
+	}
+	rows := make([][]engine.Value, results[0].Len())
+	for i := range rows {
+		rows[i] = results[0].Fields(i, columns)
+	}
+	return rows, nil
+}
+
+// unlessMissing drops the refusal of a query if its table is not there: the first worker creates it.
+func unlessMissing(ctx context.Context, s *store.Store, table string, err error) error {
+	if !failure.Refused(err) {
+		return err
+	}
+	sql := `SELECT 1 AS found FROM sqlite_master WHERE name=?`
+	if s.Engine().Traits().Dialect == engine.PostgreSQL {
+		sql = `SELECT 1 AS found WHERE to_regclass(?) IS NOT NULL`
+	}
+	if rows, unknown := query(ctx, s, 1, sql, engine.Text(table)); unknown != nil || len(rows) > 0 {
+		return err
+	}
+	return nil
+}
+
+// contains is the condition, in every dialect, that a column has a text in it.
+func contains(column, part string) string {
+	return "replace(" + column + "," + part + ",'')<>" + column
+}
+
+func text(v engine.Value) string {
+	s, _ := v.Bytes()
+	return s
+}
+
+func integer(v engine.Value) int64 {
+	n, _ := v.Int()
+	return n
+}
+
+const stamp = "2006-01-02 15:04:05 MST"

@@ -1,0 +1,93 @@
+package oncall
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Schedules lists repeating timers by their pending ticks. No index has these alone, so the database
+// goes through the other timers too.
+var Schedules = List[Schedule]{
+	Title: "Schedules", Empty: "There is no schedule.",
+	About:    "Periodic jobs and repeating timers, the next tick first.",
+	Headings: []string{"Execution", "Definition", "Timer", "Schedule", "Next tick"},
+	read:     schedules,
+}
+
+// Schedule is a repeating timer. Expr is empty if its execution cannot be read.
+type Schedule struct {
+	ExecutionID, DefinitionID, Timer string
+	Expr, Zone                       string
+	Next                             time.Time
+}
+
+// Cells implements [Row].
+func (s Schedule) Cells() []string {
+	return []string{s.ExecutionID, s.DefinitionID, s.Timer, strings.TrimSpace(cmp.Or(s.Expr, "unreadable") + " " + s.Zone),
+		s.Next.Format(stamp) + " (" + words.Ago(s.Next) + ")"}
+}
+
+// Where the fleet stores a schedule: in an execution's History, and in the Meta of a tick.
+const (
+	schedulePrefix = "cron:"
+	tickMeta       = "cron_tick"
+)
+
+func schedules(ctx context.Context, s *store.Store, q Query) (found []Schedule, err error) {
+	const page = 64
+	sql := `SELECT due,seq,execution_id,definition_id,name,event FROM quorate_inbox WHERE due>0 AND parked=0 AND (due,seq)>(?,?)` +
+		` AND name<>'' AND ? IN ('',definition_id) AND ` + contains("event", `'"`+tickMeta+`"'`) + ` ORDER BY due,seq LIMIT ?`
+	for due, seq := engine.Int(0), engine.Int(0); len(found) < q.Limit; {
+		rows, err := query(ctx, s, 6, sql, due, seq, engine.Text(q.Definition), engine.Int(page))
+		if err != nil || len(rows) == 0 {
+			return found, err
+		}
+		ids := make([]string, len(rows))
+		for i, row := range rows {
+			due, seq, ids[i] = row[0], row[1], text(row[2])
+		}
+		executions, err := s.LoadMany(ctx, ids...)
+		if err != nil && !errors.Is(err, store.ErrInvalidData) {
+			return nil, err
+		}
+		for i, row := range rows {
+			c := Schedule{ExecutionID: ids[i], DefinitionID: text(row[3]), Timer: text(row[4])}
+			if c.fill(executions[i], text(row[5])) {
+				found = append(found, c)
+			}
+		}
+		if len(rows) < page {
+			break
+		}
+	}
+	return found, nil
+}
+
+// fill completes a schedule, and reports whether event is its pending tick.
+func (s *Schedule) fill(x *store.Execution, event string) bool {
+	var tick store.Event
+	if tick.UnmarshalJSON([]byte(event)) != nil {
+		return false
+	}
+	if ok, err := tick.Meta.Get(tickMeta, &s.Next); !ok || err != nil {
+		return false
+	}
+	if x == nil {
+		return true
+	}
+	var stored struct {
+		Expr string `json:"expr"`
+		Zone string `json:"zone"`
+		Key  string `json:"key"`
+	}
+	_, err := x.History.Get(schedulePrefix+s.Timer, &stored)
+	s.Expr, s.Zone = stored.Expr, stored.Zone
+	return !x.Status.Finished() && (err != nil || stored.Key == tick.ID)
+}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -64,6 +65,7 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 			return err
 		}
 	}
+	c.beginChange(ids, oncall.IDs(found))
 	for i, it := range found {
 		c.progress.show("%s: %d of %d", a, i, len(found))
 		if err := c.Do(c, a, it); err != nil && len(ids) > 1 {
@@ -71,6 +73,7 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 		} else if err != nil {
 			return err
 		}
+		c.audit.Changed++
 	}
 	return c.done("%s: %s", done, strings.Join(ids, " "))
 }
@@ -90,6 +93,7 @@ func (c *call) eachSelected(a fleet.Action, done string) error {
 	if err := c.confirm(fmt.Sprintf("%s %s?", capitalize(string(a)), number(len(found), "execution"))); err != nil {
 		return err
 	}
+	c.beginChange(nil, oncall.IDs(found))
 	changed := 0
 	var first error
 	for part := range slices.Chunk(found, 2000) {
@@ -97,7 +101,7 @@ func (c *call) eachSelected(a fleet.Action, done string) error {
 		n, err := c.DoAll(c, a, part)
 		changed, first = changed+n, cmp.Or(first, errors.Unwrap(err), err) // DoAll's own count is of the part
 	}
-	if first != nil {
+	if c.audit.Changed = changed; first != nil {
 		return fmt.Errorf("%d of %d executions were changed: %w", changed, len(found), first)
 	}
 	if changed < len(found) {
@@ -108,7 +112,9 @@ func (c *call) eachSelected(a fleet.Action, done string) error {
 
 // nameErrors lists the texts that -error has matched, if there are others than its own.
 func (c *call) nameErrors(texts selection.Texts) {
-	if lines := texts.Lines(c.errorText); len(lines) > 0 && !c.exact {
+	if lines := texts.Lines(c.contains); len(lines) > 0 {
+		c.note("-contains matches these texts:\n  %s", strings.Join(lines, "\n  "))
+	} else if lines := texts.Lines(c.errorText); len(lines) > 0 && !c.exact {
 		c.note("-error matches these texts; -exact would match only its own:\n  %s", strings.Join(lines, "\n  "))
 	}
 }
@@ -118,6 +124,9 @@ func purge(c *call) error {
 	q := c.query()
 	if q.FinishedBefore.IsZero() {
 		return usageError("purge needs -finished TIME, as in -finished 30d")
+	}
+	if c.contains != "" {
+		return usagef("purge cannot search errors. Use: %s delete%s", c.self, c.sameFilters())
 	}
 	if q.Refined() {
 		if err := c.checkPurgeByError(q); err != nil {
@@ -134,10 +143,12 @@ func purge(c *call) error {
 	if err := c.confirm(fmt.Sprintf("Permanently delete %s that finished before %s?", words.Number(total, "execution"), stamp(q.FinishedBefore))); err != nil {
 		return err
 	}
+	c.beginChange(nil, nil)
 	q.Limit = 100
 	for n := 0; ; {
 		c.progress.show("purge: %s of %s", words.Thousands(n), words.Count(total))
 		removed, err := c.Store().Sync().Purge(c, q.ListQuery, 0)
+		c.audit.Changed += removed
 		if n += removed; err != nil {
 			return fmt.Errorf("after %d executions: %w", n, err)
 		}
@@ -220,9 +231,11 @@ func pause(c *call) error {
 	if err := c.isKnown(c.args[0], "Pause it"); err != nil {
 		return err
 	}
+	c.beginChange(c.args, nil)
 	if err := c.Pause(c, c.args[0]); err != nil {
 		return err
 	}
+	c.audit.Changed++
 	return c.done("%s is paused in all processes within seconds, until: %s unpause %s", c.args[0], c.self, argument(c.args[0]))
 }
 
@@ -232,8 +245,10 @@ func unpause(c *call) error {
 	} else if !slices.Contains(paused, c.args[0]) {
 		return errors.Join(c.done("%s was not paused.", c.args[0]), c.hintDefinition(c.args[0]))
 	}
+	c.beginChange(c.args, nil)
 	if err := c.Unpause(c, c.args[0]); err != nil {
 		return err
 	}
+	c.audit.Changed++
 	return c.done("%s goes on within seconds.", c.args[0])
 }

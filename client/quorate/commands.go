@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/words"
 )
 
@@ -41,8 +42,8 @@ type command struct {
 }
 
 const (
-	filters      = "all definition status label parent roots error exact idle finished"
-	eventFilters = "definition execution error exact"
+	filters      = "all definition status label parent roots error exact contains prefix idle finished since"
+	eventFilters = "definition execution error exact contains"
 	many         = 1 << 30
 )
 
@@ -51,11 +52,16 @@ var commands = []command{
 		more: "LATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING ones wait for their backoff, PARKED ones for you, DELAYED ones for their time.\nCounting stops at a thousand: 1000+ is more than that, and ? is unknown."},
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
-	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit", run: list},
-	{name: "show", args: "ID", does: "one execution: what it waits for, its mailbox, children and state", min: 1, max: 1, run: show},
-	{name: "trace", args: "ID", does: "the history of an execution, if its definition records one", min: 1, max: 1, run: trace},
+	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit newest", run: list},
+	{name: "show", args: "ID", does: "one execution: what it waits for, its mailbox, timeline, children and state", flags: "limit", min: 1, max: 1, run: show},
+	{name: "trace", args: "ID", does: "the stored steps of an execution's timeline, as JSON", min: 1, max: 1, run: trace},
 	{name: "parked", does: "parked (dead-lettered) events, with their errors", flags: eventFilters + " by limit", run: parked},
 	{name: "retrying", does: "failed events that wait for a retry, with their errors", flags: eventFilters + " by limit", run: retrying},
+	{name: "workers", does: "running processes and their slots", flags: "definition limit", run: showList(oncall.Workers)},
+	{name: "schedules", does: "periodic jobs and repeating timers, with their next ticks", flags: "definition limit", run: showList(oncall.Schedules)},
+	{name: "limits", does: "concurrency and rate limits, and which are reached", flags: "definition limit", run: showList(oncall.Limits)},
+	{name: "audit", does: "who changed what with the CLI or the web UI, and when", flags: "execution limit", run: showList(oncall.Audit),
+		more: "The CLI records you as $QUORATE_OPERATOR, or as user@host."},
 	{name: "replay", args: "[SEQ...]", does: "retry parked events, or skip the backoff of retrying ones", flags: eventFilters + " all retrying yes", max: many, writes: true, run: replay},
 	{name: "retry", args: "[SEQ...]", does: "the same as replay", flags: eventFilters + " all retrying yes", max: many, writes: true, run: replay},
 	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all retrying yes", max: many, writes: true, run: discard},
@@ -93,7 +99,7 @@ func commandNames() []string {
 }
 
 // synonyms are what other tools call the commands. They are suggested, never run.
-var synonyms = map[string]string{"ls": "list", "get": "show", "describe": "show", "inspect": "show", "history": "trace",
+var synonyms = map[string]string{"ls": "list", "get": "show", "describe": "show", "inspect": "show", "history": "show", "timeline": "show",
 	"rm": "delete", "remove": "delete", "kill": "terminate", "signal": "send", "dlq": "parked", "ui": "serve"}
 
 func findCommand(name string) (*command, error) {

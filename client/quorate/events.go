@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -148,6 +149,11 @@ func (c *call) eachFailed(done string, do func(context.Context, ...int64) error)
 	case len(seqs) == 0:
 		return c.noneChanged("No such event is parked.")
 	}
+	ids, err := oncall.Receivers(c, c.Store().Sync(), seqs)
+	if err != nil {
+		return err
+	}
+	c.beginChange(c.args, ids)
 	n := 0
 	for part := range slices.Chunk(seqs, eventsPerRequest) {
 		c.progress.show("%s: %s of %s", c.name, words.Thousands(n), words.Thousands(len(seqs)))
@@ -155,6 +161,7 @@ func (c *call) eachFailed(done string, do func(context.Context, ...int64) error)
 			return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
 		}
 		n += len(part)
+		c.audit.Changed = n
 	}
 	return c.done("%s: %s", done, number(n, "event"))
 }
@@ -196,7 +203,7 @@ func (c *call) namedEvents() ([]int64, error) {
 // selectedEvents returns the events that the filters select, after a confirmation.
 func (c *call) selectedEvents() ([]int64, error) {
 	q := c.eventQuery()
-	q.Limit, q.ByText = searchedToChange, q.Error != ""
+	q.Limit, q.ByText = searchedToChange, q.Error+q.Contains != ""
 	groups, more, err := c.Store().Sync().FailedEvents(c, q)
 	if more {
 		c.note("Only the latest %s events were searched; there are more.", words.Thousands(q.Limit))

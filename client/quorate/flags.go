@@ -19,10 +19,12 @@ import (
 type flags struct {
 	json, yes, all, roots, change, retrying, exact bool
 	definition, parent, errorText, exec            string
+	prefix, contains                               string
+	newest                                         bool
 	db, by, listen                                 string
 	statuses                                       []store.Status
 	labels                                         []store.Label
-	idle, finished                                 time.Time
+	idle, finished, since                          time.Time
 	late                                           time.Duration
 	limit                                          int
 
@@ -53,6 +55,10 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("label", "with the label `NAME=VALUE`; may be repeated", f.addLabel)
 	s.Func("idle", "unfinished, with no commit for this `TIME` (90m, 1d12h, 2w) or since a date", timeFilter(&f.idle))
 	s.Func("finished", "finished more than this `TIME` ago, or before a date (2026-01-31, in UTC)", timeFilter(&f.finished))
+	s.Func("since", "with a commit within this `TIME`, or since a date", timeFilter(&f.since))
+	s.Func("prefix", "whose id begins with this `TEXT`", textFilter(&f.prefix))
+	s.Func("contains", "with this `TEXT` in their error, ignoring case", textFilter(&f.contains))
+	s.BoolVar(&f.newest, "newest", false, "list the newest first")
 	s.Func("late", "exit with 5 if an event has been due for longer than this `TIME`", func(text string) (err error) {
 		f.late, err = selection.ParseDuration(text)
 		return err
@@ -181,17 +187,19 @@ func (f *flags) setLimit(text string) error {
 // query returns the filters for executions.
 func (f *flags) query() selection.Executions {
 	return selection.Executions{Exact: f.exact, ListQuery: store.ListQuery{DefinitionID: f.definition, Status: f.statuses, ParentID: f.parent,
-		RootsOnly: f.roots, Error: f.errorText, Labels: f.labels, NotMovedSince: f.idle, FinishedBefore: f.finished}}
+		RootsOnly: f.roots, Error: f.errorText, Labels: f.labels, NotMovedSince: f.idle, FinishedBefore: f.finished,
+		MovedSince: f.since, IDPrefix: f.prefix, NewestFirst: f.newest}}.Containing(f.contains)
 }
 
 // eventQuery returns the filters for events.
 func (f *flags) eventQuery() store.FailedQuery {
-	return store.FailedQuery{Retrying: f.retrying, DefinitionID: f.definition, ExecutionID: f.exec, Error: f.errorText, Exact: f.exact}
+	return store.FailedQuery{Retrying: f.retrying, DefinitionID: f.definition, ExecutionID: f.exec, Error: f.errorText, Exact: f.exact, Contains: f.contains}
 }
 
 // filtered reports whether any flag selects executions or events.
 func (f *flags) filtered() bool {
-	return f.all || f.roots || len(f.labels)+len(f.statuses) > 0 || !f.idle.IsZero() || !f.finished.IsZero() || f.definition+f.parent+f.errorText+f.exec != ""
+	return f.all || f.roots || len(f.labels)+len(f.statuses) > 0 || !f.idle.IsZero() || !f.finished.IsZero() || !f.since.IsZero() ||
+		f.definition+f.parent+f.errorText+f.exec+f.prefix+f.contains != ""
 }
 
 // sameFilters returns the filters as they were typed, for a suggested command.

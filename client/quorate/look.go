@@ -11,7 +11,9 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/selection"
+	"github.com/quorate/quorate/internal/timeline"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
@@ -155,15 +157,11 @@ func list(c *call) error {
 }
 
 func countErrors(c *call, q selection.Executions) error {
-	counts, err := c.Store().Sync().Errors(c, q.ListQuery)
-	if len(counts) > 0 && q.Refined() { // they are one group, of which q selects a part
-		counts = counts[:1]
-		counts[0].Count, err = q.Count(c, c.Fleet, 1000)
-	}
+	counts, err := q.Errors(c, c.Fleet)
 	if err != nil {
 		return err
 	}
-	if len(counts) == 0 || counts[0].N == 0 {
+	if len(counts) == 0 {
 		return c.noneFound("No such execution has an error.")
 	}
 	if counts = firstGroups(c, counts); c.json {
@@ -188,11 +186,21 @@ func show(c *call) error {
 	if err != nil {
 		return err
 	}
+	h, err := c.readHistory(id)
+	if err != nil {
+		return err
+	}
 	if c.json {
+		if h.timeline.Omitted > 0 || h.moreChanges {
+			c.note("Earlier events or changes are left out: add -limit all.")
+		}
 		return c.print(struct {
 			*fleet.Inspection
-			Waiting []any
-		}{in, entriesJSON(in.Waiting)})
+			Waiting  []any
+			Labels   map[string]string `json:",omitempty"`
+			Timeline []timeline.Row    `json:",omitempty"`
+			Changes  []oncall.Change   `json:",omitempty"`
+		}{in, entriesJSON(in.Waiting), h.labels, h.timeline.Rows, h.changes})
 	}
 	if x := in.Execution; x != nil {
 		fmt.Fprintf(c.out, "%s %s: %s", x.DefinitionID, line(id, 64), strings.ToLower(string(x.Status)))
@@ -267,6 +275,8 @@ func show(c *call) error {
 			fmt.Fprintf(c.out, "  … and more: %s list -parent %s\n", c.self, quote(id))
 		}
 	}
+	c.printHistory(id, h)
+	c.printLabels(h.labels)
 	if x := in.Execution; x != nil {
 		state, cut := words.Indent(x.Context.Raw(), 1<<20)
 		fmt.Fprintf(c.out, "\nState\n  %s\n", strings.ReplaceAll(state, "\n", "\n  "))

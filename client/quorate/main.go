@@ -19,6 +19,7 @@ import (
 	"syscall"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -53,6 +54,7 @@ type call struct {
 	stdout io.Writer // what out writes to
 
 	progress *progress
+	audit    *oncall.Change // nil until the command begins to change something
 }
 
 // usageError is a mistake in the arguments.
@@ -118,7 +120,7 @@ func (c *call) run(args []string) error {
 		return err
 	}
 	c.progress.show("%s", k.name)
-	return errors.Join(k.run(c), c.close())
+	return errors.Join(c.record(k.run(c)), c.close())
 }
 
 // complain prints an error, with what to do about it, and returns its exit code.

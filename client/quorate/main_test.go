@@ -171,6 +171,9 @@ Children
   ID                                DEFINITION  STATUS    MOVED  OUTCOME OR ERROR
   5417b39a0c9c4c5e8d1f27c3a6b0e142  shipment    running  0s ago
 
+Labels
+  customer=ann
+
 State
   {
     "Cents": 100

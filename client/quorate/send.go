@@ -28,9 +28,11 @@ func send(c *call) error {
 		return err
 	}
 	c.progress.show("sending")
+	c.beginChange(c.args[:3], []string{id})
 	if _, err := c.Send(c, definition, id, kind, data).Await(c); err != nil {
 		return err
 	}
+	c.audit.Changed++
 	return c.done("Sent %s to %s %s.", kind, definition, id)
 }
 

@@ -3,8 +3,10 @@
 package selection
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -18,19 +20,37 @@ type Executions struct {
 	store.ListQuery
 	// Exact requires Error to be the execution's error to the letter.
 	Exact bool
+
+	contains string
+}
+
+// Containing narrows q to errors that have part in them, ignoring case; "" changes nothing. No index
+// helps with that, so the statuses default to those in which a fleet's executions have errors.
+func (q Executions) Containing(part string) Executions {
+	if q.contains = part; part != "" && q.Status == nil {
+		q.Status = []store.Status{store.StatusFailed, store.StatusSuspended, store.StatusCancelled}
+	}
+	return q
 }
 
 // Refined reports whether q may select fewer executions than its ListQuery.
 func (q Executions) Refined() bool {
+	return q.contains != "" || q.refinesError()
+}
+
+func (q Executions) refinesError() bool {
 	return q.Error != "" && (q.Exact || q.Error != store.ErrorGroup(q.Error))
 }
 
-// List is [fleet.Fleet.List] for q, whose Limit must be set. Only the last page can be empty.
+// List is [fleet.Fleet.List] for q, whose Limit must be set. Only the last page can be empty, and
+// one of a search can have up to twice the Limit.
 func (q Executions) List(ctx context.Context, f *fleet.Fleet) (store.Page, error) {
+	var found []store.Summary
 	for {
 		page, err := q.page(ctx, f)
-		if err != nil || len(page.Items) > 0 || page.Next == "" {
-			return page, err
+		found = append(found, page.Items...)
+		if err != nil || page.Next == "" || len(found) >= q.Limit || len(found) > 0 && q.contains == "" {
+			return store.Page{Items: found, Next: page.Next}, err
 		}
 		q.Cursor = page.Next
 	}
@@ -54,7 +74,8 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 			}
 			text = x.Error
 		}
-		if errortext.Equal(q.Error, text) || !q.Exact && errortext.Kind(text) == kind {
+		matches := !q.refinesError() || errortext.Equal(q.Error, text) || !q.Exact && errortext.Kind(text) == kind
+		if matches && errortext.Contains(text, q.contains) {
 			kept = append(kept, it)
 		}
 	}
@@ -67,12 +88,18 @@ const summaryError = 200
 
 // Find is [fleet.Fleet.Find] for q.
 func (q Executions) Find(ctx context.Context, f *fleet.Fleet, limit int) (found []store.Summary, more bool, err error) {
+	seen := make(map[string]bool)
 	for q.Cursor, q.Limit = "", 1000; ; {
 		page, err := q.page(ctx, f)
 		if err != nil {
 			return nil, false, err
 		}
-		if found = append(found, page.Items...); len(found) > limit {
+		for _, it := range page.Items {
+			if !seen[it.ID] { // in a list by time, one that moves can come again
+				seen[it.ID], found = true, append(found, it)
+			}
+		}
+		if len(found) > limit {
 			return found[:limit], true, nil
 		}
 		if q.Cursor = page.Next; q.Cursor == "" {
@@ -83,9 +110,30 @@ func (q Executions) Find(ctx context.Context, f *fleet.Fleet, limit int) (found 
 
 // Count counts the executions that q selects, up to limit.
 func (q Executions) Count(ctx context.Context, f *fleet.Fleet, limit int) (store.Count, error) {
-	if q.Limit = limit; !q.Refined() {
+	if q.Limit, q.NewestFirst = limit, false; !q.Refined() {
 		return f.Count(ctx, q.ListQuery)
 	}
 	found, more, err := q.Find(ctx, f, limit)
 	return store.Count{N: len(found), More: more}, err
+}
+
+// Errors is [store.Store.Errors] for q.
+func (q Executions) Errors(ctx context.Context, f *fleet.Fleet) ([]store.ErrorCount, error) {
+	q.NewestFirst = false
+	counts, err := f.Store().Sync().Errors(ctx, q.ListQuery)
+	if err != nil || !q.Refined() {
+		return counts, err
+	}
+	if q.Error != "" { // they are one group
+		counts = counts[:min(len(counts), 1)]
+	}
+	for i := range counts {
+		group := q
+		group.Error = cmp.Or(q.Error, counts[i].Error)
+		if counts[i].Count, err = group.Count(ctx, f, 1000); err != nil {
+			return nil, err
+		}
+	}
+	slices.SortStableFunc(counts, func(a, b store.ErrorCount) int { return b.N - a.N })
+	return slices.DeleteFunc(counts, func(c store.ErrorCount) bool { return c.N == 0 }), nil
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -59,6 +60,8 @@ type target struct {
 	Texts []string // the errors that the filter has matched
 	sure  string   // tells the second click what the first one has asked about
 	do    func() (int, error)
+
+	executions []string // for the audit log
 }
 
 // question is what is asked before many are changed, or one for good.
@@ -94,12 +97,16 @@ func (r *request) change(w http.ResponseWriter) error {
 	}
 	n, err := t.do()
 	r.h.recent.forget()
+	recorded := r.record(d, t, n, err)
 	if err != nil {
 		return fmt.Errorf("%s: %w", d.Do, err)
 	}
 	back := r.back(d)
 	if d.Do == "delete" {
 		back.Del("id")
+	}
+	if !recorded {
+		back.Set("unrecorded", "1")
 	}
 	back.Set("did", d.Do)
 	back.Set("n", strconv.Itoa(n))
@@ -124,7 +131,7 @@ func (r *request) definition(d *deed) (*target, error) {
 	if d.Do == "pause" {
 		do = r.h.fleet.Pause
 	}
-	return &target{What: name, do: func() (int, error) { return 1, do(r.Context(), name) }}, nil
+	return &target{What: name, do: func() (int, error) { return changed(1, do(r.Context(), name)) }}, nil
 }
 
 func (r *request) someExecutions(d *deed) (*target, error) {
@@ -137,7 +144,7 @@ func (r *request) someExecutions(d *deed) (*target, error) {
 		if !x.Allows(a) {
 			return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s is %s by now: nothing to %s.", id, cmp.Or(strings.ToLower(string(x.Status)), "unreadable"), a)}
 		}
-		return &target{What: x.DefinitionID + " " + id, do: func() (int, error) { return 1, f.Do(r.Context(), a, x.Summary) }}, nil
+		return &target{What: x.DefinitionID + " " + id, executions: []string{id}, do: func() (int, error) { return changed(1, f.Do(r.Context(), a, x.Summary)) }}, nil
 	}
 	q, err := r.query()
 	if err != nil {
@@ -149,10 +156,15 @@ func (r *request) someExecutions(d *deed) (*target, error) {
 		asked = time.Now().UnixMicro()
 	}
 	found, more, err := q.Find(r.Context(), f, mostAtOnce)
-	texts := selection.ExecutionTexts(found).Lines(q.Error)
-	return &target{What: many(store.Count{N: len(found), More: more}, d.thing), More: more, Where: r.where(), Texts: texts, sure: strconv.FormatInt(asked, 10), do: func() (int, error) {
-		return f.DoAll(r.Context(), a, slices.DeleteFunc(found, func(it store.Summary) bool { return isNewSince(time.UnixMicro(asked), it) }))
-	}}, err
+	if r.Get("sure") != "" {
+		found = slices.DeleteFunc(found, func(it store.Summary) bool {
+			// Any commit brings an execution into "since".
+			return isNewSince(time.UnixMicro(asked), it) || !q.MovedSince.IsZero() && it.MovedAt.UnixMicro() > asked
+		})
+	}
+	texts := selection.ExecutionTexts(found).Lines(r.Get("error"))
+	return &target{What: many(store.Count{N: len(found), More: more}, d.thing), More: more, Where: r.where(), Texts: texts, sure: strconv.FormatInt(asked, 10),
+		executions: oncall.IDs(found), do: func() (int, error) { return f.DoAll(r.Context(), a, found) }}, err
 }
 
 // isNewSince reports whether an execution was not yet among those that somebody was asked about:
@@ -180,7 +192,8 @@ func (r *request) someEvents(d *deed) (*target, error) {
 				return nil, err
 			}
 			if len(found) > 0 {
-				return &target{What: "“" + words.Kind(&found[0]) + "” for " + found[0].ExecutionID, do: func() (int, error) { return 1, do(r.Context(), seq) }}, nil
+				return &target{What: "“" + words.Kind(&found[0]) + "” for " + found[0].ExecutionID, executions: []string{found[0].ExecutionID},
+					do: func() (int, error) { return changed(1, do(r.Context(), seq)) }}, nil
 			}
 		}
 		return nil, &refusal{http.StatusConflict, "This event is no longer waiting."}
@@ -202,15 +215,16 @@ func (r *request) someEvents(d *deed) (*target, error) {
 			seqs, more = seqs[:mostAtOnce], true
 		}
 	}
+	ids, err := oncall.Receivers(r.Context(), r.h.fleet.Store().Sync(), seqs)
 	return &target{What: many(store.Count{N: len(seqs), More: more}, d.thing), More: more, Where: r.where(), Texts: texts.Lines(r.Get("error")), sure: strings.Trim(fmt.Sprint(seqs), "[]"),
-		do: func() (int, error) { return len(seqs), do(r.Context(), seqs...) }}, nil
+		executions: ids, do: func() (int, error) { return changed(len(seqs), do(r.Context(), seqs...)) }}, err
 }
 
 // where returns the filters that are set.
 func (r *request) where() []choice {
 	where := []choice{}
-	for _, name := range []string{"definition", "execution", "status", "label", "parent", "when", "error", "match"} {
-		if text := r.Get(name); text != "" {
+	for _, name := range []string{"definition", "execution", "status", "label", "parent", "prefix", "when", "error", "match"} {
+		if text := r.Get(name); text != "" && (name != "match" || r.Get("error") != "") {
 			where = append(where, choice{text, name})
 		}
 	}

@@ -8,7 +8,9 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/selection"
+	"github.com/quorate/quorate/internal/timeline"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
@@ -28,6 +30,9 @@ type one struct {
 	Children    []child
 	MoreWaiting int
 	State       template.HTML
+	Labels      map[string]string
+	Timeline    timeline.Timeline
+	Changes     table
 	Steps       []step
 	Unreadable  string // the steps that cannot be read, and why
 	Hidden, Cut bool
@@ -101,23 +106,20 @@ func (r *request) execution(w http.ResponseWriter) error {
 		if v.Parents, err = r.parents(x); err != nil {
 			return err
 		}
-		steps, err := r.h.fleet.Store().ReadTrace(r.Context(), id).Await(r.Context())
-		if errors.Is(err, store.ErrInvalidData) {
-			v.Unreadable = err.Error()
-		} else if err != nil {
+		if v.Labels, err = r.labels(x); err != nil {
 			return err
 		}
-		for _, s := range steps[max(0, len(steps)-mostWaiting):] {
-			if data := r.h.data(r.Request, x.DefinitionID, s.Entry.Raw()); data != "" {
-				text, _ := pretty(data, 4<<10)
-				v.Steps = append(v.Steps, step{s.Index, text})
-			}
+		if err := r.readTimeline(v); err != nil {
+			return err
 		}
 	} else {
 		v.Actions = append(v.Actions, fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionSuspend)
 		if v.retries() {
 			v.Actions = append(v.Actions, fleet.ActionResume)
 		}
+	}
+	if v.Changes, err = readTable(r, oncall.Audit, oncall.Query{Execution: id, Limit: 10}); err != nil {
+		return err
 	}
 	r.Title, r.Page, r.Body = id, "", v
 	return r.show(w, http.StatusOK, "execution.html")

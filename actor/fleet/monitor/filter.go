@@ -15,7 +15,7 @@ import (
 
 // The names of the values that select executions, and of those that select events.
 var (
-	filters      = []string{"definition", "status", "label", "error", "match", "parent", "when", "at"}
+	filters      = []string{"definition", "status", "label", "error", "match", "parent", "prefix", "when", "at", "order"}
 	eventFilters = []string{"state", "definition", "execution", "error", "match"}
 )
 
@@ -72,10 +72,18 @@ func (r *request) checkFilters(names []string) error {
 			return badRequest("The filter “%s” was given more than once.", name)
 		}
 	}
-	if match := r.Get("match"); match != "" && match != "exact" {
-		return badRequest("There is no match “%s”: use exact, or leave it out.", match)
+	if match := r.Get("match"); match != "" && match != "exact" && match != "contains" {
+		return badRequest("There is no match “%s”: use exact or contains, or leave it out.", match)
 	}
 	return nil
+}
+
+// errorFilter returns the error that is looked for, or the part of one.
+func (r *request) errorFilter() (whole, part string) {
+	if r.Get("match") == "contains" {
+		return "", r.Get("error")
+	}
+	return r.Get("error"), ""
 }
 
 // eventQuery returns the events that the request selects.
@@ -84,8 +92,9 @@ func (r *request) eventQuery() (store.FailedQuery, error) {
 	if state != "" && state != "parked" && state != "retrying" {
 		return store.FailedQuery{}, badRequest("There is no state “%s”: use parked or retrying.", state)
 	}
+	whole, part := r.errorFilter()
 	return store.FailedQuery{Retrying: state == "retrying", DefinitionID: r.Get("definition"), ExecutionID: r.Get("execution"),
-		Error: r.Get("error"), Exact: r.Get("match") == "exact"}, r.checkFilters(eventFilters)
+		Error: whole, Contains: part, Exact: r.Get("match") == "exact"}, r.checkFilters(eventFilters)
 }
 
 // query returns the executions that the request selects.
@@ -93,7 +102,12 @@ func (r *request) query() (q selection.Executions, err error) {
 	if err := r.checkFilters(filters); err != nil {
 		return q, err
 	}
-	q.DefinitionID, q.ParentID, q.Error, q.Exact = r.Get("definition"), r.Get("parent"), r.Get("error"), r.Get("match") == "exact"
+	if order := r.Get("order"); order != "" && order != "newest" {
+		return q, badRequest("There is no order “%s”: use newest, or leave it out.", order)
+	}
+	whole, part := r.errorFilter()
+	q.IDPrefix, q.NewestFirst = r.Get("prefix"), r.Get("order") == "newest"
+	q.DefinitionID, q.ParentID, q.Error, q.Exact = r.Get("definition"), r.Get("parent"), whole, r.Get("match") == "exact"
 	if text := r.Get("status"); text != "" {
 		if q.Status, err = selection.ParseStatuses(text); err != nil {
 			return q, badRequest("The status cannot be used: %v.", err)
@@ -109,12 +123,14 @@ func (r *request) query() (q selection.Executions, err error) {
 		r.values.Del("at")
 	case what == "finished":
 		q.FinishedBefore, err = r.cutoff(text)
+	case what == "since":
+		q.MovedSince, err = r.cutoff(text)
 	case what == "idle":
 		q.NotMovedSince, err = r.cutoff(text)
 	default:
-		err = badRequest("A time is written as “idle 12h” or “finished 30d”.")
+		err = badRequest("A time is written as “since 1h”, “idle 12h” or “finished 30d”.")
 	}
-	return q, err
+	return q.Containing(part), err
 }
 
 // parseLabels returns nil unless text starts with name=value.

@@ -126,7 +126,7 @@ func (r *request) events(w http.ResponseWriter) error {
 	return r.show(w, http.StatusOK, "events.html")
 }
 
-// find goes to the execution with an id, or to those with a label.
+// find goes to the execution with an id, or to those with a label or whose ids begin with it.
 func (r *request) find(w http.ResponseWriter) error {
 	text := strings.TrimSpace(r.Get("find"))
 	if text == "" {
@@ -135,6 +135,13 @@ func (r *request) find(w http.ResponseWriter) error {
 	if strings.Contains(text, "=") {
 		if there, err := r.h.fleet.Store().Sync().LoadMany(r.Context(), text); !errors.Is(err, store.ErrInvalidData) && (err != nil || there[0] == nil) {
 			return r.goTo(w, url.Values{"view": {"executions"}, "label": {text}})
+		}
+	}
+	if _, err := selection.ByID(r.Context(), r.h.fleet, text); errors.Is(err, store.ErrNotFound) {
+		if n, err := r.h.fleet.Count(r.Context(), store.ListQuery{IDPrefix: text, Limit: 1}); err != nil {
+			return err
+		} else if n.N > 0 {
+			return r.goTo(w, url.Values{"view": {"executions"}, "prefix": {text}})
 		}
 	}
 	return r.goTo(w, url.Values{"id": {text}})

@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/store"
 )
 
@@ -35,9 +36,10 @@ type Handler struct {
 type Option func(*options)
 
 type options struct {
-	access func(*http.Request) Access
-	data   func(r *http.Request, definition, data string) string
-	log    *slog.Logger
+	access   func(*http.Request) Access
+	data     func(r *http.Request, definition, data string) string
+	operator func(*http.Request) string
+	log      *slog.Logger
 }
 
 // WithAccess sets what a request may do. It is asked for each one, and must know who sends it:
@@ -50,7 +52,8 @@ func WithAccess(access func(*http.Request) Access) Option {
 // WithData sets what the page shows of the states of executions and the data of events: show gets
 // each as JSON, and returns it, a part of it, or "" to hide it. For a message that an execution has
 // published, definition is "publisher:" with its target. Ids, errors and outcomes are always shown,
-// and labels can be searched for. By default all is shown.
+// and labels can be searched for. To be shown, an execution's labels pass through show as one object.
+// By default all is shown.
 func WithData(show func(r *http.Request, definition, data string) string) Option {
 	return func(o *options) { o.data = show }
 }
@@ -175,7 +178,9 @@ func (r *request) answer(w http.ResponseWriter) error {
 	if r.values, err = url.ParseQuery(r.URL.RawQuery); err != nil {
 		return badRequest("The address cannot be read: %v.", err)
 	}
-	r.Did = r.did()
+	if r.Did = r.did(); r.Did != "" && r.values.Has("unrecorded") {
+		r.Did += " This may be missing from the audit log."
+	}
 	switch {
 	case r.values.Has("file"):
 		return serveFile(w, r.Get("file"))
@@ -187,6 +192,14 @@ func (r *request) answer(w http.ResponseWriter) error {
 		return r.executions(w)
 	case r.Get("view") == "events":
 		return r.events(w)
+	case r.Get("view") == "workers":
+		return showTable(r, w, oncall.Workers, "definition")
+	case r.Get("view") == "schedules":
+		return showTable(r, w, oncall.Schedules, "definition")
+	case r.Get("view") == "limits":
+		return showTable(r, w, oncall.Limits, "definition")
+	case r.Get("view") == "audit":
+		return showTable(r, w, oncall.Audit, "execution")
 	}
 	return r.overview(w)
 }
@@ -261,8 +274,8 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 // pages returns the templates, each with the layout around it.
 var pages = sync.OnceValue(func() map[string]*template.Template {
 	all := make(map[string]*template.Template)
-	layout := template.Must(template.New("").Funcs(functions).ParseFS(web, "web/layout.html", "web/parts.html"))
-	for _, name := range []string{"overview.html", "executions.html", "events.html", "execution.html", "unreadable.html", "confirm.html", "problem.html"} {
+	layout := template.Must(template.New("").Funcs(functions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html"))
+	for _, name := range []string{"overview.html", "executions.html", "events.html", "execution.html", "table.html", "unreadable.html", "confirm.html", "problem.html"} {
 		all[name] = template.Must(template.Must(layout.Clone()).ParseFS(web, "web/"+name))
 	}
 	return all

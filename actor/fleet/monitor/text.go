@@ -25,6 +25,7 @@ var functions = template.FuncMap{
 	"publisher": func(definition string) bool { return strings.HasPrefix(definition, "publisher:") }, // it has no executions
 	"slots":     func() int { return store.Slots },
 	"statuses":  statusChoices,
+	"span":      spanOf,
 	"times":     timeChoices,
 }
 
@@ -32,6 +33,7 @@ var functions = template.FuncMap{
 type choice struct{ Value, Text string }
 
 var times = []choice{
+	{"since 15m", "moved in the last 15 minutes"}, {"since 1h", "moved in the last hour"}, {"since 24h", "moved in the last day"},
 	{"idle 1h", "not moved for an hour"}, {"idle 24h", "not moved for a day"}, {"idle 168h", "not moved for a week"},
 	{"finished 1h", "finished an hour ago"}, {"finished 24h", "finished a day ago"}, {"finished 720h", "finished 30 days ago"},
 }

@@ -27,6 +27,7 @@ const address = new URL(location.href);
 if (address.searchParams.has("did")) { // it is said once
   address.searchParams.delete("did");
   address.searchParams.delete("n");
+  address.searchParams.delete("unrecorded");
   history.replaceState(null, "", address);
 }
 

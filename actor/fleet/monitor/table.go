@@ -1,0 +1,58 @@
+package monitor
+
+import (
+	"net/http"
+
+	"github.com/quorate/quorate/internal/oncall"
+)
+
+// mostRows is how many rows the lists of workers, schedules, limits and changes show.
+const mostRows = 1000
+
+// table is the view of one of these lists.
+type table struct {
+	About, Empty string
+	Headings     []string
+	Rows         []tableRow
+	More         bool
+	Definitions  []string
+}
+
+type tableRow struct {
+	Cells     []string
+	Execution string // to which the first cell links
+}
+
+func readTable[R oncall.Row](r *request, l oncall.List[R], q oncall.Query) (table, error) {
+	rows, more, err := l.Read(r.Context(), r.h.fleet.Store().Sync(), q)
+	t := table{About: l.About, Empty: l.Empty, Headings: l.Headings, More: more}
+	for _, row := range rows {
+		schedule, _ := oncall.Row(row).(oncall.Schedule)
+		t.Rows = append(t.Rows, tableRow{row.Cells(), schedule.ExecutionID})
+	}
+	return t, err
+}
+
+// showTable shows a list, which filter may narrow.
+func showTable[R oncall.Row](r *request, w http.ResponseWriter, l oncall.List[R], filter string) error {
+	for _, name := range []string{"definition", "execution"} {
+		if name != filter && r.Get(name) != "" {
+			return badRequest("The filter “%s” does not apply here.", name)
+		}
+	}
+	if err := r.checkFilters([]string{filter}); err != nil {
+		return err
+	}
+	t, err := readTable(r, l, oncall.Query{Definition: r.Get("definition"), Execution: r.Get("execution"), Limit: mostRows})
+	if err == nil && filter == "definition" {
+		t.Definitions, err = r.definitions()
+	}
+	if err != nil {
+		return err
+	}
+	if r.Get(filter) != "" {
+		t.Empty = "Nothing matches the filter."
+	}
+	r.Title, r.Page, r.Body = l.Title, r.Get("view"), t
+	return r.show(w, http.StatusOK, "table.html")
+}

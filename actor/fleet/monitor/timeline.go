@@ -1,0 +1,71 @@
+package monitor
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"html/template"
+
+	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/timeline"
+	"github.com/quorate/quorate/store"
+)
+
+// readTimeline adds an execution's trace to its view.
+func (r *request) readTimeline(v *one) error {
+	steps, err := r.h.fleet.Store().ReadTrace(r.Context(), v.ID).Await(r.Context())
+	if errors.Is(err, store.ErrInvalidData) {
+		v.Unreadable = err.Error()
+	} else if err != nil {
+		return err
+	}
+	v.Timeline = timeline.New(steps, mostEvents)
+	foreign := v.Timeline.Foreign
+	for _, s := range foreign[max(0, len(foreign)-mostWaiting):] {
+		if text := r.Payload(v.Execution.DefinitionID, s.Entry.Raw()); text != "" {
+			v.Steps = append(v.Steps, step{s.Index, text})
+		}
+	}
+	return nil
+}
+
+// mostEvents is how many events a timeline shows.
+const mostEvents = 200
+
+// Payload returns what may be shown of the data in a trace.
+func (r *request) Payload(definition, data string) template.HTML {
+	if data == "" {
+		return ""
+	}
+	text, cut := pretty(r.h.data(r.Request, definition, data), 8<<10)
+	if cut {
+		text += "…"
+	}
+	return text
+}
+
+// labels returns those that WithData leaves as they are, since each becomes a link to its filter.
+func (r *request) labels(x *store.Execution) (map[string]string, error) {
+	labels, err := oncall.Labels(r.Context(), r.h.fleet.Store().Sync(), x.ID)
+	if err != nil || len(labels) == 0 {
+		return nil, err
+	}
+	encoded, _ := json.Marshal(labels) // strings always encode
+	var shown map[string]string
+	_ = json.Unmarshal([]byte(r.h.data(r.Request, x.DefinitionID, string(encoded))), &shown) // what does not decode stays hidden
+	for name, value := range labels {
+		if shown[name] != value {
+			delete(labels, name)
+		}
+	}
+	return labels, nil
+}
+
+// span is a part of a bar, in percent. The content security policy allows no inline style, so bars
+// are SVG.
+type span struct{ X, Width string }
+
+// spanOf leaves room at the right for the minimum width, which keeps a quick handler visible.
+func spanOf(from, to float64) span {
+	return span{fmt.Sprintf("%.2f%%", 99*from), fmt.Sprintf("%.2f%%", max(1, 99*(to-from)))}
+}

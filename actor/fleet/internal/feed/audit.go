@@ -32,7 +32,7 @@ const (
 func (f *Feed) planProbes(now time.Time, r *Read) {
 	r.probeAfter = len(f.stragglers) > 0
 	since := now.Sub(f.probed)
-	r.probeBefore = since >= auditInterval || f.Concurrent && since >= markInterval
+	r.probeBefore = r.peek || since >= auditInterval || f.Concurrent && since >= markInterval
 	if done := f.live.done; r.scan == &f.live && now.Sub(f.audited) >= auditInterval {
 		f.audited, r.probeBefore = now, true
 		r.audit = []Span{{max(0, done-auditWindow), done, auditWindow}}

@@ -180,6 +180,8 @@ func (f *Feed) Done(now time.Time, res *Result) {
 		f.suspect()
 	case f.rolledBack(now, r, res), f.overtaken(now, r, res):
 		f.Notify(now) // the rows do not count
+	case r.peek:
+		f.peeked(now, res.before.Last)
 	case r.scan != nil:
 		f.scanned(now, r, res)
 	default:

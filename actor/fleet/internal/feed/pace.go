@@ -12,9 +12,14 @@ type pace struct {
 	interval  time.Duration // between polls that nothing asked for
 	// settle is the pause between a notification and its poll. It grows while notifications are only
 	// about this process's own events.
-	settle    time.Duration
-	expecting time.Time // more delegated events until then
-	retryAt   time.Time // after a read failed
+	settle time.Duration
+	// While the process sends much, a poll first peeks at the highest number. Most of the time the
+	// responses to its own sends then account for it, and no row is read back.
+	sends                      int
+	countedSince, sendingUntil time.Time
+	peekedAt                   int64
+	expecting                  time.Time // more delegated events until then
+	retryAt                    time.Time // after a read failed
 }
 
 // demand is how soon the live scan has to poll.
@@ -23,6 +28,7 @@ type demand uint8
 const (
 	none demand = iota
 	soon
+	unlessOwn // there are rows up to pace.peekedAt, which may turn out to be this process's own
 	atOnce
 )
 
@@ -67,6 +73,24 @@ func (p *pace) polled(now time.Time, news, more bool) {
 	}
 }
 
+func (f *Feed) countSends(now time.Time, n int) {
+	const many, window = 64, 250 * time.Millisecond
+	if f.sends += n; f.sends >= min(many, f.Page) {
+		if now.Sub(f.countedSince) < window/4 {
+			f.sendingUntil = now.Add(window)
+		}
+		f.sends, f.countedSince = 0, now
+	}
+}
+
+func (f *Feed) peeked(now time.Time, last int64) {
+	f.lastPoll, f.settle = now, min(2*f.settle, maxSettle)
+	if last > f.live.done {
+		f.demand, f.peekedAt = max(f.demand, unlessOwn), last
+	}
+	f.advance(now)
+}
+
 func (f *Feed) pollDue(now time.Time) time.Time {
 	settled := func(since time.Time) time.Time {
 		if since.Before(f.lastPoll) {
@@ -77,7 +101,7 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 	switch {
 	case f.demand == atOnce, len(f.held) > 0 && len(f.held) <= fewHeld:
 		return now
-	case f.demand == soon:
+	case f.demand != none:
 		return settled(f.notified)
 	case len(f.held) > 0:
 		return settled(f.heldSince)

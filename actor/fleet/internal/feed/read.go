@@ -50,6 +50,7 @@ type Read struct {
 
 	scan  *scan // or
 	sweep *sweep
+	peek  bool  // only the probe is made
 	first bool  // page of the scan's pass
 	top   int64 // the Feed's, when the read began
 }
@@ -68,7 +69,7 @@ func (r *Read) Perform(src Source) *Result {
 		res.before, res.Err = src.Probe(r.audit)
 	}
 	// An idle process makes one request.
-	if p := res.before; res.Err == nil && (p == nil || p.Last > r.query.After) {
+	if p := res.before; res.Err == nil && !r.peek && (p == nil || p.Last > r.query.After) {
 		res.rows, res.Err = src.Inbox(r.query)
 	}
 	if res.Err == nil && len(res.rows) > 0 && !r.siblingsUntil.IsZero() {

@@ -62,6 +62,7 @@ func (f *Feed) scanRead(now time.Time, s *scan) *Read {
 	if live {
 		r.query.Until = now.Add(f.Horizon)
 		if r.first {
+			r.peek = f.demand <= soon && len(f.held) == 0 && now.Before(f.sendingUntil)
 			f.demand, f.held = none, f.held[:0]
 		}
 	}

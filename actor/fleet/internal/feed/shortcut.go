@@ -22,6 +22,7 @@ const knownPages = 20
 
 // Sent takes events that this process has stored. A number of 0 is not known.
 func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
+	f.countSends(now, len(sent))
 	for i := range sent {
 		e := &sent[i]
 		f.top = max(f.top, e.Seq)
@@ -73,6 +74,9 @@ func (f *Feed) advance(now time.Time) {
 		}
 	}
 	f.live.at = max(f.live.at, f.live.done)
+	if f.demand == unlessOwn && f.live.done >= f.peekedAt {
+		f.demand = soon // a notification may have come since
+	}
 	for len(f.held) > 0 && f.known[f.held[0]] == nil {
 		f.held = f.held[1:]
 	}

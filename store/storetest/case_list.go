@@ -406,6 +406,13 @@ var listCases = []storeCase{
 				q.Cursor = page.Next
 			}
 		}
+		for search, q := range map[string]store.ListQuery{
+			"(id>? AND id<?)": {IDPrefix: "a"}, "INDEX quorate_executions_moved": {NewestFirst: true}, "AND quorate_moved>?)": {MovedSince: time.Unix(1e9, 0), NewestFirst: true},
+		} {
+			_, err := e.List(e.ctx, q)
+			e.must(err)
+			e.wantPlan([]string{search}, "SCAN executions", "SCAN e\n", "SCAN p\n")
+		}
 	}},
 }
 

@@ -95,10 +95,13 @@ func TestVersionOnTheWire(t *testing.T) {
 		t.Run(c.value, func(t *testing.T) {
 			inBubble(t, func(t *testing.T, w *world) {
 				w.create(t, "a")
-				w.c.Inject(rqlitetest.Match{Kind: rqlitetest.KindQuery, If: isLoad}, edit(t, func(results []map[string]json.RawMessage) {
+				fault := w.c.Inject(rqlitetest.Match{Kind: rqlitetest.KindQuery, If: isLoad}, edit(t, func(results []map[string]json.RawMessage) {
 					setVersion(t, results[0], c.value)
 				}))
 				e, err := w.s.Load(t.Context(), "a").Await(t.Context())
+				if fault.Hits() == 0 {
+					t.Fatal("no request was recognized as the load")
+				}
 				if c.err != nil {
 					wantErr(t, err, c.err)
 					if err != nil && !strings.Contains(err.Error(), "version") {
@@ -115,7 +118,9 @@ func TestVersionOnTheWire(t *testing.T) {
 }
 
 // isLoad tells loads from the client's own questions.
-func isLoad(r *rqlitetest.Request) bool { return bytes.Contains(r.Body, []byte("e.data AS data")) }
+func isLoad(r *rqlitetest.Request) bool {
+	return bytes.Contains(r.Body, []byte("e.version AS version"))
+}
 
 // setVersion rewrites the column version of a result.
 func setVersion(t *testing.T, result map[string]json.RawMessage, value string) {

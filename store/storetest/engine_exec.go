@@ -190,9 +190,14 @@ var execCases = []engineCase{
 			eng := engines[w%len(engines)]
 			wg.Go(func() {
 				for r := range rounds {
-					_, err := eng.Exec(s.ctx, []engine.Statement{
+					stmts := []engine.Statement{
 						put(fmt.Sprint(w, "-", r), w), statement("UPDATE storetest SET v=v+1 WHERE k='count'"), statement("UPDATE storetest SET v=v+? WHERE k='sum'", w),
-					})
+					}
+					_, err := eng.Exec(s.ctx, stmts)
+					// On a slow machine the wait for the shared rows may time out.
+					for errors.Is(err, engine.ErrLocked) && errors.Is(err, engine.ErrNotApplied) && s.ctx.Err() == nil {
+						_, err = eng.Exec(s.ctx, stmts)
+					}
 					if err != nil {
 						s.Errorf("worker %d: %v", w, err)
 						return

@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -59,10 +60,7 @@ func TestTryNeverBlocks(t *testing.T) {
 
 // Rejected work does not pile up: neither on the heap nor as goroutines.
 func TestRejectedWorkDoesNotPileUp(t *testing.T) {
-	n := 1_000_000
-	if raceEnabled {
-		n = 10_000
-	}
+	n := testkit.Size(10_000, 1_000_000)
 	f, g := held(t)
 	s := newStore(t, f, WithMaxPending(1000, 64<<20))
 	e := execution("e")
@@ -136,6 +134,7 @@ func TestOutage(t *testing.T) {
 
 // A pending commit costs little beside what it carries.
 func TestMemoryOfPendingCommits(t *testing.T) {
+	testkit.LongOnly(t)
 	if raceEnabled {
 		t.Log("not measured: the race detector's own memory would count; run without -race")
 		return

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/testkit"
 )
 
 const module = "github.com/quorate/quorate"
@@ -27,9 +29,7 @@ type newcomer struct {
 }
 
 func arrive(t *testing.T) *newcomer {
-	if os.Getenv("QUORATE_LONG") == "" {
-		t.Skip("builds Quorate from scratch: set QUORATE_LONG=1")
-	}
+	testkit.LongOnly(t)
 	u := &newcomer{t: t, dir: t.TempDir(), env: os.Environ(), proxy: t.TempDir()}
 	cache, bin := strings.TrimSpace(u.run("go env GOMODCACHE")), t.TempDir()
 	u.env = append(u.env,

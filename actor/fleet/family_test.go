@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"os"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -15,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -231,7 +231,7 @@ func TestChildrenMoveToRows(t *testing.T) {
 // The results together are larger than a state may be.
 func TestChildrenWithLargeResults(t *testing.T) {
 	children, size, limit := 8, 20<<10, 64<<10
-	if os.Getenv("QUORATE_LONG") != "" {
+	if testkit.Long() {
 		children, size, limit = 40, 1<<20, 0
 	}
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
@@ -328,7 +328,7 @@ func TestReadsOfChildrenFail(t *testing.T) {
 // An earlier release that terminates a parent sees none of its rows, and only wakes the owner.
 func TestOwnerCancelsTheRemainingChildren(t *testing.T) {
 	children := manyChildren
-	if os.Getenv("QUORATE_LONG") != "" {
+	if testkit.Long() {
 		children = 20_100 // more than one commit cancels
 	}
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {

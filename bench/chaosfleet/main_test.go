@@ -29,9 +29,7 @@ func TestShortRun(t *testing.T) {
 }
 
 func TestLongerRuns(t *testing.T) {
-	if os.Getenv("QUORATE_LONG") == "" {
-		t.Skip("set QUORATE_LONG=1, and install postgresql and pgbouncer")
-	}
+	testkit.LongOnly(t)
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

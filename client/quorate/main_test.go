@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -376,6 +377,7 @@ func TestWrongDatabases(t *testing.T) {
 	if err := e.Close(); err != nil {
 		t.Fatal(err)
 	}
+	var all sync.WaitGroup // each dead server takes seconds
 	for _, c := range []struct {
 		db   string
 		code int
@@ -394,11 +396,14 @@ func TestWrongDatabases(t *testing.T) {
 		{"file:" + filepath.Join(dir, "none.db") + "?_auth_pass=secret", 3, "→ check the path"},
 	} {
 		for _, args := range [][]string{{"status"}, {"pause", "order"}} {
-			if got := do(t, c.db, "", c.code, args...); !strings.Contains(got, c.want) || strings.Contains(got, "secret") {
-				t.Errorf("%s: %s", c.db, got)
-			}
+			all.Go(func() {
+				if got := do(t, c.db, "", c.code, args...); !strings.Contains(got, c.want) || strings.Contains(got, "secret") {
+					t.Errorf("%s: %s", c.db, got)
+				}
+			})
 		}
 	}
+	all.Wait()
 	left, err := os.ReadDir(dir)
 	if err != nil || len(left) != 1 {
 		t.Errorf("%v, %v", left, err)

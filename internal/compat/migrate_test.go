@@ -5,12 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"os"
 	"strings"
 	"sync"
 	"testing"
 
 	"github.com/quorate/quorate/internal/compat"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -23,7 +23,7 @@ func quickDatabase(t *testing.T, name string) compat.Database {
 	return compat.NewDatabase(t, name)
 }
 
-var long = os.Getenv("QUORATE_LONG") != ""
+var long = testkit.Long()
 
 func restore(t *testing.T, f compat.Fixture) compat.Database {
 	db := quickDatabase(t, f.Engine)

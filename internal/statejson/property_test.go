@@ -6,12 +6,13 @@ import (
 	"fmt"
 	"math/big"
 	"math/rand/v2"
-	"os"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/testkit"
 )
 
 // generator makes types, values and edits. Fields whose names begin with "New" exist only in the
@@ -273,7 +274,7 @@ func (p *program) step(t *testing.T, text string, before, after reflect.Value) (
 // left, with every field that the old one lacks in its right place, or the old one has declined.
 func TestStoredStateIsWhatTheHandlerLeft(t *testing.T) {
 	seeds := 100
-	if os.Getenv("QUORATE_LONG") != "" {
+	if testkit.Long() {
 		seeds = 1000
 	}
 	seen := map[string]int{}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -130,9 +129,7 @@ func TestThereAndBack(t *testing.T) {
 
 func TestDatabasesOfReleases(t *testing.T) {
 	compat.EachFixture(t, "library", func(t *testing.T, f compat.Fixture) {
-		if os.Getenv("QUORATE_LONG") == "" {
-			t.Skip("set QUORATE_LONG=1")
-		}
+		testkit.LongOnly(t)
 		source, target := f.Restore(t).Open(t), newEngine(t, compat.SQLite)
 		_, err := run(t, source, target)
 		testkit.WantErr(t, err, store.ErrSchema)

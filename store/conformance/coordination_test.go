@@ -4,19 +4,26 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 	"github.com/quorate/quorate/store/storetest"
 )
 
 func TestCoordinationSQLiteMemory(t *testing.T) {
+	testkit.LongOnly(t)
+	t.Parallel()
 	storetest.RunCoordination(t, storetest.Harness{Open: inMemory})
 }
 
 func TestCoordinationSQLiteFile(t *testing.T) {
+	t.Parallel()
 	storetest.RunCoordination(t, storetest.Harness{Open: inFile})
 }
 
-func TestCoordinationRqlitetest(t *testing.T) { storetest.RunCoordination(t, rqlitetestHarness(t)) }
+func TestCoordinationRqlitetest(t *testing.T) {
+	t.Parallel()
+	storetest.RunCoordination(t, rqlitetestHarness(t))
+}
 
 func TestCoordinationRqlited(t *testing.T) {
 	for _, nodes := range []int{1, 3} {
@@ -25,6 +32,7 @@ func TestCoordinationRqlited(t *testing.T) {
 }
 
 func TestCoordinationPostgres(t *testing.T) {
+	t.Parallel()
 	postgrestest.Require(t)
 	storetest.RunCoordination(t, storetest.Harness{Open: onPostgres})
 }

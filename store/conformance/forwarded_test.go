@@ -5,12 +5,12 @@ import (
 	"errors"
 	"log/slog"
 	"net"
-	"os"
 	"sync/atomic"
 	"testing"
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/storetest"
 )
@@ -18,9 +18,8 @@ import (
 // The store keeps all its promises behind a balancer, which here passes the first connection
 // of each engine to a follower.
 func TestRqlitetestForwarded(t *testing.T) {
-	if os.Getenv("QUORATE_LONG") == "" {
-		t.Skip("set QUORATE_LONG=1")
-	}
+	t.Parallel()
+	testkit.LongOnly(t)
 	c := rqlitetest.Start(t, rqlitetest.LogLimit(0))
 	open := func(t testing.TB) engine.Engine {
 		var turn atomic.Int64

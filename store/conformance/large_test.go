@@ -3,7 +3,6 @@ package conformance
 import (
 	"context"
 	"fmt"
-	"os"
 	"strings"
 	"sync"
 	"testing"
@@ -11,13 +10,12 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 )
 
 func TestManyLargeLoadsOnARealCluster(t *testing.T) {
-	if os.Getenv("QUORATE_LONG") == "" {
-		t.Skip("set QUORATE_LONG=1")
-	}
+	testkit.LongOnly(t)
 	ctx := t.Context()
 	check := func(err error) {
 		t.Helper()

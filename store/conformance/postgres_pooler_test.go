@@ -1,10 +1,10 @@
 package conformance
 
 import (
-	"os"
 	"testing"
 
 	"github.com/quorate/quorate/internal/pgcluster"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
@@ -35,9 +35,8 @@ func TestPostgresSettlesAnswersThatPgBouncerLoses(t *testing.T) {
 }
 
 func TestPostgresBehindPgBouncer(t *testing.T) {
-	if os.Getenv("QUORATE_LONG") == "" {
-		t.Skip("set QUORATE_LONG=1 to run the whole suite again behind PgBouncer")
-	}
+	t.Parallel()
+	testkit.LongOnly(t)
 	postgrestest.Require(t)
 	storetest.Run(t, storetest.Harness{Open: func(t testing.TB) storetest.Database {
 		url := pgcluster.NewBouncer(t, postgrestest.Schema(t)).URL

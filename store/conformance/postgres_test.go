@@ -47,6 +47,7 @@ func onPostgres(t testing.TB) storetest.Database {
 }
 
 func TestPostgres(t *testing.T) {
+	t.Parallel()
 	postgrestest.Require(t)
 	storetest.Run(t, storetest.Harness{Open: onPostgres})
 }

@@ -33,6 +33,7 @@ func emptied(t testing.TB, urls []string) storetest.Database {
 }
 
 func TestRqlitetest(t *testing.T) {
+	t.Parallel()
 	storetest.Run(t, rqlitetestHarness(t))
 }
 

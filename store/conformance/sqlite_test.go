@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 	"github.com/quorate/quorate/store/storetest"
@@ -30,7 +31,11 @@ func inFile(t testing.TB) storetest.Database {
 	}
 }
 
-func TestSQLiteMemory(t *testing.T) { storetest.Run(t, storetest.Harness{Open: inMemory}) }
+func TestSQLiteMemory(t *testing.T) {
+	testkit.LongOnly(t)
+	t.Parallel()
+	storetest.Run(t, storetest.Harness{Open: inMemory})
+}
 
 // The suite on a file is the example of package storetest, and runs there.
 

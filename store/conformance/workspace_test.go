@@ -9,24 +9,32 @@ import (
 
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 	"github.com/quorate/quorate/store/storetest"
 )
 
 func TestWorkspaceSQLiteMemory(t *testing.T) {
+	testkit.LongOnly(t)
+	t.Parallel()
 	storetest.RunWorkspace(t, storetest.Harness{Open: inMemory})
 }
 
 func TestWorkspaceSQLiteFile(t *testing.T) {
+	t.Parallel()
 	storetest.RunWorkspace(t, storetest.Harness{Open: inFile})
 }
 
-func TestWorkspaceRqlitetest(t *testing.T) { storetest.RunWorkspace(t, rqlitetestHarness(t)) }
+func TestWorkspaceRqlitetest(t *testing.T) {
+	t.Parallel()
+	storetest.RunWorkspace(t, rqlitetestHarness(t))
+}
 
 func TestWorkspaceRqlited(t *testing.T) { storetest.RunWorkspace(t, rqlitedHarness(t, 3)) }
 
 func TestWorkspacePostgres(t *testing.T) {
+	t.Parallel()
 	postgrestest.Require(t)
 	storetest.RunWorkspace(t, storetest.Harness{Open: onPostgres})
 }

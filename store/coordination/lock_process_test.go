@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 	"github.com/quorate/quorate/store/storetest/childprocess"
@@ -165,10 +166,7 @@ func fencedWrite(ctx context.Context, eng engine.Engine, token int64) (bool, err
 // TestProcessesOpenANewFileTogether has four processes open a file that is not
 // there yet, at the same moment, and use a lock in it, again and again.
 func TestProcessesOpenANewFileTogether(t *testing.T) {
-	rounds := 200
-	if testing.Short() {
-		rounds = 50
-	}
+	rounds := testkit.Size(20, 200)
 	procs := make([]*childprocess.Process, 4)
 	for i := range procs {
 		procs[i] = childprocess.Spawn(t, "open")

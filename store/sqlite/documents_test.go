@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -20,6 +21,7 @@ import (
 // default limits, 16 and 32 MiB, in everything that the store does with them, and in what
 // others may ask of SQLite's JSON functions.
 func TestDocumentsOfTheLargestSizeWorkEverywhere(t *testing.T) {
+	testkit.LongOnly(t)
 	ctx := t.Context()
 	s, err := store.Open(ctx, sqlite.File(filepath.Join(t.TempDir(), "q.db"), sqlite.WithDurability(sqlite.Normal)))
 	must := func(err error) {

@@ -13,6 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/workspace"
 )
@@ -40,10 +41,7 @@ func (c *counting) Exec(ctx context.Context, stmts []engine.Statement) ([]engine
 // TestEL03_SlowConsumerHoldsUpNobody blocks one consumer while a hundred MiB of
 // events, or a tenth of that, pass another.
 func TestEL03_SlowConsumerHoldsUpNobody(t *testing.T) {
-	n := 100_000
-	if raceEnabled || testing.Short() {
-		n = 10_000
-	}
+	n := testkit.Size(10_000, 100_000)
 	s := openStore(t, openEngine(t, tempDB(t)))
 	body := []byte(`{"type":"blob:stored","data":"` + strings.Repeat("x", 1000) + `"}`)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -153,10 +151,7 @@ func TestEL06_OrderIsThatOfPositions(t *testing.T) {
 func TestEL07_NoWakeUpIsLostAndIdlingIsCheap(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const poll = 500 * time.Millisecond
-		n, rounds := 500, 20
-		if raceEnabled {
-			n, rounds = 100, 5
-		}
+		n, rounds := testkit.Size(100, 500), testkit.Size(5, 20)
 		eng := &counting{Engine: openEngine(t, "")}
 		s := openStore(t, eng, workspace.WithPollInterval(poll))
 		writer := openStore(t, eng)

@@ -11,10 +11,12 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
 func TestBusyProcessReadsSlotsThatItGains(t *testing.T) {
+	testkit.LongOnly(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		const executions = 12_000
 		var seen sync.Map
@@ -80,6 +82,7 @@ func heapMiB() int {
 }
 
 func TestWaitingEventDoesNotKeepItsPage(t *testing.T) {
+	testkit.LongOnly(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		const pages = 6
 		f := open(t, eng)

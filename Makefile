@@ -2,6 +2,10 @@ GO ?= go
 STATICCHECK_VERSION = v0.8.2
 GOVULNCHECK_VERSION = v1.11.0
 
+# The race detector leaves out SQLite's own code, which is translated from C: instrumenting it takes
+# most of the time. The driver around it is still watched.
+PLAIN_SQLITE = -gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false
+
 # IN_NESTED runs a command in each module within this one; users do not get their dependencies.
 # One compiles SQLite from C, which takes minutes with the optimizer.
 NESTED = $(dir $(shell find . -mindepth 2 -name go.mod -not -path '*/testdata/*' -not -path './.*'))
@@ -23,19 +27,23 @@ demo: ## Drive some thousand orders through three processes, kill one, and verif
 	$(GO) run ./examples/fleet
 
 .PHONY: test
-test: ## Run all tests, with the race detector if there is a C compiler; RQLITED=/path/to/rqlited adds real clusters, QUORATE_POSTGRES_URL a server
+test: ## Run go test ./... in every module, with the race detector if there is a C compiler; RQLITED=/path/to/rqlited adds real clusters, QUORATE_POSTGRES_URL a server
 	@if [ -z "$$RQLITED" ] && ! command -v rqlited >/dev/null 2>&1; then \
 		echo "note: no rqlited on PATH or in RQLITED, so tests on real clusters are skipped; set RQLITED=/path/to/rqlited to run them"; fi
 	@if [ -z "$$QUORATE_POSTGRES_URL" ]; then \
 		echo "note: QUORATE_POSTGRES_URL is not set, so tests on PostgreSQL are skipped; make test-postgres starts a server for them"; fi
 	@race=-race; if [ "$$($(GO) env CGO_ENABLED)" != 1 ]; then \
 		race=; echo "note: no C compiler, so the tests run without the race detector"; fi; \
-	set -x; $(GO) test $$race -timeout 30m ./...
-	@$(call IN_NESTED,$(GO) test $$race ./...)
+	set -x; $(GO) test $$race -timeout 30m $${race:+$(PLAIN_SQLITE)} ./...
+	@$(call IN_NESTED,$(GO) test $$race $${race:+$(PLAIN_SQLITE)} ./...)
 
 .PHONY: test-postgres
 test-postgres: ## The same with a private PostgreSQL (needs Debian's postgresql, or PGBIN)
 	@server=$$(.ci/postgres start) && eval "$$server" && trap '.ci/postgres stop' EXIT && $(MAKE) test
+
+.PHONY: test-long
+test-long: ## Run the long variants of the tests that have one, without the race detector
+	GO=$(GO) .ci/long
 
 .PHONY: lint
 lint: ## Check formatting, vet and staticcheck

@@ -15,6 +15,9 @@ import (
 // Errors name the field.
 func Unmarshal(text string, v any) error {
 	t := jsontype.Of(reflect.TypeOf(v))
+	if p := reflect.ValueOf(v); p.Kind() == reflect.Pointer && !p.IsNil() && decodeDirect(text, p.Elem(), t.Item) {
+		return nil
+	}
 	if err := decode(text, v, t); err != nil {
 		return locateDecodeError(text, t, err, maxPath)
 	}

@@ -1,7 +1,9 @@
 package fleet
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"fmt"
 	"reflect"
 
@@ -89,7 +91,12 @@ func encodeCheckpoint[T any](value T) (string, error) {
 
 func decodeCheckpoint[T any](name, text string) (T, error) {
 	var value, zero T
-	if err := strictjson.Unmarshal(text, &value); err != nil {
+	var compact bytes.Buffer
+	err := json.Compact(&compact, []byte(text)) // anybody may have written the row
+	if err == nil {
+		err = strictjson.Unmarshal(compact.String(), &value)
+	}
+	if err != nil {
 		return zero, checkpointError(name, Permanent(fmt.Errorf("the stored value does not fit %s: %w", reflect.TypeFor[T](), err)))
 	}
 	return value, nil

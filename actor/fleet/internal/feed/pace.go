@@ -40,10 +40,6 @@ const (
 	urgentInterval    = time.Second
 	delegatedInterval = 200 * time.Millisecond
 	retryInterval     = time.Second
-
-	// fewHeld events behind a gap are read at once. With more the process is busy, and the gap is
-	// probably a batch of its own whose response is on its way.
-	fewHeld = 8
 )
 
 // Notify tells that there may be new events.
@@ -74,9 +70,9 @@ func (p *pace) polled(now time.Time, news, more bool) {
 }
 
 func (f *Feed) countSends(now time.Time, n int) {
-	const many, window = 64, 250 * time.Millisecond
+	const many, within, window = 64, 5 * time.Millisecond, 250 * time.Millisecond
 	if f.sends += n; f.sends >= min(many, f.Page) {
-		if now.Sub(f.countedSince) < window/4 {
+		if now.Sub(f.countedSince) < within {
 			f.sendingUntil = now.Add(window)
 		}
 		f.sends, f.countedSince = 0, now
@@ -99,7 +95,7 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 		return since.Add(f.settle)
 	}
 	switch {
-	case f.demand == atOnce, len(f.held) > 0 && len(f.held) <= fewHeld:
+	case f.demand == atOnce, len(f.held) > 0 && !now.Before(f.sendingUntil): // otherwise the gap is probably a batch of its own
 		return now
 	case f.demand != none:
 		return settled(f.notified)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"path"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -176,6 +177,25 @@ func TestDamagedLedgerStopsOnlyItsGroup(t *testing.T) {
 		time.Sleep(time.Minute)
 		if n := calls.Load(); n < 19 {
 			t.Errorf("%d of 19 other tenants have run", n)
+		}
+	})
+}
+
+func TestInspectNamesALimitThatFillsGradually(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var calls atomic.Int64
+		f := open(t, eng, fleet.WithGrace(1))
+		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir})), "go", taking(time.Minute, &calls))
+		run(t, f)
+		for _, id := range []string{"acme/1", "acme/2", "acme/3"} {
+			_, err := f.Send(t.Context(), "job", id, "go", nil).Await(t.Context())
+			must(t, err)
+			time.Sleep(2 * time.Second)
+		}
+		in, err := f.Inspect(t.Context(), "acme/3")
+		must(t, err)
+		if calls.Load() != 2 || !strings.Contains(in.Why, `running by group ("acme")`) {
+			t.Errorf("%d handlers run, and: %s", calls.Load(), in.Why)
 		}
 	})
 }

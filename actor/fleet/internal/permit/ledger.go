@@ -64,6 +64,7 @@ func (l *Ledger) lease(ask Ask, me Holder, now time.Time, alive func(Holder) boo
 	switch {
 	case g.Permits == 0 && ask.Need == 0:
 		all = slices.Delete(all, at, at+1)
+	case ask.Need >= ask.Running: // operators have to see that the limit is reached
 	case !g.Contended && g.Permits == mine.Held && max(mine.Need, ask.Need) <= g.Permits:
 		all[at].Need = mine.Need // nobody cares, so it is not worth a write
 	}

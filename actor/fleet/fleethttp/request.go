@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"mime"
 	"net/http"
+	"reflect"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -23,6 +24,10 @@ type request struct {
 
 const maxKey = 1024
 
+func isScalar(k reflect.Kind) bool {
+	return k == reflect.String || reflect.Bool <= k && k <= reflect.Float64
+}
+
 // eventOf returns the payload of a request, and how to send it.
 func eventOf[In any](r request) (in In, opts []fleet.SendOption, err error) {
 	// Forms of other sites cannot send these types.
@@ -31,6 +36,10 @@ func eventOf[In any](r request) (in In, opts []fleet.SendOption, err error) {
 	}
 	if !utf8.Valid(r.body) || !json.Valid(r.body) {
 		return in, nil, refusal(http.StatusBadRequest, "the body is not one JSON value in UTF-8")
+	}
+	// JavaScript writes NaN as null, which the decoder would take for zero.
+	if string(bytes.TrimSpace(r.body)) == "null" && isScalar(reflect.TypeFor[In]().Kind()) {
+		return in, nil, refusal(http.StatusBadRequest, "the body does not fit: it is null")
 	}
 	d := json.NewDecoder(bytes.NewReader(r.body))
 	if d.UseNumber(); !r.allowUnknown {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleethttp"
+	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
@@ -139,6 +140,23 @@ func FuzzHTTPEcho(fuzz *testing.F) {
 		got, _ := json.Marshal(json.RawMessage(w.Body.Bytes()))
 		if w.Code != 400 && (err != nil || w.Code != 200 || string(got) != string(want)) {
 			t.Errorf("%q: %d %s", body, w.Code, w.Body)
+		}
+	})
+}
+
+func TestHTTPDoesNotTakeNullForZero(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		h := fleethttp.New(fleethttp.Config{Authorize: allowAll},
+			fleethttp.Send("/number", "a", fleet.NewMethod[float64, none](f, "item", "price")),
+			fleethttp.Send("/text", "a", fleet.NewMethod[string, none](f, "item", "name")),
+			fleethttp.Send("/flag", "a", fleet.NewMethod[bool, none](f, "item", "listed")),
+			fleethttp.Send("/optional", "a", fleet.NewMethod[*int, none](f, "item", "discount")),
+			fleethttp.Send("/nothing", "a", fleet.NewMethod[none, none](f, "item", "touch")))
+		for path, want := range map[string]int{"/number": 400, "/text": 400, "/flag": 400, "/optional": 202, "/nothing": 202} {
+			if w := serveJSON(h, "POST "+path, "", " null\n"); w.Code != want {
+				t.Errorf("%s: %d %s", path, w.Code, w.Body)
+			}
 		}
 	})
 }

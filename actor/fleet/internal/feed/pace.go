@@ -17,9 +17,11 @@ type pace struct {
 	// responses to its own sends then account for it, and no row is read back.
 	sends                      int
 	countedSince, sendingUntil time.Time
-	peekedAt                   int64
-	expecting                  time.Time // more delegated events until then
-	retryAt                    time.Time // after a read failed
+	// ownGapAt is when one of its own responses last closed a gap, as when its batches overtake each other.
+	ownGapAt  time.Time
+	peekedAt  int64
+	expecting time.Time // more delegated events until then
+	retryAt   time.Time // after a read failed
 }
 
 // demand is how soon the live scan has to poll.
@@ -92,15 +94,18 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 		if since.Before(f.lastPoll) {
 			since = f.lastPoll
 		}
+		if now.Before(f.sendingUntil) && now.Sub(f.ownGapAt) < time.Second {
+			return since.Add(3 * maxSettle)
+		}
 		return since.Add(f.settle)
 	}
 	switch {
 	case f.demand == atOnce, len(f.held) > 0 && !now.Before(f.sendingUntil): // otherwise the gap is probably a batch of its own
 		return now
-	case f.demand != none:
-		return settled(f.notified)
 	case len(f.held) > 0:
 		return settled(f.heldSince)
+	case f.demand != none:
+		return settled(f.notified)
 	case f.listening:
 		return f.lastPoll.Add(listeningInterval)
 	}

@@ -51,7 +51,10 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 			f.known[e.Seq] = nil
 		}
 	}
-	f.advance(now)
+	held := len(f.held)
+	if f.advance(now); held > 0 && len(f.held) == 0 {
+		f.ownGapAt = now
+	}
 }
 
 // mayAdvance reports whether all that could go before a new event was delivered: due timers, rows

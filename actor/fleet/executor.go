@@ -52,7 +52,11 @@ func isUnheard(e *store.InboxEntry) bool {
 func (t *task) Handle(events []*store.InboxEntry) attempt.Outcome {
 	f := t.fold(events)
 	t.folded = f
-	return attempt.Outcome{Handled: len(f.events), Err: f.err, Suspended: f.halted}
+	out := attempt.Outcome{Handled: len(f.events), Err: f.err, Suspended: f.halted}
+	if kind := events[0].Event.Kind; t.q.reuse && (kind == cancelKind || kind == wakeKind) {
+		out.Withdrawn = historyInt(f.commit.Execution, withdrawnUpTo)
+	}
+	return out
 }
 
 func (t *task) Commit() (stopped, set []string, err error) {

@@ -67,6 +67,8 @@ type Outcome struct {
 	// Err is why the next event failed. Suspended tells that it has to wait.
 	Err       error
 	Suspended bool
+	// Withdrawn is [sched.Result.Withdrawn], once the commit has succeeded.
+	Withdrawn int64
 }
 
 // Attempt is a task under way. Set the exported fields, call Run, and then Close.
@@ -105,6 +107,7 @@ func (a *Attempt) Run() {
 	if out.Handled > 0 && !a.commit(a.events[:out.Handled]) {
 		return
 	}
+	a.result.Withdrawn = out.Withdrawn
 	switch {
 	case out.Handled > 0 && a.handedOver: // with the delegated event gone, the others are the new owner's
 	case out.Err != nil:

@@ -64,6 +64,8 @@ type Result struct {
 	Changed []*store.InboxEntry
 	// Stopped names the timers that the commit stopped, and Set the ids of the events that it sent.
 	Stopped, Set []string
+	// Withdrawn is the number up to which events were cancelled with the execution, or 0.
+	Withdrawn int64
 	// Doubt tells that any row of the execution may have changed.
 	Doubt bool
 	// Hold is why the first event that is left has to wait, besides its backoff.
@@ -232,6 +234,13 @@ func (c *Core) settle(m *mailbox, res *Result) {
 	for _, e := range res.Changed {
 		if c.remove(m, e.Seq) {
 			c.add(m, e, res.Doubt)
+		}
+	}
+	if res.Withdrawn > 0 {
+		for it := range m.events.All {
+			if it.Seq <= res.Withdrawn {
+				it.Value.needs = nil // no handler will run
+			}
 		}
 	}
 	if res.Sharing != SharingUnknown {

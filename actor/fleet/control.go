@@ -52,7 +52,11 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error {
 		err := f.controlOrCreate(ctx, id, terminate)
 		if errors.Is(err, store.ErrInvalidData) {
 			if _, broken := f.store.Load(ctx, id).Await(ctx); errors.Is(broken, store.ErrInvalidData) {
-				return f.endUnreadable(ctx, id, "terminated", broken)
+				last, err := lookup.LastSeq(ctx, f.store.Sync())
+				if err != nil {
+					return err
+				}
+				return f.endUnreadable(ctx, id, "terminated", last, broken)
 			}
 		}
 		return err
@@ -80,6 +84,12 @@ func (f *Fleet) Resume(ctx context.Context, id string) error {
 		if err := f.reportEnds(ctx, x); err != nil {
 			return err
 		}
+	} else if err == nil && isReusable(x) { // a next run is not stored, since its first event may yet come to nothing
+		next, err := f.nextRun(ctx, x)
+		if next != nil {
+			_, err = f.wake(ctx, x.DefinitionID, id).Await(ctx)
+		}
+		return err
 	}
 	resume := func(s *step) {
 		x := s.commit.Execution

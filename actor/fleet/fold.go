@@ -52,7 +52,7 @@ func (t *task) cancelUnreadable(broken error) (*store.Execution, error) {
 	if row, err := lookup.Execution(ctx, t.r.store.Sync(), t.id); row.Definition != t.q.name {
 		return nil, cmp.Or(err, broken)
 	}
-	if err := t.r.endUnreadable(ctx, t.id, "cancelled", broken); err != nil {
+	if err := t.r.endUnreadable(ctx, t.id, "cancelled", cancel.Seq, broken); err != nil {
 		return nil, err
 	}
 	return t.r.store.Load(ctx, t.id).Await(ctx)
@@ -98,7 +98,7 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 			x, started = f.commit.Execution, false
 		}
 		f.tracer.begin(e)
-		first := !started && !f.ran
+		first := !started && (!f.ran || x.History.Has(unstartedAt))
 		replied, stepped := len(f.commit.Replies), false
 		switch {
 		case e.Err != nil:
@@ -190,9 +190,9 @@ func (t *task) stray(x *store.Execution, e *store.InboxEntry) error {
 		return nil
 	case t.q.parkStrays:
 		return Permanent(ErrStray)
-	case !x.Status.Finished():
+	case !x.Status.Finished(), t.q.reuse:
 		creator, err := t.r.eventsOf(t.q.name, t.id).FindLasting(t.r.ctx, func(other *store.InboxEntry) bool {
-			return (other.Parked || isUrgent(other)) && t.q.mayCreate(other) // parked, or just replayed
+			return (other.Parked || isUrgent(other)) && t.q.mayCreate(other) && !isWithdrawn(x, other) // parked, or just replayed
 		})
 		if err != nil {
 			return unreachable{err}
@@ -261,6 +261,9 @@ func (t *task) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
 	}
 	if t.q.reuse && x.Status.Finished() {
 		withdraw(x, e.Seq)
+	}
+	if x.Status.Finished() && (t.q.reuse || t.r.answers.Load()) {
+		s.send(atOnce, "", t.q.name, t.id, wakeKind, nil) // an event in backoff would hold up callers and the next run
 	}
 	return f.add(s)
 }

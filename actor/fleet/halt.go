@@ -21,6 +21,14 @@ func isHaltedBy(x *store.Execution, e *store.InboxEntry) bool {
 	return found && id == e.Event.ID
 }
 
+// endHalt lets the execution go on when the event that halted it is taken without a step.
+func (f *fold) endHalt() {
+	x := f.commit.Execution.Clone()
+	keepUnstarted(x)
+	goOn(x)
+	f.commit.Execution, f.ran = x, true
+}
+
 // halt suspends the execution, if there is one that could go on.
 func (t *task) halt(e *store.InboxEntry, why error) error {
 	x := t.state.Clone()
@@ -37,7 +45,13 @@ func (t *task) halt(e *store.InboxEntry, why error) error {
 	adopt(x, e)
 	keepUnstarted(x)
 	_ = x.History.Set(haltedBy, e.Event.ID) // which came from JSON
-	done, err := t.r.store.Save(t.r.ctx, x).Await(t.r.ctx)
+	s := t.r.newStep(t.r.ctx, x)
+	if !hasStarted(x) { // Resume may begin the run without a first step
+		if err := t.stopOldTimers(s); err != nil {
+			return err
+		}
+	}
+	done, err := t.r.store.Commit(t.r.ctx, &s.commit).Await(t.r.ctx)
 	if attempt.Refused(err) {
 		t.r.log.Error("fleet: an event is parked, but its execution cannot be suspended", "definition", t.q.name, "execution", t.id, "error", err)
 		return nil

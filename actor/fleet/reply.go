@@ -46,6 +46,9 @@ func (t *task) answer(f *fold, e *store.InboxEntry, before int, stepped bool) {
 		r, f.err = callRejected.encode(&e.Event, RejectedError{storable(rejected.Code, maxText), storable(rejected.Message, maxText)})
 		// Only a commit finds out whether the handler saw the newest state.
 		f.ran = f.ran || isRemembered(t.state) && hasStarted(t.state)
+		if f.err == nil && isHaltedBy(f.commit.Execution, e) {
+			f.endHalt()
+		}
 	case f.err != nil, len(f.commit.Replies) > before:
 		return
 	case stepped && isExhausted(e):

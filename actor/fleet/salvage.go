@@ -54,7 +54,8 @@ func (f *Fleet) salvage(ctx context.Context, id string, broken error) (*store.Ex
 }
 
 // endUnreadable cancels an execution that cannot be read, and those of its children that have started.
-func (f *Fleet) endUnreadable(ctx context.Context, id, outcome string, broken error) error {
+// Events up to lastSeq do not restart it.
+func (f *Fleet) endUnreadable(ctx context.Context, id, outcome string, lastSeq int64, broken error) error {
 	x, text, err := f.salvage(ctx, id, broken)
 	if err != nil {
 		return err
@@ -65,6 +66,7 @@ func (f *Fleet) endUnreadable(ctx context.Context, id, outcome string, broken er
 	}
 	s := f.newStep(ctx, x)
 	s.end(store.StatusCancelled, outcome, textOf(broken))
+	withdraw(x, lastSeq)
 	s.tellParent()
 	for _, c := range children {
 		s.send(atOnce, "", c.DefinitionID, c.ID, cancelKind, nil)

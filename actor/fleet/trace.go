@@ -72,7 +72,9 @@ func (tr *tracer) add(c *store.Commit) {
 		}
 	}
 	for i := range c.Sends {
-		tr.addEffect(effectOf(&c.Sends[i]))
+		if c.Sends[i].Event.Kind != wakeKind {
+			tr.addEffect(effectOf(&c.Sends[i]))
+		}
 	}
 }
 

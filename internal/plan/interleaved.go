@@ -31,8 +31,10 @@ import (
 // the engine runs that one again.
 
 const (
-	eventsAreThere = `(SELECT count(*) FROM unnest(w.takes::bigint[],w.fingerprints::text[]) t(seq,fingerprint) WHERE` +
-		` (SELECT i.execution_id=w.id AND strpos(i.event,t.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=t.seq) IS NOT TRUE)=0`
+	// Most commits take one event, for which unnest would cost more than the lookup.
+	eventsAreThere = `CASE WHEN cardinality(w.takes::bigint[])=1 THEN (SELECT i.execution_id=w.id AND strpos(i.event,(w.fingerprints::text[])[1])>0` +
+		` FROM quorate_inbox i WHERE i.seq=(w.takes::bigint[])[1]) ELSE (SELECT count(*) FROM unnest(w.takes::bigint[],w.fingerprints::text[]) t(seq,fingerprint) WHERE` +
+		` (SELECT i.execution_id=w.id AND strpos(i.event,t.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=t.seq) IS NOT TRUE)=0 END`
 
 	isSameEventPostgres = `w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0`
 

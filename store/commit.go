@@ -180,7 +180,8 @@ type InboxEntry struct {
 	// Attempts is how often handling it has failed, Error why the last time.
 	Attempts int
 	Error    string
-	// Crashes counts the recorded starts of its handler that never ended.
+	// Crashes counts the recorded starts of its handler that never ended. Those that point to
+	// this event as the cause count several times.
 	Crashes int `json:",omitempty"`
 	// ExhaustedAfter is the number of attempts after which its handler was given up and the event went
 	// to a fleet's OnFailure handler, or 0. ExhaustedBy is the error of the last one.

@@ -30,7 +30,11 @@ func (a *Attempt) recordStart() bool {
 		a.result.Changed = append(a.result.Changed, e)
 		return false
 	case a.Task.Suspect, e.Crashes > 0, e.Passed: // no slot's lease shows that a guest has died
-		if err := a.mark(e, func(row *store.InboxEntry) { row.Crashes++ }); err != nil {
+		weight := 1
+		if e.Crashes >= sched.TrialAfter {
+			weight = sched.TrialWeight
+		}
+		if err := a.mark(e, func(row *store.InboxEntry) { row.Crashes += weight }); err != nil {
 			a.lost(err)
 			return false
 		}
@@ -50,7 +54,9 @@ func (a *Attempt) Chore(chore sched.Action) bool {
 		return a.mark(a.events[0], func(row *store.InboxEntry) { row.Crashes = a.events[0].Crashes }) == nil
 	}
 	e, note := a.Executor.Running()
-	return e != nil && a.mark(e, func(row *store.InboxEntry) { row.Error = inboxrow.WithNote(row.Error, note) }) == nil
+	return e != nil && a.mark(e, func(row *store.InboxEntry) {
+		row.Error, row.Crashes = inboxrow.WithNote(row.Error, note), min(row.Crashes, e.Crashes+1)
+	}) == nil
 }
 
 func (a *Attempt) mark(e *store.InboxEntry, change func(*store.InboxEntry)) error {

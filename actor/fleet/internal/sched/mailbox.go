@@ -123,6 +123,9 @@ func (c *Core) review(m *mailbox) {
 	case head.Seq == m.hold.seq && m.hold.until.After(c.now):
 		c.enter(m, blocked)
 		c.deadlines.set(m, m.hold.until)
+	case head.Value.crashes >= TrialAfter && c.resumeAt.After(c.now):
+		c.enter(m, blocked)
+		c.deadlines.set(m, c.resumeAt)
 	case !c.leads(m, head.Value.needs):
 		c.enter(m, queued)
 	case m.state == asking || m.state == throttled: // its pool wakes it

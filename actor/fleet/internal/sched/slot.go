@@ -29,6 +29,7 @@ func (c *Core) Gain(definition string, id int64, abandoned bool) *Slot {
 	s := &Slot{id: id, def: c.definitions[definition], mailboxes: make(map[string]*mailbox), gained: c.now}
 	if abandoned {
 		s.suspects = c.cfg.Suspects
+		c.adjourn()
 	}
 	c.slots[id] = s
 	c.feed.Add(c.now, definition, id)

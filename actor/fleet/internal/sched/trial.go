@@ -8,8 +8,15 @@ import "time"
 const (
 	// TrialAfter recorded crashes an event runs without any other that has as many.
 	TrialAfter = 2
-	// ParkAfter recorded crashes it is parked.
-	ParkAfter = TrialAfter + len(probation) + 1
+	// TrialWeight is what a crash counts in the first second of a trial. Later it counts once, since the
+	// longer a handler runs, the more likely its process is killed for other reasons.
+	TrialWeight = 3
+	// ParkAfter such a count the event is parked.
+	ParkAfter = TrialAfter + TrialWeight*(len(probation)+1)
+
+	// recess is how long trials wait after a slot of a dead process was gained, whose events may crash
+	// this one before they are on trial themselves.
+	recess = 2 * time.Second
 )
 
 // probation is how long a handler has to survive its first trials if others wait for theirs. Then it
@@ -19,6 +26,16 @@ var probation = [...]time.Duration{2 * time.Second, 30 * time.Second}
 type trial struct {
 	defendant *mailbox
 	accused   list
+	resumeAt  time.Time
+}
+
+// adjourn begins a recess. The current trial no longer counts.
+func (c *Core) adjourn() {
+	c.resumeAt = c.now.Add(recess)
+	if m := c.defendant; m != nil && m.task != nil {
+		m.task.acquitAt = c.now
+		c.supervise(m.task)
+	}
 }
 
 // nextTrial begins a trial, for the event with the most crashes, or plans the end of the current one.
@@ -37,7 +54,7 @@ func (c *Core) nextTrial() {
 		return
 	}
 	t := c.defendant.task
-	if n := max(0, int(t.crashes)-TrialAfter); n < len(probation) && t.acquitAt.IsZero() && !t.inChore {
+	if n := max(0, int(t.crashes)-TrialAfter) / TrialWeight; n < len(probation) && t.acquitAt.IsZero() && !t.inChore {
 		t.acquitAt = t.began.Add(probation[n])
 		c.supervise(t)
 	}

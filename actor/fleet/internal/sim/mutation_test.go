@@ -28,7 +28,7 @@ var faults = []struct{ name, file, right, wrong string }{
 	{"a rollback goes unnoticed", "feed/audit.go", `if why == "" {`, "if true {"},
 	{"permits of other processes are not counted", "permit/ledger.go", "free -= a.Held", ""},
 	{"a rate is not shared", "permit/ledger.go", "first := max(l.Next, ", "first := max(0, "},
-	{"crashes are not counted", "attempt/marks.go", "row.Crashes++", ""},
+	{"crashes are not counted", "attempt/marks.go", "row.Crashes += weight", "_ = weight"},
 	{"a fallback is never given up", "attempt/failure.go", " && e.ExhaustedAfter == 0", ""},
 }
 

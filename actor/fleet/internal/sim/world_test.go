@@ -126,7 +126,7 @@ func (w *world) storm() {
 		sometime(1, w.rollBack)
 	case 1:
 		sometime(1, func() {
-			w.insert(w.newRow(pick(&w.loop, w.targets...), pick(&w.loop, "old", "new"), w.clock(), &script{kills: true, takes: w.upTo(time.Second)}))
+			w.insert(w.newRow(pick(&w.loop, w.targets...), pick(&w.loop, "old", "new"), w.clock(), &script{kills: true, takes: w.upTo(1500 * time.Millisecond)}))
 		})
 	case 2:
 		for _, id := range sleepers {
@@ -369,7 +369,11 @@ func (w *world) drain(except []string) {
 			return
 		}
 		r := &w.db.rows[i]
-		if now := fmt.Sprint(r.Seq, r.Attempts, r.Crashes, len(w.db.rows)); now != first {
+		crashes := 0
+		for i := range w.db.rows {
+			crashes += w.db.rows[i].Crashes
+		}
+		if now := fmt.Sprint(r.Seq, r.Attempts, crashes, len(w.db.rows)); now != first {
 			first, since = now, w.now
 		}
 		if w.now-since > bound || w.now > time.Hour {

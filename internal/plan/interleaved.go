@@ -114,7 +114,9 @@ var interleaved = form{
 	sent: NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).token(),
 	sendOnce: NewText("send", `WITH w(n,token,definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w`+
-		` WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=w.token AND s.tx=pg_current_xact_id() LIMIT 1)=1 ORDER BY w.n RETURNING seq`).number().token(),
+		// Most events share one token, which is looked up once.
+		` WHERE (w.token IN (SELECT t.token FROM (SELECT DISTINCT token FROM w OFFSET 0) t`+
+		` WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=t.token AND s.tx=pg_current_xact_id() LIMIT 1)=1)) IS TRUE ORDER BY w.n RETURNING seq`).number().token(),
 	forgetSent: NewText("forget", `WITH w(a,b) AS (VALUES {(?,?)}) DELETE FROM quorate_sent WHERE ctid=ANY(ARRAY(`+
 		`SELECT s.ctid FROM w JOIN quorate_sent s ON s.token>=w.a AND s.token<w.b FOR UPDATE OF s SKIP LOCKED))`),
 	markEvent:  markEventPostgres,

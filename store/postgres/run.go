@@ -94,6 +94,7 @@ func (c *conn) run(j *job) ([]engine.Result, *failure) {
 		}
 	}
 	p := c.pg.StartPipeline(context.Background())
+	c.pg.Frontend().Send(j.size())
 	for i := range j.stmts {
 		a := &c.args
 		a.set(j.stmts[i].Args)

@@ -3,6 +3,7 @@ package fleet
 import (
 	"cmp"
 	"context"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -24,6 +26,9 @@ type driver struct {
 	permits *permitdb.Lease // nil while there is none
 	tenures map[*sched.Slot]tenure
 	active  map[*sched.Task]*task // neither finished nor abandoned
+
+	sentMu  sync.Mutex
+	unheard [][]store.InboxEntry // sent by this process; the core hears of them before any other input
 
 	stopping context.Context
 	working  sync.WaitGroup // counts the active tasks
@@ -85,6 +90,13 @@ func (r *runner) input(tell func(*sched.Core)) {
 	defer r.coreMu.Unlock()
 	now := time.Now()
 	r.core.Tick(now)
+	r.sentMu.Lock()
+	unheard := r.unheard
+	r.unheard = nil
+	r.sentMu.Unlock()
+	for _, sent := range unheard {
+		r.core.Sent(sent)
+	}
 	if tell(r.core); r.timer == nil {
 		return
 	}
@@ -96,6 +108,16 @@ func (r *runner) input(tell func(*sched.Core)) {
 	if wake.Before(r.alarm) || !r.alarm.After(now) {
 		r.alarm = wake
 		r.timer.Reset(wake.Sub(now))
+	}
+}
+
+// sent takes events that this process has stored. The store's next batch waits for it, so it leaves the
+// work to another goroutine.
+func (r *runner) sent(events []store.InboxEntry) {
+	r.sentMu.Lock()
+	defer r.sentMu.Unlock()
+	if r.unheard = append(r.unheard, events); len(r.unheard) == 1 {
+		go r.input(func(*sched.Core) {})
 	}
 }
 
@@ -165,9 +187,12 @@ func (r *runner) finish(t *sched.Task, res *sched.Result) {
 }
 
 // maxSpare is how many goroutines wait for tasks. A new one would have to grow its stack first.
-const maxSpare = 1024
+const maxSpare = 2048
 
 func (r *runner) work(t *task) {
+	// The collector halves a stack of which less than a quarter is in use, and the next task would grow it again.
+	var ballast [1280]byte
+	defer runtime.KeepAlive(&ballast)
 	for t != nil {
 		t.work()
 		if t = nil; r.spare.Add(1) <= maxSpare {

@@ -38,7 +38,7 @@ func (r *runner) run(ctx context.Context, p *coordination.Provider) error {
 	var pauses pauses
 	pauses.follow(ctx, r)
 	r.startDriver(ctx)
-	defer r.store.WatchSends(func(sent []store.InboxEntry) { r.input(func(c *sched.Core) { c.Sent(sent) }) })()
+	defer r.store.WatchSends(r.sent)()
 	if r.isObserved() {
 		r.tasks.Go(func() { r.reportStatus(ctx, p) })
 	}

@@ -17,6 +17,8 @@ type Text struct {
 	before, row, after string
 	one                string // the text for one row
 
+	chunk string // the text for chunkRows rows, if it is chunked
+
 	returning, oneReturning bool
 
 	// A row begins with these, as far as they are set, before the values that are
@@ -41,6 +43,13 @@ func (t *Text) alone(sql string) *Text {
 	return t
 }
 
+// chunkRows is the size of the statements of a chunked text.
+const chunkRows = 32
+
+// chunked lets an engine that prefers single rows take many at a time where there are enough. On a
+// table with triggers, SQLite copies each page that a statement changes, to be able to undo it alone.
+func (t *Text) chunked() *Text { t.chunk = t.sql(chunkRows); return t }
+
 func (t *Text) number() *Text { t.numbered = true; return t }
 func (t *Text) id() *Text     { t.named = true; return t }
 func (t *Text) token() *Text  { t.signed = true; return t }
@@ -49,6 +58,9 @@ func (t *Text) token() *Text  { t.signed = true; return t }
 func (t *Text) sql(n int) string {
 	if n == 1 {
 		return t.one
+	}
+	if n == chunkRows && t.chunk != "" {
+		return t.chunk
 	}
 	var b strings.Builder
 	b.Grow(len(t.before) + n*(len(t.row)+1) + len(t.after))
@@ -90,6 +102,9 @@ func (r *Rows) Emit(stmts []engine.Statement, traits *engine.Traits) []engine.St
 func (r *Rows) cut(from int, traits *engine.Traits) engine.Statement {
 	t := r.Text
 	n := min(r.perStatement(traits), r.Len()-from)
+	if n == 1 && t.chunk != "" && r.Len()-from >= chunkRows && chunkRows*t.params <= traits.MaxParams {
+		n = chunkRows
+	}
 	if traits.Dialect == engine.PostgreSQL {
 		// It keeps prepared statements, so there must not be a text for each number of rows.
 		n = 1 << (bits.Len(uint(n)) - 1)
@@ -102,7 +117,7 @@ func (r *Rows) cut(from int, traits *engine.Traits) engine.Statement {
 	}
 }
 
-// statements returns how many there will be, at least.
+// statements returns about how many there will be.
 func (r *Rows) statements(traits *engine.Traits) int {
 	per := r.perStatement(traits)
 	return (r.Len() + per - 1) / per

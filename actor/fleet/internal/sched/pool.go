@@ -53,9 +53,10 @@ type limits struct {
 const (
 	// permitPoll is how often a process reads the ledgers of permits that it holds or waits for; less
 	// often if they are many.
-	permitPoll  = 100 * time.Millisecond
-	pollPerPool = 500 * time.Microsecond
-	maxAsks     = 500
+	permitPoll    = 100 * time.Millisecond
+	pollPerPool   = 500 * time.Microsecond
+	maxAsks       = 500
+	flowingStarts = 64
 	// blockLife is how long after its last start was due a block can be used.
 	blockLife = 300 * time.Millisecond
 )
@@ -173,9 +174,14 @@ func (c *Core) nextAsk(p *pool) (at time.Time, ask bool) {
 		return c.now.Add(max(p.next.Sub(c.now), time.Millisecond)), false
 	case waits:
 		return p.askAt, true
+	case p.flowing():
+		return p.expires.Add(-blockLife / 2), true
 	}
 	return p.expires, p.starts > 0
 }
+
+// flowing reports whether a rate is in heavy use and not reached. Its next block is then fetched early.
+func (p *pool) flowing() bool { return !p.short && p.used >= flowingStarts }
 
 // sendAsks begins an exchange with the ledgers, unless one is in flight.
 func (c *Core) sendAsks() {
@@ -203,10 +209,14 @@ func (c *Core) askOf(p *pool) permit.Ask {
 		workers = min(workers, own)
 	}
 	if p.Running == 0 {
-		if ask.Need > 0 {
+		keep := 0 // for the time of the request
+		if p.flowing() {
+			keep = min(p.starts, p.used/2)
+		}
+		if ask.Need > 0 || p.flowing() {
 			ask.Need, ask.Wish = min(ask.Need, max(workers, 2*p.used)), 4*p.used
 		}
-		ask.Unused, ask.Receipt, p.starts = p.starts, p.receipt, 0
+		ask.Unused, ask.Receipt, p.starts = p.starts-keep, p.receipt, keep
 		return ask
 	}
 	if p.contended && p.gates == 0 {
@@ -245,7 +255,7 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 			p.expires, p.short = c.now.Add(max(last, 0)+blockLife), last > 0 || g.Permits < p.need
 		default:
 			p.askAt, p.short = c.now.Add(g.Wait), g.Wait > 0
-			p.refusals++
+			p.refusals, p.used = p.refusals+1, 0
 		}
 		c.tend(p)
 		for range p.waiters.len { // in their order

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-var opCall = &op{"call", "event whose sender waits until it has taken effect, 2 for each new execution", 2, 0}
+var opCall = &op{"call", "event whose sender waits until it has taken effect, 20 for each new execution", 20, 0}
 
 // callDriver makes calls on a fleet.
 type callDriver struct {

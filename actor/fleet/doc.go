@@ -20,7 +20,7 @@
 // # What holds
 //
 //   - The events of one execution are handled in the order in which they were accepted, one
-//     at a time. Executions never wait for each other.
+//     at a time. One that fails or hangs holds up no other execution.
 //   - Each event takes effect once: the new state, everything that the handler asked for, and
 //     the removal of the event are one commit. A handler may run again, after a crash or a
 //     lost race; [Step.Key] is the same then, for calls to the outside.

@@ -53,6 +53,7 @@ type task struct {
 	lock      atomic.Pointer[heldLock]
 	call      atomic.Pointer[call] // the handler that runs
 	cancelled atomic.Bool
+	abandoned atomic.Bool
 }
 
 func newTask(r *runner, st *sched.Task, lease *coordination.Slot) *task {
@@ -93,6 +94,7 @@ func (t *task) cancel() {
 }
 
 func (t *task) abandon() {
+	t.abandoned.Store(true)
 	if t.call.Load() != nil {
 		t.r.log.Error("fleet: a handler goes on although its context has ended; others take its execution over", "definition", t.q.name, "execution", t.id)
 	}

@@ -71,7 +71,7 @@ func (t *task) Lock() (bool, error) {
 		return false, err
 	}
 	t.lock.Store(&heldLock{held, context.AfterFunc(held.Context(), t.cancel)})
-	if t.Cancelled() { // it may have been abandoned, and then nobody would release the lock
+	if t.abandoned.Load() { // then nobody would release the lock
 		t.Unlock()
 		return false, nil
 	}

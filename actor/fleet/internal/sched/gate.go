@@ -103,7 +103,8 @@ func (c *Core) admit(m *mailbox, limit int) int {
 	for i, p := range g.pools {
 		free := p.free(c.now)
 		if free == 0 {
-			if g.lacks = i; p.short {
+			// Two heads must not each keep what the other waits for.
+			if g.lacks = i; p.short || p.reserved > 0 {
 				c.enter(m, throttled)
 			} else {
 				c.enter(m, asking)

@@ -60,6 +60,16 @@ func TestSeeds(t *testing.T) {
 	}
 }
 
+// These seeds reach rare cases: a terminated handler that hangs is handed over, and two heads need
+// each other's permits.
+func TestRareCases(t *testing.T) {
+	for _, seed := range []uint64{76871, 77472} {
+		if _, failure := traceOf(seed); failure != "" {
+			t.Errorf("seed %d: %s", seed, failure)
+		}
+	}
+}
+
 func TestSeedGivesTheSameTrace(t *testing.T) {
 	last := ""
 	for seed := range uint64(30) {

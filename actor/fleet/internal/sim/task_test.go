@@ -126,7 +126,7 @@ func (t *task) Lock() (bool, error) {
 		}
 		return nil
 	})
-	if lock.released = lock.released || err != nil || t.cancelled; lock.valid() {
+	if lock.released = lock.released || err != nil || !slices.Contains(t.p.tasks, t); lock.valid() {
 		t.lock = lock
 	}
 	return lock.valid(), err

@@ -28,6 +28,10 @@ type row struct {
 	// The steps at which its sender began and committed, and whether it had a due time then.
 	sent, visible int
 	delayed       bool
+
+	inherited  int  // attempts from before its replay
+	checkpoint bool // its handler has stored one
+	pending    bool // it is the tick that sets the next one
 }
 
 type execution struct {
@@ -152,7 +156,7 @@ func (d *database) replay(step int, wanted func(*row) bool) int {
 			return false
 		}
 		r.At, r.Name = inboxrow.UrgentAt, ""
-		again = append(again, row{InboxEntry: store.InboxEntry{Send: r.Send, Replayed: true, Attempts: r.ExhaustedAfter, ExhaustedAfter: r.ExhaustedAfter}, slot: r.slot, sent: step, delayed: true})
+		again = append(again, row{InboxEntry: store.InboxEntry{Send: r.Send, Replayed: true, Attempts: r.ExhaustedAfter, ExhaustedAfter: r.ExhaustedAfter}, slot: r.slot, sent: step, delayed: true, inherited: r.ExhaustedAfter, checkpoint: r.checkpoint})
 		return true
 	})
 	d.number(again)

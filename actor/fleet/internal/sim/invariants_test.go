@@ -70,7 +70,7 @@ func (w *world) checkOrder(t *task, e *row) {
 		case before && !o.delayed && !e.delayed, before && o.Replayed && e.Replayed:
 			w.fail("#%d overtakes #%d", e.Seq, o.Seq)
 		case !fresh || w.excused[e.ExecutionID]:
-		case o.Attempts > 0 && (e.delayed || e.visible <= o.visible || e.Seq > o.Seq): // one of a long transaction may
+		case o.Attempts > o.inherited && (e.delayed || e.visible <= o.visible || e.Seq > o.Seq): // one of a long transaction may
 			w.fail("#%d comes between two attempts of #%d", e.Seq, o.Seq)
 		case before && !e.delayed && o.At.After(epoch) && o.At.Add(margin).Before(e.Event.CreatedTime) && o.Event.CreatedTime.Before(e.Event.CreatedTime):
 			w.fail("#%d overtakes #%d, which was due when it was sent", e.Seq, o.Seq)

@@ -13,8 +13,10 @@ import (
 
 var mutate = flag.Bool("mutate", false, "build the simulation with each known fault, and expect it to fail")
 
+type fault struct{ name, file, right, wrong string }
+
 // faults are put into the scheduler one at a time. The first five are faults that it once had.
-var faults = []struct{ name, file, right, wrong string }{
+var faults = []fault{
 	{"a timer that is set again during a read is taken for the stopped one", "feed/shortcut.go",
 		"			if wanted {", `			if _, stopped := f.doubted[execution{e.DefinitionID, e.ExecutionID}]; wanted && !(stopped && e.Name != "") {`},
 	{"a timer that is stopped behind a gap fires", "feed/shortcut.go", `f.sink.Put(e, e.Name != "")`, "f.sink.Put(e, false)"},
@@ -30,10 +32,29 @@ var faults = []struct{ name, file, right, wrong string }{
 	{"a rate is not shared", "permit/ledger.go", "first := max(l.Next, ", "first := max(0, "},
 	{"crashes are not counted", "attempt/marks.go", "row.Crashes += weight", "_ = weight"},
 	{"a fallback is never given up", "attempt/failure.go", " && e.ExhaustedAfter == 0", ""},
+	{"a refused statement fails the first event of its commit", "attempt/attempt.go", "case len(events) > 1:", "case false:"},
+	{"an outage during a checkpoint costs an attempt", "attempt/failure.go", "if f.Kind == Unreachable {", "if false {"},
+	{"a tick is parked although the next one is not stored", "attempt/failure.go", "Parking(e, f); err != nil {", "Parking(e, f); false {"},
+}
+
+// stormFaults are in code for which this package has models. TestJobsInAStorm has to find them.
+var stormFaults = []fault{
+	{"the statements of a repeated commit are applied", "../../../internal/plan/application.go", "if guard.Text != nil {", "if false {"},
+	{"calls with different keys share a reply", "../caller.go", "m.kind, asked.once))", `m.kind, ""))`},
+	{"a reply expires before its key", "../verdict.go", "meta == onceCall &&", "false &&"},
+	{"stored checkpoints are not read", "../journal.go", "j.remember(c)", "_ = c"},
+	{"a replaced schedule keeps its tick", "../cron.go", "s.Stop(name)", ""},
+	{"a replayed tick sets another", "../cron.go", "!ok || c.Key != e.Event.ID", "!ok"},
 }
 
 // Without -mutate this only checks that the faults still fit the code.
 func TestFaultsAreFound(t *testing.T) {
+	plant(t, faults, "-run", "TestSeeds", ".", "-seeds", "5000", "-failures", "1")
+	plant(t, stormFaults, "-run", "TestJobsInAStorm//rqlitetest", "-failfast", "../jobstest", "-seeds", "20")
+}
+
+// plant expects go test with args to name a failing seed for each fault.
+func plant(t *testing.T, faults []fault, args ...string) {
 	for _, f := range faults {
 		t.Run(f.name, func(t *testing.T) {
 			file, err := filepath.Abs(filepath.Join("..", f.file))
@@ -52,10 +73,10 @@ func TestFaultsAreFound(t *testing.T) {
 			must(t, err)
 			must(t, os.WriteFile(overlay, replace, 0o600))
 			must(t, os.WriteFile(mutant, []byte(strings.Replace(string(source), f.right, f.wrong, 1)), 0o600))
-			cmd := exec.Command("go", "test", "-vet=off", "-overlay", overlay, "-run", "TestSeeds", ".", "-seeds", "5000", "-failures", "1")
+			cmd := exec.Command("go", append([]string{"test", "-vet=off", "-overlay", overlay}, args...)...)
 			cmd.Env = append(os.Environ(), "TMPDIR="+dir)
 			out, _ := cmd.CombinedOutput()
-			found := regexp.MustCompile(`seed \d+: [^;]*`).Find(out)
+			found := regexp.MustCompile(`seed \d+: [^;\n]*`).Find(out)
 			if t.Logf("%s", found); found == nil {
 				t.Errorf("not found:\n%s", out)
 			}

@@ -158,6 +158,7 @@ func (t *task) Returned() {
 
 func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 	t.w.checkParked(e, f)
+	t.w.checkJob(e, f)
 	if f.Err == attempt.ErrCrashed {
 		if e.Parked {
 			t.w.seen["crash loop parked"]++
@@ -208,14 +209,14 @@ func (t *task) Running() (*store.InboxEntry, string) {
 	return t.running, inboxrow.Note(epoch, 1, t.p.name)
 }
 
-func (t *task) Parking(*store.InboxEntry, attempt.Failure) error { return nil }
-
 var errUnhandled, errSnooze, errFailed = errors.New("unhandled"), errors.New("later"), errors.New("failed")
 
 func (t *task) Explain(e *store.InboxEntry, err error) attempt.Failure {
 	f := attempt.Failure{Err: err, Text: err.Error(), Backoff: 500 * time.Millisecond, MaxAttempts: 3}
 	f.HasFallback = t.w.fallbackOf(e) != noFallback
 	switch err {
+	case errCheckpoint:
+		f.Kind = attempt.Unreachable
 	case errDeclined:
 		f.Kind = attempt.Declined
 	case errUnhandled:
@@ -258,6 +259,10 @@ func (t *task) call(e *store.InboxEntry) error {
 	w.checkLimits(t, e)
 	t.calls++
 	t.running, w.running = e, append(w.running, t)
+	var outage error
+	if s.memo {
+		outage = t.memo(e)
+	}
 	for began := w.now; w.now < began+s.takes && (s.hangs || !t.cancelled); {
 		t.worker.sleep(min(began+s.takes-w.now, 300*time.Millisecond))
 		if s.hangs && w.now > began+2*time.Second {
@@ -266,6 +271,8 @@ func (t *task) call(e *store.InboxEntry) error {
 	}
 	t.running, w.running = nil, slices.DeleteFunc(w.running, func(other *task) bool { return other == t })
 	switch {
+	case outage != nil:
+		return outage
 	case e.ExhaustedAfter > 0 && s.fallback == compensates:
 		w.seen["compensated"]++
 	case e.ExhaustedAfter > 0 && s.fallback == declines:
@@ -283,13 +290,14 @@ func (t *task) call(e *store.InboxEntry) error {
 	}
 	if s.stops {
 		t.stops = []string{"tick"}
-		t.sends = slices.DeleteFunc(t.sends, func(r row) bool { return r.Name != "" })
+		t.sends = slices.DeleteFunc(t.sends, func(r row) bool { return r.Name == "tick" })
 	}
 	if s.timer > 0 {
 		timer := w.newRow(t.Execution, "timer", t.Now(), &script{failures: w.rand.IntN(5) / 4})
 		timer.At, timer.Name, timer.delayed = t.Now().Add(s.timer).Truncate(time.Millisecond), "tick", true
 		t.sends = append(t.sends, timer)
 	}
+	t.sends = append(t.sends, t.nextTick(e)...)
 	if s.sendsTo != "" {
 		t.sends = append(t.sends, w.newRow(s.sendsTo, "old", t.Now(), &script{stops: w.oneIn(2)}))
 	}
@@ -314,6 +322,9 @@ func (t *task) Commit() (stops, set []string, err error) {
 		if ran > 0 {
 			if d.executions[t.Execution] != t.state || slices.ContainsFunc(t.takes, func(e *store.InboxEntry) bool { return d.find(e) == nil }) {
 				return store.ErrConflict
+			}
+			if slices.ContainsFunc(t.takes[:ran], func(e *store.InboxEntry) bool { return t.w.scripts[e.Event.ID].refused }) {
+				return errStatement
 			}
 			d.executions[t.Execution] = t.next
 		}

@@ -20,6 +20,7 @@ type world struct {
 	config   sched.Config
 	notifies bool
 	lossy    bool // requests fail, and processes stall
+	jobs     bool // handlers use checkpoints, SQL and schedules
 	skew     time.Duration
 	delay    time.Duration // of a usual request
 	targets  []string      // of events
@@ -45,6 +46,7 @@ type script struct {
 	stops, hangs, kills  bool
 	sendsTo              string
 	fallback             fallback
+	job
 }
 
 const day = 24 * time.Hour
@@ -76,7 +78,7 @@ func idsIn(slot int, prefix string, n int) (ids []string) {
 // simulate runs a seed, and returns the first violation or "".
 func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 	w := &world{
-		loop: loop{rand: rand.New(rand.NewPCG(seed, 0)), trace: trace}, db: newDatabase(), stormy: true,
+		loop: loop{rand: rand.New(rand.NewPCG(seed, 0)), trace: trace}, db: newDatabase(), stormy: true, jobs: seed%4 == 2,
 		locks: make(map[string]*lease), scripts: make(map[string]*script), excused: make(map[string]bool), seen: seen,
 	}
 	defer w.close()
@@ -224,7 +226,7 @@ func (w *world) sendFrom(p *process, r row) {
 }
 
 func (w *world) send() {
-	l, s := &w.loop, &script{stops: w.oneIn(2)}
+	l, s := &w.loop, &script{stops: w.oneIn(2), job: w.chooseJob()}
 	if s.stops && !w.oneIn(3) {
 		s.timer = 1 + w.upTo(pick(l, 5*w.delay, time.Second, 7*time.Second))
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/bench/internal/shape"
 	"github.com/quorate/quorate/internal/compat"
 )
 
@@ -19,6 +20,9 @@ func TestCompatFlagsAndJSON(t *testing.T) {
 	facts = append(facts, compat.Flags("bench", help.String())...)
 	for _, o := range ops {
 		facts = append(facts, "bench -op "+o.name)
+	}
+	for _, s := range shape.All {
+		facts = append(facts, "bench -op "+s.Name)
 	}
 	for _, m := range modes {
 		facts = append(facts, "bench -mode "+m.Name)

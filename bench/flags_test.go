@@ -61,7 +61,7 @@ func TestWarmupAndDurability(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer b.close()
+		defer b.Close()
 		eng, err := b.open(t.Context(), 0)
 		if err != nil {
 			t.Fatal(err)

@@ -10,17 +10,18 @@ import (
 
 	"github.com/rqlite/gorqlite"
 
+	"github.com/quorate/quorate/bench/internal/delay"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // openGorqlite opens callers that do what a program without Quorate would: each sends one guarded
 // commit per request with gorqlite. They get the leader's address and a connection each.
 func openGorqlite(ctx context.Context, env *environment) (target, error) {
-	leader, err := leader(ctx, env.backend.urls)
+	leader, err := leader(ctx, env.backend.Where)
 	if err != nil {
 		return nil, err
 	}
-	client := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: slices.Max(env.cfg.callers), IdleConnTimeout: time.Second}}
+	client := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: slices.Max(env.cfg.callers), IdleConnTimeout: time.Second, DialContext: delay.Dialer(env.backend.RTT)}}
 	conn, err := gorqlite.OpenWithClient(leader.url+"/?disableClusterDiscovery=true", client)
 	if err != nil {
 		return nil, errors.New("gorqlite cannot use the leader's URL") // err may quote the password
@@ -34,7 +35,7 @@ func openGorqlite(ctx context.Context, env *environment) (target, error) {
 		for i := range out {
 			h := t.hand(i, callers)
 			out[i] = step{1, func(ctx context.Context) error {
-				t.sent.Add(1)
+				t.counts.Requests.Add(1)
 				return commitWithGorqlite(ctx, conn, h.commits(o, 1))
 			}}
 		}

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/quorate/quorate/bench/internal/meter"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -196,12 +197,12 @@ func (l *load) settle(ctx context.Context) error {
 // handled, and stops when all events have taken effect. run starts the driver.
 func (l *load) measure(ctx context.Context, run func()) (*round, error) {
 	cfg := l.env.cfg
-	var begin usage
+	var begin meter.Usage
 	var err error
 	switch l.op {
 	case opEventBacklog:
 		err = l.sendAll(ctx, time.Time{})
-		begin, l.since = readUsage(), time.Now()
+		begin, l.since = meter.Read(), time.Now()
 		run()
 	case opTimers:
 		// Far enough ahead for the slowest database to take them all before.
@@ -212,14 +213,14 @@ func (l *load) measure(ctx context.Context, run func()) (*round, error) {
 			err = fmt.Errorf("the timers were due %v before all were set", late)
 		}
 		retry.Sleep(ctx, time.Until(l.since))
-		begin = readUsage()
+		begin = meter.Read()
 	default:
 		run()
 		err = errors.Join(l.sendFor(ctx, cfg.warmup), l.settle(ctx))
 		for _, s := range l.senders {
 			s.latency = histogram{}
 		}
-		begin = readUsage()
+		begin = meter.Read()
 		if err == nil {
 			err = l.sendFor(ctx, cfg.window())
 		}
@@ -227,7 +228,7 @@ func (l *load) measure(ctx context.Context, run func()) (*round, error) {
 	if err == nil {
 		err = l.settle(ctx)
 	}
-	r := &round{used: readUsage().since(begin)}
+	r := &round{used: meter.Read().Since(begin)}
 	for _, s := range l.senders {
 		r.latency.merge(&s.latency)
 		r.allOps += uint64(s.sent)

@@ -6,10 +6,15 @@
 //	go run ./bench -engine sqlite -op commit-full -html report.html
 //	go run ./bench -engine sqlite -op event -mode raw-batch,fleet -callers 1000
 //	go run ./bench -engine null -cpuprofile cpu.out -mode actor -op commit
+//	go run ./bench -engine postgres -op commit -rtt 0,2ms,20ms -svg chart.svg
+//	go run ./bench -engine postgres -op procs,floor
 //
 // All modes do the same work on the same database in the same run, in rounds that
 // take turns, so that background load affects them equally. Compare ratios within one
 // run, not numbers of different runs or machines.
+//
+// Some operations are shapes: they have no modes, and measure how the cost of a fleet
+// grows. See docs/benchmarks.md.
 //
 // With -engine rqlite and no -url, a cluster of three real nodes is started if
 // there is an rqlited binary on PATH or in the environment variable RQLITED, and
@@ -32,6 +37,9 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/quorate/quorate/bench/internal/database"
+	"github.com/quorate/quorate/bench/internal/shape"
 )
 
 // config is what the flags say.
@@ -41,7 +49,10 @@ type config struct {
 	durability  string
 	modes       []string
 	ops         []*op
+	shapes      []*shape.Shape
+	shape       shape.Options
 	callers     []int
+	rtts        []time.Duration
 	duration    time.Duration
 	warmup      time.Duration
 	rounds      int
@@ -51,13 +62,17 @@ type config struct {
 	inFlight    int
 	maxBatch    int
 	json        bool
-	html        string
+	html, svg   string
 	cpuprofile  string
 	memprofile  string
 }
 
 // window is how long each round is measured.
 func (cfg *config) window() time.Duration { return cfg.duration / time.Duration(cfg.rounds) }
+
+func (cfg *config) database() database.Options {
+	return database.Options{Engine: cfg.engine, URL: cfg.url, Path: cfg.db, Unsynced: cfg.durability == "normal"}
+}
 
 // selects reports whether -mode asks for m. By default sync is left out, so that the ratios
 // refer to sync-pool, the stronger baseline.
@@ -69,6 +84,7 @@ func (cfg *config) selects(m *mode) bool {
 }
 
 func main() {
+	shape.Serve()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	code := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
 	stop()
@@ -97,12 +113,13 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs := flag.NewFlagSet("bench", flag.ContinueOnError)
 	fs.SetOutput(stderr)
 	fs.StringVar(&cfg.engine, "engine", "sqlite", "`database`: sqlite, postgres, rqlite, or null (answers at once)")
-	fs.StringVar(&cfg.url, "url", "", "rqlite: `URLs` of nodes, comma-separated; without it a cluster is started; postgres: the server's URL, without it "+postgresVariable)
+	fs.StringVar(&cfg.url, "url", "", "rqlite: `URLs` of nodes, comma-separated; without it a cluster is started; postgres: the server's URL, without it "+database.PostgresVariable)
 	fs.StringVar(&cfg.db, "db", "", "sqlite: `path` of the database, or :memory: (default a temporary file)")
 	fs.StringVar(&cfg.durability, "durability", "full", "sqlite: `level` of durability, full or normal")
 	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync and limit-…)")
 	opList := fs.String("op", "commit,load", "comma-separated `operations` of those below")
 	callerList := fs.String("callers", "1,16,256", "comma-separated `numbers` of concurrent callers")
+	rttList := fs.String("rtt", "0", "postgres, rqlite: comma-separated `times`, such as 0,2ms,20ms, to add to each round trip to the database")
 	fs.DurationVar(&cfg.duration, "duration", 3*time.Second, "measured `time` of each mode, operation and number of callers, over all rounds")
 	fs.DurationVar(&cfg.warmup, "warmup", 0, "unmeasured `time` before each round; event-backlog and timers have none (default a quarter of a round)")
 	fs.IntVar(&cfg.rounds, "rounds", 3, "`number` of rounds in which the modes take turns")
@@ -114,14 +131,20 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.IntVar(&cfg.maxBatch, "max-batch", 0, "largest `number` of operations in a request of the asynchronous store (default its own choice)")
 	fs.BoolVar(&cfg.json, "json", false, "print one JSON object per line instead of a table")
 	fs.StringVar(&cfg.html, "html", "", "also write a page with charts to this `file`")
+	fs.StringVar(&cfg.svg, "svg", "", "also write a bar chart of operations per second by -rtt to this `file`")
 	fs.StringVar(&cfg.cpuprofile, "cpuprofile", "", "write a CPU profile to this `file`")
 	fs.StringVar(&cfg.memprofile, "memprofile", "", "write an allocation profile to this `file` at the end")
+	shapeFlags(fs, &cfg.shape)
 	fs.Usage = func() {
 		fmt.Fprintf(stderr, "usage: go run ./bench [flags]\n\nCompares ways of using the store, and of handling events.\n\n")
 		fs.PrintDefaults()
 		fmt.Fprintf(stderr, "\nOperations:\n")
 		for _, o := range ops {
 			fmt.Fprintf(stderr, "  %-15s %s\n", o.name, o.about)
+		}
+		fmt.Fprintf(stderr, "\nShapes, which are operations without modes:\n")
+		for _, s := range shape.All {
+			fmt.Fprintf(stderr, "  %-15s %s\n", s.Name, s.About)
 		}
 		fmt.Fprintf(stderr, "\nModes:\n")
 		for _, m := range modes {
@@ -140,6 +163,10 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		}
 	}
 	for name := range strings.SplitSeq(*opList, ",") {
+		if i := slices.IndexFunc(shape.All, func(s *shape.Shape) bool { return s.Name == name }); i >= 0 {
+			cfg.shapes = append(cfg.shapes, shape.All[i])
+			continue
+		}
 		i := slices.IndexFunc(ops, func(o *op) bool { return o.name == name })
 		if i < 0 {
 			return nil, fmt.Errorf("there is no operation %q", name)
@@ -152,6 +179,13 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 			return nil, fmt.Errorf("-callers: %q is no number of callers", text)
 		}
 		cfg.callers = append(cfg.callers, n)
+	}
+	for text := range strings.SplitSeq(*rttList, ",") {
+		rtt, err := time.ParseDuration(text)
+		if err != nil || rtt < 0 {
+			return nil, fmt.Errorf("-rtt: %q is no time such as 2ms", text)
+		}
+		cfg.rtts = append(cfg.rtts, rtt)
 	}
 	most := slices.Max(cfg.callers)
 	cfg.ids = cmp.Or(cfg.ids, max(4096, 4*most))
@@ -170,6 +204,10 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		return nil, fmt.Errorf("-durability %q is neither full nor normal", cfg.durability)
 	case cfg.engine != "sqlite" && (cfg.db != "" || cfg.durability != "full"):
 		return nil, errors.New("-db and -durability need -engine sqlite")
+	case slices.Max(cfg.rtts) > 0 && cfg.engine != "postgres" && cfg.engine != "rqlite":
+		return nil, errors.New("-rtt needs a server: -engine postgres or rqlite")
+	case len(cfg.rtts) > 1 && cfg.html != "":
+		return nil, errors.New("-html shows one -rtt: use -svg for several")
 	case cfg.db == inMemory && slices.Contains(cfg.ops, opEventRemote):
 		return nil, errors.New("event-remote needs a second connection, which -db :memory: cannot have")
 	case cfg.ids < most && !cfg.contended:
@@ -178,20 +216,11 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	if !given["warmup"] {
 		cfg.warmup = cfg.window() / 4
 	}
-	return cfg, nil
+	return cfg, cfg.checkShapes(given)
 }
 
 // measure runs everything and reports it.
-func measure(ctx context.Context, cfg *config, stdout, stderr io.Writer) (err error) {
-	data, err := newDataset(cfg.state, cfg.seed)
-	if err != nil {
-		return err
-	}
-	b, err := openBackend(ctx, cfg)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, b.close()) }()
+func measure(ctx context.Context, cfg *config, stdout, stderr io.Writer) error {
 	if cfg.cpuprofile != "" {
 		f, err := os.Create(cfg.cpuprofile)
 		if err != nil {
@@ -203,50 +232,12 @@ func measure(ctx context.Context, cfg *config, stdout, stderr io.Writer) (err er
 		}
 		defer pprof.StopCPUProfile()
 	}
-	env := &environment{cfg: cfg, backend: b, data: data}
-	targets := make(map[*mode]target)
-	defer func() {
-		for m, t := range targets {
-			if err == nil {
-				if err = t.verify(ctx); err != nil {
-					err = fmt.Errorf("verifying %s: %w", m.Name, err)
-				}
-			}
-			err = errors.Join(err, t.close(context.WithoutCancel(ctx)))
-		}
-	}()
-	rep := newReport(cfg, b, stdout)
-	for _, o := range cfg.ops {
-		each := cfg.callers
-		if o.callers > 0 {
-			each = []int{o.callers}
-		}
-		for _, callers := range each {
-			c := &contest{op: o, callers: callers}
-			for _, m := range modes {
-				if !m.does(cfg, o) || !cfg.selects(m) {
-					continue
-				}
-				if targets[m] == nil {
-					fmt.Fprintf(stderr, "opening %s\n", m.Name)
-					t, err := m.open(ctx, env)
-					if err != nil {
-						return fmt.Errorf("%s: %w", m.Name, err)
-					}
-					targets[m] = t
-				}
-				c.results = append(c.results, &result{mode: m, target: targets[m]})
-			}
-			if len(c.results) == 0 {
-				return fmt.Errorf("no mode of these can do %s on %s with these flags", o.name, cfg.engine)
-			}
-			if err := c.run(ctx, env, func(text string) { fmt.Fprintln(stderr, text) }); err != nil {
-				return err
-			}
-			if err := rep.add(c); err != nil {
-				return err
-			}
-		}
+	work := compareModes
+	if len(cfg.shapes) > 0 {
+		work = measureShapes
 	}
-	return errors.Join(rep.finish(), writeMemProfile(cfg.memprofile))
+	if err := work(ctx, cfg, stdout, stderr); err != nil {
+		return err
+	}
+	return writeMemProfile(cfg.memprofile)
 }

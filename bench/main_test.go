@@ -14,13 +14,17 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/bench/internal/shape"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 
 	"github.com/quorate/quorate/internal/testkit"
 	"go.uber.org/goleak"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	shape.Serve()
+	goleak.VerifyTestMain(m)
+}
 
 // bench runs the program and returns its exit status and what it printed.
 func bench(t *testing.T, args ...string) (code int, stdout, stderr string) {
@@ -171,6 +175,14 @@ func TestUsage(t *testing.T) {
 		"-warmup -1s":        "cannot be negative",
 		"-durability off":    "neither full nor normal",
 		"-engine null -db x": "need -engine sqlite",
+		"-rtt 2":             `"2" is no time`,
+		"-rtt 2ms":           "needs a server",
+		"-rtt 0,0 -html x":   "use -svg",
+		"-op floor,load":     "in separate runs",
+		"-op floor -db x":    "their own empty databases",
+		"-op floor -state 9": "-state does not apply",
+		"-op sleep -sleep 0": "have to be positive",
+		"-op procs -rate -1": "cannot be negative",
 		"-fast":              "flag provided but not defined",
 		"commit":             `unexpected argument "commit"`,
 	} {

@@ -6,6 +6,8 @@ import (
 	"io"
 	"math"
 	"slices"
+
+	"github.com/quorate/quorate/bench/internal/meter"
 )
 
 // section is what the page shows of one operation.
@@ -82,7 +84,7 @@ func perSecondOf(l *line) float64 { return l.PerSecond }
 //go:embed page.html
 var pageText string
 
-var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{"digits": digits}).Parse(pageText))
+var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{"digits": meter.Digits}).Parse(pageText))
 
 // page writes a page that stands alone: no scripts, nothing from the network.
 func (r *report) page(w io.Writer) error {

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/quorate/quorate/bench/internal/delay"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -21,17 +22,17 @@ func openQueued(ctx context.Context, env *environment) (target, error) {
 	if err != nil {
 		return nil, err
 	}
-	leader, err := leader(ctx, env.backend.urls)
+	leader, err := leader(ctx, env.backend.Where)
 	if err != nil {
 		return nil, errors.Join(err, t.close(ctx))
 	}
 	t.steps = func(o *op, callers int) []step {
-		client := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: callers, IdleConnTimeout: time.Second}}
+		client := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: callers, IdleConnTimeout: time.Second, DialContext: delay.Dialer(env.backend.RTT)}}
 		out := make([]step, callers)
 		for i := range out {
 			h := t.hand(i, callers)
 			out[i] = step{1, func(ctx context.Context) error {
-				t.sent.Add(1)
+				t.counts.Requests.Add(1)
 				return post(ctx, client, leader.url+"/db/execute?queue&wait&timeout=30s", h.commits(o, 1))
 			}}
 		}

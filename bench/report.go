@@ -2,16 +2,18 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"text/tabwriter"
-	"time"
+
+	"github.com/quorate/quorate/bench/internal/database"
+	"github.com/quorate/quorate/bench/internal/meter"
 )
 
 // report writes results as they come, as a table or as JSON, and in the end as a page.
@@ -28,16 +30,15 @@ func newReport(cfg *config, b *backend, out io.Writer) *report {
 	if cfg.db != "" && cfg.db != inMemory {
 		disk = filepath.Dir(cfg.db)
 	}
-	r := &report{cfg: cfg, out: out, settings: map[string]string{
-		"engine": b.server,
-		"host":   fmt.Sprintf("%s, %s/%s, %d processors", runtime.Version(), runtime.GOOS, runtime.GOARCH, runtime.GOMAXPROCS(0)),
-		"date":   time.Now().UTC().Format(time.RFC3339),
-		"data":   fmt.Sprintf("%d executions for each mode, state of %d bytes, seed %d; shared by all callers: %t", cfg.ids, cfg.state, cfg.seed, cfg.contended),
-		"time":   fmt.Sprintf("%v for each line, in %d interleaved rounds, each after a warm-up of %v", cfg.duration, cfg.rounds, cfg.warmup),
-		"fsync":  fmt.Sprintf("%v for 4 KiB in %s (median)", fsyncTime(disk), disk),
-	}}
-	if load, err := os.ReadFile("/proc/loadavg"); err == nil {
-		r.settings["load"] = strings.Fields(string(load))[0] + " processes on this machine in the minute before, on average"
+	r := &report{cfg: cfg, out: out, settings: meter.Host(disk)}
+	r.settings["engine"] = b.About
+	r.settings["data"] = fmt.Sprintf("%d executions for each mode, state of %d bytes, seed %d; shared by all callers: %t", cfg.ids, cfg.state, cfg.seed, cfg.contended)
+	r.settings["time"] = fmt.Sprintf("%v for each line, in %d interleaved rounds, each after a warm-up of %v", cfg.duration, cfg.rounds, cfg.warmup)
+	if cfg.engine == "postgres" {
+		r.settings["pool"] = fmt.Sprintf("at most %d connections for each mode", database.MaxPostgresConns)
+	}
+	if slices.Max(cfg.rtts) > 0 {
+		r.settings["rtt"] = fmt.Sprintf("%v added between client and database", cfg.rtts)
 	}
 	if cfg.inFlight > 0 {
 		r.settings["in flight"] = fmt.Sprint(cfg.inFlight)
@@ -46,15 +47,23 @@ func newReport(cfg *config, b *backend, out io.Writer) *report {
 		r.settings["max batch"] = fmt.Sprint(cfg.maxBatch)
 	}
 	if !cfg.json {
-		r.list(r.settings)
+		list(r.out, r.settings)
 	}
 	return r
 }
 
-func (r *report) list(texts map[string]string) {
+func list(w io.Writer, texts map[string]string) {
 	for _, name := range slices.Sorted(maps.Keys(texts)) {
-		fmt.Fprintf(r.out, "%-11s %s\n", name, texts[name])
+		fmt.Fprintf(w, "%-11s %s\n", name, texts[name])
 	}
+}
+
+// heading names an operation at a delay in milliseconds.
+func heading(op string, rtt float64) string {
+	if rtt == 0 {
+		return op
+	}
+	return fmt.Sprintf("%s, %g ms away", op, rtt)
 }
 
 // add reports a contest.
@@ -77,8 +86,8 @@ func (r *report) add(c *contest) error {
 		return nil
 	}
 	fmt.Fprintln(r.out)
-	if n := len(r.groups); n == 1 || r.groups[n-2][0].Op != c.op.name {
-		fmt.Fprintf(r.out, "%s: %s\n", c.op.name, c.op.about)
+	if n := len(r.groups); n == 1 || r.groups[n-2][0].Op != c.op.name || r.groups[n-2][0].RTT != lines[0].RTT {
+		fmt.Fprintf(r.out, "%s: %s\n", heading(c.op.name, lines[0].RTT), c.op.about)
 	}
 	table := tabwriter.NewWriter(r.out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintf(table, "%-9s\t%s\t\n", columns[0], strings.Join(columns[1:], "\t"))
@@ -104,35 +113,19 @@ func (r *report) finish() error {
 		for _, m := range r.modes {
 			fmt.Fprintf(r.out, "%-11s %s\n", m.Name, m.About)
 		}
-		r.list(notes)
+		list(r.out, notes)
 	}
-	if r.cfg.html == "" {
+	return errors.Join(writeFile(r.cfg.html, r.page), writeFile(r.cfg.svg, r.bars))
+}
+
+// writeFile creates a file, unless path is empty.
+func writeFile(path string, write func(io.Writer) error) error {
+	if path == "" {
 		return nil
 	}
-	f, err := os.Create(r.cfg.html)
+	f, err := os.Create(path)
 	if err != nil {
 		return err
 	}
-	defer f.Close()
-	return r.page(f)
-}
-
-// fsyncTime returns the median time of a small write with fsync; zero if it cannot be measured.
-func fsyncTime(dir string) time.Duration {
-	f, err := os.CreateTemp(dir, "fsync-")
-	if err != nil {
-		return 0
-	}
-	defer os.Remove(f.Name())
-	defer f.Close()
-	var times []time.Duration
-	for range 21 {
-		start := time.Now()
-		if _, err := f.WriteAt(make([]byte, 4096), 0); err != nil || f.Sync() != nil {
-			return 0
-		}
-		times = append(times, time.Since(start))
-	}
-	slices.Sort(times)
-	return times[len(times)/2].Round(time.Microsecond)
+	return errors.Join(write(f), f.Close())
 }

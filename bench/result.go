@@ -2,8 +2,9 @@ package main
 
 import (
 	"fmt"
-	"slices"
+	"time"
 
+	"github.com/quorate/quorate/bench/internal/meter"
 	"github.com/quorate/quorate/internal/words"
 )
 
@@ -21,14 +22,15 @@ func (r *result) add(one *round, requests uint64, entries int64) {
 	r.sum.merge(one)
 	r.requests += requests
 	r.entries += entries
-	r.rounds = append(r.rounds, float64(one.ops)/one.used.time.Seconds())
+	r.rounds = append(r.rounds, float64(one.ops)/one.used.Time.Seconds())
 }
 
 // line is a result as it is reported. Its JSON is a line of -json.
 type line struct {
-	Op      string `json:"op"`
-	Mode    string `json:"mode"`
-	Callers int    `json:"callers"`
+	Op      string  `json:"op"`
+	Mode    string  `json:"mode"`
+	Callers int     `json:"callers"`
+	RTT     float64 `json:"rtt_ms"` // added by -rtt
 
 	PerSecond  float64 `json:"ops_per_s"` // the median of the rounds
 	Ratio      float64 `json:"ratio"`     // of it to that of the first mode
@@ -49,16 +51,14 @@ type line struct {
 func (c *contest) lines() []*line {
 	var out []*line
 	for _, r := range c.results {
-		sorted := slices.Sorted(slices.Values(r.rounds))
-		n := len(sorted)
-		median := (sorted[(n-1)/2] + sorted[n/2]) / 2
+		median := meter.Median(r.rounds)
 		ops, all := float64(r.sum.ops), float64(r.sum.allOps)
 		l := &line{
-			Op: c.op.name, Mode: r.mode.Name, Callers: c.callers,
-			PerSecond: median, Ratio: 1, Spread: (sorted[n-1] - sorted[0]) / median, Rounds: r.rounds,
+			Op: c.op.name, Mode: r.mode.Name, Callers: c.callers, RTT: millis(c.rtt),
+			PerSecond: median, Ratio: 1, Spread: meter.Spread(r.rounds), Rounds: r.rounds,
 			P50: r.sum.latency.quantile(0.5), P99: r.sum.latency.quantile(0.99), P999: r.sum.latency.quantile(0.999),
 			PerRequest: all / float64(r.requests), Entries: float64(r.entries) / all,
-			CPU: float64(r.sum.used.cpu.Microseconds()) / ops, Allocs: float64(r.sum.used.allocs) / ops,
+			CPU: float64(r.sum.used.CPU.Microseconds()) / ops, Allocs: float64(r.sum.used.Allocs) / ops,
 		}
 		if len(out) > 0 {
 			l.Ratio = median / out[0].PerSecond
@@ -77,16 +77,10 @@ var columns = []string{
 func (l *line) cells() []string {
 	return []string{
 		fmt.Sprintf("%-9s", l.Mode), fmt.Sprint(l.Callers), words.Thousands(int64(l.PerSecond)), fmt.Sprintf("%.2f", l.Ratio),
-		digits(l.P50), digits(l.P99), digits(l.P999),
-		fmt.Sprintf("%.1f", l.PerRequest), digits(l.Entries),
+		meter.Digits(l.P50), meter.Digits(l.P99), meter.Digits(l.P999),
+		fmt.Sprintf("%.1f", l.PerRequest), meter.Digits(l.Entries),
 		fmt.Sprintf("%.1f", l.CPU), fmt.Sprintf("%.1f", l.Allocs), fmt.Sprintf("%.0f%%", 100*l.Spread),
 	}
 }
 
-// digits writes a number with three digits, or more if it is large.
-func digits(v float64) string {
-	if v >= 100 {
-		return fmt.Sprintf("%.0f", v)
-	}
-	return fmt.Sprintf("%.3g", v)
-}
+func millis(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/quorate/quorate/bench/internal/meter"
 	"github.com/quorate/quorate/internal/retry"
 )
 
@@ -17,14 +18,15 @@ import (
 type round struct {
 	ops     uint64 // finished within the window
 	latency histogram
-	used    usage  // within the window
-	allOps  uint64 // with those of the warm-up
+	used    meter.Usage // within the window
+	allOps  uint64      // with those of the warm-up
 }
 
 // contest measures modes against each other: one operation, one number of callers.
 type contest struct {
 	op      *op
 	callers int
+	rtt     time.Duration
 	results []*result
 }
 
@@ -65,7 +67,7 @@ func (env *environment) logEntries(ctx context.Context) (int64, error) {
 	if env.cfg.engine != "rqlite" {
 		return 0, nil
 	}
-	l, err := leader(ctx, env.backend.urls)
+	l, err := leader(ctx, env.backend.Where)
 	return l.logEntries, err
 }
 
@@ -113,14 +115,14 @@ func runFor(ctx context.Context, steps []step, warmup, window time.Duration) (*r
 		})
 	}
 	retry.Sleep(ctx, warmup)
-	begin := readUsage()
+	begin := meter.Read()
 	phase.Store(measuring)
 	retry.Sleep(ctx, window)
 	select {
 	case <-finished: // a window in which nothing was finished would say nothing
 	case <-ctx.Done():
 	}
-	used := readUsage().since(begin)
+	used := meter.Read().Since(begin)
 	phase.Store(stopping)
 	err := loops.Wait()
 	sum.used = used
@@ -132,7 +134,7 @@ func (r *round) merge(other *round) {
 	r.ops += other.ops
 	r.allOps += other.allOps
 	r.latency.merge(&other.latency)
-	r.used.time += other.used.time
-	r.used.cpu += other.used.cpu
-	r.used.allocs += other.used.allocs
+	r.used.Time += other.used.Time
+	r.used.CPU += other.used.CPU
+	r.used.Allocs += other.used.Allocs
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"os/exec"
 	"time"
@@ -16,7 +17,7 @@ import (
 // Process is this program, started again as a worker.
 type Process struct {
 	cmd  *exec.Cmd
-	in   io.Closer
+	in   io.WriteCloser
 	done chan struct{} // closed when it has ended and each line is told
 }
 
@@ -54,7 +55,9 @@ func SpawnProgram[T any](program string, job any, progress Progress, tell func(T
 	}
 	go func() {
 		defer close(p.done)
-		for lines := bufio.NewScanner(out); lines.Scan(); {
+		lines := bufio.NewScanner(out)
+		lines.Buffer(nil, math.MaxInt)
+		for lines.Scan() {
 			var line T
 			if json.Unmarshal(lines.Bytes(), &line) == nil { // else it was killed in the middle of the line
 				tell(line)
@@ -68,6 +71,11 @@ func SpawnProgram[T any](program string, job any, progress Progress, tell func(T
 // Serve does nothing, unless [Spawn] has started this process: then it does the job, and exits.
 // The context of work ends when the program that has started the worker wants that, or is gone.
 func Serve[J any](work func(ctx context.Context, job J) error) {
+	ServeRequests(func(ctx context.Context, job J, _ <-chan string) error { return work(ctx, job) })
+}
+
+// ServeRequests is [Serve] for a worker that receives what [Process.Request] sends.
+func ServeRequests[J any](work func(ctx context.Context, job J, requests <-chan string) error) {
 	spec := os.Getenv(envJob)
 	if spec == "" {
 		return
@@ -76,11 +84,14 @@ func Serve[J any](work func(ctx context.Context, job J) error) {
 	err := json.Unmarshal([]byte(spec), &job)
 	if err == nil {
 		ctx, cancel := context.WithCancel(context.Background())
+		requests := make(chan string)
 		go func() {
 			defer cancel()
-			_, _ = io.Copy(io.Discard, os.Stdin)
+			for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+				requests <- lines.Text()
+			}
 		}()
-		if err = work(ctx, job); ctx.Err() != nil {
+		if err = work(ctx, job, requests); ctx.Err() != nil {
 			err = nil
 		}
 	}
@@ -99,6 +110,15 @@ func Crash() { os.Exit(crashStatus) }
 
 // crashed reports whether the worker has ended by [Crash].
 func (p *Process) crashed() bool { return p.Ended() && p.cmd.ProcessState.ExitCode() == crashStatus }
+
+// Request sends a line to a worker that runs [ServeRequests].
+func (p *Process) Request(line string) error {
+	_, err := fmt.Fprintln(p.in, line)
+	return err
+}
+
+// Done is closed when the worker has ended and all its lines were passed on.
+func (p *Process) Done() <-chan struct{} { return p.done }
 
 // Ended reports whether the worker has ended, whoever wanted that.
 func (p *Process) Ended() bool {

@@ -128,6 +128,10 @@ func (r *runner) perform(e sched.Effect) {
 		r.reads <- e.Read
 	case sched.Exchange:
 		r.asks <- e.Asks
+	case sched.Load:
+		p := e.Prefetch
+		p.Await = sync.OnceValues(func() (*store.Execution, error) { return r.store.Load(r.stopping, p.Execution).Await(r.stopping) })
+		r.tasks.Go(func() { _, _ = p.Await() }) // its task gets the result
 	case sched.Start:
 		t := newTask(r, e.Task, r.tenures[e.Task.Slot].lease)
 		t.permits, r.active[e.Task] = r.permits, t

@@ -14,6 +14,11 @@ import (
 // The methods of attempt.Executor for definitions with handlers.
 
 func (t *task) Load(cached bool) (err error) {
+	if p := t.attempt.Task.Prefetch; cached && p != nil {
+		if t.state, err = t.loaded(p.Await()); err == nil {
+			return nil
+		}
+	}
 	if !cached || !isRemembered(t.state) {
 		t.state, err = t.load()
 	}

@@ -27,7 +27,10 @@ func isUnreachable(err error) bool {
 
 // load returns the execution as it is stored, or a new one.
 func (t *task) load() (*store.Execution, error) {
-	x, err := t.r.store.Load(t.r.ctx, t.id).Await(t.r.ctx)
+	return t.loaded(t.r.store.Load(t.r.ctx, t.id).Await(t.r.ctx))
+}
+
+func (t *task) loaded(x *store.Execution, err error) (*store.Execution, error) {
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		x = newExecution(t.q.name, t.id)

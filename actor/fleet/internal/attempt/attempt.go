@@ -87,6 +87,10 @@ type Attempt struct {
 
 // Run handles the task's events, as far as that is possible now.
 func (a *Attempt) Run() {
+	if a.Task.Offer {
+		a.offer()
+		return
+	}
 	if !a.prepare(a.Task.Events) {
 		return
 	}
@@ -166,7 +170,7 @@ func (a *Attempt) prepare(batch []sched.Event) bool {
 		a.record(first, f)
 	case err != nil:
 		a.lost(err)
-	case first.Passed && a.Executor.Declines(first, a.Task.Declined && first.Seq == a.Task.Events[0].Seq):
+	case first.Passed && !feed.IsOffer(first) && a.Executor.Declines(first, a.Task.Declined && first.Seq == a.Task.Events[0].Seq):
 		a.result.Hold, a.result.Sharing = sched.Delegated, sched.Shared
 		a.result.Changed = append(a.result.Changed, first)
 	default:

@@ -10,7 +10,7 @@ import (
 )
 
 // sharing is the one mechanism by which a handler runs outside its slot's owner. An event is delegated,
-// which shows it to all processes: by an owner that cannot handle it, or by one that gives the slot up
+// which shows it to all processes: by an owner that cannot handle it, has no worker for it, or gives the slot up
 // while the handler runs. From then on every handler of the execution runs under the execution's lock,
 // until the owner holds that and finds nothing delegated.
 type sharing struct {
@@ -75,6 +75,21 @@ func (a *Attempt) handOver() bool {
 	}
 	a.handedOver = true
 	return a.mark(a.events[0], func(row *store.InboxEntry) { row.Passed = true }) == nil
+}
+
+// offer delegates the task's event, for which this process has no worker.
+func (a *Attempt) offer() {
+	events, _ := a.fetch(a.Task.Events, a.one[:0])
+	if len(events) == 0 || !a.Host.Begin() {
+		return
+	}
+	offered := *events[0]
+	if !offered.Passed {
+		offered.Passed = true
+		a.write(&offered)
+	}
+	a.Host.Returned()
+	a.result.Sharing, a.result.Changed = sched.Shared, append(a.result.Changed, &offered) // also if the response is lost
 }
 
 func (a *Attempt) unshare() {

@@ -84,6 +84,7 @@ type Feed struct {
 	watermark
 	audit
 	pace
+	delegation
 
 	reads   int64 // how many were begun
 	reading *Read

@@ -18,10 +18,9 @@ type pace struct {
 	sends                      int
 	countedSince, sendingUntil time.Time
 	// ownGapAt is when one of its own responses last closed a gap, as when its batches overtake each other.
-	ownGapAt  time.Time
-	peekedAt  int64
-	expecting time.Time // more delegated events until then
-	retryAt   time.Time // after a read failed
+	ownGapAt time.Time
+	peekedAt int64
+	retryAt  time.Time // after a read failed
 }
 
 // demand is how soon the live scan has to poll.
@@ -40,7 +39,6 @@ const (
 
 	listeningInterval = 2 * time.Second
 	urgentInterval    = time.Second
-	delegatedInterval = 200 * time.Millisecond
 	retryInterval     = time.Second
 )
 
@@ -53,9 +51,6 @@ func (f *Feed) Notify(now time.Time) {
 
 // SetListening tells whether Notify is called for the events of other processes.
 func (f *Feed) SetListening(listening bool) { f.listening = listening }
-
-// ExpectDelegated polls often for delegated events for a while: where there was one, others follow.
-func (f *Feed) ExpectDelegated(now time.Time) { f.expecting = now.Add(f.Horizon) }
 
 func (p *pace) polled(now time.Time, news, more bool) {
 	p.interval, p.settle = min(2*p.interval, maxInterval), min(2*p.settle, maxSettle)
@@ -147,8 +142,12 @@ func (f *Feed) Next(now time.Time) (*Read, time.Time) {
 	}
 	consider(f.ahead.due(now, f.Horizon/2), f.ahead.served, nil, &f.ahead)
 	if now.Before(f.expecting) {
-		consider(f.urgent.due(now, delegatedInterval), f.urgent.served, nil, &f.urgent)
-	} else if behind {
+		consider(f.urgent.due(now, delegatedInterval+f.pause()), f.urgent.served, nil, &f.urgent)
+	}
+	if !f.wanted.IsZero() {
+		consider(f.wanted, f.urgent.served, nil, &f.urgent)
+	}
+	if behind {
 		consider(f.urgent.due(now, urgentInterval), f.urgent.served, nil, &f.urgent)
 	}
 	if nextScan == nil && nextSweep == nil {

@@ -57,6 +57,7 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 		}
 		return
 	}
+	f.sweptDelegated(res.rows, r.query.Behind == nil)
 	var full []string // decided beforehand, so that an execution gets all of its rows or none
 	for _, b := range f.backlogs {
 		if f.sink.Room(b.definition) == Full {

@@ -67,6 +67,8 @@ type definition struct {
 	ready   [Priorities]lanes
 	busy    list // mailboxes with a task
 	full    bool // it is in Core.full
+	slots   int  // that take events
+	offering
 }
 
 // Action is what an effect asks of the driver.
@@ -77,6 +79,7 @@ type Action uint8
 const (
 	Read     Action = iota // perform the read, and answer with [Core.ReadDone]
 	Exchange               // ask the ledgers for permits, and answer with [Core.Exchanged]
+	Load                   // begin the prefetch
 	Start                  // run the task
 	Note                   // write into the event's row that its handler runs for long
 	HandOver               // take the execution's lock and delegate the event
@@ -91,12 +94,13 @@ const (
 
 // Effect is something that the driver has to do.
 type Effect struct {
-	Action Action
-	Read   *feed.Read
-	Asks   []permit.Ask
-	Task   *Task
-	Slot   *Slot
-	Text   string // of a report
+	Action   Action
+	Read     *feed.Read
+	Asks     []permit.Ask
+	Prefetch *Prefetch
+	Task     *Task
+	Slot     *Slot
+	Text     string // of a report
 }
 
 // Core is the scheduler of one process. It is not safe for concurrent use.
@@ -112,6 +116,7 @@ type Core struct {
 	limits
 	fairness
 	trial
+	offerAt          time.Time // the next round of offers, if one is planned
 	workers, commits int
 	bytes            int  // of events
 	cache            list // idle mailboxes, least recently used first
@@ -124,6 +129,7 @@ type Core struct {
 func New(cfg Config, definitions []Definition) *Core {
 	c := &Core{cfg: cfg, definitions: make(map[string]*definition), slots: make(map[int64]*Slot)}
 	c.gates, c.pools = make(map[gateKey]*gate), make(map[permit.Key]*pool)
+	c.prefetches = make(map[*mailbox]*Prefetch)
 	c.feed = feed.New(cfg.Feed, sink{c})
 	for _, d := range definitions {
 		c.definitions[d.Name] = &definition{Definition: d}
@@ -157,6 +163,9 @@ func (c *Core) Flush() (effects []Effect, wake time.Time) {
 	if read != nil {
 		c.emit(Effect{Action: Read, Read: read})
 	}
+	if c.planOffers(); !c.offerAt.IsZero() && c.offerAt.Before(wake) {
+		wake = c.offerAt
+	}
 	effects, c.effects = c.effects, c.effects[:0]
 	return effects, c.alarms.before(c.deadlines.before(wake))
 }
@@ -172,11 +181,13 @@ func (c *Core) step() bool {
 		c.review(m)
 	default:
 		c.nextTrial()
-		m := c.pick()
-		if m == nil {
+		if m := c.pick(); m != nil {
+			c.start(m)
+		} else if !c.offerAt.IsZero() && !c.offerAt.After(c.now) {
+			c.makeOffers()
+		} else {
 			return false
 		}
-		c.start(m)
 	}
 	return true
 }

@@ -17,7 +17,10 @@ func (c sink) Put(e *store.InboxEntry, stale bool) {
 }
 
 func (c sink) Offer(e *store.InboxEntry) {
-	if d := c.definitions[e.DefinitionID]; d != nil && d.guests != nil && d.Knows(e.Event.Kind) {
+	if d := c.definitions[e.DefinitionID]; d != nil && d.guests != nil && d.Knows(e.Event.Kind) && c.takes(d, e) {
+		if feed.IsOffer(e) && d.guests.mailboxes[e.ExecutionID] == nil {
+			c.feed.ExpectDelegated(c.now)
+		}
 		c.put(d.guests, e, false)
 	}
 }
@@ -51,6 +54,7 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	case m.events.Has(e.Seq):
 		return
 	}
+	delete(c.prefetches, m)
 	m.shared = m.shared || e.Passed
 	class := c.add(m, e, stale)
 	if class == inboxrow.Wake {

@@ -78,6 +78,7 @@ func (c *Core) gateOf(needs *Needs) *gate {
 }
 
 func (c *Core) leaveGate(m *mailbox) {
+	delete(c.prefetches, m)
 	g := m.gate
 	if m.gate = nil; g.head == m {
 		g.head = nil

@@ -22,6 +22,7 @@ const (
 	preparing                // its task reads and locks
 	running                  // its task calls handlers
 	stuck                    // its handler ignores its context, and no longer counts as a worker
+	errand                   // its task calls no handler, and needs no worker
 	committing               // its task stores what the handlers made
 	states
 )
@@ -162,7 +163,7 @@ func (c *Core) enter(m *mailbox, s state) {
 		c.accused.push(m)
 	case ready:
 		c.enqueue(m)
-	case preparing, running, stuck, committing:
+	case preparing, running, stuck, errand, committing:
 		m.slot.def.busy.push(m)
 	}
 	if c.defendant == m && s < ready {

@@ -48,6 +48,8 @@ type limits struct {
 	asks     []*pool // not sent yet
 	inFlight []*pool
 	pollAt   time.Time // pools poll together
+
+	prefetches map[*mailbox]*Prefetch // of mailboxes at gates
 }
 
 const (

@@ -32,6 +32,7 @@ func (c *Core) Gain(definition string, id int64, abandoned bool) *Slot {
 		c.adjourn()
 	}
 	c.slots[id] = s
+	s.def.slots++
 	c.feed.Add(c.now, definition, id)
 	return s
 }
@@ -47,6 +48,7 @@ func (c *Core) Drain(s *Slot) {
 	}
 	s.state = draining
 	delete(c.slots, s.id)
+	s.def.slots--
 	c.feed.Remove(s.id)
 	c.vacate(s)
 	c.eachTask(s.def, func(t *Task) {

@@ -19,6 +19,10 @@ type Task struct {
 	// Tried are, for wake events, the events whose backoff they may end.
 	Tried []Event
 	Cache Cache
+	// Prefetch, if not nil, may replace the first load.
+	Prefetch *Prefetch
+	// Offer tells that the event is not to be handled, but delegated to whoever has an idle worker.
+	Offer bool
 	// Guest tells that another process owns the execution, and Shared that handlers need its lock.
 	Guest, Shared bool
 	// Declined tells that this process has found that it cannot handle the first event.
@@ -91,19 +95,43 @@ func (c *Core) start(m *mailbox) {
 	if c.review(m); m.state != ready {
 		return // a timer has fallen due, or the clock was set
 	}
-	s, head, limit := m.slot, m.events.Head(), m.batch
+	limit := m.batch
 	if m.gate != nil {
 		if limit = c.admit(m, limit); limit == 0 {
 			return
 		}
 	}
+	t := c.newTask(m, limit)
+	if m.gate != nil {
+		for _, p := range m.gate.pools {
+			t.loans = append(t.loans, p.lend(c.now, len(t.Events)))
+			if p.Running == 0 && p.flowing() && p.used-len(t.Events) < flowingStarts {
+				c.touch(p)
+			}
+		}
+		c.prefetch(m.gate)
+	}
+	m.slot.def.started++
+	c.launch(t, preparing)
+}
+
+func (c *Core) launch(t *Task, s state) {
+	m := t.mailbox
+	m.task, m.cache = t, Cache{}
+	c.enter(m, s)
+	c.emit(Effect{Action: Start, Task: t})
+}
+
+// newTask makes a task of up to limit events.
+func (c *Core) newTask(m *mailbox, limit int) *Task {
+	s, head := m.slot, m.events.Head()
 	t := &Task{
 		Definition: s.def.Name, Execution: m.id, Slot: s, Class: head.Class, Guest: s.guest, Shared: m.shared || s.guest,
 		Declined: m.hold.reason == Delegated && m.hold.seq == head.Seq, OnTrial: c.defendant == m, mailbox: m,
 	}
 	t.Events = t.one[:0]
 	if head.Class >= inboxrow.Started && !t.Shared { // otherwise somebody may have changed the state
-		t.Cache = m.cache
+		t.Cache, t.Prefetch = m.cache, c.prefetches[m]
 	}
 	t.Suspect = s.suspects > 0 && head.Class != inboxrow.Wake && head.Since <= s.gained.UnixMicro() && m.hold.reason != Suspended
 	if t.Suspect || t.Guest || head.Class == inboxrow.Started {
@@ -135,25 +163,17 @@ func (c *Core) start(m *mailbox) {
 	if s.def.guests == nil {
 		c.limit(t)
 	}
-	if m.gate != nil {
-		for _, p := range m.gate.pools {
-			t.loans = append(t.loans, p.lend(c.now, len(t.Events)))
-			if p.Running == 0 && p.flowing() && p.used-len(t.Events) < flowingStarts {
-				c.touch(p)
-			}
-		}
-	}
-	s.def.started++
 	t.crashes = head.Value.crashes
-	m.task, m.cache = t, Cache{}
-	c.enter(m, preparing)
-	c.emit(Effect{Action: Start, Task: t})
+	return t
 }
 
 // Begin reports whether a task may call handlers.
 func (c *Core) Begin(t *Task) bool {
 	if t.outdated || t.right == revoked {
 		return false
+	}
+	if t.mailbox.state == errand {
+		return true
 	}
 	t.began, t.noteAt = c.now, c.now.Add(longRun)
 	if t.right == byLock {
@@ -209,6 +229,7 @@ func (c *Core) Finish(t *Task, res *Result) {
 	}
 	m.setHold(c.now, res.Hold, held)
 	c.end(t)
+	c.lookForOffers(t)
 }
 
 // settle applies a result to the events of a mailbox.

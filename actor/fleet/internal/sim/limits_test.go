@@ -175,3 +175,12 @@ func (w *world) checkLeaks() {
 		}
 	}
 }
+
+// prefetch answers with the oldest state that the load could find.
+func (p *process) prefetch(load *sched.Prefetch) {
+	x := p.w.db.executions[load.Execution]
+	load.Await = func() (*store.Execution, error) {
+		p.w.seen["prefetch used"]++
+		return &store.Execution{Version: x.version, Status: x.status, Outcome: string(make([]byte, x.heard))}, nil
+	}
+}

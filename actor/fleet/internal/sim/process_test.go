@@ -96,6 +96,8 @@ func (p *process) perform(e sched.Effect) {
 		})
 	case sched.Exchange:
 		p.exchange(e.Asks)
+	case sched.Load:
+		p.prefetch(e.Prefetch)
 	case sched.Start:
 		p.startTask(e.Task)
 	case sched.Note, sched.HandOver, sched.Acquit, sched.Check:

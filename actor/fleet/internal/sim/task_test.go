@@ -177,6 +177,9 @@ func (t *task) stored() (x execution, err error) {
 func (t *task) Load(cached bool) (err error) {
 	if x := t.Task.Cache.State; cached && x != nil {
 		t.state = execution{x.Version, x.Status, len(t.Task.Cache.Memo)}
+	} else if cached && t.Prefetch != nil {
+		x, _ = t.Prefetch.Await()
+		t.state = execution{x.Version, x.Status, len(x.Outcome)}
 	} else if t.state, err = t.stored(); err != nil {
 		t.state = execution{}
 	}
@@ -257,6 +260,9 @@ func (t *task) call(e *store.InboxEntry) error {
 	w.log("%s calls %s #%d %s, guest %t, locked %t", t.p.name, t.Execution, e.Seq, e.Event.Kind, t.Guest, t.lock != nil)
 	w.checkCall(t, e)
 	w.checkLimits(t, e)
+	if t.Guest && feed.IsOffer(e) {
+		w.seen["stolen"]++
+	}
 	t.calls++
 	t.running, w.running = e, append(w.running, t)
 	var outage error

@@ -1,0 +1,110 @@
+package jobstest
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// ofOneSlot returns ids that have the same owner.
+func ofOneSlot(definition string, n int) (ids []string) {
+	for i := 0; len(ids) < n; i++ {
+		if id := fmt.Sprint("x", i); store.Slot(definition, id)%store.Slots == 7 {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func TestIdleWorkersStealSlowEvents(t *testing.T) {
+	const processes, executions, each, takes = 3, 6, 2, 5 * time.Second
+	for name, limit := range map[string]fleet.Option{"plain": nil, "limited": fleet.WithLimit(fleet.Limit{Running: 100})} {
+		t.Run(name, func(t *testing.T) {
+			everywhere(t, func(t *testing.T, eng engine.Engine) {
+				var calls [processes]atomic.Int64
+				var f *fleet.Fleet
+				var d *fleet.Definition[diary]
+				for i := range processes {
+					f = open(t, eng, fleet.WithConcurrency(1))
+					d = fleet.Define[diary](f, "d", limit)
+					fleet.On(d, fleet.AnyKind, func(_ context.Context, s *diaryStep, _ none) error {
+						calls[i].Add(1)
+						time.Sleep(takes)
+						s.State.Lines = append(s.State.Lines, s.Kind)
+						return nil
+					})
+					run(t, f)
+				}
+				time.Sleep(4 * time.Second)
+				ids := ofOneSlot("d", executions)
+				for n := range each {
+					for _, id := range ids {
+						_, err := f.Send(t.Context(), "d", id, fmt.Sprint(n), nil).Await(t.Context())
+						must(t, err)
+					}
+				}
+				until(t, "all is handled", func() bool { return count(t, f, "quorate_inbox") == 0 })
+				got := []int64{calls[0].Load(), calls[1].Load(), calls[2].Load()}
+				if got[0]+got[1]+got[2] != executions*each || slices.Min(got) < 2 {
+					t.Errorf("calls by process: %v", got)
+				}
+				for _, id := range ids {
+					if state, _, err := d.Load(t.Context(), id); err != nil || !slices.Equal(state.Lines, []string{"0", "1"}) {
+						t.Errorf("%s has %q: %v", id, state.Lines, err)
+					}
+				}
+			})
+		})
+	}
+}
+
+// Each offered event leaves a lock behind.
+func TestFewEventsAreOfferedInVain(t *testing.T) {
+	for name, c := range map[string]struct {
+		processes int
+		takes     time.Duration
+		most      int
+	}{"alone": {1, time.Second, 0}, "fast handlers": {2, 50 * time.Millisecond, 0}, "all busy": {2, time.Second, 2 * store.Slots}} {
+		t.Run(name, func(t *testing.T) {
+			inMemory(t, func(t *testing.T, eng engine.Engine) {
+				const events = 400
+				var calls atomic.Int64
+				var f *fleet.Fleet
+				for range c.processes {
+					f = open(t, eng, fleet.WithConcurrency(8))
+					fleet.On(fleet.Define[none](f, "job"), "go", taking(c.takes, &calls))
+					run(t, f)
+				}
+				time.Sleep(4 * time.Second)
+				flood(t, f, "job", "job/%d", "go", events, nil)
+				until(t, "all is handled", func() bool { return count(t, f, "quorate_inbox") == 0 })
+				if offered := count(t, f, "quorate_locks WHERE name LIKE 'fleet/turn/%'"); calls.Load() != events || offered > c.most {
+					t.Errorf("%d calls and %d offers for %d events", calls.Load(), offered, events)
+				}
+			})
+		})
+	}
+}
+
+func TestPermitsDoNotWaitForLoads(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var calls atomic.Int64
+		f := open(t, &meter{Engine: eng, latency: 20 * time.Millisecond})
+		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 10})), "go", taking(100*time.Millisecond, &calls))
+		flood(t, f, "job", "job/%d", "go", 300, nil)
+		run(t, f)
+		until(t, "it is under way", func() bool { return calls.Load() > 30 })
+		calls.Store(0)
+		time.Sleep(2 * time.Second)
+		if n := calls.Load(); n < 190 || n > 210 {
+			t.Errorf("%d calls where 200 are allowed", n)
+		}
+	})
+}

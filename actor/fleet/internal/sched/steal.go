@@ -1,0 +1,162 @@
+package sched
+
+import (
+	"iter"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Work stealing. An owner whose workers are all busy with slow handlers delegates a few events from the
+// end of its queue, and processes with an idle worker take them. The owner offers more only as these are
+// taken, so a fleet that is busy everywhere pays for few.
+const (
+	// slowRun is how long a handler has to take for stealing to be worth its requests.
+	slowRun       = 100 * time.Millisecond
+	offerInterval = 200 * time.Millisecond
+	offerSearch   = 4096 // mailboxes
+	// An idle worker looks for offers this soon after the last look, if there probably are some or not.
+	eagerLook, casualLook = 10 * time.Millisecond, 500 * time.Millisecond
+)
+
+// offering is a definition's part in it.
+type offering struct {
+	offers      []*mailbox // that may not be taken yet
+	startedThen int64      // its tasks at the last round of offers
+}
+
+// hasPeers reports whether other processes may run the definition's handlers.
+func (d *definition) hasPeers() bool {
+	return d.slots < store.Slots && !d.OwnWorkers && d.guests != nil
+}
+
+// starved yields the definitions that have peers, and mailboxes that wait for a worker.
+func (c *Core) starved(yield func(*definition) bool) {
+	for _, turns := range c.turns {
+		for _, d := range turns {
+			if d.count[ready] > 0 && d.hasPeers() && !yield(d) {
+				return
+			}
+		}
+	}
+}
+
+// planOffers keeps a round of offers planned while mailboxes wait for workers.
+func (c *Core) planOffers() {
+	if !c.offerAt.IsZero() {
+		return
+	}
+	for d := range c.starved {
+		c.offerAt, d.startedThen = c.now.Add(offerInterval), d.started
+	}
+}
+
+func (c *Core) makeOffers() {
+	c.offerAt = time.Time{}
+	for _, d := range slices.Collect(c.starved) {
+		if c.isSlow(d) {
+			c.offer(d)
+		}
+	}
+}
+
+// isSlow reports whether slow handlers have at least half of the workers that a definition waits for.
+func (c *Core) isSlow(d *definition) bool {
+	if d.Workers > 0 && d.workers() >= d.Workers {
+		return 2*d.slowTasks(c.now) >= d.Workers
+	}
+	slow := 0
+	for _, other := range c.definitions {
+		if !other.OwnWorkers {
+			slow += other.slowTasks(c.now)
+		}
+	}
+	return 2*slow >= c.cfg.Workers
+}
+
+func (d *definition) slowTasks(now time.Time) (n int) {
+	for m := d.busy.first; m != nil; m = m.next {
+		if m.state == running && m.task.isSlow(now) {
+			n++
+		}
+	}
+	return n
+}
+
+func (t *Task) isSlow(now time.Time) bool { return !t.began.IsZero() && now.Sub(t.began) >= slowRun }
+
+// offer tops up a definition's open offers. They go by its slots, so their sum over all processes, which
+// each of them reads, hardly grows with the fleet.
+func (c *Core) offer(d *definition) {
+	d.offers = slices.DeleteFunc(d.offers, func(m *mailbox) bool {
+		head := m.events.Head()
+		return m.state != errand && (head == nil || m.task != nil || m.state == blocked || head.Class != inboxrow.Started || head.Value.crashes > 0)
+	})
+	soon := int(d.started - d.startedThen) // as many get a worker here before the next round
+	var chosen []*mailbox
+	for m := range d.lastWaiting(min(d.count[ready]+d.count[queued]-soon, offerSearch)) {
+		switch class := m.events.Head().Class; {
+		case m.slot.guest:
+		case class == inboxrow.Wake && m.shared: // a thief's report, behind which the next event waits
+			chosen = append(chosen, m)
+		case class >= inboxrow.Delayed && m.hold.reason == NoReason && len(d.offers) < max(2, d.slots):
+			chosen, d.offers = append(chosen, m), append(d.offers, m)
+		}
+	}
+	for _, m := range chosen {
+		if m.events.Advance(c.now); m.events.Head().Due(c.now) {
+			t := c.newTask(m, 1)
+			t.Offer = t.Class != inboxrow.Wake
+			c.launch(t, errand)
+			c.feed.ExpectDelegated(c.now) // its row shows when it is taken
+		}
+	}
+}
+
+// lastWaiting yields up to n mailboxes that lack nothing but a worker, from the ends of the queues.
+func (d *definition) lastWaiting(n int) iter.Seq[*mailbox] {
+	return func(yield func(*mailbox) bool) {
+		one := func(m *mailbox) bool { n--; return n >= 0 && yield(m) }
+		all := func(l *list) bool {
+			m := l.last
+			for m != nil && one(m) {
+				m = m.prev
+			}
+			return m == nil
+		}
+		for level := Priorities - 1; level >= 0 && all(&d.ready[level].free); level-- {
+			for head := d.ready[level].gated.last; head != nil; head = head.prev {
+				reached := slices.ContainsFunc(head.gate.pools, func(p *pool) bool { return p.short })
+				if !reached && !(all(&head.gate.queue) && one(head)) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// isIdle reports whether a worker would be left for a definition if all of its mailboxes started.
+func (c *Core) isIdle(d *definition) bool {
+	waiting := d.count[ready] + d.count[queued]
+	return (d.OwnWorkers || c.workers+waiting < c.cfg.Workers) && (d.Workers == 0 || d.workers()+waiting < d.Workers)
+}
+
+// takes reports whether this process competes for a delegated event of another one's slot. An offer
+// whose start is recorded has a thief, and if that dies the owner takes over.
+func (c *Core) takes(d *definition, e *store.InboxEntry) bool {
+	return !feed.IsOffer(e) || e.Crashes == 0 && c.isIdle(d)
+}
+
+// lookForOffers follows the end of a task that suggests that others may have too much to do.
+func (c *Core) lookForOffers(t *Task) {
+	switch d := t.Slot.def; {
+	case !d.hasPeers() || !c.isIdle(d):
+	case t.Shared:
+		c.feed.SweepDelegated(eagerLook)
+	case t.isSlow(c.now):
+		c.feed.SweepDelegated(casualLook)
+	}
+}

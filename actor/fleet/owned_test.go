@@ -73,12 +73,12 @@ func leased(t *testing.T, f *Fleet) (slot *coordination.Slot, end func()) {
 	taken, ended := make(chan *coordination.Slot, 1), make(chan struct{})
 	go func() {
 		defer close(ended)
-		_ = slots.Run(ctx, func(ctx context.Context, s *coordination.Slot) {
+		_ = slots.Run(ctx, func(_ context.Context, s *coordination.Slot) {
 			select {
 			case taken <- s:
 			default:
 			}
-			<-ctx.Done()
+			<-s.Lease().Done()
 		})
 	}()
 	slot = <-taken

@@ -123,7 +123,7 @@ func BenchmarkRenewal(b *testing.B) {
 		}
 		wg.Wait()
 		for b.Loop() {
-			p.renewAll(b.Context(), held)
+			p.renewAll(b.Context(), held, true)
 		}
 		for _, h := range held {
 			if h.failing || !h.Valid() {

@@ -209,7 +209,15 @@ func (h *hold) renewed(sent time.Time, of map[string]int64) error {
 		h.mu.Unlock()
 		return h.state()
 	}
-	if h.p.prolonged(beyond) && !h.extend(sent) {
+	if !h.p.prolonged(beyond) {
+		return nil
+	}
+	return h.prolong(sent)
+}
+
+// prolong takes a successful renewal that was sent at the moment sent.
+func (h *hold) prolong(sent time.Time) error {
+	if !h.extend(sent) {
 		over := h.state()
 		if over == ErrLost {
 			// The answer came too late. The row must not stay behind without an owner.

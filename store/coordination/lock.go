@@ -145,7 +145,7 @@ func (l *Lock) leave() {
 }
 
 func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
-	h := &Held{hold: hold{p: l.p, kind: kindLock, name: l.name, token: tokenFor(l.name), lease: l.opts.Lease}}
+	h := &Held{hold: hold{p: l.p, kind: kindLock, name: l.name, token: l.p.tokenFor(l.name), lease: l.opts.Lease}}
 	var sent time.Time // when the request left that got it
 	h.renewal = func() engine.Statement { return l.p.lockRenew(h.name, h.token, h.lease) }
 	h.vacating = func(why leaving) []engine.Statement {

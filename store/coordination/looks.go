@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// looks lets the regular looks of all [Slots] of a provider travel in one request: see nextTick, which
+// looks lets the regular looks of all [Slots] of a provider travel in one request: see slotWatch, which
 // wakes them at about the same time.
 type looks struct {
 	mu   sync.Mutex
@@ -21,20 +21,21 @@ type looking struct {
 	stmts []engine.Statement
 	done  chan struct{}
 	answer
+	processes liveness
 }
 
 // lookPause is how long a look waits for others.
 const lookPause = 5 * time.Millisecond
 
 // lookTogether runs queries as do does, a moment later.
-func (p *Provider) lookTogether(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+func (p *Provider) lookTogether(ctx context.Context, stmts []engine.Statement) ([]engine.Result, *liveness, error) {
 	p.looks.mu.Lock()
 	l := p.looks.next
 	if l == nil {
 		l = &looking{done: make(chan struct{})}
 		if !p.spawn(func(ctx context.Context) { p.leave(ctx, l) }) {
 			p.looks.mu.Unlock()
-			return nil, unsent(ErrClosed)
+			return nil, nil, unsent(ErrClosed)
 		}
 		p.looks.next = l
 	}
@@ -44,12 +45,12 @@ func (p *Provider) lookTogether(ctx context.Context, stmts []engine.Statement) (
 	select {
 	case <-l.done:
 	case <-ctx.Done():
-		return nil, retry.Ended(ctx)
+		return nil, nil, retry.Ended(ctx)
 	}
 	if l.err != nil {
-		return nil, l.err
+		return nil, nil, l.err
 	}
-	return l.results[from : from+len(stmts)], nil
+	return l.results[from : from+len(stmts)], &l.processes, nil
 }
 
 // leave sends a look when others have had time to join it.

@@ -3,6 +3,7 @@ package coordination
 import (
 	"crypto/rand"
 	"strings"
+	"sync"
 
 	"github.com/quorate/quorate/internal/lease"
 )
@@ -17,12 +18,47 @@ import (
 // newToken returns a token that nobody else has: 130 random bits, and this process.
 func newToken() string { return lease.TokenPrefix + rand.Text() + "@" + thisProcess() }
 
-// tokenFor returns a new token for a lock. Those of slots also name the worker.
-func tokenFor(lock string) string {
+// tokenFor returns a new token for a lock. Those of slots also name the provider and the worker.
+func (p *Provider) tokenFor(lock string) string {
 	if isSlot(lock) {
-		return strings.Replace(newToken(), "@", lease.WorkerTag()+"@", 1)
+		return strings.Replace(newToken(), "@", "+"+p.id+lease.WorkerTag()+"@", 1)
 	}
 	return newToken()
+}
+
+// providerOf returns the provider in the token of a slot or member. Earlier releases name none.
+func providerOf(token string) string {
+	token, _, _ = strings.Cut(token, "~")
+	_, id, _ := strings.Cut(token, "+")
+	return id
+}
+
+// hostOf returns the host in a token's identity.
+func hostOf(token string) string {
+	_, identity := lease.Worker(token)
+	host, _, _ := strings.Cut(identity, ".")
+	return host
+}
+
+// liveness asks the system only once about each process among the rows of one read.
+type liveness struct {
+	mu    sync.Mutex
+	ended map[string]bool // by identity
+}
+
+func (l *liveness) dead(token string) bool {
+	_, identity := lease.Worker(token)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	ended, known := l.ended[identity]
+	if !known {
+		if l.ended == nil {
+			l.ended = make(map[string]bool)
+		}
+		ended = dead(token)
+		l.ended[identity] = ended
+	}
+	return ended
 }
 
 // dead reports whether the process that made a token has surely ended.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -23,7 +24,9 @@ type Provider struct {
 	writes *lane
 	reads  *lane
 	looks  looks
-	phase  int64 // of the times at which elections and slots wake, in nanoseconds
+	slots  slotWatch
+	id     string // random; in the tokens of slots
+	phase  int64  // of the times at which elections and slots wake, in nanoseconds
 
 	skewedLeases leaseWatch
 
@@ -56,6 +59,8 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 		return nil, fmt.Errorf("open the coordination provider: %w", err)
 	}
 	p := &Provider{options: o, eng: eng, traits: eng.Traits(), phase: rand.Int64N(int64(time.Hour)), quit: make(chan struct{})}
+	p.id = strconv.FormatUint(rand.Uint64(), 36)
+	p.slots = slotWatch{p: p, waiters: make(map[time.Duration][]*slotWaiter)}
 	p.writes = newLane(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		return p.eng.Exec(ctx, stmts)
 	})

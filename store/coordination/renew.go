@@ -16,6 +16,7 @@ import (
 type renewer struct {
 	holds map[*hold]struct{}
 	wake  chan struct{} // tells the goroutine to look again; nil if it does not run
+	next  time.Time     // when it looks again by itself; zero if it is about to
 }
 
 // A lease is renewed when a third of it has passed. What is due within an eighth of its
@@ -46,9 +47,16 @@ func (p *Provider) keep(h *hold, sent time.Time) {
 		p.renew.wake = make(chan struct{}, 1)
 		p.tasks.Go(func() { p.renewals(p.ctx) })
 	}
-	select {
-	case p.renew.wake <- struct{}{}:
-	default:
+	p.renew.wakeBy(h.due)
+}
+
+// wakeBy makes sure that the goroutine looks no later than at. Each look goes through all holds.
+func (r *renewer) wakeBy(at time.Time) {
+	if at.Before(r.next) {
+		select {
+		case r.wake <- struct{}{}:
+		default:
+		}
 	}
 }
 
@@ -71,7 +79,7 @@ func (p *Provider) renewals(ctx context.Context) {
 		case wake == nil:
 			return
 		case len(due) > 0:
-			p.tasks.Go(func() { p.renewAll(ctx, due) })
+			p.tasks.Go(func() { p.renewAll(ctx, due, true) })
 			continue
 		}
 		timer.Reset(wait)
@@ -89,44 +97,54 @@ func (p *Provider) renewals(ctx context.Context) {
 func (p *Provider) dueRenewals() (due []*hold, wait time.Duration, wake chan struct{}) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.renew.next = time.Time{}
 	if p.closed || len(p.renew.holds) == 0 {
 		p.renew.wake = nil
 		return nil, 0, nil
 	}
 	now := time.Now()
-	first := true
+	var first *hold
 	for h := range p.renew.holds {
-		if left := h.due.Sub(now); first || left < wait {
-			wait, first = left, false
+		if first == nil || h.due.Before(first.due) {
+			first = h
 		}
 	}
-	if wait > 0 {
-		return nil, wait, p.renew.wake
+	if first.due.After(now) {
+		p.renew.next = first.due
+		return nil, first.due.Sub(now), p.renew.wake
 	}
 	for h := range p.renew.holds {
-		if h.due.Sub(now) <= h.lease/renewWindow {
+		window := h.lease / renewWindow
+		if isSlot(first.name) && isSlot(h.name) && h.lease == first.lease {
+			window = h.lease / renewShare // they are held for long, so bring them into step
+		}
+		if h.due.Sub(now) <= window {
 			due = append(due, h)
 		}
+	}
+	if len(due) > maxRenewals {
+		slices.SortFunc(due, func(a, b *hold) int { return a.due.Compare(b.due) })
+		due = due[:maxRenewals]
 	}
 	// Where rows are locked one by one, requests that lock in the same order do not
 	// deadlock.
 	slices.SortFunc(due, func(a, b *hold) int {
 		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.name, b.name), cmp.Compare(a.token, b.token))
 	})
-	due = due[:min(len(due), maxRenewals)]
 	for _, h := range due {
 		h.due = now.Add(h.lease) // not before this attempt has ended
 	}
 	return due, 0, p.renew.wake
 }
 
-// renewAll renews leases in one request and hands out the verdicts.
-func (p *Provider) renewAll(parent context.Context, due []*hold) {
+// renewAll renews leases in one request and hands out the verdicts. With count, the renewals of
+// slots are only counted at first.
+func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 	limit := p.limit
 	for _, h := range due {
 		limit = min(limit, h.lease/renewShare)
 	}
-	stmts, parts := p.renewalList(due)
+	stmts, parts := p.renewalList(due, count)
 	ctx, cancel := context.WithTimeout(parent, limit)
 	defer cancel()
 	sent := time.Now()
@@ -148,8 +166,8 @@ func (p *Provider) renewAll(parent context.Context, due []*hold) {
 	if len(due) > 1 && engine.HeldUp(err) {
 		// A transaction holds the row of one; the others are not to be lost for it.
 		cancel()
-		p.renewAll(parent, due[:len(due)/2])
-		p.renewAll(parent, due[len(due)/2:])
+		p.renewAll(parent, due[:len(due)/2], count)
+		p.renewAll(parent, due[len(due)/2:], count)
 		return
 	}
 	if err != nil {
@@ -163,16 +181,30 @@ func (p *Provider) renewAll(parent context.Context, due []*hold) {
 		}
 		return
 	}
+	var unclear []*hold
 	for i, part := range parts {
+		counted := !stmts[i].Returning
+		if counted && results[i].RowsAffected != int64(len(part)) {
+			unclear = append(unclear, part...)
+			continue
+		}
 		of := renewals(&results[i])
 		for _, h := range part {
 			h.failing = false
-			if h.renewed(sent, of) == nil {
+			if counted {
+				err = h.prolong(sent)
+			} else {
+				err = h.renewed(sent, of)
+			}
+			if err == nil {
 				p.nextRenewal(h, sent.Add(h.lease/renewShare))
 				continue
 			}
 			p.keepNoMore(h) // it may have ended just before its care began
 		}
+	}
+	if len(unclear) > 0 {
+		p.renewAll(parent, unclear, false)
 	}
 }
 
@@ -180,24 +212,25 @@ func (p *Provider) nextRenewal(h *hold, at time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	h.due = at
-	select {
-	case p.renew.wake <- struct{}{}:
-	default:
-	}
+	p.renew.wakeBy(h.due)
 }
 
 // renewalList returns the statements that renew leases, and which each renews. Where
 // each statement costs much, one renews many locks.
-func (p *Provider) renewalList(due []*hold) (stmts []engine.Statement, parts [][]*hold) {
+func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statement, parts [][]*hold) {
 	rows := max(1, min(p.traits.RowsPerStatement, (p.traits.MaxParams-2)/2))
 	for len(due) > 0 {
-		n := 1
-		for n < min(rows, len(due)) && due[0].kind == kindLock && due[n].kind == kindLock {
+		n, counted := 1, count && isSlot(due[0].name)
+		many := counted || due[0].kind == kindLock
+		for many && n < min(rows, len(due)) && due[n].kind == due[0].kind && isSlot(due[n].name) == isSlot(due[0].name) {
 			n++
 		}
-		if n == 1 {
+		switch {
+		case counted:
+			stmts = append(stmts, p.countedRenewal(due[:n]))
+		case n == 1:
 			stmts = append(stmts, due[0].renewal())
-		} else {
+		default:
 			stmts = append(stmts, p.lockRenewMany(due[:n]))
 		}
 		parts = append(parts, due[:n])

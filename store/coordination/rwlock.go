@@ -121,7 +121,7 @@ func (l *RWLock) TryAcquireWrite(ctx context.Context) (*WriteHeld, error) {
 }
 
 func (l *RWLock) acquireRead(ctx context.Context, wait bool) (*ReadHeld, error) {
-	h := l.newRead(tokenFor(l.name))
+	h := l.newRead(l.p.tokenFor(l.name))
 	err := l.acquire(ctx, rwReading, &h.hold, wait, func(list []engine.Statement) ([]engine.Statement, func([]engine.Result) bool) {
 		read := l.p.rwTaking(rwReadSQL, l.name, h.token, h.lease)
 		read.Returning = true

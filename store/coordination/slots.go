@@ -5,15 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -23,8 +20,9 @@ type SlotsOptions struct {
 	// host notices before. The default is 15 s.
 	Lease time.Duration
 
-	// Interval is the pause between two looks at who is there, which is one read. The
-	// default is a second.
+	// Interval is the pause between two looks at who is there, which is one read for all
+	// the slots of a provider. Processes tell each other what they see, so give all the same.
+	// The default is a second.
 	Interval time.Duration
 }
 
@@ -40,8 +38,8 @@ type Slots struct {
 	name  string
 	opts  SlotsOptions
 	locks []*Lock
-	query engine.Statement // reads the rows of all slots; its first argument is missing
-	seen  rwWatch          // of the other processes
+
+	roster roster // owned by Run
 
 	mu      sync.Mutex
 	told    time.Time // when it was last said that slots were lost
@@ -87,18 +85,13 @@ func (p *Provider) Slots(name string, n int, o SlotsOptions) (*Slots, error) {
 		return nil, err
 	}
 	s := &Slots{p: p, name: "~" + name, opts: o, mine: make(map[int]context.CancelCauseFunc)}
-	var params strings.Builder
 	for i := range n {
-		l := &Lock{p: p, name: s.name + "/" + strconv.Itoa(i), opts: lock}
-		s.locks = append(s.locks, l)
-		s.query.Args = append(s.query.Args, engine.Text(l.name))
-		params.WriteString(",?" + strconv.Itoa(i+2))
+		s.locks = append(s.locks, &Lock{p: p, name: s.name + "/" + strconv.Itoa(i), opts: lock})
 	}
-	s.query.SQL = slotsSQL + params.String()[1:] + ")"
 	return s, nil
 }
 
-const slotsSQL = `SELECT name,token,version,lease_us,CASE WHEN deadline_us>?1 THEN 1 ELSE 0 END AS live FROM quorate_locks WHERE name IN (`
+const slotsSQL = `SELECT name,token,version,lease_us,CASE WHEN deadline_us>?1 THEN 1 ELSE 0 END AS live FROM quorate_locks WHERE name>=?2 AND name<?3`
 
 // errGivenBack is the cause of the context of a slot that others should have.
 var errGivenBack = fmt.Errorf("the slot is given back: %w", context.Canceled)
@@ -139,12 +132,16 @@ func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Sl
 	defer func() { // before the slots are free, so that the others know their new shares
 		if member != nil {
 			s.released(member.Release(context.WithoutCancel(ctx)))
+			s.p.slots.announce()
 		}
 	}()
 	for failing := false; ctx.Err() == nil; {
 		err := s.join(ctx, &member)
 		if err == nil {
-			err = s.balance(ctx, member, func(i int, abandoned bool) { tasks.Go(func() { s.hold(ctx, i, abandoned, work) }) })
+			err = s.readMembers(ctx, member)
+		}
+		if err == nil {
+			err = s.balance(ctx, func(i int, abandoned bool) { tasks.Go(func() { s.hold(ctx, i, abandoned, work) }) })
 		}
 		if errors.Is(err, ErrClosed) {
 			stop(err)
@@ -154,7 +151,7 @@ func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Sl
 			s.p.log.Warn("coordination: the slots cannot be shared again while the database does not answer", "slots", s.name[1:], "error", err)
 		}
 		failing = err != nil
-		retry.Sleep(ctx, s.p.nextTick(s.opts.Interval))
+		s.rest(ctx, member, failing)
 	}
 	return context.Cause(ctx)
 }
@@ -171,82 +168,128 @@ func (s *Slots) join(ctx context.Context, member **ReadHeld) error {
 	return err
 }
 
+// auditIntervals is how many intervals pass, on average, until one of the members of a name reads
+// them all without a reason. That finds a process that has joined unannounced.
+const auditIntervals = 15
+
+// rest waits until the next round is needed.
+func (s *Slots) rest(ctx context.Context, member *ReadHeld, failing bool) {
+	poll := failing || s.roster.skewed() || s.roster.mixed()
+	share := s.roster.share(len(s.locks))
+	_, members := s.roster.rank()
+	untilAudit := auditIntervals/2 + rand.IntN((2*members-1)*auditIntervals)
+	s.p.slots.wait(ctx, s.opts.Interval, &slotWaiter{
+		name: s.name, epoch: s.roster.epoch, probed: s.roster.probed(),
+		due: func() bool {
+			untilAudit--
+			if poll || untilAudit < 0 || ctx.Err() != nil || !member.Valid() {
+				return true
+			}
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			return s.kept() < share
+		},
+	})
+}
+
+// readMembers brings the roster up to date.
+func (s *Slots) readMembers(ctx context.Context, member *ReadHeld) error {
+	res, processes, err := s.p.lookTogether(ctx, []engine.Statement{{SQL: epochSQL}, statement(memberRowsSQL, engine.Text(s.name), s.p.judge())})
+	if err != nil {
+		return &Error{"look at slots", s.name[1:], err}
+	}
+	if s.roster.update(member.token, parseEpoch(&res[0]), &res[1], processes) {
+		s.p.slots.announce()
+	}
+	return nil
+}
+
+// kept counts the slots that this process holds or is taking, and is not giving back. It is
+// called with the lock held.
+func (s *Slots) kept() (n int) {
+	for _, giveBack := range s.mine {
+		if giveBack != nil {
+			n++
+		}
+	}
+	return n
+}
+
 // balance gives back what is above this process's share, and takes free slots up to it.
-func (s *Slots) balance(ctx context.Context, member *ReadHeld, take func(i int, abandoned bool)) error {
-	rows, slots, err := s.look(ctx)
+func (s *Slots) balance(ctx context.Context, take func(i int, abandoned bool)) error {
+	share := s.roster.share(len(s.locks))
+	missing := share - s.trim(share)
+	if missing == 0 && !s.roster.skewed() {
+		return nil
+	}
+	slots, processes, err := s.readSlots(ctx)
 	if err != nil {
 		return &Error{"look at slots", s.name[1:], err}
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	var working []int // not those that are being given back
-	for _, i := range slices.Sorted(maps.Keys(s.mine)) {
-		if s.mine[i] != nil {
-			working = append(working, i)
-		}
-	}
-	share := s.share(rows, member.token)
-	for len(working) > share {
-		last := working[len(working)-1]
-		working = working[:len(working)-1]
-		s.mine[last](errGivenBack)
-		s.mine[last] = nil
-	}
-	for _, i := range rand.Perm(len(s.locks)) { // so that processes rarely want the same
+	for _, i := range s.preferred() {
 		if _, busy := s.mine[i]; busy {
 			continue
 		}
 		row, l := slots[s.locks[i].name], s.locks[i]
 		free := l.seen.idle(row.version) >= row.lease || !row.live
-		if len(working) < share && (free || dead(row.token)) {
+		if missing > 0 && (free || processes.dead(row.token)) {
 			s.mine[i] = func(error) {}
-			working = append(working, i)
+			missing--
 			take(i, row.token != "")
 		}
 	}
 	return nil
 }
 
-// share returns how many slots this process should have. The members are ranked by their
-// tokens, and what cannot be divided goes to the first.
-func (s *Slots) share(rows *rwRows, token string) int {
-	s.seen.ready(rows, rwWriting)
-	members, rank := 1, 0
-	for _, h := range rows.holders {
-		if h.kind != kindReader || h.token == token || !h.live || slices.Contains(s.seen.dead, h) {
-			continue
-		}
-		members++
-		if h.token < token {
-			rank++
+// trim gives back the highest slots above a share, and returns how many it keeps.
+func (s *Slots) trim(share int) int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	kept := s.kept()
+	for i := len(s.locks) - 1; kept > share; i-- {
+		if giveBack := s.mine[i]; giveBack != nil {
+			giveBack(errGivenBack)
+			s.mine[i] = nil
+			kept--
 		}
 	}
-	share := len(s.locks) / members
-	if rank < len(s.locks)%members {
-		share++
-	}
-	return share
+	return kept
 }
 
-// look reads, in one request, the members, and the slots by the names of their locks. A slot
-// that was never taken has no row.
-func (s *Slots) look(ctx context.Context) (*rwRows, map[string]lockRow, error) {
-	query := s.query
-	query.Args = append([]engine.Value{s.p.judge()}, query.Args...)
-	res, err := s.p.lookTogether(ctx, append(s.p.rwLookStatements(s.name), query))
+// preferred returns all slots in the order in which this process takes them: a range that goes with
+// its rank, then the rest at random. So processes rarely want the same.
+func (s *Slots) preferred() []int {
+	rank, members := s.roster.rank()
+	var own, rest []int
+	for _, i := range rand.Perm(len(s.locks)) {
+		if i*members/len(s.locks) == rank {
+			own = append(own, i)
+		} else {
+			rest = append(rest, i)
+		}
+	}
+	return slices.Concat(own, rest)
+}
+
+// readSlots returns the slots by the names of their locks. One that was never taken has no row.
+func (s *Slots) readSlots(ctx context.Context) (map[string]lockRow, *liveness, error) {
+	from, to := s.name+"/0", s.name+"/:" // the colon follows the digits
+	res, processes, err := s.p.lookTogether(ctx, []engine.Statement{statement(slotsSQL, s.p.judge(), engine.Text(from), engine.Text(to))})
 	if err != nil {
 		return nil, nil, err
 	}
-	slots := make(map[string]lockRow, res[2].Len())
-	for i := range res[2].Len() {
-		row := res[2].Fields(i, 5)
+	slots := make(map[string]lockRow, res[0].Len())
+	for i := range res[0].Len() {
+		row := res[0].Fields(i, 5)
 		name, _ := row[0].Text()
 		r := lockRow{lease: microseconds(row[3]), live: isOne(row[4])}
 		r.token, _ = row[1].Text()
 		r.version, _ = row[2].Int()
 		slots[name] = r
 	}
-	return parseRWRows(res), slots, nil
+	return slots, processes, nil
 }
 
 // hold takes a slot, works while it has it, and gives it back.

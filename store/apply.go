@@ -103,7 +103,7 @@ func (a *applying) run(batch []*Write) {
 				w.rows.Undone = true
 			}
 			a.s.contention.met()
-			if len(batch) == 1 {
+			if len(batch) == 1 && !p.Optimistic() {
 				a.judge(batch, nil)
 				return
 			}
@@ -301,7 +301,7 @@ func (a *applying) part(batch []*Write, held error) {
 
 // hold reports a write that was held up. An earlier send of it may have been applied.
 func (a *applying) hold(w *Write, held error) {
-	if w.rows.Uncertain {
+	if w.rows.Uncertain || w.rows.Undone && w.IsCommit() {
 		a.judge([]*Write{w}, held)
 		return
 	}

@@ -11,7 +11,7 @@ import (
 
 // The application's statements cannot be given a condition. So they come last, behind a guard that
 // fails the transaction unless each commit that has some has won in it. The second copy of a request
-// fails there too. The form together needs no guard, since its checks do the same for all commits.
+// fails there too. The forms together and optimistic need no guard: they check all commits.
 var (
 	guardApart = NewText("check", `WITH w(id) AS (VALUES {(?)}) INSERT INTO quorate_lost(id) SELECT NULL FROM w WHERE NOT `+isNotLost)
 	// The cast fails, with a text for whoever reads the server's log.
@@ -32,11 +32,13 @@ func (w *Write) HasStatements() bool {
 func (p *Plan) emitApplication() {
 	var guard Rows
 	var stmts []engine.Statement
+	commits := 0
 	for _, w := range p.commits {
 		if !w.HasStatements() {
 			continue
 		}
 		stmts = append(stmts, w.Statements...)
+		commits++
 		switch p.form {
 		case &apart:
 			guard.Text, guard.Args = guardApart, append(guard.Args, engine.Text(w.ID))
@@ -46,16 +48,16 @@ func (p *Plan) emitApplication() {
 	}
 	if guard.Text != nil {
 		p.Statements = guard.Emit(p.Statements, p.traits)
-		if p.form == &interleaved && guard.Len() > 1 {
-			p.Statements = append(p.Statements, takeTurn)
-		}
+	}
+	if p.traits.Dialect == engine.PostgreSQL && commits > 1 {
+		p.Statements = append(p.Statements, takeTurn)
 	}
 	p.Statements = append(p.Statements, stmts...)
 }
 
 // Guarded reports whether only a commit with statements can undo the plan. No form helps then: the
 // batch has to go without that commit.
-func (p *Plan) Guarded() bool { return p.form != &together }
+func (p *Plan) Guarded() bool { return p.form != &together && !p.Optimistic() }
 
 // Blame restates the error of a plan that was not applied, if a statement of the application caused
 // it. With one commit, the index becomes that among its statements. A deferred constraint counts

@@ -53,16 +53,19 @@ const (
 
 	relistColumns = `version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,` +
 		`quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,quorate_tx=pg_current_xact_id()`
+
+	createExecutions = `WITH w(id,definition,token,created,moved,list,summary,data) AS (VALUES {(?,?,?,?,?,?,?,?)})` +
+		` INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)` +
+		` SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id() FROM w`
+	relistExecutions = `WITH w(id,at,token,summary,data,definition,list,moved) AS (VALUES {(?,?,?,?,?,?,?,?)})` +
+		` UPDATE executions SET ` + relistColumns + ` FROM w WHERE ` + isBaseOfText
 )
 
 var interleaved = form{
-	create: NewText("create", `WITH w(id,definition,token,created,moved,list,summary,data) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
-		` INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)`+
-		` SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id() FROM w ON CONFLICT(id) DO NOTHING RETURNING id`).
+	create: NewText("create", createExecutions+` ON CONFLICT(id) DO NOTHING RETURNING id`).
 		alone(`INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)` +
 			` VALUES(?1,?2,1,?3,?4,?5,?6,1,?7,?8,pg_current_xact_id()) ON CONFLICT(id) DO NOTHING`),
-	relist: NewText("relist", `WITH w(id,at,token,summary,data,definition,list,moved) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
-		` UPDATE executions SET `+relistColumns+` FROM w WHERE `+isBaseOfText+` RETURNING executions.id`).
+	relist: NewText("relist", relistExecutions+` RETURNING executions.id`).
 		alone(`UPDATE executions SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,` +
 			`quorate_summary=?4,data=?5,definition_id=?6,quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()` +
 			` WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version::text)`),
@@ -129,7 +132,7 @@ var interleaved = form{
 		` ORDER BY w.id COLLATE "C" FOR NO KEY UPDATE OF e`),
 	lockTraces: NewText("lock", `WITH w(bucket,alone) AS (VALUES {(?,?)}) SELECT count(CASE WHEN w.alone=1`+
 		` THEN pg_advisory_xact_lock(w.bucket)::text ELSE pg_advisory_xact_lock_shared(w.bucket)::text END) AS n FROM w`),
-}
+}.withArrays()
 
 // Free reads which executions no other transaction holds.
 var Free = NewText("free", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id FROM w JOIN executions e ON e.id=w.id FOR NO KEY UPDATE OF e SKIP LOCKED`)
@@ -147,11 +150,13 @@ func (p *Plan) emitInterleaved() {
 			at = engine.Text(strconv.FormatInt(n, 10)) // a column has one type
 		}
 		switch {
+		case w.Base == 0 && w.Consumes() && p.Optimistic():
+			p.decide(createTaking, w, id, definition, token, created, moved, list, summary, data)
 		case w.Base == 0 && w.Consumes():
 			p.decide(createTaking, w, id, definition, token, created, moved, list, summary, data, seqArray(w.Takes), fingerprintArray(w.Takes))
 		case w.Base == 0:
 			p.decide(create, w, id, definition, token, created, moved, list, summary, data)
-		case w.Consumes():
+		case w.Consumes() && !p.Optimistic():
 			p.decide(relistTaking, w, id, at, token, summary, data, definition, list, moved, w.firesJSON(), seqArray(w.Takes), fingerprintArray(w.Takes))
 		default:
 			p.decide(relist, w, id, at, token, summary, data, definition, list, moved)
@@ -165,7 +170,7 @@ func (p *Plan) emitInterleaved() {
 	p.emit(lockExecutions)
 	p.emitDecisions(relist, nil)
 	p.emitDecisions(relistTaking, nil)
-	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendOnce, forgetSent, markEvent, checkpoint, deferEvent, take, replyDropped, dropEvents,
+	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendAlone, sendOnce, forgetSent, markEvent, checkpoint, deferEvent, take, replyDropped, dropEvents,
 		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child)
 }
 

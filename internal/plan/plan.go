@@ -14,7 +14,7 @@ const (
 	create statement = iota // the executions themselves
 	update
 	relist
-	createTaking // only interleaved, as the next
+	createTaking // only on PostgreSQL, as the next
 	relistTaking
 
 	take // what belongs to commits
@@ -96,10 +96,12 @@ type decision struct {
 
 // Build puts writes into statements. No two of them may be for the same execution.
 // keep is how many steps of a trace stay, 0 for all. undone is for a batch that was
-// undone, or is likely to be: it gets the form apart.
+// undone, or is likely to be: it gets the form apart, or interleaved.
 func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan {
 	p := &Plan{traits: traits, writes: writes, form: &together}
 	switch {
+	case !undone && suitsOptimistic(writes, traits):
+		p.form = &optimistic
 	case traits.Dialect == engine.PostgreSQL:
 		p.form = &interleaved
 	case undone:
@@ -109,6 +111,10 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 		p.commits = make([]*Write, 0, len(writes))
 	} else {
 		p.commits = writes[:0] // the same ones again
+	}
+	sending := sendOnce
+	if p.Optimistic() && sendsAreNew(writes) {
+		sending = sendAlone
 	}
 	var request *Write // of the events that were added last
 	for _, w := range writes {
@@ -142,7 +148,7 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 			if w.Request != nil {
 				from = w.Request
 			}
-			p.addSends(sendOnce, from, w.Plain.Sends)
+			p.addSends(sending, from, w.Plain.Sends)
 			if from != request {
 				request = from
 				p.add(sent, from)
@@ -174,6 +180,10 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 		}
 	}
 	switch p.form {
+	case &optimistic:
+		p.addTakes()
+		p.emitInterleaved()
+		p.expectAll()
 	case &interleaved:
 		p.emitInterleaved()
 	case &apart:
@@ -255,7 +265,7 @@ func (p *Plan) addBeside(w *Write, keep int) {
 	for _, row := range w.Takes {
 		if p.form == &together {
 			p.add(take, w, engine.Int(row.Seq), engine.Text(row.Fingerprint))
-		} else {
+		} else if !p.Optimistic() { // see addTakes
 			p.add(take, w, engine.Int(row.Seq)) // an earlier statement has checked the row
 		}
 	}

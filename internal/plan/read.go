@@ -8,11 +8,11 @@ var (
 	// pairs of what is a list of ids, twice as long and slower to look up.
 	Load = [...]*Text{
 		engine.SQLite:     NewText("load", `SELECT e.id AS id,`+loaded+` FROM executions e WHERE e.id IN ({?})`),
-		engine.PostgreSQL: NewText("load", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id,`+loaded+` FROM w JOIN executions e ON e.id`+isItsID),
+		engine.PostgreSQL: NewText("load", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id,`+loaded+` FROM w JOIN executions e ON e.id`+isItsID).withArrays(),
 	}
 	LoadForEvent = [...]*Text{
 		engine.SQLite:     loadForEvent(`=w.id`),
-		engine.PostgreSQL: loadForEvent(isItsID),
+		engine.PostgreSQL: loadForEvent(isItsID).withArrays(),
 	}
 	IsProcessed = NewText("is processed",
 		`WITH w(n,id,event) AS (VALUES {(?,?,?)}) SELECT w.n AS n FROM w WHERE (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1)=1`).

@@ -17,7 +17,8 @@ type Text struct {
 	before, row, after string
 	one                string // the text for one row
 
-	chunk string // the text for chunkRows rows, if it is chunked
+	chunk  string // the text for chunkRows rows, if it is chunked
+	arrays string // the text for an array of each column, if it has one
 
 	returning, oneReturning bool
 
@@ -41,6 +42,12 @@ func NewText(name, sql string) *Text {
 func (t *Text) alone(sql string) *Text {
 	t.one, t.oneReturning = sql, strings.Contains(sql, " RETURNING ")
 	return t
+}
+
+// replacing returns a copy with another condition behind the rows.
+func (t Text) replacing(condition, by string) *Text {
+	t.after, t.one = strings.ReplaceAll(t.after, condition, by), strings.ReplaceAll(t.one, condition, by)
+	return &t
 }
 
 // chunkRows is the size of the statements of a chunked text.
@@ -101,6 +108,9 @@ func (r *Rows) Emit(stmts []engine.Statement, traits *engine.Traits) []engine.St
 // cut returns the statement that begins with the row at from.
 func (r *Rows) cut(from int, traits *engine.Traits) engine.Statement {
 	t := r.Text
+	if traits.Arrays && t.arrays != "" && traits.RowsPerStatement > 1 {
+		return r.cutArrays(from)
+	}
 	n := min(r.perStatement(traits), r.Len()-from)
 	if n == 1 && t.chunk != "" && r.Len()-from >= chunkRows && chunkRows*t.params <= traits.MaxParams {
 		n = chunkRows

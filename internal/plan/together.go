@@ -167,6 +167,9 @@ func (p *Plan) readTogether(results []engine.Result) bool {
 // Undoable reports whether one commit that loses could take others with it. Alone, or
 // as one row among others with nothing beside the state, it harms no other.
 func Undoable(writes []*Write, traits *engine.Traits) bool {
+	if traits.Dialect == engine.PostgreSQL {
+		return suitsOptimistic(writes, traits)
+	}
 	commits, undoable := 0, traits.RowsPerStatement > 1
 	for _, w := range writes {
 		if w.Kind == KindCommit {
@@ -174,7 +177,7 @@ func Undoable(writes []*Write, traits *engine.Traits) bool {
 			undoable = undoable || w.count() > 0
 		}
 	}
-	return commits > 1 && undoable && traits.Dialect == engine.SQLite
+	return commits > 1 && undoable
 }
 
 // Undone reports whether err says that a batch was taken back because not all of its
@@ -182,5 +185,6 @@ func Undoable(writes []*Write, traits *engine.Traits) bool {
 func (p *Plan) Undone(err error) bool {
 	var refused *engine.StatementError
 	return engine.OutcomeOf(err) == engine.NotApplied && errors.As(err, &refused) &&
-		refused.Index >= 0 && refused.Index < len(p.Statements) && (refused.Miscounted || p.Statements[refused.Index].Name == "check")
+		refused.Index >= 0 && refused.Index < len(p.Statements) && (refused.Miscounted || p.Statements[refused.Index].Name == "check" ||
+		p.Optimistic() && p.Statements[refused.Index].Name == "create") // its id may be taken
 }

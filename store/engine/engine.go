@@ -88,6 +88,9 @@ type Traits struct {
 	// Counts says that Exec checks [Statement.Expect]. Others get a statement that does so.
 	Counts bool
 
+	// Arrays says that the engine takes statements with [Statement.Arrays] set.
+	Arrays bool
+
 	// OwnClock says that [Now] reads the clock of this process, because the clients
 	// of the database share none.
 	OwnClock bool
@@ -153,7 +156,7 @@ func (c Consistency) String() string {
 type Statement struct {
 	// Name says what the statement is for, such as "update" or "emit", for logs,
 	// metrics and test doubles. Rows is the number of rows that it binds, where it is
-	// about a list of them. Engines need neither.
+	// about a list of them. Engines need neither, except for Arrays.
 	Name string
 	Rows int
 
@@ -168,6 +171,12 @@ type Statement struct {
 	// Returning tells Exec that the statement has a RETURNING clause, so that
 	// its Result must have columns.
 	Returning bool
+
+	// Arrays says that Args holds Rows rows, one after the other, and that each parameter is
+	// the array of one column. A column's values are null or of one kind, and neither [Now] nor
+	// [Untyped]; with only nulls it is text. It needs [Traits.Arrays]. RowsPerStatement and
+	// MaxParams do not bound the rows.
+	Arrays bool
 }
 
 // Result is the outcome of one statement.

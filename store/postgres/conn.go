@@ -33,6 +33,7 @@ type conn struct {
 	born        time.Time
 	statements  statements
 	args        arguments
+	out         sendBuffer
 	lost        engine.Outcome // what has become of the statements if the call ends now
 	retired     bool           // not to be used again
 	panicked    bool           // the driver's state is not to be trusted

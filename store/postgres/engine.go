@@ -81,6 +81,8 @@ func (e *Engine) Traits() engine.Traits {
 		MaxBatchBytes:    4 << 20,
 		Writers:          max(1, min(4, n/2)),
 		Readers:          max(1, min(4, n/2)),
+		Counts:           true,
+		Arrays:           true,
 	}
 }
 

@@ -1,29 +1,33 @@
 package postgres
 
-import (
-	"errors"
-	"slices"
-)
+import "errors"
 
-// reserve is a message without bytes that makes room in the driver's send buffer. The driver drops a
-// large buffer after each request, and growing it step by step allocates several times its size.
-type reserve int
+// maxKeptBuffer bounds the send buffer that stays with a connection. A full batch fits.
+const maxKeptBuffer = 6 << 20
 
-func (reserve) Frontend()                           {}
-func (reserve) Decode([]byte) error                 { return errors.ErrUnsupported }
-func (n reserve) Encode(dst []byte) ([]byte, error) { return slices.Grow(dst, int(n)), nil }
+// sendBuffer is a message without bytes that replaces the driver's send buffer, since the driver drops
+// a large one after each request. It may keep this one, so connections cannot share them.
+type sendBuffer []byte
 
-// size estimates the bytes of a job's messages.
-func (j *job) size() reserve {
-	const perStatement, perValue = 64, 14
-	n := 0
+func (sendBuffer) Frontend()                           {}
+func (sendBuffer) Decode([]byte) error                 { return errors.ErrUnsupported }
+func (b sendBuffer) Encode(dst []byte) ([]byte, error) { return append(b[:0], dst...), nil }
+
+// reserve makes room for a job's messages.
+func (c *conn) reserve(j *job) {
+	size := 0
 	for i := range j.stmts {
-		n += perStatement + perValue*len(j.stmts[i].Args)
-		for _, v := range j.stmts[i].Args {
-			if text, ok := v.Text(); ok {
-				n += len(text)
-			}
+		size += encodedSize(&j.stmts[i])
+		if j.unprepared {
+			size += 2 * len(j.texts[i].sql)
 		}
 	}
-	return reserve(n)
+	if size > maxKeptBuffer {
+		c.pg.Frontend().Send(make(sendBuffer, 0, size))
+		return
+	}
+	if size > cap(c.out) {
+		c.out = make(sendBuffer, 0, min(size+size/2, maxKeptBuffer))
+	}
+	c.pg.Frontend().Send(&c.out)
 }

@@ -3,6 +3,7 @@ package postgres
 import (
 	"strconv"
 	"strings"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/internal/sqllex"
 	"github.com/quorate/quorate/store/engine"
@@ -10,18 +11,21 @@ import (
 
 // text is a statement's text, taken apart at its parameters.
 type text struct {
+	sql    string
 	parts  []string // what stands between the parameters, one more than there are
 	params []int    // the argument of each parameter, from 0
 	count  int      // arguments
 	plain  bool     // a statement that the server can prepare before those in front of it have run
 	reads  bool     // a SELECT that neither locks rows nor makes a table
 	bounds bool     // begins or ends a transaction
+
+	counted atomic.Pointer[text] // see counting
 }
 
 // parse finds the parameters of a statement: ? and ?1 outside of literals, quoted
 // names and comments.
 func parse(sql string) *text {
-	t := &text{}
+	t := &text{sql: sql}
 	from := 0
 	for l := (sqllex.Lexer{SQL: sql}); l.Next(); {
 		if l.Kind != sqllex.Param {

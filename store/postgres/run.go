@@ -33,8 +33,13 @@ func (e *Engine) newJob(stmts []engine.Statement, lost engine.Outcome) (*job, *f
 	j := &job{stmts: stmts, texts: make([]*text, len(stmts)), lost: lost, unprepared: e.unprepared.Load()}
 	for i := range stmts {
 		t := e.texts.get(stmts[i].SQL)
-		if t.count != len(stmts[i].Args) {
-			return nil, unfit(i, fmt.Errorf("%d parameters for %d arguments", t.count, len(stmts[i].Args)))
+		if stmts[i].Arrays {
+			if err := checkArrays(&stmts[i]); err != nil {
+				return nil, unfit(i, err)
+			}
+		}
+		if t.count != width(&stmts[i]) {
+			return nil, unfit(i, fmt.Errorf("%d parameters for %d arguments", t.count, width(&stmts[i])))
 		}
 		for n, v := range stmts[i].Args {
 			if s, ok := v.Text(); ok {
@@ -42,6 +47,9 @@ func (e *Engine) newJob(stmts []engine.Statement, lost engine.Outcome) (*job, *f
 					return nil, unfit(i, fmt.Errorf("parameter %d: %w", n+1, err))
 				}
 			}
+		}
+		if stmts[i].Expect > 0 {
+			t = t.counting()
 		}
 		j.texts[i] = t
 		// A statement on a table that one before it makes cannot be prepared.
@@ -94,10 +102,10 @@ func (c *conn) run(j *job) ([]engine.Result, *failure) {
 		}
 	}
 	p := c.pg.StartPipeline(context.Background())
-	c.pg.Frontend().Send(j.size())
+	c.reserve(j)
 	for i := range j.stmts {
 		a := &c.args
-		a.set(j.stmts[i].Args)
+		a.set(&j.stmts[i])
 		if plan := plans[i]; plan != nil {
 			p.SendQueryStatement(plan.desc, a.values, a.formats, plan.formats)
 		} else {
@@ -143,6 +151,9 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 				columns = plans[i].columns
 			}
 			err = c.take(rows, columns, &results[i])
+			if n := j.stmts[i].Expect; n > 0 {
+				results[i].RowsAffected = int64(n) // or it would have failed
+			}
 		}
 		if err != nil {
 			return nil, c.failed(i, j.last(), j.lost, err)
@@ -249,10 +260,10 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 	now := time.Now()
 	for i := range j.stmts {
 		st := &j.stmts[i]
-		if len(st.Args) > maxPreparedParams {
+		if width(st) > maxPreparedParams {
 			continue
 		}
-		plan := c.statements.find(st.SQL, st.Args)
+		plan := c.statements.find(j.texts[i].sql, st)
 		if plan != nil && now.Sub(plan.since) > maxPreparedAge {
 			c.statements.remove(plan)
 			plan = nil
@@ -273,8 +284,9 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 	types := make([]uint32, 0, 16)
 	for k, i := range missing {
 		types = types[:0]
-		for _, v := range j.stmts[i].Args {
-			types = append(types, typeOf(v))
+		for n := range paramCount(&j.stmts[i]) {
+			oid, _ := paramType(&j.stmts[i], n)
+			types = append(types, oid)
 		}
 		names[k] = c.statements.name()
 		p.SendPrepare(names[k], j.texts[i].render(j.stmts[i].Args), types)
@@ -296,11 +308,11 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 				return c.failed(i, len(j.stmts)+1, engine.NotApplied, err)
 			}
 			desc, ok := got.(*pgconn.StatementDescription)
-			if !ok || len(desc.ParamOIDs) != len(j.stmts[i].Args) || sizeOf(desc.Fields) > maxDescription {
+			if !ok || len(desc.ParamOIDs) != paramCount(&j.stmts[i]) || sizeOf(desc.Fields) > maxDescription {
 				return c.broken(engine.NotApplied, unexpected("%T where a statement's description was expected", got))
 			}
-			desc.Name, desc.SQL = names[k], j.stmts[i].SQL
-			c.statements.add(newPrepared(j.stmts[i].SQL, j.stmts[i].Args, desc))
+			desc.Name, desc.SQL = names[k], j.texts[i].sql
+			c.statements.add(newPrepared(j.texts[i].sql, &j.stmts[i], desc))
 		}
 		return nil
 	}()
@@ -311,9 +323,9 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 		return f
 	}
 	for i := range j.stmts {
-		if plans[i] == nil && len(j.stmts[i].Args) <= maxPreparedParams {
+		if plans[i] == nil && width(&j.stmts[i]) <= maxPreparedParams {
 			// What does not fit although it was just made is sent as text.
-			plans[i] = c.statements.find(j.stmts[i].SQL, j.stmts[i].Args)
+			plans[i] = c.statements.find(j.texts[i].sql, &j.stmts[i])
 		}
 	}
 	return nil
@@ -322,19 +334,20 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 // among reports whether one of the statements has the text and the types of st.
 func among(stmts []engine.Statement, index []int, st *engine.Statement) bool {
 	for _, i := range index {
-		if o := &stmts[i]; o.SQL == st.SQL && sameTypes(o.Args, st.Args) {
+		if o := &stmts[i]; o.SQL == st.SQL && sameTypes(o, st) {
 			return true
 		}
 	}
 	return false
 }
 
-func sameTypes(a, b []engine.Value) bool {
-	if len(a) != len(b) {
+func sameTypes(a, b *engine.Statement) bool {
+	if paramCount(a) != paramCount(b) {
 		return false
 	}
-	for i := range a {
-		if a[i].Kind() != b[i].Kind() && !b[i].IsNull() {
+	for i := range paramCount(a) {
+		has, hasNow := paramType(a, i)
+		if oid, now := paramType(b, i); now != hasNow || oid != 0 && oid != has {
 			return false
 		}
 	}

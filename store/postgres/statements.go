@@ -46,9 +46,9 @@ type prepared struct {
 
 // fits reports whether the arguments are of the types that it was prepared for.
 // Null and untyped texts are of any.
-func (p *prepared) fits(args []engine.Value) bool {
-	for i, v := range args {
-		if (v.Kind() == engine.KindNow) != p.now[i] || typeOf(v) != 0 && p.desc.ParamOIDs[i] != typeOf(v) && !(p.desc.ParamOIDs[i] == oidVarchar && typeOf(v) == oidText) {
+func (p *prepared) fits(st *engine.Statement) bool {
+	for i, has := range p.desc.ParamOIDs {
+		if oid, now := paramType(st, i); now != p.now[i] || oid != 0 && has != oid && (has != oidVarchar || oid != oidText) {
 			return false
 		}
 	}
@@ -67,9 +67,9 @@ type statements struct {
 func newStatements() statements { return statements{bySQL: make(map[string][]*prepared)} }
 
 // find returns the statement for a text and arguments, or nil.
-func (s *statements) find(sql string, args []engine.Value) *prepared {
+func (s *statements) find(sql string, st *engine.Statement) *prepared {
 	for _, p := range s.bySQL[sql] {
-		if len(p.now) == len(args) && p.fits(args) {
+		if len(p.now) == paramCount(st) && p.fits(st) {
 			s.tick++
 			p.used = s.tick
 			return p
@@ -119,10 +119,10 @@ func (s *statements) remove(p *prepared) {
 	}
 }
 
-func newPrepared(sql string, args []engine.Value, desc *pgconn.StatementDescription) *prepared {
-	p := &prepared{sql: sql, desc: desc, now: make([]bool, len(args)), formats: resultFormats(desc.Fields), since: time.Now()}
-	for i, v := range args {
-		p.now[i] = v.Kind() == engine.KindNow
+func newPrepared(sql string, st *engine.Statement, desc *pgconn.StatementDescription) *prepared {
+	p := &prepared{sql: sql, desc: desc, now: make([]bool, paramCount(st)), formats: resultFormats(desc.Fields), since: time.Now()}
+	for i := range p.now {
+		_, p.now[i] = paramType(st, i)
 	}
 	p.columns = columnNames(desc.Fields)
 	return p

@@ -50,53 +50,6 @@ func typeOf(v engine.Value) uint32 {
 	return 0
 }
 
-// arguments encodes the arguments of one statement. It is used again for the next
-// one, as soon as that one is in the connection's buffer.
-type arguments struct {
-	buf     []byte
-	ends    []int
-	values  [][]byte
-	formats []int16
-	types   []uint32
-}
-
-// set encodes args.
-func (a *arguments) set(args []engine.Value) {
-	a.buf, a.ends, a.values, a.formats, a.types = a.buf[:0], a.ends[:0], a.values[:0], a.formats[:0], a.types[:0]
-	for _, v := range args {
-		format := formatBinary
-		switch v.Kind() {
-		case engine.KindInt:
-			n, _ := v.Int()
-			a.buf = binary.BigEndian.AppendUint64(a.buf, uint64(n))
-		case engine.KindNow:
-			n, _ := v.Offset()
-			a.buf = binary.BigEndian.AppendUint64(a.buf, uint64(n))
-		case engine.KindFloat:
-			f, _ := v.Float()
-			a.buf = binary.BigEndian.AppendUint64(a.buf, math.Float64bits(f))
-		case engine.KindText:
-			s, _ := v.Text()
-			a.buf, format = append(a.buf, s...), formatText
-		case engine.KindBlob:
-			s, _ := v.Bytes()
-			a.buf = append(a.buf, s...)
-		}
-		a.ends = append(a.ends, len(a.buf))
-		a.formats = append(a.formats, format)
-		a.types = append(a.types, typeOf(v))
-	}
-	from := 0
-	for i, end := range a.ends {
-		if args[i].IsNull() {
-			a.values = append(a.values, nil)
-		} else {
-			a.values = append(a.values, a.buf[from:end:end])
-		}
-		from = end
-	}
-}
-
 // checkText refuses what PostgreSQL cannot hold, before anything is sent.
 func checkText(s string) error {
 	switch {

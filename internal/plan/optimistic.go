@@ -1,0 +1,103 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// This form is to interleaved what together is to apart. The engine undoes the transaction unless
+// each execution is written, each event removed and each token new. So every row is looked up once,
+// and none is locked beforehand or asks whether its commit has won.
+//
+// It never decides that a commit lost: an undone batch, such as the second copy of a request, is sent
+// again interleaved. Both forms take their locks in the same order.
+var optimistic = func() form {
+	f := interleaved
+	for s, t := range f {
+		if t != nil && strings.Contains(t.after, isWinner) {
+			f[s] = t.replacing(isWinner, "true")
+		}
+	}
+	f[create] = NewText("create", createExecutions)
+	f[createTaking] = f[create]
+	f[relist] = NewText("relist", relistExecutions).alone(interleaved[relist].one)
+	f[take] = NewText("take", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox i USING w`+
+		` WHERE i.seq=ANY(ARRAY[w.seq]) AND i.execution_id=w.id AND strpos(i.event,w.fingerprint)>0`)
+	f[sendAlone] = NewText("send", `WITH w(definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?)})`+
+		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT * FROM w RETURNING seq`)
+	return f.withArrays()
+}()
+
+// suitsOptimistic reports whether a batch is for this form. The server logs each transaction that is
+// undone, so it is only for events, whose executions have one owner and rarely a conflict.
+func suitsOptimistic(writes []*Write, traits *engine.Traits) bool {
+	commits, takes := false, false
+	for _, w := range writes {
+		if w.Kind != KindCommit {
+			continue
+		}
+		if commits = true; w.Beside != nil {
+			if len(w.Fires) > 0 {
+				return false
+			}
+			takes = takes || len(w.Takes) > 0
+		}
+	}
+	return traits.Dialect == engine.PostgreSQL && traits.Counts && (takes || !commits && sendsAreNew(writes))
+}
+
+// sendsAreNew reports whether there are sends, and none is expected to have arrived before.
+func sendsAreNew(writes []*Write) (found bool) {
+	for _, w := range writes {
+		if w.Kind == KindSend {
+			if w.Other != "" || w.IsBound() {
+				return false
+			}
+			found = true
+		}
+	}
+	return found
+}
+
+// Optimistic reports whether the plan has this form.
+func (p *Plan) Optimistic() bool { return p.form == &optimistic }
+
+// addTakes adds the events of all commits in the order of their numbers, in which drops lock them too.
+func (p *Plan) addTakes() {
+	type taken struct {
+		*InboxRow
+		by *Write
+	}
+	rows := make([]taken, 0, len(p.commits))
+	for _, w := range p.commits {
+		if w.Beside != nil {
+			for i := range w.Takes {
+				rows = append(rows, taken{&w.Takes[i], w})
+			}
+		}
+	}
+	slices.SortFunc(rows, func(a, b taken) int { return cmp.Compare(a.Seq, b.Seq) })
+	for _, row := range rows {
+		p.add(take, nil, engine.Int(row.Seq), engine.Text(row.by.ID), engine.Text(row.Fingerprint))
+	}
+}
+
+// expectAll has the engine check the statements that all others rely on.
+func (p *Plan) expectAll() {
+	expect := func(first, count int) {
+		for i := first; i < first+count; i++ {
+			p.Statements[i].Expect = p.Statements[i].Rows
+		}
+	}
+	for i := range p.decisions {
+		p.decisions[i].checked = true
+		expect(p.decisions[i].at, 1)
+	}
+	expect(p.of(take).First, p.of(take).Count)
+	if p.of(sendAlone).Count > 0 {
+		expect(p.of(sent).First, p.of(sent).Count)
+	}
+}

@@ -1,0 +1,36 @@
+package postgres
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/jackc/pgx/v5/pgconn"
+)
+
+// A transaction has ended before its counts arrive, so the server itself has to check
+// [engine.Statement.Expect]. Plain SQL cannot raise an error, but a cast can fail.
+
+// miscounted is the text whose cast fails, for whoever reads the server's log.
+const miscounted = "quorate undoes this transaction: another one came first"
+
+// counting wraps a statement, so that it fails unless it changes as many rows as a further
+// parameter says.
+func (t *text) counting() *text {
+	if wrapped := t.counted.Load(); wrapped != nil {
+		return wrapped
+	}
+	sql := strings.TrimRight(t.sql, "; \t\r\n") + "\n" // it may end in a comment
+	check := "CASE WHEN count(*)=?" + strconv.Itoa(t.count+1) + " THEN 'true' ELSE '" + miscounted + "' END::bool"
+	if hasWord(sql, "RETURNING") {
+		sql += ") SELECT * FROM quorate_changed WHERE (SELECT " + check + " FROM quorate_changed)"
+	} else {
+		sql += "RETURNING 1) SELECT FROM quorate_changed HAVING NOT " + check
+	}
+	wrapped := parse("WITH quorate_changed AS (" + sql)
+	t.counted.Store(wrapped)
+	return wrapped
+}
+
+func isMiscounted(e *pgconn.PgError) bool {
+	return e.Code == "22P02" && strings.Contains(e.Message, miscounted)
+}

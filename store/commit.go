@@ -72,6 +72,7 @@ type Commit struct {
 	Children []ChildRow
 
 	statements []appsql.Statement // see Exec
+	journal    []plan.JournalRow  // see plan.SetJournal
 	taken      []plan.InboxRow    // what Take knows about Takes, at the same positions
 }
 
@@ -147,6 +148,7 @@ func (c *Commit) Join(next *Commit) {
 	c.Stops = append(c.Stops, next.Stops...)
 	c.Labels = append(c.Labels, next.Labels...)
 	c.Children = append(c.Children, next.Children...)
+	c.journal = append(c.journal, next.journal...)
 	c.statements = append(c.statements, next.statements...)
 }
 

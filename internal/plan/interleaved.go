@@ -124,6 +124,7 @@ var interleaved = form{
 		`SELECT s.ctid FROM w JOIN quorate_sent s ON s.token>=w.a AND s.token<w.b FOR UPDATE OF s SKIP LOCKED))`),
 	markEvent:  markEventPostgres,
 	checkpoint: checkpointPostgres,
+	journal:    journalInterleaved,
 	deferEvent: deferWhere(`quorate_inbox.seq=ANY(ARRAY[w.seq]) AND ` + isSameEventPostgres),
 	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq=ANY(ARRAY(SELECT w.seq FROM w`+
 		` WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq)))`),
@@ -171,7 +172,7 @@ func (p *Plan) emitInterleaved() {
 	p.emitDecisions(relist, nil)
 	p.emitDecisions(relistTaking, nil)
 	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendAlone, sendOnce, forgetSent, markEvent, checkpoint, deferEvent, take, replyDropped, dropEvents,
-		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child)
+		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, journal)
 }
 
 // firesJSON is the list of a commit's fired timers in one parameter.

@@ -31,6 +31,7 @@ const (
 	reply
 	label
 	child
+	journal
 
 	ackOutbox // what travels beside them
 	ackSpawns
@@ -65,7 +66,7 @@ var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
 		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, forgetSent, markEvent, checkpoint, deferEvent, replyDropped, dropEvents,
-		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child,
+		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, journal,
 	}
 )
 
@@ -292,6 +293,7 @@ func (p *Plan) addBeside(w *Write, keep int) {
 		}
 		p.add(child, w, engine.Int(c.Position), engine.Text(c.ID), engine.Int(finished), engine.Int(int64(len(c.Data))), engine.Text(c.Data))
 	}
+	p.addJournal(w)
 	for _, path := range w.Cancels {
 		p.add(cancel, w, engine.Text(path))
 	}

@@ -80,6 +80,7 @@ var together = form{
 	forgetSent: NewText("forget", `WITH w(a,b) AS (VALUES {(?,?)}) DELETE FROM quorate_sent WHERE token IN (SELECT s.token FROM w JOIN quorate_sent s ON s.token>=w.a AND s.token<w.b)`),
 	markEvent:  markEventSQLite,
 	checkpoint: checkpointSQLite,
+	journal:    journalTogether,
 	deferEvent: deferWhere(`quorate_inbox.seq=w.seq AND ` + isSameEvent),
 	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
 		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+`)`),

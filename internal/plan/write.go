@@ -80,6 +80,7 @@ type SideRows struct {
 	Replies   []Reply
 	Labels    []Label
 	Children  []Child
+	Journal   []JournalRow
 
 	Statements []engine.Statement // the application's
 }
@@ -195,7 +196,7 @@ func (c *Commit) count() int {
 	if c.Beside == nil {
 		return 0
 	}
-	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Replies) + len(c.Labels) + len(c.Children) + len(c.Statements)
+	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Replies) + len(c.Labels) + len(c.Children) + len(c.Journal) + len(c.Statements)
 	if c.Processed.Event != "" {
 		n++
 	}

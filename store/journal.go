@@ -1,0 +1,43 @@
+package store
+
+import "github.com/quorate/quorate/internal/plan"
+
+// The journal of a workflow is written by its execution's commits, and read by internal/journal.
+// A trigger removes it with the execution, whoever deletes that.
+
+const (
+	journalTable         = `CREATE TABLE IF NOT EXISTS quorate_journal(execution_id TEXT NOT NULL,place INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,place)) WITHOUT ROWID`
+	journalTablePostgres = `CREATE TABLE IF NOT EXISTS quorate_journal(execution_id text COLLATE "C" NOT NULL,place bigint NOT NULL,data text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,place))`
+
+	whenDeleted            = ` quorate_executions_deleted AFTER DELETE ON executions `
+	deletedTrigger         = `CREATE TRIGGER IF NOT EXISTS` + whenDeleted + `BEGIN DELETE FROM quorate_journal WHERE execution_id=old.id; END`
+	deletedTriggerPostgres = `CREATE OR REPLACE TRIGGER` + whenDeleted + `REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION quorate_deleted()`
+
+	// It runs with its owner's rights, so that deleting an execution needs none on the journal. Its plan is
+	// cached, perhaps while the table is empty.
+	quorateDeleted = `DO $do$BEGIN
+CREATE OR REPLACE FUNCTION quorate_deleted() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET enable_seqscan=off AS
+$$BEGIN
+	DELETE FROM quorate_journal WHERE execution_id=ANY(ARRAY(SELECT id::text COLLATE "C" FROM gone));
+	RETURN NULL;
+END$$;
+EXECUTE format('ALTER FUNCTION quorate_deleted() SET search_path=%s,pg_temp',(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_journal'::regclass));
+REVOKE ALL ON FUNCTION quorate_deleted() FROM PUBLIC;
+END$do$`
+)
+
+func init() {
+	plan.SetJournal = func(commit any, rows []plan.JournalRow, event any) {
+		if e, _ := event.(*InboxEntry); e != nil {
+			rows[0].Needs = e.row()
+		}
+		commit.(*Commit).journal = rows
+	}
+}
+
+func journalSize(c *Commit) (size int) {
+	for _, row := range c.journal {
+		size += 64 + len(c.Execution.ID) + len(row.Needs.Fingerprint) + len(row.Data)
+	}
+	return size
+}

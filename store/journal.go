@@ -2,7 +2,7 @@ package store
 
 import "github.com/quorate/quorate/internal/plan"
 
-// The journal of a workflow is written by its execution's commits, and read by internal/journal.
+// The journal of a workflow is written by its execution's commits, and read by internal/runlog.
 // A trigger removes it with the execution, whoever deletes that.
 
 const (

@@ -26,7 +26,7 @@ var (
 	// ErrDiscarded means that the call's event was discarded, or its job cancelled. No step was stored.
 	ErrDiscarded = errors.New("the call was discarded or cancelled")
 	// ErrFailed means that the call's handler failed for the last time, and the step of [OnFailure] was
-	// stored instead.
+	// stored instead; or that a workflow's run has failed or was cancelled.
 	ErrFailed = errors.New("the call has failed")
 	// ErrNoReply means that no reply will come: it has expired, the execution was deleted, or the [Once]
 	// key belongs to another event. It matches [store.ErrOutcomeUnknown] too.

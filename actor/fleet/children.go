@@ -126,6 +126,7 @@ func (s *step) ended() {
 		s.cancelChildren()
 	}
 	s.tellParent()
+	s.answerCallers()
 }
 
 // maxCancels is how many children one commit cancels, so that it stays within the store's limits.

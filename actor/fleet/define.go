@@ -66,6 +66,7 @@ type definition struct {
 	publish  Publisher           // in place of handlers, for messages: see publish.go
 
 	migrations migrations
+	workflow   *workflow // or nil
 
 	onFailure *handler                  // or nil
 	tenures   [store.Slots]atomic.Int32 // above 0 for the slots that this process owns

@@ -96,6 +96,9 @@ func (t *task) Current() (bool, error) {
 }
 
 func (t *task) Interrupt() error {
+	if w := t.q.workflow; w != nil {
+		return w.interrupt(t)
+	}
 	if t.q.job {
 		if err := t.interruptJob(); err != nil {
 			return err

@@ -106,6 +106,7 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 		switch {
 		case e.Err != nil:
 			f.err = Permanent(e.Err)
+		case t.q.workflow != nil && t.foldForRun(f, e):
 		case kind == wakeKind && x.DefinitionID == t.q.name && x.Status.Finished():
 			f.err = t.completeEnd(f, e)
 		case kind == wakeKind, e.Name != "" && slices.Contains(f.commit.Stops, e.Name):
@@ -222,8 +223,10 @@ func (t *task) completeEnd(f *fold, e *store.InboxEntry) error {
 		s.ended()
 	} else if hasChildrenToCancel(s.commit.Execution) {
 		s.cancelChildren()
+	} else {
+		s.answerCallers()
 	}
-	if len(s.commit.Sends) == 0 {
+	if len(s.commit.Sends)+len(s.commit.Replies) == 0 {
 		return s.err
 	}
 	return f.add(s)
@@ -301,7 +304,7 @@ func (t *task) step(s *step, e *store.InboxEntry, first bool) error {
 	childEnds := endedChild(&e.Event) != ""
 	if childEnds {
 		// An unknown child changes nothing, but the commit finds out whether this state is the newest.
-		if known, err := s.childEnded(&e.Event); err != nil || !known {
+		if known, err := s.childEnded(&e.Event); err != nil || !known && t.q.workflow == nil { // a turn that was cut short may have noted it
 			return err
 		}
 	}

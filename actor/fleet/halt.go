@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/store"
 )
 
@@ -35,7 +36,7 @@ func (t *task) halt(e *store.InboxEntry, why error) error {
 	if t.q.restarts(x, e) {
 		x = restarted(x)
 	}
-	if x.Status.Finished() || x.DefinitionID != t.q.name || errors.Is(why, ErrStray) || errors.Is(why, errFirstParked) {
+	if x.Status.Finished() || x.DefinitionID != t.q.name || errors.Is(why, ErrStray) || errors.Is(why, errFirstParked) || errors.Is(why, turn.ErrRefused) {
 		return nil
 	}
 	if x.Status == store.StatusSuspended && !isHaltedBy(x, e) {

@@ -99,11 +99,13 @@ func (t *task) begin(timeout time.Duration, e *store.InboxEntry) *call {
 }
 
 // restartTimeout gives the handler its whole timeout again, unless that has passed.
-func (c *call) restartTimeout() {
+func (c *call) restartTimeout() { c.expireAfter(c.timeout) }
+
+func (c *call) expireAfter(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.timer.Stop() {
-		c.timer.Reset(c.timeout)
+		c.timer.Reset(d)
 	}
 }
 

@@ -47,6 +47,9 @@ func journalOf(ctx context.Context, name string) (*journal, error) {
 	if c == nil || c.task.call.Load() != c {
 		return nil, Permanent(errNoHandler)
 	}
+	if c.task.q.workflow != nil {
+		return nil, Permanent(&store.InvalidError{Field: "ctx", Reason: "belongs to a workflow's step, which has no checkpoints; use several steps, or spawn a job"})
+	}
 	if err := names.Check("name", name, maxCheckpointName); err != nil {
 		return nil, Permanent(err)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/store"
 )
 
@@ -38,6 +39,7 @@ type options struct {
 	keepDone, keepFailed time.Duration
 
 	limits []limit
+	flow   turn.Settings
 
 	maxAttempts int
 	firstPause  time.Duration
@@ -52,6 +54,7 @@ const (
 	ofDefinition
 	ofHandler
 	ofPublisher
+	ofStep // of a workflow
 )
 
 // at notes that an option was given where it means nothing, or with a value that is wrong.
@@ -132,9 +135,9 @@ func WithStraysParked() Option {
 
 // WithHalt suspends an execution when an event of its own is parked. Later ones wait until that one
 // is handled after all, which [Fleet.Replay] is for, or [Fleet.Resume] goes on without it. By
-// default they go on. For [Define].
+// default they go on. For [Define], and for workflows and their steps: see package flow.
 func WithHalt() Option {
-	return func(o *options) { o.at(ofDefinition, "WithHalt", true); o.halt = true }
+	return func(o *options) { o.at(ofDefinition|ofStep, "WithHalt", true); o.halt = true }
 }
 
 // WithMaxAttempts sets how often an event is tried before it is parked. 0 means the default
@@ -158,7 +161,7 @@ func WithTimeout(d time.Duration) Option {
 	return func(o *options) { o.at(anywhere, "WithTimeout", d >= 0); o.timeout = d }
 }
 
-const anywhere = ofFleet | ofDefinition | ofHandler | ofPublisher
+const anywhere = ofFleet | ofDefinition | ofHandler | ofPublisher | ofStep
 
 // with returns the options for a level below o.
 func (o *options) with(l level, opts []Option) (options, error) {

@@ -49,7 +49,7 @@ func (t *task) answer(f *fold, e *store.InboxEntry, before int, stepped bool) {
 		if f.err == nil && isHaltedBy(f.commit.Execution, e) {
 			f.endHalt()
 		}
-	case f.err != nil, len(f.commit.Replies) > before:
+	case f.err != nil, len(f.commit.Replies) > before, stepped && t.q.workflow != nil: // a run replies when it ends
 		return
 	case stepped && isExhausted(e):
 		r, f.err = callFailed.encode(&e.Event, storable(e.ExhaustedBy, maxText))

@@ -40,7 +40,7 @@ func markReusable(x *store.Execution) {
 // mayRestart reports whether an event is for the next run of a finished execution, as far as that can
 // be told without the definition.
 func mayRestart(x *store.Execution, e *store.InboxEntry) bool {
-	return e.DefinitionID == x.DefinitionID && !isOwn(e) && !isWithdrawn(x, e) && !startsChild(e)
+	return e.DefinitionID == x.DefinitionID && !isOwn(e) && !isWithdrawn(x, e) && !startsChild(e) && !beganRun(x, e)
 }
 
 // restarts reports whether an event is handled as if its finished execution did not exist.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -38,28 +39,39 @@ const (
 	callRejected  verdict = "rejected" // with a RejectedError
 	callFailed    verdict = "failed"   // with the error's text
 	callHandled   verdict = "handled"  // by a handler that does not reply
+	callEnded     verdict = "ended"    // with the error of a workflow's run
 	callStrayed   verdict = "stray"
 	callDiscarded verdict = "discarded"
 )
 
+func replyExpiry(e *store.Event) time.Time {
+	expires := time.Now().Add(replyLife)
+	var meta string
+	if _, _ = e.Meta.Get(callMeta, &meta); meta == onceCall && e.CreatedTime.Add(onceLife).After(expires) {
+		return e.CreatedTime.Add(onceLife)
+	}
+	return expires
+}
+
 // encode returns the reply to a call.
 func (v verdict) encode(e *store.Event, value any) (store.Reply, error) {
-	r := store.Reply{CallID: callID(e), Expires: time.Now().Add(replyLife)}
-	var meta string
-	if _, _ = e.Meta.Get(callMeta, &meta); meta == onceCall && e.CreatedTime.Add(onceLife).After(r.Expires) {
-		r.Expires = e.CreatedTime.Add(onceLife)
-	}
+	data, err := v.with(value)
+	return store.Reply{CallID: callID(e), Expires: replyExpiry(e), Data: data}, err
+}
+
+// with returns the data of a reply.
+func (v verdict) with(value any) (data store.Object, err error) {
 	text, err := strictjson.Marshal(value)
 	if len(text) > replies.MaxSize {
 		err = fmt.Errorf("%w: %d bytes, and the limit is %d", store.ErrTooLarge, len(text), replies.MaxSize)
 	}
 	if err == nil {
-		r.Data, err = store.ParseObject(`{"` + string(v) + `":` + text + `}`)
+		data, err = store.ParseObject(`{"` + string(v) + `":` + text + `}`)
 	}
 	if err != nil {
-		return r, Permanent(fmt.Errorf("the reply: %w", err))
+		return data, Permanent(fmt.Errorf("the reply: %w", err))
 	}
-	return r, nil
+	return data, nil
 }
 
 // to returns a reply that carries nothing but the verdict.
@@ -89,6 +101,10 @@ func (v verdict) decode(text string, reply any) (known bool, err error) {
 		var why string
 		err := strictjson.Unmarshal(text, &why)
 		return err == nil, withOutcome(fmt.Errorf("%w: %s", ErrFailed, why), engine.ErrApplied)
+	case callEnded:
+		why := new(runlog.Error)
+		err := strictjson.Unmarshal(text, why)
+		return err == nil, withOutcome(fmt.Errorf("%w: %w", ErrFailed, why), engine.ErrApplied)
 	case callStrayed:
 		return true, withOutcome(ErrStray, engine.ErrNotApplied)
 	case callDiscarded:

@@ -1,0 +1,109 @@
+package flow
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"reflect"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/statejson"
+	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/store"
+)
+
+var bridge = turn.Fleet.(turn.Bridge[*fleet.Fleet, fleet.Option])
+
+const (
+	maxName     = 200
+	maxValue    = 1 << 20
+	maxUnread   = 1000 // messages of a run
+	maxParallel = 100  // steps of a run
+)
+
+// workflow is a definition without its types.
+type workflow struct {
+	turn.Settings
+	policy  func([]fleet.Option) (turn.Policy, error)
+	accepts func(input json.RawMessage) error
+	run     func(r *Run, input json.RawMessage) (json.RawMessage, error)
+	warm    warmRuns
+}
+
+// Define adds a workflow to a fleet. Send of the returned method starts a run, and Call also gets its
+// result. A process without the function gets the method from [fleet.NewMethod] with [fleet.Start].
+//
+// An id has one run. Starting it again joins that run and ignores the input, unless it has finished and
+// the workflow has [fleet.WithReuse]. If run returns an error, the run is compensated and fails.
+//
+// The options and panics are those of [fleet.Define]. Options that [Do] takes are defaults for all steps.
+func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (Out, error), opts ...fleet.Option) *fleet.Method[In, Out] {
+	if run == nil {
+		panic(fmt.Sprintf("flow: the workflow %q has no function", name))
+	}
+	w := &workflow{accepts: fits[In], run: func(r *Run, input json.RawMessage) (json.RawMessage, error) {
+		in, err := decode[In](input)
+		r.require("the input of", name, err)
+		out, err := run(r, in)
+		if err != nil {
+			return nil, err
+		}
+		result, err := encode(out)
+		r.require("the result of", name, err)
+		return result, nil
+	}}
+	w.Settings, w.policy = bridge.Define(f, name, opts, w.takeTurn)
+	w.MaxSteps, w.MaxBytes = cmp.Or(w.MaxSteps, 10_000), cmp.Or(w.MaxBytes, 16<<20)
+	return fleet.NewMethod[In, Out](f, name, fleet.Start)
+}
+
+// WithJournalLimit bounds a run's journal: its steps of all kinds, 10,000 by default, and the bytes of
+// their values and errors, 16 MiB by default. 0 means the default. A run that has reached either is parked
+// before its next step. For [Define] and [fleet.Open].
+func WithJournalLimit(steps, bytes int) fleet.Option { return bridge.WithJournalLimit(steps, bytes) }
+
+// Result waits until the run with this id has finished, and returns its result, in any process and for as
+// long as the run is retained. It reads the run at intervals of up to half a second, until ctx ends.
+//
+// If the run has failed or was cancelled, the error matches [fleet.ErrFailed], and also what its function
+// returned (see [StepError]) or [ErrCancelled]. Other errors are [fleet.ErrParked], [store.ErrNotFound],
+// and the context's. A handler's or step's context is refused: use [Spawn].
+func Result[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string) (Out, error) {
+	var out, zero Out
+	if workflow == nil {
+		return zero, errNoWorkflow
+	}
+	f, definition, _ := bridge.Target(workflow)
+	if err := bridge.Result(ctx, f, definition, id, &out); err != nil {
+		return zero, fmt.Errorf("result of %q: %w", id, err)
+	}
+	return out, nil
+}
+
+var errNoWorkflow = &store.InvalidError{Field: "workflow", Reason: "is nil"}
+
+func encode[T any](value T) (json.RawMessage, error) {
+	text, err := statejson.New(reflect.TypeFor[T]()).Encode("{}", new(string), &value)
+	return json.RawMessage(text), cmp.Or(err, checkSize(len(text)))
+}
+
+func checkSize(bytes int) error {
+	if bytes > maxValue {
+		return fmt.Errorf("the value has %d bytes, above the limit of %d", bytes, maxValue)
+	}
+	return nil
+}
+
+func decode[T any](text json.RawMessage) (value T, err error) {
+	if err := strictjson.Unmarshal(cmp.Or(string(text), "null"), &value); err != nil {
+		return value, fmt.Errorf("the value does not fit %s: %w", reflect.TypeFor[T](), err)
+	}
+	return value, nil
+}
+
+func fits[T any](text json.RawMessage) error {
+	_, err := decode[T](text)
+	return err
+}

@@ -1,0 +1,68 @@
+package flow
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// Future is a step, timer, message or child that a run can wait for. Like its [Run], it is for the
+// goroutine of the workflow's function.
+type Future[T any] struct{ o *operation }
+
+// Await waits for the outcome, and may be called again. The error is a [*StepError].
+func (f *Future[T]) Await() (value T, err error) {
+	r := f.o.run
+	if err := r.await(f.o); err != nil {
+		return value, err
+	}
+	value, err = decode[T](f.o.Value) // also the first time, so that replays see the same
+	r.require(string(f.o.Kind), f.o.Name, err)
+	return value, nil
+}
+
+// Awaitable is a [*Future] of any type.
+type Awaitable interface{ operation() *operation }
+
+func (f *Future[T]) operation() *operation { return f.o }
+
+// All waits for all futures, even if some fail. It returns their results in order, and the error of the
+// first in the list that has failed.
+func All[T any](futures ...*Future[T]) (results []T, first error) {
+	results = make([]T, len(futures))
+	for i, f := range futures {
+		var err error
+		results[i], err = f.Await()
+		first = cmp.Or(first, err)
+	}
+	return results, first
+}
+
+// First waits until one of the futures has succeeded or failed, and returns its index. The winner is
+// stored under name. The others go on until the run ends, and may still be awaited. The only error matches
+// [ErrCancelled].
+//
+// Messages and the ends of children reach a run while none of its steps is executing. To let them race with
+// long work, make that work a child.
+func First(r *Run, name string, futures ...Awaitable) (int, error) {
+	if len(futures) == 0 {
+		r.require("first", name, errors.New("there are no futures"))
+	}
+	o, _ := r.declare(runlog.First, name)
+	for _, f := range futures {
+		rival := f.operation()
+		rival.raced, o.rivals = true, append(o.rivals, rival)
+	}
+	winner, err := (&Future[string]{o}).Await()
+	if err != nil {
+		return -1, err
+	}
+	i := slices.IndexFunc(o.rivals, func(rival *operation) bool { return rival.Name == winner })
+	if i < 0 {
+		r.require("first", o.Name, fmt.Errorf("its winner %q is not among the futures", winner))
+	}
+	return i, nil
+}

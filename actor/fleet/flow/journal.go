@@ -1,0 +1,134 @@
+package flow
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// journal is a run's journal in memory.
+type journal struct {
+	entries []*runlog.Entry
+	sizes   []int // of their values and errors
+	bytes   int   // the sum
+
+	named    map[string]*runlog.Entry   // all but the input and messages
+	children map[string]*runlog.Entry   // that run, by id
+	unread   map[string][]*runlog.Entry // messages, by name
+	arrived  map[[2]string]bool         // names and event ids of all messages
+	markers  []*runlog.Entry
+	undos    int
+
+	changed      []*runlog.Entry // since the last commit
+	changedBytes int
+}
+
+func newJournal(entries []*runlog.Entry) *journal {
+	l := &journal{
+		named: make(map[string]*runlog.Entry, len(entries)), children: make(map[string]*runlog.Entry),
+		unread: make(map[string][]*runlog.Entry), arrived: make(map[[2]string]bool),
+	}
+	for _, e := range entries {
+		l.index(e)
+	}
+	return l
+}
+
+func (l *journal) index(e *runlog.Entry) {
+	l.entries, l.sizes = append(l.entries, e), append(l.sizes, 0)
+	l.measure(e)
+	switch e.Kind {
+	case runlog.Input:
+		return
+	case runlog.Message:
+		if l.arrived[[2]string{e.Name, e.Event}] = true; e.Open() {
+			l.unread[e.Name] = append(l.unread[e.Name], e)
+		}
+		return
+	case runlog.Change:
+		l.markers = append(l.markers, e)
+	case runlog.Undo:
+		l.undos++
+	case runlog.Child:
+		if e.State == runlog.Running {
+			l.children[e.Child] = e
+		}
+	}
+	l.named[e.Name] = e
+}
+
+func (l *journal) measure(e *runlog.Entry) int {
+	size := len(e.Value)
+	if e.Error != nil {
+		size += len(e.Error.Text)
+		for _, cause := range e.Error.Causes {
+			size += len(cause)
+		}
+	}
+	l.bytes += size - l.sizes[e.Place]
+	l.sizes[e.Place] = size
+	return size
+}
+
+func (l *journal) add(e *runlog.Entry) *runlog.Entry {
+	e.Place, e.State, e.Began = len(l.entries), runlog.Waiting, cmp.Or(e.Began, time.Now().UnixMicro())
+	l.index(e)
+	l.set(e, runlog.Waiting)
+	return e
+}
+
+// set gives an entry a state, and has it stored with the next commit.
+func (l *journal) set(e *runlog.Entry, state runlog.State) {
+	e.State = state
+	l.changed = append(l.changed, e)
+	l.changedBytes += l.measure(e)
+}
+
+func (l *journal) end(e *runlog.Entry, state runlog.State) {
+	e.Ended = time.Now().UnixMicro()
+	l.set(e, state)
+}
+
+func (l *journal) succeed(e *runlog.Entry, value json.RawMessage) {
+	e.Value = value
+	l.end(e, runlog.Done)
+}
+
+func (l *journal) fail(e *runlog.Entry, err *runlog.Error) {
+	e.Error = err
+	l.end(e, runlog.Failed)
+}
+
+// forgive gives a step all its attempts again.
+func (l *journal) forgive(e *runlog.Entry) {
+	e.Forgiven, e.Due, e.Ended = e.Attempts, 0, 0
+	l.set(e, runlog.Waiting)
+}
+
+// takeChanged returns the entries for the next commit.
+func (l *journal) takeChanged() []*runlog.Entry {
+	changed := l.changed
+	l.changed, l.changedBytes = nil, 0
+	slices.SortFunc(changed, func(a, b *runlog.Entry) int { return a.Place - b.Place })
+	return slices.Compact(changed)
+}
+
+// neighbour returns the nearest step of any kind before (-1) or after (1) a marker, or nil.
+func (l *journal) neighbour(marker *runlog.Entry, direction int) *runlog.Entry {
+	for i := marker.Place + direction; i > 0 && i < len(l.entries); i += direction {
+		if e := l.entries[i]; e.Kind != runlog.Message && e.Kind != runlog.Change {
+			return e
+		}
+	}
+	return nil
+}
+
+func (l *journal) countUnread() (n int) {
+	for _, messages := range l.unread {
+		n += len(messages)
+	}
+	return n
+}

@@ -1,0 +1,272 @@
+package flow
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// machine drives one run. It belongs to the handler's goroutine, and is lent to the function's while
+// that executes.
+type machine struct {
+	*workflow
+	id, keyPrefix string
+	header        runlog.Header
+	log           *journal
+	run           *Run // nil before the first replay
+
+	executing map[*runlog.Entry]execution
+	outcomes  chan outcome
+	turnState
+}
+
+// turnState is what a machine forgets between turns.
+type turnState struct {
+	turn  turn.Turn
+	ctx   context.Context
+	since time.Time // when its first step started
+	// heard is the time up to which all events of the run are known to have been delivered, or 0.
+	heard   int64
+	unsaved bool  // the outcome of an attempt, or the start of a child, is not stored yet
+	parking error // why the run is parked when its executing steps have ended
+}
+
+// takeTurn handles one event of a run.
+func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) error {
+	m := w.warm.take(e.Header.Stamp)
+	if m == nil {
+		var err error
+		if m, err = w.load(t, e); err != nil {
+			return err
+		}
+	}
+	m.header.Stamp, m.turnState = "", turnState{turn: t, ctx: ctx}
+	kept := false
+	defer func() {
+		if !kept {
+			m.abandonSteps()
+			m.run.unwind()
+		}
+	}()
+	if err := m.deliver(e); err != nil {
+		return err
+	}
+	if err := m.drive(); err != nil {
+		return err
+	}
+	m.turnState = turnState{}
+	kept = w.warm.keep(t.Life(), m)
+	return nil
+}
+
+func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
+	entries, err := t.Read(e.Header.Entries)
+	if err != nil {
+		return nil, err
+	}
+	m := &machine{workflow: w, id: e.ExecutionID, header: e.Header, log: newJournal(entries), executing: make(map[*runlog.Entry]execution), outcomes: make(chan outcome)}
+	if len(entries) == 0 {
+		input := bridge.Unpack(e.Event.Data)
+		if err := cmp.Or(checkSize(len(input)), w.accepts(input)); err != nil {
+			return nil, refuse(err)
+		}
+		m.header.Start = e.Event.ID
+		m.log.succeed(m.log.add(&runlog.Entry{Kind: runlog.Input}), input)
+	}
+	m.keyPrefix = runlog.KeyPrefix(e.DefinitionID, m.id, m.header.Start)
+	for _, entry := range entries {
+		if entry.State == runlog.Parked { // the run gets no turn until an operator says so
+			m.log.forgive(entry)
+		}
+	}
+	return m, nil
+}
+
+func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", turn.ErrRefused, why)) }
+
+// deliver applies the turn's event to the journal. A second time it changes nothing.
+func (m *machine) deliver(e turn.Event) error {
+	ends, err := m.turn.EndedChildren(len(m.log.children))
+	if err != nil {
+		return err
+	}
+	for _, end := range ends {
+		if child := m.log.children[end.ID]; child != nil {
+			delete(m.log.children, end.ID)
+			if end.Error != nil {
+				m.log.fail(child, end.Error)
+			} else {
+				m.log.succeed(child, end.Value)
+			}
+			child.Ended = arrival(e)
+		}
+	}
+	switch e.Cause {
+	case turn.Messaged:
+		return m.keepMessage(e)
+	case turn.Woken:
+		m.heard = e.At.UnixMicro()
+	case turn.Cancelled:
+		return m.cancel()
+	case turn.Resumed:
+		for _, entry := range m.log.entries {
+			if isCall(entry) && entry.Open() && entry.Due != 0 {
+				entry.Due = 0
+				m.log.set(entry, runlog.Waiting)
+			}
+		}
+	case turn.Retried:
+		if step := m.log.named[m.header.RetryFrom]; step != nil {
+			m.header.Failure, m.header.RetryFrom = nil, ""
+			m.log.forgive(step)
+		}
+	}
+	return nil
+}
+
+func isCall(e *runlog.Entry) bool { return e.Kind == runlog.Step || e.Kind == runlog.Undo }
+
+// arrival returns when an event was sent or fell due, which may be long before its turn.
+func arrival(e turn.Event) int64 {
+	now := time.Now().UnixMicro()
+	if e.Event.CreatedTime.IsZero() {
+		return now
+	}
+	return min(now, max(e.Event.CreatedTime.UnixMicro(), e.At.UnixMicro()))
+}
+
+func (m *machine) keepMessage(e turn.Event) error {
+	name, value := e.Event.Kind, bridge.Unpack(e.Event.Data)
+	switch err := cmp.Or(names.Check("kind", name, maxName), checkSize(len(value))); {
+	case m.log.arrived[[2]string{name, e.Event.ID}]:
+		return nil
+	case err != nil:
+		return refuse(err)
+	}
+	// A message that the function takes at once is not held up by others that it never asks for.
+	full := m.log.bytes+len(value) > m.MaxBytes || len(m.log.arrived)-maxUnread >= m.MaxSteps
+	if unread := m.log.countUnread(); (full || unread >= maxUnread) && !m.awaits(name, value) {
+		return refuse(fmt.Errorf("the journal has no room for it, with %d messages that were not received and %d bytes", unread, m.log.bytes))
+	}
+	m.log.add(&runlog.Entry{Kind: runlog.Message, Name: name, Event: e.Event.ID, Value: value, Began: arrival(e)})
+	return nil
+}
+
+// drive takes the run as far as it can go without another event.
+func (m *machine) drive() error {
+	for {
+		if m.ctx.Err() != nil {
+			if err := m.stopSteps(); err != nil {
+				return err
+			}
+			return cmp.Or(m.saveOutcomes(), context.Cause(m.ctx))
+		}
+		if m.parking == nil {
+			if err := m.advance(); err != nil {
+				return err
+			}
+		}
+		if m.parking == nil && m.run.awaited == nil {
+			if finished, err := m.conclude(); err != nil {
+				return err
+			} else if finished {
+				return m.turn.Finish(m.currentHeader(), m.log.takeChanged(), m.run.result)
+			}
+		}
+		if m.parking == nil {
+			if err := m.launch(); err != nil {
+				return err
+			}
+		}
+		switch {
+		case len(m.executing) > 0:
+			if err := m.saveOutcomes(); err != nil {
+				return err
+			}
+			if err := m.wait(); err != nil {
+				return err
+			}
+		case m.parking != nil:
+			return cmp.Or(m.saveOutcomes(), m.parking)
+		default:
+			m.header.Wake = m.nextWake()
+			m.header.Stamp = m.stampIfWorthKeeping()
+			return m.turn.Suspend(m.currentHeader(), m.log.takeChanged())
+		}
+	}
+}
+
+// advance lets the function go on until it has returned, or waits for something that takes time.
+func (m *machine) advance() error {
+	for m.parking == nil {
+		switch {
+		case m.run == nil:
+			m.run = m.replay()
+		case m.run.awaited != nil && m.settle(m.run.awaited):
+			m.run.proceed()
+		default:
+			return nil
+		}
+		if m.parking = m.run.fault; m.parking == nil && m.Verify {
+			m.parking = m.verify()
+		}
+		if err := m.saveIfLarge(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// wait blocks, while steps execute, until there is something to do.
+func (m *machine) wait() error {
+	m.extendTimeout()
+	var alarm <-chan time.Time
+	if at := m.nextAlarm(); at != 0 {
+		alarm = time.After(time.Until(time.UnixMicro(at)))
+	}
+	var cancelled <-chan struct{}
+	if !m.isClosing() {
+		cancelled = m.turn.Cancelled()
+	}
+	select {
+	case o := <-m.outcomes:
+		return m.collect(o)
+	case <-cancelled:
+		return m.cancel()
+	case <-alarm:
+	case <-m.ctx.Done():
+	}
+	return nil
+}
+
+func (m *machine) currentHeader() runlog.Header {
+	m.header.Entries = len(m.log.entries)
+	return m.header
+}
+
+// save commits the run. After an error the turn must end without another commit.
+func (m *machine) save() error {
+	m.unsaved = false
+	return m.turn.Save(m.currentHeader(), m.log.takeChanged())
+}
+
+func (m *machine) saveOutcomes() error {
+	if !m.unsaved {
+		return nil
+	}
+	return m.save()
+}
+
+// saveIfLarge keeps commits well within the store's limit.
+func (m *machine) saveIfLarge() error {
+	if m.log.changedBytes < 4<<20 {
+		return nil
+	}
+	return m.save()
+}

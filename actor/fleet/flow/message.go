@@ -1,0 +1,65 @@
+package flow
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// Message is the name of messages with values of type T. Declare it once, and the compiler checks
+// senders and receivers:
+//
+//	const decided = flow.Message[Decision]("decided")
+//
+// A message is an event of that kind, so anything that sends events can send one. The names "start" and
+// "*" are reserved, and those that begin with "fleet:" or "timer:".
+type Message[T any] string
+
+func (m Message[T]) check() error {
+	if m == fleet.Start || m == fleet.AnyKind || strings.HasPrefix(string(m), "fleet:") || strings.HasPrefix(string(m), "timer:") {
+		return &store.InvalidError{Field: "message", Reason: "has a reserved name"}
+	}
+	return names.Check("message", string(m), maxName)
+}
+
+// Send sends a message to a run, as [fleet.Fleet.Send] does. A run keeps up to 1,000 that it has not
+// received yet. Further ones are parked, as are those for a run that has not started.
+func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string, message Message[T], value T, opts ...fleet.SendOption) *actor.DoneFuture {
+	f, definition, _ := bridge.Target(workflow)
+	if err := message.check(); err != nil {
+		return f.Store().RejectSend(ctx, err)
+	}
+	return fleet.NewMethod[T, struct{}](f, definition, string(message)).Send(ctx, id, value, opts...)
+}
+
+// Receive returns the oldest message of that name which the run has not received. The error matches
+// [ErrTimeout] if none arrives within timeout, or [ErrCancelled]. To wait without a timeout, use [Expect].
+//
+// A message that does not decode into T is skipped: it is logged, and stays in the journal with the error.
+func Receive[T any](r *Run, message Message[T], timeout time.Duration) (T, error) {
+	f, isNew := expect(r, message)
+	if isNew {
+		f.o.Due = dueAfter(timeout)
+	}
+	return f.Await()
+}
+
+// Expect returns a future for a message: see [Receive]. It takes one only when it is awaited or wins in
+// [First], so a future that is dropped loses none.
+func Expect[T any](r *Run, message Message[T]) *Future[T] {
+	f, _ := expect(r, message)
+	return f
+}
+
+func expect[T any](r *Run, message Message[T]) (f *Future[T], isNew bool) {
+	r.require("receive", string(message), message.check())
+	o, isNew := r.declare(runlog.Receive, string(message))
+	o.message, o.accepts = string(message), fits[T]
+	return &Future[T]{o}, isNew
+}

@@ -1,0 +1,115 @@
+package flow
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"strconv"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// Do runs a step and returns its result, or a [*StepError] after its last attempt. A step whose outcome is
+// stored never runs again. One that is interrupted does, with the same key: pass that on as an idempotency
+// key. do must not use r, nor change variables of the workflow, since replays skip it.
+//
+// Errors and panics are retried as a handler's are, with [fleet.Permanent], [fleet.Again] and the options
+// [fleet.WithMaxAttempts], [fleet.WithRetryPause] and [fleet.WithTimeout]. With [fleet.WithHalt], a step that
+// runs out of attempts parks the run instead of returning its error.
+func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) (T, error) {
+	return Go(r, name, do, opts...).Await()
+}
+
+// Go is [Do] without waiting. The step starts when the function next waits, beside up to 99 others. A run
+// that succeeds first finishes its steps, except those that have lost in [First].
+func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) *Future[T] {
+	o := r.declareCall(runlog.Step, name, do != nil, opts)
+	if o.Open() {
+		o.do = func(ctx context.Context, key string) (json.RawMessage, error) {
+			result, err := do(ctx, key)
+			if err != nil {
+				return nil, err
+			}
+			value, err := encode(result)
+			if err != nil {
+				return nil, mistake{err}
+			}
+			return value, nil
+		}
+		r.queue = append(r.queue, o)
+	}
+	return &Future[T]{o}
+}
+
+// Undo registers a compensation. If the workflow's function returns an error, also after a cancellation, its
+// compensations run one by one, the last first. Each is a step with the options of [Do] and a key of its own,
+// and may have the name of the step that it undoes. One that fails for good parks the run.
+//
+// A step that fails may have taken effect. To cover that, call Undo before it, and undo by [Run.Key].
+func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error, opts ...fleet.Option) {
+	o := r.declareCall(runlog.Undo, name, undo != nil, opts)
+	o.do = func(ctx context.Context, key string) (json.RawMessage, error) { return nil, undo(ctx, key) }
+	r.undos = append(r.undos, o)
+}
+
+func (r *Run) declareCall(kind runlog.Kind, name string, hasFunction bool, opts []fleet.Option) *operation {
+	policy, err := r.m.policy(opts)
+	if !hasFunction {
+		err = errors.New("the function is nil")
+	}
+	r.require(string(kind), name, err)
+	o, _ := r.declare(kind, name)
+	o.policy = policy
+	return o
+}
+
+// Sleep waits until d after the run first came here. Its only error matches [ErrCancelled].
+func Sleep(r *Run, name string, d time.Duration) error {
+	_, err := After(r, name, d).Await()
+	return err
+}
+
+// After is [Sleep] without waiting, for [First].
+func After(r *Run, name string, d time.Duration) *Future[struct{}] {
+	o, isNew := r.declare(runlog.Sleep, name)
+	if isNew {
+		o.Due = dueAfter(d)
+	}
+	return &Future[struct{}]{o}
+}
+
+func dueAfter(d time.Duration) int64 { return time.Now().Add(max(d, 0)).UnixMicro() }
+
+// Spawn starts a workflow or a [fleet.Job] as a child, which any process may run. A run that fails or is
+// cancelled cancels its children, and waits for them before it compensates. They outlive one that succeeds.
+func Spawn[In, Out any](r *Run, name string, child *fleet.Method[In, Out], in In) *Future[Out] {
+	if child == nil {
+		r.require("child", name, errNoWorkflow)
+	}
+	_, definition, kind := bridge.Target(child)
+	if kind != fleet.Start {
+		r.require("child", name, errors.New("the method starts neither a workflow nor a job"))
+	}
+	o, _ := r.declare(runlog.Child, name)
+	if o.State == runlog.Waiting {
+		input, err := encode(in)
+		r.require("the input of child", name, err)
+		o.definition, o.input = definition, input
+		r.queue = append(r.queue, o)
+	}
+	return &Future[Out]{o}
+}
+
+// Changed marks a change of code. It reports false to runs that had gone past this place before the
+// marker was there, and true to the others. A run gets the same answer to a name for good.
+//
+// If the journal has steps that the code no longer reaches, the answer is false too.
+func (r *Run) Changed(name string) bool {
+	o, isNew := r.declare(runlog.Change, name)
+	if isNew {
+		r.m.log.succeed(o.Entry, strconv.AppendBool(nil, len(r.declared) == len(r.m.log.named)))
+	}
+	return string(o.Value) == "true"
+}

@@ -1,0 +1,118 @@
+// Package turn is what package flow needs of package fleet beyond its exported names. A turn is the
+// handling of one event of a workflow's run.
+package turn
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// Cause is why a run gets a turn.
+type Cause uint8
+
+// The causes.
+const (
+	Started    Cause = iota // also again, after the turn was cut short
+	Messaged                // likewise
+	ChildEnded              // likewise
+	Woken                   // by its timer
+	Cancelled
+	Resumed   // by an operator, which ends backoffs
+	Disturbed // some of its events were removed
+	Retried   // after it had failed
+)
+
+// Event is the event of a turn, and the run as it is stored.
+type Event struct {
+	Cause Cause
+	*store.InboxEntry
+	// Header counts no entries if the run is new.
+	Header runlog.Header
+}
+
+// Turn is a run's access to the fleet. It is for the handler's goroutine.
+type Turn interface {
+	// Read returns the first entries of the journal.
+	Read(entries int) ([]*runlog.Entry, error)
+	// Save commits the run, with the children that were spawned or cancelled. The event stays in the inbox,
+	// so that it brings the run back after a crash.
+	Save(h runlog.Header, changed []*runlog.Entry) error
+	// Suspend and Finish prepare the commit that takes the event. The handler returns their error.
+	Suspend(h runlog.Header, changed []*runlog.Entry) error
+	Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) error
+
+	// Spawn starts a child, whose id follows from key.
+	Spawn(key, definition string, input json.RawMessage) (id string)
+	CancelChildren()
+	// EndedChildren returns the end that the event reports, and any whose events were discarded.
+	// open is how many children the journal takes for running.
+	EndedChildren(open int) ([]ChildEnd, error)
+
+	// Cancelled is closed when a request to cancel waits behind this turn.
+	Cancelled() <-chan struct{}
+	// Leaving reports whether this process should start no further step.
+	Leaving() bool
+	// Extend restarts the handler's timeout, from a time on.
+	Extend(from time.Time)
+	// Life ends when the fleet begins to stop.
+	Life() context.Context
+	Warn(text string, err error)
+}
+
+// ChildEnd is a child's result or error.
+type ChildEnd struct {
+	ID    string
+	Value json.RawMessage
+	Error *runlog.Error
+}
+
+// Handler takes a turn.
+type Handler func(ctx context.Context, t Turn, e Event) error
+
+// Errors that a Handler wraps to say what becomes of its event.
+var (
+	// ErrRefused parks the event, and lets the run go on.
+	ErrRefused = errors.New("the workflow does not accept the event")
+	// ErrOtherCode leaves the event to another program.
+	ErrOtherCode = errors.New("waits for a program whose code matches the journal")
+)
+
+// Settings are the options that only workflows have.
+type Settings struct {
+	MaxSteps, MaxBytes int
+	// Verify replays the function at each step.
+	Verify bool
+}
+
+// Policy is the options of a step.
+type Policy struct {
+	MaxAttempts      int
+	Backoff, Timeout time.Duration
+	Halt             bool
+}
+
+// Bridge is what package fleet provides. Its types are parameters, since it imports this package.
+type Bridge[Fleet, Option any] struct {
+	// Define adds a workflow, and returns its settings and what gives its steps their policies.
+	Define func(f Fleet, name string, opts []Option, h Handler) (Settings, func([]Option) (Policy, error))
+	// Target returns where a *fleet.Method sends to.
+	Target func(method any) (f Fleet, definition, kind string)
+	// Result waits for the end of a run, and decodes its result.
+	Result func(ctx context.Context, f Fleet, definition, id string, out any) error
+	// Call calls a function of the application, and classifies its error or panic. Err is nil without one.
+	Call func(p Policy, do func() error) attempt.Failure
+	// Unpack returns the JSON value that an event's data stands for.
+	Unpack func(store.Object) json.RawMessage
+
+	WithJournalLimit func(steps, bytes int) Option
+	WithVerify       Option
+}
+
+// Fleet is the Bridge[*fleet.Fleet, fleet.Option].
+var Fleet any

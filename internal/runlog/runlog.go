@@ -1,0 +1,144 @@
+// Package runlog is the stored format of journals: a header in the execution's History, and one row of
+// quorate_journal for each entry. Commits of the execution write both, so they always agree.
+// Times are microseconds since 1970.
+package runlog
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/store"
+)
+
+// HeaderKey is the name of the header in an execution's History.
+const HeaderKey = "quorate_workflow"
+
+// Header is what a run stores in its execution.
+type Header struct {
+	// Start is the id of the event that began the run.
+	Start string `json:"start"`
+	// Entries counts its rows. Any beyond are left from an earlier run with the same id.
+	Entries int `json:"entries"`
+	// Wake is when its timer is due, or 0.
+	Wake int64 `json:"wake,omitempty"`
+	// Stamp identifies the commit after which a process kept the run in memory.
+	Stamp string `json:"stamp,omitempty"`
+	// Cancelled tells that it has got a request to cancel.
+	Cancelled bool `json:"cancelled,omitempty"`
+	// Failure is what its function returned. From then on the run only compensates.
+	Failure *Error `json:"failure,omitempty"`
+	// RetryFrom names the step from which a [RetryKind] event resumes the run after it has failed.
+	// It is empty where that would be unsound: something was undone, or has acted on the failure.
+	RetryFrom string `json:"retry_from,omitempty"`
+}
+
+// RetryKind is the kind of the event that lets a failed run go on: see [Header.RetryFrom].
+const RetryKind = "fleet:retry"
+
+// HeaderOf returns the header of an execution, if that is a workflow's run.
+func HeaderOf(x *store.Execution) (h Header, found bool, err error) {
+	found, err = x.History.Get(HeaderKey, &h)
+	if err == nil && found && h.Entries < 1 {
+		err = fmt.Errorf("it counts %d entries", h.Entries)
+	}
+	if err != nil {
+		return h, true, &store.InvalidDataError{ID: x.ID, Reason: "the header of the journal: " + err.Error()}
+	}
+	return h, found, nil
+}
+
+// Kind is what an entry stands for.
+type Kind string
+
+// The kinds.
+const (
+	Input   Kind = "input"   // the first entry
+	Message Kind = "message" // as it arrived; its value moves to the Receive that takes it
+	Step    Kind = "step"
+	Undo    Kind = "undo"
+	Sleep   Kind = "sleep"
+	Receive Kind = "receive"
+	Child   Kind = "child"
+	First   Kind = "first"  // its value is the winner's name
+	Change  Kind = "change" // its value is true for the new code
+)
+
+// State is how an entry stands.
+type State string
+
+// The states.
+const (
+	Waiting   State = "waiting" // an Undo that is never needed stays so
+	Running   State = "running"
+	Parked    State = "parked" // a replay of the run's parked event tries it afresh
+	Done      State = "done"
+	Failed    State = "failed"
+	Cancelled State = "cancelled"
+)
+
+// Entry is a row of the journal. Once it has ended, only a retry of the run changes it.
+type Entry struct {
+	// Place counts from 0, in the order in which entries began.
+	Place int `json:"-"`
+	// Name is unique in the run, except for messages: see [Name].
+	Name  string `json:"name"`
+	Kind  Kind   `json:"kind"`
+	State State  `json:"state"`
+	Began int64  `json:"began"`
+	Ended int64  `json:"ended,omitempty"`
+	// Due is the end of a sleep, a timeout or a backoff, or 0.
+	Due int64 `json:"due,omitempty"`
+	// Attempts counts those that have ended, and Forgiven those before an operator's last retry.
+	Attempts int `json:"attempts,omitempty"`
+	Forgiven int `json:"forgiven,omitempty"`
+	// Child is the id of a child that has started, and Event that of a message's event.
+	Child string `json:"child,omitempty"`
+	Event string `json:"event,omitempty"`
+	// Error is the last one, even if a later attempt has succeeded.
+	Error *Error          `json:"error,omitempty"`
+	Value json.RawMessage `json:"value,omitempty"`
+}
+
+// Open reports whether the entry has not ended.
+func (e *Entry) Open() bool { return e.State == Waiting || e.State == Running || e.State == Parked }
+
+// Decode reads a row.
+func Decode(place int, data string) (*Entry, error) {
+	e := &Entry{Place: place}
+	switch err := json.Unmarshal([]byte(data), e); {
+	case err != nil:
+		return nil, err
+	case !slices.Contains([]Kind{Input, Message, Step, Undo, Sleep, Receive, Child, First, Change}, e.Kind), (e.Kind == Input) != (place == 0):
+		return nil, fmt.Errorf("unexpected kind %.50q", e.Kind)
+	case !e.Open() && e.State != Done && e.State != Failed && e.State != Cancelled:
+		return nil, fmt.Errorf("unknown state %.50q", e.State)
+	case e.State == Failed && e.Error == nil:
+		return nil, fmt.Errorf("%.200q has failed without an error", e.Name)
+	}
+	return e, nil
+}
+
+// Name returns the name of the entry for the nth use of a name, from 1: "pay", "pay#2", "pay#undo",
+// "pay#undo#2", "pay#change". A # of the application's is doubled, so no two names collide.
+func Name(kind Kind, name string, nth int) string {
+	name = strings.ReplaceAll(name, "#", "##")
+	if kind == Undo || kind == Change {
+		name += "#" + string(kind)
+	}
+	if nth > 1 {
+		name += "#" + strconv.Itoa(nth)
+	}
+	return name
+}
+
+// KeyPrefix returns what the idempotency keys of a run begin with; an entry's name follows.
+// Other services store these keys, so this must never change.
+func KeyPrefix(definition, id, start string) string {
+	sum := sha256.Sum256([]byte(definition + "\x00" + id + "\x00" + start))
+	return hex.EncodeToString(sum[:16]) + "/"
+}

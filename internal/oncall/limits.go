@@ -64,9 +64,9 @@ const (
 )
 
 func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
-	rows, err := query(ctx, s, 5, limitsSQL, engine.Now(0), engine.Text(q.Definition), engine.Int(int64(q.Limit)))
-	if err != nil {
-		return nil, unlessMissing(ctx, s, "quorate_permits", err)
+	rows, err := queryOptional(ctx, s, "quorate_permits", 5, limitsSQL, engine.Now(0), engine.Text(q.Definition), engine.Int(int64(q.Limit)))
+	if len(rows) == 0 {
+		return nil, err
 	}
 	holders, err := query(ctx, s, 2, holdersSQL, engine.Now(0))
 	if err != nil {

@@ -71,19 +71,20 @@ func query(ctx context.Context, s *store.Store, columns int, sql string, args ..
 	return rows, nil
 }
 
-// unlessMissing drops the refusal of a query if its table is not there: the first worker creates it.
-func unlessMissing(ctx context.Context, s *store.Store, table string, err error) error {
+// queryOptional is query for a table that the first worker creates. Until then there are no rows.
+func queryOptional(ctx context.Context, s *store.Store, table string, columns int, sql string, args ...engine.Value) ([][]engine.Value, error) {
+	rows, err := query(ctx, s, columns, sql, args...)
 	if !failure.Refused(err) {
-		return err
+		return rows, err
 	}
-	sql := `SELECT 1 AS found FROM sqlite_master WHERE name=?`
+	exists := `SELECT 1 AS found FROM sqlite_master WHERE name=?`
 	if s.Engine().Traits().Dialect == engine.PostgreSQL {
-		sql = `SELECT 1 AS found WHERE to_regclass(?) IS NOT NULL`
+		exists = `SELECT 1 AS found WHERE to_regclass(?) IS NOT NULL`
 	}
-	if rows, unknown := query(ctx, s, 1, sql, engine.Text(table)); unknown != nil || len(rows) > 0 {
-		return err
+	if found, err := query(ctx, s, 1, exists, engine.Text(table)); err == nil && len(found) == 0 {
+		return nil, nil
 	}
-	return nil
+	return query(ctx, s, columns, sql, args...) // it may have been created meanwhile
 }
 
 // contains is the condition, in every dialect, that a column has a text in it.

@@ -46,9 +46,9 @@ const (
 )
 
 func workers(ctx context.Context, s *store.Store, q Query) ([]Worker, error) {
-	rows, err := query(ctx, s, 4, workersSQL, engine.Now(0))
+	rows, err := queryOptional(ctx, s, "quorate_locks", 4, workersSQL, engine.Now(0))
 	if err != nil {
-		return nil, unlessMissing(ctx, s, "quorate_locks", err)
+		return nil, err
 	}
 	found := make(map[Worker]Worker)
 	for _, row := range rows {

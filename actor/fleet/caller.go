@@ -89,7 +89,11 @@ func (f *Fleet) owns(definition, id string) bool {
 	f.mu.Lock()
 	d := f.definitions[definition]
 	f.mu.Unlock()
-	return d != nil && d.tenures[store.Slot(definition, id)%store.Slots].Load() > 0
+	if d == nil {
+		return false
+	}
+	slot := d.tenures[store.Slot(definition, id)%store.Slots].Load()
+	return slot != nil && slot.Has(id)
 }
 
 func unanswered(why, trouble error) error {

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/coordination"
 )
 
 // Definition is a kind of execution whose state is a Go type: see [Define].
@@ -68,8 +69,8 @@ type definition struct {
 	migrations migrations
 	workflow   *workflow // or nil
 
-	onFailure *handler                  // or nil
-	tenures   [store.Slots]atomic.Int32 // above 0 for the slots that this process owns
+	onFailure *handler                                       // or nil
+	tenures   [store.Slots]atomic.Pointer[coordination.Slot] // of the slots that this process owns
 }
 
 // handler handles an event: it changes the step's execution and says what else shall happen.

@@ -174,7 +174,7 @@ func (r *runner) perform(e sched.Effect) {
 func (r *runner) gain(q *queue, lease *coordination.Slot) (slot *sched.Slot, released chan struct{}) {
 	released = make(chan struct{})
 	r.input(func(c *sched.Core) {
-		slot = c.Gain(q.name, slotOf(q.name, lease.Number), lease.Abandoned)
+		slot = c.Gain(q.name, slotOf(q.name, lease.Number), lease.Has, lease.Abandoned)
 		r.tenures[slot] = tenure{lease, released}
 	})
 	return slot, released

@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/coordination"
 )
 
 const (
@@ -49,8 +50,8 @@ func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick ti
 
 // schedulePeriodic lets each new owner of a periodic job store its expression. If each process did
 // so at its start, an old one that restarts during a deployment could have the last word.
-func (r *runner) schedulePeriodic(ctx context.Context, q *queue, slot int) {
-	if !q.periodic || store.Slot(q.name, periodicPrefix+q.name) != slotOf(q.name, slot) {
+func (r *runner) schedulePeriodic(ctx context.Context, q *queue, slot *coordination.Slot) {
+	if id := periodicPrefix + q.name; !q.periodic || store.Slot(q.name, id) != slotOf(q.name, slot.Number) || !slot.Has(id) {
 		return
 	}
 	for pause := time.Second; ; pause = min(2*pause, time.Minute) {

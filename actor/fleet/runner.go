@@ -45,7 +45,7 @@ func (r *runner) run(ctx context.Context, p *coordination.Provider) error {
 	r.tasks.Go(func() { r.expireReplies(ctx) })
 	var definitions sync.WaitGroup
 	for name, q := range r.queues {
-		slots, err := p.Slots(slotsPrefix+name, store.Slots, coordination.SlotsOptions{Lease: r.lease})
+		slots, err := p.Slots(slotsPrefix+name, store.Slots, coordination.SlotsOptions{Lease: r.lease, Split: true})
 		if err != nil {
 			stop(err)
 			break
@@ -85,13 +85,13 @@ func (r *runner) serve(ctx context.Context, q *queue, slots *coordination.Slots)
 func (r *runner) own(ctx context.Context, q *queue, lease *coordination.Slot) {
 	slot, released := r.gain(q, lease)
 	defer context.AfterFunc(lease.Lease(), func() { r.input(func(c *sched.Core) { c.Lose(slot) }) })()
-	if lease.Number == 0 {
+	if lease.Number == 0 && lease.Has("") {
 		r.purge(ctx, q)
 	}
-	q.tenures[lease.Number].Add(1)
-	r.schedulePeriodic(ctx, q, lease.Number)
+	q.tenures[lease.Number].Store(lease)
+	r.schedulePeriodic(ctx, q, lease)
 	<-ctx.Done()
-	q.tenures[lease.Number].Add(-1)
+	q.tenures[lease.Number].CompareAndSwap(lease, nil)
 	r.input(func(c *sched.Core) { c.Drain(slot) })
 	if errors.Is(context.Cause(ctx), coordination.ErrLost) {
 		r.observer.Lost(q.name)

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -24,6 +24,11 @@ type SlotsOptions struct {
 	// the slots of a provider. Processes tell each other what they see, so give all the same.
 	// The default is a second.
 	Interval time.Duration
+
+	// Split divides slots when there are more processes than slots, so that each process gets a
+	// part of one. [Slot.Has] then tells which keys are in that part, and fencing tokens grow
+	// only within a part. All processes must agree on it.
+	Split bool
 }
 
 // Slots shares a fixed number of slots evenly among the processes that want them, so that
@@ -34,17 +39,20 @@ type SlotsOptions struct {
 // these every process works out its share: it gives back what it has above that, and takes
 // free slots up to it.
 type Slots struct {
-	p     *Provider
-	name  string
-	opts  SlotsOptions
-	locks []*Lock
+	p    *Provider
+	name string
+	opts SlotsOptions
+	n    int
+	lock LockOptions
 
-	roster roster // owned by Run
+	// Owned by Run.
+	roster roster
+	locks  map[part]*Lock
 
 	mu      sync.Mutex
 	told    time.Time // when it was last said that slots were lost
 	running bool
-	mine    map[int]context.CancelCauseFunc // asks for a slot back; nil once it has
+	mine    map[part]context.CancelCauseFunc // asks for a slot back; nil once it has
 }
 
 // Slot is a slot that this process holds.
@@ -56,6 +64,7 @@ type Slot struct {
 	// Abandoned tells that the last holder did not release it: it died, or lost its lease.
 	Abandoned bool
 
+	part part
 	held *Held
 }
 
@@ -84,14 +93,12 @@ func (p *Provider) Slots(name string, n int, o SlotsOptions) (*Slots, error) {
 	if err := lock.complete("SlotsOptions"); err != nil {
 		return nil, err
 	}
-	s := &Slots{p: p, name: "~" + name, opts: o, mine: make(map[int]context.CancelCauseFunc)}
-	for i := range n {
-		s.locks = append(s.locks, &Lock{p: p, name: s.name + "/" + strconv.Itoa(i), opts: lock})
-	}
-	return s, nil
+	return &Slots{
+		p: p, name: "~" + name, opts: o, n: n, lock: lock, locks: make(map[part]*Lock), mine: make(map[part]context.CancelCauseFunc),
+	}, nil
 }
 
-const slotsSQL = `SELECT name,token,version,lease_us,CASE WHEN deadline_us>?1 THEN 1 ELSE 0 END AS live FROM quorate_locks WHERE name>=?2 AND name<?3`
+const slotsSQL = `SELECT name,token,version,lease_us,CASE WHEN deadline_us>?1 THEN 1 ELSE 0 END AS live,fence FROM quorate_locks WHERE name>=?2 AND name<?3`
 
 // errGivenBack is the cause of the context of a slot that others should have.
 var errGivenBack = fmt.Errorf("the slot is given back: %w", context.Canceled)
@@ -141,7 +148,7 @@ func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Sl
 			err = s.readMembers(ctx, member)
 		}
 		if err == nil {
-			err = s.balance(ctx, func(i int, abandoned bool) { tasks.Go(func() { s.hold(ctx, i, abandoned, work) }) })
+			err = s.balance(ctx, func(l *Lock, slot *Slot) { tasks.Go(func() { s.hold(ctx, l, slot, work) }) })
 		}
 		if errors.Is(err, ErrClosed) {
 			stop(err)
@@ -161,7 +168,7 @@ func (s *Slots) join(ctx context.Context, member **ReadHeld) error {
 	if *member != nil && (*member).Valid() {
 		return nil
 	}
-	m, err := (&RWLock{p: s.p, name: s.name, opts: s.locks[0].opts}).AcquireRead(ctx)
+	m, err := (&RWLock{p: s.p, name: s.name, opts: s.lock}).AcquireRead(ctx)
 	if err == nil {
 		*member = m
 	}
@@ -175,7 +182,7 @@ const auditIntervals = 15
 // rest waits until the next round is needed.
 func (s *Slots) rest(ctx context.Context, member *ReadHeld, failing bool) {
 	poll := failing || s.roster.skewed() || s.roster.mixed()
-	share := s.roster.share(len(s.locks))
+	share := s.roster.share(s.count())
 	_, members := s.roster.rank()
 	untilAudit := auditIntervals/2 + rand.IntN((2*members-1)*auditIntervals)
 	s.p.slots.wait(ctx, s.opts.Interval, &slotWaiter{
@@ -216,105 +223,142 @@ func (s *Slots) kept() (n int) {
 }
 
 // balance gives back what is above this process's share, and takes free slots up to it.
-func (s *Slots) balance(ctx context.Context, take func(i int, abandoned bool)) error {
-	share := s.roster.share(len(s.locks))
-	missing := share - s.trim(share)
+func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
+	parts := partsOf(s.n, s.count())
+	share := s.roster.share(len(parts))
+	missing := share - s.trim(parts, share)
 	if missing == 0 && !s.roster.skewed() {
 		return nil
 	}
-	slots, processes, err := s.readSlots(ctx)
+	res, processes, err := s.p.lookTogether(ctx, s.partsQuery(s.name+"/0", s.name+"/:")) // the colon follows the digits
 	if err != nil {
 		return &Error{"look at slots", s.name[1:], err}
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, i := range s.preferred() {
-		if _, busy := s.mine[i]; busy {
+	rows := s.partRows(res)
+	var free []part
+	for _, p := range parts {
+		if _, busy := s.mine[p]; busy {
 			continue
 		}
-		row, l := slots[s.locks[i].name], s.locks[i]
-		free := l.seen.idle(row.version) >= row.lease || !row.live
-		if missing > 0 && (free || processes.dead(row.token)) {
-			s.mine[i] = func(error) {}
+		if s.locks[p] == nil {
+			s.locks[p] = &Lock{p: s.p, name: s.lockName(p), opts: s.lock}
+		}
+		if row := rows[p]; s.locks[p].seen.idle(row.version) >= row.lease || !row.live || missing > 0 && processes.dead(row.token) {
+			free = append(free, p)
+		}
+	}
+	if len(parts) > s.n {
+		free = s.lineUp(parts, free, rows)
+	} else {
+		free = s.preferred(free)
+	}
+	for _, p := range free {
+		if missing > 0 && !s.holdsPartOf(p.slot) {
+			s.mine[p] = func(error) {}
 			missing--
-			take(i, row.token != "")
+			take(s.locks[p], &Slot{Number: p.slot, Abandoned: rows[p].token != "", part: p})
 		}
 	}
 	return nil
 }
 
-// trim gives back the highest slots above a share, and returns how many it keeps.
-func (s *Slots) trim(share int) int {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	kept := s.kept()
-	for i := len(s.locks) - 1; kept > share; i-- {
-		if giveBack := s.mine[i]; giveBack != nil {
-			giveBack(errGivenBack)
-			s.mine[i] = nil
-			kept--
+// holdsPartOf keeps work from running twice at once for one number. It is called with the lock held.
+func (s *Slots) holdsPartOf(slot int) bool {
+	for p := range s.mine {
+		if p.slot == slot {
+			return true
 		}
 	}
-	return kept
+	return false
 }
 
-// preferred returns all slots in the order in which this process takes them: a range that goes with
+// trim gives back all but the first of the parts, up to a share, and returns how many it keeps.
+func (s *Slots) trim(parts []part, share int) int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	keep := make(map[part]bool)
+	for _, p := range parts {
+		if s.mine[p] != nil && len(keep) < share {
+			keep[p] = true
+		}
+	}
+	for p, giveBack := range s.mine {
+		if giveBack != nil && !keep[p] {
+			giveBack(errGivenBack)
+			s.mine[p] = nil
+		}
+	}
+	return len(keep)
+}
+
+// preferred returns free slots in the order in which this process takes them: a range that goes with
 // its rank, then the rest at random. So processes rarely want the same.
-func (s *Slots) preferred() []int {
+func (s *Slots) preferred(free []part) []part {
 	rank, members := s.roster.rank()
-	var own, rest []int
-	for _, i := range rand.Perm(len(s.locks)) {
-		if i*members/len(s.locks) == rank {
-			own = append(own, i)
+	var own, rest []part
+	for _, i := range rand.Perm(len(free)) {
+		if p := free[i]; p.slot*members/s.n == rank {
+			own = append(own, p)
 		} else {
-			rest = append(rest, i)
+			rest = append(rest, p)
 		}
 	}
 	return slices.Concat(own, rest)
 }
 
-// readSlots returns the slots by the names of their locks. One that was never taken has no row.
-func (s *Slots) readSlots(ctx context.Context) (map[string]lockRow, *liveness, error) {
-	from, to := s.name+"/0", s.name+"/:" // the colon follows the digits
-	res, processes, err := s.p.lookTogether(ctx, []engine.Statement{statement(slotsSQL, s.p.judge(), engine.Text(from), engine.Text(to))})
-	if err != nil {
-		return nil, nil, err
-	}
-	slots := make(map[string]lockRow, res[0].Len())
+func (s *Slots) lockName(p part) string { return s.name + "/" + p.String() }
+
+func (s *Slots) partsQuery(from, to string) []engine.Statement {
+	return []engine.Statement{statement(slotsSQL, s.p.judge(), engine.Text(from), engine.Text(to))}
+}
+
+// partRows reads the result of partsQuery. A part that was never taken has no row.
+func (s *Slots) partRows(res []engine.Result) map[part]lockRow {
+	rows := make(map[part]lockRow, res[0].Len())
 	for i := range res[0].Len() {
-		row := res[0].Fields(i, 5)
+		row := res[0].Fields(i, 6)
 		name, _ := row[0].Text()
 		r := lockRow{lease: microseconds(row[3]), live: isOne(row[4])}
 		r.token, _ = row[1].Text()
 		r.version, _ = row[2].Int()
-		slots[name] = r
+		r.fence, _ = row[5].Int()
+		if p, ok := parsePart(strings.TrimPrefix(name, s.name+"/")); ok { // or else it is of a longer name
+			rows[p] = r
+		}
 	}
-	return slots, processes, nil
+	return rows
 }
 
 // hold takes a slot, works while it has it, and gives it back.
-func (s *Slots) hold(ctx context.Context, i int, abandoned bool, work func(context.Context, *Slot)) {
+func (s *Slots) hold(ctx context.Context, l *Lock, slot *Slot, work func(context.Context, *Slot)) {
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		delete(s.mine, i)
+		delete(s.mine, slot.part)
 	}()
-	held, err := s.locks[i].TryAcquire(ctx)
+	held, err := l.TryAcquire(ctx)
 	if err != nil {
 		return // another was faster, or the next look fails too
 	}
+	slot.held, slot.Token = held, held.Token()
 	defer func() { s.released(held.Release(context.WithoutCancel(ctx))) }()
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
 	defer context.AfterFunc(held.Context(), func() { end(ErrLost); s.lost() })()
 	s.mu.Lock()
-	wanted := s.mine[i] != nil
+	wanted := s.mine[slot.part] != nil
 	if wanted {
-		s.mine[i] = end
+		s.mine[slot.part] = end
 	}
 	s.mu.Unlock()
+	if wanted && s.opts.Split {
+		abandoned, err := s.awaitOverlapping(ctx, slot.part)
+		wanted, slot.Abandoned = err == nil, slot.Abandoned || abandoned
+	}
 	if wanted && ctx.Err() == nil {
-		work(ctx, &Slot{Number: i, Token: held.Token(), Abandoned: abandoned, held: held})
+		work(ctx, slot)
 	}
 }
 

@@ -37,17 +37,22 @@ func LookAtSlots(ctx context.Context, eng engine.Engine, prefix string) (map[str
 		return nil, fmt.Errorf("look at slots: %w", err)
 	}
 	shares := make(map[string]SlotsShare)
+	taken := make(map[string]float64) // a part counts as its fraction
 	for kind := range results {
 		for i := range results[kind].Len() {
 			name, _ := results[kind].Row(i)[0].Text()
+			var p part
 			if kind == 0 {
-				name = name[:max(0, strings.LastIndexByte(name, '/'))]
+				slash := strings.LastIndexByte(name, '/')
+				p, _ = parsePart(name[slash+1:])
+				name = name[:max(0, slash)]
 			}
 			name = strings.TrimPrefix(name, "~")
 			s := shares[name]
 			s.Name = name
 			if kind == 0 {
-				s.Taken++
+				taken[name] += 1 / float64(int(1)<<p.depth)
+				s.Taken = int(taken[name])
 			} else {
 				s.Processes++
 			}

@@ -83,7 +83,7 @@ func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
 	f.top, f.live, f.backlogs, f.watermark = latest.Last, scan{}, nil, watermark{}
 	f.dropKnown()
 	for _, id := range slices.Sorted(maps.Keys(f.slots)) {
-		f.Add(now, f.slots[id].definition, id)
+		f.Add(now, f.slots[id].definition, id, f.slots[id].has)
 	}
 	f.sink.Reset(why)
 	return true

@@ -99,6 +99,7 @@ type execution struct{ definition, id string }
 type slot struct {
 	id         int64
 	definition string
+	has        func(execution string) bool // others may own a part of it
 	scan       *scan
 	added      int64 // the last read that began before
 }
@@ -112,8 +113,8 @@ func New(c Config, sink Sink) *Feed {
 }
 
 // Add begins to read a slot from its first event.
-func (f *Feed) Add(now time.Time, definition string, id int64) {
-	s := &slot{id: id, definition: definition, added: f.reads}
+func (f *Feed) Add(now time.Time, definition string, id int64, has func(execution string) bool) {
+	s := &slot{has: has, id: id, definition: definition, added: f.reads}
 	f.slots[id] = s
 	i := slices.IndexFunc(f.backlogs, func(b *scan) bool { return b.definition == definition && b.served == 0 && b.done == 0 })
 	if i < 0 {
@@ -164,7 +165,7 @@ func (f *Feed) Doubt(definition, id string) {
 
 // slotOf returns the slot of an execution, or nil if this process does not own it.
 func (f *Feed) slotOf(definition, id string) *slot {
-	if s := f.slots[store.Slot(definition, id)]; s != nil && s.definition == definition {
+	if s := f.slots[store.Slot(definition, id)]; s != nil && s.definition == definition && s.has(id) {
 		return s
 	}
 	return nil

@@ -35,7 +35,7 @@ func newRig(t *testing.T, workers int, definitions ...Definition) *rig {
 	for _, d := range definitions {
 		r.Open(d.Name)
 		for n := range int64(store.Slots) {
-			r.Gain(d.Name, store.Slot(d.Name, "")&^0xff|n, false)
+			r.Gain(d.Name, store.Slot(d.Name, "")&^0xff|n, func(string) bool { return true }, false)
 		}
 	}
 	for range 20 {

@@ -24,8 +24,9 @@ const (
 	released
 )
 
-// Gain begins a tenure. abandoned tells that the last owner did not release the slot.
-func (c *Core) Gain(definition string, id int64, abandoned bool) *Slot {
+// Gain begins a tenure, of those executions of a slot that has selects.
+// abandoned tells that the last owner did not release the slot.
+func (c *Core) Gain(definition string, id int64, has func(execution string) bool, abandoned bool) *Slot {
 	s := &Slot{id: id, def: c.definitions[definition], mailboxes: make(map[string]*mailbox), gained: c.now}
 	if abandoned {
 		s.suspects = c.cfg.Suspects
@@ -33,7 +34,7 @@ func (c *Core) Gain(definition string, id int64, abandoned bool) *Slot {
 	}
 	c.slots[id] = s
 	s.def.slots++
-	c.feed.Add(c.now, definition, id)
+	c.feed.Add(c.now, definition, id, has)
 	return s
 }
 

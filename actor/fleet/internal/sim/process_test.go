@@ -144,7 +144,7 @@ func (p *process) balance() {
 			t := &tenure{lease: &lease{holder: p, term: p.term}, index: i, gained: w.step}
 			w.leases[i], p.tenures = t.lease, append(p.tenures, t)
 			w.log("%s gains slot %d, abandoned: %t", p.name, i, abandoned)
-			p.input(func() { t.slot = p.core.Gain(s.definition, s.id, abandoned) })
+			p.input(func() { t.slot = p.core.Gain(s.definition, s.id, func(string) bool { return true }, abandoned) })
 		}
 	}
 }

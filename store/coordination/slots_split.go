@@ -1,0 +1,117 @@
+package coordination
+
+import (
+	"context"
+	"fmt"
+	"hash/fnv"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// part is a slot, or a part of one: the keys whose hash begins with the depth bits of index.
+//
+// With more members than slots there are as many parts as members. As in linear hashing, each further
+// member halves one part and leaves the others alone. Names and the hash are stored formats.
+type part struct{ slot, depth, index int }
+
+const maxDepth = 30
+
+// partsOf divides n slots into count parts, which is at least n.
+func partsOf(n, count int) []part {
+	parts := make([]part, count)
+	for i := range parts {
+		node, depth := count+i, 0 // of a binary heap in which the slots are n to 2n-1
+		for node>>depth >= 2*n {
+			depth++
+		}
+		parts[i] = part{node>>depth - n, depth, node & (1<<depth - 1)}
+	}
+	return parts
+}
+
+// String returns the end of its lock's name.
+func (p part) String() string {
+	if p.depth == 0 {
+		return strconv.Itoa(p.slot)
+	}
+	return fmt.Sprintf("%d.%0*b", p.slot, p.depth, p.index)
+}
+
+func parsePart(text string) (part, bool) {
+	number, bits, _ := strings.Cut(text, ".")
+	slot, _ := strconv.ParseUint(number, 10, 16)
+	index, _ := strconv.ParseUint(bits, 2, maxDepth)
+	p := part{int(slot), min(len(bits), maxDepth), int(index)}
+	return p, p.String() == text
+}
+
+func (p part) overlaps(other part) bool {
+	depth := min(p.depth, other.depth)
+	return p.slot == other.slot && p.index>>(p.depth-depth) == other.index>>(other.depth-depth)
+}
+
+// Has reports whether a key of this slot is this holder's. That is true of every key unless the slot
+// is split: see [SlotsOptions.Split].
+func (s *Slot) Has(key string) bool {
+	if s.part.depth == 0 {
+		return true
+	}
+	h := fnv.New64a()
+	h.Write([]byte(key))
+	return int(h.Sum64()*0x9e3779b97f4a7c15>>(64-s.part.depth)) == s.part.index // the product mixes the high bits
+}
+
+// count returns how many parts there should be. A process of an earlier release would take a whole
+// slot without looking for its parts.
+func (s *Slots) count() int {
+	if _, members := s.roster.rank(); s.opts.Split && !s.roster.mixed() {
+		return max(s.n, members)
+	}
+	return s.n
+}
+
+// lineUp orders the free parts when each member gets one. Those who have none choose by rank, so they
+// rarely want the same.
+func (s *Slots) lineUp(parts, free []part, rows map[part]lockRow) []part {
+	served := make(map[string]bool)
+	for _, p := range parts {
+		if !slices.Contains(free, p) {
+			served[providerOf(rows[p].token)] = true
+		}
+	}
+	ahead := 0
+	for _, m := range s.roster.others {
+		if m.state != memberDead && m.token < s.roster.self && !served[m.provider] {
+			ahead++
+		}
+	}
+	ahead %= max(1, len(free))
+	return slices.Concat(free[ahead:], free[:ahead])
+}
+
+// awaitOverlapping waits until nobody holds a part that overlaps one which this process has just
+// locked, and reports whether a holder had died. Of two who lock such parts, at least the second sees
+// the first. If both wait they count the members differently, which ends with the next round.
+func (s *Slots) awaitOverlapping(ctx context.Context, mine part) (abandoned bool, err error) {
+	whole := s.lockName(part{slot: mine.slot})
+	res, err := s.p.reads.do(ctx, "", "", s.partsQuery(whole, whole+"/")) // the slash follows the dot
+	if err != nil {
+		return false, err
+	}
+	for p, row := range s.partRows(res) {
+		if p == mine || !p.overlaps(mine) || row.token == "" {
+			continue
+		}
+		l := &Lock{p: s.p, name: s.lockName(p), opts: s.lock}
+		l.opts.RetryInterval /= 5
+		held, err := l.Acquire(ctx)
+		if err != nil {
+			return false, err
+		}
+		last, err := s.p.lockRow(ctx, l.name)
+		abandoned = abandoned || err != nil || held.Token() == row.fence+1 && last.released != row.token
+		s.released(held.Release(context.WithoutCancel(ctx)))
+	}
+	return abandoned, nil
+}

@@ -24,7 +24,7 @@ func fingerprint(text string) string {
 	// gives its events the same ids, and perhaps other data.
 	if strings.HasPrefix(text, `{"id":"`) {
 		if head, _, ok := strings.Cut(text[:min(len(text), fingerprintReach)], `,"received_time"`); ok && isPortable(head) {
-			return strings.Clone(head)
+			return jsontext.Detach(head, text)
 		}
 	}
 	at := idOffset(text)
@@ -69,7 +69,7 @@ func isLossy(r rune) bool { return r == 0 || r == utf8.RuneError }
 
 // isPortable reports whether a text that was read finds its row again as a parameter.
 func isPortable(text string) bool {
-	return !strings.ContainsFunc(text, isLossy) && !names.IsBlobLiteral(text)
+	return utf8.ValidString(text) && !strings.Contains(text, "\x00") && !strings.Contains(text, "\uFFFD") && !names.IsBlobLiteral(text)
 }
 
 // row identifies the entry's row. One that the application made up has only its number.

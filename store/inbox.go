@@ -152,7 +152,7 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 		e.ExhaustedBy, _ = row[tried[6]].Bytes()
 		event, _ := row[sent[5]].Bytes()
 		e.fingerprint = fingerprint(event)
-		if e.Event, err = parseEvent(strings.Clone(event)); err != nil {
+		if e.Event, err = parseEvent(event); err != nil {
 			e.Err = &InvalidDataError{ID: fmt.Sprintf("inbox/%d", e.Seq), Reason: "not an event: " + reason(err)}
 		} else if arrived := row[sent[6]]; !arrived.IsNull() {
 			e.readForeign(arrived)

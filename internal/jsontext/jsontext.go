@@ -487,6 +487,15 @@ func AppendUnquoted(dst []byte, literal string) []byte {
 	}
 }
 
+// Detach returns a part of a text for keeping. A small part is copied, since it would keep the
+// whole in memory.
+func Detach(part, whole string) string {
+	if 2*len(part) >= len(whole) {
+		return part
+	}
+	return strings.Clone(part)
+}
+
 // Is reports whether a JSON string literal stands for s.
 func Is(literal, s string) bool {
 	if body := literal[1 : len(literal)-1]; strings.IndexByte(body, '\\') < 0 {
@@ -509,7 +518,14 @@ func AppendValid(dst []byte, s string) []byte {
 	const digits = "0123456789abcdef"
 	dst = append(dst, '"')
 	from := 0
-	for i := range len(s) {
+	for i := 0; i < len(s); i++ {
+		for ; i+8 < len(s); i += 8 {
+			word := load64(s[i : i+8])
+			if special := quotes(word) | controls(word); special != 0 {
+				i += bits.TrailingZeros64(special) / 8
+				break
+			}
+		}
 		letter := escaped[s[i]]
 		if letter == 0 {
 			continue

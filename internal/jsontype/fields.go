@@ -9,11 +9,11 @@ import (
 
 // Field is a struct field that is encoded.
 type Field struct {
-	// Name is the field's name in JSON.
-	Name string
-	Type *Type
-	// OmitZero and Quoted are the tag options omitzero and string.
-	OmitZero, Quoted bool
+	// Name is the field's name in JSON, and Key the same in quotes and with its colon.
+	Name, Key string
+	Type      *Type
+	// OmitEmpty, OmitZero and Quoted are the tag options omitempty, omitzero and string.
+	OmitEmpty, OmitZero, Quoted bool
 
 	index []int
 }
@@ -21,11 +21,17 @@ type Field struct {
 // In returns the field's value in a struct, or its zero value if it is promoted through a nil
 // pointer.
 func (f *Field) In(v reflect.Value) reflect.Value {
-	field, err := v.FieldByIndexErr(f.index)
-	if err != nil {
+	field, ok := f.Lookup(v)
+	if !ok {
 		return reflect.Zero(f.Type.Type)
 	}
 	return field
+}
+
+// Lookup returns the field's value in a struct, or false if it is promoted through a nil pointer.
+func (f *Field) Lookup(v reflect.Value) (reflect.Value, bool) {
+	field, err := v.FieldByIndexErr(f.index)
+	return field, err == nil
 }
 
 // Member returns the field that a JSON name decodes into, or nil. Like encoding/json it falls
@@ -69,8 +75,8 @@ func (g graph) addFields(t *Type) {
 			continue
 		}
 		t.Members = append(t.Members, Field{
-			Name: c.name, Type: g.add(c.Type), index: c.Index,
-			OmitZero: slices.Contains(c.options, "omitzero"), Quoted: slices.Contains(c.options, "string"),
+			Name: c.name, Key: `"` + c.name + `":`, Type: g.add(c.Type), index: c.Index,
+			OmitEmpty: slices.Contains(c.options, "omitempty"), OmitZero: slices.Contains(c.options, "omitzero"), Quoted: slices.Contains(c.options, "string"),
 		})
 	}
 	t.byName = make(map[string]*Field, len(t.Members))

@@ -32,6 +32,8 @@ const (
 	// Fragile may encode to something that it cannot decode: an interface with methods, a map
 	// whose keys have text methods, or a struct that embeds a pointer to an unexported type.
 	Fragile
+	// Zeroer has an IsZero method, which decides what the option omitzero leaves out.
+	Zeroer
 	// Value is a trait of every type, for a [Walk] that skips nothing.
 	Value
 )
@@ -65,6 +67,8 @@ func (t *Type) Deref() *Type {
 	return t
 }
 
+type zeroer interface{ IsZero() bool }
+
 var cache sync.Map // reflect.Type -> *Type
 
 // Of returns the analysis of t.
@@ -93,6 +97,9 @@ func (g graph) add(rt reflect.Type) *Type {
 		return t
 	}
 	t.own |= methodsOf(rt)
+	if z := reflect.TypeFor[zeroer](); rt.Implements(z) || reflect.PointerTo(rt).Implements(z) {
+		t.own |= Zeroer
+	}
 	switch rt.Kind() {
 	case reflect.Interface:
 		t.own |= Interface

@@ -71,14 +71,13 @@ func Children(v reflect.Value, t *Type, visit func(reflect.Value, *Type) error) 
 
 // Omits reports whether the omitzero option leaves this value of the field out.
 func (f *Field) Omits(v reflect.Value) bool {
-	type zeroer interface{ IsZero() bool }
 	if !f.OmitZero {
 		return false
 	}
 	if v.IsZero() {
 		return true
 	}
-	if !v.CanInterface() {
+	if !v.CanInterface() || !f.Type.Is(Zeroer|Time) {
 		return false
 	}
 	if v.Kind() != reflect.Pointer {
@@ -100,10 +99,11 @@ func Addressable(v reflect.Value) reflect.Value {
 
 // KeyName returns the JSON name of a map key.
 func KeyName(key reflect.Value) string {
+	if key.Kind() == reflect.String {
+		return key.String()
+	}
 	m, marshals := reflect.TypeAssert[encoding.TextMarshaler](key)
 	switch {
-	case key.Kind() == reflect.String:
-		return key.String()
 	case key.Kind() == reflect.Pointer && key.IsNil():
 		return ""
 	case marshals:

@@ -33,6 +33,9 @@ func Marshal(v any) (string, error) {
 	}
 	value := reflect.ValueOf(v)
 	t := jsontype.Of(value.Type())
+	if text, ok := encodeDirect(value, t); ok {
+		return text, nil
+	}
 	if t.Contains(jsontype.PointerMarshaler) && value.Kind() != reflect.Pointer {
 		value = jsontype.Addressable(value)
 		v = value.Addr().Interface()
@@ -87,8 +90,11 @@ var encoders = sync.Pool{New: func() any {
 	return e
 }}
 
+// maxPooled keeps one large value from holding a buffer for ever.
+const maxPooled = 1 << 20
+
 func (e *encoder) release() {
-	if e.text.Cap() <= 1<<20 { // one large value does not hold memory for ever
+	if e.text.Cap() <= maxPooled {
 		e.text.Reset()
 		encoders.Put(e)
 	}

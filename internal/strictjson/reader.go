@@ -58,13 +58,10 @@ func (r *reader) quoted() (s string, ok bool) {
 	if r.text[r.at] != '"' {
 		return "", false
 	}
-	literal := r.token()
-	if strings.IndexByte(literal, '\\') >= 0 || !utf8.ValidString(literal) {
-		var unquoted string
-		err := json.Unmarshal([]byte(literal), &unquoted)
-		return unquoted, err == nil
-	}
-	return literal[1 : len(literal)-1], true
+	from := r.at
+	r.at = jsontext.SkipString(r.text, from)
+	literal := r.text[from:r.at]
+	return jsontext.Unquote(literal), utf8.ValidString(literal)
 }
 
 func (r *reader) value(v reflect.Value, t *jsontype.Type, depth int) bool {
@@ -86,7 +83,7 @@ func (r *reader) value(v reflect.Value, t *jsontype.Type, depth int) bool {
 		return r.value(v.Elem(), t.Item, depth-1)
 	case kind == reflect.String:
 		s, ok := r.quoted()
-		v.SetString(strings.Clone(s)) // or a field that a handler keeps would keep the whole text
+		v.SetString(jsontext.Detach(s, r.text))
 		return ok && t.Type != reflect.TypeFor[json.Number]()
 	case kind == reflect.Bool:
 		token := r.token()
@@ -111,13 +108,13 @@ func (r *reader) value(v reflect.Value, t *jsontype.Type, depth int) bool {
 // fields reads members that are in the order of their declaration, so none is read twice.
 func (r *reader) fields(v reflect.Value, t *jsontype.Type, depth int) bool {
 	for left := t.Members; r.more('}'); left = left[1:] {
-		name, ok := r.quoted()
-		for len(left) > 0 && left[0].Name != name {
+		for len(left) > 0 && !strings.HasPrefix(r.text[r.at:], left[0].Key) {
 			left = left[1:]
 		}
-		if !ok || len(left) == 0 || left[0].Quoted || !r.skip(':') {
+		if len(left) == 0 || left[0].Quoted {
 			return false
 		}
+		r.at += len(left[0].Key)
 		if !r.value(left[0].In(v), left[0].Type, depth) {
 			return false
 		}

@@ -3,6 +3,7 @@ package client
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -31,10 +32,11 @@ func appendStatements(buf []byte, stmts []engine.Statement) ([]byte, error) {
 			return buf, &engine.InvalidError{Field: fmt.Sprintf("statement %d", i), Reason: "is empty or not UTF-8"}
 		}
 		buf = append(buf, '[')
-		buf = jsontext.AppendValid(buf, s.SQL)
-		for j := range s.Args {
+		sql, args := condense(s)
+		buf = jsontext.AppendValid(buf, sql)
+		for _, arg := range args {
 			buf = append(buf, ',')
-			v := s.Args[j]
+			v := arg
 			if v.Kind() == engine.KindNow {
 				if now.IsZero() {
 					now = time.Now()
@@ -43,7 +45,7 @@ func appendStatements(buf []byte, stmts []engine.Statement) ([]byte, error) {
 			}
 			var problem string
 			if buf, problem = appendValue(buf, v); problem != "" {
-				return buf, &engine.InvalidError{Field: fmt.Sprintf("statement %d, parameter %d", i, j+1), Reason: problem}
+				return buf, &engine.InvalidError{Field: fmt.Sprintf("statement %d, parameter %d", i, slices.Index(s.Args, arg)+1), Reason: problem}
 			}
 		}
 		buf = append(buf, ']')

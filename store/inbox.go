@@ -300,7 +300,7 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	if !e.RetryAt.IsZero() {
 		d.RetryAt = max(1, millis(e.RetryAt))
 	}
-	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: d}}, size: int32(128 + len(d.Error) + len(d.ExhaustedBy) + len(d.Execution) + len(d.Fingerprint))}, nil
+	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &d}}, size: int32(128 + len(d.Error) + len(d.ExhaustedBy) + len(d.Execution) + len(d.Fingerprint))}, nil
 }
 
 // Replay sends events again that were parked. They go before all others of their executions.

@@ -78,7 +78,7 @@ func (t *task) Commit() (stopped, set []string, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	t.state = committed.Execution()
+	*t.state = *committed.Execution() // steps work on copies, so it is the task's alone
 	if len(f.commit.Replies) > 0 {
 		r.replies.Deliver(f.commit.Replies)
 	}

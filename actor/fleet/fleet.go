@@ -166,19 +166,23 @@ func (f *Fleet) sendEvent(ctx context.Context, definition, id, kind string, data
 	return to.Send(ctx, s.Send)
 }
 
-func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, data any, opts []SendOption) (*sending, error) {
+func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, data any, opts []SendOption) (sending, error) {
 	e, err := store.NewEvent(kind, data)
 	if err = cmp.Or(errIfOwn(id), err); err != nil {
-		return nil, err
+		return sending{}, err
 	}
 	s := sending{Send: store.Send{DefinitionID: definition, ExecutionID: id, Event: e}}
-	for _, opt := range opts {
-		opt(&s)
+	if len(opts) > 0 {
+		changed := s // options move it to the heap
+		for _, opt := range opts {
+			opt(&changed)
+		}
+		s = changed
 	}
 	if span := f.observer.Traceparent(ctx); span != "" && traceOf(&s.Event) == "" {
 		_ = s.Event.Meta.Set(traceparent, span)
 	}
-	return &s, nil
+	return s, nil
 }
 
 // Run handles events, publishes what handlers published, and goes on until ctx ends. Then it

@@ -81,6 +81,8 @@ type Plan struct {
 	states  [take]Rows               // of the executions themselves
 	others  *[statements - take]Rows // all else; nil if there is nothing
 
+	kinds [kinds]int // how many writes there are of each
+
 	sends bool // a write is of KindSend
 
 	byID      map[string]*Write          // the commits, built when first needed
@@ -108,8 +110,11 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 	case undone:
 		p.form = &apart
 	}
-	if slices.ContainsFunc(writes, func(w *Write) bool { return w.Kind != KindCommit }) {
-		p.commits = make([]*Write, 0, len(writes))
+	for _, w := range writes {
+		p.kinds[w.Kind]++
+	}
+	if n := p.kinds[KindCommit]; n < len(writes) {
+		p.commits = make([]*Write, 0, n)
 	} else {
 		p.commits = writes[:0] // the same ones again
 	}
@@ -159,7 +164,7 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 				p.add(sent, &Write{Token: w.link()})
 			}
 		case KindDefer:
-			d := &w.Defer
+			d := w.Defer
 			parked := int64(0)
 			if d.Parked {
 				parked = 1
@@ -230,8 +235,8 @@ func (p *Plan) add(s statement, w *Write, values ...engine.Value) {
 	r := p.of(s)
 	t := p.form[s]
 	r.Text = t
-	if r.Args == nil {
-		r.Args = make([]engine.Value, 0, len(p.writes)*t.params)
+	if r.Args == nil && w != nil && s != sent { // most writes of a kind have the same rows
+		r.Args = make([]engine.Value, 0, p.kinds[w.Kind]*t.params)
 	}
 	if t.numbered {
 		r.Args = append(r.Args, engine.Int(int64(r.Len())))

@@ -130,6 +130,9 @@ func (r *Rows) cut(from int, traits *engine.Traits) engine.Statement {
 // statements returns about how many there will be.
 func (r *Rows) statements(traits *engine.Traits) int {
 	per := r.perStatement(traits)
+	if per == 1 && r.Text.chunk != "" {
+		return r.Len()/chunkRows + r.Len()%chunkRows
+	}
 	return (r.Len() + per - 1) / per
 }
 

@@ -119,7 +119,7 @@ func (p *Plan) emitTogether() {
 	if !p.traits.Counts && (p.others != nil || p.traits.RowsPerStatement > 1) {
 		n *= 2 // with the checks
 	}
-	p.Statements = make([]engine.Statement, 0, n)
+	p.Statements = make([]engine.Statement, 0, n+1) // the sender may add a notification
 	for _, s := range deciding {
 		p.emitDecisions(s, func(d *decision) {
 			if len(d.writes) > 1 || d.writes[0].count() > 0 {

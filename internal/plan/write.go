@@ -39,6 +39,8 @@ const (
 	KindDefer
 	KindDrop
 	KindCheckpoint
+
+	kinds
 )
 
 // Commit is the new row of an execution, and what belongs to it.
@@ -168,7 +170,7 @@ type Plain struct {
 	Reply  *Reply // to the one event of Drops
 	Sends  []Send
 	Forget []Tokens // that older requests left behind
-	Defer  Deferral
+	Defer  *Deferral
 	Timer  Timer  // deleted
 	Step   string // appended to the trace
 

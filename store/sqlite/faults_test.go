@@ -128,7 +128,7 @@ func TestCommitFaults(t *testing.T) {
 				} else {
 					walSync.Store(&c.sync)
 				}
-				_, err := e.Exec(context.Background(), []engine.Statement{put("a", 1), put("b", strings.Repeat("b", 20_000))})
+				_, err := e.Exec(context.Background(), []engine.Statement{put("a", 1), put("b", strings.Repeat("b", 2*maxPending+20_000))})
 				noFaults()
 				if err == nil {
 					t.Fatal("no error")

@@ -16,15 +16,15 @@ const filesName = "quorate"
 
 func init() { vfs.Register(filesName, files{vfs.Find("os").(vfs.VFSFilename)}) }
 
-// files is the library's file system, with two differences. A write for which there is
+// files is the library's file system, with three differences. A write for which there is
 // no room says so: SQLite treats a full disk and a broken one differently, and so do
-// we, since the first surely leaves nothing behind, and passes. And the files beside a
-// database get its permissions.
+// we, since the first surely leaves nothing behind, and passes. The files beside a database
+// get its permissions. And the log is a [logFile].
 type files struct{ vfs.VFSFilename }
 
 func (v files) Open(name string, flags vfs.OpenFlag) (vfs.File, vfs.OpenFlag, error) {
 	f, flags, err := vfsutil.WrapOpen(v.VFSFilename, name, flags)
-	return wrapFile(f, err), flags, err
+	return wrapFile(f, flags, err), flags, err
 }
 
 func (v files) OpenFilename(name *vfs.Filename, flags vfs.OpenFlag) (vfs.File, vfs.OpenFlag, error) {
@@ -45,7 +45,7 @@ func (v files) OpenFilename(name *vfs.Filename, flags vfs.OpenFlag) (vfs.File, v
 		}
 	}
 	f, flags, err := v.VFSFilename.OpenFilename(name, flags)
-	return wrapFile(f, err), flags, err
+	return wrapFile(f, flags, err), flags, err
 }
 
 // file is a file of files. It passes on what its file can do.
@@ -55,11 +55,15 @@ type file struct {
 	mem vfs.MemoryMapper
 }
 
-func wrapFile(f vfs.File, err error) vfs.File {
+func wrapFile(f vfs.File, flags vfs.OpenFlag, err error) vfs.File {
 	if err != nil {
 		return nil
 	}
-	return &file{f, vfsutil.WrapSharedMemory(f), vfsutil.WrapMemoryMapper(f)}
+	wrapped := &file{f, vfsutil.WrapSharedMemory(f), vfsutil.WrapMemoryMapper(f)}
+	if flags&vfs.OPEN_WAL != 0 {
+		return &logFile{file: wrapped}
+	}
+	return wrapped
 }
 
 func (f *file) WriteAt(p []byte, off int64) (int, error) {

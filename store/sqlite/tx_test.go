@@ -113,7 +113,7 @@ func TestFaultsInATransaction(t *testing.T) {
 	exec(t, e, put("there", 1))
 
 	tx := begin(t, e)
-	within(t, tx, put("a", strings.Repeat("a", 20_000)))
+	within(t, tx, put("a", strings.Repeat("a", maxPending+20_000)))
 	walWrite.Store(after(1, func() error { return syscall.ENOSPC }))
 	err := tx.Commit(context.Background())
 	noFaults()

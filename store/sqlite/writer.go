@@ -185,6 +185,9 @@ func (c *conn) leave(ctx context.Context, op string) (fail *engine.Error) {
 func (c *conn) finish() error {
 	c.e.committing.Lock()
 	defer c.e.committing.Unlock()
+	if log := c.bufferLog(); log != nil {
+		defer log.discard()
+	}
 	return c.own(c.commit)
 }
 

@@ -42,10 +42,10 @@ func TestJobsInAStorm(t *testing.T) {
 }
 
 const (
-	stormAccounts, stormCalls = 4, 8
+	stormAccounts, stormCalls = 10, 4 // enough accounts for commits to share batches
 	// The ticks of this account get parked. The others replace their schedules, which removes parked ticks.
 	parkingAccount = "0"
-	rejectedCall   = 5
+	rejectedCall   = 3
 )
 
 // storm is one run of TestJobsInAStorm.
@@ -82,6 +82,7 @@ func (s *storm) run() {
 				var again string
 				repeated.Go(func() { // before, during or after the handler
 					time.Sleep(time.Duration(s.link.intN(1000)) * time.Millisecond)
+					s.meddle(a)
 					again = s.call(s.client, a, n)
 				})
 				s.replies[a][n] = s.call(s.client, a, n)
@@ -112,7 +113,7 @@ func (s *storm) run() {
 func (s *storm) start() (end func(killed bool)) {
 	link := &mortal{Engine: s.link}
 	f := open(s.t, link, fleet.WithLease(2*time.Second), fleet.WithGrace(300*time.Millisecond))
-	d := fleet.Define[stormAccount](f, "account", fleet.WithLimit(fleet.Limit{Running: 3}))
+	d := fleet.Define[stormAccount](f, "account", fleet.WithLimit(fleet.Limit{Running: 8}))
 	fleet.OnCall(d, "pay", s.pay)
 	fleet.OnTimer(d, "interest", s.tick)
 	fleet.On(d, "close", func(_ context.Context, step *fleet.Step[stormAccount], _ struct{}) error {
@@ -147,7 +148,8 @@ func (s *storm) pay(ctx context.Context, step *fleet.Step[stormAccount], n int) 
 	} else {
 		step.Cron("interest", "*/4 * * * * *", "")
 	}
-	switch time.Sleep(200 * time.Millisecond); {
+	const beat = 400 * time.Millisecond // handlers that end together commit together
+	switch time.Sleep(time.Until(time.Now().Add(beat).Truncate(beat))); {
 	case step.Attempt == 1 && n%2 == 0:
 		return 0, errors.New("not now")
 	case n == rejectedCall:
@@ -164,6 +166,11 @@ func (s *storm) tick(_ context.Context, step *fleet.Step[stormAccount]) error {
 		return fleet.Permanent(errors.New("not in this weather"))
 	}
 	return nil
+}
+
+// meddle changes an account as an operator does, so that the commit of a handler that runs loses.
+func (s *storm) meddle(account int) {
+	_ = s.client.Resume(s.t.Context(), fmt.Sprint(account)) // it may not be there yet
 }
 
 // call returns the reply or the rejection as text.

@@ -16,6 +16,7 @@ import (
 type Method[In, Out any] struct {
 	f                *Fleet
 	definition, kind string
+	job              *Definition[store.Object] // if Job has made it
 }
 
 // NewMethod returns a method without its handler, for a process that only sends. The kind of a [Job] is
@@ -24,7 +25,7 @@ func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] 
 	if definition == "" || kind == "" || kind == AnyKind || strings.HasPrefix(kind, "fleet:") {
 		panic(fmt.Sprintf("fleet: method %q of %q: a name is empty or reserved", kind, definition))
 	}
-	return &Method[In, Out]{f, definition, kind}
+	return &Method[In, Out]{f: f, definition: definition, kind: kind}
 }
 
 // OnCall is [On] for a handler that replies. The reply, 1 MiB of JSON at most, is stored with the step.
@@ -51,7 +52,7 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 // afterwards. [Fleet.Cancel] cancels the function's context. The options and panics are those of [Define].
 func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In) (Out, error), opts ...Option) *Method[In, Out] {
 	d := Define[store.Object](f, name, append([]Option{WithReuse(), func(o *options) { o.job = true }}, opts...)...)
-	return OnCall(d, Start, func(ctx context.Context, s *Step[store.Object], in In) (Out, error) {
+	m := OnCall(d, Start, func(ctx context.Context, s *Step[store.Object], in In) (Out, error) {
 		out, err := run(ctx, in)
 		if err != nil {
 			return out, err
@@ -65,6 +66,25 @@ func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In
 		s.Finish("done")
 		return out, nil
 	})
+	m.job = d
+	return m
+}
+
+// OnJobFailure is [OnFailure] for a method that [Job] has returned, and panics for any other. If handle
+// returns nil, the job ends as failed, which its parent hears, and a caller gets [ErrFailed]. A job
+// whose payload cannot be decoded is parked without a call of handle.
+func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Context, in In, failure Failure) error, opts ...Option) {
+	if job.job == nil {
+		panic(fmt.Sprintf("fleet: OnJobFailure of %s: the method is not from Job", job.definition))
+	}
+	OnFailure(job.job, func(ctx context.Context, s *Step[store.Object], failure Failure) error {
+		var in In
+		if unpack(failure.Data, &in) != nil {
+			return failure
+		}
+		s.Fail(failure)
+		return handle(ctx, in, failure)
+	}, opts...)
 }
 
 // Send sends the event without asking for a reply: see [Fleet.Send].

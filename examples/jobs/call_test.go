@@ -46,7 +46,7 @@ func TestDebounce(t *testing.T) {
 		defineDebounce(f.Fleet, func(d Draft) error { indexed = append(indexed, d.Text); return nil })
 		for _, burst := range [][]string{{"a", "b", "c"}, {"d", "e"}} {
 			for _, text := range burst {
-				f.Send("draft", "draft/1", "edited", Draft{text})
+				f.Send("draft", "draft/1", fleet.Start, Draft{text})
 				f.Advance(700 * time.Millisecond)
 			}
 			f.Advance(time.Second)

@@ -19,10 +19,8 @@ func defineFanOut(f *fleet.Fleet) *fleet.Definition[number] {
 		}
 		return nil
 	})
-	fleet.On(fleet.Define[struct{}](f, "square"), fleet.Start, func(_ context.Context, s *fleet.Step[struct{}], in number) error {
-		s.Result(number{in.N * in.N})
-		s.Finish("done")
-		return nil
+	fleet.Job(f, "square", func(_ context.Context, in number) (number, error) {
+		return number{in.N * in.N}, nil
 	})
 	fleet.OnChild(sums, "square", func(_ context.Context, s *fleet.Step[number], c fleet.Child) error {
 		var square number

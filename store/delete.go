@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/storehook"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -43,10 +44,8 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 	if e.Version < 1 {
 		return &InvalidError{Field: "Execution.Version", Reason: "is less than 1"}
 	}
-	v := []victim{{id: e.ID, at: strconv.FormatInt(e.Version, 10), replies: true}}
-	if e.base.known() {
-		v[0].at += ":" + e.base.token
-	}
+	v := []victim{victimOf(e)}
+	v[0].replies = true
 	if err := s.findWaiting(ctx, v); err != nil {
 		return err
 	}
@@ -177,6 +176,21 @@ type victim struct {
 	received       bool           // it has rows in quorate_received
 	replies        bool           // its replies go too
 	restarts       bool           // an event waits that may start it again
+}
+
+func victimOf(e *Execution) victim {
+	v := victim{id: e.ID, at: strconv.FormatInt(e.Version, 10)}
+	if e.base.known() {
+		v.at += ":" + e.base.token
+	}
+	return v
+}
+
+func init() {
+	storehook.Uncreate = func(ctx context.Context, store, execution any) (bool, error) {
+		n, err := store.(*Store).remove(ctx, []victim{victimOf(execution.(*Execution))}, deleteEvents)
+		return n > 0, err
+	}
 }
 
 var (

@@ -45,6 +45,9 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error {
 	terminate := func(s *step) {
 		s.fail(f.findParent(ctx, s.commit.Execution))
 		s.fail(f.withdrawAll(ctx, s.commit.Execution))
+		if !hasStarted(s.commit.Execution) {
+			markNoState(s.commit.Execution)
+		}
 		s.end(store.StatusCancelled, "terminated", "")
 		s.ended()
 	}
@@ -93,8 +96,10 @@ func (f *Fleet) Resume(ctx context.Context, id string) error {
 	}
 	resume := func(s *step) {
 		x := s.commit.Execution
-		if !x.History.Has(haltedBy) { // or else it goes on without the parked event, even its first
+		if !x.History.Has(haltedBy) {
 			keepUnstarted(x)
+		} else if !hasStarted(x) { // it goes on without the parked event, even its first
+			markNoState(x)
 		}
 		if x.Status == store.StatusSuspended {
 			goOn(x)

@@ -66,6 +66,9 @@ func (t *task) Handle(events []*store.InboxEntry) attempt.Outcome {
 
 func (t *task) Commit() (stopped, set []string, err error) {
 	r, f := t.r, t.folded
+	if err := t.clearPlaceholder(f); err != nil {
+		return nil, nil, err
+	}
 	if !f.ran {
 		return nil, nil, r.drop(r.ctx, f.events, f.commit.Replies)
 	}

@@ -320,6 +320,9 @@ func (t *task) step(s *step, e *store.InboxEntry, first bool) error {
 			return err
 		}
 	case kind == cancelKind:
+		if first {
+			markNoState(x)
+		}
 		s.end(store.StatusCancelled, "cancelled", "")
 	case !childEnds || !isUnheard(e) && x.History.Has(awaits+strings.TrimPrefix(kind, childKind)):
 		return errUnhandled

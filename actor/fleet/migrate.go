@@ -96,14 +96,18 @@ func (m *migrations) view(x *store.Execution) (*store.Execution, error) {
 	if len(m.steps) > 0 {
 		x = x.Clone()
 	}
-	_, err := m.apply(x, !hasStarted(x))
+	_, err := m.apply(x, !hasStarted(x) || hasNoState(x))
 	return x, err
 }
 
 // migrate prepares the state for a step's handler.
 func (d *definition) migrate(s *step) error {
-	m := &d.migrations
-	changed, err := m.apply(s.commit.Execution, s.first)
+	m, x, isNew := &d.migrations, s.commit.Execution, s.first
+	if hasNoState(x) {
+		x.History.Delete(noState)
+		isNew = true
+	}
+	changed, err := m.apply(x, isNew)
 	if err != nil {
 		return mismatchError{fmt.Errorf("%w: %w", statejson.ErrMismatch, err)}
 	}

@@ -110,6 +110,9 @@ func (f *Fleet) discardForChild(ctx context.Context, e *store.InboxEntry) error 
 		s.family.apply(s.children)
 		s.family.save(&s.commit, func() bool { return false }) // that is for its owner to decide
 	case !x.Status.Finished():
+		if !hasStarted(x) {
+			markNoState(x)
+		}
 		s.end(store.StatusCancelled, "discarded", "")
 		s.ended()
 		if x.Version > 0 {

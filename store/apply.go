@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/topic"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -145,11 +146,11 @@ func (a *applying) run(batch []*Write) {
 
 // send sends a plan once. Without an error, each of its commits knows whether it won.
 func (a *applying) send(p *plan.Plan) error {
-	stmts := p.Statements
+	ctx, stmts := a.ctx, p.Statements
 	if n, ok := a.s.eng.(engine.Notifier); ok && p.Sends() {
-		stmts = append(stmts, n.Notification(InboxChannel))
+		ctx, stmts = topic.With(ctx, p.Topics()), append(stmts, n.Notification(InboxChannel))
 	}
-	results, err := a.s.eng.Exec(a.ctx, stmts)
+	results, err := a.s.eng.Exec(ctx, stmts)
 	if err != nil {
 		return err
 	}

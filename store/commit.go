@@ -212,7 +212,8 @@ func appendEntries(entries []InboxEntry, sends []Send, rows []plan.Send) []Inbox
 	return entries
 }
 
-// InboxChannel is notified of new events, on engines that are an [engine.Notifier].
+// InboxChannel is notified of new events, on engines that are an [engine.Notifier]. While events
+// follow each other closely, one notification stands for those of up to 300 ms.
 const InboxChannel = "quorate_inbox"
 
 // Spawn is a child execution to create.

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -105,11 +106,9 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 		if len(q.Slots) == 0 {
 			return nil, nil
 		}
-		runs := runsOf(q.Slots)
-		sql += " AND (slot BETWEEN ? AND ?" + strings.Repeat(" OR slot BETWEEN ? AND ?", len(runs)-1) + ")"
-		for _, run := range runs {
-			args = append(args, engine.Int(run.First), engine.Int(run.At(run.Len-1)))
-		}
+		condition, masks := inSlots(q.Slots)
+		sql += " AND " + condition
+		args = append(args, masks...)
 	}
 	res, _, err := s.scanLarge(ctx, inboxEvents, "inbox", q.Limit, sql+" ORDER BY "+order+" LIMIT ?", args)
 	if err != nil {
@@ -174,19 +173,18 @@ func counterOf(v engine.Value) int {
 // few that an index finds.
 const passed = 2
 
-// runsOf returns numbers as runs without gaps.
-func runsOf(numbers []int64) []SeqRange {
-	numbers = slices.Sorted(slices.Values(numbers))
-	runs := []SeqRange{{First: numbers[0]}}
-	for _, n := range numbers {
-		switch last := &runs[len(runs)-1]; {
-		case n == last.First+int64(last.Len):
-			last.Len++
-		case n > last.First+int64(last.Len):
-			runs = append(runs, SeqRange{First: n, Len: 1})
-		}
+// inSlots returns a condition that has one bit mask for each definition. So its text stays short, and
+// its prepared statement the same, whichever slots a process has.
+func inSlots(slots []int64) (condition string, args []engine.Value) {
+	masks := make(map[int64]int64)
+	for _, slot := range slots {
+		masks[slot>>6] |= 1 << (slot & 63)
 	}
-	return runs
+	args = make([]engine.Value, 0, 2*len(masks))
+	for _, definition := range slices.Sorted(maps.Keys(masks)) {
+		args = append(args, engine.Int(definition), engine.Int(masks[definition]))
+	}
+	return "((CASE slot>>6" + strings.Repeat(" WHEN ? THEN ?", len(masks)) + " ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0", args
 }
 
 // PrepareSend validates and encodes events for the inbox. It does not block. The errors

@@ -37,6 +37,8 @@ type driver struct {
 	endAsks  context.CancelFunc
 	hands    chan *task
 	spare    atomic.Int64 // goroutines that wait for hands
+
+	slotsMoved chan struct{} // wakes the listener
 }
 
 type tenure struct {
@@ -63,7 +65,7 @@ func (r *runner) startDriver(ctx context.Context) {
 	}
 	asking, endAsks := context.WithCancel(r.ctx) // handlers hold permits during the grace too
 	r.driver = driver{
-		asks: make(chan []permit.Ask, 1), endAsks: endAsks,
+		asks: make(chan []permit.Ask, 1), endAsks: endAsks, slotsMoved: make(chan struct{}, 1),
 		core: sched.New(cfg, definitions), tenures: make(map[*sched.Slot]tenure), active: make(map[*sched.Task]*task),
 		stopping: ctx, reads: make(chan *feed.Read, 1), hands: make(chan *task),
 		timer: time.AfterFunc(time.Hour, func() { r.input(func(*sched.Core) {}) }),
@@ -157,6 +159,7 @@ func (r *runner) perform(e sched.Effect) {
 	case sched.Release:
 		close(r.tenures[e.Slot].released)
 		delete(r.tenures, e.Slot)
+		r.slotMoved()
 	case sched.Rollback:
 		r.tasks.Go(func() {
 			r.log.Warn("fleet: the database may have been rolled back, so the inbox is read again", "reason", e.Text)
@@ -177,6 +180,7 @@ func (r *runner) gain(q *queue, lease *coordination.Slot) (slot *sched.Slot, rel
 		slot = c.Gain(q.name, slotOf(q.name, lease.Number), lease.Has, lease.Abandoned)
 		r.tenures[slot] = tenure{lease, released}
 	})
+	r.slotMoved()
 	return slot, released
 }
 

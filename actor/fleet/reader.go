@@ -3,11 +3,13 @@ package fleet
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/source"
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/topic"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -33,8 +35,11 @@ func (r *runner) read(ctx context.Context) {
 func (r *runner) listen(ctx context.Context) {
 	n, ok := r.store.Sync().Engine().(engine.Notifier)
 	for ok {
-		err := n.Listen(ctx, store.InboxChannel, func() { r.input(func(c *sched.Core) { c.Notified(true) }) })
+		err := r.listenToSlots(ctx, n)
 		r.input(func(c *sched.Core) { c.Notified(false) })
+		if errors.Is(err, errSlotsMoved) {
+			continue
+		}
 		if errors.Is(err, errors.ErrUnsupported) {
 			r.log.Info("fleet: notifications do not work on this connection, so the inbox is polled", "reason", err)
 			return
@@ -43,5 +48,52 @@ func (r *runner) listen(ctx context.Context) {
 			r.log.Warn("fleet: not told of new events; polling for them meanwhile", "error", err)
 		}
 		ok = retry.Sleep(ctx, time.Second)
+	}
+}
+
+var errSlotsMoved = errors.New("the process has other slots now")
+
+// slotsSettle is how long the listener waits for more slots to move, since they do so in groups.
+const slotsSettle = 50 * time.Millisecond
+
+// listenToSlots listens for the events of the slots that this process has, until those change.
+func (r *runner) listenToSlots(ctx context.Context, n engine.Notifier) error {
+	topics := r.topics()
+	ctx, stop := context.WithCancel(topic.With(ctx, topics))
+	defer stop()
+	ended := make(chan error)
+	go func() {
+		ended <- n.Listen(ctx, store.InboxChannel, func() { r.input(func(c *sched.Core) { c.Notified(true) }) })
+	}()
+	for {
+		select {
+		case err := <-ended:
+			return err
+		case <-r.slotsMoved:
+			if retry.Sleep(ctx, slotsSettle) && !slices.Equal(topics, r.topics()) {
+				stop()
+				<-ended
+				return errSlotsMoved
+			}
+		}
+	}
+}
+
+// topics returns those of this process's slots, in order.
+func (r *runner) topics() (topics []topic.Topic) {
+	r.input(func(c *sched.Core) {
+		for id := range c.Slots() {
+			topics = append(topics, topic.Of(id))
+		}
+	})
+	slices.Sort(topics)
+	return slices.Compact(topics)
+}
+
+// slotMoved tells the listener that a slot was gained or released.
+func (r *runner) slotMoved() {
+	select {
+	case r.slotsMoved <- struct{}{}:
+	default:
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/quorate/quorate/internal/scrub"
+	"github.com/quorate/quorate/internal/topic"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -44,6 +45,8 @@ type conn struct {
 	interrupted bool
 	since, last time.Time      // when the use began, and ended
 	cancels     sync.WaitGroup // requests to cancel, under way
+
+	pacer *topic.Pacer // of a connection that listens
 }
 
 // meter counts what the server says, against a limit for each call.

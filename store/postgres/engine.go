@@ -14,6 +14,7 @@ import (
 	"github.com/cenkalti/backoff/v4"
 
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/topic"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -22,6 +23,7 @@ type Engine struct {
 	opts       *options
 	pool       *pool
 	texts      texts
+	pacer      topic.Pacer
 	unprepared atomic.Bool
 	away       atomic.Bool // the server could not be used, and it was logged
 
@@ -91,6 +93,7 @@ func (e *Engine) Traits() engine.Traits {
 // [engine.ErrClosed]. An interactive transaction is rolled back. Closing twice is
 // no error.
 func (e *Engine) Close() error {
+	e.pacer.Flush()
 	e.pool.interrupt()
 	e.mu.Lock()
 	open := slices.Collect(maps.Keys(e.open))

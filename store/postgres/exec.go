@@ -41,6 +41,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if f := e.forbid(stmts); f != nil {
 		return nil, f.toError("exec")
 	}
+	stmts = e.narrow(ctx, stmts)
 	var results []engine.Result
 	err := e.do(ctx, "exec", patient, func(c *conn) (f *failure) {
 		if results, f = e.runConfirmed(c, stmts); f != nil && errors.Is(f.reason, engine.ErrLocked) {
@@ -51,6 +52,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if err != nil {
 		return nil, err
 	}
+	e.notified(stmts)
 	return results, nil
 }
 

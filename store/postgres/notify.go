@@ -57,10 +57,7 @@ func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) er
 	listening, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(e.pool.ending, cancel)()
-	err := c.guard(func() error {
-		_, err := c.pg.Exec(listening, "LISTEN "+channel).ReadAll()
-		return err
-	})
+	err := c.guard(func() error { return e.subscribe(listening, c, channel) })
 	for err == nil {
 		if c.in.total.Load() > 4*c.maxAnswer {
 			return nil

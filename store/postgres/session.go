@@ -31,7 +31,7 @@ func (s *server) connect(ctx context.Context, pooled bool, o *options, discard f
 	}()
 	defer c.recover(func(e error) { err = e })
 	cfg := s.forSession(pooled)
-	cfg.OnNotice = c.notice
+	cfg.OnNotice, cfg.OnNotification = c.notice, c.notification
 	dial, ready := cfg.DialFunc, false
 	cfg.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
 		if c.pg == nil {

@@ -26,7 +26,7 @@ type conn struct {
 	begin, commit, rollback *sqlite3.Stmt
 
 	call    call
-	notices []string // channels that the open transaction notifies
+	notices []notice // of the open transaction
 
 	busyTimeout time.Duration
 	waitSince   time.Time // zero when not waiting for the file

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/topic"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -24,10 +25,22 @@ func (e *Engine) Notification(channel string) engine.Statement {
 	return engine.Statement{SQL: sqlNotify, Args: []engine.Value{engine.Text(channel)}}
 }
 
+// notice is a notification that waits for its commit.
+type notice struct {
+	channel string
+	topics  []topic.Topic
+}
+
+func noticeOf(ctx context.Context, channel string) notice {
+	return notice{channel, topic.In(ctx, channel)}
+}
+
 // listeners are those who wait for notifications.
 type listeners struct {
 	mu  sync.Mutex
 	all map[*listener]struct{}
+
+	pacer topic.Pacer
 }
 
 type listener struct {
@@ -58,7 +71,7 @@ func (e *Engine) Listen(ctx context.Context, channel string, wake func()) error 
 	var look <-chan time.Time
 	watched := false
 	if !e.memory {
-		stop, err := watch(e.path, l.ring)
+		stop, err := watch(e.path, topic.In(ctx, channel), l.ring, e.listeners.pacer.SawBroadcast)
 		if watched = err == nil; watched {
 			defer stop()
 		} else {
@@ -106,23 +119,35 @@ func (s *listeners) remove(l *listener) {
 	delete(s.all, l)
 }
 
-// notify wakes the listeners of channels.
-func (e *Engine) notify(channels []string) {
-	if len(channels) == 0 {
+// notify wakes the listeners that a commit's notices concern.
+func (e *Engine) notify(notices []notice) {
+	if len(notices) == 0 {
 		return
 	}
 	if !e.memory {
-		touch(e.path)
+		e.notifyProcesses(notices)
 	}
 	e.listeners.mu.Lock()
 	defer e.listeners.mu.Unlock()
 	for l := range e.listeners.all {
-		for _, channel := range channels {
-			if l.channel == channel {
+		for _, n := range notices {
+			if l.channel == n.channel {
 				l.ring()
 			}
 		}
 	}
+}
+
+func (e *Engine) notifyProcesses(notices []notice) {
+	pacer := &e.listeners.pacer
+	for _, n := range notices {
+		if n.topics == nil || !pacer.MayNarrow() || !touchTopics(e.path, n.topics) {
+			touch(e.path)
+			pacer.SawBroadcast()
+			return
+		}
+	}
+	pacer.Narrowed(func() { touch(e.path) })
 }
 
 // touched returns the file's time of modification.

@@ -291,6 +291,7 @@ func (e *Engine) Close() error {
 			open.abort()
 		}
 		e.writer.slot <- struct{}{}
+		e.listeners.pacer.Flush()
 		for _, c := range e.readers.idle {
 			_ = c.close()
 		}

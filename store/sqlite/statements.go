@@ -138,7 +138,7 @@ func (p *prepared) run(c *conn, args []engine.Value, res *engine.Result) error {
 	*res = engine.Result{} // of an earlier try
 	if p.notifies {
 		channel, _ := args[0].Text()
-		c.notices = append(c.notices, channel)
+		c.notices = append(c.notices, noticeOf(c.call.Context, channel))
 		return nil
 	}
 	size, err := bind(p.stmt, args, &c.call)

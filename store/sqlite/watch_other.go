@@ -6,10 +6,17 @@ import (
 	"errors"
 	"os"
 	"time"
+
+	"github.com/quorate/quorate/internal/topic"
 )
 
 // watch is not available: listeners look at the file instead.
-func watch(string, func()) (stop func(), err error) { return nil, errors.ErrUnsupported }
+func watch(string, []topic.Topic, func(), func()) (stop func(), err error) {
+	return nil, errors.ErrUnsupported
+}
+
+// touchTopics is not available: every notification is a broadcast.
+func touchTopics(string, []topic.Topic) bool { return false }
 
 // touch sets the file's times to now.
 func touch(path string) {

@@ -13,6 +13,7 @@ type audit struct {
 	server     string
 	suspicious bool // until the next audit is done
 	probed     time.Time
+	unmarked   int       // rows that scans have read since
 	audited    time.Time // the rows just below the live scan
 	roamed     time.Time // a page of older rows
 	roamAt     int64     // where the next such page begins
@@ -22,17 +23,22 @@ type audit struct {
 const (
 	// failoverTime is less than any failover takes.
 	failoverTime  = 100 * time.Millisecond
-	markInterval  = 20 * time.Millisecond
 	auditInterval = 2 * time.Second
 	auditWindow   = 256
 	roamInterval  = time.Minute
+
+	// Polls reread rows until probes have moved the watermark. That is cheaper than a probe while
+	// they are fewer than a hundredth of a page.
+	markInterval      = 20 * time.Millisecond
+	quietMarkInterval = failoverTime - 10*time.Millisecond
 )
 
 // planProbes adds the probes that are due to the read of a scan.
 func (f *Feed) planProbes(now time.Time, r *Read) {
 	r.probeAfter = len(f.stragglers) > 0
 	since := now.Sub(f.probed)
-	r.probeBefore = r.peek || since >= auditInterval || f.Concurrent && since >= markInterval
+	mark := since >= quietMarkInterval || since >= markInterval && f.unmarked > f.Page/100
+	r.probeBefore = r.peek || since >= auditInterval || f.Concurrent && mark
 	if done := f.live.done; r.scan == &f.live && now.Sub(f.audited) >= auditInterval {
 		f.audited, r.probeBefore = now, true
 		r.audit = []Span{{max(0, done-auditWindow), done, auditWindow}}
@@ -42,7 +48,7 @@ func (f *Feed) planProbes(now time.Time, r *Read) {
 		}
 	}
 	if r.probeBefore {
-		f.probed = now
+		f.probed, f.unmarked = now, 0
 	}
 	if f.Concurrent {
 		r.trustedUntil = f.probed.Add(failoverTime)

@@ -81,6 +81,7 @@ func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
 		last = rows[len(rows)-1].Seq
 	}
 	f.top = max(f.top, last)
+	f.unmarked += len(rows)
 	if r.first {
 		s.top, s.stable = max(r.top, last), f.stable
 		if res.before != nil {

@@ -7,6 +7,8 @@
 package sched
 
 import (
+	"iter"
+	"maps"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
@@ -148,6 +150,9 @@ func (c *Core) Notified(listening bool) {
 	c.feed.SetListening(listening)
 	c.feed.Notify(c.now)
 }
+
+// Slots yields the slots whose events the process reads, in any order.
+func (c *Core) Slots() iter.Seq[int64] { return maps.Keys(c.slots) }
 
 // ReadDone takes the result of a Read.
 func (c *Core) ReadDone(res *feed.Result) { c.feed.Done(c.now, res) }

@@ -27,7 +27,7 @@ func (Store) Now() time.Time { return time.Now() }
 
 // Inbox reads events, in several requests if they are too large for one response.
 func (s Store) Inbox(q store.InboxQuery) ([]store.InboxEntry, error) {
-	entries, err := s.store.Inbox(s.ctx, q).Await(s.ctx)
+	entries, err := s.read(q)
 	if q.Limit <= 1 || !errors.Is(err, store.ErrTooLarge) {
 		return entries, err
 	}
@@ -45,6 +45,16 @@ func (s Store) Inbox(q store.InboxQuery) ([]store.InboxEntry, error) {
 	}
 	more, err := s.Inbox(rest)
 	return append(entries, more...), err
+}
+
+// read queues the reads of tasks, which may be many. Only the feed reads by slot, one page at a time.
+func (s Store) read(q store.InboxQuery) ([]store.InboxEntry, error) {
+	if q.Slots == nil {
+		return s.store.Inbox(s.ctx, q).Await(s.ctx)
+	}
+	ctx, cancel := context.WithTimeout(s.ctx, s.store.Sync().TimeLimit())
+	defer cancel()
+	return s.store.Sync().Inbox(ctx, q)
 }
 
 const (

@@ -1,0 +1,48 @@
+// Package topic narrows the notifications of the inbox, so that an event wakes the process that owns
+// its slot and no other.
+//
+// Topics are a hint in the context of an engine's Exec or Listen, so they pass through wrappers, and an
+// engine that ignores them is still correct. A notification without topics is a broadcast, which wakes
+// every listener. Listeners without topics get only broadcasts, for which a [Pacer] provides.
+package topic
+
+import (
+	"context"
+	"strconv"
+)
+
+// Channel is the channel whose notifications have topics.
+const Channel = "quorate_inbox"
+
+// Max is the most topics that a notification names. With more, a broadcast is cheaper.
+const Max = 16
+
+// Topic stands for the slots of one number in a sixteenth of all definitions. That bounds what a
+// listener has to register.
+type Topic uint16
+
+// Of returns the topic of a slot. Processes of different releases have to agree on it.
+func Of(slot int64) Topic { return Topic(slot>>8&15<<6 | slot&63) }
+
+// String returns the name of the topic's own channel.
+func (t Topic) String() string { return Channel + "_" + strconv.Itoa(int(t)) }
+
+type key struct{}
+
+// With returns a context in which a notification of Channel concerns only these topics, and a
+// listener is woken for them.
+func With(ctx context.Context, topics []Topic) context.Context {
+	if len(topics) == 0 {
+		return ctx
+	}
+	return context.WithValue(ctx, key{}, topics)
+}
+
+// In returns the topics that ctx has for a channel.
+func In(ctx context.Context, channel string) []Topic {
+	if channel != Channel {
+		return nil
+	}
+	topics, _ := ctx.Value(key{}).([]Topic)
+	return topics
+}

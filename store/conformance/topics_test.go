@@ -1,0 +1,104 @@
+package conformance
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"runtime"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/internal/topic"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/postgres"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+func TestSQLiteEventsWakeTheirOwner(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("notifications have topics only on Linux")
+	}
+	dir := t.TempDir()
+	eventsWakeTheirOwner(t, sqlite.File(filepath.Join(dir, "db")))
+	if files, err := os.ReadDir(dir); err != nil || len(files) != 1 {
+		t.Errorf("left behind: %v, %v", files, err)
+	}
+}
+
+func TestPostgresEventsWakeTheirOwner(t *testing.T) {
+	eventsWakeTheirOwner(t, postgres.Server(postgrestest.Database(t))) // schemas share their channels
+}
+
+func eventsWakeTheirOwner(t *testing.T, source engine.Source) {
+	open := func() *store.Store {
+		s, err := store.Open(t.Context(), source)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return s
+	}
+	sender, workers := open(), open()
+	defer sender.Close()
+	defer workers.Close()
+	var listeners sync.WaitGroup
+	defer listeners.Wait()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	await := func(woken chan struct{}, who string) {
+		t.Helper()
+		select {
+		case <-woken:
+		case <-ctx.Done():
+			t.Fatalf("%s was not woken", who)
+		}
+	}
+	listen := func(topics ...topic.Topic) chan struct{} {
+		woken := make(chan struct{}, 1000)
+		listeners.Go(func() {
+			_ = workers.Engine().(engine.Notifier).Listen(topic.With(ctx, topics), store.InboxChannel, func() { woken <- struct{}{} })
+		})
+		await(woken, "a new listener")
+		return woken
+	}
+	send := func() {
+		event, _ := store.NewEvent("go", nil)
+		w, err := sender.PrepareSend(store.Send{DefinitionID: "order", ExecutionID: "a", Event: event})
+		if err != nil {
+			t.Fatal(err)
+		}
+		sender.Apply(ctx, []*store.Write{w}, func(_ int, err error) {
+			if err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	owner, other := listen(topic.Of(store.Slot("order", "a"))), listen(topic.Of(store.Slot("order", "b")))
+
+	const events = 30
+	for range events {
+		send()
+		await(owner, "the owner")
+	}
+	if n := len(other); n > events*2/3 {
+		t.Errorf("%d events woke the owner of another slot %d times", events, n)
+	}
+
+	old := listen()
+	for range 2 {
+		send()
+		await(old, "a listener without topics")
+	}
+	send()
+	sender.Close()
+	await(old, "a listener without topics, when the sender closed,")
+
+	last := listen(topic.Of(store.Slot("order", "c")))
+	eng := workers.Engine().(engine.Notifier)
+	if _, err := eng.Exec(ctx, []engine.Statement{eng.Notification(store.InboxChannel)}); err != nil {
+		t.Fatal(err)
+	}
+	await(last, "a listener with topics, by a sender without,")
+}

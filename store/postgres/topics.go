@@ -1,0 +1,75 @@
+package postgres
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/quorate/quorate/internal/topic"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Each topic has a channel of its own, so the server sends a process nothing that concerns only others.
+const (
+	notifyAll    = "SELECT pg_notify('" + topic.Channel + "','')"
+	notifyTopics = "SELECT pg_notify(unnest(string_to_array(?,',')),'')"
+)
+
+// broadcastTimeout bounds a broadcast that is sent by itself, since Close waits for one.
+const broadcastTimeout = time.Second
+
+// narrow limits a notification at the end of stmts to the topics of ctx, if it may.
+func (e *Engine) narrow(ctx context.Context, stmts []engine.Statement) []engine.Statement {
+	last, topics := len(stmts)-1, topic.In(ctx, topic.Channel)
+	if stmts[last].SQL != notifyAll || topics == nil || !e.pacer.MayNarrow() {
+		return stmts
+	}
+	channels := engine.Text(strings.Join(channelsOf(topics), ","))
+	return append(slices.Clip(stmts[:last]), engine.Statement{SQL: notifyTopics, Args: []engine.Value{channels}})
+}
+
+// notified tells the pacer how a committed transaction ended.
+func (e *Engine) notified(stmts []engine.Statement) {
+	switch stmts[len(stmts)-1].SQL {
+	case notifyAll:
+		e.pacer.SawBroadcast()
+	case notifyTopics:
+		e.pacer.Narrowed(e.broadcast)
+	}
+}
+
+// broadcast tries once. If it fails, listeners find the events by polling.
+func (e *Engine) broadcast() {
+	ctx, cancel := context.WithTimeout(context.Background(), broadcastTimeout)
+	defer cancel()
+	_ = e.do(ctx, "notify", 0, func(c *conn) *failure {
+		_, f := e.runAfter(c, e.readSettings(), []engine.Statement{{SQL: notifyAll}}, engine.NotApplied)
+		return f
+	})
+}
+
+// subscribe listens to a channel and to its topics in ctx.
+func (e *Engine) subscribe(ctx context.Context, c *conn, channel string) error {
+	c.pacer = &e.pacer
+	channels := append(channelsOf(topic.In(ctx, channel)), channel)
+	_, err := c.pg.Exec(ctx, "LISTEN "+strings.Join(channels, ";LISTEN ")).ReadAll()
+	return err
+}
+
+// notification is called for each one that a connection receives.
+func (c *conn) notification(_ *pgconn.PgConn, n *pgconn.Notification) {
+	if c.pacer != nil && n.Channel == topic.Channel {
+		c.pacer.SawBroadcast()
+	}
+}
+
+func channelsOf(topics []topic.Topic) []string {
+	channels := make([]string, len(topics))
+	for i, t := range topics {
+		channels[i] = t.String()
+	}
+	return channels
+}

@@ -21,9 +21,10 @@ import (
 // setup describes a worker process.
 type setup struct {
 	DB          *database.Database
-	Definitions int // that handle jobs
-	Conns       int // 0 for the default
-	Concurrency int // 0 for the default
+	Definitions int  // that handle jobs
+	Sleepers    bool // it runs the workflow of flow-memory
+	Conns       int  // 0 for the default
+	Concurrency int  // 0 for the default
 }
 
 // What a worker can be asked. It answers each request with a report.
@@ -52,6 +53,9 @@ func serve(ctx context.Context, s setup, asked <-chan string) error {
 	var h handler
 	for i := range s.Definitions {
 		fleet.On(fleet.Define[counter](f, fmt.Sprint("d", i)), jobKind, h.handle)
+	}
+	if s.Sleepers {
+		defineSleeper(f)
 	}
 	ended := make(chan error, 2)
 	go func() { ended <- f.Run(ctx) }()

@@ -29,6 +29,9 @@ var All = []*Shape{
 	{"restart", "pickup latency while 4 processes are replaced and -long handlers take 30 s", repeated(restart)},
 	{"floor", "cost of an event, against the least SQL that could store and apply it", once(floor)},
 	{"event-memory", "peak memory of a worker that finds -waiting events and works for -duration", once(eventMemory)},
+	{"flow-memory", "peak memory of a worker that starts -waiting sleeping workflows, and of the next in -duration", once(flowMemory)},
+	{"flow-steps", "cost of a workflow's step, among 1,000 against among 100", flowSteps(0)},
+	{"flow-waits", "flow-steps with a sleep of 2 ms after each step", flowSteps(2 * time.Millisecond)},
 }
 
 // Options are the settings of a measurement.

@@ -44,6 +44,9 @@ func TestEveryShapeDoesItsWork(t *testing.T) {
 		"restart":      {"during", "pickup_p99_ms", false},
 		"floor":        {"ratio", "bytes_written", true},
 		"event-memory": {"events=50", "handled", true},
+		"flow-memory":  {"workflows=50", "peak_mb", true},
+		"flow-steps":   {"ratio", "writes", false},
+		"flow-waits":   {"ratio", "writes", false},
 	}
 	var all sync.WaitGroup // not t.Parallel, which runs few at a time: the shapes mostly wait
 	defer all.Wait()

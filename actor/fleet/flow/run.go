@@ -190,7 +190,7 @@ func (r *Run) checkMarkers() {
 		}
 		before, after := r.m.log.neighbour(marker, -1), r.m.log.neighbour(marker, 1)
 		if after != nil && r.declared[after.Name] == nil && (before == nil || r.declared[before.Name] != nil) {
-			r.abort(fmt.Errorf("%w: it has %q and then %q", turn.ErrOtherCode, marker.Name, after.Name))
+			r.abort(fmt.Errorf("%w: it has %q and then %q; a new step directly before that marker needs a marker of its own", turn.ErrOtherCode, marker.Name, after.Name))
 		}
 	}
 }

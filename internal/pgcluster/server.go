@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -22,6 +23,7 @@ type Server struct {
 
 	bin      string
 	password string
+	flags    []string
 	dir      folder
 	process  *process
 }
@@ -42,13 +44,13 @@ var settings = []string{
 	"--fsync=off", "--wal_keep_size=512MB", "--wal_retrieve_retry_interval=100ms",
 }
 
-// Start starts an empty primary.
-func Start(ctx context.Context) (*Server, error) {
+// Start starts an empty primary. Flags such as "--max_connections=10" override its settings.
+func Start(ctx context.Context, flags ...string) (*Server, error) {
 	initdb, err := find("initdb")
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{bin: filepath.Dir(initdb), password: rand.Text()}
+	s := &Server{bin: filepath.Dir(initdb), password: rand.Text(), flags: flags}
 	err = s.start(ctx, "initdb", "--username=quorate", "--pwfile=password", "--auth=scram-sha-256", "--encoding=UTF8", "--wal-segsize=1")
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
@@ -65,7 +67,7 @@ func (s *Server) start(ctx context.Context, program string, args ...string) (err
 		return err
 	}
 	s.Addr, err = onFreePort(func(port string) (err error) {
-		s.process, err = s.dir.serve(ctx, "ready to accept", filepath.Join(s.bin, "postgres"), append([]string{"-D", "data", "-p", port}, settings...)...)
+		s.process, err = s.dir.serve(ctx, "ready to accept", filepath.Join(s.bin, "postgres"), slices.Concat([]string{"-D", "data", "-p", port}, settings, s.flags)...)
 		return err
 	})
 	return err

@@ -8,9 +8,9 @@ import (
 
 // NewPrimary is [Start] for a test, whose end stops the server. Like the other New functions, it
 // skips the test if the program is not installed.
-func NewPrimary(t testing.TB) *Server {
+func NewPrimary(t testing.TB, flags ...string) *Server {
 	t.Helper()
-	s, err := Start(t.Context())
+	s, err := Start(t.Context(), flags...)
 	adopt(t, s, err)
 	return s
 }

@@ -154,6 +154,19 @@ func TestPostgresTakesGrownTablesForEmpty(t *testing.T) {
 			st.Apply(t.Context(), writes, check)
 			st.Fetch(t.Context(), reads, check)
 		}
+		sends := make([]*store.Write, batch)
+		for i, w := range writes {
+			send, err := st.PrepareSend(store.Send{DefinitionID: "d", ExecutionID: w.Key(), Event: store.Event{ID: "taken"}})
+			check(i, err)
+			sends[i] = send
+		}
+		st.Apply(t.Context(), sends, check)
+		newest := count(t, eng, "SELECT pg_sequence_last_value(pg_get_serial_sequence('quorate_inbox','seq'))")
+		for i, w := range writes {
+			writes[i], err = st.PrepareCommit(&store.Commit{Execution: w.Next(), Takes: []int64{newest - batch + 1 + int64(i)}})
+			check(i, err)
+		}
+		st.Apply(t.Context(), writes, check)
 		sent, err := st.PendingOutbox(t.Context(), store.OutboxQuery{After: last, Limit: batch})
 		if err != nil {
 			t.Fatal(err)

@@ -35,6 +35,7 @@ type conn struct {
 	statements  statements
 	args        arguments
 	out         sendBuffer
+	compression compression
 	lost        engine.Outcome // what has become of the statements if the call ends now
 	retired     bool           // not to be used again
 	panicked    bool           // the driver's state is not to be trusted

@@ -16,8 +16,8 @@
 // outcome is certain unless the connection broke after the message left, or a synchronous
 // standby did not confirm the commit.
 // Statements are prepared when a connection first sees them, with the types of their
-// arguments. A statement carries 64 rows at most: with one, each row costs the server a
-// statement's overhead, and more than 64 gain nothing.
+// arguments. Commits and loads bind an array for each column, so their statements serve any
+// number of rows. Other lists have 64 rows at most, since more gain nothing.
 //
 // Prepared statements keep their plans. One made when a table was small would read the
 // whole of it for each row once it has grown, so the engine's sessions prefer indexes

@@ -235,11 +235,25 @@ func (e *Engine) sleep(ctx context.Context, d time.Duration) bool {
 
 // attempt runs body on a connection, once.
 func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure) *failure {
+	sharing := e.sharing()
+	if sharing {
+		defer e.pool.share.enter(ctx)() // so an interactive transaction holds a turn only to begin
+		if ctx.Err() != nil {
+			return ended(ctx)
+		}
+	}
 	c, f := e.pool.get(ctx)
 	if f != nil {
 		return f
 	}
-	f = e.interruptibly(ctx, c, body)
+	if sharing && e.pool.share.beginCensus(e.pool.open()) {
+		if f = e.interruptibly(ctx, c, e.takeCensus); f == nil && c.wasInterrupted() {
+			f = e.explain(ctx, c, &failure{outcome: engine.NotApplied})
+		}
+	}
+	if f == nil {
+		f = e.interruptibly(ctx, c, body)
+	}
 	if m&keeping == 0 || f != nil {
 		e.pool.put(c)
 	}

@@ -28,6 +28,7 @@ type failure struct {
 	err     error
 	code    string // the server's SQLSTATE, if it said one
 	again   again
+	full    bool // a limit of the server, role or database allows no further connection
 }
 
 // again says what to do after a failure that was not applied.
@@ -137,6 +138,7 @@ func unreachable(ctx context.Context, s *scrub.Scrubber, err error) *failure {
 		f.reason, f.again = engine.ErrReadOnly, never
 	case errors.As(err, &pg):
 		r := refused(s, -1, pg)
+		f.full = pg.Code == "53300"
 		f.reason, f.again, f.err = r.reason, r.again, errors.New(s.Text(err.Error()))
 		if class := pg.Code[:min(2, len(pg.Code))]; class == "28" {
 			f.reason, f.again = engine.ErrUnauthorized, never

@@ -22,7 +22,8 @@ func (e *Engine) Notification(channel string) engine.Statement {
 // blocks until ctx ends, the engine closes, or the connection breaks, and returns why. It
 // uses a connection of its own, which does not count for [WithMaxConns]. Transaction-mode
 // poolers drop notifications, so Listen fails at once with [errors.ErrUnsupported] behind one,
-// and with [WithUnpreparedStatements].
+// and with [WithUnpreparedStatements]. On a full server a pool of the default size ends it with
+// [engine.ErrUnavailable], until a later call finds room again.
 //
 // Errors are [engine.ErrNotApplied]: as for [Open], [engine.ErrClosed], the context's.
 func (e *Engine) Listen(ctx context.Context, channel string, wake func()) error {
@@ -46,6 +47,12 @@ func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) er
 	if e.unprepared.Load() {
 		return (&failure{outcome: engine.NotApplied, err: fmt.Errorf("%w: a pooler does not deliver notifications", errors.ErrUnsupported)}).toError(op)
 	}
+	allowed, remove := e.pool.share.addListener()
+	defer remove()
+	noRoom := &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: errNoRoomToListen}
+	if allowed.Err() != nil {
+		return noRoom.toError(op)
+	}
 	c, f := e.pool.connect(ctx)
 	if f != nil {
 		return f.toError(op)
@@ -56,6 +63,7 @@ func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) er
 	}
 	listening, cancel := context.WithCancel(ctx)
 	defer cancel()
+	defer context.AfterFunc(allowed, cancel)()
 	defer context.AfterFunc(e.pool.ending, cancel)()
 	err := c.guard(func() error { return e.subscribe(listening, c, channel) })
 	for err == nil {
@@ -71,6 +79,8 @@ func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) er
 		return closedFailure().toError(op)
 	case ctx.Err() != nil:
 		return ended(ctx).toError(op)
+	case allowed.Err() != nil:
+		return noRoom.toError(op)
 	}
 	return c.broken(engine.NotApplied, err).toError(op)
 }

@@ -18,6 +18,7 @@ type Option func(*options)
 
 type options struct {
 	maxConns      int
+	fixedPool     bool // maxConns was given
 	maxLifetime   time.Duration
 	retryTimeout  time.Duration
 	maxResponse   int64
@@ -32,6 +33,7 @@ func newOptions(opts []Option) (*options, error) {
 	o := new(options)
 	option.Apply(o, opts)
 	o.logger = cmp.Or(o.logger, slog.Default())
+	o.fixedPool = o.maxConns != 0
 	if o.maxConns > 10_000 {
 		return nil, &engine.InvalidError{Field: "WithMaxConns", Reason: "is above 10,000"}
 	}
@@ -43,9 +45,12 @@ func newOptions(opts []Option) (*options, error) {
 	)
 }
 
-// WithMaxConns sets how many connections there may be, by default 16. They are opened
-// when first needed, and kept. Calls beyond that wait for one, as long as their context
-// allows; an interactive transaction holds one to its end.
+// WithMaxConns sets how many connections there may be. They are opened when first needed,
+// and kept. Calls beyond that wait for one, as long as their context allows; an interactive
+// transaction holds one to its end.
+//
+// By default the pool follows how crowded the server is: it has up to 16 connections, 3 beside
+// many other processes, and as few as 1 on a full server. See docs/postgres.md.
 func WithMaxConns(n int) Option { return func(o *options) { o.maxConns = n } }
 
 // WithMaxLifetime sets how long a connection is used, by default 30 minutes, so that

@@ -6,8 +6,17 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
+)
+
+const (
+	// maxIdle is when a pool of the default size closes a connection other than its last. It is below
+	// the time for which another process tries to connect.
+	maxIdle = 20 * time.Second
+	// fullPause is how long a pool makes do with its connections after a full server has refused one.
+	fullPause = time.Second
 )
 
 // pool holds the connections. It has no goroutine of its own: a connection is checked
@@ -16,6 +25,7 @@ type pool struct {
 	servers []*server
 	e       *Engine
 	slots   chan struct{}
+	share   *share
 
 	ending context.Context // ends when the pool closes
 	end    context.CancelFunc
@@ -28,10 +38,15 @@ type pool struct {
 	busy   map[*conn]struct{}
 	first  int  // the server to be tried first
 	known  bool // there was a connection once
+
+	reaper    *time.Timer // set while idle connections may have to be closed
+	refusal   failure     // the last one by a full server
+	refusedAt time.Time
+	waiting   []chan *conn // calls that wait for a busy connection since then, oldest first
 }
 
 func newPool(e *Engine, servers []*server) *pool {
-	p := &pool{servers: servers, e: e, slots: make(chan struct{}, e.opts.maxConns), busy: make(map[*conn]struct{})}
+	p := &pool{servers: servers, e: e, share: newShare(e.opts.maxConns), slots: make(chan struct{}, e.opts.maxConns), busy: make(map[*conn]struct{})}
 	p.ending, p.end = context.WithCancel(context.Background())
 	return p
 }
@@ -69,6 +84,7 @@ func (p *pool) get(ctx context.Context) (*conn, *failure) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.closed {
+		delete(p.busy, c)
 		p.discard(c)
 		<-p.slots
 		return nil, closedFailure()
@@ -80,20 +96,72 @@ func (p *pool) get(ctx context.Context) (*conn, *failure) {
 
 func (p *pool) take(ctx context.Context) (*conn, *failure) {
 	for {
-		p.mu.Lock()
-		n := len(p.idle)
-		if n == 0 {
-			p.mu.Unlock()
-			return p.connect(ctx)
-		}
-		c := p.idle[n-1]
-		p.idle = p.idle[:n-1]
-		p.mu.Unlock()
-		if c.isGood(p.e.opts.maxLifetime) {
+		c, f := p.reuse(ctx)
+		switch {
+		case f != nil:
+			return nil, f
+		case c == nil:
+			if c, f = p.connect(ctx); f == nil || !f.full || !p.makeDo(f) {
+				return c, f
+			}
+		case c.isGood(p.e.opts.maxLifetime):
 			return c, nil
+		default:
+			p.mu.Lock()
+			delete(p.busy, c)
+			p.mu.Unlock()
+			p.discard(c)
 		}
-		p.discard(c)
 	}
+}
+
+// makeDo notes that a full server has refused a connection, and reports whether the pool has others.
+func (p *pool) makeDo(refusal *failure) bool {
+	p.mu.Lock()
+	p.refusal, p.refusedAt = *refusal, time.Now()
+	p.mu.Unlock()
+	open := p.open()
+	if open == 0 && p.e.sharing() {
+		p.share.resize(census{}, 0) // calls matter more than listeners
+	}
+	return open > 0
+}
+
+// reuse returns a connection that the pool has, or nil if a new one should be opened. While the server
+// is full it waits for a busy one.
+func (p *pool) reuse(ctx context.Context) (*conn, *failure) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if n := len(p.idle); n > 0 {
+		c := p.idle[n-1]
+		p.idle = slices.Delete(p.idle, n-1, n)
+		p.busy[c] = struct{}{}
+		return c, nil
+	}
+	if len(p.busy) == 0 || time.Since(p.refusedAt) >= fullPause {
+		return nil, nil
+	}
+	next, why := make(chan *conn, 1), new(p.refusal)
+	p.waiting = append(p.waiting, next)
+	p.mu.Unlock()
+	var c *conn
+	select {
+	case c = <-next:
+	case <-time.After(fullPause):
+	case <-ctx.Done():
+		why = ended(ctx)
+	case <-p.ending.Done():
+		why = closedFailure()
+	}
+	p.mu.Lock()
+	if i := slices.Index(p.waiting, next); i >= 0 {
+		p.waiting = slices.Delete(p.waiting, i, i+1)
+		return nil, why
+	}
+	if c == nil {
+		c = <-next
+	}
+	return c, nil
 }
 
 // connect opens a connection to the first server that can be used, beginning with the
@@ -129,7 +197,7 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 			f.again = patiently // a failover is under way
 		}
 		if why != nil && ctx.Err() == nil {
-			f.err = fmt.Errorf("%w; %w", why.err, f.err)
+			f.err, f.full = fmt.Errorf("%w; %w", why.err, f.err), f.full || why.full
 		}
 		if why = f; ctx.Err() != nil || f.again == never {
 			break
@@ -167,9 +235,15 @@ func (p *pool) put(c *conn) {
 	good, silent := c.finish(), c.isSilent()
 	p.mu.Lock()
 	delete(p.busy, c)
-	if good && !p.closed {
+	switch {
+	case good && !p.closed && len(p.waiting) > 0:
+		p.busy[c] = struct{}{}
+		p.waiting[0] <- c
+		p.waiting = p.waiting[1:]
+	case good && !p.closed:
 		p.idle = append(p.idle, c)
-	} else {
+		p.reapLater()
+	default:
 		p.discard(c)
 	}
 	if silent {
@@ -185,6 +259,37 @@ func (p *pool) put(c *conn) {
 	}
 	p.mu.Unlock()
 	<-p.slots
+}
+
+// open returns the number of connections.
+func (p *pool) open() int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return len(p.idle) + len(p.busy)
+}
+
+// trim closes the connections beyond keep that have been idle for that long.
+func (p *pool) trim(keep int, idle time.Duration) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for !p.closed && len(p.idle) > 0 && len(p.idle)+len(p.busy) > keep && time.Since(p.idle[0].last) >= idle {
+		p.discard(p.idle[0])
+		p.idle = slices.Delete(p.idle, 0, 1)
+	}
+}
+
+// reapLater sees to it that idle connections are closed even if no call follows. The caller holds mu.
+func (p *pool) reapLater() {
+	if p.reaper != nil || p.closed || len(p.idle) < 2 || !p.e.sharing() {
+		return
+	}
+	p.reaper = time.AfterFunc(maxIdle-time.Since(p.idle[0].last), func() {
+		p.trim(1, maxIdle)
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.reaper = nil
+		p.reapLater()
+	})
 }
 
 // forget drops the idle connections: the primary is elsewhere.
@@ -210,6 +315,9 @@ func (p *pool) interrupt() {
 	}
 	p.closed = true
 	p.end()
+	if p.reaper != nil {
+		p.reaper.Stop()
+	}
 	for c := range p.busy {
 		c.interrupt()
 	}

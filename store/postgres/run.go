@@ -84,6 +84,18 @@ func (e *Engine) runAfter(c *conn, setup, stmts []engine.Statement, lost engine.
 	return results, shifted(f, len(setup), len(stmts))
 }
 
+// inquire returns the values of a query that the engine can do without, or none if the server refuses it.
+func (e *Engine) inquire(c *conn, query engine.Statement) ([]engine.Value, *failure) {
+	results, f := e.runAfter(c, e.readSettings(), []engine.Statement{query}, engine.NotApplied)
+	switch {
+	case f == nil:
+		return results[len(results)-1].Values, nil
+	case c.retired || f.again == stale || c.wasInterrupted():
+		return nil, f
+	}
+	return nil, nil
+}
+
 // safely runs body, and survives a panic in it.
 func (c *conn) safely(body func(*conn) *failure) (f *failure) {
 	c.lost = engine.NotApplied

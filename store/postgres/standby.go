@@ -40,9 +40,12 @@ var hasStandby = engine.Statement{SQL: "SELECT " + sqlServerID + " WHERE current
 // if there is one, has all that they wrote or read.
 func (e *Engine) runConfirmed(c *conn, stmts []engine.Statement) ([]engine.Result, *failure) {
 	pooled := e.unprepared.Load()
-	var setup []engine.Statement
+	setup, f := e.compressionSettings(c, stmts)
+	if f != nil {
+		return nil, f
+	}
 	if pooled {
-		setup = append(e.writeSettings(lockTimeout()), hasStandby)
+		setup = append(append(setup, e.writeSettings(lockTimeout())...), hasStandby)
 	}
 	all, f := e.runAfter(c, setup, stmts, engine.Unknown)
 	if f != nil {

@@ -221,8 +221,13 @@ func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statemen
 	rows := max(1, min(p.traits.RowsPerStatement, (p.traits.MaxParams-2)/2))
 	for len(due) > 0 {
 		n, counted := 1, count && isSlot(due[0].name)
-		many := counted || due[0].kind == kindLock
-		for many && n < min(rows, len(due)) && due[n].kind == due[0].kind && isSlot(due[n].name) == isSlot(due[0].name) {
+		most := 1
+		if counted {
+			most = len(due)
+		} else if due[0].kind == kindLock {
+			most = min(rows, len(due))
+		}
+		for n < most && due[n].kind == due[0].kind && isSlot(due[n].name) == isSlot(due[0].name) {
 			n++
 		}
 		switch {

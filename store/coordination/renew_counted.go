@@ -1,8 +1,7 @@
 package coordination
 
 import (
-	"fmt"
-	"strings"
+	"encoding/json"
 
 	"github.com/quorate/quorate/store/engine"
 )
@@ -12,33 +11,22 @@ import (
 // lease is live, and the new deadline is not before the old one. If a count falls short, the
 // ordinary renewals follow and tell which lease it was, and why.
 
-const (
-	countedSet   = ` AS t SET version=version+1,deadline_us=lease_us+?2`
-	countedWhere = ` WHERE deadline_us>?1 AND deadline_us<=lease_us+?2 AND `
-	countedOne   = countedSet + countedWhere + `name=?3 AND token=?4`
-	isMember     = ` AND kind='r'`
-)
-
-// countedRenewal returns the statement that renews some slots, or some memberships.
+// countedRenewal returns the statement that renews some slots, or some memberships. They travel as
+// one JSON object, so that the text is short and the same for any number.
 func (p *Provider) countedRenewal(holds []*hold) engine.Statement {
-	args := append(make([]engine.Value, 0, 2+2*len(holds)), p.judge(), p.now(0))
+	tokens := make(map[string]string, len(holds))
 	for _, h := range holds {
-		args = append(args, engine.Text(h.name), engine.Text(h.token))
+		tokens[h.name] = h.token
 	}
-	table, filter, one := "quorate_locks", "", "UPDATE quorate_locks"+countedOne
+	object, _ := json.Marshal(tokens) // sorted by name, which is the order of locking
+	table, filter := "quorate_locks", ""
 	if holds[0].kind != kindLock {
-		table, filter, one = "quorate_rwlock_holders", isMember, "UPDATE quorate_rwlock_holders"+countedOne+isMember
+		table, filter = "quorate_rwlock_holders", ` AND kind='r'`
 	}
-	if len(holds) == 1 {
-		return statement(one, args...)
-	}
-	rows := make([]string, len(holds))
-	for i := range rows {
-		rows[i] = fmt.Sprintf("(?%d,?%d)", 3+2*i, 4+2*i)
-	}
-	join := "t.name=w.name AND t.token=w.token"
+	from := `json_each(?3) AS w WHERE name=w.key`
 	if p.traits.Dialect == engine.PostgreSQL {
-		join = "t.name=ANY(ARRAY[w.name]) AND t.token=w.token" // by the index, even if the table seems empty
+		from = `json_each_text(CAST(?3 AS json)) AS w WHERE name=ANY(ARRAY[w.key])` // by the index, even if the table seems empty
 	}
-	return statement("WITH w(name,token) AS (VALUES "+strings.Join(rows, ",")+") UPDATE "+table+countedSet+" FROM w"+countedWhere+join+filter, args...)
+	return statement(`UPDATE `+table+` SET version=version+1,deadline_us=lease_us+?2 FROM `+from+filter+
+		` AND token=w.value AND deadline_us>?1 AND deadline_us<=lease_us+?2`, p.judge(), p.now(0), engine.Text(string(object)))
 }

@@ -6,6 +6,8 @@ import (
 	"sync"
 	"testing"
 
+	"golang.org/x/sync/singleflight"
+
 	"github.com/quorate/quorate/store"
 )
 
@@ -66,15 +68,26 @@ func BenchmarkCommitPipelined(b *testing.B) {
 	mustClose(b, s)
 }
 
-// BenchmarkLoad has callers load executions of their own, and one that all share.
+// BenchmarkLoad has callers load executions of their own, and one that all share. With
+// singleflight it adds the least that the library would: one DoChan for each load.
 func BenchmarkLoad(b *testing.B) {
-	for _, shared := range []bool{false, true} {
-		b.Run(fmt.Sprintf("shared=%v", shared), func(b *testing.B) {
+	for _, mode := range []string{"own", "own-singleflight", "shared"} {
+		b.Run(mode, func(b *testing.B) {
 			const callers = 256
 			s := newStore(b, newFake(b))
 			ctx := context.Background()
 			names := ids("execution", callers)
 			create(b, s, names...)
+			load := func(id string) error {
+				_, err := s.Load(ctx, id).Await(ctx)
+				return err
+			}
+			if mode == "own-singleflight" {
+				var group singleflight.Group
+				load = func(id string) error {
+					return (<-group.DoChan(id, func() (any, error) { return s.Load(ctx, id).Await(ctx) })).Err
+				}
+			}
 			b.ReportAllocs()
 			b.ResetTimer()
 			var wg sync.WaitGroup
@@ -84,12 +97,12 @@ func BenchmarkLoad(b *testing.B) {
 					n++
 				}
 				id := names[c]
-				if shared {
+				if mode == "shared" {
 					id = names[0]
 				}
 				wg.Go(func() {
 					for range n {
-						if _, err := s.Load(ctx, id).Await(ctx); err != nil {
+						if err := load(id); err != nil {
 							b.Error(err)
 							return
 						}

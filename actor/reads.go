@@ -16,6 +16,9 @@ import (
 // what was read before it began. A read whose callers have all left, by the ends of
 // their contexts, is not sent, and a request without a waiting caller is cut short.
 //
+// Unlike scans it does without singleflight, whose goroutine for each key is too much
+// for a load: see BenchmarkLoad.
+//
 // K tells equal reads apart, V is what a read yields.
 type reads[K comparable, V any] struct {
 	b         *batcher.Batcher[*readOp[K, V]]
@@ -201,17 +204,25 @@ func (l *reads[K, V]) flush(ctx context.Context, batch []*batcher.Ticket[*readOp
 			coming = true
 			l.b.ResultsComing(batch)
 		}
-		if err != nil && request.Err() != nil && errors.Is(err, request.Err()) {
-			if cause := context.Cause(request); !errors.Is(err, cause) {
-				err = fmt.Errorf("%w: %w", cause, err)
-			}
-			l.fail(ops[i], err)
+		if cause := cutShort(request, err); cause != nil {
+			l.fail(ops[i], cause)
 			return
 		}
 		for _, r := range l.retire(ops[i]) {
 			r.deliver(ops[i].value, err)
 		}
 	})
+}
+
+// cutShort returns err with its cause if the end of the request brought it about, or else nil.
+func cutShort(request context.Context, err error) error {
+	if err == nil || request.Err() == nil || !errors.Is(err, request.Err()) {
+		return nil
+	}
+	if cause := context.Cause(request); !errors.Is(err, cause) {
+		return fmt.Errorf("%w: %w", cause, err)
+	}
+	return err
 }
 
 // wanted seals the reads of a batch and returns those that have a caller waiting. It

@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,33 +8,13 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// scan is a read over many rows.
-type scan struct {
-	run    func(context.Context) (any, error)
-	result any
-}
-
-// newScans returns the lane of scans. Each is a request of its own, so that a long
-// one does not hold up the loads.
-func newScans(st *store.Store, o *options) (*reads[string, *scan], error) {
-	inFlight := cmp.Or(o.readInFlight, st.Traits().Readers)
-	return newReads(o, 1, inFlight, st.TimeLimit(), troubleOf(st.Engine()), func(ctx context.Context, ops []*readOp[string, *scan], report func(int, error)) {
-		for i, op := range ops {
-			result, err := op.value.run(ctx)
-			op.value.result = result
-			report(i, err)
-		}
-	})
-}
-
 func submitScan[T any](ctx context.Context, s *Store, key string, clone func(T) T, run func(context.Context) (T, error)) *Future[T] {
-	r := newRead(ctx, s.scans.trouble, func(v *scan) T { return clone(v.result.(T)) })
+	r := newRead(ctx, s.scans.trouble, func(v any) T { return clone(v.(T)) })
 	if err := s.refusal("scan"); err != nil {
 		r.resolve(*new(T), err, nil)
 		return &r.Future
 	}
-	value := &scan{run: func(ctx context.Context) (any, error) { return run(ctx) }}
-	s.scans.submit(ctx, key, s.try, r, value, len(key)+64)
+	s.scans.submit(ctx, &scan{key: key, reader: r, run: func(ctx context.Context) (any, error) { return run(ctx) }}, s.try)
 	return &r.Future
 }
 

@@ -23,7 +23,7 @@ type core struct {
 	owned    bool // Open opened st
 	commits  *writes[*store.Write]
 	loads    *reads[loadKey, *store.Read]
-	scans    *reads[string, *scan]
+	scans    *scans
 	updates  *updates
 	watchers watchers
 

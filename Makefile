@@ -7,10 +7,12 @@ GOVULNCHECK_VERSION = v1.11.0
 PLAIN_SQLITE = -gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false
 
 # IN_NESTED runs a command in each module within this one; users do not get their dependencies.
-# One compiles SQLite from C, which takes minutes with the optimizer.
+# One compiles SQLite from C, which takes minutes with the optimizer. bench/peers is mostly other
+# projects' code, which is not worth a build with the race detector.
 NESTED = $(dir $(shell find . -mindepth 2 -name go.mod -not -path '*/testdata/*' -not -path './.*'))
 IN_NESTED = set -e; for module in $(NESTED); do ( \
 	cd $$module; echo "in $$module"; race=-race; [ "$$($(GO) env CGO_ENABLED)" = 1 ] || race=; \
+	[ $$module != ./bench/peers/ ] || race=; \
 	if grep -q mattn/go-sqlite3 go.mod; then \
 		[ -n "$$race" ] || { echo "note: no C compiler, so it is skipped"; exit; }; \
 		export CGO_CFLAGS=-O0; race=; \
@@ -78,6 +80,12 @@ vuln: ## Look for known vulnerabilities in what the code uses
 .PHONY: bench
 bench: ## Compare the asynchronous with the synchronous store on SQLite
 	$(GO) run ./bench -engine sqlite -mode sync-pool,raw-batch,actor -op commit,load -callers 1,256 -duration 3s
+
+.PHONY: peers
+peers: ## Compare with River and DBOS on SQLite and PostgreSQL, a private one without QUORATE_POSTGRES_URL (ARGS=flags)
+	@if [ -z "$$QUORATE_POSTGRES_URL" ] && server=$$(.ci/postgres start); then \
+		eval "$$server"; trap '.ci/postgres stop' EXIT; trap 'exit 1' INT TERM; fi; \
+	$(GO) run -C bench/peers -tags sqlite . $(ARGS)
 
 .PHONY: bench-once
 bench-once: ## Run every Go benchmark once

@@ -72,11 +72,13 @@ func (r *report) bars(w io.Writer) error {
 func (c *barChart) addGroup(lines []*line, most float64) {
 	c.Height += groupGap
 	c.Groups = append(c.Groups, label{fmt.Sprintf("%g ms", lines[0].RTT), c.Height + (len(lines)+1)*barPitch/2})
+	best := 0.0
 	for i, l := range lines {
 		text := words.Thousands(int64(l.PerSecond))
-		if i > 0 {
-			text += fmt.Sprintf(" (%.1f×)", l.Ratio)
+		if i > 0 && i == len(lines)-1 {
+			text += fmt.Sprintf(" (%.1f×)", l.PerSecond/best)
 		}
+		best = max(best, l.PerSecond)
 		c.Height += barPitch
 		c.Bars = append(c.Bars, bar{label{text, c.Height}, l.Mode, max(1, int(l.PerSecond/most*barLongest))})
 	}
@@ -90,5 +92,5 @@ func (r *report) barNotes() (notes []string) {
 		}
 		notes = append(notes, text)
 	}
-	return append(notes, fmt.Sprintf("Medians of %d rounds; %s", r.cfg.rounds, r.settings["host"]))
+	return append(notes, fmt.Sprintf("Ratios are to the fastest other mode. Medians of %d rounds; %s", r.cfg.rounds, r.settings["host"]))
 }

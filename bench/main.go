@@ -31,7 +31,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"runtime/pprof"
 	"slices"
 	"strconv"
 	"strings"
@@ -39,6 +38,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/database"
+	"github.com/quorate/quorate/bench/internal/meter"
 	"github.com/quorate/quorate/bench/internal/shape"
 )
 
@@ -221,22 +221,11 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 
 // measure runs everything and reports it.
 func measure(ctx context.Context, cfg *config, stdout, stderr io.Writer) error {
-	if cfg.cpuprofile != "" {
-		f, err := os.Create(cfg.cpuprofile)
-		if err != nil {
-			return err
-		}
-		defer f.Close()
-		if err := pprof.StartCPUProfile(f); err != nil {
-			return err
-		}
-		defer pprof.StopCPUProfile()
-	}
 	work := compareModes
 	if len(cfg.shapes) > 0 {
 		work = measureShapes
 	}
-	if err := work(ctx, cfg, stdout, stderr); err != nil {
+	if err := meter.ProfileCPU(cfg.cpuprofile, func() error { return work(ctx, cfg, stdout, stderr) }); err != nil {
 		return err
 	}
 	return writeMemProfile(cfg.memprofile)

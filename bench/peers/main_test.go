@@ -1,0 +1,98 @@
+package main
+
+import (
+	"context"
+	"io"
+	"strings"
+	"testing"
+
+	"go.uber.org/goleak"
+
+	"github.com/quorate/quorate/bench/internal/trouble"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
+)
+
+func TestMain(m *testing.M) {
+	trouble.Serve(serve)
+	goleak.VerifyTestMain(m)
+}
+
+// A round verifies its own work, so a row in the table means that it was done.
+func TestEverySystemDoesItsWork(t *testing.T) {
+	for _, e := range entries {
+		if e.role == ours && e.engine == "postgres" || e.system == "river-no-state" {
+			continue // other rows run the same code
+		}
+		t.Run(e.String(), func(t *testing.T) {
+			if e.engine == "postgres" {
+				postgrestest.Require(t)
+			} else if e.role != ours && !hasSQLiteDriver() {
+				t.Skip("needs -tags sqlite")
+			}
+			t.Parallel()
+			var out, errs strings.Builder
+			code := run(t.Context(), []string{"-only", e.String() + "$", "-rounds", "1", "-scale", "0.001"}, &out, &errs)
+			if code != 0 || !strings.Contains(out.String(), "| "+e.system) || !strings.Contains(out.String(), e.contest.String()) {
+				t.Errorf("exit status %d: %s\n%s", code, &errs, &out)
+			}
+		})
+	}
+}
+
+func TestRatiosAreAgainstTheFastestPeerOfTheEngine(t *testing.T) {
+	result := func(engine, system string, r role, latency float64, rates ...float64) *row {
+		return &row{entry: &entry{engine, system, r, events{}}, rounds: map[string][]float64{bothRate: rates, pickupP50: {latency}}}
+	}
+	var out strings.Builder
+	writeRatios(&out, eventLoad, []*row{
+		result("x", "we", ours, 1, 900, 100, 10), result("x", "slow", peer, 1, 10), result("x", "fast", peer, 4, 20),
+		result("x", "empty", stateless, 2, 200), result("y", "elsewhere", peer, 1, 50),
+	})
+	const want = "- x, we against fast: 5.0 times the both/s, 0.25 times the pickup p50 ms\n" +
+		"- x, we against empty: 0.5 times the both/s, 0.50 times the pickup p50 ms\n\n"
+	if out.String() != want {
+		t.Error(&out)
+	}
+}
+
+func TestLostRepeatedAndSwappedEventsAreFound(t *testing.T) {
+	for _, seqs := range [][]int{{1}, {1, 1}, {1, 2, 2}, {2, 1}} {
+		var s state
+		for _, seq := range seqs {
+			s = newHandler(1).handle(newEvent(0, seq), s)
+		}
+		if verifyStates(sample(1), func(string) (state, error) { return s, nil }, inOrder) == nil {
+			t.Errorf("the events %v pass", seqs)
+		}
+	}
+}
+
+// skipping is a system that leaves out a step.
+type skipping struct{ runner }
+
+func (skipping) run(_ context.Context, _ string, n int) (int, error) { return n + 4, nil }
+func (skipping) storedSteps(context.Context, string) (int, error)    { return 4, nil }
+
+func TestSkippedStepsAreFound(t *testing.T) {
+	_, wrong := runWorkflows(t.Context(), skipping{}, group{0, 1}, 1)
+	for want, err := range map[string]error{
+		"returned 4": wrong, "4 steps ran": verifySteps(t.Context(), skipping{}, 1, 4), "stored 4": verifySteps(t.Context(), skipping{}, 1, 5),
+	} {
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
+func TestUsage(t *testing.T) {
+	t.Setenv("QUORATE_POSTGRES_URL", "")
+	for args, want := range map[string]string{
+		"-only postgres": "no PostgreSQL", "-only oracle": "events sqlite river", "-only (": "-only:",
+		"-scale NaN": "positive", "-rounds 0": "positive", "river": "unexpected argument",
+	} {
+		var errs strings.Builder
+		if code := run(t.Context(), strings.Fields(args), io.Discard, &errs); code != 2 || !strings.Contains(errs.String(), want) {
+			t.Errorf("%s: exit status %d, %q", args, code, &errs)
+		}
+	}
+}

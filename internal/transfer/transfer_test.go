@@ -156,6 +156,21 @@ func TestSendingContinues(t *testing.T) {
 	})
 }
 
+func TestJournalsOfWorkflows(t *testing.T) {
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		source, target := small(t), newEngine(t, name)
+		exec(t, source, `INSERT INTO quorate_journal(execution_id,place,data) VALUES('x',0,'input'),('x',1,'step')`)
+		_, err := run(t, source, target)
+		must(t, err)
+		const journal = `SELECT data FROM quorate_journal ORDER BY place`
+		copied := compat.Texts(t, target, journal)
+		exec(t, target, `DELETE FROM executions`)
+		if left := compat.Texts(t, target, journal); !slices.Equal(copied, []string{"input", "step"}) || len(left) != 0 {
+			t.Errorf("copied: %v; left after a delete: %v", copied, left)
+		}
+	})
+}
+
 // mortal is a target that stops for good after some writes, also within a list of DDL.
 type mortal struct {
 	engine.Engine

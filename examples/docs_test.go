@@ -101,7 +101,7 @@ func TestDocsLinksResolve(t *testing.T) {
 
 func TestDocsListEveryOption(t *testing.T) {
 	files := repository(t, ".go", "configuration.md")
-	for _, dir := range []string{"actor", "actor/fleet", "actor/fleet/monitor", "client", "store", "store/sqlite", "store/postgres", "store/coordination", "store/workspace"} {
+	for _, dir := range []string{"actor", "actor/fleet", "actor/fleet/flow", "actor/fleet/monitor", "client", "store", "store/sqlite", "store/postgres", "store/coordination", "store/workspace"} {
 		options := 0
 		for name, text := range files {
 			if path.Dir(name) != dir || path.Base(name) == "deprecated.go" || strings.HasSuffix(name, "_test.go") {

@@ -171,9 +171,9 @@ func (g *generatedFlow) play(eng engine.Engine, point int32) (outcome string, di
 }
 
 func TestFlowSurvivesACrashAtEveryWrite(t *testing.T) {
-	seeds, on := testkit.Size(1, 3), onSQLite
+	seeds, stride, on := testkit.Size(1, 3), testkit.Size[int32](7, 1), onSQLite
 	if *flowSeeds > 0 {
-		seeds, on = *flowSeeds, everywhere
+		seeds, stride, on = *flowSeeds, 1, everywhere
 	}
 	for seed := range uint64(seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -182,12 +182,12 @@ func TestFlowSurvivesACrashAtEveryWrite(t *testing.T) {
 				want, _ := g.play(eng, 0)
 				point := int32(0)
 				for got, died := "", true; died; {
-					point++
+					point += stride
 					if got, died = g.play(eng, point); got != want {
 						t.Fatalf("after a crash at point %d: %s\nundisturbed: %s", point, got, want)
 					}
 				}
-				if t.Logf("%d crashes: %s", point-1, want); point < 12 {
+				if t.Logf("%d crashes: %s", point/stride-1, want); point < 12 {
 					t.Error("too few writes")
 				}
 			})

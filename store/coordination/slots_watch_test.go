@@ -222,3 +222,24 @@ func TestRenewalFindsTheOneSlotThatWasTaken(t *testing.T) {
 		})
 	}
 }
+
+func TestProbedMembers(t *testing.T) {
+	token := func(provider rune, host string) string { return fmt.Sprintf("v2.R+%c~worker:1@%s.1.1", provider, host) }
+	r := roster{self: token('i', "here"), others: make(map[string]member)}
+	add := func(providers, host string, state memberState) {
+		for _, p := range providers {
+			r.others[token(p, host)] = member{token: token(p, host), provider: string(p), state: state}
+		}
+	}
+	add("jkab", "there", memberHealthy)
+	add("cdef", "here", memberHealthy)
+	add("g", "there", memberLate)
+	add("l", "here", memberDead)
+	var got []byte
+	for _, m := range r.probed() {
+		got = append(got, m.provider...)
+	}
+	if slices.Sort(got); string(got) != "acdegjkl" {
+		t.Errorf("probes %s, want the successors jka, those on this host cde, and the unhealthy gl", got)
+	}
+}

@@ -3,6 +3,7 @@ package actor
 import (
 	"cmp"
 	"context"
+	"runtime"
 
 	"github.com/quorate/quorate/store"
 )
@@ -23,7 +24,13 @@ const (
 
 func newLoads(st *store.Store, o *options) (*reads[loadKey, *store.Read], error) {
 	inFlight := cmp.Or(o.readInFlight, st.Traits().Readers)
+	embedded := st.Traits().Name == "sqlite"
 	return newReads(o, o.maxBatch, inFlight, st.TimeLimit(), troubleOf(st.Engine()), func(ctx context.Context, ops []*readOp[loadKey, *store.Read], report func(int, error)) {
+		if embedded && len(ops) == 1 {
+			// This goroutine runs ahead of other callers that are ready, and the read never blocks. So
+			// on busy processors each of them would find the lane idle, and get a request of its own.
+			runtime.Gosched()
+		}
 		reads := make([]*store.Read, len(ops))
 		for i, op := range ops {
 			reads[i] = op.value

@@ -6,7 +6,6 @@ import (
 
 	"github.com/quorate/quorate/internal/jsontext"
 	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -16,11 +15,7 @@ import (
 func Write(c *store.Commit, h Header, changed []*Entry, needs *store.InboxEntry) error {
 	rows := make([]plan.JournalRow, len(changed))
 	for i, e := range changed {
-		data, err := strictjson.Marshal(e)
-		if err != nil {
-			return fmt.Errorf("%s %q: %w", e.Kind, e.Name, err)
-		}
-		rows[i] = plan.JournalRow{Place: int64(e.Place), Data: data}
+		rows[i] = plan.JournalRow{Place: int64(e.Place), Data: e.encode()}
 	}
 	plan.SetJournal(c, rows, needs)
 	return c.Execution.History.Set(HeaderKey, h)

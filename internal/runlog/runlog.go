@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/quorate/quorate/internal/jsontext"
 	"github.com/quorate/quorate/store"
 )
 
@@ -106,6 +107,38 @@ type Entry struct {
 
 // Open reports whether the entry has not ended.
 func (e *Entry) Open() bool { return e.State == Waiting || e.State == Running || e.State == Parked }
+
+// encode returns the row. Each step writes two, and package json would parse their values again.
+func (e *Entry) encode() string {
+	b := jsontext.AppendQuoted(append(make([]byte, 0, 256), `{"name":`...), e.Name)
+	text := func(member, value string) {
+		if value != "" {
+			b = jsontext.AppendQuoted(append(b, member...), value)
+		}
+	}
+	number := func(member string, value int64) {
+		if value != 0 {
+			b = strconv.AppendInt(append(b, member...), value, 10)
+		}
+	}
+	text(`,"kind":`, string(e.Kind))
+	text(`,"state":`, string(e.State))
+	number(`,"began":`, e.Began)
+	number(`,"ended":`, e.Ended)
+	number(`,"due":`, e.Due)
+	number(`,"attempts":`, int64(e.Attempts))
+	number(`,"forgiven":`, int64(e.Forgiven))
+	text(`,"child":`, e.Child)
+	text(`,"event":`, e.Event)
+	if e.Error != nil {
+		encoded, _ := json.Marshal(e.Error) // texts always encode
+		b = append(append(b, `,"error":`...), encoded...)
+	}
+	if len(e.Value) > 0 {
+		b = append(b, `,"value":`...)
+	}
+	return string(b) + string(e.Value) + "}"
+}
 
 // Decode reads a row.
 func Decode(place int, data string) (*Entry, error) {

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -31,8 +30,8 @@ const storedRow = `{"name":"pay","kind":"step","state":"done","began":1,"ended":
 
 func TestStoredRow(t *testing.T) {
 	e, err := Decode(1, storedRow)
-	if again, _ := strictjson.Marshal(e); err != nil || again != storedRow {
-		t.Errorf("%s, %v", again, err)
+	if err != nil || e.encode() != storedRow {
+		t.Errorf("%+v, %v", e, err)
 	}
 }
 
@@ -52,7 +51,14 @@ func FuzzDecode(f *testing.F) {
 		f.Add(row)
 	}
 	f.Fuzz(func(t *testing.T, row string) {
-		if e, err := Decode(1, row); err == nil && (e.Kind == "" || e.Kind == Input || e.State == Failed && e.Error == nil) {
+		e, err := Decode(1, row)
+		if err != nil {
+			return
+		}
+		if again, err := Decode(1, e.encode()); err != nil || again.encode() != e.encode() {
+			t.Errorf("%s does not decode to itself: %v", e.encode(), err)
+		}
+		if e.Kind == "" || e.Kind == Input || e.State == Failed && e.Error == nil {
 			t.Errorf("accepted %+v", e)
 		}
 	})

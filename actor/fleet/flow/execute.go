@@ -19,7 +19,7 @@ import (
 
 // execution is an attempt of a step that is under way.
 type execution struct {
-	cancel   context.CancelCauseFunc
+	cancel   context.CancelFunc
 	deadline time.Time
 }
 
@@ -61,8 +61,9 @@ func (m *machine) launch() error {
 	}
 	m.since = cmp.Or(m.since, time.Now())
 	for _, o := range due {
-		ctx, cancel := context.WithCancelCause(m.ctx)
-		m.executing[o.Entry] = execution{cancel, time.Now().Add(o.policy.Timeout)}
+		deadline := time.Now().Add(o.policy.Timeout)
+		ctx, cancel := context.WithDeadlineCause(m.ctx, deadline, fleet.ErrTimeout)
+		m.executing[o.Entry] = execution{cancel, deadline}
 		go execute(ctx, o, m.keyPrefix+o.Name, m.outcomes)
 	}
 	return nil
@@ -95,13 +96,11 @@ var errExited = errors.New("the step has ended its goroutine")
 func execute(ctx context.Context, o *operation, key string, outcomes chan<- outcome) {
 	out := outcome{step: o, failure: attempt.Failure{Err: mistake{errExited}}}
 	defer func() { outcomes <- out }()
-	limited, cancel := context.WithTimeoutCause(ctx, o.policy.Timeout, fleet.ErrTimeout)
-	defer cancel()
 	out.failure = bridge.Call(o.policy, func() (err error) {
-		out.value, err = o.do(limited, key)
+		out.value, err = o.do(ctx, key)
 		return err
 	})
-	if err := out.failure.Err; err != nil && errors.Is(context.Cause(limited), fleet.ErrTimeout) {
+	if err := out.failure.Err; err != nil && errors.Is(context.Cause(ctx), fleet.ErrTimeout) {
 		out.failure.Err = fmt.Errorf("%w: %w", fleet.ErrTimeout, err)
 	} else {
 		out.interrupted = ctx.Err() != nil
@@ -136,7 +135,7 @@ func (m *machine) collect(o outcome) error {
 
 func (m *machine) record(o outcome) {
 	e := o.step.Entry
-	m.executing[e].cancel(nil)
+	m.executing[e].cancel()
 	delete(m.executing, e)
 	m.unsaved = true
 	switch {
@@ -176,7 +175,7 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 // stopSteps cancels the executing steps and waits for them. One that succeeds all the same is done.
 func (m *machine) stopSteps() error {
 	for _, x := range m.executing {
-		x.cancel(ErrCancelled)
+		x.cancel()
 	}
 	for len(m.executing) > 0 {
 		m.extendTimeout()
@@ -190,7 +189,7 @@ func (m *machine) stopSteps() error {
 // abandonSteps is stopSteps for a turn that can store nothing more.
 func (m *machine) abandonSteps() {
 	for _, x := range m.executing {
-		x.cancel(fleet.ErrStopped)
+		x.cancel()
 	}
 	for range m.executing {
 		<-m.outcomes

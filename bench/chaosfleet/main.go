@@ -68,7 +68,8 @@ func command(args []string, stdout, stderr io.Writer) int {
 	}
 	fs := flag.NewFlagSet("chaosfleet", flag.ContinueOnError)
 	fs.StringVar(&cfg.engine, "engine", engine, "sqlite, rqlite or postgres")
-	fs.StringVar(&cfg.postgres, "postgres", os.Getenv("QUORATE_POSTGRES_URL"), "URL of an empty PostgreSQL database")
+	fs.StringVar(&cfg.postgres, "postgres", "", "URL of an empty PostgreSQL database (default $QUORATE_POSTGRES_URL)")
+	cfg.postgres = os.Getenv("QUORATE_POSTGRES_URL") // not the flag's default, which the usage would print with its password
 	fs.IntVar(&cfg.processes, "processes", 3, "processes that handle events; one more only sends")
 	fs.IntVar(&cfg.senders, "senders", 4, "goroutines that send, in each process")
 	fs.DurationVar(&cfg.lease, "lease", 0, "lease of the executions (default 1s on SQLite, else 3s)")

@@ -11,6 +11,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -25,6 +26,8 @@ import (
 func TestTextsOfServersAreFitToBeShown(t *testing.T) {
 	const password = "p@ss/w%rd"
 	header := "Basic " + base64.StdEncoding.EncodeToString([]byte("user:"+password))
+	var all sync.WaitGroup // some cases wait for their deadline
+	defer all.Wait()
 	for name, text := range map[string]string{
 		"a statement":    "no such column: " + password,
 		"a header":       "refused: Authorization: " + header + " by proxy",
@@ -60,29 +63,31 @@ func TestTextsOfServersAreFitToBeShown(t *testing.T) {
 				t.Fatal(err)
 			}
 			broken.Store(true)
-			_, exec := e.Exec(t.Context(), insert("a"))
-			_, query := e.Query(within(t, time.Second), engine.Linearizable, []engine.Statement{{SQL: "SELECT 2"}})
-			for call, err := range map[string]error{"Exec": exec, "Query": query, "Define": e.Define(within(t, time.Second), []string{schema})} {
-				if err == nil {
-					t.Errorf("%s in %s, %s: no error", name, where, call)
-					continue
+			all.Go(func() {
+				_, exec := e.Exec(t.Context(), insert("a"))
+				_, query := e.Query(within(t, time.Second), engine.Linearizable, []engine.Statement{{SQL: "SELECT 2"}})
+				for call, err := range map[string]error{"Exec": exec, "Query": query, "Define": e.Define(within(t, time.Second), []string{schema})} {
+					if err == nil {
+						t.Errorf("%s in %s, %s: no error", name, where, call)
+						continue
+					}
+					said := fmt.Sprintf("%v %+v %#v", err, err, err)
+					if strings.Contains(said, "p@ss") || strings.Contains(said, header[6:]) {
+						t.Errorf("%s in %s, %s gives the password away: %.300s", name, where, call, said)
+					}
+					if said := err.Error(); len(said) > 1300 || strings.ContainsAny(strings.TrimSpace(said), "\r\x1b") || strings.Contains(said, "\n2026") {
+						t.Errorf("%s in %s, %s: %d bytes, %.300q", name, where, call, len(said), said)
+					}
+					var refused *engine.StatementError
+					if errors.As(err, &refused) && (len(refused.Message) > 1<<10 || strings.Contains(refused.Message, "p@ss")) {
+						t.Errorf("%s in %s, %s: %.300q", name, where, call, refused.Message)
+					}
 				}
-				said := fmt.Sprintf("%v %+v %#v", err, err, err)
-				if strings.Contains(said, "p@ss") || strings.Contains(said, header[6:]) {
-					t.Errorf("%s in %s, %s gives the password away: %.300s", name, where, call, said)
+				if strings.Contains(log.String(), "p@ss") {
+					t.Errorf("the log gives the password away: %.300s", log.String())
 				}
-				if said := err.Error(); len(said) > 1300 || strings.ContainsAny(strings.TrimSpace(said), "\r\x1b") || strings.Contains(said, "\n2026") {
-					t.Errorf("%s in %s, %s: %d bytes, %.300q", name, where, call, len(said), said)
-				}
-				var refused *engine.StatementError
-				if errors.As(err, &refused) && (len(refused.Message) > 1<<10 || strings.Contains(refused.Message, "p@ss")) {
-					t.Errorf("%s in %s, %s: %.300q", name, where, call, refused.Message)
-				}
-			}
-			if strings.Contains(log.String(), "p@ss") {
-				t.Errorf("the log gives the password away: %.300s", log.String())
-			}
-			e.Close()
+				e.Close()
+			})
 		}
 	}
 }

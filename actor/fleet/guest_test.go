@@ -51,6 +51,17 @@ func (a *alone) check(t *testing.T, calls int) {
 	}
 }
 
+// drain waits until the inbox has been empty for longer than a lease, or for a time at most. Processes
+// that idle in fake time cost real time.
+func drain(t *testing.T, eng engine.Engine, most time.Duration) {
+	t.Helper()
+	const step = 5 * time.Second
+	f := fleetOn(t, eng)
+	for empty, end := false, time.Now().Add(most); !empty && time.Now().Before(end); time.Sleep(step) {
+		empty = len(inbox(t, f)) == 0
+	}
+}
+
 func fine(context.Context, *fleet.Step[order], struct{}) error { return nil }
 
 // program defines orders whose handlers of all these kinds are one function.
@@ -78,7 +89,7 @@ func TestGuestsTakeTurns(t *testing.T) {
 		}
 		time.Sleep(5 * time.Second)
 		sendAll(t, eng, 20, "new", "old", "new", "old")
-		time.Sleep(3 * time.Minute)
+		drain(t, eng, 3*time.Minute)
 		calls.check(t, 80)
 	})
 }
@@ -159,7 +170,7 @@ func TestOwnerWaitsForAGuest(t *testing.T) {
 				sendAll(t, eng, 20, "new", "old")
 				time.Sleep(5 * time.Second)
 				want := then(t, fleetOn(t, eng), stopOld)
-				time.Sleep(2 * time.Minute)
+				drain(t, eng, 2*time.Minute)
 				calls.check(t, want)
 			})
 		})
@@ -428,7 +439,7 @@ func TestOnChildWasRemoved(t *testing.T) {
 		stop()
 		time.Sleep(2 * time.Minute)
 		sendAll(t, eng, 20, "paid")
-		time.Sleep(6 * time.Minute)
+		drain(t, eng, 6*time.Minute)
 		if handled.paused(t, 1, 0); len(handled.at) != 20 {
 			t.Errorf("%d of 20 were handled", len(handled.at))
 		}

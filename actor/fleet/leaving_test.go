@@ -254,9 +254,9 @@ func TestLongHandlerWhenAnotherProcessJoins(t *testing.T) {
 		for n := range 200 {
 			sendOn(fmt.Sprint(n))
 		}
-		time.Sleep(4 * time.Minute)
+		time.Sleep(20 * time.Second)
 		if handled.Load() != 200 {
-			t.Errorf("handled %d of 200 within four minutes", handled.Load())
+			t.Errorf("handled %d of 200 within 20 s", handled.Load())
 		}
 	})
 }

@@ -96,6 +96,9 @@ func TestFailoverToAnAsynchronousStandby(t *testing.T) {
 		"lost events still wait for a handler":    {count: 150, running: true},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if !c.running { // each case sets up two servers
+				testkit.LongOnly(t)
+			}
 			t.Parallel()
 			primary := pgcluster.NewPrimary(t)
 			standby := pgcluster.NewStandby(t, primary, pgcluster.Asynchronous)

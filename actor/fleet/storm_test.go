@@ -238,7 +238,7 @@ func TestFamiliesInAStorm(t *testing.T) {
 				must(t, f.Do(t.Context(), fleet.ActionResume, it))
 			}
 		}
-		time.Sleep(3 * time.Minute)
+		drain(t, eng, 3*time.Minute)
 		storm.end()
 		done, _, err := f.Find(t.Context(), store.ListQuery{DefinitionID: "c", Status: []store.Status{store.StatusDone}}, 10_000)
 		if waiting := inbox(t, f); err != nil || len(done) == 0 || len(waiting) > 0 {

@@ -8,6 +8,9 @@ import (
 	"testing"
 )
 
+// sources caches the code of packages, by folder.
+var sources = make(map[string]string)
+
 // TestSecurityNamesItsTests keeps SECURITY.md true: each defence that it promises names
 // tests, and they are there.
 func TestSecurityNamesItsTests(t *testing.T) {
@@ -61,6 +64,9 @@ func TestTableOfCases(t *testing.T) {
 // quotes, and reports those that are not there.
 func named(t *testing.T, what, text string) (tests, promises int) {
 	source := func(dir string) string {
+		if text, ok := sources[dir]; ok {
+			return text
+		}
 		files, err := filepath.Glob(filepath.Join("..", "..", dir, "*.go"))
 		if err != nil || len(files) == 0 {
 			t.Errorf("no package %s (%v)", dir, err)
@@ -73,7 +79,8 @@ func named(t *testing.T, what, text string) (tests, promises int) {
 			}
 			b.Write(text)
 		}
-		return b.String()
+		sources[dir] = b.String()
+		return sources[dir]
 	}
 	for _, m := range regexp.MustCompile("`([a-z/]+)\\.((?:Test|Fuzz)\\w+)`").FindAllStringSubmatch(text, -1) {
 		dir := m[1]

@@ -127,6 +127,7 @@ var changing = regexp.MustCompile(`\d+s ago|[0-9a-f]{32}|20\d\d-\d\d-\d\d \d\d:\
 
 // Each command does what it says, on a database on which no process works.
 func TestCommands(t *testing.T) {
+	t.Parallel()
 	db := aFleet(t)
 	for _, c := range []struct {
 		args, in string
@@ -368,6 +369,7 @@ func TestBackup(t *testing.T) {
 
 // What is not there is never made.
 func TestWrongDatabases(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	other := filepath.Join(dir, "other.db")
 	e, err := sqlite.Open(other)

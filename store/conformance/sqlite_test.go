@@ -12,7 +12,11 @@ import (
 
 func openSQLite(t testing.TB, path string) engine.Engine {
 	t.Helper()
-	eng, err := sqlite.Open(path)
+	durability := sqlite.Normal // no test cuts the power, so only benchmarks wait for the disk
+	if _, ok := t.(*testing.B); ok {
+		durability = sqlite.Full
+	}
+	eng, err := sqlite.Open(path, sqlite.WithDurability(durability))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,6 +20,7 @@ import (
 func TestCO05_PausedLeader(t *testing.T) {
 	for _, rival := range []bool{true, false} {
 		t.Run(fmt.Sprint("rival=", rival), func(t *testing.T) {
+			t.Parallel()
 			p, eng, path := opened(t)
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()

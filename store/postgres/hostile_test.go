@@ -227,58 +227,62 @@ func TestMemoryOfAnAnswerIsBounded(t *testing.T) {
 }
 
 func TestALargeAnswerIsRefused(t *testing.T) {
-	s := newServer(t)
-	e, err := s.open(WithMaxResponse(1<<20), WithMaxConns(1))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer e.Close()
-	small, large := []byte("1"), make([]byte, 2<<20)
-	many := make([][][]byte, 20_000) // 640 KiB on the wire, more in memory
-	for i := range many {
-		many[i] = [][]byte{nil, nil}
-	}
-	for what, rows := range map[string][][][]byte{"one value": {{small, large}}, "many rows": many} {
-		s.answer = withRows(rows...)
-		if _, err := e.Query(t.Context(), engine.Linearizable, ask); !errors.Is(err, engine.ErrTooLarge) || engine.OutcomeOf(err) != engine.NotApplied {
-			t.Errorf("%s: got %v", what, err)
+	synctest.Test(t, func(t *testing.T) {
+		s := newServer(t)
+		e, err := s.open(WithMaxResponse(1<<20), WithMaxConns(1))
+		if err != nil {
+			t.Fatal(err)
 		}
-		s.answer = withRows([][]byte{small, small})
-		if _, err := e.Query(t.Context(), engine.Linearizable, ask); err != nil {
-			t.Errorf("after %s: %v", what, err)
+		defer e.Close()
+		small, large := []byte("1"), make([]byte, 2<<20)
+		many := make([][][]byte, 20_000) // 640 KiB on the wire, more in memory
+		for i := range many {
+			many[i] = [][]byte{nil, nil}
 		}
-	}
+		for what, rows := range map[string][][][]byte{"one value": {{small, large}}, "many rows": many} {
+			s.answer = withRows(rows...)
+			if _, err := e.Query(t.Context(), engine.Linearizable, ask); !errors.Is(err, engine.ErrTooLarge) || engine.OutcomeOf(err) != engine.NotApplied {
+				t.Errorf("%s: got %v", what, err)
+			}
+			s.answer = withRows([][]byte{small, small})
+			if _, err := e.Query(t.Context(), engine.Linearizable, ask); err != nil {
+				t.Errorf("after %s: %v", what, err)
+			}
+		}
+	})
 }
 
 // The driver keeps each setting that a server tells of, however long somebody listens.
 func TestListenersKeepNoEndlessChatter(t *testing.T) {
-	s := newServer(t)
-	s.chatter = []pgproto3.BackendMessage{&pgproto3.ParameterStatus{Name: "a", Value: strings.Repeat("x", 10_000)}, &pgproto3.NotificationResponse{Channel: "quorate_test"}}
-	var sessions atomic.Int64
-	e, err := s.open(WithMaxResponse(1<<20), WithDialContext(func(context.Context, string, string) (net.Conn, error) {
-		sessions.Add(1)
-		return s.dial(), nil
-	}))
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithCancel(t.Context())
-	woken := 0
-	err = e.Listen(ctx, "quorate_test", func() {
-		if woken++; sessions.Load() > 3 {
-			cancel()
+	synctest.Test(t, func(t *testing.T) {
+		s := newServer(t)
+		s.chatter = []pgproto3.BackendMessage{&pgproto3.ParameterStatus{Name: "a", Value: strings.Repeat("x", 10_000)}, &pgproto3.NotificationResponse{Channel: "quorate_test"}}
+		var sessions atomic.Int64
+		e, err := s.open(WithMaxResponse(1<<20), WithDialContext(func(context.Context, string, string) (net.Conn, error) {
+			sessions.Add(1)
+			return s.dial(), nil
+		}))
+		if err != nil {
+			t.Fatal(err)
 		}
-		if woken > 10_000 {
-			t.Error("one connection says all that")
-			cancel()
+		ctx, cancel := context.WithCancel(t.Context())
+		woken := 0
+		err = e.Listen(ctx, "quorate_test", func() {
+			if woken++; sessions.Load() > 3 {
+				cancel()
+			}
+			if woken > 10_000 {
+				t.Error("one connection says all that")
+				cancel()
+			}
+		})
+		if !errors.Is(err, context.Canceled) {
+			t.Error(err)
+		}
+		if err := e.Close(); err != nil {
+			t.Error(err)
 		}
 	})
-	if !errors.Is(err, context.Canceled) {
-		t.Error(err)
-	}
-	if err := e.Close(); err != nil {
-		t.Error(err)
-	}
 }
 
 // What the server says about itself is searched for the password before it is shortened.

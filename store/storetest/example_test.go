@@ -15,7 +15,7 @@ func testEngine(t *testing.T) {
 	storetest.Run(t, storetest.Harness{Open: func(t testing.TB) storetest.Database {
 		path := filepath.Join(t.TempDir(), "test.db")
 		open := func(t testing.TB) engine.Engine {
-			eng, err := sqlite.Open(path)
+			eng, err := sqlite.Open(path, sqlite.WithDurability(sqlite.Normal)) // no case cuts the power
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -17,7 +17,7 @@ import (
 // Action is what people do to executions, one by one or all that a filter selects.
 type Action string
 
-// The actions. All but ActionDelete are methods of [Fleet], which say more.
+// The actions. The first four are methods of [Fleet], which say more.
 const (
 	ActionCancel    Action = "cancel"
 	ActionTerminate Action = "terminate"
@@ -26,6 +26,10 @@ const (
 	// ActionDelete removes an execution that has finished: see [store.Store.Delete]. A parent
 	// that still waits for it hears of its end.
 	ActionDelete Action = "delete"
+	// ActionRetryStep lets the run of a workflow go on from the step that failed, whether that waits for
+	// another attempt, has parked the run or has failed it. Steps that have succeeded do not run again.
+	// Where that cannot be done, the error matches [store.ErrConflict] and says why.
+	ActionRetryStep Action = "retry-step"
 )
 
 // Statuses returns in which statuses executions are that the action can change. It is empty for
@@ -34,6 +38,8 @@ func (a Action) Statuses() []store.Status {
 	switch a {
 	case ActionCancel, ActionTerminate, ActionSuspend, ActionResume:
 		return []store.Status{store.StatusPending, store.StatusRunning, store.StatusSuspended, store.StatusCancelling}
+	case ActionRetryStep:
+		return []store.Status{store.StatusRunning, store.StatusSuspended, store.StatusFailed}
 	case ActionDelete:
 		return []store.Status{store.StatusDone, store.StatusFailed, store.StatusCancelled}
 	}
@@ -65,6 +71,8 @@ func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 		return f.Resume(ctx, it.ID)
 	case ActionDelete:
 		return f.delete(ctx, it)
+	case ActionRetryStep:
+		return f.retryStep(ctx, it.ID)
 	}
 	return &store.InvalidError{Field: "Action", Reason: "is not one of the actions"}
 }

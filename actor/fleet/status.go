@@ -118,6 +118,8 @@ type Inspection struct {
 	MoreCheckpoints int                 `json:",omitempty"`
 	// Replies are up to ten of its replies to calls, those that expire last first.
 	Replies []store.Reply `json:",omitempty"`
+	// Journal has up to 200 steps if it is the run of a workflow: see [Fleet.Journal].
+	Journal *Journal `json:",omitempty"`
 }
 
 // Relative is a child, with its own children.
@@ -184,7 +186,13 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 			return nil, err
 		}
 	}
-	in.Why = in.why(waits, limits)
+	run, err := f.readRun(ctx, in.Execution)
+	if err != nil {
+		return nil, err
+	} else if run != nil {
+		in.Journal = run.journal(inspectedEntries)
+	}
+	in.Why = in.why(waits, limits, run)
 	in.Why += describeSchedules(x) + describeVersion(x)
 	return in, nil
 }
@@ -278,13 +286,13 @@ func (f *Fleet) stuck(ctx context.Context, children []Relative) (*store.InboxEnt
 	return nil, nil
 }
 
-// why says why an execution does not move.
-func (in *Inspection) why(children childWaits, limits string) string {
+// why says why an execution does not move. run is nil unless it has a journal.
+func (in *Inspection) why(children childWaits, limits string, run *storedRun) string {
 	x, name := in.Execution, in.Definition.DefinitionID
 	if x != nil && x.Status.Finished() && !in.Restarts() {
 		switch {
 		case x.Status == store.StatusFailed:
-			return sentence("It has failed", x.Error)
+			return sentence("It has failed", x.Error) + run.prospects(in.Waiting)
 		case x.Status == store.StatusCancelled:
 			return sentence("It was cancelled", strings.TrimPrefix(x.Outcome, "cancelled"))
 		}
@@ -306,9 +314,16 @@ func (in *Inspection) why(children childWaits, limits string) string {
 	due := next != nil && !next.At.After(now)
 	var why []string
 	say := func(format string, args ...any) { why = append(why, fmt.Sprintf(format, args...)) }
+	position := run.position()
 	switch {
 	case in.Definition.Paused:
 		say("Its definition is paused.")
+	case run != nil && run.isParked() && next != nil && isHaltedBy(x, next):
+		say("A retry waits for a process to take it.")
+	case run != nil && run.isParked() && in.Journal.RetryFrom != "":
+		return position // the suspension and the parked event would only repeat its error
+	case run != nil && run.isParked():
+		return sentence("It is parked", strings.TrimPrefix(x.Error, "an event was parked: "))
 	case x != nil && x.Status == store.StatusSuspended:
 		say("%s", sentence("It is suspended", x.Error))
 	case due && next.Passed && next.Attempts == 0 && next.RetryAt.IsZero() && next.Error != "" && note == "": // nobody has taken it
@@ -338,10 +353,12 @@ func (in *Inspection) why(children childWaits, limits string) string {
 		say("%s", sentence(fmt.Sprintf("The event %q was parked after it had failed %s", words.Kind(parked), times(parked.Attempts)), parked.Error))
 	}
 	if len(why) > 0 {
-		return strings.Join(why, " ")
+		return strings.TrimSpace(position + " " + strings.Join(why, " "))
 	}
 	running, stuck := children.running, children.stuck
 	switch {
+	case position != "":
+		say("%s", position)
 	case next != nil && next.Name != "":
 		say("It waits for its timer %q at %s, or for an event before.", next.Name, clockTime(next.At))
 	case next != nil:

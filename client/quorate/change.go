@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/runview"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -48,6 +49,12 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 			problems = append(problems, err)
 		case err != nil:
 			return err
+		case a == fleet.ActionRetryStep:
+			if why, err := runview.NoRetry(c, c.Fleet, id); err != nil {
+				return err
+			} else if why != "" {
+				problems = append(problems, fmt.Errorf("%q cannot be retried: %s", id, why))
+			}
 		case !x.Allows(a):
 			problems = append(problems, cmp.Or(x.Unreadable, fmt.Errorf("execution %q is %s: nothing to %s", id, statusName(x.Status), a)))
 		case x.Unreadable != nil:
@@ -86,11 +93,15 @@ func (c *call) eachSelected(a fleet.Action, done string) error {
 	if err != nil {
 		return err
 	}
+	verb, skipped := string(a), "they changed meanwhile"
+	if a == fleet.ActionRetryStep {
+		verb, skipped = "retry", "they have no step to retry from"
+	}
 	if len(found) == 0 {
-		return c.noneChanged(fmt.Sprintf("There is no such execution to %s.", a))
+		return c.noneChanged(fmt.Sprintf("There is no such execution to %s.", verb))
 	}
 	c.nameErrors(selection.ExecutionTexts(found))
-	if err := c.confirm(fmt.Sprintf("%s %s?", capitalize(string(a)), number(len(found), "execution"))); err != nil {
+	if err := c.confirm(fmt.Sprintf("%s %s?", capitalize(verb), number(len(found), "execution"))); err != nil {
 		return err
 	}
 	c.beginChange(nil, oncall.IDs(found))
@@ -105,7 +116,7 @@ func (c *call) eachSelected(a fleet.Action, done string) error {
 		return fmt.Errorf("%d of %d executions were changed: %w", changed, len(found), first)
 	}
 	if changed < len(found) {
-		c.note("Skipped, because they changed meanwhile: %s", number(len(found)-changed, "execution"))
+		c.note("Skipped, because %s: %s", skipped, number(len(found)-changed, "execution"))
 	}
 	return c.done("%s: %s", done, number(changed, "execution"))
 }

@@ -173,6 +173,9 @@ func (c *call) namedEvents() ([]int64, error) {
 		// "1,024" may be one number or two, so only a trailing comma is accepted.
 		seq, err := strconv.ParseInt(strings.TrimSuffix(strings.TrimSpace(arg), ","), 10, 64)
 		if err != nil {
+			if j, _ := c.Journal(c, arg, 0); j != nil && c.name != "discard" { // only for a better hint
+				return nil, usagef("%q is the run of a workflow, not a sequence number. Use: %s retry-step %s", arg, c.self, argument(arg))
+			}
 			return nil, usagef(`%q is not a sequence number: "quorate parked" shows them; to select by id, use -execution`, withoutPassword(arg))
 		}
 		seqs = append(seqs, seq)

@@ -65,7 +65,7 @@ func FuzzCommandLine(f *testing.F) {
 
 func TestCompletion(t *testing.T) {
 	for typed, want := range map[string]string{
-		"ret": "retrying retry", "-db list su": "suspend", "help pu": "purge", "discard -ex": "-execution -exact", "list --ro": "--roots",
+		"ret": "retrying retry retry-step", "-db list su": "suspend", "help pu": "purge", "discard -ex": "-execution -exact", "list --ro": "--roots",
 		"list -status c": "cancelling cancelled", "completion ": "bash fish zsh", "-db ": "", "backup ": "",
 	} {
 		out := do(t, "", "", 0, strings.Split(completeCommand+" "+typed, " ")...)

@@ -186,6 +186,9 @@ func show(c *call) error {
 	if err != nil {
 		return err
 	}
+	if err := c.limitJournal(in); err != nil {
+		return err
+	}
 	h, err := c.readHistory(id)
 	if err != nil {
 		return err
@@ -193,6 +196,9 @@ func show(c *call) error {
 	if c.json {
 		if h.timeline.Omitted > 0 || h.moreChanges {
 			c.note("Earlier events or changes are left out: add -limit all.")
+		}
+		if in.Journal != nil && in.Journal.Omitted > 0 {
+			c.note("Some steps are left out: add -limit all.")
 		}
 		return c.print(struct {
 			*fleet.Inspection
@@ -216,6 +222,8 @@ func show(c *call) error {
 	}
 	fmt.Fprintln(c.out, line(in.Why, 500))
 	switch {
+	case in.Journal != nil && in.Journal.NoRetry == "" && !in.Restarts() && !in.Definition.Paused:
+		fmt.Fprintf(c.out, "  → %s retry-step %s\n", c.self, argument(id))
 	case in.Execution != nil && in.Execution.Status.Finished() && !in.Restarts():
 	case in.Definition.Paused:
 		fmt.Fprintf(c.out, "  → %s unpause %s\n", c.self, argument(in.Definition.DefinitionID))
@@ -229,6 +237,7 @@ func show(c *call) error {
 		}
 		fmt.Fprintf(c.out, "  → %s%s\n", c.self, do)
 	}
+	c.printJournal(in.Journal)
 	if len(in.Waiting) > 0 {
 		fmt.Fprintln(c.out, "\nWaiting")
 		t := newTable("  ", " SEQ", "KIND", "DUE", " FAILED", "NEXT TRY", "LAST ERROR")

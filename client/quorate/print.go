@@ -53,6 +53,13 @@ func (t *table) print(out io.Writer) {
 	}
 }
 
+// lines returns the heading and the rows, aligned.
+func (t *table) lines() []string {
+	var aligned strings.Builder
+	t.print(&aligned)
+	return strings.Split(aligned.String(), "\n")
+}
+
 // visible is an output for people. Ids, errors and states hold what others wrote, so what could
 // steer a terminal is not passed on.
 type visible struct{ io.Writer }

@@ -73,27 +73,30 @@ func (c *call) printTimeline(all timeline.Timeline) {
 	for _, r := range all.Rows {
 		t.add(r.At.UTC().Format("2006-01-02 15:04:05"), line(r.Name(), 30), r.Wait(), r.Duration(), fmt.Sprint(r.Attempts()), bar(r))
 	}
-	var aligned strings.Builder
-	t.print(&aligned)
-	lines := strings.Split(aligned.String(), "\n")
+	lines := t.lines()
 	fmt.Fprintln(c.out, lines[0])
 	for i, r := range all.Rows {
 		fmt.Fprintln(c.out, lines[i+1])
 		if r.Payload != "" {
 			fmt.Fprintln(c.out, "      payload", line(r.Payload, 200))
 		}
-		for _, n := range r.Notes() {
-			fmt.Fprintln(c.out, "     ", strings.TrimSpace(line(n.Text, 200)+" "+line(n.Execution, 64)))
-		}
+		c.printNotes(r.Notes())
 	}
 }
 
+func (c *call) printNotes(notes []timeline.Note) {
+	for _, n := range notes {
+		fmt.Fprintln(c.out, "     ", strings.TrimSpace(line(n.Text, 200)+" "+line(n.Execution, 64)))
+	}
+}
+
+const barWidth = 20
+
 func bar(r timeline.Row) string {
-	const width = 20
-	column := func(at float64) int { return min(int(at*width), width-1) }
+	column := func(at float64) int { return min(int(at*barWidth), barWidth-1) }
 	due, began, mark := column(r.Bar.Due), column(r.Bar.Began), "█"
 	if r.Parked {
 		mark = "×"
 	}
-	return strings.Repeat(" ", due) + strings.Repeat("░", began-due) + strings.Repeat(mark, max(1, int(r.Bar.Ended*width)-began))
+	return strings.Repeat(" ", due) + strings.Repeat("░", began-due) + strings.Repeat(mark, max(1, int(r.Bar.Ended*barWidth)-began))
 }

@@ -56,13 +56,13 @@ func New(trace []store.TraceStep, limit int) Timeline {
 	}
 	t.Omitted = max(0, len(t.Rows)-limit)
 	t.Rows = t.Rows[t.Omitted:]
-	placeBars(t.Rows)
+	PlaceBars(t.Rows)
 	return t
 }
 
-// placeBars shortens the time in which no event waited or ran. Otherwise one timer of a day would
+// PlaceBars shortens the time in which no event waited or ran. Otherwise one timer of a day would
 // shrink every bar to nothing.
-func placeBars(rows []Row) {
+func PlaceBars(rows []Row) {
 	bars := make([]*Bar, len(rows)) // in seconds, until they are scaled
 	for i := range rows {
 		r := &rows[i]

@@ -21,7 +21,7 @@ func (r Row) Wait() string {
 	if r.Due.IsZero() {
 		return "-"
 	}
-	return duration(r.wait())
+	return Duration(r.wait())
 }
 
 // Duration is that of the committed attempt, or "-".
@@ -29,7 +29,7 @@ func (r Row) Duration() string {
 	if r.Began.IsZero() {
 		return "-"
 	}
-	return duration(r.Took)
+	return Duration(r.Took)
 }
 
 // Attempts counts the failed attempts and the committed one.
@@ -40,7 +40,8 @@ func (r Row) Attempts() int {
 	return r.Failed + 1
 }
 
-func duration(d time.Duration) string {
+// Duration rounds d for a table.
+func Duration(d time.Duration) string {
 	switch {
 	case d < time.Millisecond:
 		return "<1ms"

@@ -129,6 +129,8 @@ func Kind(e *store.InboxEntry) string {
 	switch kind := e.Event.Kind; kind {
 	case "fleet:cancel":
 		return "request to cancel"
+	case "fleet:retry":
+		return "request to retry"
 	case "fleet:wake":
 		return "wake-up"
 	default:

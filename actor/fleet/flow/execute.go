@@ -49,6 +49,9 @@ func (m *machine) launch() error {
 	now := time.Now().UnixMicro()
 	for _, o := range m.run.queue {
 		if len(m.executing)+len(due) < maxParallel && !m.isExecuting(o) && o.Due <= now {
+			if o.Kind == runlog.Undo && o.Attempts == 0 && o.Due == 0 {
+				o.Began = now // until here, when it was registered
+			}
 			o.Due, due = 0, append(due, o)
 			m.log.set(o.Entry, runlog.Running)
 		}

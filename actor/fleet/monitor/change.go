@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/runview"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -35,6 +36,7 @@ var deeds = []deed{
 	{"terminate", "Terminate", "They end at once, without being asked. What a handler does at this moment is not stored.", "Terminated", "execution", true},
 	{"suspend", "Suspend", "Their events and timers wait until somebody resumes them.", "Suspended", "execution", false},
 	{"resume", "Resume", "Suspended executions continue, and failed events are retried now.", "Resumed", "execution", false},
+	{"retry-step", "Retry step", "Runs of workflows continue from the step that failed. Those that cannot are skipped.", "To be retried", "execution", false},
 	{"delete", "Delete", "They are deleted permanently, with their events, timers and history.", "Deleted", "execution", true},
 	{"replay", "Retry", "They are handled again, with priority over the other events of their executions.", "To be handled again", "event", false},
 	{"discard", "Discard", "They are deleted permanently, and never handled.", "Discarded", "event", true},
@@ -140,6 +142,13 @@ func (r *request) someExecutions(d *deed) (*target, error) {
 		x, err := selection.ByID(r.Context(), f, id)
 		if err != nil {
 			return nil, err
+		}
+		if a == fleet.ActionRetryStep {
+			if why, err := runview.NoRetry(r.Context(), f, id); err != nil {
+				return nil, err
+			} else if why != "" {
+				return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s cannot be retried: %s.", id, why)}
+			}
 		}
 		if !x.Allows(a) {
 			return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s is %s by now: nothing to %s.", id, cmp.Or(strings.ToLower(string(x.Status)), "unreadable"), a)}

@@ -41,8 +41,12 @@ type one struct {
 
 // Trouble reports whether somebody should do something about it.
 func (v *one) Trouble() bool {
-	return v.Execution != nil && v.Execution.Status == store.StatusFailed ||
+	return v.Execution != nil && v.Execution.Status == store.StatusFailed || v.canRetryStep() ||
 		slices.ContainsFunc(v.Waiting, func(e store.InboxEntry) bool { return e.Parked || e.Error != "" })
+}
+
+func (v *one) canRetryStep() bool {
+	return v.Journal != nil && v.Journal.NoRetry == "" && !v.Restarts()
 }
 
 // retries reports whether an event waits for another attempt.
@@ -94,6 +98,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 		status, held := x.Status, x.Status == store.StatusSuspended
 		if in.Restarts() {
 			status = store.StatusPending
+		}
+		if v.canRetryStep() {
+			v.Actions = append(v.Actions, fleet.ActionRetryStep)
 		}
 		for _, a := range []fleet.Action{fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionSuspend, fleet.ActionResume, fleet.ActionDelete} {
 			if slices.Contains(a.Statuses(), status) && (a != fleet.ActionSuspend || !held) && (a != fleet.ActionResume || held || v.retries()) {

@@ -53,6 +53,7 @@ func WithAccess(access func(*http.Request) Access) Option {
 // each as JSON, and returns it, a part of it, or "" to hide it. For a message that an execution has
 // published, definition is "publisher:" with its target. Ids, errors and outcomes are always shown,
 // and labels can be searched for. To be shown, an execution's labels pass through show as one object.
+// The values of a workflow's steps pass through it one by one, and need not be objects.
 // By default all is shown.
 func WithData(show func(r *http.Request, definition, data string) string) Option {
 	return func(o *options) { o.data = show }
@@ -274,7 +275,7 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 // pages returns the templates, each with the layout around it.
 var pages = sync.OnceValue(func() map[string]*template.Template {
 	all := make(map[string]*template.Template)
-	layout := template.Must(template.New("").Funcs(functions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html"))
+	layout := template.Must(template.New("").Funcs(functions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html", "web/journal.html"))
 	for _, name := range []string{"overview.html", "executions.html", "events.html", "execution.html", "table.html", "unreadable.html", "confirm.html", "problem.html"} {
 		all[name] = template.Must(template.Must(layout.Clone()).ParseFS(web, "web/"+name))
 	}

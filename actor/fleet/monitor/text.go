@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/runview"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -25,6 +26,7 @@ var functions = template.FuncMap{
 	"publisher": func(definition string) bool { return strings.HasPrefix(definition, "publisher:") }, // it has no executions
 	"slots":     func() int { return store.Slots },
 	"statuses":  statusChoices,
+	"steps":     runview.Rows,
 	"span":      spanOf,
 	"times":     timeChoices,
 }

@@ -1,0 +1,221 @@
+package fleet
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// Journal is what the run of a workflow has done: see package flow.
+type Journal struct {
+	// Entries are in the order in which the run came to them. Omitted counts those beyond the limit,
+	// which keeps what holds up the run, and then the latest.
+	Entries []JournalEntry
+	Omitted int `json:",omitempty"`
+	// Unreadable says which stored entry is broken. It and all later ones are missing.
+	Unreadable string `json:",omitempty"`
+	// NoRetry says why [ActionRetryStep] would be refused, or is empty. RetryFrom is the step that it
+	// would run again; a run that is parked between steps has none.
+	NoRetry   string `json:",omitempty"`
+	RetryFrom string `json:",omitempty"`
+}
+
+// JournalEntry is a step of a run, its input, or a message that it got.
+type JournalEntry struct {
+	// Index counts from 0, which is the input.
+	Index int
+	Name  string
+	// Kind is input, step, undo, sleep, message, receive, child, first or change.
+	Kind string
+	// State is waiting, running, retrying, parked, done, failed or cancelled. An undo that has not begun
+	// is registered. Anything else that was open when the run ended is abandoned.
+	State string
+	// Began and Ended span all attempts. Due is the end of an open sleep, timeout or backoff.
+	Began      time.Time
+	Ended, Due time.Time `json:",omitzero"`
+	// Attempts counts those that have ended. Error is the last one, even if a later attempt succeeded.
+	Attempts int    `json:",omitempty"`
+	Error    string `json:",omitempty"`
+	// Child is the id of a child's execution.
+	Child string `json:",omitempty"`
+	// Value is the result, the input or the message.
+	Value json.RawMessage `json:",omitempty"`
+}
+
+// inspectedEntries is the limit of [Inspection.Journal].
+const inspectedEntries = 200
+
+// Journal returns up to limit entries of a workflow's run, or nil if the execution has no journal. It
+// reads the whole journal, as a replay does. The errors are those of [store.Store.Load], and
+// [store.ErrInvalid] for a negative limit.
+func (f *Fleet) Journal(ctx context.Context, id string, limit int) (*Journal, error) {
+	if limit < 0 {
+		return nil, &store.InvalidError{Field: "limit", Reason: "is negative"}
+	}
+	x, err := f.store.Load(ctx, id).Await(ctx)
+	if err != nil {
+		return nil, err
+	}
+	run, err := f.readRun(ctx, x)
+	if run == nil {
+		return nil, err
+	}
+	return run.journal(limit), nil
+}
+
+// storedRun is the run of a workflow as the database has it.
+type storedRun struct {
+	x       *store.Execution
+	header  runlog.Header
+	entries []*runlog.Entry
+	broken  error
+}
+
+// readRun returns nil if x is nil or has no journal.
+func (f *Fleet) readRun(ctx context.Context, x *store.Execution) (*storedRun, error) {
+	if x == nil || !x.History.Has(runlog.HeaderKey) {
+		return nil, nil
+	}
+	r := &storedRun{x: x}
+	if r.header, _, r.broken = runlog.HeaderOf(x); r.broken == nil {
+		r.entries, r.broken = runlog.Read(ctx, f.store.Sync(), x.ID, 0, r.header.Entries)
+	}
+	if r.broken != nil && !errors.Is(r.broken, store.ErrInvalidData) {
+		return nil, r.broken
+	}
+	return r, nil
+}
+
+func (r *storedRun) journal(limit int) *Journal {
+	kept := r.byRelevance()[:min(limit, len(r.entries))]
+	slices.SortFunc(kept, func(a, b *runlog.Entry) int { return a.Place - b.Place })
+	j := &Journal{Entries: make([]JournalEntry, len(kept)), Omitted: len(r.entries) - len(kept)}
+	for i, e := range kept {
+		j.Entries[i] = r.entry(e)
+	}
+	if j.RetryFrom, j.NoRetry = r.retryFrom(); r.broken != nil {
+		j.Unreadable = r.broken.Error()
+	}
+	return j
+}
+
+func (r *storedRun) entry(e *runlog.Entry) JournalEntry {
+	at := func(micros int64) time.Time {
+		if micros == 0 {
+			return time.Time{}
+		}
+		return time.UnixMicro(micros).UTC()
+	}
+	out := JournalEntry{Index: e.Place, Name: e.Name, Kind: string(e.Kind), State: string(e.State),
+		Began: at(e.Began), Ended: at(e.Ended), Attempts: e.Attempts, Child: e.Child, Value: e.Value}
+	if e.Error != nil {
+		out.Error = e.Error.Text
+	}
+	switch {
+	case isUnusedUndo(e):
+		out.State = "registered"
+	case e.Open() && r.x.Status.Finished():
+		out.State = "abandoned"
+	case isInBackoff(e):
+		out.State, out.Due = "retrying", at(e.Due)
+	case e.Open():
+		out.Due = at(e.Due)
+	}
+	return out
+}
+
+func isUnusedUndo(e *runlog.Entry) bool {
+	return e.Kind == runlog.Undo && e.State == runlog.Waiting && e.Attempts == 0 && e.Due == 0
+}
+
+func isInBackoff(e *runlog.Entry) bool { return e.State == runlog.Waiting && e.Error != nil }
+
+// isAwaited reports whether the run may be waiting for an entry.
+func isAwaited(e *runlog.Entry) bool {
+	return e.Open() && e.Kind != runlog.Message && e.Kind != runlog.First && !isUnusedUndo(e)
+}
+
+// byRelevance returns the entries with those first that best explain where the run stands.
+func (r *storedRun) byRelevance() []*runlog.Entry {
+	failed := r.failedStep()
+	rank := func(e *runlog.Entry) int {
+		return slices.Index([]bool{e.State == runlog.Parked, isInBackoff(e), e.State == runlog.Running, isAwaited(e), e == failed, true}, true)
+	}
+	return slices.SortedFunc(slices.Values(r.entries), func(a, b *runlog.Entry) int { return cmp.Or(rank(a)-rank(b), b.Place-a.Place) })
+}
+
+// failedStep returns the step whose error the function has returned, or else the last that failed before
+// the run did. It is nil if there is none.
+func (r *storedRun) failedStep() (last *runlog.Entry) {
+	for _, e := range r.entries {
+		if r.header.Failure != nil && e.State == runlog.Failed && e.Kind != runlog.Message {
+			if last = e; e.Name == r.header.RetryFrom {
+				break
+			}
+		}
+	}
+	return last
+}
+
+func (r *storedRun) isParked() bool {
+	return r.x.Status == store.StatusSuspended && r.x.History.Has(haltedBy)
+}
+
+// position says at which step an unfinished run stands, or is empty. r may be nil.
+func (r *storedRun) position() string {
+	if r == nil || r.x.Status.Finished() {
+		return ""
+	}
+	open := slices.DeleteFunc(r.byRelevance(), func(e *runlog.Entry) bool { return !isAwaited(e) })
+	if len(open) == 0 {
+		return ""
+	}
+	text := r.describe(open[0])
+	if len(open) > 1 {
+		text += fmt.Sprintf(" Other open steps: %d.", len(open)-1)
+	}
+	return text
+}
+
+func (r *storedRun) describe(open *runlog.Entry) string {
+	switch e := r.entry(open); {
+	case open.State == runlog.Parked:
+		return sentence(fmt.Sprintf("It is parked at step %q, which has failed %s", e.Name, times(e.Attempts)), e.Error)
+	case isInBackoff(open) && open.Due != 0:
+		return sentence(fmt.Sprintf("Step %q has failed %s, and is tried again at %s", e.Name, times(e.Attempts), clockTime(e.Due)), e.Error)
+	case open.Kind == runlog.Sleep:
+		return fmt.Sprintf("It sleeps at step %q until %s.", e.Name, clockTime(e.Due))
+	case open.Kind == runlog.Receive && open.Due != 0:
+		return fmt.Sprintf("It waits at step %q for a message until %s.", e.Name, clockTime(e.Due))
+	case open.Kind == runlog.Receive:
+		return fmt.Sprintf("It waits at step %q for a message.", e.Name)
+	case open.Child != "":
+		return fmt.Sprintf("It waits at step %q for its child %s.", e.Name, e.Child)
+	case open.Due != 0:
+		return fmt.Sprintf("Step %q is put off until %s.", e.Name, clockTime(e.Due))
+	default:
+		return fmt.Sprintf("It is at step %q, attempt %d.", e.Name, e.Attempts+1)
+	}
+}
+
+// prospects follows the error of a failed run, and says whether it can go on. r may be nil.
+func (r *storedRun) prospects(waiting []store.InboxEntry) string {
+	if r == nil {
+		return ""
+	}
+	switch from, refusal := r.retryFrom(); {
+	case refusal != "":
+		return " It cannot be retried: " + refusal + "."
+	case slices.ContainsFunc(waiting, func(e store.InboxEntry) bool { return isRetryRequest(&e) }):
+		return fmt.Sprintf(" A retry from step %q waits for a process to take it.", from)
+	default:
+		return fmt.Sprintf(" It can be retried from step %q.", from)
+	}
+}

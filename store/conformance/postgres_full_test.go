@@ -16,13 +16,13 @@ import (
 	"github.com/quorate/quorate/store/postgres"
 )
 
-// Three workers get four connections. The first takes them all, and not all three can listen.
+// Three workers get three connections. The first takes them all, and has to give up even its listener.
 func TestPostgresAFullServerOnlySlowsAFleet(t *testing.T) {
 	testkit.LongOnly(t)
 	for name, c := range map[string]struct{ server, role, database int }{
-		"max_connections": {4, -1, -1},
-		"role":            {20, 4, -1},
-		"database":        {20, -1, 4},
+		"max_connections": {3, -1, -1},
+		"role":            {20, 3, -1},
+		"database":        {20, -1, 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

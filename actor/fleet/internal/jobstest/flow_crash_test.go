@@ -111,9 +111,14 @@ func (g *generatedFlow) define(f *fleet.Fleet) {
 			case 3:
 				tell(flow.All(flow.Spawn(r, name, w, "child"), flow.Go(r, name, do)))
 			case 4:
+				tell(flow.Receive(r, note, time.Hour)) // which came early
+				tell(flow.Do(r, name, func(ctx context.Context, key string) (bool, error) {
+					_, err := flow.Send(ctx, w, r.ID(), note, "awaited", fleet.Once(key)).Await(ctx)
+					return true, err
+				}))
 				tell(flow.Receive(r, note, time.Hour))
 				tell(flow.Do(r, name, do))
-				tell(flow.Receive(r, note, 50*time.Millisecond)) // only one is sent
+				tell(flow.Receive(r, note, 50*time.Millisecond)) // there is no third
 			case 5:
 				loser := flow.After(r, name, 90*time.Millisecond)
 				tell(flow.First(r, name, loser, flow.Expect[int](r, "never"), flow.After(r, name, 50*time.Millisecond)))

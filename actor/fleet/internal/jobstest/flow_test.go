@@ -253,6 +253,7 @@ func TestFlowCompensatesAndParks(t *testing.T) {
 func TestFlowCancel(t *testing.T) {
 	for where, want := range map[string]string{
 		"step": "b a#undo", "backoff": "b a#undo", "parked": "b a#undo", "sleep": "a#undo", "first": "a#undo", "child": "inner#undo a#undo", "unstarted": "",
+		"beside a child": "inner#undo a#undo",
 	} {
 		t.Run(where, func(t *testing.T) {
 			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
@@ -269,6 +270,9 @@ func TestFlowCancel(t *testing.T) {
 						_, err = flow.Do(r, "b", s.fail, fleet.WithRetryPause(time.Hour))
 					case "parked":
 						_, err = flow.Do(r, "b", s.fail, fleet.WithMaxAttempts(1), fleet.WithHalt())
+					case "beside a child":
+						flow.Spawn(r, "child", child, "")
+						fallthrough
 					case "sleep":
 						err = flow.Sleep(r, "b", time.Hour)
 					case "first":

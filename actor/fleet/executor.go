@@ -32,7 +32,7 @@ func isRemembered(x *store.Execution) bool {
 }
 
 func (t *task) Cache() sched.Cache {
-	if !isRemembered(t.state) {
+	if !isRemembered(t.state) || t.q.workflow != nil && sleepsLong(t.state) {
 		return sched.Cache{}
 	}
 	return sched.Cache{State: t.state, Memo: t.own}

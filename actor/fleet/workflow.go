@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
@@ -146,6 +147,12 @@ func (t *task) retryRun(f *fold, e *store.InboxEntry) error {
 		return err
 	}
 	return f.add(s)
+}
+
+// sleepsLong reports whether a run's state is not worth caching.
+func sleepsLong(x *store.Execution) bool {
+	h, _, _ := runlog.HeaderOf(x)
+	return h.Stamp == "" && h.Wake > time.Now().Add(time.Minute).UnixMicro()
 }
 
 // beganRun reports whether an event is the one that began an execution's run.

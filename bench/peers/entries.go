@@ -47,7 +47,7 @@ var entries = []*entry{
 	{"sqlite", "quorate", ours, events{entities: 15_000, callers: 4, batch: 500, system: quorate{}}},
 	{"sqlite", "quorate-remote", ours, events{entities: 10_000, callers: 4, batch: 500, system: quorate{remote: true}}},
 	{"sqlite", "quorate-single", ours, events{entities: 5000, callers: 64, batch: 1, system: quorate{}}},
-	{"sqlite", "river", peer, events{entities: 1000, callers: 4, batch: 500, system: riverSettings{workers: 200, conns: 1}}},
+	{"sqlite", "river", peer, events{entities: 1000, callers: 4, batch: 500, system: riverSettings{workers: 1000, conns: 1}}},
 	{"sqlite", "dbos", peer, events{entities: 500, callers: 4, batch: 200, system: dbosSettings{conns: 1}}},
 
 	{"postgres", "quorate", ours, events{entities: 15_000, callers: 4, batch: 500, system: quorate{}}},

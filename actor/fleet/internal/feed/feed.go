@@ -19,6 +19,8 @@ type Config struct {
 	Page int
 	// Horizon is how far ahead delayed events are read.
 	Horizon time.Duration
+	// Early bounds the events that a sweep delivers before they are due.
+	Early int
 	// Concurrent tells that transactions run concurrently, so that a sequence number may become
 	// visible after a higher one.
 	Concurrent bool

@@ -14,13 +14,21 @@ type sweep struct {
 	until  time.Time         // of this pass
 	ended  time.Time         // the last pass
 	served int64             // its last read
+
+	early int // rows of this pass that were not due yet
+	// skipped is when the first row is due that this pass, or the last one, left for the next.
+	skipped time.Time
 }
 
 func (w *sweep) due(now time.Time, interval time.Duration) time.Time {
 	if w.after != nil {
 		return now
 	}
-	return w.ended.Add(interval)
+	next := w.ended.Add(interval)
+	if !w.skipped.IsZero() && w.skipped.Before(next) {
+		return w.skipped
+	}
+	return next
 }
 
 // sweepRead prepares the next page of a sweep.
@@ -29,7 +37,7 @@ func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
 	r := &Read{sweep: w, query: store.InboxQuery{Delayed: true, Behind: w.after, Limit: f.Page}}
 	if w == &f.ahead {
 		if w.after == nil {
-			w.until = now.Add(f.Horizon)
+			w.until, w.early, w.skipped = now.Add(f.Horizon), 0, time.Time{}
 		}
 		r.query.Slots, r.query.Until = slotsOf(&f.live), w.until
 		return r
@@ -51,10 +59,7 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 		w.after, w.ended = nil, now
 	}
 	if w == &f.ahead {
-		f.deliver(res.rows, func(s *slot, _ *store.InboxEntry) bool { return f.isLive(s) })
-		if w.after == nil {
-			f.covered = w.until
-		}
+		f.sweptAhead(now, res.rows)
 		return
 	}
 	f.sweptDelegated(res.rows, r.query.Behind == nil)
@@ -69,4 +74,32 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 		mailbox, _ := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
 		return s.added < f.reads && (mailbox || !slices.Contains(full, s.definition))
 	})
+}
+
+// sweptAhead delivers a page of delayed events. Beyond Config.Early it skips executions that have no
+// mailbox. Nothing is covered then, so a scan brings their timers along with any other event.
+func (f *Feed) sweptAhead(now time.Time, rows []store.InboxEntry) {
+	w := &f.ahead
+	f.deliver(rows, func(s *slot, e *store.InboxEntry) bool {
+		if !f.isLive(s) {
+			return false
+		}
+		if e.At.After(now) {
+			w.early++
+		}
+		if w.early <= f.Early {
+			return true
+		}
+		mailbox, _ := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
+		if !mailbox && w.skipped.IsZero() {
+			w.skipped, f.covered = e.At, time.Time{}
+		}
+		return mailbox
+	})
+	switch {
+	case w.skipped.IsZero() && w.after == nil:
+		f.covered = w.until
+	case !w.skipped.IsZero() && !w.skipped.After(now):
+		w.after, w.ended = nil, now // the next pass is due
+	}
 }

@@ -91,8 +91,7 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	if needs := m.slot.def.Needs; needs != nil && row.Class != inboxrow.Wake {
 		b.needs = needs(e)
 	}
-	c.bytes += b.size()
-	m.events.Add(inboxrow.Item[body]{Row: row, Value: b})
+	c.bytes += m.events.Add(item{Row: row, Value: b})
 	return row.Class
 }
 
@@ -106,5 +105,5 @@ func (c *Core) empty(m *mailbox) {
 	for it := range m.events.All {
 		c.bytes -= it.Value.size()
 	}
-	m.events = inboxrow.Queue[body]{}
+	m.events = queue{}
 }

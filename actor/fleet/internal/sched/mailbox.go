@@ -3,7 +3,6 @@ package sched
 import (
 	"time"
 
-	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -32,7 +31,7 @@ type mailbox struct {
 	id     string
 	slot   *Slot
 	state  state
-	events inboxrow.Queue[body]
+	events queue
 	// generation grows when others may have changed rows. Bodies of an earlier one are stale.
 	generation uint32
 	// shared tells that another process may run a handler of the execution, so tasks take its lock.

@@ -124,6 +124,7 @@ func (c *Core) launch(t *Task, s state) {
 
 // newTask makes a task of up to limit events.
 func (c *Core) newTask(m *mailbox, limit int) *Task {
+	m.events.unpack(limit)
 	s, head := m.slot, m.events.Head()
 	t := &Task{
 		Definition: s.def.Name, Execution: m.id, Slot: s, Class: head.Class, Guest: s.guest, Shared: m.shared || s.guest,
@@ -261,11 +262,7 @@ func (c *Core) settle(m *mailbox, res *Result) {
 		}
 	}
 	if res.Withdrawn > 0 {
-		for it := range m.events.All {
-			if it.Seq <= res.Withdrawn {
-				it.Value.needs = nil // no handler will run
-			}
-		}
+		m.events.withdraw(res.Withdrawn)
 	}
 	if res.Sharing != SharingUnknown {
 		m.shared = res.Sharing == Shared
@@ -273,6 +270,8 @@ func (c *Core) settle(m *mailbox, res *Result) {
 	m.batch = min(cmp.Or(res.Batch, c.cfg.Batch), c.cfg.Batch)
 	if res.Hold == NoReason && len(res.Changed) == 0 { // a million mailboxes may wait, so they keep no state
 		m.cache = res.Cache
+	} else {
+		c.bytes -= m.events.pack()
 	}
 }
 

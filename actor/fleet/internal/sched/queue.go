@@ -1,0 +1,93 @@
+package sched
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+)
+
+type item = inboxrow.Item[body]
+
+// queue holds the events of a mailbox. Plain events for whose bodies there was no room go onto a
+// pile, and so do all later ones. At least one plain event stays before the pile, so Head is right,
+// but All yields only what is unpacked.
+type queue struct {
+	inboxrow.Queue[body]
+	pile pile
+}
+
+// Len returns the number of events.
+func (q *queue) Len() int { return q.Queue.Len() + q.pile.len() }
+
+// Has reports whether an event is in the queue.
+func (q *queue) Has(seq int64) bool { return q.Queue.Has(seq) || q.pile.has(seq) }
+
+// Add adds an event that is not in the queue, and returns the size of the body that it has kept.
+func (q *queue) Add(it item) (bytes int) {
+	plain := q.Plain()
+	if it.Class == inboxrow.Plain && len(plain) > 0 && it.Seq > plain[len(plain)-1].Seq && (it.Value.entry == nil || len(q.pile) > 0) {
+		q.pile.add(it)
+		return 0
+	}
+	q.Queue.Add(it)
+	return it.Value.size()
+}
+
+// Remove removes an event and returns it, if it is there.
+func (q *queue) Remove(seq int64) (item, bool) {
+	it, found := q.Queue.Remove(seq)
+	if !found {
+		return q.pile.remove(seq)
+	}
+	q.unpack(1)
+	return it, true
+}
+
+// unpack lets All yield the first n events.
+func (q *queue) unpack(n int) {
+	for len(q.pile) > 0 && len(q.Plain()) < n {
+		items := q.pile[0].items()
+		taken := min(len(items), n-len(q.Plain()))
+		for _, it := range items[:taken] {
+			q.Queue.Add(it)
+		}
+		q.pile.replace(0, items[taken:])
+	}
+}
+
+// pack puts all plain events but the first onto the pile, and returns the size of the bodies that it
+// has dropped.
+func (q *queue) pack() (bytes int) {
+	if len(q.Plain()) <= 1 {
+		return 0
+	}
+	items := q.Plain()[1:]
+	for _, it := range items {
+		bytes += it.Value.size()
+	}
+	if len(q.pile) == 0 {
+		q.pile = make(pile, 1)
+	}
+	q.pile.replace(0, slices.Concat(items, q.pile[0].items()))
+	q.KeepPlain(1)
+	return bytes
+}
+
+// withdraw exempts the events up to a number from limits, since no handler will run for them.
+func (q *queue) withdraw(upto int64) {
+	for it := range q.All {
+		if it.Seq <= upto {
+			it.Value.needs = nil
+		}
+	}
+	for i, c := range q.pile {
+		if c.first > upto || len(c.needs) == 0 {
+			continue
+		}
+		items := c.items()
+		for k := 0; k < len(items) && items[k].Seq <= upto; k++ {
+			items[k].Value.needs = nil
+		}
+		q.pile.replace(i, items)
+	}
+}

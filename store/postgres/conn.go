@@ -11,7 +11,6 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/quorate/quorate/internal/scrub"
-	"github.com/quorate/quorate/internal/topic"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -47,7 +46,7 @@ type conn struct {
 	since, last time.Time      // when the use began, and ended
 	cancels     sync.WaitGroup // requests to cancel, under way
 
-	pacer *topic.Pacer // of a connection that listens
+	heard pgconn.Notification // the last one
 }
 
 // meter counts what the server says, against a limit for each call.

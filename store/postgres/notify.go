@@ -72,7 +72,7 @@ func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) er
 		}
 		c.in.left.Store(c.maxAnswer)
 		wake()
-		err = c.guard(func() error { return c.pg.WaitForNotification(listening) })
+		err = c.guard(func() error { return e.await(listening, c, channel) })
 	}
 	switch {
 	case e.pool.ending.Err() != nil:

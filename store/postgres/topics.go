@@ -16,25 +16,35 @@ import (
 const (
 	notifyAll    = "SELECT pg_notify('" + topic.Channel + "','')"
 	notifyTopics = "SELECT pg_notify(unnest(string_to_array(?,',')),'')"
+	notifyPaced  = "SELECT " + pacedBroadcast
+	notifyBoth   = notifyTopics + "," + pacedBroadcast // the server folds equal notifications into one
+
+	// paced is the payload of a broadcast that tells listeners with topics nothing new.
+	paced          = "paced"
+	pacedBroadcast = "pg_notify('" + topic.Channel + "','" + paced + "')"
 )
 
 // broadcastTimeout bounds a broadcast that is sent by itself, since Close waits for one.
 const broadcastTimeout = time.Second
 
-// narrow limits a notification at the end of stmts to the topics of ctx, if it may.
+// narrow limits a notification at the end of stmts to the topics of ctx.
 func (e *Engine) narrow(ctx context.Context, stmts []engine.Statement) []engine.Statement {
 	last, topics := len(stmts)-1, topic.In(ctx, topic.Channel)
-	if stmts[last].SQL != notifyAll || topics == nil || !e.pacer.MayNarrow() {
+	if stmts[last].SQL != notifyAll || topics == nil {
 		return stmts
 	}
+	sql := notifyBoth
+	if e.pacer.MayNarrow() {
+		sql = notifyTopics
+	}
 	channels := engine.Text(strings.Join(channelsOf(topics), ","))
-	return append(slices.Clip(stmts[:last]), engine.Statement{SQL: notifyTopics, Args: []engine.Value{channels}})
+	return append(slices.Clip(stmts[:last]), engine.Statement{SQL: sql, Args: []engine.Value{channels}})
 }
 
 // notified tells the pacer how a committed transaction ended.
 func (e *Engine) notified(stmts []engine.Statement) {
 	switch stmts[len(stmts)-1].SQL {
-	case notifyAll:
+	case notifyAll, notifyBoth:
 		e.pacer.SawBroadcast()
 	case notifyTopics:
 		e.pacer.Narrowed(e.broadcast)
@@ -46,25 +56,33 @@ func (e *Engine) broadcast() {
 	ctx, cancel := context.WithTimeout(context.Background(), broadcastTimeout)
 	defer cancel()
 	_ = e.do(ctx, "notify", 0, func(c *conn) *failure {
-		_, f := e.runAfter(c, e.readSettings(), []engine.Statement{{SQL: notifyAll}}, engine.NotApplied)
+		_, f := e.runAfter(c, e.readSettings(), []engine.Statement{{SQL: notifyPaced}}, engine.NotApplied)
 		return f
 	})
 }
 
 // subscribe listens to a channel and to its topics in ctx.
 func (e *Engine) subscribe(ctx context.Context, c *conn, channel string) error {
-	c.pacer = &e.pacer
 	channels := append(channelsOf(topic.In(ctx, channel)), channel)
 	_, err := c.pg.Exec(ctx, "LISTEN "+strings.Join(channels, ";LISTEN ")).ReadAll()
 	return err
 }
 
-// notification is called for each one that a connection receives.
-func (c *conn) notification(_ *pgconn.PgConn, n *pgconn.Notification) {
-	if c.pacer != nil && n.Channel == topic.Channel {
-		c.pacer.SawBroadcast()
+// await waits for a notification that concerns the listener of a channel.
+func (e *Engine) await(ctx context.Context, c *conn, channel string) error {
+	for {
+		if err := c.pg.WaitForNotification(ctx); err != nil || c.heard.Channel != topic.Channel {
+			return err
+		}
+		e.pacer.SawBroadcast()
+		// The caller renews the allowance of bytes.
+		if c.heard.Payload != paced || topic.In(ctx, channel) == nil || c.in.left.Load() < c.maxAnswer/2 {
+			return nil
+		}
 	}
 }
+
+func (c *conn) notification(_ *pgconn.PgConn, n *pgconn.Notification) { c.heard = *n }
 
 func channelsOf(topics []topic.Topic) []string {
 	channels := make([]string, len(topics))

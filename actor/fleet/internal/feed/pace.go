@@ -9,6 +9,7 @@ type pace struct {
 	notified  time.Time // first, since the last poll
 	heldSince time.Time // see shortcut.held
 	lastPoll  time.Time
+	lastSend  time.Time
 	interval  time.Duration // between polls that nothing asked for
 	// settle is the pause between a notification and its poll. It grows while notifications are only
 	// about this process's own events.
@@ -68,6 +69,7 @@ func (p *pace) polled(now time.Time, news, more bool) {
 
 func (f *Feed) countSends(now time.Time, n int) {
 	const many, within, window = 64, 5 * time.Millisecond, 250 * time.Millisecond
+	f.lastSend = now
 	if f.sends += n; f.sends >= min(many, f.Page) {
 		if now.Sub(f.countedSince) < within {
 			f.sendingUntil = now.Add(window)
@@ -99,6 +101,8 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 		return now
 	case len(f.held) > 0:
 		return settled(f.heldSince)
+	case f.demand == soon && f.notified.Sub(f.lastPoll) > 4*f.settle && now.Sub(f.lastSend) > time.Second:
+		return now // a pause would neither gather more events nor bring a response of its own
 	case f.demand != none:
 		return settled(f.notified)
 	case f.listening:

@@ -62,7 +62,7 @@ const (
 
 	headSQLite = `SELECT coalesce(max(seq),0) AS last,1 AS exact,'' AS server FROM sqlite_sequence WHERE name='quorate_inbox'`
 	// A role may lack the right to read the sequence.
-	headPostgres = `SELECT greatest(s.n,(SELECT max(seq) FROM quorate_inbox),0) AS last,(s.n IS NOT NULL)::int AS exact,` +
+	headPostgres = `SELECT greatest(s.n,(SELECT seq FROM quorate_inbox ORDER BY seq DESC LIMIT 1),0) AS last,(s.n IS NOT NULL)::int AS exact,` +
 		`extract(epoch FROM pg_postmaster_start_time())::text AS server FROM (SELECT CASE WHEN has_sequence_privilege(q,'USAGE,SELECT')` +
 		` THEN coalesce(pg_sequence_last_value(q::regclass),0) END AS n FROM pg_get_serial_sequence('quorate_inbox','seq') q) s`
 	// A snapshot lists only the open transactions below the last one that ended. Those from there up to

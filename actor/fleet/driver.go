@@ -131,9 +131,14 @@ func (r *runner) perform(e sched.Effect) {
 	case sched.Exchange:
 		r.asks <- e.Asks
 	case sched.Load:
-		p := e.Prefetch
-		p.Await = sync.OnceValues(func() (*store.Execution, error) { return r.store.Load(r.stopping, p.Execution).Await(r.stopping) })
-		r.tasks.Go(func() { _, _ = p.Await() }) // its task gets the result
+		var x *store.Execution
+		var err error
+		p, loaded := e.Prefetch, make(chan struct{}) // waiting for a sync.Once would stop fake time
+		p.Await = func() (*store.Execution, error) { <-loaded; return x, err }
+		r.tasks.Go(func() {
+			defer close(loaded)
+			x, err = r.store.Load(r.stopping, p.Execution).Await(r.stopping)
+		})
 	case sched.Start:
 		t := newTask(r, e.Task, r.tenures[e.Task.Slot].lease)
 		t.permits, r.active[e.Task] = r.permits, t

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -85,7 +86,8 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 		sql += " AND (due,seq)>(?,?)"
 		args = append(args, engine.Int(due), engine.Int(q.Behind.Seq))
 	}
-	if q.After > 0 {
+	bySlot := s.traits.Dialect == engine.PostgreSQL && order == "seq" && !q.Parked && q.Seqs == nil && len(q.Slots) > 0 && len(q.Slots) <= fewSlots
+	if q.After > 0 && !bySlot {
 		sql += " AND seq>?"
 		args = append(args, engine.Int(q.After))
 	}
@@ -102,7 +104,9 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 			args = append(args, engine.Int(seq))
 		}
 	}
-	if q.Slots != nil {
+	if bySlot {
+		sql, args = slotBySlot(sql, args, &q)
+	} else if q.Slots != nil {
 		if len(q.Slots) == 0 {
 			return nil, nil
 		}
@@ -172,6 +176,22 @@ func counterOf(v engine.Value) int {
 // passed is when events are due that are for any process: long ago, so that they are among the
 // few that an index finds.
 const passed = 2
+
+// fewSlots is up to how many slots are read one by one: 8 of a definition, and the one for any process.
+// In a backlog that fetches a page for each slot, which for more of them costs more than skipping the
+// rows of other slots.
+const fewSlots = 9
+
+// slotBySlot has PostgreSQL run a query for each slot, so that it fetches no rows of other slots.
+func slotBySlot(sql string, args []engine.Value, q *InboxQuery) (string, []engine.Value) {
+	var slots []engine.Value
+	for _, slot := range slices.Compact(slices.Sorted(slices.Values(q.Slots))) {
+		slots = append(slots, engine.Int(slot))
+	}
+	sql = "SELECT e.* FROM unnest(ARRAY[?" + strings.Repeat(",?", len(slots)-1) + "]) s(n),LATERAL (" +
+		sql + " AND slot=s.n AND seq+0>? ORDER BY seq+0 LIMIT ?) e"
+	return sql, append(append(slots, args...), engine.Int(q.After), engine.Int(int64(cmp.Or(q.Limit, 100))))
+}
 
 // inSlots returns a condition that has one bit mask for each definition. So its text stays short, and
 // its prepared statement the same, whichever slots a process has.

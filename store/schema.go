@@ -38,7 +38,8 @@ type object struct {
 //
 // The inbox has partial indexes, so that an event which is handled at once is in one of them
 // only, whose few rows lie together. By it the status of a fleet is found behind a million
-// timers. Whatever stays longer is found by its execution too.
+// timers. Whatever stays longer is found by its execution too. PostgreSQL, which serves the
+// largest fleets, also has an index by slot.
 //
 // AUTOINCREMENT matters: a sequence number is never given twice, so a late
 // acknowledgement cannot remove another entry. A new table comes with all
@@ -186,6 +187,8 @@ var schemaPostgres = []object{
 	{"quorate_timers_due", `CREATE INDEX IF NOT EXISTS quorate_timers_due ON timers(fire_at,execution_id COLLATE "C",path COLLATE "C")`},
 	{"quorate_inbox_parked", `CREATE INDEX IF NOT EXISTS quorate_inbox_parked ON quorate_inbox(seq) WHERE parked=1`},
 	{"quorate_inbox_due", `CREATE INDEX IF NOT EXISTS quorate_inbox_due ON quorate_inbox(due,seq) WHERE due>0 AND parked=0`},
+	// The expression keeps statements that look for a number from choosing this index.
+	{"quorate_inbox_slot", `CREATE INDEX IF NOT EXISTS quorate_inbox_slot ON quorate_inbox(slot,(seq+0))`},
 	{"quorate_inbox_now", `CREATE INDEX IF NOT EXISTS quorate_inbox_now ON quorate_inbox(definition_id,seq) WHERE due=0 AND parked=0`},
 	{"quorate_inbox_name", `CREATE INDEX IF NOT EXISTS quorate_inbox_name ON quorate_inbox(execution_id,name) WHERE name IS NOT NULL OR due>0 OR parked=1`},
 }

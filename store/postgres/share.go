@@ -140,7 +140,7 @@ func (s *share) beginCensus(open int) bool {
 	return due
 }
 
-// resize applies a census, and returns the new size. A share grows one connection at a time, since
+// resize applies a census, and returns the new size. A share grows by a small part of the room, since
 // other processes see the same room, and leaves one free for a process that has none.
 func (s *share) resize(c census, open int) int {
 	s.mu.Lock()
@@ -155,8 +155,11 @@ func (s *share) resize(c census, open int) int {
 		}
 	case c.free > 1 && s.listening.Err() != nil:
 		s.listening, s.stopListening = context.WithCancel(context.Background())
-	case c.free > 1 && s.size < baseShare, s.mayGrow && s.queue.Len() > 0:
-		s.size = min(s.size+1, s.max)
+	case s.mayGrow && s.queue.Len() > 0:
+		room := int(min(c.free, fewSessions-c.sessions))
+		s.size = min(s.size+max(1, room/8), s.max)
+	case c.free > 1 && s.size < baseShare:
+		s.size++
 	case c.sessions > manySessions && s.size > baseShare:
 		s.size = max(baseShare, s.size/2)
 	}

@@ -22,11 +22,14 @@ func (q *queue) Len() int { return q.Queue.Len() + q.pile.len() }
 // Has reports whether an event is in the queue.
 func (q *queue) Has(seq int64) bool { return q.Queue.Has(seq) || q.pile.has(seq) }
 
-// Add adds an event that is not in the queue, and returns the size of the body that it has kept.
+// Add adds an event that is not in the queue, and returns the change in the size of its bodies.
 func (q *queue) Add(it item) (bytes int) {
 	plain := q.Plain()
 	if it.Class == inboxrow.Plain && len(plain) > 0 && it.Seq > plain[len(plain)-1].Seq && (it.Value.entry == nil || len(q.pile) > 0) {
-		q.pile.add(it)
+		chunks := len(q.pile)
+		if q.pile.add(it); chunks == 1 && len(q.pile) == 2 {
+			return -q.pack() // this far behind, bodies save few reads and take the room of others
+		}
 		return 0
 	}
 	q.Queue.Add(it)

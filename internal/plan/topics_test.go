@@ -12,7 +12,7 @@ func TestTopics(t *testing.T) {
 	a, b := Send{Definition: "order", ID: "a"}, Send{Definition: "order", ID: "b"}
 	sending := func(sends ...Send) *Write { return &Write{Kind: KindSend, Plain: &Plain{Sends: sends}} }
 	deferring := func(delegated bool) *Write {
-		return &Write{Kind: KindDefer, Plain: &Plain{Defer: Deferral{Passed: delegated}}}
+		return &Write{Kind: KindDefer, Plain: &Plain{Defer: &Deferral{Passed: delegated}}}
 	}
 	commit := &Write{Kind: KindCommit, Commit: &Commit{Beside: &Beside{}}}
 	commit.Beside.Sends = []Send{a, b}

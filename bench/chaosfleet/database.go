@@ -24,6 +24,7 @@ type row struct {
 	id, definition string
 	status         string
 	state          state
+	failure        string
 }
 
 // delivery is a message that a publisher got.
@@ -69,10 +70,11 @@ func (r *run) rows(ctx context.Context) (rows []row, err error) {
 	err = r.each(ctx, "executions", "id,definition_id,data", engine.Text(""), func(v []engine.Value) error {
 		var doc struct {
 			Status  string
+			Error   string
 			Context state
 		}
 		err := json.Unmarshal([]byte(text(v[2])), &doc)
-		rows = append(rows, row{text(v[0]), text(v[1]), doc.Status, doc.Context})
+		rows = append(rows, row{text(v[0]), text(v[1]), doc.Status, doc.Context, doc.Error})
 		return err
 	})
 	return rows, err

@@ -15,12 +15,15 @@
 //   - a table of the application was credited once for each event in effect;
 //   - what was published was delivered at least once, and in order;
 //   - a stored checkpoint never ran again, reached OnFailure unchanged, and went with its event;
+//   - workflows with retries, sleeps, messages, parallel steps and children returned what their steps
+//     did, ran no stored step again, and were compensated in reverse if they failed or were cancelled;
 //   - no event waits, and none was given up but those that kill their process.
 //
 // Some handlers misbehave (-handlers). Long ones outlast the lease, and must not run in two
 // processes at once. Hanging ones ignore their context, which must end all the same, and later
 // events must wait for them. Killing ones end their process, and must be parked for that reason,
-// while the events before and behind them take effect.
+// while the events before and behind them take effect. With the long ones comes a queue of slow events
+// in one slot, from which other processes must steal in a run of 30 s or more.
 //
 // The database is a SQLite file, a cluster of three real nodes of rqlite, whose leader is killed
 // and stopped as well, or PostgreSQL:

@@ -27,6 +27,8 @@ type state struct {
 	Pending bool // a timer is set
 	Spawned int  // children
 	Joined  int
+
+	Results map[string]int `json:",omitempty"` // of a workflow's steps
 }
 
 type item struct{ N int }

@@ -24,6 +24,7 @@ type run struct {
 	eng     engine.Engine
 	workers *trouble.Workers
 	opened  atomic.Bool // a worker of this build has opened the database
+	trips   int         // how many were started
 
 	mu      sync.Mutex
 	sent    map[string]*sending
@@ -32,6 +33,7 @@ type run struct {
 	sending []bool            // by worker
 	answers []answer
 	memos   []memoCall
+	steps   map[string][]stepCall // by run
 }
 
 // execute runs the workers and the faults, and judges.
@@ -52,7 +54,7 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 	}
 	defer func() { err = errors.Join(err, eng.Close()) }()
 	r := &run{
-		cfg: cfg, report: new(trouble.Report), eng: eng, limited: make(map[string][]span),
+		cfg: cfg, report: new(trouble.Report), eng: eng, limited: make(map[string][]span), steps: make(map[string][]stepCall),
 		sent: make(map[string]*sending), trials: make(map[string]*trial), sending: make([]bool, cfg.processes+1),
 	}
 	r.workers = &trouble.Workers{Settings: s, Report: r.report, Database: db, Lease: db.Lease(cfg.lease), KeepFirst: cfg.upgradeFrom != ""}
@@ -89,6 +91,9 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 			return nil, err
 		}
 	}
+	if err := r.checkWorkflows(context.WithoutCancel(ctx), left.rows); err != nil {
+		return nil, err
+	}
 	r.requireWork(left)
 	return r.report, nil
 }
@@ -99,6 +104,9 @@ func (r *run) requireWork(left *remains) {
 	r.report.Require(1, eventsSentOn, timersFired, childrenSpawned, messagesPublished)
 	if r.workers.Duration >= 30*time.Second {
 		r.report.Require(1, limitedCalls)
+		if r.cfg.processes > 1 && r.cfg.upgradeFrom == "" && slices.Contains(r.cfg.handlers, long) {
+			r.report.Require(1, eventsStolen)
+		}
 	}
 	if r.cfg.deployment.Bouncer {
 		r.report.Require(1, "faults: "+trouble.AnswerLost, "faults: "+trouble.LinkCut)
@@ -221,6 +229,10 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 			r.limited[l.Kind] = append(r.limited[l.Kind], l.Span)
 		case saga:
 			r.memos = append(r.memos, l.Memo)
+		case trip:
+			r.steps[l.Step.Run] = append(r.steps[l.Step.Run], l.Step)
+		case "stolen":
+			r.report.Count(eventsStolen, 1)
 		case "dying":
 			r.trials[l.Execution].died(l.Execution, r.report)
 		case "answered":

@@ -7,6 +7,9 @@ import (
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/internal/retry"
@@ -69,17 +72,26 @@ func (w *worker) hang(ctx context.Context, s *fleet.Step[state]) error {
 	return errors.New("it hung")
 }
 
-// provoke starts unruly executions, at least one of each kind, until ctx ends.
+// provoke sends the load whose sender must not fail, until ctx ends.
 func (r *run) provoke(ctx context.Context) (err error) {
-	if len(r.cfg.handlers) == 0 {
-		return nil
-	}
 	lasting := context.WithoutCancel(ctx)
 	f, err := fleet.Open(lasting, r.workers.Database.Source(new(trouble.Link)))
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close(lasting)) }()
+	g, ctx := errgroup.WithContext(ctx)
+	g.Go(func() error { return r.startTrips(ctx, f) })
+	g.Go(func() error { return r.startUnruly(ctx, f) })
+	if slices.Contains(r.cfg.handlers, long) {
+		g.Go(func() error { return r.crowd(ctx, f) })
+	}
+	return g.Wait()
+}
+
+// startUnruly starts unruly executions, at least one of each kind, until ctx ends.
+func (r *run) startUnruly(ctx context.Context, f *fleet.Fleet) error {
+	lasting := context.WithoutCancel(ctx)
 	// A killer costs several processes. So there is one at a time, and some calm after it.
 	const calmRounds = 10
 	killers, nextKiller := 0, 0
@@ -98,7 +110,7 @@ func (r *run) provoke(ctx context.Context) (err error) {
 			if kind == killing {
 				killers, nextKiller = killers+1, round+calmRounds
 			}
-			if err := r.startTrial(lasting, f, fmt.Sprintf("%s.%d", kind, round), kind); err != nil {
+			if err := r.startTrial(lasting, f, unruly, fmt.Sprintf("%s.%d", kind, round), kind); err != nil {
 				return err
 			}
 		}
@@ -107,22 +119,32 @@ func (r *run) provoke(ctx context.Context) (err error) {
 }
 
 // startTrial sends the three events of an unruly execution, each until it is acknowledged.
-func (r *run) startTrial(ctx context.Context, f *fleet.Fleet, id, kind string) error {
+func (r *run) startTrial(ctx context.Context, f *fleet.Fleet, definition, id, kind string) error {
 	r.mu.Lock()
 	r.trials[id] = &trial{kind: kind}
 	r.mu.Unlock()
-	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
-	defer cancel()
 	for n, kind := range []string{known, kind, known} {
-		for {
-			_, err := f.Send(ctx, unruly, id, kind, item{n}, fleet.Once(fmt.Sprint(n))).Await(ctx)
-			if err == nil {
-				break
-			}
-			if !retry.Sleep(ctx, 100*time.Millisecond) {
-				return fmt.Errorf("send to %s: %w", id, err)
-			}
+		err := deliver(ctx, id, func(ctx context.Context) *actor.DoneFuture {
+			return f.Send(ctx, definition, id, kind, item{n}, fleet.Once(fmt.Sprint(n)))
+		})
+		if err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+// deliver repeats a send until it is acknowledged, also after ctx has ended.
+func deliver(ctx context.Context, id string, send func(context.Context) *actor.DoneFuture) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
+	defer cancel()
+	for {
+		_, err := send(ctx).Await(ctx)
+		if err == nil {
+			return nil
+		}
+		if !retry.Sleep(ctx, 100*time.Millisecond) {
+			return fmt.Errorf("send to %s: %w", id, err)
+		}
+	}
 }

@@ -52,6 +52,7 @@ type line struct {
 	Text string `json:",omitempty"` // what is wrong
 
 	Memo memoCall `json:",omitzero"`
+	Step stepCall `json:",omitzero"`
 }
 
 func work(ctx context.Context, j job) error { return (&worker{job: j}).run(ctx) }
@@ -106,6 +107,8 @@ func (w *worker) run(ctx context.Context) (err error) {
 		defineCallee(w.f)
 		w.defineLimited()
 		w.defineSaga()
+		w.defineWorkflows()
+		w.defineCrowded()
 		wg.Go(func() {
 			if err := w.f.Run(ctx); ctx.Err() == nil {
 				w.tell(line{Kind: "wrong", Text: fmt.Sprintf("Run of process %s ended by itself: %v", w.Name, err)})

@@ -93,10 +93,17 @@ func TestFewEventsAreOfferedInVain(t *testing.T) {
 	}
 }
 
+type slowReads struct{ engine.Engine }
+
+func (s slowReads) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+	time.Sleep(20 * time.Millisecond)
+	return s.Engine.Query(ctx, level, stmts)
+}
+
 func TestPermitsDoNotWaitForLoads(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var calls atomic.Int64
-		f := open(t, &meter{Engine: eng, latency: 20 * time.Millisecond})
+		f := open(t, slowReads{eng})
 		fleet.On(fleet.Define[none](f, "job", fleet.WithLimit(fleet.Limit{Running: 10})), "go", taking(100*time.Millisecond, &calls))
 		flood(t, f, "job", "job/%d", "go", 300, nil)
 		run(t, f)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/internal/retry"
@@ -51,8 +52,8 @@ type hold struct {
 	leaving bool  // a release began: it is no longer certain, but not over
 	unclear bool  // a release was sent and not answered
 
-	due     time.Time // of the next renewal in the background; guarded by Provider.mu
-	failing bool      // the last renewal failed; the renewer's own
+	due     time.Time   // of the next renewal in the background; guarded by Provider.mu
+	failing atomic.Bool // the last renewal failed; after a stall two may overlap
 }
 
 // start begins a hold whose lease was requested at the moment sent. It returns true,

@@ -171,12 +171,12 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 		return
 	}
 	if err != nil {
-		if !due[0].failing {
+		if !due[0].failing.Load() {
 			p.log.Warn("coordination: renewing leases failed; trying again until they end", "leases", len(due), "error", err)
 		}
 		now := time.Now()
 		for _, h := range due {
-			h.failing = true
+			h.failing.Store(true)
 			p.nextRenewal(h, now.Add(h.lease/renewWindow))
 		}
 		return
@@ -190,7 +190,7 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 		}
 		of := renewals(&results[i])
 		for _, h := range part {
-			h.failing = false
+			h.failing.Store(false)
 			if counted {
 				err = h.prolong(sent)
 			} else {

@@ -529,8 +529,8 @@ func TestNoTurnsWithoutGuests(t *testing.T) {
 		time.Sleep(5 * time.Second)
 		f := fleetOn(t, eng)
 		for n := range 20 {
+			cancel(t, f, fmt.Sprint(n)) // first, or it would race with the retry
 			must(t, f.Resume(t.Context(), fmt.Sprint(n)))
-			cancel(t, f, fmt.Sprint(n))
 		}
 		time.Sleep(2 * time.Minute)
 		tried.paused(t, 5, 0) // the request to cancel comes again after the first event

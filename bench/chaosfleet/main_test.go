@@ -1,7 +1,6 @@
 package main
 
 import (
-	"io"
 	"os"
 	"runtime"
 	"strings"
@@ -21,8 +20,8 @@ func TestShortRun(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("processes cannot be stopped on this system: run this on a Unix")
 	}
-	var out strings.Builder
-	if status := command([]string{"-engine", "sqlite", "-duration", "2s", "-lease", "300ms", "-patience", "20s", "-seed", "1"}, &out, io.Discard); status != 0 {
+	var out testkit.Buffer
+	if status := command([]string{"-engine", "sqlite", "-duration", "2s", "-lease", "300ms", "-patience", "20s", "-seed", "1"}, &out, &out); status != 0 {
 		t.Errorf("exit status %d", status)
 	}
 	t.Logf("\n%s", out.String())

@@ -403,6 +403,9 @@ func TestWrongDatabases(t *testing.T) {
 					t.Errorf("%s: %s", c.db, got)
 				}
 			})
+			if c.db == other {
+				all.Wait() // a reader that closes after a writer cannot remove its log
+			}
 		}
 	}
 	all.Wait()

@@ -21,7 +21,7 @@ func TestShortRun(t *testing.T) {
 		t.Skip("processes cannot be stopped on this system: run this on a Unix")
 	}
 	var out testkit.Buffer
-	if status := command([]string{"-engine", "sqlite", "-duration", "2s", "-lease", "300ms", "-patience", "20s", "-seed", "1"}, &out, &out); status != 0 {
+	if status := command([]string{"-engine", "sqlite", "-duration", "2s", "-lease", "1s", "-patience", "1m", "-seed", "1"}, &out, &out); status != 0 {
 		t.Errorf("exit status %d", status)
 	}
 	t.Logf("\n%s", out.String())

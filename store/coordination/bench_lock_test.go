@@ -126,7 +126,7 @@ func BenchmarkRenewal(b *testing.B) {
 			p.renewAll(b.Context(), held, true)
 		}
 		for _, h := range held {
-			if h.failing || !h.Valid() {
+			if h.failing.Load() || !h.Valid() {
 				b.Fatal("a renewal failed", h.failing, h.state())
 			}
 		}

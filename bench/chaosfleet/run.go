@@ -117,7 +117,7 @@ func (r *run) requireWork(left *remains) {
 	if r.cfg.upgradeFrom != "" {
 		_, byNew := handled(left.rows)
 		r.report.Count(handledByNew, byNew)
-		r.report.Require(20, handledByOld, handledByNew)
+		r.report.Require(enoughHandled, handledByOld, handledByNew)
 	}
 }
 

@@ -19,6 +19,8 @@ const (
 
 	handledByOld = "events handled by old processes after the migration"
 	handledByNew = "events handled by new processes"
+
+	enoughHandled = 20 // by either
 )
 
 // isOld reports whether a worker in this life runs the older build.
@@ -86,6 +88,14 @@ func (r *run) awaitOldWorkers(ctx context.Context) error {
 func (r *run) upgrade(ctx context.Context, until time.Time, migrated func()) error {
 	lasting := context.WithoutCancel(ctx)
 	var before map[string]int
+	handledSince := func() (sum int, err error) {
+		rows, err := r.rows(lasting)
+		after, _ := handled(rows)
+		for process, n := range after {
+			sum += n - before[process]
+		}
+		return sum, err
+	}
 	for i, workers := 0, r.cfg.processes+1; i < workers; i++ {
 		retry.Sleep(ctx, time.Until(until)/time.Duration(workers-i+1))
 		if err := r.workers.Replace(i, i%2 == 0); err != nil {
@@ -103,12 +113,16 @@ func (r *run) upgrade(ctx context.Context, until time.Time, migrated func()) err
 			return err
 		}
 		before, _ = handled(rows)
+		// What migrated starts may kill the old workers before they have shown anything.
+		if err := r.await(lasting, "old workers handle events after the migration", func() (bool, error) {
+			n, err := handledSince()
+			return n >= enoughHandled || time.Now().After(until), err
+		}); err != nil {
+			return err
+		}
 		migrated()
 	}
-	rows, err := r.rows(lasting)
-	after, _ := handled(rows)
-	for process, n := range after {
-		r.report.Count(handledByOld, n-before[process])
-	}
+	n, err := handledSince()
+	r.report.Count(handledByOld, n)
 	return err
 }

@@ -127,7 +127,7 @@ func BenchmarkRenewal(b *testing.B) {
 		}
 		for _, h := range held {
 			if h.failing.Load() || !h.Valid() {
-				b.Fatal("a renewal failed", h.failing, h.state())
+				b.Fatal("a renewal failed", h.failing.Load(), h.state())
 			}
 		}
 	})

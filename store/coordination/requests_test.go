@@ -315,8 +315,9 @@ func TestReaderLeavesAndOthersGetTheirAnswer(t *testing.T) {
 		f.is(err, context.DeadlineExceeded)
 		f.is(err, engine.ErrNotApplied)
 		all.Wait()
-		// One whose request fails for a reason of its own asks alone.
-		net.set(nil, constant(time.Second), nil)
+		// One whose request fails for a reason of its own asks alone. If all five
+		// shared it, their five round trips must fit into its time limit.
+		net.set(nil, constant(p.reads.limit/10), nil)
 		var failed atomic.Int32
 		refuse.Store(&failed)
 		for range 5 {

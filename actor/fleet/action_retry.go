@@ -47,7 +47,8 @@ func (f *Fleet) retryFailed(ctx context.Context, x *store.Execution) error {
 	switch {
 	case err != nil:
 	case earlier == nil:
-		_, err = f.sendEvent(ctx, x.DefinitionID, x.ID, runlog.RetryKind, nil).Await(ctx)
+		// Urgent like a replayed event, so that an index finds it.
+		_, err = f.sendUrgent(ctx, x.DefinitionID, x.ID, runlog.RetryKind, nil).Await(ctx)
 	case !isRetryRequest(earlier):
 		return retryRefusal{x.ID, "a new run is about to reuse its id"}
 	}

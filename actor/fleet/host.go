@@ -129,7 +129,7 @@ func (t *task) Defer(e store.InboxEntry) error {
 func (t *task) TellOwner(gone []int64) {
 	// If the last process stops, a wake event would wait and count as late.
 	if t.attempt.Task.Guest || t.r.stopping.Err() == nil {
-		t.r.sendUrgent(t.r.ctx, t.q.name, t.id, wakeKind, inboxrow.Discarded{Seqs: gone})
+		t.r.sendUrgent(t.r.ctx, t.q.name, t.id, wakeKind, inboxrow.Discarded{Seqs: gone, Handled: true})
 	}
 }
 

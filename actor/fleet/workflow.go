@@ -105,11 +105,14 @@ func (t *task) foldForRun(f *fold, e *store.InboxEntry) bool {
 	switch {
 	case x.DefinitionID != t.q.name:
 		return false
-	case kind == wakeKind && begun && x.Status == store.StatusRunning:
+	case kind == wakeKind && begun && x.Status == store.StatusRunning && !reportsHandled(e):
 		// Not by a commit, which would defeat a turn that the last owner is finishing.
 		if _, err := t.r.sendEvent(t.r.ctx, t.q.name, t.id, resumeKind, e.Event.Data).Await(t.r.ctx); err != nil {
 			f.err = unreachable{err}
 		}
+	case kind == cancelKind && t.state.Status == store.StatusFailed:
+		f.err = t.withdrawRetry(e)
+		return f.err != nil
 	case kind == runlog.RetryKind:
 		f.err = t.retryRun(f, e)
 	case kind == resumeKind && (finished || !begun):
@@ -178,6 +181,11 @@ func (w *workflow) handle(ctx context.Context, s *step) error {
 		return nil // it is being compensated already
 	case cause == turn.Cancelled, isHaltedBy(x, c.event):
 		goOn(x)
+	}
+	if cause == turn.Cancelled && s.Running() > 0 {
+		if err := c.task.replayChildEnds(); err != nil {
+			return unreachable{err}
+		}
 	}
 	if cause == turn.Started && isCall(&s.event) {
 		if err := s.addCaller(); err != nil {

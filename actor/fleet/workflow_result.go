@@ -97,6 +97,9 @@ func awaitRun(ctx context.Context, f *Fleet, definition, id string, out any) err
 				search = time.Now().Add(min(time.Since(began), time.Minute))
 			}
 		}
+		if x != nil {
+			x, err = f.unlessResuming(ctx, x)
+		}
 		switch {
 		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalid), errors.Is(err, ErrParked):
 			return err

@@ -86,4 +86,6 @@ func (r Row) Due(now time.Time) bool { return r.NotBefore <= now.UnixMicro() }
 // also ends the backoff of the execution's events.
 type Discarded struct {
 	Seqs []int64 `json:"discarded"`
+	// Handled tells that another process has handled or parked them, so that nothing is missed.
+	Handled bool `json:"handled,omitempty"`
 }

@@ -1,10 +1,8 @@
 package flow
 
 import (
-	"fmt"
 	"slices"
 
-	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/runlog"
 )
 
@@ -17,10 +15,14 @@ func (m *machine) cancel() error {
 	if m.isClosing() {
 		return nil
 	}
+	if m.parking != nil { // a replay finds out whether the reason outlasts the cancellation
+		m.run.unwind()
+		m.run = nil
+	}
 	if err := m.cancelOpen(); err != nil {
 		return err
 	}
-	m.header.Cancelled = true
+	m.header.Cancelled, m.unsaved = true, true
 	m.turn.CancelChildren()
 	return nil
 }
@@ -30,6 +32,7 @@ func (m *machine) cancelOpen() error {
 	if err := m.stopSteps(); err != nil {
 		return err
 	}
+	m.parking = nil // a step that is cancelled needs no operator
 	for _, e := range m.log.named {
 		if e.Open() && e.Kind != runlog.Undo && m.log.children[e.Child] == nil {
 			m.log.end(e, runlog.Cancelled)
@@ -47,7 +50,7 @@ func (m *machine) conclude() (finished bool, err error) {
 		}
 		return true, m.cancelOpen()
 	}
-	if m.parking = m.checkUndos(); m.parking != nil {
+	if !m.recoverUndos() {
 		return false, nil
 	}
 	if !r.concluded {
@@ -76,23 +79,30 @@ func (m *machine) conclude() (finished bool, err error) {
 	return true, nil
 }
 
-// checkUndos returns an error if the code has lost a compensation that the run owes.
-func (m *machine) checkUndos() error {
-	if len(m.run.undos) == m.log.undos {
-		return nil
-	}
-	for _, e := range m.log.entries {
-		if e.Kind == runlog.Undo && e.Open() && m.run.declared[e.Name] == nil {
-			return fleet.Permanent(fmt.Errorf("step %q: the run has to be compensated, but the code did not register it again", e.Name))
+// mayRepeat reports whether a step has not succeeded, and the function has begun nothing since it saw that.
+func (r *Run) mayRepeat(name string) bool {
+	o := r.declared[name]
+	return o != nil && o.Kind == runlog.Step && (o.State == runlog.Failed || o.State == runlog.Cancelled) &&
+		!o.raced && (o.seenAt == 0 || o.seenAt == len(r.declared))
+}
+
+// retry lets a failed run go on from a step, and from those that have failed together with it.
+func (m *machine) retry(from *runlog.Entry) {
+	dry := m.dryRun(nil)
+	if len(dry.declared) == len(m.log.named) { // otherwise the code has changed, and does not tell
+		for name, o := range dry.declared {
+			if dry.mayRepeat(name) {
+				m.log.forgive(o.Entry)
+			}
 		}
 	}
-	return nil
+	m.log.forgive(from)
+	m.header.Failure, m.header.RetryFrom = nil, ""
 }
 
 // canRetry reports whether the run would be sound if a step had not failed yet.
 func (m *machine) canRetry(name string) bool {
-	step := m.run.declared[name]
-	if step == nil || step.Kind != runlog.Step || step.State != runlog.Failed || step.raced || m.header.Cancelled || m.log.undos > 0 {
+	if !m.run.mayRepeat(name) || m.header.Cancelled || m.log.undos > 0 {
 		return false
 	}
 	for _, e := range m.log.named {
@@ -100,5 +110,5 @@ func (m *machine) canRetry(name string) bool {
 			return false
 		}
 	}
-	return step.seenAt == len(m.run.declared)
+	return true
 }

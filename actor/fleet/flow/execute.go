@@ -49,6 +49,10 @@ func (m *machine) launch() error {
 	now := time.Now().UnixMicro()
 	for _, o := range m.run.queue {
 		if len(m.executing)+len(due) < maxParallel && !m.isExecuting(o) && o.Due <= now {
+			if m.log.bytes >= m.MaxBytes && !m.isClosing() { // it was declared before the results of others came
+				m.parking = fleet.Permanent(fmt.Errorf("step %q: %w", o.Name, m.log.errFull()))
+				return nil
+			}
 			if o.Kind == runlog.Undo && o.Attempts == 0 && o.Due == 0 {
 				o.Began = now // until here, when it was registered
 			}
@@ -96,6 +100,7 @@ func (m *machine) isExecuting(o *operation) bool {
 
 var errExited = errors.New("the step has ended its goroutine")
 
+//go:noinline
 func execute(ctx context.Context, o *operation, key string, outcomes chan<- outcome) {
 	out := outcome{step: o, failure: attempt.Failure{Err: mistake{errExited}}}
 	defer func() { outcomes <- out }()

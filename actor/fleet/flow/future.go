@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"github.com/quorate/quorate/internal/runlog"
@@ -16,6 +17,12 @@ type Future[T any] struct{ o *operation }
 // Await waits for the outcome, and may be called again. The error is a [*StepError].
 func (f *Future[T]) Await() (value T, err error) {
 	r := f.o.run
+	if !r.enter() {
+		return value, &StepError{Step: f.o.Name, Err: errGoroutine}
+	}
+	if r.search.skips(f.o, reflect.TypeFor[T]().Size() > 0) {
+		return value, nil
+	}
 	if err := r.await(f.o); err != nil {
 		return value, err
 	}
@@ -53,8 +60,9 @@ func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	}
 	o, _ := r.declare(runlog.First, name)
 	for _, f := range futures {
-		rival := f.operation()
-		rival.raced, o.rivals = true, append(o.rivals, rival)
+		if rival := f.operation(); !o.isDetached {
+			rival.raced, o.rivals = true, append(o.rivals, rival)
+		}
 	}
 	winner, err := (&Future[string]{o}).Await()
 	if err != nil {

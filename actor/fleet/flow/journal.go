@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"time"
 
@@ -124,6 +125,10 @@ func (l *journal) neighbour(marker *runlog.Entry, direction int) *runlog.Entry {
 		}
 	}
 	return nil
+}
+
+func (l *journal) errFull() error {
+	return fmt.Errorf("the journal is full with %d steps and %d bytes; see flow.WithJournalLimit", len(l.named), l.bytes)
 }
 
 func (l *journal) countUnread() (n int) {

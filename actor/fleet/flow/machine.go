@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -19,7 +20,8 @@ type machine struct {
 	id, keyPrefix string
 	header        runlog.Header
 	log           *journal
-	run           *Run // nil before the first replay
+	run           *Run        // nil until the function is replayed
+	misused       atomic.Bool // by another goroutine than the function's
 
 	executing map[*runlog.Entry]execution
 	outcomes  chan outcome
@@ -33,7 +35,7 @@ type turnState struct {
 	since time.Time // when its first step started
 	// heard is the time up to which all events of the run are known to have been delivered, or 0.
 	heard   int64
-	unsaved bool  // the outcome of an attempt, or the start of a child, is not stored yet
+	unsaved bool  // the outcome of an attempt, the start of a child or a cancellation is not stored yet
 	parking error // why the run is parked when its executing steps have ended
 }
 
@@ -111,7 +113,9 @@ func (m *machine) deliver(e turn.Event) error {
 	case turn.Messaged:
 		return m.keepMessage(e)
 	case turn.Woken:
-		m.heard = e.At.UnixMicro()
+		if m.heard = e.At.UnixMicro(); e.Passed && !e.Replayed { // delegation has replaced its due time
+			m.heard = min(m.header.Wake, time.Now().UnixMicro())
+		}
 	case turn.Cancelled:
 		return m.cancel()
 	case turn.Resumed:
@@ -123,8 +127,7 @@ func (m *machine) deliver(e turn.Event) error {
 		}
 	case turn.Retried:
 		if step := m.log.named[m.header.RetryFrom]; step != nil {
-			m.header.Failure, m.header.RetryFrom = nil, ""
-			m.log.forgive(step)
+			m.retry(step)
 		}
 	}
 	return nil
@@ -177,6 +180,8 @@ func (m *machine) drive() error {
 				return err
 			} else if finished {
 				return m.turn.Finish(m.currentHeader(), m.log.takeChanged(), m.run.result)
+			} else if m.run == nil {
+				continue
 			}
 		}
 		if m.parking == nil {

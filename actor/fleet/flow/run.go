@@ -42,14 +42,19 @@ type Run struct {
 	culprit string // the step whose error it returned
 
 	concluded bool // what was open at its return has been ended
+
+	dry     bool // it must not change the journal
+	unknown int  // operations of a dry run that the journal lacks
+	search  *undoSearch
 }
 
 // operation is an entry of the journal together with what the code says about it.
 type operation struct {
 	*runlog.Entry
-	run    *Run
-	raced  bool // it was given to First
-	seenAt int  // how many were declared when the function first got its error
+	run        *Run
+	isDetached bool
+	raced      bool // it was given to First
+	seenAt     int  // how many were declared when the function first got its error
 
 	do     func(ctx context.Context, key string) (json.RawMessage, error) // of a step or compensation
 	policy turn.Policy
@@ -71,13 +76,24 @@ func (r *Run) ID() string { return r.m.id }
 func (r *Run) Key(step string) string { return r.m.keyPrefix + runlog.Name(runlog.Step, step, 1) }
 
 // replay calls the function from its first line, until it pauses.
-func (m *machine) replay() *Run {
-	r := &Run{m: m, resume: make(chan struct{}), paused: make(chan struct{}), uses: make(map[string]int), declared: make(map[string]*operation, len(m.log.named))}
+func (m *machine) replay() *Run { return m.start(new(Run)) }
+
+// dryRun is a replay that changes nothing, and does not go on. search may be nil.
+func (m *machine) dryRun(search *undoSearch) *Run {
+	r := m.start(&Run{dry: true, search: search})
+	r.unwind()
+	return r
+}
+
+func (m *machine) start(r *Run) *Run {
+	r.m, r.resume, r.paused = m, make(chan struct{}), make(chan struct{})
+	r.uses, r.declared = make(map[string]int), make(map[string]*operation, len(m.log.named))
 	go r.call()
 	<-r.paused
 	return r
 }
 
+//go:noinline
 func (r *Run) call() {
 	fault := errors.New("the workflow has ended its goroutine")
 	defer func() {
@@ -95,6 +111,7 @@ func (r *Run) call() {
 				r.culprit = step.Step
 			}
 		}
+		r.exitIfStopped()
 		r.checkMarkers()
 		return nil
 	}).Err
@@ -117,15 +134,6 @@ func (r *Run) unwind() {
 
 // The methods below are for the function's goroutine.
 
-func (r *Run) enter() {
-	if !r.executing.Load() {
-		panic(mistake{errors.New("flow: a Run is used inside a step, or outside its workflow's function")})
-	}
-	if r.unwinding {
-		runtime.Goexit()
-	}
-}
-
 // require parks the run if there is an error.
 func (r *Run) require(what, name string, err error) {
 	if err != nil {
@@ -134,14 +142,17 @@ func (r *Run) require(what, name string, err error) {
 }
 
 func (r *Run) abort(fault error) {
-	r.enter()
-	r.fault, r.unwinding = fault, true
-	runtime.Goexit()
+	if r.enter() {
+		r.fault, r.unwinding = fault, true
+		runtime.Goexit()
+	}
 }
 
 // declare finds the entry for the next use of a name, or adds one.
 func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) {
-	r.enter()
+	if !r.enter() {
+		return r.detached(kind, name), false
+	}
 	r.require(string(kind), name, names.Check("name", name, maxName))
 	base := runlog.Name(kind, name, 1)
 	if kind != runlog.Change {
@@ -149,7 +160,12 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	}
 	name = runlog.Name(kind, name, r.uses[base])
 	e, found := r.m.log.named[name]
-	if !found {
+	if !found && r.dry {
+		if r.unknown++; r.unknown > closingSteps {
+			r.abort(errors.New("the dry run has left the journal"))
+		}
+		return r.detached(kind, name), false
+	} else if !found {
 		e = r.add(kind, name)
 	} else if e.Kind != kind {
 		r.require(string(kind), name, fmt.Errorf("the journal has a %s of that name", e.Kind))
@@ -170,7 +186,7 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 		r.checkMarkers()
 	}
 	if over := len(m.log.named) - m.MaxSteps; over >= closingSteps || !m.isClosing() && (over >= 0 || m.log.bytes >= m.MaxBytes) {
-		r.require(string(kind), name, fmt.Errorf("the journal is full with %d steps and %d bytes; see flow.WithJournalLimit", len(m.log.named), m.log.bytes))
+		r.require(string(kind), name, m.log.errFull())
 	}
 	e := m.log.add(&runlog.Entry{Kind: kind, Name: name})
 	// A step that a deployment has added must not cut off the way to the compensations.
@@ -197,20 +213,20 @@ func (r *Run) checkMarkers() {
 
 // await pauses the function until an operation has ended, and returns its error.
 func (r *Run) await(o *operation) error {
-	if r.enter(); o.Open() {
+	if o.Open() {
 		r.awaited = o
 		r.executing.Store(false)
 		r.paused <- struct{}{}
 		<-r.resume
 		r.executing.Store(true)
-		r.enter()
+		r.exitIfStopped()
 	}
 	switch o.State {
 	case runlog.Failed:
 		o.seenAt = cmp.Or(o.seenAt, len(r.declared))
 		return &StepError{Step: o.Name, Attempts: o.Attempts, Err: o.Error}
 	case runlog.Cancelled:
-		r.sawCancel = true
+		r.sawCancel, o.seenAt = true, cmp.Or(o.seenAt, len(r.declared))
 		return &StepError{Step: o.Name, Attempts: o.Attempts, Err: ErrCancelled}
 	}
 	return nil

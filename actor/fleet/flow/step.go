@@ -51,7 +51,10 @@ func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error, opts ...fleet.Option) {
 	o := r.declareCall(runlog.Undo, name, undo != nil, opts)
 	o.do = func(ctx context.Context, key string) (json.RawMessage, error) { return nil, undo(ctx, key) }
-	r.undos = append(r.undos, o)
+	if !o.isDetached {
+		r.undos = append(r.undos, o)
+		r.search.found(o)
+	}
 }
 
 func (r *Run) declareCall(kind runlog.Kind, name string, hasFunction bool, opts []fleet.Option) *operation {
@@ -87,6 +90,7 @@ func dueAfter(d time.Duration) int64 { return time.Now().Add(max(d, 0)).UnixMicr
 func Spawn[In, Out any](r *Run, name string, child *fleet.Method[In, Out], in In) *Future[Out] {
 	if child == nil {
 		r.require("child", name, errNoWorkflow)
+		return &Future[Out]{r.detached(runlog.Child, name)}
 	}
 	_, definition, kind := bridge.Target(child)
 	if kind != fleet.Start {

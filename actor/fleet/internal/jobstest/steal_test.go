@@ -2,6 +2,7 @@ package jobstest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync/atomic"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -63,6 +65,45 @@ func TestIdleWorkersStealSlowEvents(t *testing.T) {
 			})
 		})
 	}
+}
+
+// Each run's timeout is due a second before its message, and both wait for a worker.
+func TestOverloadKeepsDueTimes(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		const timeout = 20 * time.Second
+		ctx := t.Context()
+		var f *fleet.Fleet
+		var w *fleet.Method[none, bool]
+		for range 2 {
+			f = open(t, eng, fleet.WithConcurrency(1))
+			w = flow.Define(f, "w", func(r *flow.Run, _ none) (bool, error) {
+				_, err := flow.Receive(r, note, timeout)
+				return flow.Do(r, "slow", func(context.Context, string) (bool, error) {
+					time.Sleep(3 * time.Second)
+					return errors.Is(err, flow.ErrTimeout), nil
+				})
+			})
+			run(t, f)
+		}
+		time.Sleep(4 * time.Second)
+		ids, due := ofOneSlot("w", 6), time.Now().Add(timeout)
+		for _, id := range ids {
+			_, err := w.Send(ctx, id, none{}).Await(ctx)
+			must(t, err)
+			_, err = flow.Send(ctx, w, id, note, "late", fleet.At(due.Add(time.Second))).Await(ctx)
+			must(t, err)
+		}
+		time.Sleep(time.Until(due) + 700*time.Millisecond)
+		status, err := f.Status(ctx)
+		if must(t, err); status[0].Late() == 0 || status[0].Late() > time.Second {
+			t.Errorf("timers that fell due %v ago are %v late", time.Since(due), status[0].Late())
+		}
+		for _, id := range ids {
+			if timedOut, err := flow.Result(ctx, w, id); !timedOut {
+				t.Errorf("%s did not time out: %v", id, err)
+			}
+		}
+	})
 }
 
 // Each offered event leaves a lock behind.

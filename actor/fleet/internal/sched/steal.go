@@ -12,7 +12,8 @@ import (
 
 // Work stealing. An owner whose workers are all busy with slow handlers delegates a few events from the
 // end of its queue, and processes with an idle worker take them. The owner offers more only as these are
-// taken, so a fleet that is busy everywhere pays for few.
+// taken, so a fleet that is busy everywhere pays for few. Timers and delayed events are not offered:
+// delegation overwrites their due times, which decide the timeouts of workflows and how late a fleet is.
 const (
 	// slowRun is how long a handler has to take for stealing to be worth its requests.
 	slowRun       = 100 * time.Millisecond
@@ -102,12 +103,13 @@ func (c *Core) offer(d *definition) {
 		case m.slot.guest:
 		case class == inboxrow.Wake && m.shared: // a thief's report, behind which the next event waits
 			chosen = append(chosen, m)
-		case class >= inboxrow.Delayed && m.hold.reason == NoReason && len(d.offers) < max(2, d.slots):
+		case class == inboxrow.Plain && m.hold.reason == NoReason && len(d.offers) < max(2, d.slots):
 			chosen, d.offers = append(chosen, m), append(d.offers, m)
 		}
 	}
 	for _, m := range chosen {
-		if m.events.Advance(c.now); m.events.Head().Due(c.now) {
+		m.events.Advance(c.now) // a timer may go first now
+		if head := m.events.Head(); head.Due(c.now) && head.Class != inboxrow.Delayed {
 			t := c.newTask(m, 1)
 			t.Offer = t.Class != inboxrow.Wake
 			c.launch(t, errand)

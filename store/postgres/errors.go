@@ -55,7 +55,7 @@ func refused(s *scrub.Scrubber, index int, e *pgconn.PgError) *failure {
 	text := s.Text(message(e))
 	f := &failure{outcome: engine.NotApplied, err: errors.New(text), code: e.Code}
 	statement := func() *failure {
-		f.err = &engine.StatementError{Index: index, Message: text, Miscounted: isMiscounted(e)}
+		f.err = &engine.StatementError{Index: index, Message: text}
 		return f
 	}
 	class := ""

@@ -1,10 +1,13 @@
 package postgres
 
 import (
+	"errors"
 	"strconv"
 	"strings"
 
 	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/quorate/quorate/store/engine"
 )
 
 // A transaction has ended before its counts arrive, so the server itself has to check
@@ -31,6 +34,8 @@ func (t *text) counting() *text {
 	return wrapped
 }
 
-func isMiscounted(e *pgconn.PgError) bool {
-	return e.Code == "22P02" && strings.Contains(e.Message, miscounted)
+// isMiscounted reports whether err is that of the check. The error of any other cast may quote a user's text.
+func isMiscounted(st *engine.Statement, err error) bool {
+	e, ok := errors.AsType[*pgconn.PgError](err)
+	return ok && st.Expect > 0 && e.Code == "22P02" && strings.Contains(e.Message, miscounted)
 }

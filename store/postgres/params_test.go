@@ -64,6 +64,14 @@ func TestExpectedCounts(t *testing.T) {
 	})
 }
 
+// The server quotes a value that it cannot cast. The store would take a miscount for a conflict.
+func TestAValueCannotPassForAMiscount(t *testing.T) {
+	_, err := open(t, schema(t)).Exec(t.Context(), []engine.Statement{st("SELECT CAST(? AS bool)", miscounted)})
+	if refused, ok := errors.AsType[*engine.StatementError](err); !ok || refused.Miscounted {
+		t.Errorf("want a plain refusal, got %#v", refused)
+	}
+}
+
 func TestLargeValuesUseLZ4UnlessAMethodIsChosen(t *testing.T) {
 	stores := func(t *testing.T, e *Engine, method string) {
 		exec(t, e, put(strings.Repeat("compressible", 1000), 1))

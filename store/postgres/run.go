@@ -168,7 +168,11 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 			}
 		}
 		if err != nil {
-			return nil, c.failed(i, j.last(), j.lost, err)
+			f := c.failed(i, j.last(), j.lost, err)
+			if refused, ok := errors.AsType[*engine.StatementError](f.err); ok {
+				refused.Miscounted = isMiscounted(&j.stmts[i], err)
+			}
+			return nil, f
 		}
 	}
 	got, err := p.GetResults()

@@ -21,6 +21,7 @@ type Pacer struct {
 	broadcast, narrowed time.Time // the last of each
 	owed                func()    // sends the broadcast; nil if none is owed
 	timer               *time.Timer
+	sent                chan struct{} // closed when the last broadcast of Flush has ended
 }
 
 // MayNarrow reports whether the next notification may be narrowed to its topics.
@@ -54,16 +55,20 @@ func (p *Pacer) SawBroadcast() {
 	}
 }
 
-// Flush sends the broadcast now, if one is owed.
+// Flush sends the broadcast now, if one is owed, or else waits for the one in flight.
 func (p *Pacer) Flush() {
 	p.mu.Lock()
 	send := p.owed
 	if send != nil {
 		p.timer.Stop()
-		p.owed, p.broadcast = nil, time.Now()
+		p.owed, p.broadcast, p.sent = nil, time.Now(), make(chan struct{})
 	}
+	sent := p.sent
 	p.mu.Unlock()
 	if send != nil {
+		defer close(sent)
 		send()
+	} else if sent != nil {
+		<-sent
 	}
 }

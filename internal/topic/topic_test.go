@@ -55,3 +55,17 @@ func TestABroadcastFollowsNarrowedNotifications(t *testing.T) {
 		expect("after a later broadcast", 0)
 	})
 }
+
+// An engine that closes after Flush would interrupt the broadcast.
+func TestFlushWaitsForABroadcastInFlight(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var p Pacer
+		var sent atomic.Int64
+		p.SawBroadcast()
+		p.Narrowed(func() { time.Sleep(time.Second); sent.Add(1) })
+		time.Sleep(deadline + time.Millisecond)
+		if p.Flush(); sent.Load() != 1 {
+			t.Errorf("%d broadcasts were sent, want 1", sent.Load())
+		}
+	})
+}

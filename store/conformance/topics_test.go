@@ -78,11 +78,13 @@ func eventsWakeTheirOwner(t *testing.T, source engine.Source) {
 	owner, other := listen(topic.Of(store.Slot("order", "a"))), listen(topic.Of(store.Slot("order", "b")))
 
 	const events = 30
+	began := time.Now()
 	for range events {
 		send()
 		await(owner, "the owner")
 	}
-	if n := len(other); n > events*2/3 {
+	// Broadcasts go by the clock: in each 250 ms at most one with a commit, and one by itself.
+	if n := len(other); n > 2*(1+int(time.Since(began)/(250*time.Millisecond))) {
 		t.Errorf("%d events woke the owner of another slot %d times", events, n)
 	}
 

@@ -89,7 +89,7 @@ func TestIdleCostOfAProcessIsFlat(t *testing.T) {
 			bubble(t, func(f *fixture) {
 				eng := &traffic{Engine: f.tap.Engine}
 				workers := f.workers(eng, c.processes, c.names, c.processes)
-				after(10 * time.Second)
+				after(12500 * time.Millisecond) // between two renewals
 				f.eachHolds(workers, int64(c.names))
 				const seconds = 20
 				reads, writes, rows := eng.reads.Load(), eng.writes.Load(), eng.rows.Load()

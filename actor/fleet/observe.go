@@ -21,7 +21,8 @@ type Observer interface {
 	// End is called when the handler has returned, with the context from Begin.
 	End(ctx context.Context, e Handling)
 	// Failed is called when an event whose handling failed is to be tried again, or was parked.
-	// That may be without a Begin, as for an event whose execution has finished.
+	// That may be without a Begin, as for an event whose execution has finished. It is also
+	// called for each step of a workflow that is to be tried again.
 	Failed(e Handling, parked bool)
 	// Traceparent returns the span of a context, as W3C Trace Context writes it, or "". Events
 	// that are sent under that context carry it: by [Fleet.Send], or by the handler that got it

@@ -295,6 +295,8 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 			return sentence("It has failed", x.Error) + run.prospects(in.Waiting)
 		case x.Status == store.StatusCancelled:
 			return sentence("It was cancelled", strings.TrimPrefix(x.Outcome, "cancelled"))
+		case run != nil:
+			return "It is done."
 		}
 		return sentence("It is done", x.Outcome)
 	}

@@ -181,6 +181,10 @@ func (r *storedRun) position() string {
 	if len(open) > 1 {
 		text += fmt.Sprintf(" Other open steps: %d.", len(open)-1)
 	}
+	unread := slices.IndexFunc(r.entries, func(e *runlog.Entry) bool { return e.Kind == runlog.Message && e.Open() })
+	if unread >= 0 && open[0].Kind == runlog.Receive { // perhaps its name is misspelt
+		text += fmt.Sprintf(" It has a message %q that it has not asked for.", r.entries[unread].Name)
+	}
 	return text
 }
 

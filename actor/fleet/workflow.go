@@ -129,7 +129,7 @@ func (t *task) foldForRun(f *fold, e *store.InboxEntry) bool {
 	return true
 }
 
-var errNotBegun = fmt.Errorf("%w: the run has not started", turn.ErrRefused)
+var errNotBegun = fmt.Errorf("%w: the run has not started; send %q, then replay this event", turn.ErrRefused, Start)
 
 // retryRun lets a failed run go on. To any other it does nothing, so a request may be repeated.
 func (t *task) retryRun(f *fold, e *store.InboxEntry) error {

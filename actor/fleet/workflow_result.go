@@ -88,6 +88,7 @@ func awaitRun(ctx context.Context, f *Fleet, definition, id string, out any) err
 		return errInHandler
 	}
 	began, search := time.Now(), time.Time{}
+	_, hasDeadline := ctx.Deadline()
 	for {
 		x, err := f.loadRun(ctx, definition, id)
 		if err == nil && (x == nil || x.Status.Finished() && isReusable(x)) {
@@ -112,7 +113,9 @@ func awaitRun(ctx context.Context, f *Fleet, definition, id string, out any) err
 			}
 			return decodeResult(replies.Result{State: replies.Answered, Text: data.Raw()}, out)
 		case x != nil && x.History.Has(haltedBy):
-			return decodeResult(replies.Result{State: replies.Parked, Text: x.Error}, out)
+			return decodeResult(replies.Result{State: replies.Parked, Text: strings.TrimPrefix(x.Error, "an event was parked: ")}, out)
+		case f.options.flow.Verify && !hasDeadline && time.Since(began) > time.Minute: // polling keeps fake time going for ever
+			return unanswered(errors.New("fleettest: the run has not ended within a minute; call Wait or Advance first"), err)
 		case !retry.Sleep(ctx, min(max(time.Since(began)/4, 2*time.Millisecond), 500*time.Millisecond)):
 			return unanswered(retry.Ended(ctx), err)
 		}

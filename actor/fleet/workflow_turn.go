@@ -174,6 +174,12 @@ func (t *runTurn) Warn(text string, err error) {
 	}
 }
 
+func (t *runTurn) Retrying(attempt int, err error) {
+	t.Warn("a step has failed and will be retried", err)
+	task, e := t.call.task, &t.call.event.Event
+	task.r.observer.Failed(Handling{Definition: task.q.name, Execution: task.id, Kind: e.Kind, Key: e.ID, Attempt: attempt, Traceparent: traceOf(e), Err: err}, false)
+}
+
 var errNoTurn = errors.New("the turn has not begun")
 
 // interrupt tells a turn of a request to cancel, and stops it if its execution was terminated.

@@ -58,7 +58,7 @@ func (c *call) eventData(text string) (store.Object, error) {
 	}
 	object, err := store.ParseObject(strings.TrimPrefix(text, "\uFEFF"))
 	if err != nil {
-		return object, usagef("the event's data is not a JSON object: %v", err)
+		return object, usagef(`the event's data is not a JSON object: %v; a workflow or method takes other values as {"$value":...}`, err)
 	}
 	return object, nil
 }

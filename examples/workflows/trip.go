@@ -19,7 +19,8 @@ func defineTrip(f *fleet.Fleet, a agency) *fleet.Method[string, []string] {
 		var bookings []string
 		for _, part := range []string{"flight", "hotel", "car"} {
 			// Before the step, because a call that times out may have booked all the same.
-			r.Undo(part, func(ctx context.Context, _ string) error { return a.cancel(ctx, r.Key(part)) })
+			key := r.NextKey(part)
+			r.Undo(part, func(ctx context.Context, _ string) error { return a.cancel(ctx, key) })
 			booking, err := flow.Do(r, part, func(ctx context.Context, key string) (string, error) {
 				return a.book(ctx, key, part, city)
 			}, fleet.WithMaxAttempts(3))

@@ -1,12 +1,15 @@
 // Package flow runs workflows: sequential Go functions that survive crashes and deployments.
 //
+//	const paid = flow.Message[Payment]("paid")
+//
 //	trips := flow.Define(f, "trip", func(r *flow.Run, t Trip) (string, error) {
+//		key := r.NextKey("hotel")
+//		r.Undo("hotel", func(ctx context.Context, _ string) error { return cancelHotel(ctx, key) })
 //		hotel, err := flow.Do(r, "hotel", bookHotel)
 //		if err != nil {
 //			return "", err
 //		}
-//		r.Undo("hotel", cancelHotel)
-//		_, err = flow.Receive[Payment](r, "paid", 48*time.Hour)
+//		_, err = flow.Receive(r, paid, 48*time.Hour)
 //		return hotel, err
 //	})
 //	hotel, err := trips.Call(ctx, "trip/17", trip).Await(ctx)

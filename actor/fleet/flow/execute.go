@@ -174,7 +174,11 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 		m.parking = cmp.Or(m.parking, fleet.Permanent(fmt.Errorf("step %q: %s", o.Name, f.Err.Error())))
 	case last:
 		m.log.end(o.Entry, runlog.Failed)
+		m.turn.Warn("a step has failed for good", fmt.Errorf("step %q: %w", o.Name, f.Err))
 	default:
+		if f.Kind != attempt.Snooze {
+			m.turn.Retrying(o.Attempts, fmt.Errorf("step %q: %w", o.Name, f.Err))
+		}
 		o.Due = next.RetryAt.UnixMicro()
 		m.log.set(o.Entry, runlog.Waiting)
 	}

@@ -65,7 +65,8 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 func WithJournalLimit(steps, bytes int) fleet.Option { return bridge.WithJournalLimit(steps, bytes) }
 
 // Result waits until the run with this id has finished, and returns its result, in any process and for as
-// long as the run is retained. It reads the run at intervals of up to half a second, until ctx ends.
+// long as the run is retained. It reads the run at intervals of up to half a second, until ctx ends. In
+// package fleettest it gives up after a minute, unless ctx has a deadline.
 //
 // If the run has failed or was cancelled, the error matches [fleet.ErrFailed], and also what its function
 // returned (see [StepError]) or [ErrCancelled]. Other errors are [fleet.ErrParked], [store.ErrNotFound],

@@ -39,7 +39,8 @@ func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], 
 }
 
 // Receive returns the oldest message of that name which the run has not received. The error matches
-// [ErrTimeout] if none arrives within timeout, or [ErrCancelled]. To wait without a timeout, use [Expect].
+// [ErrTimeout] if none arrives within timeout, or [ErrCancelled]. With a timeout of 0 it takes only a
+// message that was sent already. To wait without a timeout, use [Expect].
 //
 // A message that does not decode into T is skipped: it is logged, and stays in the journal with the error.
 func Receive[T any](r *Run, message Message[T], timeout time.Duration) (T, error) {

@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/internal/runlog"
 )
 
-// Run is a workflow's run, as one call of its function sees it. Apart from ID and Key, it is only for that
+// Run is a workflow's run, as one call of its function sees it. Apart from ID, it is only for that
 // function's goroutine.
 type Run struct {
 	m *machine
@@ -39,7 +39,7 @@ type Run struct {
 	fault   error
 	result  json.RawMessage
 	failure *runlog.Error
-	culprit string // the step whose error it returned
+	culprit string // the step whose error it returned, or else the last whose failure it saw
 
 	concluded bool // what was open at its return has been ended
 
@@ -71,9 +71,15 @@ type operation struct {
 // ID returns the id of the run's execution.
 func (r *Run) ID() string { return r.m.id }
 
-// Key returns the idempotency key of the first step with this name: 32 hexadecimal digits that identify
-// the run, a slash and the name.
-func (r *Run) Key(step string) string { return r.m.keyPrefix + runlog.Name(runlog.Step, step, 1) }
+// NextKey returns the idempotency key that the next step with this name will get: 32 hexadecimal digits that
+// identify the run, a slash and the step's name in the journal. Call it before [Run.Undo], not inside the
+// compensation.
+func (r *Run) NextKey(step string) string {
+	if !r.enter() {
+		return ""
+	}
+	return r.m.keyPrefix + runlog.Name(runlog.Step, step, r.uses[runlog.Name(runlog.Step, step, 1)]+1)
+}
 
 // replay calls the function from its first line, until it pauses.
 func (m *machine) replay() *Run { return m.start(new(Run)) }
@@ -223,7 +229,7 @@ func (r *Run) await(o *operation) error {
 	}
 	switch o.State {
 	case runlog.Failed:
-		o.seenAt = cmp.Or(o.seenAt, len(r.declared))
+		r.culprit, o.seenAt = o.Name, cmp.Or(o.seenAt, len(r.declared))
 		return &StepError{Step: o.Name, Attempts: o.Attempts, Err: o.Error}
 	case runlog.Cancelled:
 		r.sawCancel, o.seenAt = true, cmp.Or(o.seenAt, len(r.declared))

@@ -23,7 +23,8 @@ func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 }
 
 // Go is [Do] without waiting. The step starts when the function next waits, beside up to 99 others. A run
-// that succeeds first finishes its steps, except those that have lost in [First].
+// that succeeds first finishes its steps, except those that have lost in [First]. The failure of a
+// step that is never awaited is only logged.
 func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) *Future[T] {
 	o := r.declareCall(runlog.Step, name, do != nil, opts)
 	if o.Open() {
@@ -47,7 +48,7 @@ func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 // compensations run one by one, the last first. Each is a step with the options of [Do] and a key of its own,
 // and may have the name of the step that it undoes. One that fails for good parks the run.
 //
-// A step that fails may have taken effect. To cover that, call Undo before it, and undo by [Run.Key].
+// A step that fails may have taken effect. To cover that, call Undo before it, and undo by [Run.NextKey].
 func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error, opts ...fleet.Option) {
 	o := r.declareCall(runlog.Undo, name, undo != nil, opts)
 	o.do = func(ctx context.Context, key string) (json.RawMessage, error) { return nil, undo(ctx, key) }

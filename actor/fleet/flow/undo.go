@@ -75,7 +75,7 @@ func (m *machine) recoverUndos() bool {
 	}
 	why := "the code did not register it again"
 	if r.culprit != "" {
-		why += fmt.Sprintf(" before it returned the error of %q; restore the Undo, or put what was added before it under Run.Changed", r.culprit)
+		why += fmt.Sprintf(" and returned after the error of %q; restore the Undo, or put what was added before it under Run.Changed", r.culprit)
 	}
 	m.parking = fleet.Permanent(fmt.Errorf("step %q: the run has to be compensated, but %s", missing[0].Name, why))
 	return false

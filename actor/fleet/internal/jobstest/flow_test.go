@@ -512,9 +512,10 @@ func TestFlowReuseLimitAndRetention(t *testing.T) {
 		var s service
 		var running atomic.Int32
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, in string) (string, error) {
+			announced := r.NextKey("a")
 			return flow.Do(r, "a", func(ctx context.Context, key string) (string, error) {
 				defer running.Add(-1)
-				if running.Add(1) > 1 || key != r.Key("a") {
+				if running.Add(1) > 1 || key != announced {
 					t.Errorf("%d run, with the key %s", running.Load(), key)
 				}
 				time.Sleep(100 * time.Millisecond)

@@ -63,6 +63,8 @@ type Turn interface {
 	// Life ends when the fleet begins to stop.
 	Life() context.Context
 	Warn(text string, err error)
+	// Retrying tells operators of a step's failed attempt that is not its last.
+	Retrying(attempt int, err error)
 }
 
 // ChildEnd is a child's result or error.

@@ -16,10 +16,14 @@ type Future[T any] struct{ o *operation }
 
 // Await waits for the outcome, and may be called again. The error is a [*StepError].
 func (f *Future[T]) Await() (value T, err error) {
-	r := f.o.run
-	if !r.enter() {
+	if !f.o.run.enter() {
 		return value, &StepError{Step: f.o.Name, Err: errGoroutine}
 	}
+	return f.await()
+}
+
+func (f *Future[T]) await() (value T, err error) {
+	r := f.o.run
 	if r.search.skips(f.o, reflect.TypeFor[T]().Size() > 0) {
 		return value, nil
 	}

@@ -19,7 +19,11 @@ import (
 // [fleet.WithMaxAttempts], [fleet.WithRetryPause] and [fleet.WithTimeout]. With [fleet.WithHalt], a step that
 // runs out of attempts parks the run instead of returning its error.
 func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) (T, error) {
-	return Go(r, name, do, opts...).Await()
+	f := Go(r, name, do, opts...)
+	if f.o.isDetached {
+		return f.Await()
+	}
+	return f.await() // Go has checked the goroutine, which takes a walk of the stack
 }
 
 // Go is [Do] without waiting. The step starts when the function next waits, beside up to 99 others. A run

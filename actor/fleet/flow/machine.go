@@ -113,9 +113,7 @@ func (m *machine) deliver(e turn.Event) error {
 	case turn.Messaged:
 		return m.keepMessage(e)
 	case turn.Woken:
-		if m.heard = e.At.UnixMicro(); e.Passed && !e.Replayed { // delegation has replaced its due time
-			m.heard = min(m.header.Wake, time.Now().UnixMicro())
-		}
+		m.heard = e.At.UnixMicro()
 	case turn.Cancelled:
 		return m.cancel()
 	case turn.Resumed:

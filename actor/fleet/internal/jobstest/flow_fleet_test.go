@@ -31,7 +31,7 @@ func TestFlowWhoseTurnsAreStolen(t *testing.T) {
 					return flow.Do(r, role, s.hang, fleet.WithTimeout(time.Hour))
 				}
 				turns.Add(1)
-				return flow.Receive(r, note, 20*time.Second)
+				return flow.Expect(r, note).Await()
 			})
 			run(t, f)
 		}
@@ -40,9 +40,11 @@ func TestFlowWhoseTurnsAreStolen(t *testing.T) {
 		startRun(t, w, ids[0], "busy")
 		until(t, "a busy owner", func() bool { return len(s.calls()) == 1 })
 		startRun(t, w, ids[1], "waits")
-		wantRunError(t, w, ids[1], flow.ErrTimeout, "")
+		time.Sleep(20 * time.Second)
+		sendNote(t, w, ids[1], "hello")
+		wantResult(t, w, ids[1], "hello")
 		if turns.Load() != 2 {
-			t.Errorf("a start and a timeout took %d turns", turns.Load())
+			t.Errorf("a start and a message took %d turns", turns.Load())
 		}
 		startRun(t, w, ids[2], "stolen")
 		until(t, "the theft", func() bool { return len(s.calls()) == 2 })

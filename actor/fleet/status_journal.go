@@ -85,7 +85,7 @@ func (f *Fleet) readRun(ctx context.Context, x *store.Execution) (*storedRun, er
 	}
 	r := &storedRun{x: x}
 	if r.header, _, r.broken = runlog.HeaderOf(x); r.broken == nil {
-		r.entries, r.broken = runlog.Read(ctx, f.store.Sync(), x.ID, 0, r.header.Entries)
+		r.entries, r.broken = runlog.Read(ctx, f.store.Sync(), x, r.header.Entries)
 	}
 	if r.broken != nil && !errors.Is(r.broken, store.ErrInvalidData) {
 		return nil, r.broken

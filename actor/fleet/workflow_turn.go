@@ -30,7 +30,7 @@ type runTurn struct {
 
 func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 	r := t.call.task.r
-	entries, err := runlog.Read(r.ctx, r.store.Sync(), t.step.id, 0, n)
+	entries, err := runlog.Read(r.ctx, r.store.Sync(), t.step.commit.Execution, n)
 	if err != nil && !errors.Is(err, store.ErrInvalidData) {
 		return nil, unreachable{err}
 	}
@@ -40,11 +40,12 @@ func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	s, task := t.step, t.call.task
 	r, x := task.r, s.commit.Execution
-	var needs *store.InboxEntry
-	if !t.begun {
-		needs = t.call.event
+	if t.begun {
+		s.fail(Permanent(runlog.Buffer(&s.commit, h, changed)))
+	} else {
+		s.fail(Permanent(runlog.Write(&s.commit, h, changed, t.call.event)))
 	}
-	if s.fail(Permanent(runlog.Write(&s.commit, h, changed, needs))); s.err != nil {
+	if s.err != nil {
 		return s.err
 	}
 	s.family.apply(s.children)

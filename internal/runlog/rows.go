@@ -10,13 +10,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Write adds a header and the entries that have changed to a commit. Unless needs is nil, there must be
-// an entry, and the database refuses the commit if that event has left the inbox.
+// Write adds a header and the entries that have changed to a commit, and empties the buffer into rows.
+// Unless needs is nil, there must be an entry, and the database refuses the commit if that event has
+// left the inbox.
 func Write(c *store.Commit, h Header, changed []*Entry, needs *store.InboxEntry) error {
-	rows := make([]plan.JournalRow, len(changed))
-	for i, e := range changed {
-		rows[i] = plan.JournalRow{Place: int64(e.Place), Data: e.encode()}
+	rows, err := merge(c.Execution, changed)
+	if err != nil {
+		return err
 	}
+	return writeRows(c, h, rows, needs)
+}
+
+func writeRows(c *store.Commit, h Header, rows []plan.JournalRow, needs *store.InboxEntry) error {
+	c.Execution.History.Delete(bufferKey)
 	plan.SetJournal(c, rows, needs)
 	return c.Execution.History.Set(HeaderKey, h)
 }
@@ -30,36 +36,51 @@ const (
 		` WHERE p.earlier<4194304 ORDER BY p.place`
 )
 
-// Read returns the entries of a run from one place up to, but without, another: at most
-// [Header.Entries]. They may be newer than that header. If one is missing or broken, it returns those
-// before it and a [*store.InvalidDataError].
-func Read(ctx context.Context, s *store.Store, id string, from, to int) (entries []*Entry, err error) {
-	broken := func(why any) error {
-		return &store.InvalidDataError{ID: id, Reason: fmt.Sprintf("entry %d of the journal: %v", from, why)}
+// Read returns the first n entries of a run: at most [Header.Entries]. Some may be newer than x. If one
+// is missing or broken, it returns those before it and a [*store.InvalidDataError].
+func Read(ctx context.Context, s *store.Store, x *store.Execution, n int) (entries []*Entry, err error) {
+	buffer, err := buffered(x)
+	if err != nil {
+		return nil, err
 	}
-	for from < to {
-		page, err := readPage(ctx, s, id, from, min(to, from+pageRows))
-		if err != nil {
-			return nil, fmt.Errorf("read the journal of %q: %w", id, err)
+	texts := make(map[int64]string)
+	for _, row := range buffer {
+		texts[row.Place] = row.Data
+	}
+	for place := range n {
+		broken := func(why any) error {
+			return &store.InvalidDataError{ID: x.ID, Reason: fmt.Sprintf("entry %d of the journal: %v", place, why)}
 		}
-		if page.Len() == 0 {
+		if _, found := texts[int64(place)]; !found {
+			page, err := readPage(ctx, s, x.ID, place, min(n, place+pageRows))
+			if err != nil {
+				return nil, fmt.Errorf("read the journal of %q: %w", x.ID, err)
+			}
+			addMissing(texts, page)
+		}
+		text, found := texts[int64(place)]
+		if !found {
 			return entries, broken("it is missing")
 		}
-		for i := range page.Len() {
-			row := page.Fields(i, 2)
-			if place, _ := row[0].Int(); place != int64(from) {
-				return entries, broken("it is missing")
-			}
-			data, _ := row[1].Bytes()
-			e, err := Decode(from, data)
-			if err != nil {
-				return entries, broken(err)
-			}
-			e.Value = jsontext.AppendCompact(e.Value[:0], string(e.Value)) // anybody may have edited the row
-			entries, from = append(entries, e), from+1
+		delete(texts, int64(place))
+		e, err := Decode(place, text)
+		if err != nil {
+			return entries, broken(err)
 		}
+		e.Value = jsontext.AppendCompact(e.Value[:0], string(e.Value)) // anybody may have edited the row
+		entries = append(entries, e)
 	}
 	return entries, nil
+}
+
+func addMissing(texts map[int64]string, page *engine.Result) {
+	for i := range page.Len() {
+		row := page.Fields(i, 2)
+		place, _ := row[0].Int()
+		if _, found := texts[place]; !found {
+			texts[place], _ = row[1].Bytes()
+		}
+	}
 }
 
 func readPage(ctx context.Context, s *store.Store, id string, from, to int) (*engine.Result, error) {

@@ -44,8 +44,14 @@ var errProcessDied = &engine.Error{Op: "request", Outcome: engine.NotApplied, Re
 
 func (e *mortalEngine) dead() bool { return e.point > 0 && e.passed.Load() >= e.point }
 
+// usesJournal looks for the table, and for the buffer in an execution.
 func usesJournal(stmts []engine.Statement) bool {
-	return slices.ContainsFunc(stmts, func(s engine.Statement) bool { return strings.Contains(s.SQL, " quorate_journal") })
+	return slices.ContainsFunc(stmts, func(s engine.Statement) bool {
+		return strings.Contains(s.SQL, " quorate_journal") || slices.ContainsFunc(s.Args, func(v engine.Value) bool {
+			text, _ := v.Bytes()
+			return strings.Contains(text, "quorate_journal")
+		})
+	})
 }
 
 func (e *mortalEngine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {

@@ -117,7 +117,7 @@ func journalOfRun(t *testing.T, f *fleet.Fleet, id string) map[string]*runlog.En
 	must(t, err)
 	h, _, err := runlog.HeaderOf(x)
 	must(t, err)
-	entries, err := runlog.Read(t.Context(), f.Store().Sync(), id, 0, h.Entries)
+	entries, err := runlog.Read(t.Context(), f.Store().Sync(), x, h.Entries)
 	must(t, err)
 	byName := make(map[string]*runlog.Entry)
 	for _, e := range entries {

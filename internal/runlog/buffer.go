@@ -1,0 +1,80 @@
+package runlog
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/store"
+)
+
+// bufferKey names an object in an execution's History that holds entries by place. Each counts in
+// place of its row, which is older or not written yet.
+const bufferKey = "quorate_journal"
+
+// maxBuffer is the size in bytes beyond which rewriting the buffer costs more than writing rows. It is
+// also too small for a value that would be nested too deep there.
+const maxBuffer = 1 << 10
+
+// Buffer is [Write] for a commit that another will soon follow. While the changed entries are few and
+// small, it keeps them in the execution, which every commit writes anyway.
+func Buffer(c *store.Commit, h Header, changed []*Entry) error {
+	rows, err := merge(c.Execution, changed)
+	if err != nil {
+		return err
+	}
+	size := 0
+	for _, row := range rows {
+		size += len(row.Data)
+	}
+	if size > maxBuffer {
+		return writeRows(c, h, rows, nil)
+	}
+	text := append(make(json.RawMessage, 0, size+12*len(rows)+2), '{')
+	for i, row := range rows {
+		if i > 0 {
+			text = append(text, ',')
+		}
+		text = strconv.AppendInt(append(text, '"'), row.Place, 10)
+		text = append(append(text, `":`...), row.Data...)
+	}
+	return cmp.Or(c.Execution.History.Set(HeaderKey, h), c.Execution.History.Set(bufferKey, append(text, '}')))
+}
+
+// merge returns the buffered entries of x and the changed ones, each place once.
+func merge(x *store.Execution, changed []*Entry) ([]plan.JournalRow, error) {
+	rows, err := buffered(x)
+	if err != nil {
+		return nil, err
+	}
+	rows = slices.DeleteFunc(rows, func(row plan.JournalRow) bool {
+		return slices.ContainsFunc(changed, func(e *Entry) bool { return int64(e.Place) == row.Place })
+	})
+	for _, e := range changed {
+		rows = append(rows, plan.JournalRow{Place: int64(e.Place), Data: e.encode()})
+	}
+	return rows, nil
+}
+
+func buffered(x *store.Execution) ([]plan.JournalRow, error) {
+	broken := func(why any) error {
+		return &store.InvalidDataError{ID: x.ID, Reason: fmt.Sprint("the buffer of the journal: ", why)}
+	}
+	var buffer store.Object
+	if _, err := x.History.Get(bufferKey, &buffer); err != nil {
+		return nil, broken(err)
+	}
+	rows := make([]plan.JournalRow, 0, 8)
+	for key, data := range jsontext.Parts(buffer.Raw()) {
+		place, err := strconv.ParseInt(jsontext.Unquote(key), 10, 32)
+		if err != nil || place < 0 || slices.ContainsFunc(rows, func(row plan.JournalRow) bool { return row.Place == place }) {
+			return nil, broken(fmt.Sprintf("bad or repeated place %.50s", key))
+		}
+		rows = append(rows, plan.JournalRow{Place: place, Data: data})
+	}
+	return rows, nil
+}

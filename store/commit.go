@@ -73,6 +73,7 @@ type Commit struct {
 
 	statements []appsql.Statement // see Exec
 	journal    []plan.JournalRow  // see plan.SetJournal
+	needs      []plan.InboxRow    // likewise
 	taken      []plan.InboxRow    // what Take knows about Takes, at the same positions
 }
 
@@ -149,6 +150,7 @@ func (c *Commit) Join(next *Commit) {
 	c.Labels = append(c.Labels, next.Labels...)
 	c.Children = append(c.Children, next.Children...)
 	c.journal = append(c.journal, next.journal...)
+	c.needs = append(c.needs, next.needs...)
 	c.statements = append(c.statements, next.statements...)
 }
 

@@ -28,16 +28,20 @@ END$do$`
 
 func init() {
 	plan.SetJournal = func(commit any, rows []plan.JournalRow, event any) {
+		c := commit.(*Commit)
+		c.journal = rows
 		if e, _ := event.(*InboxEntry); e != nil {
-			rows[0].Needs = e.row()
+			c.needs = []plan.InboxRow{e.row()}
 		}
-		commit.(*Commit).journal = rows
 	}
 }
 
 func journalSize(c *Commit) (size int) {
 	for _, row := range c.journal {
-		size += 64 + len(c.Execution.ID) + len(row.Needs.Fingerprint) + len(row.Data)
+		size += 64 + len(c.Execution.ID) + len(row.Data)
+	}
+	for _, row := range c.needs {
+		size += 64 + len(c.Execution.ID) + len(row.Fingerprint)
 	}
 	return size
 }

@@ -175,7 +175,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 	switch {
 	case n > l.MaxRows:
 		return 0, tooLarge("number of side writes", n, l.MaxRows)
-	case n == 0 && len(c.Children)+len(c.journal) == 0 && c.ProcessedEvent == "" && c.Trace == nil:
+	case n == 0 && len(c.Children)+len(c.journal)+len(c.needs) == 0 && c.ProcessedEvent == "" && c.Trace == nil:
 		return 0, nil
 	}
 	b := &plan.Beside{SideRows: plan.SideRows{Labels: labels}}
@@ -185,7 +185,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 			return 0, err
 		}
 	}
-	b.Journal, size = c.journal, size+journalSize(c)
+	b.Journal, b.Needs, size = c.journal, c.needs, size+journalSize(c)
 	for _, label := range labels {
 		size += len(label.Name) + len(label.Value)
 	}

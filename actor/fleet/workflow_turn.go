@@ -40,12 +40,11 @@ func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	s, task := t.step, t.call.task
 	r, x := task.r, s.commit.Execution
-	if t.begun {
-		s.fail(Permanent(runlog.Buffer(&s.commit, h, changed)))
-	} else {
-		s.fail(Permanent(runlog.Write(&s.commit, h, changed, t.call.event)))
+	var needs *store.InboxEntry
+	if !t.begun {
+		needs = t.call.event
 	}
-	if s.err != nil {
+	if s.fail(Permanent(runlog.Write(&s.commit, h, changed, needs))); s.err != nil {
 		return s.err
 	}
 	s.family.apply(s.children)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/internal/runlog"
-	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store"
 )
 
 const (
@@ -33,17 +33,16 @@ func (r *run) checkWorkflows(ctx context.Context, rows []row) error {
 			runs[x.id] = &workflowRun{row: x, calls: r.steps[x.id]}
 		}
 	}
+	s, err := store.New(ctx, r.eng)
+	if err != nil {
+		return err
+	}
 	for id, h := range runs {
-		journal, err := r.ask(ctx, "SELECT place,data FROM quorate_journal WHERE execution_id=? ORDER BY place", engine.Text(id))
-		if err != nil {
+		if h.entries, err = readJournal(ctx, s, id); err != nil {
 			return err
 		}
-		for i := range journal.Len() {
-			e, err := runlog.Decode(i, text(journal.Row(i)[1]))
-			if err != nil {
-				return err
-			}
-			if h.entries = append(h.entries, e); runs[e.Child] != nil {
+		for _, e := range h.entries {
+			if runs[e.Child] != nil {
 				h.children = append(h.children, runs[e.Child])
 			}
 		}
@@ -54,6 +53,18 @@ func (r *run) checkWorkflows(ctx context.Context, rows []row) error {
 		r.report.Require(1, stepsRetried)
 	}
 	return nil
+}
+
+func readJournal(ctx context.Context, s *store.Store, id string) ([]*runlog.Entry, error) {
+	x, err := s.Load(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	header, _, err := runlog.HeaderOf(x)
+	if err != nil {
+		return nil, err
+	}
+	return runlog.Read(ctx, s, x, header.Entries)
 }
 
 func judgeWorkflows(trips int, runs map[string]*workflowRun, report *trouble.Report) {

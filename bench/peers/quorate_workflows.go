@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
@@ -38,8 +37,17 @@ func (r flowRunner) run(ctx context.Context, id string, input int) (int, error) 
 }
 
 func (r flowRunner) storedSteps(ctx context.Context, id string) (int, error) {
-	isStep := `data LIKE '%"` + strings.Join(stepNames, `"%' OR data LIKE '%"`) + `"%'`
-	return database.Number(ctx, r.fleet.Store().Sync().Engine(), "SELECT count(*) FROM quorate_journal WHERE execution_id='"+id+"' AND ("+isStep+")")
+	journal, err := r.fleet.Journal(ctx, id, 100)
+	if journal == nil {
+		return 0, err
+	}
+	done := 0
+	for _, e := range journal.Entries {
+		if e.Kind == "step" && e.State == "done" {
+			done++
+		}
+	}
+	return done, nil
 }
 
 func (r flowRunner) close(ctx context.Context) error { return r.fleet.Close(ctx) }

@@ -78,7 +78,7 @@ var apart = form{
 	ackOutbox: together[ackOutbox], ackSpawns: together[ackSpawns], deleteTimer: together[deleteTimer],
 	appendTrace: together[appendTrace], trimAppended: together[trimAppended],
 	sendAlone: together[sendAlone], sendOnce: together[sendOnce], sent: together[sent], forgetSent: together[forgetSent],
-	deferEvent: together[deferEvent], dropEvents: together[dropEvents], markEvent: markEventSQLite, checkpoint: checkpointSQLite, journal: journalApart,
+	deferEvent: together[deferEvent], dropEvents: together[dropEvents], markEvent: markEventSQLite, checkpoint: checkpointSQLite, journal: journalApart, need: needApart,
 }
 
 func (p *Plan) emitApart() {

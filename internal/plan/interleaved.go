@@ -125,6 +125,7 @@ var interleaved = form{
 	markEvent:  markEventPostgres,
 	checkpoint: checkpointPostgres,
 	journal:    journalInterleaved,
+	need:       needInterleaved,
 	deferEvent: deferWhere(`quorate_inbox.seq=ANY(ARRAY[w.seq]) AND ` + isSameEventPostgres),
 	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq=ANY(ARRAY(SELECT w.seq FROM w`+
 		` WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq)))`),
@@ -172,7 +173,7 @@ func (p *Plan) emitInterleaved() {
 	p.emitDecisions(relist, nil)
 	p.emitDecisions(relistTaking, nil)
 	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendAlone, sendOnce, forgetSent, markEvent, checkpoint, deferEvent, take, replyDropped, dropEvents,
-		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, journal)
+		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, journal)
 }
 
 // firesJSON is the list of a commit's fired timers in one parameter.

@@ -6,36 +6,44 @@ import "github.com/quorate/quorate/store/engine"
 type JournalRow struct {
 	Place int64
 	Data  string
-	// Needs is an event without which the database refuses the commit, or zero. It fences a commit that
-	// creates its execution and takes no event, which no version could do.
-	Needs InboxRow
 }
 
-// SetJournal gives a *store.Commit its journal rows, of which the first needs the event of a
+// SetJournal gives a *store.Commit its journal rows, and makes it need the event of a
 // *store.InboxEntry unless that is nil. Package store sets it, so that it has to export nothing.
 var SetJournal func(commit any, rows []JournalRow, event any)
 
 var (
-	journalTogether    = journalText(``, ``, isSameEvent, `true`).id().alone(journalRow)
-	journalApart       = journalText(``, ``, isSameEvent, isNotLost).id()
-	journalInterleaved = journalText(`token,`, `?,`, isSameEventPostgres, isWinner).id().token()
+	journalTogether    = NewText("journal", insertJournal+` VALUES {(?,?,?)}`+replaceJournal).id()
+	journalApart       = journalText(``, ``, isNotLost).id()
+	journalInterleaved = journalText(`token,`, `?,`, isWinner).id().token()
+
+	needTogether    = needText(``, ``, isSameEvent, `true`).id().alone(needOne)
+	needApart       = needText(``, ``, isSameEvent, isNotLost).id()
+	needInterleaved = needText(`token,`, `?,`, isSameEventPostgres, isWinner).id().token()
 )
 
 const (
+	insertJournal  = `INSERT INTO quorate_journal(execution_id,place,data)`
 	replaceJournal = ` ON CONFLICT(execution_id,place) DO UPDATE SET data=excluded.data`
-	journalRow     = `INSERT INTO quorate_journal(execution_id,place,data) VALUES(?1,?2,` +
-		`CASE WHEN ?3=0 OR (SELECT CAST(execution_id AS TEXT)=?1 AND instr(event,?4)>0 FROM quorate_inbox WHERE seq=?3) THEN ?5 END)` + replaceJournal
+	needOne        = insertJournal + ` SELECT ?1,0,NULL WHERE (SELECT CAST(execution_id AS TEXT)=?1 AND instr(event,?3)>0 FROM quorate_inbox WHERE seq=?2) IS NOT TRUE`
 )
 
-// Where a needed event is gone, data is null and breaks its constraint.
-func journalText(column, parameter, sameEvent, won string) *Text {
-	return NewText("journal", `WITH w(id,`+column+`place,seq,fingerprint,data) AS (VALUES {(?,`+parameter+`?,?,?,?)})`+
-		` INSERT INTO quorate_journal(execution_id,place,data) SELECT w.id,w.place,`+
-		`CASE WHEN w.seq=0 OR (SELECT `+sameEvent+` FROM quorate_inbox i WHERE i.seq=w.seq) THEN w.data END FROM w WHERE `+won+replaceJournal)
+func journalText(column, parameter, won string) *Text {
+	return NewText("journal", `WITH w(id,`+column+`place,data) AS (VALUES {(?,`+parameter+`?,?)}) `+
+		insertJournal+` SELECT w.id,w.place,w.data FROM w WHERE `+won+replaceJournal)
+}
+
+// needText writes nothing. Where a needed event is gone, it breaks a constraint.
+func needText(column, parameter, sameEvent, won string) *Text {
+	return NewText("need", `WITH w(id,`+column+`seq,fingerprint) AS (VALUES {(?,`+parameter+`?,?)}) `+
+		insertJournal+` SELECT w.id,0,NULL FROM w WHERE (SELECT `+sameEvent+` FROM quorate_inbox i WHERE i.seq=w.seq) IS NOT TRUE AND `+won)
 }
 
 func (p *Plan) addJournal(w *Write) {
+	for _, row := range w.Needs {
+		p.add(need, w, engine.Int(row.Seq), engine.Text(row.Fingerprint))
+	}
 	for _, row := range w.Journal {
-		p.add(journal, w, engine.Int(row.Place), engine.Int(row.Needs.Seq), engine.Text(row.Needs.Fingerprint), engine.Text(row.Data))
+		p.add(journal, w, engine.Int(row.Place), engine.Text(row.Data))
 	}
 }

@@ -43,7 +43,7 @@ func suitsOptimistic(writes []*Write, traits *engine.Traits) bool {
 			if len(w.Fires) > 0 {
 				return false
 			}
-			takes = takes || len(w.Takes)+len(w.Journal) > 0
+			takes = takes || len(w.Takes)+len(w.Journal)+len(w.Needs) > 0
 		}
 	}
 	return traits.Dialect == engine.PostgreSQL && traits.Counts && (takes || !commits && sendsAreNew(writes))

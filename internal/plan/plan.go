@@ -31,6 +31,7 @@ const (
 	reply
 	label
 	child
+	need
 	journal
 
 	ackOutbox // what travels beside them
@@ -66,7 +67,7 @@ var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
 		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, forgetSent, markEvent, checkpoint, deferEvent, replyDropped, dropEvents,
-		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, journal,
+		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, journal,
 	}
 )
 

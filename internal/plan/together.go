@@ -81,6 +81,7 @@ var together = form{
 	markEvent:  markEventSQLite,
 	checkpoint: checkpointSQLite,
 	journal:    journalTogether,
+	need:       needTogether,
 	deferEvent: deferWhere(`quorate_inbox.seq=w.seq AND ` + isSameEvent),
 	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
 		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+`)`),

@@ -83,6 +83,9 @@ type SideRows struct {
 	Labels    []Label
 	Children  []Child
 	Journal   []JournalRow
+	// Needs are events without which the database refuses the commit. They fence a commit that creates
+	// its execution and takes no event, which no version could do.
+	Needs []InboxRow
 
 	Statements []engine.Statement // the application's
 }
@@ -198,7 +201,7 @@ func (c *Commit) count() int {
 	if c.Beside == nil {
 		return 0
 	}
-	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Replies) + len(c.Labels) + len(c.Children) + len(c.Journal) + len(c.Statements)
+	n := len(c.Emits) + len(c.Fires) + len(c.Cancels) + len(c.Schedules) + len(c.Spawns) + len(c.Takes) + len(c.Stops) + len(c.Sends) + len(c.Replies) + len(c.Labels) + len(c.Children) + len(c.Journal) + len(c.Needs) + len(c.Statements)
 	if c.Processed.Event != "" {
 		n++
 	}

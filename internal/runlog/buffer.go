@@ -1,7 +1,6 @@
 package runlog
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -20,19 +19,26 @@ const bufferKey = "quorate_journal"
 // also too small for a value that would be nested too deep there.
 const maxBuffer = 1 << 10
 
-// Buffer is [Write] for a commit that another will soon follow. While the changed entries are few and
-// small, it keeps them in the execution, which every commit writes anyway.
-func Buffer(c *store.Commit, h Header, changed []*Entry) error {
-	rows, err := merge(c.Execution, changed)
-	if err != nil {
-		return err
+// addToBuffer keeps entries in the execution, which every commit writes anyway. If they do not fit, it
+// empties the buffer and returns everything as rows.
+func addToBuffer(x *store.Execution, changed []*Entry) ([]plan.JournalRow, error) {
+	rows, err := appendBuffered(make([]plan.JournalRow, 0, 16), x)
+	if err != nil || len(changed) == 0 {
+		return nil, err
+	}
+	rows = slices.DeleteFunc(rows, func(row plan.JournalRow) bool {
+		return slices.ContainsFunc(changed, func(e *Entry) bool { return int64(e.Place) == row.Place })
+	})
+	for _, e := range changed {
+		rows = append(rows, plan.JournalRow{Place: int64(e.Place), Data: e.encode()})
 	}
 	size := 0
 	for _, row := range rows {
 		size += len(row.Data)
 	}
 	if size > maxBuffer {
-		return writeRows(c, h, rows, nil)
+		x.History.Delete(bufferKey)
+		return slices.Clone(rows), nil
 	}
 	text := append(make(json.RawMessage, 0, size+12*len(rows)+2), '{')
 	for i, row := range rows {
@@ -42,25 +48,10 @@ func Buffer(c *store.Commit, h Header, changed []*Entry) error {
 		text = strconv.AppendInt(append(text, '"'), row.Place, 10)
 		text = append(append(text, `":`...), row.Data...)
 	}
-	return cmp.Or(c.Execution.History.Set(HeaderKey, h), c.Execution.History.Set(bufferKey, append(text, '}')))
+	return nil, x.History.Set(bufferKey, append(text, '}'))
 }
 
-// merge returns the buffered entries of x and the changed ones, each place once.
-func merge(x *store.Execution, changed []*Entry) ([]plan.JournalRow, error) {
-	rows, err := buffered(x)
-	if err != nil {
-		return nil, err
-	}
-	rows = slices.DeleteFunc(rows, func(row plan.JournalRow) bool {
-		return slices.ContainsFunc(changed, func(e *Entry) bool { return int64(e.Place) == row.Place })
-	})
-	for _, e := range changed {
-		rows = append(rows, plan.JournalRow{Place: int64(e.Place), Data: e.encode()})
-	}
-	return rows, nil
-}
-
-func buffered(x *store.Execution) ([]plan.JournalRow, error) {
+func appendBuffered(rows []plan.JournalRow, x *store.Execution) ([]plan.JournalRow, error) {
 	broken := func(why any) error {
 		return &store.InvalidDataError{ID: x.ID, Reason: fmt.Sprint("the buffer of the journal: ", why)}
 	}
@@ -68,7 +59,6 @@ func buffered(x *store.Execution) ([]plan.JournalRow, error) {
 	if _, err := x.History.Get(bufferKey, &buffer); err != nil {
 		return nil, broken(err)
 	}
-	rows := make([]plan.JournalRow, 0, 8)
 	for key, data := range jsontext.Parts(buffer.Raw()) {
 		place, err := strconv.ParseInt(jsontext.Unquote(key), 10, 32)
 		if err != nil || place < 0 || slices.ContainsFunc(rows, func(row plan.JournalRow) bool { return row.Place == place }) {

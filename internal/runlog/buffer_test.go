@@ -46,11 +46,7 @@ func TestEachCommitStoresTheWholeJournal(t *testing.T) {
 		}
 		want = append(want, added)
 		c, h := &store.Commit{Execution: x}, Header{Entries: len(want)}
-		if place%10 == 9 {
-			if must(t, Write(c, h, changed, nil)); x.History.Has(bufferKey) {
-				t.Fatal("Write has left a buffer")
-			}
-		} else if must(t, Buffer(c, h, changed)); x.History.Has(bufferKey) {
+		if must(t, Write(c, h, changed, nil)); x.History.Has(bufferKey) {
 			kept++
 		} else {
 			overflowed++

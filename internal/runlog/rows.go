@@ -10,21 +10,15 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Write adds a header and the entries that have changed to a commit, and empties the buffer into rows.
-// Unless needs is nil, there must be an entry, and the database refuses the commit if that event has
-// left the inbox.
+// Write adds a header and the entries that have changed to a commit. Unless needs is nil, the database
+// refuses the commit if that event has left the inbox.
 func Write(c *store.Commit, h Header, changed []*Entry, needs *store.InboxEntry) error {
-	rows, err := merge(c.Execution, changed)
-	if err != nil {
+	if err := c.Execution.History.Set(HeaderKey, h); err != nil {
 		return err
 	}
-	return writeRows(c, h, rows, needs)
-}
-
-func writeRows(c *store.Commit, h Header, rows []plan.JournalRow, needs *store.InboxEntry) error {
-	c.Execution.History.Delete(bufferKey)
+	rows, err := addToBuffer(c.Execution, changed)
 	plan.SetJournal(c, rows, needs)
-	return c.Execution.History.Set(HeaderKey, h)
+	return err
 }
 
 // A page ends after pageRows rows, or with the row that reaches 4 Mi characters.
@@ -39,7 +33,7 @@ const (
 // Read returns the first n entries of a run: at most [Header.Entries]. Some may be newer than x. If one
 // is missing or broken, it returns those before it and a [*store.InvalidDataError].
 func Read(ctx context.Context, s *store.Store, x *store.Execution, n int) (entries []*Entry, err error) {
-	buffer, err := buffered(x)
+	buffer, err := appendBuffered(nil, x)
 	if err != nil {
 		return nil, err
 	}

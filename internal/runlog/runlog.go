@@ -1,6 +1,6 @@
 // Package runlog is the stored format of journals: a header in the execution's History, and one row of
 // quorate_journal for each entry. Commits of the execution write both, so they always agree.
-// The latest entries may still be in the execution: see [Buffer].
+// The latest entries are buffered beside the header, so a short journal has no rows.
 // Times are microseconds since 1970.
 package runlog
 

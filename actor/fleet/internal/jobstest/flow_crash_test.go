@@ -15,7 +15,9 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
@@ -214,7 +216,7 @@ func TestFlowFencesAStaleWorker(t *testing.T) {
 		f, w, stop := deploy(t, eng, func(r *flow.Run, _ string) (string, error) {
 			_, _ = flow.Do(r, "a", func(ctx context.Context, key string) (string, error) {
 				defer func() { <-gate }()
-				return s.do(ctx, key)
+				return bulky, s.undo(ctx, key)
 			})
 			return flow.Do(r, "b", s.do)
 		})
@@ -228,6 +230,43 @@ func TestFlowFencesAStaleWorker(t *testing.T) {
 		stop()
 		if s.want(t, "a"); count(t, f, "quorate_journal") != 0 {
 			t.Error("the deleted run has a journal")
+		}
+	})
+}
+
+func TestFirstCommitOfARunNeedsItsEvent(t *testing.T) {
+	everywhere(t, func(t *testing.T, eng engine.Engine) {
+		f, ctx := open(t, eng), t.Context()
+		s := f.Store().Sync()
+		var slots []int64
+		for _, id := range []string{"kept", "gone", "kept 2", "gone 2", "kept 3", "replaced"} {
+			startRun(t, fleet.NewMethod[string, string](f, "w", fleet.Start), id, "")
+			slots = append(slots, store.Slot("w", id))
+		}
+		events, err := s.Inbox(ctx, store.InboxQuery{Slots: slots, Limit: 10})
+		if err != nil || len(events) != len(slots) {
+			t.Fatal(events, err)
+		}
+		until(t, "the removal", func() bool {
+			_, err := eng.Exec(ctx, []engine.Statement{
+				{SQL: `DELETE FROM quorate_inbox WHERE execution_id LIKE 'gone%'`},
+				{SQL: `UPDATE quorate_inbox SET event='{}' WHERE execution_id='replaced'`},
+			})
+			return err == nil
+		})
+		for _, batch := range [][]store.InboxEntry{events[:1], events[1:2], events[2:]} {
+			var writes []*store.Write
+			for _, e := range batch {
+				c := &store.Commit{Execution: &store.Execution{ID: e.ExecutionID, DefinitionID: "w", Status: store.StatusRunning}}
+				must(t, runlog.Write(c, runlog.Header{Entries: 1}, []*runlog.Entry{{Kind: runlog.Input, State: runlog.Done}}, &e))
+				w, err := s.PrepareCommit(c)
+				must(t, err)
+				writes = append(writes, w)
+			}
+			s.Apply(ctx, writes, func(i int, err error) { t.Log(batch[i].ExecutionID, err) })
+		}
+		if all, kept := count(t, f, "executions"), count(t, f, "executions WHERE id LIKE 'kept%'"); all != 3 || kept != 3 {
+			t.Errorf("%d runs began, %d of them with their event", all, kept)
 		}
 	})
 }

@@ -129,7 +129,7 @@ func TestFlowIsCompensatedAfterAStepWasAdded(t *testing.T) {
 
 func TestFlowOnADatabaseOfSchema4(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
-		startRun(t, fleet.NewMethod[string, string](open(t, eng), "w", fleet.Start), "x", "kept")
+		startRun(t, fleet.NewMethod[string, string](open(t, eng), "w", fleet.Start), "x", bulky)
 		drop := `DROP TRIGGER IF EXISTS quorate_executions_deleted`
 		if eng.Traits().Dialect == engine.PostgreSQL {
 			drop = `DROP FUNCTION quorate_deleted CASCADE`
@@ -138,7 +138,7 @@ func TestFlowOnADatabaseOfSchema4(t *testing.T) {
 			return eng.Define(t.Context(), []string{drop, `DROP TABLE IF EXISTS quorate_journal`, `UPDATE quorate_schema SET version=4`}) == nil
 		})
 		f, w, _ := deploy(t, eng, func(_ *flow.Run, in string) (string, error) { return in, nil })
-		wantResult(t, w, "x", "kept")
+		wantResult(t, w, "x", bulky)
 		if count(t, f, "quorate_schema WHERE version>4") != 1 {
 			t.Error("the version is still 4")
 		}

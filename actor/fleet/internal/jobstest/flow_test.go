@@ -138,6 +138,9 @@ func replayOnlyParked(t *testing.T, f *fleettest.Fleet) {
 	f.Wait()
 }
 
+// bulky is too large for a journal's buffer, so it makes rows.
+var bulky = strings.Repeat(".", 2000)
+
 func TestFlowAcrossProcesses(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		var s service
@@ -157,9 +160,9 @@ func TestFlowAcrossProcesses(t *testing.T) {
 		run(t, f)
 		w := fleet.NewMethod[string, string](open(t, eng), "w", fleet.Start)
 		wantRunError(t, w, "x", store.ErrNotFound, "")
-		call := w.Call(ctx, "x", "in")
+		call := w.Call(ctx, "x", "in"+bulky)
 		sendNote(t, w, "x", "early")
-		const want = "a early true [a#2 IN]"
+		want := "a early true [a#2 IN" + bulky + "]"
 		for range 3 { // the first, one that joins it, and one after the end
 			next := w.Call(ctx, "x", "ignored")
 			if got, err := call.Await(ctx); got != want || err != nil {
@@ -173,7 +176,7 @@ func TestFlowAcrossProcesses(t *testing.T) {
 		if _, err := w.Call(ctx, "y", "broken").Await(ctx); !errors.Is(err, fleet.ErrParked) || !strings.Contains(err.Error(), "a bug") {
 			t.Fatal(err)
 		}
-		call = w.Call(ctx, "z", "")
+		call = w.Call(ctx, "z", bulky)
 		until(t, "the start", func() bool { return journalOfRun(t, f, "z")["nap"] != nil })
 		must(t, f.Terminate(ctx, "z"))
 		if _, err := call.Await(ctx); !errors.Is(err, flow.ErrCancelled) || !errors.Is(err, fleet.ErrFailed) {
@@ -184,7 +187,7 @@ func TestFlowAcrossProcesses(t *testing.T) {
 			_, err := eng.Exec(ctx, []engine.Statement{{SQL: "DELETE FROM executions WHERE id='x'"}})
 			return err == nil
 		})
-		if gone, kept := count(t, f, "quorate_journal WHERE execution_id='x'"), count(t, f, "quorate_journal WHERE execution_id='z'"); gone != 0 || kept != 3 {
+		if gone, kept := count(t, f, "quorate_journal WHERE execution_id='x'"), count(t, f, "quorate_journal WHERE execution_id='z'"); gone != 0 || kept != 2 {
 			t.Errorf("%d rows of the deleted run, %d of another", gone, kept)
 		}
 	})
@@ -523,7 +526,7 @@ func TestFlowReuseLimitAndRetention(t *testing.T) {
 			})
 		}, fleet.WithReuse(), fleet.WithRetention(time.Hour, 0), fleet.WithLimit(fleet.Limit{Running: 1}))
 		f.Wait()
-		for _, in := range []string{"one", "two"} {
+		for _, in := range []string{bulky, "two"} {
 			startRun(t, w, "x", in)
 			startRun(t, w, "y", in)
 			wantResult(t, w, "y", in)
@@ -531,6 +534,9 @@ func TestFlowReuseLimitAndRetention(t *testing.T) {
 		}
 		if keys := slices.Compact(slices.Sorted(slices.Values(s.keys))); len(keys) != 4 {
 			t.Errorf("keys: %v", keys)
+		}
+		if count(t, f.Fleet, "quorate_journal") == 0 {
+			t.Error("no rows to remove")
 		}
 		f.Advance(2 * time.Hour)
 		until(t, "retention", func() bool { return count(t, f.Fleet, "quorate_journal") == 0 })

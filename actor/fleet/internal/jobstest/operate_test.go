@@ -130,7 +130,10 @@ func TestJournalForOperators(t *testing.T) {
 		if undo := read("late", 9).Entries[2]; registered.State != "registered" || undo.State != "done" || undo.Ended.Sub(undo.Began) > time.Second {
 			t.Errorf("%+v became %+v", registered, undo)
 		}
-		if _, err := f.Store().Sync().Engine().Exec(t.Context(), []engine.Statement{{SQL: "DELETE FROM quorate_journal WHERE place=3"}}); err != nil {
+		if _, err := f.Store().Sync().Engine().Exec(t.Context(), []engine.Statement{
+			{SQL: "DELETE FROM quorate_journal WHERE place=3"},
+			{SQL: `UPDATE executions SET data=replace(data,'"3":{','"33":{')`}, // in the buffer
+		}); err != nil {
 			t.Fatal(err)
 		}
 		if j := read("long", 9); len(j.Entries) != 3 || !strings.Contains(j.Unreadable, "entry 3") || j.NoRetry == "" {

@@ -53,7 +53,7 @@ const priorities = sched.Priorities
 func (r *runner) startDriver(ctx context.Context) {
 	cfg := sched.Defaults()
 	cfg.Workers, cfg.Grace = cmp.Or(r.concurrency, cfg.Workers), r.grace
-	cfg.Active = max(cfg.Active, cfg.Workers)
+	cfg.Active, cfg.Commits = max(cfg.Active, cfg.Workers), max(cfg.Commits, cfg.Workers)
 	cfg.Feed.Concurrent = r.store.Sync().Traits().Dialect == engine.PostgreSQL
 	var definitions []sched.Definition
 	for name, q := range r.queues {

@@ -40,7 +40,7 @@ type Config struct {
 func Defaults() Config {
 	return Config{
 		Feed:    feed.Config{Page: 1000, Horizon: 10 * time.Second, Early: 50_000, Patience: 10 * time.Second},
-		Workers: 256, Commits: 4096, Batch: 100, Bytes: 64 << 20, Ahead: 5_000, Active: 100_000, Mailboxes: 1_000_000,
+		Workers: 256, Commits: 2048, Batch: 100, Bytes: 64 << 20, Ahead: 5_000, Active: 100_000, Mailboxes: 1_000_000,
 		Cached: 20_000, CachedBytes: 64 << 20, Suspects: 128, Grace: 20 * time.Second,
 	}
 }

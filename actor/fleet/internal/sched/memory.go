@@ -20,7 +20,7 @@ func (c Cache) size() int {
 	if c.State == nil {
 		return overhead
 	}
-	return overhead + len(c.State.Context.Raw()) + len(c.State.Children.Raw())
+	return overhead + len(c.State.Context.Raw()) + len(c.State.Children.Raw()) + len(c.State.History.Raw())
 }
 
 func (b body) size() int {

@@ -2,7 +2,6 @@ package flow
 
 import (
 	"fmt"
-	"runtime"
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -23,21 +22,18 @@ type undoSearch struct {
 // skips reports whether the function is kept from seeing an operation's error. One that failed before the
 // missing Undo was registered lies on the way to it. s may be nil.
 func (s *undoSearch) skips(o *operation, hasResult bool) bool {
-	if s == nil || o.State != runlog.Cancelled && (o.State != runlog.Failed || o.Place < s.missing[0].Place) {
+	if s == nil || len(s.missing) == 0 || o.State != runlog.Cancelled && (o.State != runlog.Failed || o.Place < s.missing[0].Place) {
 		return false
 	}
 	s.skipped, s.invented = append(s.skipped, o), s.invented || hasResult
 	return true
 }
 
-// found notes an Undo, and unwinds the function after the last. s may be nil.
+// found notes an Undo. The function goes on even after the last, since it may yet set variables that the
+// compensations read. s may be nil.
 func (s *undoSearch) found(undo *operation) {
-	if s == nil {
-		return
-	}
-	if s.missing = slices.DeleteFunc(s.missing, func(e *runlog.Entry) bool { return e == undo.Entry }); len(s.missing) == 0 {
-		undo.run.unwinding = true
-		runtime.Goexit()
+	if s != nil {
+		s.missing = slices.DeleteFunc(s.missing, func(e *runlog.Entry) bool { return e == undo.Entry })
 	}
 }
 

@@ -221,3 +221,28 @@ func TestFlowParksWhenAnotherGoroutineUsesItsRun(t *testing.T) {
 		s.want(t, "a")
 	})
 }
+
+func TestFlowUndoBehindAnAddedStepSeesLaterResults(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		var s service
+		var deployed atomic.Bool
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
+			if deployed.Load() {
+				if _, err := flow.Do(r, "check", func(context.Context, string) (struct{}, error) { return struct{}{}, errSoldOut }); err != nil {
+					return "", err
+				}
+			}
+			var booking string
+			r.Undo("a", func(ctx context.Context, key string) error { return s.undo(ctx, key+"="+booking) })
+			booking, _ = flow.Do(r, "a", s.do)
+			return flow.Expect(r, note).Await()
+		}, fleet.WithMaxAttempts(1))
+		startRun(t, w, "x", "")
+		f.Wait()
+		deployed.Store(true)
+		sendNote(t, w, "x", "")
+		f.Wait()
+		wantRunError(t, w, "x", errSoldOut, "")
+		s.want(t, "a a#undo=a")
+	})
+}

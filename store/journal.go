@@ -27,6 +27,7 @@ END$do$`
 )
 
 func init() {
+	plan.MaxState = func(s any) int { return s.(*Store).limits.MaxState }
 	plan.SetJournal = func(commit any, rows []plan.JournalRow, event any) {
 		c := commit.(*Commit)
 		c.journal = rows

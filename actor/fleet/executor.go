@@ -57,6 +57,9 @@ func isUnheard(e *store.InboxEntry) bool {
 func (t *task) Handle(events []*store.InboxEntry) attempt.Outcome {
 	f := t.fold(events)
 	t.folded = f
+	if f.err != nil && len(f.events) == 0 && !isUnreachable(f.err) {
+		f.err = t.keepOutcomes(f.err)
+	}
 	out := attempt.Outcome{Handled: len(f.events), Err: f.err, Suspended: f.halted}
 	if kind := events[0].Event.Kind; t.q.reuse && (kind == cancelKind || kind == wakeKind) {
 		out.Withdrawn = historyInt(f.commit.Execution, withdrawnUpTo)
@@ -78,7 +81,9 @@ func (t *task) Commit() (stopped, set []string, err error) {
 		}
 	}
 	committed, err := r.store.Commit(r.ctx, &f.commit).Await(r.ctx)
-	if err != nil {
+	if attempt.Refused(err) {
+		return nil, nil, t.keepOutcomes(err)
+	} else if err != nil {
 		return nil, nil, err
 	}
 	*t.state = *committed.Execution() // steps work on copies, so it is the task's alone

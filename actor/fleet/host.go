@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/source"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 )
@@ -48,6 +49,8 @@ type task struct {
 	own    string // see step
 	folded *fold
 	calls  int // of handlers
+
+	unsaved []*runlog.Entry // what a workflow's turn has put into its latest commit, until that is stored
 
 	chores    sync.WaitGroup
 	lock      atomic.Pointer[heldLock]

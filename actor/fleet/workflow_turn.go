@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -44,7 +45,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	if !t.begun {
 		needs = t.call.event
 	}
-	if s.fail(Permanent(runlog.Write(&s.commit, h, changed, needs))); s.err != nil {
+	if s.fail(t.write(h, changed, needs)); s.err != nil {
 		return s.err
 	}
 	s.family.apply(s.children)
@@ -57,7 +58,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	} else if err != nil {
 		return unreachable{err} // also for a conflict: the next attempt reads again
 	}
-	t.begun, task.state = true, committed.Execution()
+	t.begun, task.state, task.unsaved = true, committed.Execution(), nil
 	*x = *task.state.Clone() // in place, since the fold holds it
 	s.commit, s.children = store.Commit{Execution: x}, nil
 	*s.family = family{ctx: r.ctx, store: r.store.Sync(), parent: task.state}
@@ -71,7 +72,36 @@ func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 	case h.Wake != t.timer:
 		s.At(runTimer, time.UnixMicro(h.Wake))
 	}
-	return Permanent(runlog.Write(&t.step.commit, h, changed, nil))
+	return t.write(h, changed, nil)
+}
+
+func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.InboxEntry) error {
+	task := t.call.task
+	task.unsaved = changed
+	return Permanent(runlog.Write(task.r.store.Sync(), &t.step.commit, h, changed, needs))
+}
+
+// keepOutcomes stores only the outcomes of steps from a commit that cannot be stored, so that those steps
+// do not run again. It returns the refusal, unless the database fails.
+func (t *task) keepOutcomes(refusal error) error {
+	outcomes := slices.DeleteFunc(t.unsaved, func(e *runlog.Entry) bool {
+		return e.Kind != runlog.Step && e.Kind != runlog.Undo || e.State != runlog.Done && e.State != runlog.Failed
+	})
+	if t.unsaved = nil; len(outcomes) == 0 {
+		return refusal
+	}
+	c := &store.Commit{Execution: t.state.Clone()}
+	h, _, err := runlog.HeaderOf(t.state) // it counts them, since a commit goes before each step
+	if err := cmp.Or(err, runlog.Write(t.r.store.Sync(), c, h, outcomes, nil)); err != nil {
+		return errors.Join(refusal, err)
+	}
+	switch committed, err := t.r.store.Commit(t.r.ctx, c).Await(t.r.ctx); {
+	case err == nil:
+		t.state = committed.Execution()
+	case !attempt.Refused(err):
+		return unreachable{err}
+	}
+	return refusal
 }
 
 // failureMember is where the result of a failed run holds its error for the parent.

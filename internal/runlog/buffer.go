@@ -19,9 +19,12 @@ const bufferKey = "quorate_journal"
 // also too small for a value that would be nested too deep there.
 const maxBuffer = 1 << 10
 
+// bufferLimit leaves most of a small MaxState to the rest of the execution.
+func bufferLimit(s *store.Store) int { return min(maxBuffer, plan.MaxState(s)/16) }
+
 // addToBuffer keeps entries in the execution, which every commit writes anyway. If they do not fit, it
 // empties the buffer and returns everything as rows.
-func addToBuffer(x *store.Execution, changed []*Entry) ([]plan.JournalRow, error) {
+func addToBuffer(x *store.Execution, changed []*Entry, limit int) ([]plan.JournalRow, error) {
 	rows, err := appendBuffered(make([]plan.JournalRow, 0, 16), x)
 	if err != nil || len(changed) == 0 {
 		return nil, err
@@ -36,7 +39,7 @@ func addToBuffer(x *store.Execution, changed []*Entry) ([]plan.JournalRow, error
 	for _, row := range rows {
 		size += len(row.Data)
 	}
-	if size > maxBuffer {
+	if size > limit {
 		x.History.Delete(bufferKey)
 		return slices.Clone(rows), nil
 	}

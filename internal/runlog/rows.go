@@ -12,11 +12,11 @@ import (
 
 // Write adds a header and the entries that have changed to a commit. Unless needs is nil, the database
 // refuses the commit if that event has left the inbox.
-func Write(c *store.Commit, h Header, changed []*Entry, needs *store.InboxEntry) error {
+func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *store.InboxEntry) error {
 	if err := c.Execution.History.Set(HeaderKey, h); err != nil {
 		return err
 	}
-	rows, err := addToBuffer(c.Execution, changed)
+	rows, err := addToBuffer(c.Execution, changed, bufferLimit(s))
 	plan.SetJournal(c, rows, needs)
 	return err
 }

@@ -258,7 +258,7 @@ func TestFirstCommitOfARunNeedsItsEvent(t *testing.T) {
 			var writes []*store.Write
 			for _, e := range batch {
 				c := &store.Commit{Execution: &store.Execution{ID: e.ExecutionID, DefinitionID: "w", Status: store.StatusRunning}}
-				must(t, runlog.Write(c, runlog.Header{Entries: 1}, []*runlog.Entry{{Kind: runlog.Input, State: runlog.Done}}, &e))
+				must(t, runlog.Write(s, c, runlog.Header{Entries: 1}, []*runlog.Entry{{Kind: runlog.Input, State: runlog.Done}}, &e))
 				w, err := s.PrepareCommit(c)
 				must(t, err)
 				writes = append(writes, w)

@@ -8,9 +8,11 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // A call that starts a run outlives its event. History notes it, and the commit that ends the run replies.
@@ -101,6 +103,9 @@ func awaitRun(ctx context.Context, f *Fleet, definition, id string, out any) err
 		if x != nil {
 			x, err = f.unlessResuming(ctx, x)
 		}
+		if x != nil && x.Status.Finished() {
+			x, err = f.ifReplicated(ctx, x)
+		}
 		switch {
 		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalid), errors.Is(err, ErrParked):
 			return err
@@ -120,6 +125,19 @@ func awaitRun(ctx context.Context, f *Fleet, definition, id string, out any) err
 			return unanswered(retry.Ended(ctx), err)
 		}
 	}
+}
+
+// ifReplicated returns x once a failover to a synchronous standby would keep it, or nil if it has changed.
+func (f *Fleet) ifReplicated(ctx context.Context, x *store.Execution) (*store.Execution, error) {
+	s := f.store.Sync()
+	if s.Traits().Dialect != engine.PostgreSQL {
+		return x, nil
+	}
+	kept, err := s.Load(replicated.Require(ctx), x.ID)
+	if errors.Is(err, store.ErrNotFound) || err == nil && kept.Version != x.Version {
+		return nil, nil
+	}
+	return kept, err
 }
 
 // loadRun returns nil if there is no execution.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -54,7 +55,8 @@ func read(ctx context.Context, s *store.Store, calls []*Call, audit bool) ([]Res
 	traits := s.Traits()
 	stmts := answered.Emit(nil, &traits)
 	traits.RowsPerStatement = page // each statement goes through the backlog
-	found, err := query(ctx, s, waiting.Emit(stmts, &traits)...)
+	// A caller acts on its reply, so a failover must not lose that.
+	found, err := query(replicated.Require(ctx), s, waiting.Emit(stmts, &traits)...)
 	if err != nil {
 		return nil, err
 	}

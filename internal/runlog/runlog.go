@@ -24,7 +24,7 @@ const HeaderKey = "quorate_workflow"
 type Header struct {
 	// Start is the id of the event that began the run.
 	Start string `json:"start"`
-	// Entries counts its rows. Any beyond are left from an earlier run with the same id.
+	// Entries is the length of its journal. Rows beyond it are left from an earlier run with the same id.
 	Entries int `json:"entries"`
 	// Wake is when its timer is due, or 0.
 	Wake int64 `json:"wake,omitempty"`
@@ -109,7 +109,7 @@ type Entry struct {
 // Open reports whether the entry has not ended.
 func (e *Entry) Open() bool { return e.State == Waiting || e.State == Running || e.State == Parked }
 
-// encode returns the row. Each step writes two, and package json would parse their values again.
+// encode returns the row. Each step is encoded twice, and package json would parse its value again.
 func (e *Entry) encode() string {
 	b := jsontext.AppendQuoted(append(make([]byte, 0, 256), `{"name":`...), e.Name)
 	text := func(member, value string) {

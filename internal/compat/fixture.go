@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/quorate/quorate/internal/pgcluster"
 )
 
 // A fixture is a SQL dump. Its first line says when it was taken.
@@ -130,7 +132,9 @@ func (db Database) dumpPostgres(t testing.TB) string {
 	schema := query.Get("search_path")
 	query.Del("search_path")
 	u.RawQuery = query.Encode()
-	out, err := exec.CommandContext(t.Context(), "pg_dump", "--no-owner", "--rows-per-insert=100", "--schema", schema, u.String()).Output()
+	program, err := pgcluster.Program("pg_dump")
+	check(t, err)
+	out, err := exec.CommandContext(t.Context(), program, "--no-owner", "--rows-per-insert=100", "--schema", schema, u.String()).Output()
 	check(t, err)
 	return strings.NewReplacer(schema+".", "", schema, schemaPlaceholder).Replace(dumpSettings.ReplaceAllString(string(out), ""))
 }

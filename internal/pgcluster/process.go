@@ -33,6 +33,16 @@ func find(name string) (string, error) {
 	return "", fmt.Errorf("%s is %w", name, ErrNotInstalled)
 }
 
+// Program returns the path of one of PostgreSQL's programs, such as pg_dump, of the installation whose
+// servers are started. An older one may refuse such a server.
+func Program(name string) (string, error) {
+	initdb, err := find("initdb")
+	if err != nil {
+		return find(name)
+	}
+	return filepath.Join(filepath.Dir(initdb), name), nil
+}
+
 // folder is the temporary folder of one server.
 type folder string
 

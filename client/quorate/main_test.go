@@ -393,6 +393,8 @@ func TestWrongDatabases(t *testing.T) {
 		{"mysql://me:secret@" + testkit.DeadAddr(t), 2, "cannot begin with mysql://"},
 		{"me:secret@host/x", 3, "→ check the path"},
 		{"host=" + strings.Replace(testkit.DeadAddr(t), ":", " port=", 1) + " password=secret", 1, "→ check that the database runs"},
+		{"host=" + dir + " dbname=y password=secret", 1, "→ check that the database runs"},
+		{"host=" + dir + " password=secret sslcrl=x", 2, "sslcrl"},
 		{"Host=" + strings.Replace(testkit.DeadAddr(t), ":", ";Port=", 1) + ";Password=secret", 2, "semicolons"},
 		{"DSN=x;PWD=secret;" + strings.Repeat("x", 300), 3, "→ check the path"},
 		{"file:" + filepath.Join(dir, "none.db") + "?_auth_pass=secret", 3, "→ check the path"},

@@ -29,7 +29,7 @@ func (c *call) open(db string, writes bool) error {
 	quiet := slog.New(slog.DiscardHandler)
 	c.Fleet, err = fleet.Open(c, source, fleet.WithLogger(quiet),
 		fleet.WithStore(actor.WithLogger(quiet), actor.WithStore(store.WithMustExist())))
-	if errors.Is(err, fs.ErrNotExist) {
+	if named, _ := parseDatabase(db); named.file != "" && errors.Is(err, fs.ErrNotExist) { // a server's socket can be missing too
 		return noDatabase(db)
 	}
 	if err != nil {

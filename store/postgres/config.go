@@ -2,11 +2,15 @@ package postgres
 
 import (
 	"cmp"
+	"context"
 	"crypto/tls"
 	"errors"
+	"io/fs"
+	"maps"
 	"math/rand/v2"
 	"net"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -25,29 +29,40 @@ const planner = "-c enable_seqscan=off -c enable_bitmapscan=off -c enable_hashjo
 // maxHandshake bounds what a server may say before it has let us in.
 const maxHandshake = 1 << 20
 
+// exactValues are settings under which the text of a value says all of it, in the form that decode
+// reads. The results of unprepared statements are texts.
+var exactValues = map[string]string{"client_encoding": "UTF8", "extra_float_digits": "3", "bytea_output": "hex"}
+
 // server is how to connect to one host.
 type server struct {
+	place int // in the pool's list
 	cfg   *pgconn.Config
 	scrub *scrub.Scrubber
 	// Behind a pooler, the parameters of cfg are divided between the login and each transaction.
 	login, local map[string]string
+
+	sources       []string // connection strings that lead to its credentials, the best first
+	givenPassword bool     // the password is not from the password file
 }
 
 // configure turns a connection string into its hosts, in order, and adds its trusted owners
 // to o. No error contains the string, since it may hold a password.
 func configure(target string, o *options) ([]*server, error) {
+	target, addrs, err := hostAddresses(target)
+	if err != nil {
+		return nil, err
+	}
 	cfg, err := parseConfig(target)
 	if err != nil {
 		return nil, err
 	}
+	keys, err := readClientKeys(cfg.RuntimeParams)
+	if err != nil {
+		return nil, err
+	}
 	if isMixed(cfg) {
-		// Nothing is said about TLS: use it, with a verified certificate, to other
-		// machines, and not within this one.
-		mode := "verify-full"
-		if isWithin(cfg) {
-			mode = "disable"
-		}
-		if cfg, err = parseConfig(withDefaultMode(target, mode)); err != nil {
+		target = withDefaultMode(target, defaultMode(cfg, keys, addrs))
+		if cfg, err = parseConfig(target); err != nil {
 			return nil, err
 		}
 		if env := os.Getenv("PGSSLMODE"); isMixed(cfg) || env == "prefer" || env == "allow" {
@@ -59,37 +74,58 @@ func configure(target string, o *options) ([]*server, error) {
 		cfg.DialFunc = o.dial
 		cfg.LookupFunc = unresolved
 	} else {
-		cfg.DialFunc = dialer.DialContext
+		cfg.DialFunc = keys.dialer().DialContext
 	}
 	cfg.ConnectTimeout = cmp.Or(cfg.ConnectTimeout, 10*time.Second)
 	cfg.MaxProtocolMessageBodyLen = maxHandshake
 	cfg.ValidateConnect = nil // see session.go
-	cfg.RuntimeParams["client_encoding"] = "UTF8"
-	if cfg.RuntimeParams["application_name"] == "" {
-		cfg.RuntimeParams["application_name"] = "quorate"
-	}
-	for role := range strings.SplitSeq(cfg.RuntimeParams["trusted_owners"], ",") {
+	maps.DeleteFunc(cfg.RuntimeParams, func(key, _ string) bool { return isClientKey(key) || exactValues[strings.ToLower(key)] != "" })
+	maps.Copy(cfg.RuntimeParams, exactValues)
+	cfg.RuntimeParams["application_name"] = cmp.Or(cfg.RuntimeParams["application_name"], keys["fallback_application_name"], "quorate")
+	for role := range strings.SplitSeq(keys["trusted_owners"], ",") {
 		if role = strings.TrimSpace(role); role != "" {
 			o.trustedOwners = append(o.trustedOwners, role)
 		}
 	}
-	delete(cfg.RuntimeParams, "trusted_owners")
 	login, local := splitSettings(cfg.RuntimeParams)
-	var secrets *scrub.Scrubber
-	if cfg.Password != "" {
-		secrets = scrub.New(cfg.Password, cfg.User+":"+cfg.Password)
-	}
-	hosts := append([]*pgconn.FallbackConfig{{Host: cfg.Host, Port: cfg.Port, TLSConfig: cfg.TLSConfig}}, cfg.Fallbacks...)
+	withoutFile, err := parseConfig(override(target, "passfile", ""))
+	givenPassword := err != nil || withoutFile.Password != ""
+	hosts := hostsOf(cfg)
 	servers := make([]*server, len(hosts))
 	for i, h := range hosts {
 		one := *cfg
 		one.Host, one.Port, one.TLSConfig, one.Fallbacks = h.Host, h.Port, h.TLSConfig, nil
 		if o.tls != nil {
 			one.TLSConfig = tlsFor(h.Host, o.tls)
+		} else if one.TLSConfig != nil {
+			keys.limitTLS(one.TLSConfig)
 		}
-		servers[i] = &server{cfg: &one, scrub: secrets, login: login, local: local}
+		if i < len(addrs) && addrs[i] != "" {
+			one.LookupFunc = func(ctx context.Context, _ string) ([]string, error) { return unresolved(ctx, addrs[i]) }
+		}
+		// libpq takes each host's own line of the password file, and pgx that of the first.
+		sources := slices.Compact([]string{forFiles(target, cfg, h), forFiles(target, cfg, hosts[0])})
+		servers[i] = &server{cfg: &one, scrub: secretsOf(cfg), login: login, local: local, sources: sources, givenPassword: givenPassword}
+	}
+	if strings.EqualFold(keys["load_balance_hosts"], "random") {
+		rand.Shuffle(len(servers), func(i, k int) { servers[i], servers[k] = servers[k], servers[i] })
+	}
+	for i, s := range servers {
+		s.place = i
 	}
 	return servers, nil
+}
+
+// defaultMode is the sslmode where none is given: TLS with a verified certificate to other machines.
+// Within this one there is none, unless a key needs it.
+func defaultMode(cfg *pgconn.Config, keys clientKeys, addrs []string) string {
+	switch {
+	case !isWithin(cfg) || slices.ContainsFunc(addrs, func(addr string) bool { return addr != "" && !isLocal(addr) }):
+		return "verify-full"
+	case cfg.ChannelBinding == "require" || cfg.SSLCertMode == "require" || keys["requiressl"] == "1":
+		return "require"
+	}
+	return "disable"
 }
 
 // forSession returns the configuration of one new connection. A pooler takes no
@@ -126,6 +162,9 @@ func tlsFor(host string, cfg *tls.Config) *tls.Config {
 // parseConfig parses a connection string and keeps it out of the error.
 func parseConfig(target string) (*pgconn.Config, error) {
 	cfg, err := pgconn.ParseConfig(target)
+	if file, ok := errors.AsType[*fs.PathError](err); ok && !isMislaid(target) {
+		return nil, &engine.InvalidError{Field: "connection string", Reason: "needs a file that cannot be read: " + file.Error()}
+	}
 	if err != nil || isMislaid(target) {
 		return nil, &engine.InvalidError{Field: "connection string", Reason: "cannot be parsed: want postgres://user:password@host:port/database?sslmode=verify-full, with percent escapes in the password, or key=value pairs"}
 	}
@@ -177,12 +216,18 @@ func withDefaultMode(target, mode string) string {
 	if !isURL(target) {
 		return "sslmode=" + mode + " " + target
 	}
+	address, query := cutQuery(target)
+	return strings.TrimSuffix(address+"?sslmode="+mode+"&"+query, "&")
+}
+
+// cutQuery returns what stands before and after the question mark of a URL.
+func cutQuery(target string) (address, query string) {
 	from := strings.Index(target, "://") + 3
 	if at := strings.IndexAny(target[from:], "@/"); at >= 0 && target[from+at] == '@' {
 		from += at // a question mark before it is part of the password
 	}
-	address, query, _ := strings.Cut(target[from:], "?")
-	return strings.TrimSuffix(target[:from]+address+"?sslmode="+mode+"&"+query, "&")
+	address, query, _ = strings.Cut(target[from:], "?")
+	return target[:from] + address, query
 }
 
 func isURL(target string) bool {

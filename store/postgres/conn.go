@@ -27,6 +27,8 @@ const (
 type conn struct {
 	pg          *pgconn.PgConn
 	server      *server
+	serverID    string // which database of which running server it was found to reach
+	unsynced    bool   // its commits do not wait for the disk
 	in          *meter
 	maxAnswer   int64
 	scrub       *scrub.Scrubber
@@ -49,7 +51,8 @@ type conn struct {
 	heard pgconn.Notification // the last one
 }
 
-// meter counts what the server says, against a limit for each call.
+// meter counts what the server says, against a limit for each call. It lies below TLS, since the
+// driver binds a login to the channel only if it has the *tls.Conn itself.
 type meter struct {
 	net.Conn
 	left  atomic.Int64
@@ -172,12 +175,6 @@ func hasLeft(pg *pgconn.PgConn) bool {
 			return !pgconn.Timeout(err)
 		}
 	}
-}
-
-// dialer notices within about ten seconds that the other side has fallen silent.
-var dialer = &net.Dialer{
-	KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: 5 * time.Second, Interval: 2 * time.Second, Count: 3},
-	Control:         setUserTimeout,
 }
 
 // unresolved leaves names to the caller's own dialer.

@@ -13,4 +13,4 @@ import (
 func isCut(pg *pgconn.PgConn) bool { return hasLeft(pg) }
 
 // setUserTimeout does nothing here: keepalives find a connection that is dead.
-func setUserTimeout(string, string, syscall.RawConn) error { return nil }
+func setUserTimeout(string, syscall.RawConn, int) {}

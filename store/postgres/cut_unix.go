@@ -51,13 +51,12 @@ func isCut(pg *pgconn.PgConn) bool {
 }
 
 // setUserTimeout lets Linux give up a connection when what was sent stays unanswered
-// by the other machine's kernel for ten seconds, not after fifteen minutes.
-func setUserTimeout(network, _ string, raw syscall.RawConn) error {
+// by the other machine's kernel for so many milliseconds, not after fifteen minutes.
+func setUserTimeout(network string, raw syscall.RawConn, millis int) {
 	const tcpUserTimeout = 18
 	if runtime.GOOS == "linux" && strings.HasPrefix(network, "tcp") {
 		_ = raw.Control(func(fd uintptr) {
-			_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, tcpUserTimeout, 10_000)
+			_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, tcpUserTimeout, millis)
 		})
 	}
-	return nil
 }

@@ -26,6 +26,7 @@ type Engine struct {
 	pacer      topic.Pacer
 	unprepared atomic.Bool
 	away       atomic.Bool // the server could not be used, and it was logged
+	unsynced   sync.Once   // for the warning that commits do not wait for the disk
 
 	mu   sync.Mutex
 	open map[*tx]struct{}
@@ -42,7 +43,8 @@ const maxParams = 32766
 // key=value, with the keys that PostgreSQL's own programs know; what it leaves out is
 // taken from the environment, as they do. Of several hosts the primary is used;
 // target_session_attrs has no effect. The key trusted_owners takes the roles of
-// [WithTrustedOwners], separated by commas.
+// [WithTrustedOwners], separated by commas. A key that cannot be honoured, such as sslcrl, is
+// refused by name. The password file and certificates are read for each new connection.
 //
 // Without an sslmode, connections to other machines use TLS and verify the certificate,
 // and those within this machine use none. There is no fallback from one to the other.

@@ -116,13 +116,11 @@ func message(e *pgconn.PgError) string {
 }
 
 // unreachable builds the failure of an attempt to connect.
-func unreachable(ctx context.Context, s *scrub.Scrubber, err error) *failure {
+func unreachable(s *scrub.Scrubber, err error) *failure {
 	f := &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: s.Error(err)}
 	var pg *pgconn.PgError
 	var known *failure
 	switch {
-	case ctx.Err() != nil:
-		return ended(ctx)
 	case errors.As(err, &known):
 		return known
 	case errors.Is(err, ErrForeignOwner):
@@ -148,7 +146,8 @@ func unreachable(ctx context.Context, s *scrub.Scrubber, err error) *failure {
 		}
 	case errors.Is(err, fs.ErrPermission):
 		f.again = never
-	case strings.Contains(err.Error(), "SASL") || strings.Contains(err.Error(), "SCRAM") || strings.Contains(err.Error(), "authentication"):
+	case strings.Contains(err.Error(), "SASL") || strings.Contains(err.Error(), "SCRAM") || strings.Contains(err.Error(), "authentication") ||
+		strings.Contains(err.Error(), "require_auth check failed"):
 		f.reason, f.again = engine.ErrUnauthorized, never
 	}
 	return f
@@ -168,7 +167,8 @@ func isTLS(err error) bool {
 	var authority x509.UnknownAuthorityError
 	var host x509.HostnameError
 	return errors.As(err, &cert) || errors.As(err, &alert) || errors.As(err, &record) || errors.As(err, &authority) || errors.As(err, &host) ||
-		strings.Contains(err.Error(), "tls error") || strings.Contains(err.Error(), "tls: ") || strings.Contains(err.Error(), "server refused TLS")
+		strings.Contains(err.Error(), "tls error") || strings.Contains(err.Error(), "tls: ") || strings.Contains(err.Error(), "server refused TLS") ||
+		strings.Contains(err.Error(), "channel binding required") || strings.Contains(err.Error(), "sslcertmode check failed")
 }
 
 // ended builds the failure of a call whose context ended before it had any

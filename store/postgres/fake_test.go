@@ -110,8 +110,8 @@ func (s *fakeServer) serve(conn net.Conn) {
 			m.executes++
 		case *pgproto3.Sync:
 			out, cut := usual(m), false
-			if len(m.parses) > 0 && strings.Contains(m.parses[0].Query, "pg_is_in_recovery") {
-				out = suitable
+			if at := slices.IndexFunc(m.parses, func(p *pgproto3.Parse) bool { return strings.Contains(p.Query, "pg_is_in_recovery") }); at >= 0 {
+				out = append(results(m, at), suitable...)
 			} else if s.answer != nil {
 				if own, c := s.answer(m); own != nil || c {
 					out, cut = own, c

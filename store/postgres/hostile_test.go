@@ -208,10 +208,10 @@ func TestMemoryOfAnAnswerIsBounded(t *testing.T) {
 			t.Fatal(err)
 		}
 		value := []byte(strings.Repeat("\xff", limit*9/10))
-		s.answer = func(*exchange) ([]pgproto3.BackendMessage, bool) {
+		s.answer = func(m *exchange) ([]pgproto3.BackendMessage, bool) {
 			fields := &pgproto3.RowDescription{Fields: []pgproto3.FieldDescription{{Name: []byte("a"), DataTypeOID: oid}}}
-			return []pgproto3.BackendMessage{&pgproto3.ParseComplete{}, &pgproto3.BindComplete{}, fields, &pgproto3.DataRow{Values: [][]byte{value}},
-				&pgproto3.CommandComplete{CommandTag: []byte("SELECT 1")}, &pgproto3.ReadyForQuery{TxStatus: 'I'}}, false
+			return append(results(m, m.executes-1), &pgproto3.ParseComplete{}, &pgproto3.BindComplete{}, fields, &pgproto3.DataRow{Values: [][]byte{value}},
+				&pgproto3.CommandComplete{CommandTag: []byte("SELECT 1")}, &pgproto3.ReadyForQuery{TxStatus: 'I'}), false
 		}
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)

@@ -24,6 +24,7 @@ type options struct {
 	maxResponse   int64
 	unprepared    bool
 	trustedOwners []string
+	password      func(ctx context.Context, addr, user string) (string, error)
 	tls           *tls.Config
 	dial          func(ctx context.Context, network, addr string) (net.Conn, error)
 	logger        *slog.Logger
@@ -78,6 +79,14 @@ func WithUnpreparedStatements() Option { return func(o *options) { o.unprepared 
 // created the tables.
 func WithTrustedOwners(roles ...string) Option {
 	return func(o *options) { o.trustedOwners = append(o.trustedOwners, roles...) }
+}
+
+// WithPassword sets a function that supplies the password of each new connection, in place of the
+// connection string's: for tokens that expire, such as those of a cloud's IAM. addr is host:port, or the
+// path of a socket. The function must be safe for concurrent use and return when ctx ends, which it does
+// after connect_timeout. If it fails, the server counts as unreachable: see [WithRetryTimeout].
+func WithPassword(get func(ctx context.Context, addr, user string) (string, error)) Option {
+	return func(o *options) { o.password = get }
 }
 
 // WithTLS sets the TLS configuration, in place of what the URL says about it. The

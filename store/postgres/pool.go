@@ -177,23 +177,25 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 	var why *failure
 	for i := range p.servers {
 		at := (first + i) % len(p.servers)
-		c, err := p.dial(dialing, p.servers[at])
-		if p.ending.Err() != nil && err != nil {
+		c, f := p.login(dialing, p.servers[at])
+		if p.ending.Err() != nil && f != nil {
 			return nil, closedFailure()
 		}
 		p.mu.Lock()
 		switch {
-		case err == nil:
+		case f == nil:
 			p.first, p.known = at, true
 		case ctx.Err() != nil:
 			p.first = (at + 1) % len(p.servers)
 		}
 		p.mu.Unlock()
-		if err == nil {
+		if f == nil {
 			return c, nil
 		}
-		f := unreachable(ctx, p.servers[at].scrub, err)
-		if errors.Is(err, errStandby) && (known || len(p.servers) > 1) {
+		if ctx.Err() != nil {
+			f = ended(ctx)
+		}
+		if errors.Is(f.err, errStandby) && (known || len(p.servers) > 1) {
 			f.again = patiently // a failover is under way
 		}
 		if why != nil && ctx.Err() == nil {
@@ -206,19 +208,40 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 	return nil, why
 }
 
+// login opens a connection to one server, with the credentials of this moment.
+func (p *pool) login(ctx context.Context, s *server) (*conn, *failure) {
+	s, f := s.renewed(ctx, p.e.opts)
+	if f != nil {
+		return nil, f
+	}
+	c, err := p.dial(ctx, s)
+	if err != nil {
+		return nil, unreachable(s.scrub, err)
+	}
+	if c.unsynced {
+		p.e.unsynced.Do(func() {
+			p.e.opts.logger.Warn("quorate: synchronous_commit is off, so a crash of PostgreSQL loses acknowledged writes: add synchronous_commit=on to the connection string")
+		})
+	}
+	return c, nil
+}
+
 // dial opens a connection to one server, again without settings if that is a pooler.
 func (p *pool) dial(ctx context.Context, s *server) (*conn, error) {
 	pooled := p.e.unprepared.Load()
 	c, err := s.connect(ctx, pooled, p.e.opts, p.discard)
 	var refusal *pgconn.PgError
-	if !pooled && errors.As(err, &refusal) && refusal.Code == "08P01" {
-		// No PostgreSQL refuses settings at the start: this is a pooler.
-		p.e.foundPooler("it refuses settings at the start of a session")
-		return s.connect(ctx, true, p.e.opts, p.discard)
+	var why string
+	switch {
+	case !pooled && errors.As(err, &refusal) && (refusal.Code == "08P01" || refusal.Code == "0A000"):
+		why = "it refuses settings at the start of a session" // as no PostgreSQL does
+	case errors.Is(err, errSettingsIgnored):
+		why = "it ignores settings at the start of a session"
+	default:
+		return c, err
 	}
-	if errors.Is(err, errSettingsIgnored) {
-		p.e.foundPooler("it ignores settings at the start of a session")
-		return s.connect(ctx, true, p.e.opts, p.discard)
+	if c, err = s.connect(ctx, true, p.e.opts, p.discard); err == nil {
+		p.e.foundPooler(why)
 	}
 	return c, err
 }
@@ -227,7 +250,7 @@ func (p *pool) dial(ctx context.Context, s *server) (*conn, error) {
 func (p *pool) passOver(s *server) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.first = (slices.Index(p.servers, s) + 1) % len(p.servers)
+	p.first = (s.place + 1) % len(p.servers)
 }
 
 // put gives a connection back, to the next call that waits for one.

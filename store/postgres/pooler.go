@@ -19,7 +19,7 @@ var errSettingsIgnored = errors.New("the settings of the session have not reache
 
 // perTransaction lists the settings of a connection string that are made in each transaction
 // behind a pooler. Others stay in the login, where they may be meant for the pooler itself.
-var perTransaction = []string{"search_path", "role", "lock_timeout", "statement_timeout", "idle_in_transaction_session_timeout", "synchronous_commit"}
+var perTransaction = []string{"search_path", "role", "lock_timeout", "statement_timeout", "idle_in_transaction_session_timeout", "synchronous_commit", "extra_float_digits", "bytea_output"}
 
 var (
 	// optionWord matches an argument in the parameter "options", with the -c before it.

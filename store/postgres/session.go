@@ -35,7 +35,13 @@ func (s *server) connect(ctx context.Context, pooled bool, o *options, discard f
 	dial, ready := cfg.DialFunc, false
 	cfg.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
 		if c.pg == nil {
-			return dial(ctx, network, address)
+			nc, err := dial(ctx, network, address)
+			if err != nil {
+				return nil, err
+			}
+			c.in = &meter{Conn: nc}
+			c.in.left.Store(maxHandshake)
+			return c.in, nil
 		}
 		// It is for a request to cancel, which the driver also sends by itself.
 		if !ready {
@@ -48,11 +54,6 @@ func (s *server) connect(ctx context.Context, pooled bool, o *options, discard f
 			_ = nc.SetDeadline(time.Now().Add(patience))
 		}
 		return nc, err
-	}
-	cfg.AfterNetConnect = func(_ context.Context, _ *pgconn.Config, nc net.Conn) (net.Conn, error) {
-		c.in = &meter{Conn: nc}
-		c.in.left.Store(maxHandshake)
-		return c.in, nil
 	}
 	if c.pg, err = pgconn.ConnectConfig(ctx, cfg); err != nil {
 		if refused, ok := errors.AsType[*pgconn.ConnectError](err); ok {
@@ -103,7 +104,10 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 	case results[len(setup)].Len() != 1:
 		return unexpected("no single row from the first question")
 	}
-	switch session := results[len(setup)].Row(0)[0]; {
+	found := results[len(setup)].Fields(0, 4)
+	c.serverID, _ = found[2].Text()
+	c.unsynced = found[3] == engine.Text("off")
+	switch session := found[0]; {
 	case session == engine.Text("standby"):
 		return errStandby
 	case session == engine.Text("shared") && !pooled:
@@ -120,11 +124,15 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 func (o *options) inspection() []engine.Statement {
 	return []engine.Statement{
 		{SQL: "SELECT CASE WHEN pg_catalog.pg_is_in_recovery() THEN 'standby' WHEN pg_catalog.current_setting('quorate.session',true) IS NULL THEN 'shared' ELSE 'own' END," +
-			"pg_catalog.set_config('quorate.path',pg_catalog.current_schemas(false)::pg_catalog.text,true)"},
+			"pg_catalog.set_config('quorate.path',pg_catalog.current_schemas(false)::pg_catalog.text,true)," +
+			sqlDatabaseID + ",pg_catalog.current_setting('synchronous_commit')"},
 		{SQL: "SELECT pg_catalog.set_config('search_path','pg_catalog',true),pg_catalog.set_config('statement_timeout','0',true)"},
 		{SQL: sqlForeign, Args: []engine.Value{engine.Text(strings.Join(o.trustedOwners, "\n"))}},
 	}
 }
+
+// sqlDatabaseID changes with each start of a server. It uses no operator, which others could have planted.
+const sqlDatabaseID = "pg_catalog.concat(EXTRACT(epoch FROM pg_catalog.pg_postmaster_start_time()),' ',pg_catalog.current_database())"
 
 // judge returns an error if the inspection, whose results are the last, found something.
 func (c *conn) judge(results []engine.Result) error {

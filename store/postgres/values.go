@@ -96,7 +96,10 @@ func decode(f *pgconn.FieldDescription, raw []byte) (engine.Value, error) {
 	case oidInt2, oidInt4, oidInt8:
 		n, err := strconv.ParseInt(s, 10, 64)
 		return engine.Int(n), err
-	case oidFloat4, oidFloat8:
+	case oidFloat4:
+		x, err := strconv.ParseFloat(s, 32)
+		return engine.Float(x), err
+	case oidFloat8:
 		x, err := strconv.ParseFloat(s, 64)
 		return engine.Float(x), err
 	case oidNumeric:

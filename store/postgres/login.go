@@ -1,0 +1,69 @@
+package postgres
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strconv"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/quorate/quorate/internal/scrub"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Passwords, tokens and root certificates are renewed while a pool lives, so each connection gets its own.
+// The driver does the same for the client's certificate.
+
+// renewed returns a copy of s with the credentials for one new connection.
+func (s *server) renewed(ctx context.Context, o *options) (*server, *failure) {
+	one := *s
+	one.cfg = s.cfg.Copy()
+	// The driver reads the files while it parses. If one is being replaced, what Open read has to do.
+	for _, target := range s.sources {
+		now, err := parseConfig(target)
+		if err != nil {
+			break
+		}
+		if old := one.cfg.TLSConfig; o.tls == nil && old != nil && old.RootCAs != nil && now.TLSConfig != nil && now.TLSConfig.RootCAs != nil {
+			old.RootCAs = now.TLSConfig.RootCAs
+			if old.VerifyPeerCertificate != nil && now.TLSConfig.VerifyPeerCertificate != nil { // it has the roots of verify-ca
+				old.VerifyPeerCertificate = now.TLSConfig.VerifyPeerCertificate
+			}
+		}
+		if s.givenPassword {
+			break
+		}
+		if now.Password != "" {
+			one.cfg.Password = now.Password
+			break
+		}
+	}
+	if o.password != nil {
+		asking, cancel := context.WithTimeout(ctx, s.cfg.ConnectTimeout)
+		defer cancel()
+		_, addr := pgconn.NetworkAddress(s.cfg.Host, s.cfg.Port)
+		password, err := o.password(asking, addr, s.cfg.User)
+		if err != nil {
+			return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: fmt.Errorf("get the password: %w", s.scrub.Error(err))}
+		}
+		one.cfg.Password = password
+	}
+	if one.cfg.Password != s.cfg.Password {
+		one.scrub = secretsOf(one.cfg)
+	}
+	return &one, nil
+}
+
+func secretsOf(cfg *pgconn.Config) *scrub.Scrubber {
+	if cfg.Password == "" {
+		return nil
+	}
+	return scrub.New(cfg.Password, cfg.User+":"+cfg.Password)
+}
+
+// forFiles returns a connection string for which the driver looks up one host's password in the password
+// file, whatever has become of the environment since cfg was parsed.
+func forFiles(target string, cfg *pgconn.Config, host *pgconn.FallbackConfig) string {
+	return override(target, "host", host.Host, "port", strconv.Itoa(int(host.Port)), "user", cfg.User, "dbname", cmp.Or(cfg.Database, cfg.User), "password", "")
+}

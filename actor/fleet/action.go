@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 )
@@ -120,7 +121,7 @@ func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (int
 // [store.Store.List].
 func (f *Fleet) List(ctx context.Context, q store.ListQuery) (store.Page, error) {
 	page, err := f.store.List(ctx, q).Await(ctx)
-	page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool { return it.DefinitionID == settings })
+	page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool { return it.DefinitionID == record.SettingsID })
 	return page, err
 }
 
@@ -131,7 +132,7 @@ func (f *Fleet) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 	if err != nil || n.More || n.N == 0 || q.DefinitionID != "" {
 		return n, err
 	}
-	q.DefinitionID = settings
+	q.DefinitionID = record.SettingsID
 	own, err := f.store.Count(ctx, q).Await(ctx)
 	n.N -= own.N
 	return n, err

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -42,23 +43,23 @@ func (f *Fleet) retryStep(ctx context.Context, id string) error {
 
 func (f *Fleet) retryFailed(ctx context.Context, x *store.Execution) error {
 	earlier, err := f.eventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
-		return isRetryRequest(e) || isReusable(x) && e.Event.Kind == Start && !e.Parked
+		return isRetryRequest(e) || record.IsReusable(x) && e.Event.Kind == Start && !e.Parked
 	})
 	switch {
 	case err != nil:
 	case earlier == nil:
 		// Urgent like a replayed event, so that an index finds it.
-		_, err = f.sendUrgent(ctx, x.DefinitionID, x.ID, runlog.RetryKind, nil).Await(ctx)
+		_, err = f.sendUrgent(ctx, x.DefinitionID, x.ID, record.RetryKind, nil).Await(ctx)
 	case !isRetryRequest(earlier):
 		return retryRefusal{x.ID, "a new run is about to reuse its id"}
 	}
 	return err
 }
 
-func isRetryRequest(e *store.InboxEntry) bool { return e.Event.Kind == runlog.RetryKind && !e.Parked }
+func isRetryRequest(e *store.InboxEntry) bool { return e.Event.Kind == record.RetryKind && !e.Parked }
 
 func (f *Fleet) retryParked(ctx context.Context, x *store.Execution) error {
-	e, err := f.eventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return isHaltedBy(x, e) })
+	e, err := f.eventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return record.IsHaltedBy(x, e) })
 	switch {
 	case err != nil:
 		return err

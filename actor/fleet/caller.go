@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/ids"
 	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -50,11 +51,11 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 		opt(&asked)
 	}
 	c.ID = store.NewID()
-	eventID, meta := c.ID, plainCall
-	if asked.once != "" {
+	eventID, once := c.ID, asked.once != ""
+	if once {
 		sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%q/%s", m.definition, id, m.kind, asked.once))
-		c.ID, c.Since = hex.EncodeToString(sum[:replies.IDLength/2]), time.Now()
-		eventID, meta = c.ID+ids.Random()[:16], onceCall // Step.Key differs when the key is used anew
+		c.ID, c.Since = hex.EncodeToString(sum[:record.CallIDLength/2]), time.Now()
+		eventID = c.ID + ids.Random()[:16] // Step.Key differs when the key is used anew
 	}
 	var sent *actor.DoneFuture
 	switch {
@@ -65,7 +66,7 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	default:
 		sent = m.Send(ctx, id, in, append(slices.Clip(opts), func(s *sending) {
 			s.Event.ID = eventID
-			_ = s.Event.Meta.Set(callMeta, meta) // a constant always fits
+			record.AskForReply(&s.Event, once)
 		})...)
 	}
 	if _, _, err := sent.Poll(); err != nil {
@@ -73,7 +74,7 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 		return future
 	}
 	hub.Watch(ctx, c, func(trouble error) error { return unanswered(retry.Ended(ctx), trouble) })
-	local := meta == plainCall && m.f.owns(m.definition, id) // a repetition's reply may be stored already
+	local := !once && m.f.owns(m.definition, id) // a repetition's reply may be stored already
 	go func() {
 		if _, err := sent.Await(context.Background()); err != nil { // within the store's time limit
 			hub.Abort(c, err)

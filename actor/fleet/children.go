@@ -1,8 +1,7 @@
 package fleet
 
 import (
-	"strings"
-
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -22,16 +21,6 @@ type Child struct {
 	Error string `json:",omitempty"`
 }
 
-// What the fleet notes in an execution's History.
-const (
-	parentDefinition = "parent_definition"
-	runningChildren  = "running_children"
-	awaits           = "awaits:" // and a definition: a program that spawned such children handles their ends
-	resultOf         = "result"
-	childRows        = "child_rows"         // how many children are in rows of their own
-	cancelledUpTo    = "children_cancelled" // the position of the last child that was asked to end
-)
-
 // Spawn starts a child: an execution of another definition, or of this one. It gets data with
 // an event of the kind [Start], and its id is returned. When it ends, this execution gets an
 // event: see [OnChild]. A child goes on when its parent has finished, unless that was
@@ -42,10 +31,10 @@ func (s *step) Spawn(definition string, data any) (id string) {
 		return ""
 	}
 	x := s.commit.Execution
-	s.fail(e.Meta.Set(parentMeta, parent{x.DefinitionID, s.id}))
-	s.fail(x.History.Set(runningChildren, s.Running()+1))
-	if d := s.definition; d != nil && d.handler(childKind+definition) != nil && !x.History.Has(awaits+definition) {
-		s.fail(x.History.Set(awaits+definition, true))
+	s.fail(record.NameParent(&e, record.Parent{Definition: x.DefinitionID, ID: s.id}))
+	record.RunningChildren.Set(x, int64(s.Running()+1))
+	if d := s.definition; d != nil && d.handler(record.ChildPrefix+definition) != nil {
+		s.fail(record.Await(x, definition))
 	}
 	s.children = append(s.children, store.ChildRow{Position: s.spawned() + 1, ID: e.ID, Child: store.Child{RootPath: definition, Submachine: true}})
 	s.commit.Sends = append(s.commit.Sends, store.Send{DefinitionID: definition, ExecutionID: e.ID, Event: e})
@@ -54,10 +43,7 @@ func (s *step) Spawn(definition string, data any) (id string) {
 
 // Running returns how many children have not ended yet. To wait for all of them, go on in the
 // handler of [OnChild] when it is 0.
-func (s *step) Running() (n int) {
-	_, _ = s.commit.Execution.History.Get(runningChildren, &n)
-	return n
-}
+func (s *step) Running() (n int) { return int(record.RunningChildren.Of(s.commit.Execution)) }
 
 // spawned returns how many children the execution has had, with those of this step.
 func (s *step) spawned() int64 {
@@ -87,22 +73,6 @@ func (s *step) Children() []Child {
 	return out
 }
 
-// endedChild returns the id of the child whose end an event reports, or "" if it is another event.
-func endedChild(e *store.Event) string {
-	definition, ok := strings.CutPrefix(e.Kind, childKind)
-	if !ok {
-		return ""
-	}
-	var c Child // a field that is missing or of another type stays zero
-	_, _ = e.Data.Get("ID", &c.ID)
-	_, _ = e.Data.Get("Definition", &c.Definition)
-	_, _ = e.Data.Get("Finished", &c.Finished)
-	if !c.Finished || c.Definition != definition {
-		return ""
-	}
-	return c.ID
-}
-
 // childEnded notes the end of a child, before the handler for it runs. It reports false for one
 // that is not running, such as a child of an earlier execution with the same id.
 func (s *step) childEnded(e *store.Event) (bool, error) {
@@ -116,7 +86,8 @@ func (s *step) childEnded(e *store.Event) (bool, error) {
 	}
 	row.Child.Finished, row.Child.Outcome, row.Child.Result = true, c.Outcome, c.Result
 	s.children = append(s.children, row)
-	return true, s.commit.Execution.History.Set(runningChildren, s.Running()-1)
+	record.RunningChildren.Set(s.commit.Execution, int64(s.Running()-1))
+	return true, nil
 }
 
 // ended adds what follows from the end of an execution: its parent hears of it, and if it was
@@ -139,20 +110,20 @@ func (s *step) cancelChildren() {
 	if s.family.stored == 0 {
 		limit = int(upTo) + 1 // a process of an earlier release would not go on
 	}
-	running, err := s.family.firstRunning(historyInt(x, cancelledUpTo), limit, s.children)
+	running, err := s.family.firstRunning(record.CancelledUpTo.Of(x), limit, s.children)
 	s.fail(err)
 	for _, row := range running {
-		s.send(atOnce, "", row.Child.RootPath, row.ID, cancelKind, nil)
+		s.send(atOnce, "", row.Child.RootPath, row.ID, record.CancelKind, nil)
 	}
 	if len(running) == limit {
 		upTo = running[limit-1].Position
-		s.send(atOnce, "", x.DefinitionID, x.ID, wakeKind, nil)
+		s.send(atOnce, "", x.DefinitionID, x.ID, record.WakeKind, nil)
 	}
-	s.fail(x.History.Set(cancelledUpTo, upTo))
+	record.CancelledUpTo.Set(x, upTo)
 }
 
 // hasChildrenToCancel reports whether an execution was cancelled, and not all children in rows were
 // asked to end: there are too many for a commit, or an earlier release has terminated it.
 func hasChildrenToCancel(x *store.Execution) bool {
-	return x.Status == store.StatusCancelled && historyInt(x, runningChildren) > 0 && historyInt(x, cancelledUpTo) < historyInt(x, childRows)
+	return x.Status == store.StatusCancelled && record.RunningChildren.Of(x) > 0 && record.CancelledUpTo.Of(x) < record.ChildRows.Of(x)
 }

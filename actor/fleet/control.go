@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -19,11 +20,6 @@ import (
 // Control does not queue behind the events of an execution. What must hold at once changes
 // the execution itself, so that a handler which runs meanwhile cannot store anything; an
 // event tells its owner, which might go on with what it remembers.
-
-const (
-	cancelKind = inboxrow.CancelKind
-	wakeKind   = inboxrow.WakeKind
-)
 
 // atOnce is when events are due that go before all others.
 var atOnce = inboxrow.UrgentAt
@@ -34,7 +30,7 @@ var atOnce = inboxrow.UrgentAt
 // sent to create it, the request does nothing. The future resolves when the request is stored.
 // The errors are those of [actor.Store.Send].
 func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFuture {
-	return f.sendUrgent(ctx, definition, id, cancelKind, nil)
+	return f.sendUrgent(ctx, definition, id, record.CancelKind, nil)
 }
 
 // Terminate ends an execution now, without asking it: whatever handles it at this moment can
@@ -45,10 +41,10 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error {
 	terminate := func(s *step) {
 		s.fail(f.findParent(ctx, s.commit.Execution))
 		s.fail(f.withdrawAll(ctx, s.commit.Execution))
-		if !hasStarted(s.commit.Execution) {
-			markNoState(s.commit.Execution)
+		if !record.HasStarted(s.commit.Execution) {
+			record.MarkNoState(s.commit.Execution)
 		}
-		s.end(store.StatusCancelled, "terminated", "")
+		s.end(store.StatusCancelled, record.Terminated, "")
 		s.ended()
 	}
 	return f.retryConflicts(ctx, func() error {
@@ -59,7 +55,7 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error {
 				if err != nil {
 					return err
 				}
-				return f.endUnreadable(ctx, id, "terminated", last, broken)
+				return f.endUnreadable(ctx, id, record.Terminated, last, broken)
 			}
 		}
 		return err
@@ -70,12 +66,7 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error {
 // wait until [Fleet.Resume], except those that are replayed. It can be cancelled meanwhile. It blocks
 // until that is stored. The errors are those of [actor.Store.Update].
 func (f *Fleet) Suspend(ctx context.Context, id string) error {
-	suspend := func(s *step) {
-		x := s.commit.Execution
-		x.Status = store.StatusSuspended
-		x.History.Delete(haltedBy) // from now on, somebody else holds it
-		keepUnstarted(x)
-	}
+	suspend := func(s *step) { record.Suspend(s.commit.Execution) }
 	return f.retryConflicts(ctx, func() error { return f.controlOrCreate(ctx, id, suspend) })
 }
 
@@ -87,24 +78,14 @@ func (f *Fleet) Resume(ctx context.Context, id string) error {
 		if err := f.reportEnds(ctx, x); err != nil {
 			return err
 		}
-	} else if err == nil && isReusable(x) { // a next run is not stored, since its first event may yet come to nothing
+	} else if err == nil && record.IsReusable(x) { // a next run is not stored, since its first event may yet come to nothing
 		next, err := f.nextRun(ctx, x)
 		if next != nil {
 			_, err = f.wake(ctx, x.DefinitionID, id).Await(ctx)
 		}
 		return err
 	}
-	resume := func(s *step) {
-		x := s.commit.Execution
-		if !x.History.Has(haltedBy) {
-			keepUnstarted(x)
-		} else if !hasStarted(x) { // it goes on without the parked event, even its first
-			markNoState(x)
-		}
-		if x.Status == store.StatusSuspended {
-			goOn(x)
-		}
-	}
+	resume := func(s *step) { record.Resume(s.commit.Execution) }
 	err := f.control(ctx, id, resume)
 	if !errors.Is(err, store.ErrNotFound) {
 		return err
@@ -118,32 +99,6 @@ func (f *Fleet) Resume(ctx context.Context, id string) error {
 	}
 	_, err = f.wake(ctx, first.DefinitionID, id).Await(ctx)
 	return err
-}
-
-// goOn ends the suspension of an execution.
-func goOn(x *store.Execution) {
-	x.Status, x.Error = store.StatusRunning, ""
-	x.History.Delete(haltedBy)
-}
-
-func newExecution(definition, id string) *store.Execution {
-	return &store.Execution{ID: id, DefinitionID: definition, Status: store.StatusRunning, CreatedAt: time.Now()}
-}
-
-// unstartedAt is where History notes that an execution was stored before it had handled any event.
-// The note names a version, so a commit of a release that does not know it makes it void.
-const unstartedAt = "unstarted_at_version"
-
-// hasStarted reports whether an execution has handled an event.
-func hasStarted(x *store.Execution) bool {
-	return x.Version > 0 && (!x.History.Has(unstartedAt) || historyInt(x, unstartedAt) < x.Version)
-}
-
-// keepUnstarted prepares an execution for a commit that handles no event.
-func keepUnstarted(x *store.Execution) {
-	if !hasStarted(x) {
-		_ = x.History.Set(unstartedAt, x.Version+1) // a number always fits
-	}
 }
 
 // eventsOf selects the events that wait for an execution. definition is "" if it is not known.
@@ -208,7 +163,7 @@ func (f *Fleet) controlOrCreate(ctx context.Context, id string, change func(*ste
 		return err
 	}
 	first, err := f.eventsOf("", id).Find(ctx, func(e *store.InboxEntry) bool {
-		return !isOwn(e) && !strings.HasPrefix(e.DefinitionID, publisherName(""))
+		return !record.IsOwn(e) && !strings.HasPrefix(e.DefinitionID, record.PublisherPrefix)
 	})
 	if err != nil {
 		return err
@@ -216,8 +171,8 @@ func (f *Fleet) controlOrCreate(ctx context.Context, id string, change func(*ste
 	if first == nil {
 		return f.control(ctx, id, change) // the event may have been handled meanwhile
 	}
-	x := newExecution(first.DefinitionID, id)
-	adopt(x, first)
+	x := record.New(first.DefinitionID, id)
+	record.Adopt(x, first)
 	s := f.newStep(ctx, x)
 	change(s)
 	s.fail(f.addWake(ctx, s))
@@ -229,7 +184,7 @@ func (f *Fleet) addWake(ctx context.Context, s *step) error {
 	definition := s.commit.Execution.DefinitionID
 	needed, err := f.needsWake(ctx, definition, s.id)
 	if needed {
-		s.send(atOnce, "", definition, s.id, wakeKind, nil)
+		s.send(atOnce, "", definition, s.id, record.WakeKind, nil)
 	}
 	return err
 }
@@ -243,8 +198,8 @@ func (f *Fleet) needsWake(ctx context.Context, definition, id string) (bool, err
 	if defined {
 		return true, nil
 	}
-	shares, err := coordination.LookAtSlots(ctx, f.store.Sync().Engine(), slotsPrefix+definition)
-	if _, runs := shares[slotsPrefix+definition]; runs || err != nil {
+	shares, err := coordination.LookAtSlots(ctx, f.store.Sync().Engine(), record.SlotsPrefix+definition)
+	if _, runs := shares[record.SlotsPrefix+definition]; runs || err != nil {
 		return runs, err
 	}
 	return f.eventsOf(definition, id).MayBeDue(ctx)
@@ -252,5 +207,5 @@ func (f *Fleet) needsWake(ctx context.Context, definition, id string) (bool, err
 
 // wake lets the owner of an execution look at it again, and try now what waits for another attempt.
 func (f *Fleet) wake(ctx context.Context, definition, id string) *actor.DoneFuture {
-	return f.sendUrgent(ctx, definition, id, wakeKind, nil)
+	return f.sendUrgent(ctx, definition, id, record.WakeKind, nil)
 }

@@ -1,7 +1,6 @@
 package fleet
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,23 +10,11 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/internal/cron"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
-const (
-	schedulePrefix = "cron:"     // and a timer's name: where History holds its schedule
-	tickMeta       = "cron_tick" // where an event's Meta holds the time of its tick
-	maxExpression  = 1024
-)
-
-// schedule is a repeating timer. It names one pending tick, and only the end of that tick sets the
-// next, in a commit of the execution. So nothing that is repeated or replayed can double it.
-type schedule struct {
-	Expr string    `json:"expr"`
-	Zone string    `json:"zone,omitempty"`
-	Tick time.Time `json:"tick"`
-	Key  string    `json:"key"` // the id of the tick's event
-}
+const maxExpression = 1024
 
 // NextTick returns the first time after t that a schedule of [Step.Cron] names. Use it to check
 // what a user has entered. Its errors match [store.ErrInvalid].
@@ -75,23 +62,16 @@ func (s *step) Cron(name, expr, zone string) {
 		s.fail(Permanent(fmt.Errorf("the timer %q: %w", name, err)))
 		return
 	}
-	if old, ok := scheduleOf(s.commit.Execution, name); ok && old.Expr == expr && old.Zone == zone && !s.hasLostTick(old) {
+	if old, ok, _ := record.ScheduleOf(s.commit.Execution, name); ok && old.Expr == expr && old.Zone == zone && !s.hasLostTick(old) {
 		return
 	}
 	s.Stop(name)
-	s.setTick(name, schedule{Expr: expr, Zone: zone, Tick: next})
+	s.setTick(name, record.Schedule{Expr: expr, Zone: zone, Tick: next})
 }
 
 // Tick returns, in UTC, the time for which a tick of [Step.Cron] was scheduled: the first, if several
 // were missed. It is the same in each attempt and after a replay. For other events it is zero.
-func (s *step) Tick() (t time.Time) {
-	if isTick(&s.event) {
-		_, _ = s.event.Meta.Get(tickMeta, &t)
-	}
-	return t
-}
-
-func isTick(e *store.Event) bool { return strings.HasPrefix(e.Kind, timerKind) && e.Meta.Has(tickMeta) }
+func (s *step) Tick() (t time.Time) { return record.TickOf(&s.event) }
 
 // notBeforeNow keeps a clock that is behind from repeating a tick.
 func notBeforeNow(t time.Time) time.Time {
@@ -101,13 +81,8 @@ func notBeforeNow(t time.Time) time.Time {
 	return t
 }
 
-func scheduleOf(x *store.Execution, name string) (c schedule, ok bool) {
-	found, err := x.History.Get(schedulePrefix+name, &c)
-	return c, found && err == nil
-}
-
 // hasLostTick reports whether an overdue tick was removed by something that knows no schedules.
-func (s *step) hasLostTick(c schedule) bool {
+func (s *step) hasLostTick(c record.Schedule) bool {
 	if c.Key == s.event.ID || c.Tick.After(time.Now()) {
 		return false
 	}
@@ -119,30 +94,29 @@ func (s *step) hasLostTick(c schedule) bool {
 }
 
 // setTick sends the tick that c names. It stops nothing, so parked ticks stay.
-func (s *step) setTick(name string, c schedule) {
-	e, err := s.newEvent(timerKind+name, nil)
+func (s *step) setTick(name string, c record.Schedule) {
+	e, err := s.newEvent(record.TimerPrefix+name, nil)
 	if err != nil {
 		return
 	}
 	x := s.commit.Execution
-	c.Tick, c.Key = c.Tick.UTC(), e.ID
-	s.fail(Permanent(cmp.Or(e.Meta.Set(tickMeta, c.Tick), x.History.Set(schedulePrefix+name, c))))
-	s.commit.Sends = append(s.commit.Sends, store.Send{DefinitionID: x.DefinitionID, ExecutionID: s.id, Event: e, At: notBeforeNow(c.Tick), Name: name})
+	s.fail(Permanent(record.SetSchedule(x, name, c, &e)))
+	s.commit.Sends = append(s.commit.Sends, store.Send{DefinitionID: x.DefinitionID, ExecutionID: s.id, Event: e, At: notBeforeNow(c.Tick.UTC()), Name: name})
 }
 
 // successor is the tick that follows a pending one. Its Key is still that one's.
 type successor struct {
 	name string
-	schedule
+	record.Schedule
 }
 
 // successorOf returns nil unless e is the pending tick of a schedule.
 func successorOf(x *store.Execution, e *store.InboxEntry) (*successor, error) {
-	if !isTick(&e.Event) || x.Status.Finished() {
+	if !record.IsTick(&e.Event) || x.Status.Finished() {
 		return nil, nil
 	}
-	name := strings.TrimPrefix(e.Event.Kind, timerKind)
-	c, ok := scheduleOf(x, name)
+	name := strings.TrimPrefix(e.Event.Kind, record.TimerPrefix)
+	c, ok, _ := record.ScheduleOf(x, name)
 	if !ok || c.Key != e.Event.ID {
 		return nil, nil
 	}
@@ -158,14 +132,14 @@ func (s *step) repeat(next *successor) {
 	if next == nil || s.commit.Execution.Status.Finished() {
 		return
 	}
-	if c, _ := scheduleOf(s.commit.Execution, next.name); c.Key == next.Key {
-		s.setTick(next.name, next.schedule)
+	if c, _, _ := record.ScheduleOf(s.commit.Execution, next.name); c.Key == next.Key {
+		s.setTick(next.name, next.Schedule)
 	}
 }
 
 // skipTick returns a step that lets a schedule go on without its tick e, or nil if none is needed.
 func (f *Fleet) skipTick(ctx context.Context, e *store.InboxEntry) (*step, error) {
-	if !isTick(&e.Event) {
+	if !record.IsTick(&e.Event) {
 		return nil, nil
 	}
 	x, err := f.store.Load(ctx, e.ExecutionID).Await(ctx)
@@ -223,15 +197,13 @@ func describeSchedules(x *store.Execution) string {
 		return ""
 	}
 	var text strings.Builder
-	for _, key := range x.History.Keys() {
-		if name, ok := strings.CutPrefix(key, schedulePrefix); ok {
-			c, _ := scheduleOf(x, name)
-			fmt.Fprintf(&text, " Its timer %q repeats on the schedule %q", name, c.Expr)
-			if c.Zone != "" {
-				text.WriteString(" in " + c.Zone)
-			}
-			text.WriteString(".")
+	for _, name := range record.Scheduled(x) {
+		c, _, _ := record.ScheduleOf(x, name)
+		fmt.Fprintf(&text, " Its timer %q repeats on the schedule %q", name, c.Expr)
+		if c.Zone != "" {
+			text.WriteString(" in " + c.Zone)
 		}
+		text.WriteString(".")
 	}
 	return text.String()
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -23,7 +24,7 @@ func Debounce[In any](f *Fleet, name string, quiet time.Duration, run func(ctx c
 		if err := unpack(s.State, &last); err != nil {
 			return Permanent(fmt.Errorf("the last payload: %w", err))
 		}
-		s.Finish("done")
+		s.Finish(record.Done)
 		return run(ctx, last)
 	})
 	return OnCall(d, Start, func(_ context.Context, s *Step[store.Object], _ In) (struct{}, error) {

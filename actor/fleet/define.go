@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/store"
@@ -89,12 +90,6 @@ func (h *handler) isQuick() bool {
 	return took > 0 && took < int64(5*time.Millisecond) && !h.checkpoints.Load()
 }
 
-// What the kinds of events begin with that the fleet sends itself.
-const (
-	timerKind = "timer:"
-	childKind = "child:"
-)
-
 // AnyKind stands for all kinds of events that have no handler of their own: see [On]. Those are also
 // timers and the ends of children, but not the request to cancel, which [OnCancel] is for.
 const AnyKind = "*"
@@ -156,13 +151,13 @@ func OnTimer[S any](d *Definition[S], name string, handle func(ctx context.Conte
 	if name == "" {
 		panic(fmt.Sprintf("fleet: a timer of %s has no name", d.d.name))
 	}
-	d.on(timerKind+name, opts, handle)
+	d.on(record.TimerPrefix+name, opts, handle)
 }
 
 // OnChild sets the handler for the end of a child of another definition: see [Step.Spawn].
 func OnChild[S any](d *Definition[S], definition string, handle func(ctx context.Context, s *Step[S], c Child) error, opts ...Option) {
-	On(d, childKind+definition, func(ctx context.Context, s *Step[S], c Child) error {
-		if endedChild(&s.event) == "" {
+	On(d, record.ChildPrefix+definition, func(ctx context.Context, s *Step[S], c Child) error {
+		if record.EndedChild(&s.event) == "" {
 			return Permanent(errors.New("the event is not the end of a child"))
 		}
 		return handle(ctx, s, c)
@@ -178,7 +173,7 @@ func OnChild[S any](d *Definition[S], definition string, handle func(ctx context
 // again after the events that wait. Where the first event cannot run, because it is parked, suspended
 // or not due, the execution ends as cancelled with this step.
 func OnCancel[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S]) error, opts ...Option) {
-	d.on(cancelKind, opts, handle)
+	d.on(record.CancelKind, opts, handle)
 }
 
 func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.Context, s *Step[S]) error) {
@@ -213,7 +208,7 @@ func (d *Definition[S]) newHandler(o options, handle func(ctx context.Context, s
 
 // handler returns the one for a kind of event, or nil.
 func (d *definition) handler(kind string) *handler {
-	if h := d.handlers[kind]; h != nil || kind == cancelKind {
+	if h := d.handlers[kind]; h != nil || kind == record.CancelKind {
 		return h
 	}
 	return d.handlers[AnyKind]

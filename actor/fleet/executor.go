@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -43,7 +44,7 @@ func (t *task) Declines(e *store.InboxEntry, before bool) bool {
 		return false
 	}
 	if t.q.handler(e.Event.Kind) == nil {
-		return e.Event.Kind != cancelKind && !isUnheard(e)
+		return e.Event.Kind != record.CancelKind && !isUnheard(e)
 	}
 	return before
 }
@@ -51,7 +52,7 @@ func (t *task) Declines(e *store.InboxEntry, before bool) bool {
 // isUnheard reports whether the end of a child has waited for so long that there is no program any more
 // that handles it.
 func isUnheard(e *store.InboxEntry) bool {
-	return e.Passed && e.Attempts == 0 && strings.HasPrefix(e.Event.Kind, childKind) && time.Since(e.Event.CreatedTime) > 5*time.Minute
+	return e.Passed && e.Attempts == 0 && strings.HasPrefix(e.Event.Kind, record.ChildPrefix) && time.Since(e.Event.CreatedTime) > 5*time.Minute
 }
 
 func (t *task) Handle(events []*store.InboxEntry) attempt.Outcome {
@@ -61,8 +62,8 @@ func (t *task) Handle(events []*store.InboxEntry) attempt.Outcome {
 		f.err = t.keepOutcomes(f.err)
 	}
 	out := attempt.Outcome{Handled: len(f.events), Err: f.err, Suspended: f.halted}
-	if kind := events[0].Event.Kind; t.q.reuse && (kind == cancelKind || kind == wakeKind) {
-		out.Withdrawn = historyInt(f.commit.Execution, withdrawnUpTo)
+	if kind := events[0].Event.Kind; t.q.reuse && (kind == record.CancelKind || kind == record.WakeKind) {
+		out.Withdrawn = record.WithdrawnUpTo.Of(f.commit.Execution)
 	}
 	return out
 }
@@ -148,7 +149,7 @@ func (t *task) Explain(e *store.InboxEntry, err error) attempt.Failure {
 		f.Kind = attempt.Permanent
 	}
 	if panicked, _ := errors.AsType[*actor.PanicError](err); panicked != nil {
-		f.Text += "\n" + string(panicked.Stack[:min(len(panicked.Stack), maxText)])
+		f.Text += "\n" + string(panicked.Stack[:min(len(panicked.Stack), record.MaxText)])
 	}
 	t.explainLast(e, &f)
 	return f

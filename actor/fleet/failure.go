@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -92,7 +93,7 @@ func (t *task) explainLast(e *store.InboxEntry, f *attempt.Failure) {
 // reachesHandler reports whether a failed event has a handler, and a state for it to work on.
 func (t *task) reachesHandler(e *store.InboxEntry, err error) bool {
 	x := t.state
-	return e.Err == nil && e.Event.Kind != wakeKind && t.q.handler(e.Event.Kind) != nil &&
+	return e.Err == nil && e.Event.Kind != record.WakeKind && t.q.handler(e.Event.Kind) != nil &&
 		x != nil && x.DefinitionID == t.q.name && (!x.Status.Finished() || t.q.restarts(x, e)) &&
 		!errors.Is(err, ErrStray) && !errors.Is(err, errFirstParked)
 }

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -33,18 +34,12 @@ type family struct {
 	changed bool
 }
 
-// historyInt returns a number that the fleet has noted about an execution, or 0.
-func historyInt(x *store.Execution, key string) (n int64) {
-	_, _ = x.History.Get(key, &n)
-	return n
-}
-
 func (f *family) open() {
 	if f.inline != nil {
 		return
 	}
 	f.inline, f.running = make(map[string]store.ChildRow), make(map[string]store.ChildRow)
-	f.stored = historyInt(f.parent, childRows)
+	f.stored = record.ChildRows.Of(f.parent)
 	f.count = f.stored
 	var texts map[string]json.RawMessage
 	_ = f.parent.Children.Decode(&texts) // any object fits
@@ -186,7 +181,7 @@ func (f *family) save(c *store.Commit, mayMove func() bool) {
 		}
 	}
 	x.Children, c.Children = f.other, rows
-	_ = x.History.Set(childRows, f.count) // a number always fits
+	record.ChildRows.Set(x, f.count)
 }
 
 // object returns children as their parent's JSON holds them. SetChild would take quadratic time.

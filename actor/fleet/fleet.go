@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -113,7 +114,7 @@ type sending struct {
 
 // At makes an event due later. Until then it holds up no others. A time that has passed means
 // now, and one beyond the year 9999 the end of that year.
-func At(t time.Time) SendOption { return func(s *sending) { s.At = dueAt(t) } }
+func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(t) } }
 
 // Once gives an event a key of your own, such as the number of a payment: an execution accepts
 // one event with that key, however often it is sent within 24 hours. Sending it again is no
@@ -128,7 +129,7 @@ func Try() SendOption { return func(s *sending) { s.try = true } }
 // Traceparent tells which span has sent an event, as W3C Trace Context writes it. By default the
 // fleet's [Observer] does so.
 func Traceparent(span string) SendOption {
-	return func(s *sending) { _ = s.Event.Meta.Set(traceparent, span) }
+	return func(s *sending) { _ = record.SetTrace(&s.Event, span) }
 }
 
 // Send sends an event to an execution of a definition, which is created by its first event,
@@ -179,8 +180,8 @@ func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, dat
 		}
 		s = changed
 	}
-	if span := f.observer.Traceparent(ctx); span != "" && traceOf(&s.Event) == "" {
-		_ = s.Event.Meta.Set(traceparent, span)
+	if span := f.observer.Traceparent(ctx); span != "" && record.TraceOf(&s.Event) == "" {
+		_ = record.SetTrace(&s.Event, span)
 	}
 	return s, nil
 }

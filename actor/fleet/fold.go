@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -33,10 +34,10 @@ func (t *task) load() (*store.Execution, error) {
 func (t *task) loaded(x *store.Execution, err error) (*store.Execution, error) {
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		x = newExecution(t.q.name, t.id)
+		x = record.New(t.q.name, t.id)
 		x.Priority = t.q.priority
 		return x, nil
-	case errors.Is(err, store.ErrInvalidData) && t.q.handler(cancelKind) == nil:
+	case errors.Is(err, store.ErrInvalidData) && t.q.handler(record.CancelKind) == nil:
 		return t.cancelUnreadable(err)
 	}
 	return x, err
@@ -47,7 +48,7 @@ func (t *task) loaded(x *store.Execution, err error) (*store.Execution, error) {
 func (t *task) cancelUnreadable(broken error) (*store.Execution, error) {
 	ctx := t.r.ctx
 	cancel, err := t.r.eventsOf(t.q.name, t.id).FindLasting(ctx, func(e *store.InboxEntry) bool {
-		return e.Event.Kind == cancelKind && !e.Parked && isUrgent(e)
+		return e.Event.Kind == record.CancelKind && !e.Parked && isUrgent(e)
 	})
 	if cancel == nil {
 		return nil, cmp.Or(err, broken)
@@ -55,7 +56,7 @@ func (t *task) cancelUnreadable(broken error) (*store.Execution, error) {
 	if row, err := lookup.Execution(ctx, t.r.store.Sync(), t.id); row.Definition != t.q.name {
 		return nil, cmp.Or(err, broken)
 	}
-	if err := t.r.endUnreadable(ctx, t.id, "cancelled", cancel.Seq, broken); err != nil {
+	if err := t.r.endUnreadable(ctx, t.id, record.Cancelled, cancel.Seq, broken); err != nil {
 		return nil, err
 	}
 	return t.r.store.Load(ctx, t.id).Await(ctx)
@@ -87,7 +88,7 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 		f.failed, f.err = events[0], err
 		return f
 	}
-	began, bytes, started := time.Now(), 0, hasStarted(t.state)
+	began, bytes, started := time.Now(), 0, record.HasStarted(t.state)
 	for i, e := range events {
 		x, kind := f.commit.Execution, e.Event.Kind
 		// Events are dropped only for an end that is stored.
@@ -101,29 +102,29 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 			x, started = f.commit.Execution, false
 		}
 		f.tracer.begin(e)
-		first := !started && (!f.ran || x.History.Has(unstartedAt))
+		first := !started && (!f.ran || record.IsPlaceholder(x))
 		replied, stepped := len(f.commit.Replies), false
 		switch {
 		case e.Err != nil:
 			f.err = Permanent(e.Err)
 		case t.q.workflow != nil && t.foldForRun(f, e):
-		case kind == wakeKind && x.DefinitionID == t.q.name && x.Status.Finished():
+		case kind == record.WakeKind && x.DefinitionID == t.q.name && x.Status.Finished():
 			f.err = t.completeEnd(f, e)
-		case kind == wakeKind, e.Name != "" && slices.Contains(f.commit.Stops, e.Name):
+		case kind == record.WakeKind, e.Name != "" && slices.Contains(f.commit.Stops, e.Name):
 			// It has done its work, or is a timer that was stopped.
 		case x.DefinitionID != t.q.name:
 			f.err = Permanent(fmt.Errorf("the execution is of another definition, %q", x.DefinitionID))
-		case x.Status == store.StatusSuspended && !isUrgent(e) && !isHaltedBy(x, e):
+		case x.Status == store.StatusSuspended && !isUrgent(e) && !record.IsHaltedBy(x, e):
 			f.halted = true
-		case x.Status.Finished() && startsChild(e):
+		case x.Status.Finished() && record.StartsChild(e):
 			if x.ParentID == "" { // it has ended before it knew its parent
 				s := t.stepFor(f, e)
 				s.tellParent()
 				f.err = f.add(s)
 			}
-		case t.q.reuse && isWithdrawn(x, e):
+		case t.q.reuse && record.IsWithdrawn(x, e):
 			// It was cancelled with an earlier run.
-		case kind == cancelKind && !x.Status.Finished():
+		case kind == record.CancelKind && !x.Status.Finished():
 			f.err = t.cancelStep(f, e, first)
 		case x.Status.Finished(), first && !t.q.mayCreate(e):
 			f.err = t.stray(x, e)
@@ -134,7 +135,7 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 				f.err = f.add(s)
 			}
 		}
-		if isCall(&e.Event) {
+		if record.IsCall(&e.Event) {
 			f.tracer.answered(f.err)
 			t.answer(f, e, replied, stepped)
 		}
@@ -159,7 +160,7 @@ func (t *task) fold(events []*store.InboxEntry) *fold {
 func (f *fold) prefetchChildren(events []*store.InboxEntry) error {
 	var ids []string
 	for _, e := range events {
-		if id := endedChild(&e.Event); id != "" {
+		if id := record.EndedChild(&e.Event); id != "" {
 			ids = append(ids, id)
 		}
 	}
@@ -190,13 +191,13 @@ var (
 // result is nil.
 func (t *task) stray(x *store.Execution, e *store.InboxEntry) error {
 	switch {
-	case isOwn(e):
+	case record.IsOwn(e):
 		return nil
 	case t.q.parkStrays:
 		return Permanent(ErrStray)
 	case !x.Status.Finished(), t.q.reuse:
 		creator, err := t.r.eventsOf(t.q.name, t.id).FindLasting(t.r.ctx, func(other *store.InboxEntry) bool {
-			return (other.Parked || isUrgent(other)) && t.q.mayCreate(other) && !isWithdrawn(x, other) // parked, or just replayed
+			return (other.Parked || isUrgent(other)) && t.q.mayCreate(other) && !record.IsWithdrawn(x, other) // parked, or just replayed
 		})
 		if err != nil {
 			return unreachable{err}
@@ -241,7 +242,7 @@ func (t *task) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
 	if first && (x.Version == 0 || t.state.Status.Finished()) {
 		var err error
 		creator, err = t.r.eventsOf(t.q.name, t.id).Find(t.r.ctx, func(other *store.InboxEntry) bool {
-			return (other.Seq < e.Seq || isUrgent(other)) && t.q.mayCreate(other) && !isWithdrawn(x, other) // a replay gives a new number
+			return (other.Seq < e.Seq || isUrgent(other)) && t.q.mayCreate(other) && !record.IsWithdrawn(x, other) // a replay gives a new number
 		})
 		if err != nil {
 			return unreachable{err}
@@ -249,7 +250,7 @@ func (t *task) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
 		if creator == nil {
 			return nil
 		}
-		adopt(x, creator)
+		record.Adopt(x, creator)
 	}
 	if err := t.r.findParent(t.r.ctx, x); err != nil {
 		return unreachable{err}
@@ -261,15 +262,15 @@ func (t *task) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
 		if creator != nil && !creator.Parked && !creator.At.After(time.Now()) && e.At.Equal(atOnce) {
 			return t.cancelLater(e)
 		}
-		s.end(store.StatusCancelled, "cancelled", "")
-		s.fail(x.History.Set(cancelledUpTo, s.spawned())) // children of the cleanup go on
+		s.end(store.StatusCancelled, record.Cancelled, "")
+		record.CancelledUpTo.Set(x, s.spawned()) // children of the cleanup go on
 		s.ended()
 	}
 	if t.q.reuse && x.Status.Finished() {
-		withdraw(x, e.Seq)
+		record.Withdraw(x, e.Seq)
 	}
 	if x.Status.Finished() && (t.q.reuse || t.r.answers.Load()) {
-		s.send(atOnce, "", t.q.name, t.id, wakeKind, nil) // an event in backoff would hold up callers and the next run
+		s.send(atOnce, "", t.q.name, t.id, record.WakeKind, nil) // an event in backoff would hold up callers and the next run
 	}
 	return f.add(s)
 }
@@ -278,7 +279,7 @@ func (t *task) cancelStep(f *fold, e *store.InboxEntry, first bool) error {
 // nobody takes the second cleanup for a repetition of the first.
 func (t *task) cancelLater(e *store.InboxEntry) error {
 	ctx := t.r.ctx
-	if _, err := t.r.sendEvent(ctx, t.q.name, t.id, cancelKind, nil, Once(e.Event.ID)).Await(ctx); err != nil {
+	if _, err := t.r.sendEvent(ctx, t.q.name, t.id, record.CancelKind, nil, Once(e.Event.ID)).Await(ctx); err != nil {
 		return unreachable{err}
 	}
 	return nil
@@ -287,7 +288,7 @@ func (t *task) cancelLater(e *store.InboxEntry) error {
 // stepFor begins the step for an event, on the state that the fold has reached.
 func (t *task) stepFor(f *fold, e *store.InboxEntry) *step {
 	x := f.commit.Execution.Clone()
-	adopt(x, e)
+	record.Adopt(x, e)
 	return &step{id: t.id, attempt: e.Attempts + 1, event: e.Event, commit: store.Commit{Execution: x}, own: &t.own, family: &f.family, definition: t.q.definition}
 }
 
@@ -296,12 +297,12 @@ func (t *task) step(s *step, e *store.InboxEntry, first bool) error {
 	x, kind := s.commit.Execution, e.Event.Kind
 	if s.first = first; first {
 		x.Priority = t.q.priority
-		x.History.Delete(unstartedAt)
+		record.Begin(x)
 		if err := t.stopOldTimers(s); err != nil {
 			return err
 		}
 	}
-	childEnds := endedChild(&e.Event) != ""
+	childEnds := record.EndedChild(&e.Event) != ""
 	if childEnds {
 		// An unknown child changes nothing, but the commit finds out whether this state is the newest.
 		if known, err := s.childEnded(&e.Event); err != nil || !known && t.q.workflow == nil { // a turn that was cut short may have noted it
@@ -319,17 +320,17 @@ func (t *task) step(s *step, e *store.InboxEntry, first bool) error {
 		} else if err != nil {
 			return err
 		}
-	case kind == cancelKind:
+	case kind == record.CancelKind:
 		if first {
-			markNoState(x)
+			record.MarkNoState(x)
 		}
-		s.end(store.StatusCancelled, "cancelled", "")
-	case !childEnds || !isUnheard(e) && x.History.Has(awaits+strings.TrimPrefix(kind, childKind)):
+		s.end(store.StatusCancelled, record.Cancelled, "")
+	case !childEnds || !isUnheard(e) && record.Awaits(x, strings.TrimPrefix(kind, record.ChildPrefix)):
 		return errUnhandled
 	}
 	s.repeat(nextTick)
-	if isHaltedBy(x, e) {
-		goOn(x) // somebody has mended what it needed
+	if record.IsHaltedBy(x, e) {
+		record.GoOn(x) // somebody has mended what it needed
 	}
 	if x.Status.Finished() {
 		s.ended()

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -15,7 +16,6 @@ import (
 // does not know whether any fleet would take it.
 
 const (
-	changedLabel    = ".changed:" // and the definition
 	changedInterval = 15 * time.Second
 	changedPage     = 500
 )
@@ -48,7 +48,7 @@ func (r *runner) wakeChanged(ctx context.Context) (int, error) {
 	defer cancel()
 	var labels []engine.Value
 	for definition := range r.queues {
-		labels = append(labels, engine.Text(changedLabel+definition))
+		labels = append(labels, engine.Text(record.ChangedPrefix+definition))
 	}
 	eng, idColumn := r.store.Sync().Engine(), "e.id"
 	if eng.Traits().Dialect == engine.PostgreSQL {
@@ -70,7 +70,7 @@ func (r *runner) wakeChanged(ctx context.Context) (int, error) {
 		id, _ := row[0].Bytes()
 		label, _ := row[1].Bytes()
 		if status, _ := row[3].Bytes(); status != "" {
-			woken = append(woken, r.sendUrgent(ctx, strings.TrimPrefix(label, changedLabel), id, wakeKind, changedOutside{true}))
+			woken = append(woken, r.sendUrgent(ctx, strings.TrimPrefix(label, record.ChangedPrefix), id, record.WakeKind, changedOutside{true}))
 		}
 		removals = append(removals, engine.Statement{Name: "changed executions", Args: row[:3],
 			SQL: `DELETE FROM quorate_labels WHERE execution_id=? AND name=? AND value=?`})

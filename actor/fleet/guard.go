@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -39,16 +40,13 @@ func usable(err error) (checked error) {
 	return err
 }
 
-// maxText is how much of an error is kept. It may quote whatever it likes.
-const maxText = 16 << 10
-
 // textOf returns an error's text as every engine can store it.
 func textOf(err error) string {
 	text := "<nil>"
 	if err != nil {
 		text = usable(err).Error()
 	}
-	return storable(strings.ReplaceAll(text, "\x00", "\uFFFD"), maxText)
+	return record.Storable(strings.ReplaceAll(text, "\x00", "\uFFFD"), record.MaxText)
 }
 
 // guardedObserver keeps a panic of the application's Observer from ending the process.

@@ -5,28 +5,15 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
-
-// haltedBy is where the History of a suspended execution names the event that was parked. When that
-// is handled after all, the execution goes on.
-const haltedBy = "halted_by"
-
-// isHaltedBy reports whether an execution is suspended because this event was parked.
-func isHaltedBy(x *store.Execution, e *store.InboxEntry) bool {
-	if x.Status != store.StatusSuspended { // as most of the time
-		return false
-	}
-	var id string
-	found, _ := x.History.Get(haltedBy, &id)
-	return found && id == e.Event.ID
-}
 
 // endHalt lets the execution go on when the event that halted it is taken without a step.
 func (f *fold) endHalt() {
 	x := f.commit.Execution.Clone()
-	keepUnstarted(x)
-	goOn(x)
+	record.KeepUnstarted(x)
+	record.GoOn(x)
 	f.commit.Execution, f.ran = x, true
 }
 
@@ -34,20 +21,17 @@ func (f *fold) endHalt() {
 func (t *task) halt(e *store.InboxEntry, why error) error {
 	x := t.state.Clone()
 	if t.q.restarts(x, e) {
-		x = restarted(x)
+		x = record.Restarted(x)
 	}
 	if x.Status.Finished() || x.DefinitionID != t.q.name || errors.Is(why, ErrStray) || errors.Is(why, errFirstParked) || errors.Is(why, turn.ErrRefused) {
 		return nil
 	}
-	if x.Status == store.StatusSuspended && !isHaltedBy(x, e) {
+	if x.Status == store.StatusSuspended && !record.IsHaltedBy(x, e) {
 		return nil // somebody holds it, or an event that was parked before
 	}
-	x.Status, x.Error = store.StatusSuspended, "an event was parked: "+textOf(why)
-	adopt(x, e)
-	keepUnstarted(x)
-	_ = x.History.Set(haltedBy, e.Event.ID) // which came from JSON
+	record.Halt(x, e, textOf(why))
 	s := t.r.newStep(t.r.ctx, x)
-	if !hasStarted(x) { // Resume may begin the run without a first step
+	if !record.HasStarted(x) { // Resume may begin the run without a first step
 		if err := t.stopOldTimers(s); err != nil {
 			return err
 		}

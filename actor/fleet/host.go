@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/source"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -132,7 +133,7 @@ func (t *task) Defer(e store.InboxEntry) error {
 func (t *task) TellOwner(gone []int64) {
 	// If the last process stops, a wake event would wait and count as late.
 	if t.attempt.Task.Guest || t.r.stopping.Err() == nil {
-		t.r.sendUrgent(t.r.ctx, t.q.name, t.id, wakeKind, inboxrow.Discarded{Seqs: gone, Handled: true})
+		t.r.sendUrgent(t.r.ctx, t.q.name, t.id, record.WakeKind, inboxrow.Discarded{Seqs: gone, Handled: true})
 	}
 }
 
@@ -158,11 +159,11 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 			r.log.Warn("fleet: an event goes to its OnFailure handler", "definition", t.q.name, "kind", e.Event.Kind, "execution", t.id, "event", e.Event.ID, "attempts", e.Attempts, "error", f.Text)
 		}
 		if e.Parked {
-			if isCall(&e.Event) {
-				r.replies.Check(callID(&e.Event))
+			if record.IsCall(&e.Event) {
+				r.replies.Check(record.CallID(&e.Event))
 			}
 			r.log.Error("fleet: an event is parked", "definition", t.q.name, "kind", e.Event.Kind, "execution", t.id, "event", e.Event.ID, "attempts", e.Attempts, "error", textOf(f.Err))
 		}
-		r.observer.Failed(Handling{Definition: t.q.name, Execution: t.id, Kind: e.Event.Kind, Key: e.Event.ID, Attempt: e.Attempts, Traceparent: traceOf(&e.Event), Err: f.Err}, e.Parked)
+		r.observer.Failed(Handling{Definition: t.q.name, Execution: t.id, Kind: e.Event.Kind, Key: e.Event.ID, Attempt: e.Attempts, Traceparent: record.TraceOf(&e.Event), Err: f.Err}, e.Parked)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -80,10 +81,10 @@ func (t *task) begin(timeout time.Duration, e *store.InboxEntry) *call {
 	}
 	c.timer = time.AfterFunc(timeout, c.expire)
 	if t.r.isObserved() {
-		c.shown = &Handling{Definition: t.q.name, Execution: t.id, Kind: e.Event.Kind, Handler: e.Event.Kind, Key: e.Event.ID, Attempt: e.Attempts + 1, Traceparent: traceOf(&e.Event)}
+		c.shown = &Handling{Definition: t.q.name, Execution: t.id, Kind: e.Event.Kind, Handler: e.Event.Kind, Key: e.Event.ID, Attempt: e.Attempts + 1, Traceparent: record.TraceOf(&e.Event)}
 		switch {
 		case t.q.outlet != nil:
-			c.shown.Handler = strings.TrimPrefix(t.q.name, publisherName(""))
+			c.shown.Handler = strings.TrimPrefix(t.q.name, record.PublisherPrefix)
 		case isExhausted(e):
 			c.shown.Handler = "OnFailure"
 		case t.q.handlers[e.Event.Kind] == nil:

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -106,7 +107,7 @@ func (r *runner) applyLimits(d *definition, to *sched.Definition) {
 	to.Needs = func(e *store.InboxEntry) *sched.Needs {
 		keys := make([]permit.Key, 0, sched.MaxLimits)
 		for _, l := range byHandler[d.handler(e.Event.Kind)] {
-			if e.Event.Kind != cancelKind || l.level == ofHandler {
+			if e.Event.Kind != record.CancelKind || l.level == ofHandler {
 				keys = append(keys, permit.Key{Limit: &l.Limit, Group: r.groupOf(l, e.ExecutionID)})
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store/coordination"
 )
 
@@ -35,7 +36,7 @@ func (x *executionLocks) try(ctx context.Context, key string) (held *coordinatio
 	delete(x.refused, key)
 	x.mu.Unlock()
 	if lock == nil {
-		name := fmt.Sprintf("%sturn/%d", slotsPrefix, crc32.ChecksumIEEE([]byte(key))%lockNames)
+		name := fmt.Sprintf("%sturn/%d", record.SlotsPrefix, crc32.ChecksumIEEE([]byte(key))%lockNames)
 		if lock, err = x.provider.Lock(name, coordination.LockOptions{Lease: x.lease, KeepAlive: true}); err != nil {
 			return nil, err
 		}
@@ -62,7 +63,7 @@ func (t *task) Lock() (bool, error) {
 	if t.q.outlet != nil { // its messages do not wait for an execution's handlers
 		key = t.q.name + "/" + t.id
 		// A process of an earlier release would deliver them without the lock.
-		if old, err := lookup.HasOldMember(t.r.ctx, t.r.store.Sync(), slotsPrefix+t.q.name); old || err != nil {
+		if old, err := lookup.HasOldMember(t.r.ctx, t.r.store.Sync(), record.SlotsPrefix+t.q.name); old || err != nil {
 			return false, err
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 )
@@ -22,7 +22,7 @@ type Method[In, Out any] struct {
 // NewMethod returns a method without its handler, for a process that only sends. The kind of a [Job] is
 // [Start]. It panics if a name is empty or the kind is reserved.
 func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] {
-	if definition == "" || kind == "" || kind == AnyKind || strings.HasPrefix(kind, "fleet:") {
+	if definition == "" || kind == "" || kind == AnyKind || strings.HasPrefix(kind, record.OwnPrefix) {
 		panic(fmt.Sprintf("fleet: method %q of %q: a name is empty or reserved", kind, definition))
 	}
 	return &Method[In, Out]{f: f, definition: definition, kind: kind}
@@ -57,13 +57,13 @@ func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In
 		if err != nil {
 			return out, err
 		}
-		if s.State, err = pack(out); err != nil {
+		if s.State, err = record.Pack(out); err != nil {
 			return out, Permanent(fmt.Errorf("the result: %w", err))
 		}
 		if s.commit.Execution.ParentID != "" {
 			s.Result(s.State)
 		}
-		s.Finish("done")
+		s.Finish(record.Done)
 		return out, nil
 	})
 	m.job = d
@@ -97,35 +97,16 @@ func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...Se
 }
 
 func packPayload(in any) (store.Object, error) {
-	data, err := pack(in)
+	data, err := record.Pack(in)
 	if err != nil {
 		return data, &store.InvalidError{Field: "payload", Reason: "cannot be encoded: " + err.Error()}
 	}
 	return data, nil
 }
 
-// packed is the only member of an object that stands for another JSON value.
-const packed = "$value"
-
-// pack encodes any JSON value as an object. An object stays as it is, so untyped senders can send it too.
-func pack(v any) (store.Object, error) {
-	text, err := strictjson.Marshal(v)
-	if err != nil {
-		return store.Object{}, err
-	}
-	if text[0] == '{' {
-		if o, err := store.ParseObject(text); err != nil || !o.Has(packed) {
-			return o, err
-		}
-	}
-	return store.ParseObject(`{"` + packed + `":` + text + `}`)
-}
-
 func unpack(o store.Object, v any) error {
-	if o.Has(packed) && len(o.Keys()) == 1 {
-		for _, text := range jsontext.Parts(o.Raw()) {
-			return strictjson.Unmarshal(text, v)
-		}
+	if text := record.Unpack(o); text != o.Raw() {
+		return strictjson.Unmarshal(text, v)
 	}
 	return decode(o, v)
 }

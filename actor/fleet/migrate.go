@@ -8,12 +8,10 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/testhook"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/store"
 )
-
-// stateVersion is where History notes how many migrations a state has had.
-const stateVersion = "state_version"
 
 // migrations lead from each version of a definition's state to the next.
 type migrations struct {
@@ -64,17 +62,11 @@ func RenameField(from, to string) func(state *store.Object) error {
 
 // versionOf returns the version of an execution's state, unless this program does not know it.
 func (m *migrations) versionOf(x *store.Execution) (int, error) {
-	if !x.History.Has(stateVersion) {
-		return 0, nil
-	}
-	var version int
-	if _, err := x.History.Get(stateVersion, &version); err != nil {
-		return 0, err
-	}
-	if version < 0 || version > len(m.steps) {
+	version, err := record.StateVersion.Read(x)
+	if version < 0 || version > int64(len(m.steps)) {
 		return 0, fmt.Errorf("the state has version %d, and this program knows versions up to %d", version, len(m.steps))
 	}
-	return version, nil
+	return int(version), err
 }
 
 // apply brings x to the latest version, and reports whether it had another. A new state needs no change.
@@ -88,7 +80,8 @@ func (m *migrations) apply(x *store.Execution, isNew bool) (changed bool, err er
 			return false, fmt.Errorf("migrate the state to version %d: %w", i+1, err)
 		}
 	}
-	return true, x.History.Set(stateVersion, len(m.steps))
+	record.StateVersion.Set(x, int64(len(m.steps)))
+	return true, nil
 }
 
 // view returns a stored execution at the latest version, and leaves x as it is.
@@ -96,18 +89,14 @@ func (m *migrations) view(x *store.Execution) (*store.Execution, error) {
 	if len(m.steps) > 0 {
 		x = x.Clone()
 	}
-	_, err := m.apply(x, !hasStarted(x) || hasNoState(x))
+	_, err := m.apply(x, !record.HasStarted(x) || record.HasNoState(x))
 	return x, err
 }
 
 // migrate prepares the state for a step's handler.
 func (d *definition) migrate(s *step) error {
-	m, x, isNew := &d.migrations, s.commit.Execution, s.first
-	if hasNoState(x) {
-		x.History.Delete(noState)
-		isNew = true
-	}
-	changed, err := m.apply(x, isNew)
+	m, x := &d.migrations, s.commit.Execution
+	changed, err := m.apply(x, record.TakeNoState(x) || s.first)
 	if err != nil {
 		return mismatchError{fmt.Errorf("%w: %w", statejson.ErrMismatch, err)}
 	}
@@ -115,7 +104,7 @@ func (d *definition) migrate(s *step) error {
 		return nil
 	}
 	// Releases before store schema 4 would take a migrated state for an old one. They cannot start again.
-	switch old, err := lookup.HasOldMember(s.family.ctx, s.family.store, slotsPrefix+d.name); {
+	switch old, err := lookup.HasOldMember(s.family.ctx, s.family.store, record.SlotsPrefix+d.name); {
 	case err != nil:
 		return unreachable{err}
 	case old:
@@ -127,10 +116,10 @@ func (d *definition) migrate(s *step) error {
 
 // describeVersion returns a sentence with a space in front, if the state has a version.
 func describeVersion(x *store.Execution) string {
-	if x == nil || !x.History.Has(stateVersion) {
+	if x == nil || !record.StateVersion.In(x) {
 		return ""
 	}
-	return fmt.Sprintf(" Its state is stored at version %d.", historyInt(x, stateVersion))
+	return fmt.Sprintf(" Its state is stored at version %d.", record.StateVersion.Of(x))
 }
 
 func init() {

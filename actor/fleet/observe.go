@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -61,7 +62,7 @@ type Handling struct {
 }
 
 // IsTimer reports whether the event is a timer.
-func (h *Handling) IsTimer() bool { return strings.HasPrefix(h.Kind, timerKind) }
+func (h *Handling) IsTimer() bool { return strings.HasPrefix(h.Kind, record.TimerPrefix) }
 
 // NoObserver is an Observer that does nothing.
 type NoObserver struct{}

@@ -7,75 +7,30 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
 // A child learns of its parent from its Start event. This file sees to it that the parent hears of
 // the end also if that event is never handled.
 
-// parentMeta is the name in an event's Meta of the execution that is to hear of the end.
-const parentMeta = "parent"
-
-type parent struct{ Definition, ID string }
-
-// parentIn returns the parent that has sent an event, if it starts a child.
-func parentIn(e *store.Event) (p parent, ok bool) {
-	if e.Kind != Start || !e.Meta.Has(parentMeta) {
-		return p, false
-	}
-	_, err := e.Meta.Get(parentMeta, &p)
-	return p, err == nil && p.Definition != "" && p.ID != ""
-}
-
-func startsChild(e *store.InboxEntry) bool {
-	_, ok := parentIn(&e.Event)
-	return ok
-}
-
-// adopt gives an execution without a parent the one that an event names, if any. e may be nil.
-func adopt(x *store.Execution, e *store.InboxEntry) {
-	if e == nil || x.ParentID != "" {
-		return
-	}
-	if p, ok := parentIn(&e.Event); ok {
-		setParent(x, p)
-	}
-}
-
-func setParent(x *store.Execution, p parent) {
-	x.ParentID, x.ChildID = p.ID, x.ID
-	_ = x.History.Set(parentDefinition, p.Definition) // which came from JSON
-}
-
 // findParent gives an execution its parent if its Start event is parked.
 func (f *Fleet) findParent(ctx context.Context, x *store.Execution) error {
 	if x.ParentID != "" || len(x.ID) != 32 || strings.Trim(x.ID, "0123456789abcdef") != "" { // not an id from Spawn
 		return nil
 	}
-	start, err := f.eventsOf(x.DefinitionID, x.ID).FindLasting(ctx, startsChild)
-	adopt(x, start)
+	start, err := f.eventsOf(x.DefinitionID, x.ID).FindLasting(ctx, record.StartsChild)
+	record.Adopt(x, start)
 	return err
-}
-
-// endOf returns what the parent of an execution that has finished is told.
-func endOf(x *store.Execution) Child {
-	c := Child{ID: x.ID, Definition: x.DefinitionID, Finished: true, Outcome: x.Outcome, Error: x.Error}
-	if _, err := x.History.Get(resultOf, &c.Result); err != nil {
-		c.Error = strings.TrimSpace(c.Error + "\nthe result cannot be read: " + err.Error())
-	}
-	return c
 }
 
 // tellParent sends the end of the execution to its parent, if it has one in a fleet.
 func (s *step) tellParent() {
 	x := s.commit.Execution
-	var definition string
-	if _, _ = x.History.Get(parentDefinition, &definition); definition != "" && x.ParentID != "" {
-		s.send(time.Time{}, "", definition, x.ParentID, childKind+x.DefinitionID, endOf(x))
+	if p, ok := record.ParentOf(x); ok {
+		s.send(time.Time{}, "", p.Definition, p.ID, record.ChildPrefix+x.DefinitionID, record.EndOf(x))
 	}
 }
-
-const deletedOutcome = "deleted"
 
 // delete removes an execution, and tells its parent if that has not been done.
 func (f *Fleet) delete(ctx context.Context, it store.Summary) error {
@@ -88,7 +43,7 @@ func (f *Fleet) delete(ctx context.Context, it store.Summary) error {
 		err = f.findParent(ctx, x)
 		s := f.newStep(ctx, x)
 		if !x.Status.Finished() {
-			s.end(store.StatusCancelled, deletedOutcome, "")
+			s.end(store.StatusCancelled, record.Deleted, "")
 		}
 		s.tellParent()
 		end = s.commit.Sends
@@ -110,28 +65,28 @@ func (f *Fleet) delete(ctx context.Context, it store.Summary) error {
 
 // unreported returns the ends of those children for which a parent waits in vain, since they were
 // ended or deleted without the fleet.
-func (f *Fleet) unreported(ctx context.Context, x *store.Execution, running []store.ChildRow) (ends []Child, err error) {
+func (f *Fleet) unreported(ctx context.Context, x *store.Execution, running []store.ChildRow) (ends []record.Child, err error) {
 	for _, row := range running {
 		definition := row.Child.RootPath
 		child, err := f.store.Load(ctx, row.ID).Await(ctx)
 		if errors.Is(err, store.ErrNotFound) {
 			var start *store.InboxEntry
-			if start, err = f.eventsOf(definition, row.ID).Find(ctx, startsChild); start != nil {
+			if start, err = f.eventsOf(definition, row.ID).Find(ctx, record.StartsChild); start != nil {
 				continue
 			} else if err == nil {
 				child, err = f.store.Load(ctx, row.ID).Await(ctx) // it may have started meanwhile
 			}
 		}
-		end := Child{ID: row.ID, Definition: definition, Finished: true, Outcome: deletedOutcome}
+		end := record.Child{ID: row.ID, Definition: definition, Finished: true, Outcome: record.Deleted}
 		switch {
 		case errors.Is(err, store.ErrInvalidData), err == nil && !child.Status.Finished():
 			continue
 		case err == nil:
-			end = endOf(child)
+			end = record.EndOf(child)
 		case !errors.Is(err, store.ErrNotFound):
 			return nil, err
 		}
-		sent, err := f.eventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return endedChild(&e.Event) == row.ID })
+		sent, err := f.eventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return record.EndedChild(&e.Event) == row.ID })
 		if err != nil {
 			return nil, err
 		}
@@ -158,7 +113,7 @@ func (f *Fleet) reportEnds(ctx context.Context, x *store.Execution) error {
 			return err
 		}
 		for _, c := range ends {
-			if _, err := f.Send(ctx, x.DefinitionID, x.ID, childKind+c.Definition, c).Await(ctx); err != nil {
+			if _, err := f.Send(ctx, x.DefinitionID, x.ID, record.ChildPrefix+c.Definition, c).Await(ctx); err != nil {
 				return err
 			}
 		}

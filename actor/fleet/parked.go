@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -53,7 +54,7 @@ func (f *Fleet) Discard(ctx context.Context, seqs ...int64) error {
 		}
 		var all []*store.InboxEntry
 		for _, e := range slices.Concat(waiting, parked) {
-			if startsChild(&e) || endedChild(&e.Event) != "" {
+			if record.StartsChild(&e) || record.EndedChild(&e.Event) != "" {
 				err := f.retryConflicts(ctx, func() error { return f.discardForChild(ctx, &e) })
 				if err != nil && !errors.Is(err, store.ErrGone) {
 					return err
@@ -90,7 +91,7 @@ func (f *Fleet) discardForChild(ctx context.Context, e *store.InboxEntry) error 
 	x, err := f.store.Load(ctx, e.ExecutionID).Await(ctx)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		x = newExecution(e.DefinitionID, e.ExecutionID)
+		x = record.New(e.DefinitionID, e.ExecutionID)
 	case errors.Is(err, store.ErrInvalidData), err == nil && x.DefinitionID != e.DefinitionID:
 		return nil
 	case err != nil:
@@ -98,9 +99,9 @@ func (f *Fleet) discardForChild(ctx context.Context, e *store.InboxEntry) error 
 	}
 	s := f.newStep(ctx, x)
 	hadParent := x.ParentID != ""
-	adopt(x, e)
+	record.Adopt(x, e)
 	switch {
-	case !startsChild(e):
+	case !record.StartsChild(e):
 		if known, err := s.childEnded(&e.Event); isUnreachable(err) {
 			return err
 		} else if !known || x.Status.Finished() {
@@ -110,10 +111,10 @@ func (f *Fleet) discardForChild(ctx context.Context, e *store.InboxEntry) error 
 		s.family.apply(s.children)
 		s.family.save(&s.commit, func() bool { return false }) // that is for its owner to decide
 	case !x.Status.Finished():
-		if !hasStarted(x) {
-			markNoState(x)
+		if !record.HasStarted(x) {
+			record.MarkNoState(x)
 		}
-		s.end(store.StatusCancelled, "discarded", "")
+		s.end(store.StatusCancelled, record.Discarded, "")
 		s.ended()
 		if x.Version > 0 {
 			s.fail(f.addWake(ctx, s))
@@ -132,7 +133,7 @@ func (f *Fleet) discardForChild(ctx context.Context, e *store.InboxEntry) error 
 func (f *Fleet) tellOwners(ctx context.Context, events []store.InboxEntry, data func(seqs []int64) any) error {
 	seqs := make(map[[2]string][]int64)
 	for _, e := range events {
-		if e.Event.Kind != wakeKind {
+		if e.Event.Kind != record.WakeKind {
 			of := [2]string{e.DefinitionID, e.ExecutionID}
 			seqs[of] = append(seqs[of], e.Seq)
 		}
@@ -145,7 +146,7 @@ func (f *Fleet) tellOwners(ctx context.Context, events []store.InboxEntry, data 
 			needed[of[0]] = needs || err != nil // one too many does less harm than one too few
 		}
 		if needed[of[0]] {
-			told = append(told, f.sendUrgent(ctx, of[0], of[1], wakeKind, data(seqs)))
+			told = append(told, f.sendUrgent(ctx, of[0], of[1], record.WakeKind, data(seqs)))
 		}
 	}
 	_, err := actor.AwaitAll(ctx, told...)

@@ -7,21 +7,19 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 )
 
-// settings is the execution that holds what is set for all processes of the fleet.
-const settings = "quorate/fleet"
-
-// setting is its state.
+// setting is the state of the execution that holds what is set for all processes of the fleet.
 type setting struct {
 	Paused []string `json:"paused"`
 }
 
 // errIfOwn refuses the id of the settings where an execution of the application is expected.
 func errIfOwn(id string) error {
-	if id == settings {
+	if id == record.SettingsID {
 		return &store.InvalidError{Field: "id", Reason: "is that of the fleet's own settings"}
 	}
 	return nil
@@ -48,7 +46,7 @@ func (f *Fleet) Unpause(ctx context.Context, definition string) error {
 
 // Paused returns the definitions that are paused. The errors are those of [actor.Store.Load].
 func (f *Fleet) Paused(ctx context.Context) ([]string, error) {
-	x, err := f.store.Load(ctx, settings).Await(ctx)
+	x, err := f.store.Load(ctx, record.SettingsID).Await(ctx)
 	if errors.Is(err, store.ErrNotFound) {
 		return nil, nil
 	}
@@ -62,7 +60,7 @@ func (f *Fleet) Paused(ctx context.Context) ([]string, error) {
 
 func (f *Fleet) set(ctx context.Context, change func(*setting)) error {
 	for {
-		_, err := f.store.Update(ctx, settings, func(c *store.Commit) error {
+		_, err := f.store.Update(ctx, record.SettingsID, func(c *store.Commit) error {
 			var s setting
 			if err := c.Execution.Context.Decode(&s); err != nil {
 				return err
@@ -73,8 +71,8 @@ func (f *Fleet) set(ctx context.Context, change func(*setting)) error {
 		if !errors.Is(err, store.ErrNotFound) {
 			return err
 		}
-		x := store.NewExecution(settings)
-		x.ID = settings
+		x := store.NewExecution(record.SettingsID)
+		x.ID = record.SettingsID
 		if _, err := f.store.Save(ctx, x).Await(ctx); err != nil && !errors.Is(err, store.ErrConflict) {
 			return err
 		}

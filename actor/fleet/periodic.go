@@ -4,16 +4,13 @@ import (
 	"context"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 )
 
-const (
-	periodicPrefix = "periodic/" // and a job's name: its one execution
-	periodicTimer  = "tick"
-	scheduleKind   = "schedule" // makes the owner store its expression
-)
+const periodicTimer = "tick"
 
 // Periodic defines a job that one process of the fleet runs at each tick of a cron expression: see
 // [Step.Cron]. The zone is UTC, unless expr begins like "CRON_TZ=Europe/Berlin ". Like any handler
@@ -31,7 +28,7 @@ func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick ti
 		must("define "+name, &store.InvalidError{Field: "job", Reason: "is nil"})
 	}
 	d := Define[struct{}](f, name, WithReuse(), func(o *options) { o.periodic = true })
-	d.on(scheduleKind, nil, func(_ context.Context, s *Step[struct{}]) error {
+	d.on(record.ScheduleKind, nil, func(_ context.Context, s *Step[struct{}]) error {
 		if off {
 			s.Stop(periodicTimer)
 			s.Finish("off")
@@ -51,11 +48,11 @@ func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick ti
 // schedulePeriodic lets each new owner of a periodic job store its expression. If each process did
 // so at its start, an old one that restarts during a deployment could have the last word.
 func (r *runner) schedulePeriodic(ctx context.Context, q *queue, slot *coordination.Slot) {
-	if id := periodicPrefix + q.name; !q.periodic || store.Slot(q.name, id) != slotOf(q.name, slot.Number) || !slot.Has(id) {
+	if id := record.PeriodicPrefix + q.name; !q.periodic || store.Slot(q.name, id) != slotOf(q.name, slot.Number) || !slot.Has(id) {
 		return
 	}
 	for pause := time.Second; ; pause = min(2*pause, time.Minute) {
-		_, err := r.Send(ctx, q.name, periodicPrefix+q.name, scheduleKind, nil).Await(ctx)
+		_, err := r.Send(ctx, q.name, record.PeriodicPrefix+q.name, record.ScheduleKind, nil).Await(ctx)
 		if err == nil || !retry.Sleep(ctx, pause) {
 			return
 		}

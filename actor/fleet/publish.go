@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -45,10 +46,8 @@ func (f *Fleet) Publisher(target string, publish Publisher, opts ...Option) {
 	}
 	must("publisher "+target, err)
 	preset(&o.concurrency, 256)
-	f.define(&definition{name: publisherName(target), options: o, publish: publish})
+	f.define(&definition{name: record.PublisherPrefix + target, options: o, publish: publish})
 }
-
-func publisherName(target string) string { return "publisher:" + target }
 
 // outlet gathers the messages for a target behind the call that is under way.
 type outlet struct {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -25,11 +26,11 @@ func (t *relay) Handle(events []*store.InboxEntry) attempt.Outcome {
 	switch first := events[0]; {
 	case first.Err != nil:
 		return attempt.Outcome{Err: Permanent(first.Err)}
-	case first.Event.Kind == wakeKind:
+	case first.Event.Kind == record.WakeKind:
 		t.delivered = events[:1]
 		return attempt.Outcome{Handled: 1}
 	}
-	if bad := slices.IndexFunc(events, func(e *store.InboxEntry) bool { return e.Err != nil || e.Event.Kind == wakeKind }); bad > 0 {
+	if bad := slices.IndexFunc(events, func(e *store.InboxEntry) bool { return e.Err != nil || e.Event.Kind == record.WakeKind }); bad > 0 {
 		events = events[:bad]
 	}
 	messages := make([]Message, len(events))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 )
@@ -28,7 +29,7 @@ func Reject(code, message string) error { return Permanent(&RejectedError{code, 
 
 // replyWith answers the step's event, if that is a call.
 func (s *step) replyWith(value any) error {
-	if !isCall(&s.event) {
+	if !record.IsCall(&s.event) {
 		return nil
 	}
 	r, err := callReplied.encode(&s.event, value)
@@ -43,19 +44,19 @@ func (t *task) answer(f *fold, e *store.InboxEntry, before int, stepped bool) {
 	var r store.Reply
 	switch rejected, _ := errors.AsType[*RejectedError](f.err); {
 	case rejected != nil:
-		r, f.err = callRejected.encode(&e.Event, RejectedError{storable(rejected.Code, maxText), storable(rejected.Message, maxText)})
+		r, f.err = callRejected.encode(&e.Event, RejectedError{record.Storable(rejected.Code, record.MaxText), record.Storable(rejected.Message, record.MaxText)})
 		// Only a commit finds out whether the handler saw the newest state.
-		f.ran = f.ran || isRemembered(t.state) && hasStarted(t.state)
-		if f.err == nil && isHaltedBy(f.commit.Execution, e) {
+		f.ran = f.ran || isRemembered(t.state) && record.HasStarted(t.state)
+		if f.err == nil && record.IsHaltedBy(f.commit.Execution, e) {
 			f.endHalt()
 		}
 	case f.err != nil, len(f.commit.Replies) > before, stepped && t.q.workflow != nil: // a run replies when it ends
 		return
 	case stepped && isExhausted(e):
-		r, f.err = callFailed.encode(&e.Event, storable(e.ExhaustedBy, maxText))
+		r, f.err = callFailed.encode(&e.Event, record.Storable(e.ExhaustedBy, record.MaxText))
 	case stepped:
 		r = callHandled.to(&e.Event)
-	case isWithdrawn(f.commit.Execution, e):
+	case record.IsWithdrawn(f.commit.Execution, e):
 		r = callDiscarded.to(&e.Event)
 	default:
 		r = callStrayed.to(&e.Event)
@@ -70,11 +71,11 @@ func (f *Fleet) drop(ctx context.Context, events []*store.InboxEntry, answers []
 	var writes []*actor.DoneFuture
 	if len(answers) > 0 {
 		for _, e := range events {
-			if isCall(&e.Event) {
+			if record.IsCall(&e.Event) {
 				writes = append(writes, f.store.Reply(ctx, e, answers[len(writes)]))
 			}
 		}
-		events = slices.DeleteFunc(slices.Clone(events), func(e *store.InboxEntry) bool { return isCall(&e.Event) })
+		events = slices.DeleteFunc(slices.Clone(events), func(e *store.InboxEntry) bool { return record.IsCall(&e.Event) })
 	}
 	_, first := f.store.DropEntries(ctx, events...).Await(ctx)
 	for i, w := range writes {
@@ -90,7 +91,7 @@ func (f *Fleet) drop(ctx context.Context, events []*store.InboxEntry, answers []
 func (f *Fleet) discard(ctx context.Context, events []*store.InboxEntry) error {
 	var answers []store.Reply
 	for _, e := range events {
-		if isCall(&e.Event) {
+		if record.IsCall(&e.Event) {
 			answers = append(answers, callDiscarded.to(&e.Event))
 		}
 	}

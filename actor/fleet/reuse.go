@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
-	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -17,30 +17,10 @@ func WithReuse() Option {
 	return func(o *options) { o.at(ofDefinition, "WithReuse", true); o.reuse = true }
 }
 
-// withdrawnUpTo is where History notes the number of the last event that was cancelled with the execution.
-const withdrawnUpTo = "withdrawn_up_to"
-
-func isWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
-	return x.History.Has(withdrawnUpTo) && e.Seq <= historyInt(x, withdrawnUpTo) && !isOwn(e)
-}
-
-func withdraw(x *store.Execution, upTo int64) {
-	_ = x.History.Set(withdrawnUpTo, max(upTo, historyInt(x, withdrawnUpTo))) // a number always fits
-}
-
-// isReusable tells processes without the definition that it has WithReuse.
-func isReusable(x *store.Execution) bool { return x.History.Has(inboxrow.Reusable) }
-
-func markReusable(x *store.Execution) {
-	if !isReusable(x) {
-		_ = x.History.Set(inboxrow.Reusable, true) // a constant always fits
-	}
-}
-
 // mayRestart reports whether an event is for the next run of a finished execution, as far as that can
 // be told without the definition.
 func mayRestart(x *store.Execution, e *store.InboxEntry) bool {
-	return e.DefinitionID == x.DefinitionID && !isOwn(e) && !isWithdrawn(x, e) && !startsChild(e) && !beganRun(x, e)
+	return e.DefinitionID == x.DefinitionID && !record.IsOwn(e) && !record.IsWithdrawn(x, e) && !record.StartsChild(e) && !beganRun(x, e)
 }
 
 // restarts reports whether an event is handled as if its finished execution did not exist.
@@ -48,35 +28,21 @@ func (d *definition) restarts(x *store.Execution, e *store.InboxEntry) bool {
 	if !d.reuse || !x.Status.Finished() || x.DefinitionID != d.name {
 		return false
 	}
-	return e.Event.Kind == cancelKind || mayRestart(x, e) && d.mayCreate(e)
-}
-
-// restarted returns the next run of a finished execution, before its first event.
-func restarted(x *store.Execution) *store.Execution {
-	next, fresh := x.Clone(), newExecution(x.DefinitionID, x.ID)
-	next.Status, next.CreatedAt, next.FinishedAt = fresh.Status, fresh.CreatedAt, fresh.FinishedAt
-	next.Outcome, next.Error, next.ParentID, next.ChildID = "", "", "", ""
-	next.Context, next.History, next.Children = fresh.Context, fresh.History, fresh.Children
-	_ = next.History.Set(unstartedAt, x.Version) // a number always fits
-	if x.History.Has(withdrawnUpTo) {
-		withdraw(next, historyInt(x, withdrawnUpTo))
-	}
-	markReusable(next)
-	return next
+	return e.Event.Kind == record.CancelKind || mayRestart(x, e) && d.mayCreate(e)
 }
 
 // restart lets a fold go on with the next run. Nothing of that is stored unless a step succeeds.
 func (f *fold) restart() {
-	x := restarted(f.commit.Execution)
+	x := record.Restarted(f.commit.Execution)
 	f.commit.Execution, f.family = x, family{ctx: f.family.ctx, store: f.family.store, parent: x}
 }
 
 // markReusable marks the execution in the fold's commit. One that was terminated before its first step
 // gets a commit for that.
 func (t *task) markReusable(f *fold) {
-	if x := f.commit.Execution; !isReusable(x) && x.DefinitionID == t.q.name && (f.ran || x.Status.Finished()) {
+	if x := f.commit.Execution; !record.IsReusable(x) && x.DefinitionID == t.q.name && (f.ran || x.Status.Finished()) {
 		f.commit.Execution, f.ran = x.Clone(), true
-		markReusable(f.commit.Execution)
+		record.MarkReusable(f.commit.Execution)
 	}
 }
 
@@ -84,7 +50,7 @@ func (t *task) markReusable(f *fold) {
 // parked: see [WithReuse].
 func (in *Inspection) Restarts() bool {
 	x := in.Execution
-	return x != nil && x.Status.Finished() && isReusable(x) &&
+	return x != nil && x.Status.Finished() && record.IsReusable(x) &&
 		slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return mayRestart(x, &e) })
 }
 
@@ -107,23 +73,23 @@ func (t *task) stopOldTimers(s *step) error {
 
 // nextRun returns the run that an event is about to begin under a finished id, or nil.
 func (f *Fleet) nextRun(ctx context.Context, x *store.Execution) (*store.Execution, error) {
-	if !isReusable(x) {
+	if !record.IsReusable(x) {
 		return nil, nil
 	}
 	e, err := f.eventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return mayRestart(x, e) })
 	if e == nil {
 		return nil, err
 	}
-	return restarted(x), nil
+	return record.Restarted(x), nil
 }
 
 // withdrawAll keeps the events that wait from restarting an execution that is terminated.
 func (f *Fleet) withdrawAll(ctx context.Context, x *store.Execution) error {
-	if hasStarted(x) && !isReusable(x) { // before its first step, nothing tells
+	if record.HasStarted(x) && !record.IsReusable(x) { // before its first step, nothing tells
 		return nil
 	}
 	last, err := lookup.LastSeq(ctx, f.store.Sync())
-	withdraw(x, last)
+	record.Withdraw(x, last)
 	return err
 }
 
@@ -131,7 +97,7 @@ func (f *Fleet) withdrawAll(ctx context.Context, x *store.Execution) error {
 func (t *task) interruptJob() error {
 	c := t.call.Load()
 	cancel, err := t.r.eventsOf(t.q.name, t.id).FindLasting(t.r.ctx, func(e *store.InboxEntry) bool {
-		return e.Event.Kind == cancelKind && !e.Parked && isUrgent(e) && (c == nil || e.Seq > c.event.Seq)
+		return e.Event.Kind == record.CancelKind && !e.Parked && isUrgent(e) && (c == nil || e.Seq > c.event.Seq)
 	})
 	if cancel != nil {
 		t.cancel()

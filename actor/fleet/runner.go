@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 )
@@ -45,7 +46,7 @@ func (r *runner) run(ctx context.Context, p *coordination.Provider) error {
 	r.tasks.Go(func() { r.expireReplies(ctx) })
 	var definitions sync.WaitGroup
 	for name, q := range r.queues {
-		slots, err := p.Slots(slotsPrefix+name, store.Slots, coordination.SlotsOptions{Lease: r.lease, Split: true})
+		slots, err := p.Slots(record.SlotsPrefix+name, store.Slots, coordination.SlotsOptions{Lease: r.lease, Split: true})
 		if err != nil {
 			stop(err)
 			break
@@ -63,9 +64,6 @@ func (r *runner) run(ctx context.Context, p *coordination.Provider) error {
 	r.tasks.Wait()
 	return context.Cause(ctx)
 }
-
-// slotsPrefix begins the names of the slots of all definitions.
-const slotsPrefix = "fleet/"
 
 func slotOf(definition string, number int) int64 {
 	return store.Slot(definition, "")&^0xff | int64(number)

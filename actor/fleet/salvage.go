@@ -8,11 +8,9 @@ import (
 	"regexp"
 
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
-
-// unreadableText is where the History of an execution that was ended keeps its broken JSON.
-const unreadableText = "unreadable"
 
 var parentField = regexp.MustCompile(`"parent_id"\s*:\s*("(?:[^"\\]|\\.)+")`)
 
@@ -30,7 +28,7 @@ func (f *Fleet) salvage(ctx context.Context, id string, broken error) (*store.Ex
 	if stored.UnmarshalJSON([]byte(row.Data)) == nil && stored.ID == id { // it was repaired meanwhile
 		return nil, "", &store.ConflictError{ID: id, Found: row.Version}
 	}
-	x := newExecution(row.Definition, id)
+	x := record.New(row.Definition, id)
 	x.Version = row.Version
 	for _, match := range parentField.FindAllStringSubmatch(row.Data, -1) {
 		var parentID string
@@ -39,11 +37,11 @@ func (f *Fleet) salvage(ctx context.Context, id string, broken error) (*store.Ex
 		}
 		p, err := f.store.Load(ctx, parentID).Await(ctx)
 		waits := false // the text may be anything, so the parent has to agree
-		if err == nil && p.History.Has(runningChildren) {
+		if err == nil && record.RunningChildren.In(p) {
 			_, waits, err = f.newStep(ctx, p).family.findRunning(id)
 		}
 		if waits {
-			setParent(x, parent{p.DefinitionID, p.ID})
+			record.SetParent(x, record.Parent{Definition: p.DefinitionID, ID: p.ID})
 			break
 		}
 		if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalid) && !errors.Is(err, store.ErrInvalidData) {
@@ -66,14 +64,14 @@ func (f *Fleet) endUnreadable(ctx context.Context, id, outcome string, lastSeq i
 	}
 	s := f.newStep(ctx, x)
 	s.end(store.StatusCancelled, outcome, textOf(broken))
-	withdraw(x, lastSeq)
+	record.Withdraw(x, lastSeq)
 	s.tellParent()
 	for _, c := range children {
-		s.send(atOnce, "", c.DefinitionID, c.ID, cancelKind, nil)
+		s.send(atOnce, "", c.DefinitionID, c.ID, record.CancelKind, nil)
 	}
 	s.fail(f.addWake(ctx, s))
 	for keep := 3 * len(text); ; keep /= 2 { // a byte that is not UTF-8 becomes three
-		s.fail(x.History.Set(unreadableText, storable(text, keep)))
+		s.fail(record.KeepUnreadable(x, record.Storable(text, keep)))
 		if err := f.commitStep(ctx, s); !errors.Is(err, store.ErrTooLarge) || keep == 0 {
 			return err
 		}

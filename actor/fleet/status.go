@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -65,23 +66,23 @@ func (f *Fleet) Status(ctx context.Context) ([]Status, error) {
 	if err != nil {
 		return nil, err
 	}
-	shares, err := coordination.LookAtSlots(ctx, f.store.Sync().Engine(), slotsPrefix)
+	shares, err := coordination.LookAtSlots(ctx, f.store.Sync().Engine(), record.SlotsPrefix)
 	if err != nil {
 		return nil, err
 	}
 	all := make([]Status, 0, len(backlogs))
 	add := func(b store.Backlog) {
-		share := shares[slotsPrefix+b.DefinitionID]
+		share := shares[record.SlotsPrefix+b.DefinitionID]
 		all = append(all, Status{Backlog: b, Processes: share.Processes, Slots: share.Taken, Paused: slices.Contains(paused, b.DefinitionID)})
 	}
 	known := make(map[string]bool)
 	for _, b := range backlogs {
-		if known[b.DefinitionID] = true; b.DefinitionID != settings {
+		if known[b.DefinitionID] = true; b.DefinitionID != record.SettingsID {
 			add(b)
 		}
 	}
 	for _, share := range shares {
-		if name := strings.TrimPrefix(share.Name, slotsPrefix); !known[name] {
+		if name := strings.TrimPrefix(share.Name, record.SlotsPrefix); !known[name] {
 			known[name] = true
 			add(store.Backlog{DefinitionID: name})
 		}
@@ -226,7 +227,7 @@ func (f *Fleet) relatives(ctx context.Context, id string, room *int) (out []Rela
 type childWaits struct {
 	running    int
 	stuck      *store.InboxEntry // an event that holds up a child, or nil
-	unreported []Child           // ends that the parent has missed
+	unreported []record.Child    // ends that the parent has missed
 }
 
 // inspectChildren looks at the children that have not finished, and adds those that have not handled
@@ -320,12 +321,13 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 	switch {
 	case in.Definition.Paused:
 		say("Its definition is paused.")
-	case run != nil && run.isParked() && next != nil && isHaltedBy(x, next):
+	case run != nil && run.isParked() && next != nil && record.IsHaltedBy(x, next):
 		say("A retry waits for a process to take it.")
 	case run != nil && run.isParked() && in.Journal.RetryFrom != "":
 		return position // the suspension and the parked event would only repeat its error
 	case run != nil && run.isParked():
-		return sentence("It is parked", strings.TrimPrefix(x.Error, "an event was parked: "))
+		reason, _ := record.HaltReason(x)
+		return sentence("It is parked", reason)
 	case x != nil && x.Status == store.StatusSuspended:
 		say("%s", sentence("It is suspended", x.Error))
 	case due && next.Passed && next.Attempts == 0 && next.RetryAt.IsZero() && next.Error != "" && note == "": // nobody has taken it

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
@@ -80,7 +81,7 @@ type storedRun struct {
 
 // readRun returns nil if x is nil or has no journal.
 func (f *Fleet) readRun(ctx context.Context, x *store.Execution) (*storedRun, error) {
-	if x == nil || !x.History.Has(runlog.HeaderKey) {
+	if x == nil || !record.IsRun(x) {
 		return nil, nil
 	}
 	r := &storedRun{x: x}
@@ -164,9 +165,7 @@ func (r *storedRun) failedStep() (last *runlog.Entry) {
 	return last
 }
 
-func (r *storedRun) isParked() bool {
-	return r.x.Status == store.StatusSuspended && r.x.History.Has(haltedBy)
-}
+func (r *storedRun) isParked() bool { return record.PhaseOf(r.x) == record.Halted }
 
 // position says at which step an unfinished run stands, or is empty. r may be nil.
 func (r *storedRun) position() string {

@@ -5,9 +5,9 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -64,7 +64,7 @@ func (s *step) Send(definition, id, kind string, data any) {
 // SendAt is Send for an event that is due later: see [At].
 func (s *step) SendAt(at time.Time, definition, id, kind string, data any) {
 	s.fail(Permanent(cmp.Or(errIfOwn(id), errIfReserved(kind))))
-	s.send(dueAt(at), "", definition, id, kind, data)
+	s.send(record.DueAt(at), "", definition, id, kind, data)
 }
 
 func (s *step) send(at time.Time, name, definition, id, kind string, data any) {
@@ -87,8 +87,8 @@ func (s *step) newEvent(kind string, data any) (store.Event, error) {
 			return e, s.err
 		}
 	}
-	if trace := traceOf(&s.event); trace != "" {
-		s.fail(e.Meta.Set(traceparent, trace))
+	if trace := record.TraceOf(&s.event); trace != "" {
+		s.fail(record.SetTrace(&e, trace))
 	}
 	s.events++
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d", s.event.ID, s.events))
@@ -96,21 +96,10 @@ func (s *step) newEvent(kind string, data any) (store.Event, error) {
 	return e, s.err
 }
 
-// traceparent is the name in an event's Meta of the span that sent it, as W3C Trace Context
-// writes it.
-const traceparent = "traceparent"
-
-func traceOf(e *store.Event) (span string) {
-	if e.Meta != (store.Object{}) {
-		_, _ = e.Meta.Get(traceparent, &span)
-	}
-	return span
-}
-
 // SetTraceparent makes span the one that events belong to which this step sends from now on.
 // By default they belong to the span of the handler, if the fleet's [Observer] makes one, and
 // otherwise to the one that sent the event that is handled.
-func (s *step) SetTraceparent(span string) { s.fail(s.event.Meta.Set(traceparent, span)) }
+func (s *step) SetTraceparent(span string) { s.fail(record.SetTrace(&s.event, span)) }
 
 // After sets the timer of that name, in place of one that is set: its handler runs after d.
 func (s *step) After(name string, d time.Duration) { s.At(name, time.Now().Add(d)) }
@@ -119,19 +108,19 @@ func (s *step) After(name string, d time.Duration) { s.At(name, time.Now().Add(d
 // that has passed.
 func (s *step) At(name string, t time.Time) {
 	s.Stop(name)
-	s.send(cmp.Or(dueAt(t), time.Now()), name, s.commit.Execution.DefinitionID, s.id, timerKind+name, nil)
+	s.send(cmp.Or(record.DueAt(t), time.Now()), name, s.commit.Execution.DefinitionID, s.id, record.TimerPrefix+name, nil)
 }
 
 // Stop stops the timer of that name, if it is set. It does not run then, even if it was due.
 func (s *step) Stop(name string) {
-	s.commit.Execution.History.Delete(schedulePrefix + name)
+	record.Unschedule(s.commit.Execution, name)
 	s.commit.Join(&store.Commit{Execution: s.commit.Execution, Stops: []string{name}})
 }
 
 // Publish hands data to a publisher of the fleet, at least once: see [Fleet.Publisher].
 func (s *step) Publish(target string, data any) {
 	s.fail(Permanent(errIfReserved(target)))
-	s.send(time.Time{}, "", publisherName(target), s.id, target, data)
+	s.send(time.Time{}, "", record.PublisherPrefix+target, s.id, target, data)
 }
 
 // Label gives the execution a label by which [store.ListQuery] finds it, such as its customer, in
@@ -147,7 +136,7 @@ func (s *step) Finish(outcome string) { s.end(store.StatusDone, outcome, "") }
 // Fail ends the execution as failed, with the outcome "failed" and the error. This is about
 // the work itself: a handler that could not do its part returns an error and runs again. The first
 // 16 KiB of the error's text are kept.
-func (s *step) Fail(err error) { s.end(store.StatusFailed, "failed", fmt.Sprint(err)) }
+func (s *step) Fail(err error) { s.end(store.StatusFailed, record.Failed, fmt.Sprint(err)) }
 
 // Cancel ends the execution as cancelled, and asks its children to end too. This is how a handler of
 // [OnCancel] does what happens without one.
@@ -158,7 +147,7 @@ func (s *step) Cancel(outcome string) { s.end(store.StatusCancelled, outcome, ""
 func (s *step) Result(v any) {
 	result, err := store.NewObject(v)
 	if err == nil {
-		err = s.commit.Execution.History.Set(resultOf, result)
+		err = record.SetResult(s.commit.Execution, result)
 	}
 	if err != nil {
 		s.fail(Permanent(fmt.Errorf("the result: %w", err)))
@@ -166,16 +155,5 @@ func (s *step) Result(v any) {
 }
 
 func (s *step) end(status store.Status, outcome, reason string) {
-	e := s.commit.Execution
-	e.Status, e.Outcome, e.Error, e.FinishedAt = status, storable(outcome, maxOutcome), storable(reason, maxText), time.Now()
-}
-
-const maxOutcome = 1 << 20
-
-// storable returns a text as valid UTF-8, cut after limit bytes with a mark that says so.
-func storable(text string, limit int) string {
-	if text = strings.ToValidUTF8(text, "\uFFFD"); len(text) > limit {
-		return strings.ToValidUTF8(text[:limit], "") + "..."
-	}
-	return text
+	record.End(s.commit.Execution, status, outcome, reason)
 }

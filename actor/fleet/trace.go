@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/internal/errortext"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/timeline"
 	"github.com/quorate/quorate/store"
 )
@@ -72,7 +73,7 @@ func (tr *tracer) add(c *store.Commit) {
 		}
 	}
 	for i := range c.Sends {
-		if c.Sends[i].Event.Kind != wakeKind {
+		if c.Sends[i].Event.Kind != record.WakeKind {
 			tr.addEffect(effectOf(&c.Sends[i]))
 		}
 	}
@@ -117,8 +118,8 @@ func tracedEvent(e *store.InboxEntry, payload bool) timeline.Event {
 		traced.Error = tracedError(failure)
 	}
 	// A replay or a delegation overwrites the due time, and a timer was created long before that.
-	lost := (e.Replayed || e.Passed) && strings.HasPrefix(e.Event.Kind, timerKind)
-	if due := time.UnixMicro(feed.RowOf(e).Since); !lost && due.After(inboxrow.DelegatedAt) && due.Before(lastDue) {
+	lost := (e.Replayed || e.Passed) && strings.HasPrefix(e.Event.Kind, record.TimerPrefix)
+	if due := time.UnixMicro(feed.RowOf(e).Since); !lost && due.After(inboxrow.DelegatedAt) && due.Before(record.LastDue) {
 		traced.Due = due.UTC()
 	}
 	switch data := e.Event.Data.Raw(); {
@@ -131,18 +132,20 @@ func tracedEvent(e *store.InboxEntry, payload bool) timeline.Event {
 	return traced
 }
 
-func tracedError(text string) string { return storable(errortext.FirstLine(text), maxTracedError) }
+func tracedError(text string) string {
+	return record.Storable(errortext.FirstLine(text), maxTracedError)
+}
 
 func effectOf(s *store.Send) timeline.Effect {
-	switch _, isChild := parentIn(&s.Event); {
+	switch _, isChild := record.ParentIn(&s.Event); {
 	case s.Name != "":
 		return timeline.Effect{Verb: timeline.Scheduled, Name: s.Name, Due: s.At.UTC()}
-	case s.DefinitionID == publisherName(s.Event.Kind):
+	case s.DefinitionID == record.PublisherPrefix+s.Event.Kind:
 		return timeline.Effect{Verb: timeline.Published, Name: s.Event.Kind}
 	case isChild && s.Event.Kind == Start:
 		return timeline.Effect{Verb: timeline.Spawned, Definition: s.DefinitionID, ID: s.ExecutionID}
 	}
-	return timeline.Effect{Verb: timeline.Sent, Name: s.Event.Kind, Definition: s.DefinitionID, ID: s.ExecutionID, Due: dueAt(s.At).UTC()}
+	return timeline.Effect{Verb: timeline.Sent, Name: s.Event.Kind, Definition: s.DefinitionID, ID: s.ExecutionID, Due: record.DueAt(s.At).UTC()}
 }
 
 // trace adds a step to what a fold stores.

@@ -3,20 +3,10 @@ package fleet
 import (
 	"slices"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/storehook"
 	"github.com/quorate/quorate/store"
 )
-
-// noState is in the History of an execution that goes on or ends without its first event, until a
-// handler gets its state.
-const noState = "quorate_no_state"
-
-func markNoState(x *store.Execution) {
-	_ = x.History.Set(noState, true) // a constant always fits
-}
-
-// hasNoState also looks at the state, since a release that does not know the mark leaves it.
-func hasNoState(x *store.Execution) bool { return x.Context.Raw() == "{}" && x.History.Has(noState) }
 
 // clearPlaceholder deals with an execution that was stored only to be suspended, once it is resumed and
 // the fold leaves no event that could start it. It comes before the fold's own write, so that a crash in
@@ -24,7 +14,7 @@ func hasNoState(x *store.Execution) bool { return x.Context.Raw() == "{}" && x.H
 func (t *task) clearPlaceholder(f *fold) error {
 	x := f.commit.Execution
 	// An event that does not start it changes nothing but the status, so its note is still there.
-	isPlaceholder := t.state.Version > 0 && !hasStarted(t.state) && x.History.Has(unstartedAt)
+	isPlaceholder := t.state.Version > 0 && !record.HasStarted(t.state) && record.IsPlaceholder(x)
 	if !isPlaceholder || x.Status != store.StatusRunning || x.DefinitionID != t.q.name || x.ParentID != "" {
 		return nil
 	}
@@ -34,11 +24,11 @@ func (t *task) clearPlaceholder(f *fold) error {
 	if creator != nil || err != nil {
 		return err
 	}
-	if isReusable(t.state) { // it has replaced an earlier run, whose labels and trace stay
+	if record.IsReusable(t.state) { // it has replaced an earlier run, whose labels and trace stay
 		s := t.r.newStep(t.r.ctx, x.Clone())
-		s.commit.Execution.History.Delete(unstartedAt)
-		markNoState(s.commit.Execution)
-		s.end(store.StatusCancelled, "discarded", "")
+		record.Begin(s.commit.Execution)
+		record.MarkNoState(s.commit.Execution)
+		s.end(store.StatusCancelled, record.Discarded, "")
 		f.commit.Execution, f.ran = s.commit.Execution, true
 		return nil
 	}
@@ -48,6 +38,6 @@ func (t *task) clearPlaceholder(f *fold) error {
 	case !removed:
 		return store.ErrConflict
 	}
-	t.state, f.ran = newExecution(t.q.name, t.id), false
+	t.state, f.ran = record.New(t.q.name, t.id), false
 	return nil
 }

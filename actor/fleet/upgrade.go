@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -29,13 +30,13 @@ type upgradeLook struct {
 // start any more, but may still run; and a pause hides them until they have noticed its end. Where
 // the database does not tell, the answer is no.
 func (f *Fleet) isUpgraded(ctx context.Context, definition string) bool {
-	old, err := lookup.HasOldMember(ctx, f.store.Sync(), slotsPrefix+definition)
+	old, err := lookup.HasOldMember(ctx, f.store.Sync(), record.SlotsPrefix+definition)
 	if err != nil {
 		return false
 	}
 	var set setting
 	var version int64
-	x, err := f.store.Load(ctx, settings).Await(ctx)
+	x, err := f.store.Load(ctx, record.SettingsID).Await(ctx)
 	if err == nil {
 		version, err = x.Version, x.Context.Decode(&set)
 	}

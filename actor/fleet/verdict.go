@@ -3,33 +3,16 @@ package fleet
 import (
 	"errors"
 	"fmt"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// This file is the stored format of calls and replies.
-
-// callMeta is the name in an event's Meta that asks for a reply.
-const (
-	callMeta  = "quorate_call"
-	plainCall = "plain"
-	onceCall  = "once"
-)
-
-const (
-	replyLife = 10 * time.Minute // from the reply on
-	onceLife  = 24 * time.Hour   // from the call on, so that the reply does not outlive its key
-)
-
-// isCall reports whether an event's sender has asked for a reply.
-func isCall(e *store.Event) bool { return e.Meta.Has(callMeta) && len(e.ID) >= replies.IDLength }
-
-func callID(e *store.Event) string { return e.ID[:replies.IDLength] }
+// This file is the stored format of replies.
 
 // verdict is the name of a reply's only member.
 type verdict string
@@ -44,19 +27,10 @@ const (
 	callDiscarded verdict = "discarded"
 )
 
-func replyExpiry(e *store.Event) time.Time {
-	expires := time.Now().Add(replyLife)
-	var meta string
-	if _, _ = e.Meta.Get(callMeta, &meta); meta == onceCall && e.CreatedTime.Add(onceLife).After(expires) {
-		return e.CreatedTime.Add(onceLife)
-	}
-	return expires
-}
-
 // encode returns the reply to a call.
 func (v verdict) encode(e *store.Event, value any) (store.Reply, error) {
 	data, err := v.with(value)
-	return store.Reply{CallID: callID(e), Expires: replyExpiry(e), Data: data}, err
+	return store.Reply{CallID: record.CallID(e), Expires: record.ReplyExpiry(e), Data: data}, err
 }
 
 // with returns the data of a reply.

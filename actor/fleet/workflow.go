@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
-	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
@@ -38,13 +38,6 @@ type targeted interface {
 
 func (m *Method[In, Out]) target() (*Fleet, string, string) { return m.f, m.definition, m.kind }
 
-const (
-	// resumeKind follows a wake event, which runs no handler, and has its data.
-	resumeKind = "fleet:resume"
-	// runTimer is a run's only timer.
-	runTimer = "workflow"
-)
-
 // workflow is the part of a definition that only workflows have.
 type workflow struct {
 	takeTurn turn.Handler
@@ -60,7 +53,7 @@ func defineWorkflow(f *Fleet, name string, opts []Option, takeTurn turn.Handler)
 	w := &workflow{takeTurn: takeTurn}
 	h := &handler{options: o, call: w.handle}
 	h.checkpoints.Store(true) // a turn commits by itself, so no other step may be waiting for its commit
-	d := &definition{name: name, options: o, workflow: w, handlers: map[string]*handler{Start: h, cancelKind: h, AnyKind: h}}
+	d := &definition{name: name, options: o, workflow: w, handlers: map[string]*handler{Start: h, record.CancelKind: h, AnyKind: h}}
 	d.halt, d.createdBy = true, []string{Start}
 	f.define(d)
 	f.answers.Store(true)
@@ -88,40 +81,31 @@ func callStep(p turn.Policy, do func() error) attempt.Failure {
 	return f
 }
 
-func unpackJSON(o store.Object) json.RawMessage {
-	if o.Has(packed) && len(o.Keys()) == 1 {
-		for _, text := range jsontext.Parts(o.Raw()) {
-			return json.RawMessage(text)
-		}
-	}
-	return json.RawMessage(o.Raw())
-}
-
 // foldForRun takes the events that mean something else to a workflow than to other definitions, and
 // reports whether e is one.
 func (t *task) foldForRun(f *fold, e *store.InboxEntry) bool {
 	x, kind := f.commit.Execution, e.Event.Kind
-	begun, finished := x.History.Has(runlog.HeaderKey), x.Status.Finished()
+	begun, finished := record.IsRun(x), x.Status.Finished()
 	switch {
 	case x.DefinitionID != t.q.name:
 		return false
-	case kind == wakeKind && begun && x.Status == store.StatusRunning && !reportsHandled(e):
+	case kind == record.WakeKind && begun && x.Status == store.StatusRunning && !reportsHandled(e):
 		// Not by a commit, which would defeat a turn that the last owner is finishing.
-		if _, err := t.r.sendEvent(t.r.ctx, t.q.name, t.id, resumeKind, e.Event.Data).Await(t.r.ctx); err != nil {
+		if _, err := t.r.sendEvent(t.r.ctx, t.q.name, t.id, record.ResumeKind, e.Event.Data).Await(t.r.ctx); err != nil {
 			f.err = unreachable{err}
 		}
-	case kind == cancelKind && t.state.Status == store.StatusFailed:
+	case kind == record.CancelKind && t.state.Status == store.StatusFailed:
 		f.err = t.withdrawRetry(e)
 		return f.err != nil
-	case kind == runlog.RetryKind:
+	case kind == record.RetryKind:
 		f.err = t.retryRun(f, e)
-	case kind == resumeKind && (finished || !begun):
-	case kind == Start && finished && isCall(&e.Event) && !t.q.reuse:
+	case kind == record.ResumeKind && (finished || !begun):
+	case kind == Start && finished && record.IsCall(&e.Event) && !t.q.reuse:
 		var r store.Reply
 		if r, f.err = replyOfRun(x, &e.Event); f.err == nil {
 			f.commit.Replies = append(f.commit.Replies, r)
 		}
-	case kind != Start && !begun && !finished && !isOwn(e) && x.Status != store.StatusSuspended:
+	case kind != Start && !begun && !finished && !record.IsOwn(e) && x.Status != store.StatusSuspended:
 		f.err = Permanent(errNotBegun)
 	default:
 		return false
@@ -141,9 +125,8 @@ func (t *task) retryRun(f *fold, e *store.InboxEntry) error {
 	case x.Status == store.StatusFailed && h.RetryFrom == "":
 		return Permanent(fmt.Errorf("%w: the run has no step to retry from", turn.ErrRefused))
 	case x.Status == store.StatusFailed:
-		fresh := newExecution(x.DefinitionID, x.ID)
-		x.Status, x.Outcome, x.Error, x.FinishedAt = fresh.Status, "", "", fresh.FinishedAt
-	case !begun, x.Status != store.StatusRunning && !isHaltedBy(x, e): // otherwise this event's turn was cut short
+		record.Reopen(x)
+	case !begun, x.Status != store.StatusRunning && !record.IsHaltedBy(x, e): // otherwise this event's turn was cut short
 		return nil
 	}
 	if err := t.step(s, e, false); err != nil {
@@ -173,27 +156,27 @@ func (w *workflow) handle(ctx context.Context, s *step) error {
 	case err != nil:
 		return Permanent(err)
 	case !begun && cause == turn.Cancelled: // no step runs before the header is stored
-		s.Cancel("cancelled")
+		s.Cancel(record.Cancelled)
 		return nil
 	case !begun && cause != turn.Started:
 		return Permanent(errNotBegun)
-	case cause == turn.Cancelled && (header.Cancelled || header.Failure != nil) && x.Status == store.StatusSuspended && !isHaltedBy(x, c.event):
+	case cause == turn.Cancelled && (header.Cancelled || header.Failure != nil) && x.Status == store.StatusSuspended && !record.IsHaltedBy(x, c.event):
 		return nil // it is being compensated already
-	case cause == turn.Cancelled, isHaltedBy(x, c.event):
-		goOn(x)
+	case cause == turn.Cancelled, record.IsHaltedBy(x, c.event):
+		record.GoOn(x)
 	}
 	if cause == turn.Cancelled && s.Running() > 0 {
 		if err := c.task.replayChildEnds(); err != nil {
 			return unreachable{err}
 		}
 	}
-	if cause == turn.Started && isCall(&s.event) {
+	if cause == turn.Started && record.IsCall(&s.event) {
 		if err := s.addCaller(); err != nil {
 			return err
 		}
 	}
 	if c.task.q.reuse {
-		markReusable(x)
+		record.MarkReusable(x)
 	}
 	t := &runTurn{call: c, step: s, begun: begun, cancelled: make(chan struct{})}
 	if (cause == turn.Messaged || cause == turn.ChildEnded) && !c.event.Replayed {
@@ -205,7 +188,7 @@ func (w *workflow) handle(ctx context.Context, s *step) error {
 	switch err = w.takeTurn(ctx, t, turn.Event{Cause: cause, InboxEntry: c.event, Header: header}); {
 	case errors.Is(err, turn.ErrOtherCode):
 		return mismatchError{err}
-	case err == nil && cause != turn.Started && isCall(&s.event):
+	case err == nil && cause != turn.Started && record.IsCall(&s.event):
 		s.commit.Replies = append(s.commit.Replies, callHandled.to(&s.event))
 	}
 	return err
@@ -215,18 +198,20 @@ func causeOf(e *store.InboxEntry) turn.Cause {
 	switch kind := e.Event.Kind; {
 	case kind == Start:
 		return turn.Started
-	case kind == cancelKind:
+	case kind == record.CancelKind:
 		return turn.Cancelled
-	case kind == timerKind+runTimer:
+	case kind == record.TimerPrefix+record.RunTimer:
 		return turn.Woken
-	case kind == runlog.RetryKind:
+	case kind == record.RetryKind:
 		return turn.Retried
-	case kind == resumeKind && len(sched.Discarded(e)) == 0:
+	case kind == record.ResumeKind && len(sched.Discarded(e)) == 0:
 		return turn.Resumed
-	case kind == resumeKind:
+	case kind == record.ResumeKind:
 		return turn.Disturbed
-	case endedChild(&e.Event) != "":
+	case record.EndedChild(&e.Event) != "":
 		return turn.ChildEnded
 	}
 	return turn.Messaged
 }
+
+func unpackJSON(o store.Object) json.RawMessage { return json.RawMessage(record.Unpack(o)) }

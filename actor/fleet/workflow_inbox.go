@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
@@ -21,7 +22,7 @@ func reportsHandled(wake *store.InboxEntry) bool {
 func (t *task) replayChildEnds() error {
 	var seqs []int64
 	_, err := t.r.eventsOf(t.q.name, t.id).FindLasting(t.r.ctx, func(e *store.InboxEntry) bool {
-		if e.Parked && endedChild(&e.Event) != "" {
+		if e.Parked && record.EndedChild(&e.Event) != "" {
 			seqs = append(seqs, e.Seq)
 		}
 		return false
@@ -54,9 +55,9 @@ func (t *task) withdrawRetry(cancel *store.InboxEntry) error {
 // waits that lets it go on.
 func (f *Fleet) unlessResuming(ctx context.Context, x *store.Execution) (*store.Execution, error) {
 	resumes := isRetryRequest
-	if x.Status == store.StatusSuspended && x.History.Has(haltedBy) {
+	if record.PhaseOf(x) == record.Halted {
 		resumes = func(e *store.InboxEntry) bool {
-			return !e.Parked && (isHaltedBy(x, e) || e.Event.Kind == cancelKind && isUrgent(e))
+			return !e.Parked && (record.IsHaltedBy(x, e) || e.Event.Kind == record.CancelKind && isUrgent(e))
 		}
 	} else if h, _, _ := runlog.HeaderOf(x); h.RetryFrom == "" {
 		return x, nil

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/internal/runlog"
@@ -17,57 +18,42 @@ import (
 
 // A call that starts a run outlives its event. History notes it, and the commit that ends the run replies.
 
-const (
-	callersKey = "quorate_callers"
-	maxCallers = 1000
-)
-
-// callers holds for each call, under its id behind [replies.CallerPrefix], the earliest expiry of its
-// reply, in milliseconds since 1970.
-type callers map[string]int64
+const maxCallers = 1000
 
 func (s *step) addCaller() error {
-	history := &s.commit.Execution.History
-	var all callers
-	if _, err := history.Get(callersKey, &all); err != nil {
-		return Permanent(err)
-	} else if all == nil {
-		all = make(callers)
-	}
-	if all[replies.CallerPrefix+callID(&s.event)] = replyExpiry(&s.event).UnixMilli(); len(all) > maxCallers {
+	n, err := record.AddCaller(s.commit.Execution, &s.event)
+	if n > maxCallers {
 		return Reject("too_many_calls", fmt.Sprintf("%d calls wait for the run already; use flow.Result", maxCallers))
 	}
-	return history.Set(callersKey, all)
+	return Permanent(err)
 }
 
 // answerCallers replies to the calls that wait for an execution which has finished.
 func (s *step) answerCallers() {
 	x := s.commit.Execution
-	if !x.History.Has(callersKey) {
+	all := record.TakeCallers(x)
+	if len(all) == 0 {
 		return
 	}
-	var all callers
-	_, _ = x.History.Get(callersKey, &all) // if it is broken, they get ErrNoReply
-	x.History.Delete(callersKey)
 	data, err := outcomeOfRun(x)
 	s.fail(err)
 	// A large result for many calls would be too much for the commit. A wake event brings on the rest.
 	const maxBytes = 8 << 20
 	for key, expires := range all {
 		if len(s.commit.Replies)*len(data.Raw()) > maxBytes {
-			s.fail(x.History.Set(callersKey, all))
-			s.send(atOnce, "", x.DefinitionID, x.ID, wakeKind, nil)
+			s.fail(record.SetCallers(x, all))
+			s.send(atOnce, "", x.DefinitionID, x.ID, record.WakeKind, nil)
 			return
 		}
 		delete(all, key)
-		expires = max(expires, time.Now().Add(replyLife).UnixMilli())
-		s.commit.Replies = append(s.commit.Replies, store.Reply{CallID: strings.TrimPrefix(key, replies.CallerPrefix), Expires: time.UnixMilli(expires), Data: data})
+		expires = max(expires, time.Now().Add(record.ReplyLife).UnixMilli())
+		s.commit.Replies = append(s.commit.Replies, store.Reply{CallID: strings.TrimPrefix(key, record.CallerPrefix), Expires: time.UnixMilli(expires), Data: data})
 	}
 }
 
 func replyOfRun(x *store.Execution, call *store.Event) (store.Reply, error) {
 	data, err := outcomeOfRun(x)
-	return store.Reply{CallID: callID(call), Expires: replyExpiry(call), Data: data}, err
+	return store.Reply{CallID: record.CallID(call), Expires: record.ReplyExpiry(call), Data: data}, err
 }
 
 // outcomeOfRun returns the reply that stands for a finished run.
@@ -93,7 +79,7 @@ func awaitRun(ctx context.Context, f *Fleet, definition, id string, out any) err
 	_, hasDeadline := ctx.Deadline()
 	for {
 		x, err := f.loadRun(ctx, definition, id)
-		if err == nil && (x == nil || x.Status.Finished() && isReusable(x)) {
+		if err == nil && (x == nil || x.Status.Finished() && record.IsReusable(x)) {
 			x = nil
 			if !time.Now().Before(search) { // rarely, since that goes through the backlog
 				x, err = f.unlessStarting(ctx, definition, id)
@@ -106,6 +92,10 @@ func awaitRun(ctx context.Context, f *Fleet, definition, id string, out any) err
 		if x != nil && x.Status.Finished() {
 			x, err = f.ifReplicated(ctx, x)
 		}
+		reason, halted := "", false
+		if x != nil {
+			reason, halted = record.HaltReason(x)
+		}
 		switch {
 		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalid), errors.Is(err, ErrParked):
 			return err
@@ -117,8 +107,8 @@ func awaitRun(ctx context.Context, f *Fleet, definition, id string, out any) err
 				return err
 			}
 			return decodeResult(replies.Result{State: replies.Answered, Text: data.Raw()}, out)
-		case x != nil && x.History.Has(haltedBy):
-			return decodeResult(replies.Result{State: replies.Parked, Text: strings.TrimPrefix(x.Error, "an event was parked: ")}, out)
+		case halted:
+			return decodeResult(replies.Result{State: replies.Parked, Text: reason}, out)
 		case f.options.flow.Verify && !hasDeadline && time.Since(began) > time.Minute: // polling keeps fake time going for ever
 			return unanswered(errors.New("fleettest: the run has not ended within a minute; call Wait or Advance first"), err)
 		case !retry.Sleep(ctx, min(max(time.Since(began)/4, 2*time.Millisecond), 500*time.Millisecond)):

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
@@ -50,7 +51,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	}
 	s.family.apply(s.children)
 	s.family.save(&s.commit, func() bool { return r.isUpgraded(r.ctx, task.q.name) })
-	t.call.expireAfter(time.Until(lastDue)) // the store has a time limit of its own
+	t.call.expireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
 	committed, err := r.store.Commit(r.ctx, &s.commit).Await(r.ctx)
 	t.Extend(time.Now())
 	if attempt.Refused(err) {
@@ -68,9 +69,9 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 	switch s := t.step; {
 	case h.Wake == 0 && t.hadTimer:
-		s.Stop(runTimer)
+		s.Stop(record.RunTimer)
 	case h.Wake != t.timer:
-		s.At(runTimer, time.UnixMicro(h.Wake))
+		s.At(record.RunTimer, time.UnixMicro(h.Wake))
 	}
 	return t.write(h, changed, nil)
 }
@@ -111,12 +112,12 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 	s, x := t.step, t.step.commit.Execution
 	switch {
 	case h.Failure == nil:
-		if x.Context, err = pack(result); x.ParentID != "" {
+		if x.Context, err = record.Pack(result); x.ParentID != "" {
 			s.Result(x.Context)
 		}
-		s.Finish("done")
+		s.Finish(record.Done)
 	case h.Cancelled:
-		s.Cancel("cancelled")
+		s.Cancel(record.Cancelled)
 	default:
 		if s.Fail(h.Failure); x.ParentID != "" {
 			s.Result(map[string]*runlog.Error{failureMember: h.Failure})
@@ -129,7 +130,7 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 
 func (t *runTurn) Spawn(key, definition string, input json.RawMessage) string {
 	s := t.step
-	data, err := pack(input)
+	data, err := record.Pack(input)
 	s.fail(Permanent(err))
 	// The same event may spawn other children when it is handled again after a Save.
 	defer func(id string, events int) { s.event.ID, s.events = id, events }(s.event.ID, s.events)
@@ -145,7 +146,7 @@ func (t *runTurn) CancelChildren() {
 	running, err := s.family.firstRunning(0, s.Running(), s.children)
 	s.fail(err)
 	for _, row := range running {
-		s.send(atOnce, "", row.Child.RootPath, row.ID, cancelKind, nil)
+		s.send(atOnce, "", row.Child.RootPath, row.ID, record.CancelKind, nil)
 	}
 }
 
@@ -174,11 +175,11 @@ func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
 func childEnd(c Child) turn.ChildEnd {
 	end := turn.ChildEnd{ID: c.ID}
 	switch c.Outcome {
-	case "failed":
+	case record.Failed:
 		if _, err := c.Result.Get(failureMember, &end.Error); err != nil || end.Error == nil {
 			end.Error = runlog.NewError(errors.New(cmp.Or(c.Error, c.Outcome)))
 		}
-	case "cancelled", "terminated", "discarded", deletedOutcome:
+	case record.Cancelled, record.Terminated, record.Discarded, record.Deleted:
 		end.Error = runlog.NewError(cancelledAs(c.Outcome))
 	default:
 		end.Value = unpackJSON(c.Result)
@@ -187,7 +188,7 @@ func childEnd(c Child) turn.ChildEnd {
 }
 
 func cancelledAs(outcome string) error {
-	if outcome == "cancelled" {
+	if outcome == record.Cancelled {
 		return runlog.ErrCancelled
 	}
 	return fmt.Errorf("%w: %s", runlog.ErrCancelled, outcome)
@@ -207,7 +208,7 @@ func (t *runTurn) Warn(text string, err error) {
 func (t *runTurn) Retrying(attempt int, err error) {
 	t.Warn("a step has failed and will be retried", err)
 	task, e := t.call.task, &t.call.event.Event
-	task.r.observer.Failed(Handling{Definition: task.q.name, Execution: task.id, Kind: e.Kind, Key: e.ID, Attempt: attempt, Traceparent: traceOf(e), Err: err}, false)
+	task.r.observer.Failed(Handling{Definition: task.q.name, Execution: task.id, Kind: e.Kind, Key: e.ID, Attempt: attempt, Traceparent: record.TraceOf(e), Err: err}, false)
 }
 
 var errNoTurn = errors.New("the turn has not begun")
@@ -228,7 +229,7 @@ func (w *workflow) interrupt(task *task) error {
 		return err
 	}
 	request, err := r.eventsOf(task.q.name, task.id).FindLasting(r.ctx, func(e *store.InboxEntry) bool {
-		return e.Event.Kind == cancelKind && !e.Parked && isUrgent(e) && e.Seq > t.call.event.Seq
+		return e.Event.Kind == record.CancelKind && !e.Parked && isUrgent(e) && e.Seq > t.call.event.Seq
 	})
 	if request != nil {
 		t.cancel.Do(func() { close(t.cancelled) })

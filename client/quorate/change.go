@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runview"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
@@ -215,7 +216,7 @@ func (c *call) isKnown(definition, verb string) error {
 
 // hintDefinition explains an empty result by the name of its definition, if that is the cause.
 func (c *call) hintDefinition(name string) error {
-	if name == "" || name == "quorate/fleet" { // the fleet's settings exist, and are never listed
+	if name == "" || name == record.SettingsID { // the fleet's settings exist, and are never listed
 		return nil
 	}
 	unknown, err := c.unknownDefinition(name)

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/timeline"
 	"github.com/quorate/quorate/internal/words"
@@ -254,7 +254,7 @@ func show(c *call) error {
 			}
 			if e.Parked {
 				do := " replay "
-				if x := in.Execution; isStray(e.Error) || e.Err != nil || x != nil && x.Status.Finished() && !x.History.Has(inboxrow.Reusable) && x.DefinitionID == e.DefinitionID {
+				if x := in.Execution; isStray(e.Error) || e.Err != nil || x != nil && record.PhaseOf(x) == record.Finished && x.DefinitionID == e.DefinitionID {
 					do = " discard " // nothing would handle it
 				}
 				due, next = "parked", c.self+do+fmt.Sprint(e.Seq)

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
-	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -83,10 +83,12 @@ func (c *call) checkReceiver(definition, id string) error {
 		return c.isKnown(definition, "Send")
 	case x.DefinitionID != definition:
 		return fmt.Errorf("nothing was sent: execution %q has the definition %q, not %q", id, x.DefinitionID, definition)
-	case x.Status.Finished() && !x.History.Has(inboxrow.Reusable):
+	case record.PhaseOf(x) == record.Finished:
 		return fmt.Errorf("nothing was sent: execution %q is %s and handles no more events", id, strings.ToLower(string(x.Status)))
 	}
 	return nil
 }
 
-func isPublisher(definition string) bool { return strings.HasPrefix(definition, "publisher:") }
+func isPublisher(definition string) bool {
+	return strings.HasPrefix(definition, record.PublisherPrefix)
+}

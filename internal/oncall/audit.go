@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -24,7 +25,7 @@ var Audit = List[Change]{
 
 const (
 	// auditID is the trace that holds the log. The fleet reserves this id for its settings.
-	auditID = "quorate/fleet"
+	auditID = record.SettingsID
 
 	maxChanges = 1000
 	maxIDs     = 100

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -57,7 +58,7 @@ type ledger struct {
 }
 
 const (
-	permitLocks = "fleet/permits/"
+	permitLocks = record.PermitsPrefix
 	holdersSQL  = `SELECT name,fence FROM quorate_locks WHERE name>='` + permitLocks + `' AND name<'fleet/permits0' AND deadline_us>?`
 	limitsSQL   = `SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now FROM quorate_permits WHERE ?2 IN ('',definition_id)` +
 		` ORDER BY until<=?1,definition_id,name,group_id LIMIT ?3`

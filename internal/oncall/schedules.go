@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -34,16 +35,10 @@ func (s Schedule) Cells() []string {
 		s.Next.Format(stamp) + " (" + words.Ago(s.Next) + ")"}
 }
 
-// Where the fleet stores a schedule: in an execution's History, and in the Meta of a tick.
-const (
-	schedulePrefix = "cron:"
-	tickMeta       = "cron_tick"
-)
-
 func schedules(ctx context.Context, s *store.Store, q Query) (found []Schedule, err error) {
 	const page = 64
 	sql := `SELECT due,seq,execution_id,definition_id,name,event FROM quorate_inbox WHERE due>0 AND parked=0 AND (due,seq)>(?,?)` +
-		` AND name<>'' AND ? IN ('',definition_id) AND ` + contains("event", `'"`+tickMeta+`"'`) + ` ORDER BY due,seq LIMIT ?`
+		` AND name<>'' AND ? IN ('',definition_id) AND ` + contains("event", `'"`+record.TickKey+`"'`) + ` ORDER BY due,seq LIMIT ?`
 	for due, seq := engine.Int(0), engine.Int(0); len(found) < q.Limit; {
 		rows, err := query(ctx, s, 6, sql, due, seq, engine.Text(q.Definition), engine.Int(page))
 		if err != nil || len(rows) == 0 {
@@ -76,18 +71,13 @@ func (s *Schedule) fill(x *store.Execution, event string) bool {
 	if tick.UnmarshalJSON([]byte(event)) != nil {
 		return false
 	}
-	if ok, err := tick.Meta.Get(tickMeta, &s.Next); !ok || err != nil {
+	if s.Next = record.TickOf(&tick); s.Next.IsZero() {
 		return false
 	}
 	if x == nil {
 		return true
 	}
-	var stored struct {
-		Expr string `json:"expr"`
-		Zone string `json:"zone"`
-		Key  string `json:"key"`
-	}
-	_, err := x.History.Get(schedulePrefix+s.Timer, &stored)
+	stored, _, err := record.ScheduleOf(x, s.Timer)
 	s.Expr, s.Zone = stored.Expr, stored.Zone
 	return !x.Status.Finished() && (err != nil || stored.Key == tick.ID)
 }

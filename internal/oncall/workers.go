@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -39,7 +40,7 @@ func (w Worker) Cells() []string {
 }
 
 const (
-	slotsPrefix = "~fleet/"
+	slotsPrefix = "~" + record.SlotsPrefix
 	liveSlots   = ` WHERE name>='` + slotsPrefix + `' AND name<'~fleet0' AND deadline_us>?1`
 	workersSQL  = `SELECT name,token,deadline_us,1 AS slots FROM quorate_locks` + liveSlots +
 		` UNION ALL SELECT name,token,deadline_us,0 FROM quorate_rwlock_holders` + liveSlots + ` AND kind='r'`

@@ -8,12 +8,12 @@ import (
 
 	"github.com/quorate/quorate/internal/jsontext"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
-// bufferKey names an object in an execution's History that holds entries by place. Each counts in
-// place of its row, which is older or not written yet.
-const bufferKey = "quorate_journal"
+// The buffer is an object in the execution that holds entries by place. Each counts in place of its row,
+// which is older or not written yet.
 
 // maxBuffer is the size in bytes beyond which rewriting the buffer costs more than writing rows. It is
 // also too small for a value that would be nested too deep there.
@@ -40,8 +40,7 @@ func addToBuffer(x *store.Execution, changed []*Entry, limit int) ([]plan.Journa
 		size += len(row.Data)
 	}
 	if size > limit {
-		x.History.Delete(bufferKey)
-		return slices.Clone(rows), nil
+		return slices.Clone(rows), record.SetRunBuffer(x, nil)
 	}
 	text := append(make(json.RawMessage, 0, size+12*len(rows)+2), '{')
 	for i, row := range rows {
@@ -51,15 +50,15 @@ func addToBuffer(x *store.Execution, changed []*Entry, limit int) ([]plan.Journa
 		text = strconv.AppendInt(append(text, '"'), row.Place, 10)
 		text = append(append(text, `":`...), row.Data...)
 	}
-	return nil, x.History.Set(bufferKey, append(text, '}'))
+	return nil, record.SetRunBuffer(x, append(text, '}'))
 }
 
 func appendBuffered(rows []plan.JournalRow, x *store.Execution) ([]plan.JournalRow, error) {
 	broken := func(why any) error {
 		return &store.InvalidDataError{ID: x.ID, Reason: fmt.Sprint("the buffer of the journal: ", why)}
 	}
-	var buffer store.Object
-	if _, err := x.History.Get(bufferKey, &buffer); err != nil {
+	buffer, err := record.RunBuffer(x)
+	if err != nil {
 		return nil, broken(err)
 	}
 	for key, data := range jsontext.Parts(buffer.Raw()) {

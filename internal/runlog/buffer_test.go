@@ -46,7 +46,7 @@ func TestEachCommitStoresTheWholeJournal(t *testing.T) {
 		}
 		want = append(want, added)
 		c, h := &store.Commit{Execution: x}, Header{Entries: len(want)}
-		if must(t, Write(s, c, h, changed, nil)); x.History.Has(bufferKey) {
+		if must(t, Write(s, c, h, changed, nil)); x.History.Has("quorate_journal") {
 			kept++
 		} else {
 			overflowed++

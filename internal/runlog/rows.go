@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/internal/jsontext"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -13,7 +14,7 @@ import (
 // Write adds a header and the entries that have changed to a commit. Unless needs is nil, the database
 // refuses the commit if that event has left the inbox.
 func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *store.InboxEntry) error {
-	if err := c.Execution.History.Set(HeaderKey, h); err != nil {
+	if err := record.SetRunHeader(c.Execution, h); err != nil {
 		return err
 	}
 	rows, err := addToBuffer(c.Execution, changed, bufferLimit(s))

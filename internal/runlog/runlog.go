@@ -14,11 +14,9 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
-
-// HeaderKey is the name of the header in an execution's History.
-const HeaderKey = "quorate_workflow"
 
 // Header is what a run stores in its execution.
 type Header struct {
@@ -34,24 +32,23 @@ type Header struct {
 	Cancelled bool `json:"cancelled,omitempty"`
 	// Failure is what its function returned. From then on the run only compensates.
 	Failure *Error `json:"failure,omitempty"`
-	// RetryFrom names the step from which a [RetryKind] event resumes the run after it has failed.
+	// RetryFrom names the step from which a [record.RetryKind] event resumes the run after it has failed.
 	// It is empty where that would be unsound: something was undone, or has acted on the failure.
 	RetryFrom string `json:"retry_from,omitempty"`
 }
 
-// RetryKind is the kind of the event that lets a failed run go on: see [Header.RetryFrom].
-const RetryKind = "fleet:retry"
-
 // HeaderOf returns the header of an execution, if that is a workflow's run.
 func HeaderOf(x *store.Execution) (h Header, found bool, err error) {
-	found, err = x.History.Get(HeaderKey, &h)
-	if err == nil && found && h.Entries < 1 {
+	if !record.IsRun(x) {
+		return h, false, nil
+	}
+	if h, err = record.RunHeader[Header](x); err == nil && h.Entries < 1 {
 		err = fmt.Errorf("it counts %d entries", h.Entries)
 	}
 	if err != nil {
 		return h, true, &store.InvalidDataError{ID: x.ID, Reason: "the header of the journal: " + err.Error()}
 	}
-	return h, found, nil
+	return h, true, nil
 }
 
 // Kind is what an entry stands for.

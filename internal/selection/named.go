@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -24,7 +24,7 @@ type Named struct {
 func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 	n := Named{Summary: store.Summary{ID: id}}
 	x, err := f.Store().Load(ctx, id).Await(ctx)
-	if errors.Is(err, store.ErrNotFound) || err == nil && x.Status.Finished() && x.History.Has(inboxrow.Reusable) {
+	if errors.Is(err, store.ErrNotFound) || err == nil && record.PhaseOf(x) == record.Reusable {
 		var in *fleet.Inspection
 		if in, err = f.Inspect(ctx, id); err == nil {
 			if x = in.Execution; x == nil || in.Restarts() {

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -105,7 +106,7 @@ func (c *copier) run(ctx context.Context) error {
 }
 
 func (c *copier) checkStopped(ctx context.Context) error {
-	const prefix = "fleet/"
+	const prefix = record.SlotsPrefix
 	shares, err := coordination.LookAtSlots(ctx, c.from.Engine, prefix)
 	if err != nil || len(shares) == 0 {
 		return err

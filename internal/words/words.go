@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -123,15 +124,15 @@ func Kind(e *store.InboxEntry) string {
 	if e.Err != nil && e.Event.Kind == "" {
 		return "(unreadable)"
 	}
-	if target, ok := strings.CutPrefix(e.DefinitionID, "publisher:"); ok {
+	if target, ok := strings.CutPrefix(e.DefinitionID, record.PublisherPrefix); ok {
 		return "message for " + target
 	}
 	switch kind := e.Event.Kind; kind {
-	case "fleet:cancel":
+	case record.CancelKind:
 		return "request to cancel"
-	case "fleet:retry":
+	case record.RetryKind:
 		return "request to retry"
-	case "fleet:wake":
+	case record.WakeKind:
 		return "wake-up"
 	default:
 		return kind

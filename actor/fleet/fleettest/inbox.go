@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/testhook"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 )
@@ -34,7 +35,7 @@ type Event struct {
 
 func newEvent(e *store.InboxEntry) Event {
 	w := Event{In: max(0, time.Until(due(e))), Attempts: e.Attempts, Error: e.Error, Parked: e.Parked}
-	target, published := strings.CutPrefix(e.DefinitionID, "publisher:")
+	target, published := strings.CutPrefix(e.DefinitionID, record.PublisherPrefix)
 	switch {
 	case published:
 		w.Target = target

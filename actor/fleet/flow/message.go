@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
@@ -22,7 +23,7 @@ import (
 type Message[T any] string
 
 func (m Message[T]) check() error {
-	if m == fleet.Start || m == fleet.AnyKind || strings.HasPrefix(string(m), "fleet:") || strings.HasPrefix(string(m), "timer:") {
+	if m == fleet.Start || m == fleet.AnyKind || strings.HasPrefix(string(m), record.OwnPrefix) || strings.HasPrefix(string(m), record.TimerPrefix) {
 		return &store.InvalidError{Field: "message", Reason: "has a reserved name"}
 	}
 	return names.Check("message", string(m), maxName)

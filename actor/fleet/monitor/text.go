@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runview"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
@@ -23,7 +24,7 @@ var functions = template.FuncMap{
 	"first":     errortext.FirstLine,
 	"future":    func(t time.Time) bool { return t.After(time.Now()) },
 	"button":    func(name any) *deed { return deedOf(fmt.Sprint(name)) },
-	"publisher": func(definition string) bool { return strings.HasPrefix(definition, "publisher:") }, // it has no executions
+	"publisher": func(definition string) bool { return strings.HasPrefix(definition, record.PublisherPrefix) }, // it has no executions
 	"slots":     func() int { return store.Slots },
 	"statuses":  statusChoices,
 	"steps":     runview.Rows,

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -350,7 +351,7 @@ func TestFlowRetriesFromTheFailedStep(t *testing.T) {
 		replayOnlyParked(t, f)
 		must(t, f.Resume(t.Context(), "backoff"))
 		for _, id := range []string{"fail", "fail", "handled"} {
-			f.Send("w", id, runlog.RetryKind, nil)
+			f.Send("w", id, record.RetryKind, nil)
 		}
 		for _, id := range []string{"halt", "fail", "backoff"} {
 			wantResult(t, w, id, "b")

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -41,7 +42,7 @@ func New(s *store.Store, p *coordination.Provider, lease time.Duration) *Client 
 }
 
 func (c *Client) lock(n int) (*coordination.Lock, error) {
-	return c.provider.Lock("fleet/permits/"+strconv.Itoa(n), coordination.LockOptions{Lease: c.lease, KeepAlive: true})
+	return c.provider.Lock(record.PermitsPrefix+strconv.Itoa(n), coordination.LockOptions{Lease: c.lease, KeepAlive: true})
 }
 
 // Join takes the first lock that is free, since the rows of locks are never deleted.

@@ -13,9 +13,6 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// IDLength is the length of a call's id, with which the id of its event begins.
-const IDLength = 32
-
 // State is how a call stands.
 type State uint8
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -17,12 +18,8 @@ const (
 	page    = 128
 )
 
-// CallerPrefix goes before the id of a call that its execution has noted, as a name in its JSON, in
-// order to reply later.
-const CallerPrefix = "quorate_caller:"
-
 const (
-	selectNoted = `SELECT 1 FROM executions e WHERE e.id=w.id AND CAST(e.data AS TEXT) LIKE '%"` + CallerPrefix + `'||w.call_id||'":%'`
+	selectNoted = `SELECT 1 FROM executions e WHERE e.id=w.id AND CAST(e.data AS TEXT) LIKE '%"` + record.CallerPrefix + `'||w.call_id||'":%'`
 
 	callID = `substr(event,8,32)` // the store writes an event's id first
 	// The conditions of the inbox's indexes by definition and by execution.
@@ -37,7 +34,7 @@ var (
 	answers = plan.NewText("replies", `WITH w(n,id,call_id,since) AS (VALUES {(?,?,?,?)}) SELECT w.n AS n,`+
 		`(SELECT r.data FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0>w.since ORDER BY r.expires+0 LIMIT 1) AS reply,`+
 		`(SELECT coalesce(error,'') FROM quorate_inbox WHERE execution_id=w.id AND `+lasting+` AND parked+0=1 AND (`+callID+`=w.call_id`+
-		` OR (`+selectNoted+` AND CAST(e.data AS TEXT) LIKE '%"halted_by":"'||`+callID+`||'%')=1) LIMIT 1) AS parked FROM w`)
+		` OR (`+selectNoted+` AND CAST(e.data AS TEXT) LIKE '%"`+record.HaltedByKey+`":"'||`+callID+`||'%')=1) LIMIT 1) AS parked FROM w`)
 	events = plan.NewText("waiting calls", `WITH w(definition,id,call_id) AS (VALUES {(?,?,?)}) `+
 		selectEvents+plain+` AND definition_id IN (SELECT w.definition FROM w) UNION ALL `+
 		selectEvents+lasting+` AND execution_id IN (SELECT w.id FROM w) UNION ALL SELECT w.call_id FROM w WHERE (`+selectNoted+`)=1`)

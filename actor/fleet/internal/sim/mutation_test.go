@@ -41,7 +41,7 @@ var faults = []fault{
 var stormFaults = []fault{
 	{"the statements of a repeated commit are applied", "../../../internal/plan/application.go", "if guard.Text != nil {", "if false {"},
 	{"calls with different keys share a reply", "../caller.go", "m.kind, asked.once))", `m.kind, ""))`},
-	{"a reply expires before its key", "../verdict.go", "meta == onceCall &&", "false &&"},
+	{"a reply expires before its key", "../../../internal/record/meta.go", "meta == onceCall &&", "false &&"},
 	{"stored checkpoints are not read", "../journal.go", "j.remember(c)", "_ = c"},
 	{"a replaced schedule keeps its tick", "../cron.go", "s.Stop(name)", ""},
 	{"a replayed tick sets another", "../cron.go", "!ok || c.Key != e.Event.ID", "!ok"},

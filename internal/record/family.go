@@ -1,0 +1,100 @@
+package record
+
+import (
+	"strings"
+
+	"github.com/quorate/quorate/store"
+)
+
+// Parent is the execution that is to hear of a child's end. The child learns of it from its first event.
+type Parent struct{ Definition, ID string }
+
+// NameParent makes an event the start of a child.
+func NameParent(start *store.Event, p Parent) error { return start.Meta.Set(parentMeta, p) }
+
+// ParentIn returns the parent that has sent an event, if it starts a child.
+func ParentIn(e *store.Event) (Parent, bool) {
+	if e.Kind != StartKind || !e.Meta.Has(parentMeta) {
+		return Parent{}, false
+	}
+	var p Parent
+	_, err := e.Meta.Get(parentMeta, &p)
+	return p, err == nil && p.Definition != "" && p.ID != ""
+}
+
+// StartsChild reports whether an event names a parent.
+func StartsChild(e *store.InboxEntry) bool {
+	_, ok := ParentIn(&e.Event)
+	return ok
+}
+
+// Adopt gives an execution without a parent the one that an event names, if any. e may be nil.
+func Adopt(x *store.Execution, e *store.InboxEntry) {
+	if e == nil || x.ParentID != "" {
+		return
+	}
+	if p, ok := ParentIn(&e.Event); ok {
+		SetParent(x, p)
+	}
+}
+
+// SetParent makes an execution a child.
+func SetParent(x *store.Execution, p Parent) {
+	x.ParentID, x.ChildID = p.ID, x.ID
+	_ = x.History.Set(parentDefinition, p.Definition)
+}
+
+// ParentOf returns the parent of an execution, if it has one in a fleet.
+func ParentOf(x *store.Execution) (Parent, bool) {
+	p := Parent{ID: x.ParentID}
+	_, _ = x.History.Get(parentDefinition, &p.Definition)
+	return p, p.Definition != "" && p.ID != ""
+}
+
+// Child is the data of the event that tells a parent of an end. Handlers get it as a fleet.Child.
+type Child struct {
+	ID, Definition string
+	Finished       bool
+	Outcome        string
+	Result         store.Object
+	Error          string `json:",omitempty"`
+}
+
+// SetResult sets what the parent gets.
+func SetResult(x *store.Execution, o store.Object) error { return x.History.Set(result, o) }
+
+// EndOf returns what the parent of an execution that has finished is told.
+func EndOf(x *store.Execution) Child {
+	c := Child{ID: x.ID, Definition: x.DefinitionID, Finished: true, Outcome: x.Outcome, Error: x.Error}
+	if _, err := x.History.Get(result, &c.Result); err != nil {
+		c.Error = strings.TrimSpace(c.Error + "\nthe result cannot be read: " + err.Error())
+	}
+	return c
+}
+
+// EndedChild returns the id of the child whose end an event reports, or "" if it is another event.
+func EndedChild(e *store.Event) string {
+	definition, ok := strings.CutPrefix(e.Kind, ChildPrefix)
+	if !ok {
+		return ""
+	}
+	var c Child // a field that is missing or of another type stays zero
+	_, _ = e.Data.Get("ID", &c.ID)
+	_, _ = e.Data.Get("Definition", &c.Definition)
+	_, _ = e.Data.Get("Finished", &c.Finished)
+	if !c.Finished || c.Definition != definition {
+		return ""
+	}
+	return c.ID
+}
+
+// Awaits reports whether a program that handles the ends of such children has spawned one.
+func Awaits(x *store.Execution, definition string) bool { return x.History.Has(awaits + definition) }
+
+// Await notes that one has.
+func Await(x *store.Execution, definition string) error {
+	if Awaits(x, definition) {
+		return nil
+	}
+	return x.History.Set(awaits+definition, true)
+}

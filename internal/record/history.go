@@ -1,0 +1,96 @@
+package record
+
+import (
+	"encoding/json"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// The keys of History. Setting a number, a constant or what came from JSON cannot fail.
+const (
+	// unstartedAt is in an execution that was stored before it had handled any event. It names a
+	// version, so a commit of a release that does not know it makes it void.
+	unstartedAt Number = "unstarted_at_version"
+
+	WithdrawnUpTo   Number = "withdrawn_up_to"    // the last event that was cancelled with the execution
+	RunningChildren Number = "running_children"   // how many have not ended
+	ChildRows       Number = "child_rows"         // how many children are in rows of their own
+	CancelledUpTo   Number = "children_cancelled" // the position of the last child that was asked to end
+	StateVersion    Number = "state_version"      // how many migrations the state has had
+
+	HaltedByKey      = "halted_by"         // the id of the parked event; for SQL
+	noState          = "quorate_no_state"  // it went on or ended without its first event, and no handler has had its state
+	reusable         = inboxrow.Reusable   // tells processes without the definition that it has WithReuse
+	parentDefinition = "parent_definition" // where its end is sent
+	awaits           = "awaits:"           // and a definition: a program that spawned such children handles their ends
+	result           = "result"            // what its parent gets
+	schedulePrefix   = "cron:"             // and a timer's name
+	callers          = "quorate_callers"   // the calls that wait for the end of a run
+	runHeader        = "quorate_workflow"  // see package runlog
+	runBuffer        = "quorate_journal"   // likewise
+	unreadable       = "unreadable"        // the broken JSON of an execution that was ended
+)
+
+// Number is a key whose value is a number.
+type Number string
+
+// In reports whether an execution has the number.
+func (n Number) In(x *store.Execution) bool { return x.History.Has(string(n)) }
+
+// Read returns the number, or 0 if there is none.
+func (n Number) Read(x *store.Execution) (int64, error) {
+	if !n.In(x) {
+		return 0, nil
+	}
+	var value int64
+	_, err := x.History.Get(string(n), &value)
+	return value, err
+}
+
+// Of is Read that takes a broken number for 0.
+func (n Number) Of(x *store.Execution) int64 {
+	value, _ := n.Read(x)
+	return value
+}
+
+// Set sets the number.
+func (n Number) Set(x *store.Execution, value int64) { _ = x.History.Set(string(n), value) }
+
+// Withdraw notes that the events up to a number were cancelled with the execution.
+func Withdraw(x *store.Execution, upTo int64) { WithdrawnUpTo.Set(x, max(upTo, WithdrawnUpTo.Of(x))) }
+
+// IsWithdrawn reports whether an event was cancelled with the execution.
+func IsWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
+	return WithdrawnUpTo.In(x) && e.Seq <= WithdrawnUpTo.Of(x) && !IsOwn(e)
+}
+
+// KeepUnreadable stores the text of an execution that could not be read.
+func KeepUnreadable(x *store.Execution, text string) error { return x.History.Set(unreadable, text) }
+
+// IsRun reports whether an execution is the run of a workflow that has begun.
+func IsRun(x *store.Execution) bool { return x.History.Has(runHeader) }
+
+// RunHeader returns the header of a run's journal.
+func RunHeader[H any](x *store.Execution) (h H, err error) {
+	_, err = x.History.Get(runHeader, &h)
+	return h, err
+}
+
+// SetRunHeader makes an execution a run.
+func SetRunHeader[H any](x *store.Execution, h H) error { return x.History.Set(runHeader, h) }
+
+// RunBuffer returns the entries of a journal that are kept in its execution.
+func RunBuffer(x *store.Execution) (buffer store.Object, err error) {
+	_, err = x.History.Get(runBuffer, &buffer)
+	return buffer, err
+}
+
+// SetRunBuffer replaces them. Nil removes them.
+func SetRunBuffer(x *store.Execution, buffer json.RawMessage) error {
+	if buffer == nil {
+		x.History.Delete(runBuffer)
+		return nil
+	}
+	return x.History.Set(runBuffer, buffer)
+}

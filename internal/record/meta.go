@@ -1,0 +1,144 @@
+package record
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/store"
+)
+
+// The keys of an event's Meta.
+const (
+	parentMeta  = "parent"
+	traceparent = "traceparent"  // the span that sent it, as W3C Trace Context writes it
+	TickKey     = "cron_tick"    // the time of its tick; for SQL
+	callMeta    = "quorate_call" // asks for a reply: plainCall or onceCall
+)
+
+// TraceOf returns the span that has sent an event, or "".
+func TraceOf(e *store.Event) string {
+	if !e.Meta.Has(traceparent) {
+		return ""
+	}
+	var span string
+	_, _ = e.Meta.Get(traceparent, &span)
+	return span
+}
+
+// SetTrace sets it.
+func SetTrace(e *store.Event, span string) error { return e.Meta.Set(traceparent, span) }
+
+// Schedule is a repeating timer. It names one pending tick, and only the end of that tick sets the
+// next, in a commit of the execution. So nothing that is repeated or replayed can double it.
+type Schedule struct {
+	Expr string    `json:"expr"`
+	Zone string    `json:"zone,omitempty"`
+	Tick time.Time `json:"tick"`
+	Key  string    `json:"key"` // the id of the tick's event
+}
+
+// ScheduleOf returns the schedule of a timer, and whether it has one that can be read.
+func ScheduleOf(x *store.Execution, timer string) (c Schedule, ok bool, err error) {
+	found, err := x.History.Get(schedulePrefix+timer, &c)
+	return c, found && err == nil, err
+}
+
+// Scheduled returns the timers that have a schedule.
+func Scheduled(x *store.Execution) (timers []string) {
+	for _, key := range x.History.Keys() {
+		if timer, ok := strings.CutPrefix(key, schedulePrefix); ok {
+			timers = append(timers, timer)
+		}
+	}
+	return timers
+}
+
+// SetSchedule stores a schedule, and makes an event its pending tick.
+func SetSchedule(x *store.Execution, timer string, c Schedule, tick *store.Event) error {
+	c.Tick, c.Key = c.Tick.UTC(), tick.ID
+	return cmp.Or(tick.Meta.Set(TickKey, c.Tick), x.History.Set(schedulePrefix+timer, c))
+}
+
+// Unschedule removes a timer's schedule, if it has one.
+func Unschedule(x *store.Execution, timer string) { x.History.Delete(schedulePrefix + timer) }
+
+// IsTick reports whether an event is the tick of a schedule.
+func IsTick(e *store.Event) bool {
+	return strings.HasPrefix(e.Kind, TimerPrefix) && e.Meta.Has(TickKey)
+}
+
+// TickOf returns the time for which a tick was scheduled. It is zero for other events.
+func TickOf(e *store.Event) (t time.Time) {
+	if IsTick(e) {
+		_, _ = e.Meta.Get(TickKey, &t)
+	}
+	return t
+}
+
+const (
+	// CallIDLength is the length of a call's id, with which the id of its event begins.
+	CallIDLength = 32
+	// CallerPrefix goes before the id of a call among the [Callers] of a run.
+	CallerPrefix = "quorate_caller:"
+	// ReplyLife is how long a reply is kept at least.
+	ReplyLife = 10 * time.Minute
+
+	plainCall, onceCall = "plain", "once"
+	onceLife            = 24 * time.Hour // from the call on, so that the reply does not outlive its key
+)
+
+// AskForReply makes an event a call. once tells that it has a key.
+func AskForReply(e *store.Event, once bool) {
+	if once {
+		_ = e.Meta.Set(callMeta, onceCall)
+	} else {
+		_ = e.Meta.Set(callMeta, plainCall)
+	}
+}
+
+// IsCall reports whether an event's sender has asked for a reply.
+func IsCall(e *store.Event) bool { return e.Meta.Has(callMeta) && len(e.ID) >= CallIDLength }
+
+// CallID returns the id of a call.
+func CallID(e *store.Event) string { return e.ID[:CallIDLength] }
+
+// ReplyExpiry returns when the reply to a call expires, if it is given now.
+func ReplyExpiry(e *store.Event) time.Time {
+	expires := time.Now().Add(ReplyLife)
+	var meta string
+	if _, _ = e.Meta.Get(callMeta, &meta); meta == onceCall && e.CreatedTime.Add(onceLife).After(expires) {
+		return e.CreatedTime.Add(onceLife)
+	}
+	return expires
+}
+
+// Callers holds for each call that waits for the end of a run, under its id behind [CallerPrefix], the
+// earliest expiry of its reply, in milliseconds since 1970.
+type Callers map[string]int64
+
+// AddCaller notes a call, and returns how many there are.
+func AddCaller(x *store.Execution, call *store.Event) (int, error) {
+	var all Callers
+	if _, err := x.History.Get(callers, &all); err != nil {
+		return 0, err
+	} else if all == nil {
+		all = make(Callers)
+	}
+	all[CallerPrefix+CallID(call)] = ReplyExpiry(call).UnixMilli()
+	return len(all), SetCallers(x, all)
+}
+
+// SetCallers replaces the calls that wait.
+func SetCallers(x *store.Execution, all Callers) error { return x.History.Set(callers, all) }
+
+// TakeCallers removes and returns them. Those of a broken list get no reply.
+func TakeCallers(x *store.Execution) Callers {
+	if !x.History.Has(callers) {
+		return nil
+	}
+	var all Callers
+	_, _ = x.History.Get(callers, &all)
+	x.History.Delete(callers)
+	return all
+}

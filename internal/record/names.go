@@ -1,0 +1,103 @@
+// Package record is the format in which a fleet stores its executions and events: their names and kinds,
+// the keys of History and Meta, and the phase that follows from them. No other package reads or writes
+// those keys. Processes of earlier releases share the database, so none of this may change.
+package record
+
+import (
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/store"
+)
+
+// The kinds of events that mean something to the fleet.
+const (
+	StartKind    = "start" // begins a child, a job or a run
+	CancelKind   = inboxrow.CancelKind
+	WakeKind     = inboxrow.WakeKind
+	ResumeKind   = "fleet:resume" // gives a run the turn that a wake event does not, and has that one's data
+	RetryKind    = "fleet:retry"  // lets a failed run go on
+	ScheduleKind = "schedule"     // makes the owner of a periodic job store its expression
+	OwnPrefix    = "fleet:"
+	TimerPrefix  = "timer:" // and the timer's name
+	ChildPrefix  = "child:" // and the definition of the child that has ended
+)
+
+// The names of what the fleet keeps for itself.
+const (
+	SettingsID      = "quorate/fleet"  // the execution that holds the pauses; its trace is the audit log
+	PublisherPrefix = "publisher:"     // and a target: the definition of its messages
+	PeriodicPrefix  = "periodic/"      // and a job's name: its one execution
+	SlotsPrefix     = "fleet/"         // and a definition: its slots
+	PermitsPrefix   = "fleet/permits/" // and a number: the lock under which a process holds permits
+	ChangedPrefix   = ".changed:"      // and a definition: the label of an execution whose status another service has set
+	RunTimer        = "workflow"       // a run's only timer
+)
+
+// IsOwn reports whether the fleet itself has sent an event. The kind alone does not tell: an
+// application may have kinds such as "child:added".
+func IsOwn(e *store.InboxEntry) bool {
+	switch kind := e.Event.Kind; {
+	case kind == CancelKind, kind == WakeKind:
+		return true
+	case strings.HasPrefix(kind, TimerPrefix):
+		return e.Name != "" || IsTick(&e.Event) // a replay drops the name
+	}
+	return EndedChild(&e.Event) != ""
+}
+
+// LastDue is the latest time that every engine, and JSON, can hold.
+var LastDue = time.Date(9999, time.December, 31, 0, 0, 0, 0, time.UTC)
+
+// DueAt returns what is stored for a time of the application's: the zero time for one that has
+// passed, since the earliest times mark urgent events.
+func DueAt(t time.Time) time.Time {
+	switch {
+	case t.Unix() >= LastDue.Unix(): // After overflows for the largest times
+		return LastDue
+	case t.After(time.Now()):
+		return t
+	}
+	return time.Time{}
+}
+
+// packed is the only member of an object that stands for another JSON value.
+const packed = "$value"
+
+// Pack encodes any JSON value as an object. An object stays as it is, so untyped senders can send it too.
+func Pack(v any) (store.Object, error) {
+	text, err := strictjson.Marshal(v)
+	if err != nil {
+		return store.Object{}, err
+	}
+	if text[0] == '{' {
+		if o, err := store.ParseObject(text); err != nil || !o.Has(packed) {
+			return o, err
+		}
+	}
+	return store.ParseObject(`{"` + packed + `":` + text + `}`)
+}
+
+// Unpack returns the JSON value that an object stands for.
+func Unpack(o store.Object) string {
+	if o.Has(packed) && len(o.Keys()) == 1 {
+		for _, text := range jsontext.Parts(o.Raw()) {
+			return text
+		}
+	}
+	return o.Raw()
+}
+
+// MaxText is how much of an error is kept. It may quote whatever it likes.
+const MaxText = 16 << 10
+
+// Storable returns a text as valid UTF-8, cut after limit bytes with a mark that says so.
+func Storable(text string, limit int) string {
+	if text = strings.ToValidUTF8(text, "\uFFFD"); len(text) > limit {
+		return strings.ToValidUTF8(text[:limit], "") + "..."
+	}
+	return text
+}

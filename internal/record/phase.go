@@ -1,0 +1,169 @@
+package record
+
+import (
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/store"
+)
+
+// Phase is where an execution stands in its life. It is not stored: it follows from the status and
+// History. Only the functions of this file lead from one phase to another.
+type Phase uint8
+
+// The phases.
+const (
+	Queued    Phase = iota // it has handled no event, and is stored only if somebody has suspended it
+	Running                // or of a status that only other services set
+	Suspended              // by an operator
+	Halted                 // by an event that was parked
+	Finished
+	Reusable // finished, and an event may start it afresh
+	Phases   // their number
+)
+
+func (p Phase) String() string {
+	return [Phases]string{"queued", "running", "suspended", "halted", "finished", "reusable"}[p]
+}
+
+// PhaseOf returns the phase of an execution as it is stored.
+func PhaseOf(x *store.Execution) Phase {
+	switch {
+	case x.Status.Finished() && IsReusable(x):
+		return Reusable
+	case x.Status.Finished():
+		return Finished
+	case x.Status == store.StatusSuspended && x.History.Has(HaltedByKey):
+		return Halted
+	case x.Status == store.StatusSuspended:
+		return Suspended
+	case HasStarted(x):
+		return Running
+	}
+	return Queued
+}
+
+// New returns an execution that is queued.
+func New(definition, id string) *store.Execution {
+	return &store.Execution{ID: id, DefinitionID: definition, Status: store.StatusRunning, CreatedAt: time.Now()}
+}
+
+// Restarted returns the next run of a finished execution, which is queued.
+func Restarted(x *store.Execution) *store.Execution {
+	next := x.Clone()
+	Reopen(next)
+	next.CreatedAt, next.ParentID, next.ChildID = time.Now(), "", ""
+	next.Context, next.History, next.Children = store.Object{}, store.Object{}, store.Object{}
+	unstartedAt.Set(next, x.Version)
+	if WithdrawnUpTo.In(x) {
+		Withdraw(next, WithdrawnUpTo.Of(x))
+	}
+	MarkReusable(next)
+	return next
+}
+
+// HasStarted reports whether a stored execution has handled an event.
+func HasStarted(x *store.Execution) bool { return x.Version > 0 && unstartedAt.Of(x) < x.Version }
+
+// IsPlaceholder reports whether an execution was made without a first event, and [Begin] has not followed.
+func IsPlaceholder(x *store.Execution) bool { return unstartedAt.In(x) }
+
+// KeepUnstarted prepares an execution for a commit that handles no event.
+func KeepUnstarted(x *store.Execution) {
+	if !HasStarted(x) {
+		unstartedAt.Set(x, x.Version+1)
+	}
+}
+
+// Begin prepares an execution for the commit that handles its first event.
+func Begin(x *store.Execution) { x.History.Delete(string(unstartedAt)) }
+
+// MarkNoState notes that an execution goes on or ends without its first event.
+func MarkNoState(x *store.Execution) { _ = x.History.Set(noState, true) }
+
+// HasNoState also looks at the state, since a release that does not know the mark leaves it.
+func HasNoState(x *store.Execution) bool { return x.Context.Raw() == "{}" && x.History.Has(noState) }
+
+// TakeNoState is HasNoState for a handler, which gives the execution a state.
+func TakeNoState(x *store.Execution) bool { return HasNoState(x) && x.History.Delete(noState) }
+
+// Suspend holds an execution for an operator, even if an event has halted it.
+func Suspend(x *store.Execution) {
+	x.Status = store.StatusSuspended
+	x.History.Delete(HaltedByKey)
+	KeepUnstarted(x)
+}
+
+const haltPrefix = "an event was parked: "
+
+// Halt holds an execution until the event that is parked has been handled after all.
+func Halt(x *store.Execution, e *store.InboxEntry, reason string) {
+	x.Status, x.Error = store.StatusSuspended, haltPrefix+reason
+	Adopt(x, e)
+	KeepUnstarted(x)
+	_ = x.History.Set(HaltedByKey, e.Event.ID)
+}
+
+// HaltReason returns what was given to [Halt], if an execution names a parked event.
+func HaltReason(x *store.Execution) (reason string, halted bool) {
+	return strings.TrimPrefix(x.Error, haltPrefix), x.History.Has(HaltedByKey)
+}
+
+// IsHaltedBy reports whether an execution is halted because this event was parked.
+func IsHaltedBy(x *store.Execution, e *store.InboxEntry) bool {
+	if x.Status != store.StatusSuspended { // as most of the time
+		return false
+	}
+	var id string
+	found, _ := x.History.Get(HaltedByKey, &id)
+	return found && id == e.Event.ID
+}
+
+// GoOn ends a suspension or a halt, in a commit that handles an event.
+func GoOn(x *store.Execution) {
+	x.Status, x.Error = store.StatusRunning, ""
+	x.History.Delete(HaltedByKey)
+}
+
+// Resume is GoOn for an operator, whose commit handles no event.
+func Resume(x *store.Execution) {
+	if !x.History.Has(HaltedByKey) {
+		KeepUnstarted(x)
+	} else if !HasStarted(x) { // it goes on without the parked event, even its first
+		MarkNoState(x)
+	}
+	if x.Status == store.StatusSuspended {
+		GoOn(x)
+	}
+}
+
+// The outcomes that the fleet gives to executions itself.
+const (
+	Done       = "done"
+	Failed     = "failed"
+	Cancelled  = "cancelled"
+	Terminated = "terminated"
+	Discarded  = "discarded"
+	Deleted    = "deleted"
+)
+
+// End finishes an execution.
+func End(x *store.Execution, status store.Status, outcome, reason string) {
+	const maxOutcome = 1 << 20
+	x.Status, x.Outcome, x.Error, x.FinishedAt = status, Storable(outcome, maxOutcome), Storable(reason, MaxText), time.Now()
+}
+
+// Reopen takes the end of an execution back.
+func Reopen(x *store.Execution) {
+	x.Status, x.Outcome, x.Error, x.FinishedAt = store.StatusRunning, "", "", time.Time{}
+}
+
+// IsReusable reports whether an event may start an execution afresh once it has finished.
+func IsReusable(x *store.Execution) bool { return x.History.Has(reusable) }
+
+// MarkReusable notes that it may.
+func MarkReusable(x *store.Execution) {
+	if !IsReusable(x) {
+		_ = x.History.Set(reusable, true)
+	}
+}

@@ -27,6 +27,30 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 	return nil
 }
 
+// MigrateDown returns all of Quorate's tables to the format of the previous release, so that its
+// processes can start again. Stop the processes of this release first: one that starts upgrades
+// the tables again.
+//
+// It changes all or nothing, and writes nothing if no table is newer than that release. So it is
+// safe to interrupt and to repeat. The engine stays open.
+//
+// The error is [ErrSchema] if rows use what the previous release lacks, or workers of this release
+// are running; it names them. So it is if a newer release made the tables, or there are none. Other
+// errors are the engine's.
+func MigrateDown(ctx context.Context, eng engine.Engine) error {
+	if eng == nil {
+		return &InvalidError{Field: "engine", Reason: "is nil"}
+	}
+	all := []migration.Versioned{{Name: "store", Version: schemaVersion, Down: stepDown, Table: "quorate_schema", Where: "id=1"}}
+	for _, c := range migration.All {
+		all = append(all, c.Versioned())
+	}
+	if err := migration.Down(ctx, eng, all); err != nil {
+		return fmt.Errorf("migrate down to release %s: %w", migration.Previous, err)
+	}
+	return nil
+}
+
 // SchemaSQL returns a SQL script that does to an empty database what [Migrate] does. It upgrades
 // nothing: its first statement fails where a store's tables exist. The engine is "sqlite", "rqlite"
 // or "postgres"; another name is [ErrInvalid].

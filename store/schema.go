@@ -230,7 +230,7 @@ const (
 // without the columns that this one adds.
 func (s *Store) ensureSchema(ctx context.Context) error {
 	const passes = 8
-	tried, defined := false, false
+	tried, defined, repair := false, false, false
 	pause := retry.Pauses()
 	for pass := 1; ; pass++ {
 		found, err := s.readCatalog(ctx)
@@ -238,6 +238,7 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 			return fmt.Errorf("read schema: %w", err)
 		}
 		older := found.version < schemaVersion
+		repair = repair || found.needsRepair()
 		ddl := s.changes(found, older && !defined)
 		switch {
 		case found.version > schemaVersion:
@@ -251,7 +252,7 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 		case s.mustExist, len(ddl) == 0 && !tried && !found.has[upgradeMarker]:
 			return nil
 		case len(ddl) == 0:
-			if err := s.recordVersion(ctx, found); err != nil || !found.has[upgradeMarker] {
+			if err := s.recordVersion(ctx, found, repair); err != nil || !found.has[upgradeMarker] {
 				return err
 			}
 			return s.finishUpgrade(ctx)

@@ -14,6 +14,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// stepDown is needed as soon as schemaVersion is above that of the release [migration.Previous].
+var stepDown *migration.Step
+
+// repairedVersion is the first whose rows need no repair, which reads whole tables.
+const repairedVersion = 5
+
 // dropOutdated removes what version 1 had for its lists. On PostgreSQL its triggers
 // would keep ours from running.
 var dropOutdated = [...][]string{
@@ -33,8 +39,8 @@ var dropOutdated = [...][]string{
 // columnOfVersion1 is unused, and shows that a database began with version 1.
 const columnOfVersion1 = "executions.quorate_status"
 
-// upgradeMarker is an empty table that is there from the start of an upgrade to its end. Some work
-// follows the new version's record, and the next process must know if that was interrupted.
+// upgradeMarker is an empty table that is there from the start of an upgrade with repairs to its end.
+// Some work follows the new version's record, and the next process must know if that was interrupted.
 const upgradeMarker = "quorate_upgrading"
 
 // changes returns the statements that complete the schema. For an upgrade they also replace
@@ -44,7 +50,7 @@ func (s *Store) changes(found catalog, upgrade bool) []string {
 	if upgrade && found.has[columnOfVersion1] {
 		ddl = slices.Clone(dropOutdated[s.traits.Dialect])
 	}
-	if upgrade && found.version > 0 {
+	if upgrade && found.version > 0 && found.version < repairedVersion {
 		ddl = append(ddl, `CREATE TABLE IF NOT EXISTS `+upgradeMarker+`(id INTEGER)`)
 	}
 	stamps := s.traits.Name == "sqlite"
@@ -112,9 +118,19 @@ func (s *Store) repairs(found catalog) []engine.Statement {
 	return stmts
 }
 
-// recordVersion repairs the rows and stores the version of the schema, in one transaction.
-func (s *Store) recordVersion(ctx context.Context, found catalog) error {
-	stmts := append(s.repairs(found), engine.Statement{SQL: sqlSchemaRecord, Args: []engine.Value{engine.Int(schemaVersion)}})
+// needsRepair reports whether rows may have been written without today's triggers for lists.
+func (c catalog) needsRepair() bool {
+	return c.version < repairedVersion || slices.ContainsFunc(c.missing, func(o object) bool {
+		return strings.HasPrefix(o.name, "quorate_others") || o.name == "executions.quorate_listed"
+	})
+}
+
+// recordVersion stores the version of the schema, and may repair the rows in the same transaction.
+func (s *Store) recordVersion(ctx context.Context, found catalog, repair bool) error {
+	stmts := []engine.Statement{{SQL: sqlSchemaRecord, Args: []engine.Value{engine.Int(schemaVersion)}}}
+	if repair {
+		stmts = append(s.repairs(found), stmts...)
+	}
 	for pause := retry.Pauses(); ; {
 		_, err := s.eng.Exec(ctx, stmts)
 		if err == nil {

@@ -20,7 +20,7 @@ type flags struct {
 	json, yes, all, roots, change, retrying, exact bool
 	definition, parent, errorText, exec            string
 	prefix, contains                               string
-	newest                                         bool
+	newest, down                                   bool
 	db, by, listen                                 string
 	statuses                                       []store.Status
 	labels                                         []store.Label
@@ -63,6 +63,7 @@ func (f *flags) set() *flag.FlagSet {
 		f.late, err = selection.ParseDuration(text)
 		return err
 	})
+	s.BoolVar(&f.down, "down", false, "return the tables to the format of the previous release")
 	s.StringVar(&f.by, "by", "", "group and count by `error`")
 	s.StringVar(&f.listen, "listen", "127.0.0.1:8080", "listen at this `ADDRESS`")
 	s.BoolVar(&f.change, "change", false, "allow changes by everybody on this machine")

@@ -19,6 +19,7 @@ import (
 	"syscall"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/migration"
 	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -144,6 +145,8 @@ func complain(to io.Writer, self string, err error) int {
 		next = "give a new name: no file is replaced"
 	case errors.As(err, &missing):
 		code, next = exitMissing, "find its id with: "+self+" list"
+	case errors.Is(err, migration.ErrInUse):
+		next = "see to what it names, and run it again"
 	case errors.Is(err, store.ErrSchema) && !errors.Is(err, engine.ErrUnauthorized):
 		code, next = exitMissing, "check the name of the database, and that quorate has the same version as your fleet"
 	case errors.Is(err, engine.ErrReadOnly):

@@ -3,8 +3,10 @@ package main
 import (
 	"errors"
 	"io"
+	"io/fs"
 	"strings"
 
+	"github.com/quorate/quorate/internal/migration"
 	"github.com/quorate/quorate/store"
 )
 
@@ -12,6 +14,9 @@ import (
 func migrate(c *call) error {
 	if c.db == "" {
 		return errWhichDatabase
+	}
+	if c.down {
+		return migrateDown(c)
 	}
 	source, err := sourceOf(c.db, creating)
 	if err != nil {
@@ -25,6 +30,25 @@ func migrate(c *call) error {
 		return err
 	}
 	return c.done("The tables are up to date.")
+}
+
+// migrateDown returns all tables to the format of the previous release.
+func migrateDown(c *call) error {
+	source, err := sourceOf(c.db, writing)
+	if err != nil {
+		return err
+	}
+	eng, err := source(c)
+	if errors.Is(err, fs.ErrNotExist) {
+		return noDatabase(c.db)
+	}
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(store.MigrateDown(c, eng), eng.Close()); err != nil {
+		return err
+	}
+	return c.done("Release " + migration.Previous + " can open the tables.")
 }
 
 // printSchema prints the SQL that creates all tables.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -34,9 +35,13 @@ func TestMigrateCommand(t *testing.T) {
 		db := compat.NewDatabase(t, name)
 		expectOutput(t, db.Address, "migrate", 0, "up to date")
 		expectOutput(t, db.Address, "check", 0, "ok")
+		expectOutput(t, db.Address, "migrate -down", 0, "can open the tables")
+		expectOutput(t, db.Address, "check", 0, "ok")
 		db.Script(t, "INSERT INTO quorate_migrations VALUES('rules',99)")
 		expectOutput(t, db.Address, "migrate", 3, "newer release")
+		expectOutput(t, db.Address, "migrate -down", 3, "newer release")
 	})
+	expectOutput(t, filepath.Join(t.TempDir(), "missing.db"), "migrate -down", 3, "no database")
 }
 
 func TestCommandsWithoutDDLRights(t *testing.T) {

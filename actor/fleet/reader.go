@@ -16,7 +16,7 @@ import (
 
 // read performs the scheduler's reads until ctx ends.
 func (r *runner) read(ctx context.Context) {
-	src := source.New(ctx, r.store)
+	src := source.NewProber(source.New(ctx, r.store), r.log)
 	for {
 		select {
 		case <-ctx.Done():

@@ -13,7 +13,7 @@ type audit struct {
 	server     string
 	suspicious bool // until the next audit is done
 	probed     time.Time
-	unmarked   int       // rows that scans have read since
+	unmarked   int       // rows that scans have read since the last mark
 	audited    time.Time // the rows just below the live scan
 	roamed     time.Time // a page of older rows
 	roamAt     int64     // where the next such page begins
@@ -35,9 +35,9 @@ const (
 
 // planProbes adds the probes that are due to the read of a scan.
 func (f *Feed) planProbes(now time.Time, r *Read) {
-	r.probeAfter = len(f.stragglers) > 0
+	r.watches = len(f.stragglers) > 0
 	since := now.Sub(f.probed)
-	mark := since >= quietMarkInterval || since >= markInterval && f.unmarked > f.Page/100
+	mark := since >= quietMarkInterval || f.mayMark(now) && f.unmarked > f.Page/100
 	r.probeBefore = r.peek || since >= auditInterval || f.Concurrent && mark
 	if done := f.live.done; r.scan == &f.live && now.Sub(f.audited) >= auditInterval {
 		f.audited, r.probeBefore = now, true
@@ -48,7 +48,10 @@ func (f *Feed) planProbes(now time.Time, r *Read) {
 		}
 	}
 	if r.probeBefore {
-		f.probed, f.unmarked = now, 0
+		f.probed, r.marks = now, f.mayMark(now)
+	}
+	if r.marks {
+		f.unmarked = 0
 	}
 	if f.Concurrent {
 		r.trustedUntil = f.probed.Add(failoverTime)
@@ -74,13 +77,13 @@ func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
 		why = "the server was restarted or replaced"
 	case p.LastIsExact && p.Last < r.top:
 		why = "sequence numbers went back"
-	case len(f.stragglers) == 0 && slices.ContainsFunc(slices.Concat(p.Plain...), f.missed):
+	case len(f.stragglers) == 0 && slices.ContainsFunc(p.Plain, f.missedAny):
 		why = "an event appeared among those that were read"
 	}
-	f.server, f.top = latest.Server, max(f.top, p.Last)
+	f.server, f.top, f.cluttered = latest.Server, max(f.top, p.Last), p.Cluttered
 	if len(p.Plain) > 1 {
-		if f.roamAt = 0; len(p.Plain[1]) == f.Page {
-			f.roamAt = p.Plain[1][f.Page-1].Seq
+		if f.roamAt = 0; p.Plain[1].Upto < r.audit[1].Upto {
+			f.roamAt = p.Plain[1].Upto
 		}
 	}
 	if why == "" {
@@ -94,6 +97,8 @@ func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
 	f.sink.Reset(why)
 	return true
 }
+
+func (f *Feed) missedAny(found Found) bool { return slices.ContainsFunc(found.Rows, f.missed) }
 
 // missed reports whether the live scan has passed a row without delivering it.
 func (f *Feed) missed(row Ref) bool {

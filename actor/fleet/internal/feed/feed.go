@@ -24,7 +24,7 @@ type Config struct {
 	// Concurrent tells that transactions run concurrently, so that a sequence number may become
 	// visible after a higher one.
 	Concurrent bool
-	// Patience is how long polls reread rows for the sake of a transaction that is still open.
+	// Patience is how long polls reread rows for the sake of a writer that is still open.
 	Patience time.Duration
 }
 
@@ -80,6 +80,8 @@ type Feed struct {
 	urgent   sweep   // urgent events of the other slots, and delegated ones
 	// covered is the due time up to which all delayed events of live slots were delivered.
 	covered time.Time
+	// cluttered is [Probe.Cluttered].
+	cluttered bool
 
 	top int64 // the highest sequence number that is known to be given out
 	shortcut

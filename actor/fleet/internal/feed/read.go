@@ -12,36 +12,58 @@ type Source interface {
 	Now() time.Time
 	// Inbox is [store.Store.Inbox].
 	Inbox(store.InboxQuery) ([]store.InboxEntry, error)
-	// Probe tells how the inbox stands, and which plain rows are in the spans.
-	Probe([]Span) (*Probe, error)
+	// Probe tells how the inbox stands.
+	Probe(Question) (*Probe, error)
 }
 
-// Span selects the first Limit rows whose numbers are above After and at most Upto.
+// Question is what a probe has to find out.
+type Question struct {
+	// After is the number up to which rows do not matter for Probe.Last.
+	After int64
+	// Writers asks for Probe.Writers. It is only set with Config.Concurrent.
+	Writers bool
+	Spans   []Span
+}
+
+// Span selects the first Limit rows whose numbers are above After and at most Upto, and that are
+// neither parked nor have a due time.
 type Span struct {
 	After, Upto int64
 	Limit       int
 }
 
+// Found holds all such rows of a Span up to a number. That is the span's end, unless there were too
+// many rows to return or to go through.
+type Found struct {
+	Rows []Ref
+	Upto int64
+}
+
 // Probe is how the inbox stands.
 type Probe struct {
-	// Last is a sequence number that was given out, and no visible row has a higher one. If
-	// LastIsExact, no removed row had a higher one either.
+	// Last is 0 or a sequence number that was given out, and no visible row is above both it and
+	// Question.After. If LastIsExact, no higher number was given out.
 	Last        int64
 	LastIsExact bool
 	// Server changes when the server is restarted or replaced. It is empty where that cannot be told.
 	Server string
-	// Open are the transactions that are open, and Next is above them and not above any later one.
-	// Both are only needed with Config.Concurrent.
-	Open []int64
-	Next int64
-	// Plain holds for each span the rows that are neither parked nor have a due time.
-	Plain [][]Ref
+	// Writers names at least the transactions that took a number before the probe and can still commit
+	// its row after it. The rows of those that are not named can be seen from now on, or never.
+	Writers []string
+	// Pause is how long to wait before asking for Writers again, since that can be much work.
+	Pause time.Duration
+	// Cluttered tells that many removed rows are still in the way of reads, as under an old snapshot.
+	Cluttered bool
+	// Plain answers Question.Spans.
+	Plain []Found
 }
 
 // Read is a page of rows, with the requests around it.
 type Read struct {
-	query                   store.InboxQuery
-	probeBefore, probeAfter bool
+	query       store.InboxQuery
+	probeBefore bool
+	marks       bool // that probe lists the writers
+	watches     bool // a probe lists them afterwards
 	// trustedUntil, if set, is when another server could answer than the one that was last probed.
 	trustedUntil time.Time
 	audit        []Span
@@ -66,7 +88,7 @@ type Result struct {
 func (r *Read) Perform(src Source) *Result {
 	res := &Result{}
 	if r.probeBefore {
-		res.before, res.Err = src.Probe(r.audit)
+		res.before, res.Err = src.Probe(Question{After: r.query.After, Writers: r.marks, Spans: r.audit})
 	}
 	// An idle process makes one request.
 	if p := res.before; res.Err == nil && !r.peek && (p == nil || p.Last > r.query.After) {
@@ -81,8 +103,8 @@ func (r *Read) Perform(src Source) *Result {
 		res.siblings, res.Err = Timed(src.Inbox, slices.Compact(ids), r.siblingsUntil, r.query.Limit)
 	}
 	late := !r.trustedUntil.IsZero() && src.Now().After(r.trustedUntil)
-	if res.Err == nil && (r.probeAfter || late) {
-		res.after, res.Err = src.Probe(nil)
+	if res.Err == nil && (r.watches || late) {
+		res.after, res.Err = src.Probe(Question{After: r.query.After, Writers: r.watches})
 	}
 	return res
 }

@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// sweep reads rows by due time, from the earliest one on, again and again.
+// sweep reads rows by due time, from the earliest one on, again and again. In a cluttered inbox the
+// sweep ahead leaps over the timers that have fired.
 type sweep struct {
 	after  *store.InboxEntry // the last row of the page before; nil between passes
 	until  time.Time         // of this pass
@@ -18,6 +19,12 @@ type sweep struct {
 	early int // rows of this pass that were not due yet
 	// skipped is when the first row is due that this pass, or the last one, left for the next.
 	skipped time.Time
+
+	// When this pass and the last complete one began. What was due before that one began has been
+	// delivered by it, or is found by the live scan.
+	began, settled time.Time
+	// leaps tells that this pass is still among the delegated rows, and will go on from settled.
+	leaps bool
 }
 
 func (w *sweep) due(now time.Time, interval time.Duration) time.Time {
@@ -31,6 +38,8 @@ func (w *sweep) due(now time.Time, interval time.Duration) time.Time {
 	return next
 }
 
+func (w *sweep) end(now time.Time) { w.after, w.ended, w.settled = nil, now, w.began }
+
 // sweepRead prepares the next page of a sweep.
 func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
 	w.served = f.reads
@@ -38,8 +47,15 @@ func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
 	if w == &f.ahead {
 		if w.after == nil {
 			w.until, w.early, w.skipped = now.Add(f.Horizon), 0, time.Time{}
+			w.began, w.leaps = now, f.cluttered && !w.settled.IsZero()
+			if w.leaps {
+				w.after = &store.InboxEntry{Passed: true}
+			}
 		}
-		r.query.Slots, r.query.Until = slotsOf(&f.live), w.until
+		r.query.Slots, r.query.Behind, r.query.Until = slotsOf(&f.live), w.after, w.until
+		if w.leaps {
+			r.query.Until = inboxrow.DelegatedAt
+		}
 		return r
 	}
 	r.query.Slots, r.query.Until = slotsOf(f.backlogs...), inboxrow.DelegatedAt
@@ -52,11 +68,14 @@ func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
 // swept takes a page of a sweep.
 func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 	w := r.sweep
-	if len(res.rows) == f.Page {
+	switch {
+	case len(res.rows) == f.Page:
 		last := res.rows[f.Page-1]
 		w.after = &last
-	} else {
-		w.after, w.ended = nil, now
+	case w.leaps:
+		w.after, w.leaps = &store.InboxEntry{Send: store.Send{At: w.settled}}, false
+	default:
+		w.end(now)
 	}
 	if w == &f.ahead {
 		f.sweptAhead(now, res.rows)
@@ -100,6 +119,6 @@ func (f *Feed) sweptAhead(now time.Time, rows []store.InboxEntry) {
 	case w.skipped.IsZero() && w.after == nil:
 		f.covered = w.until
 	case !w.skipped.IsZero() && !w.skipped.After(now):
-		w.after, w.ended = nil, now // the next pass is due
+		w.end(now) // the next pass is due
 	}
 }

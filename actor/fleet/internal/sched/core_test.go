@@ -24,7 +24,7 @@ type rows []store.InboxEntry
 
 func (r rows) Inbox(store.InboxQuery) ([]store.InboxEntry, error) { return r, nil }
 func (rows) Now() time.Time                                       { return time.Time{} }
-func (rows) Probe([]feed.Span) (*feed.Probe, error)               { return &feed.Probe{}, nil }
+func (rows) Probe(feed.Question) (*feed.Probe, error)             { return &feed.Probe{}, nil }
 
 func newRig(t *testing.T, workers int, definitions ...Definition) *rig {
 	cfg := Defaults()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
@@ -18,8 +19,10 @@ type database struct {
 	executions map[string]execution
 	fates      map[string]fate // of all accepted events, by id
 	server     string
-	open       []int64 // transactions
-	next       int64
+	writers    []string // transactions that hold the locks of an INSERT
+	begun      int      // such transactions
+	inexact    bool     // the sequence cannot be read
+	cluttered  bool
 }
 
 type row struct {
@@ -56,7 +59,7 @@ func newDatabase() *database {
 
 func (d *database) clone() *database {
 	c := *d
-	c.rows, c.executions, c.fates, c.open = slices.Clone(d.rows), maps.Clone(d.executions), maps.Clone(d.fates), nil
+	c.rows, c.executions, c.fates, c.writers = slices.Clone(d.rows), maps.Clone(d.executions), maps.Clone(d.fates), nil
 	return &c
 }
 
@@ -91,18 +94,39 @@ func (d *database) inbox(q store.InboxQuery) (found []store.InboxEntry) {
 	return found[:min(len(found), q.Limit)]
 }
 
-func (d *database) probe(spans []feed.Span) *feed.Probe {
-	p := &feed.Probe{Last: d.last, LastIsExact: true, Server: d.server, Open: slices.Clone(d.open), Next: d.next}
-	for _, s := range spans {
-		var refs []feed.Ref
+func (d *database) probe(q feed.Question) *feed.Probe {
+	p := &feed.Probe{Last: d.last, LastIsExact: !d.inexact, Server: d.server, Cluttered: d.cluttered}
+	if d.inexact {
+		if p.Last = 0; len(d.rows) > 0 && d.rows[len(d.rows)-1].Seq > q.After {
+			p.Last = d.rows[len(d.rows)-1].Seq
+		}
+	}
+	if q.Writers {
+		p.Writers = slices.Clone(d.writers)
+	}
+	for _, s := range q.Spans {
+		found := feed.Found{Upto: s.Upto}
+		if d.cluttered && s.Upto-s.After > int64(s.Limit) {
+			found.Upto = s.After + int64(s.Limit)
+		}
 		for i := range d.rows {
-			if r := &d.rows[i]; r.Seq > s.After && r.Seq <= s.Upto && !r.Parked && dueOf(&r.InboxEntry) == 0 && len(refs) < s.Limit {
-				refs = append(refs, feed.Ref{Seq: r.Seq, Definition: r.DefinitionID, Execution: r.ExecutionID})
+			if r := &d.rows[i]; r.Seq > s.After && r.Seq <= found.Upto && !r.Parked && dueOf(&r.InboxEntry) == 0 {
+				if found.Rows = append(found.Rows, feed.Ref{Seq: r.Seq, Definition: r.DefinitionID, Execution: r.ExecutionID}); len(found.Rows) == s.Limit {
+					found.Upto = r.Seq
+				}
 			}
 		}
-		p.Plain = append(p.Plain, refs)
+		p.Plain = append(p.Plain, found)
 	}
 	return p
+}
+
+// lock begins a writer, and returns what ends it.
+func (d *database) lock() (unlock func()) {
+	d.begun++
+	name := strconv.Itoa(d.begun)
+	d.writers = append(d.writers, name)
+	return func() { d.writers = slices.DeleteFunc(d.writers, func(w string) bool { return w == name }) }
 }
 
 func (d *database) number(rows []row) {

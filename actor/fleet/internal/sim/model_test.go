@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -36,7 +37,7 @@ func compare(t *testing.T, from engine.Source) {
 	must(t, err)
 	defer s.Close(context.Background())
 	w := &world{loop: loop{rand: rand.New(rand.NewPCG(1, 1))}, scripts: make(map[string]*script)}
-	l, model, real, compared := &w.loop, newDatabase(), source.New(ctx, s), 0
+	l, model, real, compared := &w.loop, newDatabase(), source.NewProber(source.New(ctx, s), slog.Default()), 0
 	someTime := func() time.Time { return epoch.Add(w.upTo(time.Minute)).Truncate(time.Second) }
 	for step := range 120 {
 		switch op := w.rand.IntN(8); {
@@ -69,14 +70,14 @@ func compare(t *testing.T, from engine.Source) {
 			store.InboxQuery{Delayed: true, Executions: orders[:3], Until: until},
 			store.InboxQuery{Seqs: []int64{after, after + 1}})
 		q.Limit = 5
-		spans := []feed.Span{{After: after / 2, Upto: after, Limit: 3}}
+		question := feed.Question{After: after, Spans: []feed.Span{{After: after / 2, Upto: after, Limit: 3}}}
 		rows, err := real.Inbox(q)
-		probe, probeErr := real.Probe(spans)
+		probe, probeErr := real.Probe(question)
 		must(t, errors.Join(err, probeErr))
 		if got, want := describe(rows), describe(model.inbox(q)); !slices.Equal(got, want) {
 			t.Fatalf("step %d, %+v:\nthe engine has %q,\nthe model      %q", step, q, got, want)
 		}
-		if want := model.probe(spans); probe.Last != want.Last || !probe.LastIsExact || !reflect.DeepEqual(probe.Plain, want.Plain) {
+		if want := model.probe(question); probe.Last != want.Last || !probe.LastIsExact || !reflect.DeepEqual(probe.Plain, want.Plain) {
 			t.Fatalf("step %d: the engine has %+v, the model %+v", step, probe, want)
 		}
 		compared += len(rows)

@@ -247,7 +247,15 @@ func (c connection) Inbox(q store.InboxQuery) (rows []store.InboxEntry, err erro
 	return rows, err
 }
 
-func (c connection) Probe(spans []feed.Span) (p *feed.Probe, err error) {
-	err = c.request(nil, func(d *database) error { p = d.probe(spans); return nil })
+// Probe lists the writers a little later than it sees the rest, since locks are in no snapshot.
+func (c connection) Probe(q feed.Question) (p *feed.Probe, err error) {
+	w := c.p.w
+	err = c.request(nil, func(d *database) error {
+		p = d.probe(q)
+		return nil
+	})
+	if err == nil && q.Writers && p.Server == w.db.server {
+		p.Writers, p.Pause = w.db.probe(q).Writers, w.pause
+	}
 	return p, err
 }

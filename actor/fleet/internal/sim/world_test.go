@@ -23,6 +23,7 @@ type world struct {
 	jobs     bool // handlers use checkpoints, SQL and schedules
 	skew     time.Duration
 	delay    time.Duration // of a usual request
+	pause    time.Duration // between two lists of writers
 	targets  []string      // of events
 
 	db        *database
@@ -95,7 +96,8 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 		w.db.executions[id] = execution{version: 1, status: store.StatusRunning}
 	}
 	if w.config.Feed.Concurrent {
-		w.db.server = "primary"
+		w.db.server, w.db.inexact, w.db.cluttered = "primary", w.oneIn(4), w.oneIn(2)
+		w.pause = pick(l, 0, 0, 300*time.Millisecond)
 	}
 	w.chooseLimits()
 	w.storm()
@@ -123,6 +125,9 @@ func (w *world) storm() {
 	})
 	sometime(w.rand.IntN(5), w.disturb)
 	sometime(w.rand.IntN(6), w.operate)
+	if w.config.Feed.Concurrent {
+		sometime(w.rand.IntN(3), func() { w.db.cluttered = !w.db.cluttered })
+	}
 	switch w.rand.IntN(10) {
 	case 0:
 		sometime(1, w.rollBack)
@@ -200,12 +205,14 @@ func (w *world) transact(rows []row, lasts time.Duration, apply func(*database) 
 		commit()
 		return
 	}
-	id := d.next
-	d.open, d.next = append(d.open, id), id+1
-	d.number(rows)
-	w.after(lasts, nil, func() {
-		d.open = slices.DeleteFunc(d.open, func(open int64) bool { return open == id })
-		commit()
+	// It has its locks before it takes numbers, and keeps them for a moment after its rows can be seen.
+	unlock, numbered := d.lock(), w.upTo(min(lasts, w.delay)+1)
+	w.after(numbered, nil, func() {
+		d.number(rows)
+		w.after(lasts-numbered, nil, func() {
+			commit()
+			w.after(w.upTo(w.delay), nil, unlock)
+		})
 	})
 }
 

@@ -1,0 +1,138 @@
+package source
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Prober is a [feed.Source]. It makes one probe at a time.
+type Prober struct {
+	Store
+	log *slog.Logger
+	now func() time.Time
+
+	survey     survey
+	nextSurvey time.Time
+}
+
+// NewProber returns a source that logs what endangers the order of events.
+func NewProber(s Store, log *slog.Logger) *Prober {
+	return &Prober{Store: s, log: log, now: time.Now}
+}
+
+// Now returns the time.
+func (s *Prober) Now() time.Time { return s.now() }
+
+// auditRows is how many rows an audit goes through at most, counting timers and dead ones.
+const auditRows = 10_000
+
+const (
+	plainRows = `SELECT seq AS seq,definition_id AS definition,execution_id AS id FROM quorate_inbox WHERE seq>? AND seq<=? AND due+0=0 AND parked+0=0 ORDER BY seq LIMIT ?`
+	nthRow    = `SELECT seq AS seq FROM quorate_inbox WHERE seq>? AND seq<=? ORDER BY seq LIMIT 1 OFFSET ?`
+
+	headSQLite = `SELECT coalesce(max(seq),0) AS last,1 AS exact,'' AS server FROM sqlite_sequence WHERE name='quorate_inbox'`
+	// Only a role that may not read the sequence looks for the last row, which may lie behind dead ones.
+	headPostgres = `SELECT coalesce(s.n,(SELECT seq FROM quorate_inbox WHERE seq>? ORDER BY seq DESC LIMIT 1),0) AS last,(s.n IS NOT NULL)::int AS exact,` +
+		`extract(epoch FROM pg_postmaster_start_time())::text AS server FROM (SELECT CASE WHEN has_sequence_privilege(q,'USAGE,SELECT')` +
+		` THEN coalesce(pg_sequence_last_value(q::regclass),0) END AS n FROM pg_get_serial_sequence('quorate_inbox','seq') q) s`
+)
+
+// Probe tells how the inbox stands. Most of the time that takes one request.
+func (s *Prober) Probe(q feed.Question) (*feed.Probe, error) {
+	p, err := s.probe(q)
+	if err != nil {
+		s.nextSurvey = time.Time{} // the role may have lost a right
+		return nil, fmt.Errorf("probe the inbox: %w", err)
+	}
+	return p, nil
+}
+
+func (s *Prober) probe(q feed.Question) (*feed.Probe, error) {
+	stmts := []engine.Statement{{Name: "last event", SQL: headSQLite}}
+	if s.store.Sync().Engine().Traits().Dialect == engine.PostgreSQL {
+		if err := s.surveyFor(q.Spans); err != nil {
+			return nil, err
+		}
+		stmts[0].SQL, stmts[0].Args = headPostgres, numbers(q.After)
+	}
+	if q.Writers {
+		stmts = append(stmts, s.survey.writers())
+	}
+	p := &feed.Probe{Cluttered: s.survey.cluttered}
+	for _, span := range q.Spans {
+		upto, err := s.reach(span)
+		if err != nil {
+			return nil, err
+		}
+		p.Plain = append(p.Plain, feed.Found{Upto: upto})
+		stmts = append(stmts, engine.Statement{Name: "audit", SQL: plainRows, Args: numbers(span.After, upto, int64(span.Limit))})
+	}
+	results, err := s.query(stmts...)
+	if err != nil {
+		return nil, err
+	}
+	if results[0].Len() != 1 || q.Writers && results[1].Len() != 1 {
+		return nil, engine.ErrProtocol
+	}
+	head := results[0].Fields(0, 3)
+	p.Last, p.LastIsExact, p.Server = number(head[0]), number(head[1]) == 1, text(head[2])
+	if s.survey.locksHidden {
+		p.Server += " without locks" // its writers have other names
+	}
+	if q.Writers {
+		p.Writers, p.Pause = s.survey.writersIn(&results[1])
+	}
+	for k, res := range results[len(results)-len(q.Spans):] {
+		found := &p.Plain[k]
+		for i := range res.Len() {
+			row := res.Fields(i, 3)
+			found.Rows = append(found.Rows, feed.Ref{Seq: number(row[0]), Definition: text(row[1]), Execution: text(row[2])})
+		}
+		if n := len(found.Rows); n == q.Spans[k].Limit {
+			found.Upto = found.Rows[n-1].Seq
+		}
+	}
+	return p, nil
+}
+
+func isWide(span feed.Span) bool { return span.Upto-span.After > auditRows }
+
+// reach returns up to which number a span can be searched within auditRows.
+func (s *Prober) reach(span feed.Span) (int64, error) {
+	switch {
+	case !isWide(span):
+		return span.Upto, nil
+	case s.survey.cluttered: // no LIMIT counts dead rows
+		return span.After + auditRows, nil
+	}
+	results, err := s.query(engine.Statement{Name: "audit", SQL: nthRow, Args: numbers(span.After, span.Upto, auditRows-1)})
+	if err != nil || results[0].Len() == 0 {
+		return span.Upto, err
+	}
+	return number(results[0].Fields(0, 1)[0]), nil
+}
+
+func (s *Prober) query(stmts ...engine.Statement) ([]engine.Result, error) {
+	ctx, cancel := context.WithTimeout(s.ctx, s.store.Sync().TimeLimit())
+	defer cancel()
+	results, err := s.store.Sync().Engine().Query(ctx, engine.Linearizable, stmts)
+	if err == nil && len(results) != len(stmts) {
+		return nil, engine.ErrProtocol
+	}
+	return results, err
+}
+
+func numbers(ns ...int64) (values []engine.Value) {
+	for _, n := range ns {
+		values = append(values, engine.Int(n))
+	}
+	return values
+}
+
+func number(v engine.Value) int64 { n, _ := v.Int(); return n }
+func text(v engine.Value) string  { s, _ := v.Bytes(); return s }

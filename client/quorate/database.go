@@ -81,6 +81,9 @@ func parseFileURI(scheme, rest string) (database, error) {
 			path = relative
 		}
 	}
+	if drive, ok := strings.CutPrefix(path, "/"); ok && strings.HasSuffix(filepath.VolumeName(drive), ":") {
+		path = drive // file:///C:/x on Windows
+	}
 	switch {
 	case pathErr != nil || queryErr != nil || path == "":
 		return database{}, usagef("the %s: URI cannot be read: give the path of the file alone", scheme)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net/url"
 	"os"
 	"path/filepath"
 
@@ -80,16 +79,12 @@ func (e *Engine) copyTo(ctx context.Context, path string) (err error) {
 	if err != nil {
 		return err
 	}
-	slashed := filepath.ToSlash(abs)
-	if slashed[0] != '/' {
-		slashed = "/" + slashed
-	}
 	// An open transaction keeps all steps on one snapshot.
 	err = c.patiently(func() error { return c.db.Exec("BEGIN; SELECT 1 FROM sqlite_schema") })
 	if err != nil {
 		return err
 	}
-	b, err := c.db.BackupInit("main", (&url.URL{Scheme: "file", Path: slashed, RawQuery: "vfs=" + e.opts.vfs}).String())
+	b, err := c.db.BackupInit("main", fileURI(abs, e.opts.vfs)+"&_pragma=fullfsync(ON)")
 	if err != nil {
 		return err
 	}
@@ -101,7 +96,7 @@ func (e *Engine) copyTo(ctx context.Context, path string) (err error) {
 	if cerr := b.Close(); err == nil {
 		err = cerr
 	}
-	if err = errors.Join(err, c.db.Exec("COMMIT")); err == nil && c.resting != nil && !c.resting.still(e.path) {
+	if err = errors.Join(err, c.db.Exec("COMMIT")); err == nil && c.resting != nil && !c.resting.still(e.target) {
 		return e.copyTo(ctx, path)
 	}
 	return err

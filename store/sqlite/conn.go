@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"math/bits"
 	"math/rand/v2"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"github.com/ncruces/go-sqlite3"
+	"github.com/ncruces/go-sqlite3/vfs"
 
 	"github.com/quorate/quorate/store/engine"
 )
@@ -22,6 +24,7 @@ type conn struct {
 	db    *sqlite3.Conn
 	stmts statements
 	files []descriptor // none in memory
+	vfs   string       // name of its own file system; none in memory
 
 	begin, commit, rollback *sqlite3.Stmt
 
@@ -48,6 +51,8 @@ type call struct {
 
 	at   time.Time // what engine.Now stands for; zero until it is needed
 	room int64     // how many bytes its rows may still take
+
+	noTemp error // why no temporary file could be made; SQLite only reports an I/O error
 }
 
 // Err returns nil as long as the running statement may go on.
@@ -74,7 +79,9 @@ func (c *call) now() time.Time {
 }
 
 // fresh prepares the connection for the statements of one call.
-func (c *conn) fresh() { c.call.at, c.call.room = time.Time{}, c.e.opts.maxResponse }
+func (c *conn) fresh() {
+	c.call.at, c.call.room, c.call.noTemp = time.Time{}, c.e.opts.maxResponse, nil
+}
 
 type role uint8
 
@@ -120,17 +127,17 @@ func (e *Engine) tryConn(ctx context.Context, r role) (_ *conn, err error) {
 		if v := recover(); v != nil {
 			err = &errPanic{v}
 		}
-		if err != nil && c.db != nil {
+		if err != nil {
 			_ = c.close()
 		}
 	}()
-	name := e.name
-	if e.opts.readOnly {
-		if c.resting = atRest(e.path); c.resting != nil {
-			name += "&immutable=1"
-		}
+	if !e.memory {
+		c.vfs = c.registerFiles()
 	}
-	if c.db, err = sqlite3.OpenContext(openContext(), name); err != nil {
+	if e.opts.readOnly {
+		c.resting = atRest(e.target)
+	}
+	if c.db, err = sqlite3.OpenContext(openContext(), c.uri()); err != nil {
 		return nil, err
 	}
 	if !e.memory {
@@ -159,12 +166,28 @@ func (e *Engine) tryConn(ctx context.Context, r role) (_ *conn, err error) {
 		return nil, err
 	}
 	if r == writerRole || r == readerRole {
+		if err := c.addModules(); err != nil {
+			return nil, err
+		}
 		if err := c.prepareOwn(r); err != nil {
 			return nil, err
 		}
 	}
 	c.call.Context = context.Background()
 	return c, nil
+}
+
+// uri returns the name under which SQLite opens the connection.
+func (c *conn) uri() string {
+	switch {
+	case c.e.memory:
+		return "file:/" + c.e.shared + "?vfs=memdb"
+	case c.resting != nil:
+		return fileURI(c.e.path, c.vfs) + "&mode=ro&immutable=1"
+	case c.e.opts.readOnly:
+		return fileURI(c.e.path, c.vfs) + "&mode=ro"
+	}
+	return fileURI(c.e.path, c.vfs) + "&mode=rw"
 }
 
 // configure sets what a connection of role r needs. Each step may find the file locked
@@ -174,6 +197,8 @@ func (c *conn) configure(r role) error {
 	if c.e.memory {
 		settings = append(settings, "synchronous=OFF")
 	} else {
+		// A plain sync leaves the data in the drive's cache on macOS. Normal needs this for checkpoints.
+		settings = append(settings, "fullfsync=ON")
 		// With the default, 2 MiB, SQLite reads pages again and again.
 		settings = append(settings, "cache_size=-"+strconv.Itoa(cacheKiB[r]), "journal_size_limit="+journalSizeLimit)
 		if c.e.opts.durability == Normal {
@@ -387,6 +412,10 @@ func (c *conn) undo() {
 // close closes the connection and its statements. It does not panic. After a panic
 // inside SQLite the first attempt may end in another one; the second finds less to do.
 func (c *conn) close() error {
+	defer vfs.Unregister(c.vfs)
+	if c.db == nil {
+		return nil
+	}
 	c.call.Context, c.call.masked = context.Background(), true
 	return closeSafely(func() error {
 		err := c.closeOnce()
@@ -423,6 +452,9 @@ func (c *conn) failed(op string, index int, err error) *engine.Error {
 		case isBusy(err):
 			return c.e.busy(op, c.waited())
 		}
+	}
+	if cause := c.call.noTemp; cause != nil && index >= 0 {
+		err = fmt.Errorf("%w: %w", err, cause)
 	}
 	return failure(op, index, err)
 }

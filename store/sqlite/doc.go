@@ -32,6 +32,10 @@
 // Each commit checks that the path still leads to the open file. After the file was
 // moved, replaced or deleted, writes fail with [ErrMoved].
 //
+// The engine needs no other folder. Temporary data beyond 4 MiB, as of a large sort, goes
+// to a file beside the database, or else to the system's temporary folder; [WithReadOnly]
+// tries that first. The environment variable SQLITE_TMPDIR names a folder in place of both.
+//
 // Deleted rows leave space for new ones, so with a steady load the file stops growing. It
 // does not shrink by itself, because that would cost every commit more pages. After a large
 // deletion, run VACUUM with any SQLite program.
@@ -40,7 +44,9 @@
 //
 // To use the file through database/sql too, take github.com/ncruces/go-sqlite3/driver:
 //
-//	db, err := driver.Open("fleet.db")
+//	db, err := driver.Open("file:fleet.db?_pragma=synchronous(full)&_pragma=fullfsync(on)")
+//
+// The parameters make its commits as durable as those of [Full].
 //
 // Do not open it with github.com/mattn/go-sqlite3 or modernc.org/sqlite in the same
 // process. They take POSIX locks, which a process loses when it closes any descriptor of
@@ -53,6 +59,12 @@
 // the driver is done. Calls may fail meanwhile, with an error that names the cause. With
 // [WithReadOnly], a driver that takes its first lock at the very moment of closing is
 // missed. On macOS and the BSDs there is no guard. Windows needs none.
+//
+// # Extensions
+//
+// FTS5, R*Tree and Geopoly are built in. Other modules, functions and collations reach the
+// engine's connections through AutoExtension of github.com/ncruces/go-sqlite3, called
+// before [Open].
 //
 // # What an error means
 //

@@ -90,7 +90,7 @@ func failure(op string, index int, err error) *engine.Error {
 		reason, ofStatement := reasonOf(err)
 		fail.Reason = reason
 		if ofStatement && index >= 0 {
-			fail.Err = &engine.StatementError{Index: index, Message: message(err)}
+			fail.Err = &engine.StatementError{Index: index, Message: withCure(message(err))}
 		}
 	}
 	return fail

@@ -25,7 +25,7 @@ const inMemory = ":memory:"
 // [engine.Notifier]. All its methods are safe for concurrent use.
 type Engine struct {
 	path   string      // absolute
-	name   string      // as SQLite gets it
+	target string      // path without symbolic links; the log is beside it
 	shared string      // name of the memory that connections share, if in memory
 	memory bool        // there is no file
 	info   os.FileInfo // of the open file
@@ -61,8 +61,8 @@ var memorySerial atomic.Int64
 // with reason [engine.ErrReadOnly] if the file or its folder cannot be written,
 // [engine.ErrProtocol] if the file is not a SQLite database, and
 // [engine.ErrUnavailable] otherwise: a missing folder, a path that is a folder, a file
-// that stays locked, or that another SQLite driver in this process has locked (see the
-// package's documentation).
+// that stays locked, that is mounted without its folder, or that another SQLite driver in
+// this process has locked (see the package's documentation).
 func Open(path string, opts ...Option) (*Engine, error) {
 	o, err := newOptions(path, opts)
 	if err != nil {
@@ -124,13 +124,12 @@ func (e *Engine) open() error {
 	return nil
 }
 
-// locate turns the path into a name for SQLite, and creates the file if there is none.
+// locate finds the file that the path names, and creates it if there is none.
 func (e *Engine) locate() error {
 	if e.path == inMemory {
 		e.memory = true
 		e.shared = "quorate-" + strconv.FormatInt(memorySerial.Add(1), 10)
 		memdb.Create(e.shared, nil) // stays until Delete, even without connections
-		e.name = "file:/" + e.shared + "?vfs=memdb"
 		return nil
 	}
 	switch {
@@ -147,31 +146,37 @@ func (e *Engine) locate() error {
 		return err
 	}
 	e.path = abs
-	slashed := filepath.ToSlash(abs)
-	if !strings.HasPrefix(slashed, "/") { // a drive's letter
-		slashed = "/" + slashed
-	}
-	mode := "rw"
-	if e.opts.readOnly {
-		mode = "ro"
-	}
-	e.name = (&url.URL{Scheme: "file", Path: slashed, RawQuery: "vfs=" + e.opts.vfs + "&mode=" + mode}).String()
-
 	info, err := os.Stat(abs)
-	if errors.Is(err, fs.ErrNotExist) && !e.opts.mustExist && !e.opts.readOnly {
-		return createFile(abs, e.opts.mode)
-	}
 	switch {
+	case errors.Is(err, fs.ErrNotExist) && !e.opts.mustExist && !e.opts.readOnly:
+		err = createFile(abs, e.opts.mode)
 	case err != nil:
-		return err
 	case info.IsDir():
-		return errors.New("the path is a folder")
+		err = errors.New("the path is a folder")
 	case !info.Mode().IsRegular():
-		return errors.New("the path is not a regular file")
+		err = errors.New("the path is not a regular file")
 	case lockedByOtherDriver(info):
-		return errOtherDriver
+		err = errOtherDriver
+	}
+	if err != nil {
+		return err
+	}
+	if e.target, err = filepath.EvalSymlinks(abs); err != nil {
+		return err
+	}
+	if isMount(e.target) && !(isMount(e.target+"-wal") && isMount(e.target+"-shm")) {
+		return errMountedAlone
 	}
 	return nil
+}
+
+var errMountedAlone = errors.New("the file is mounted alone, but the latest commits are in a file beside it, " +
+	"which the container neither shares nor keeps: mount its folder instead")
+
+// fileURI names a file for SQLite. Separators are escaped too, so that the file system gets the
+// path as it is. From the usual file:///C:/x the library would take /C:/x, which Windows refuses.
+func fileURI(path, fileSystem string) string {
+	return "file:" + url.PathEscape(path) + "?vfs=" + fileSystem
 }
 
 // createFile creates an empty file with the given permissions, which SQLite takes for

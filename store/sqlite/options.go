@@ -17,7 +17,8 @@ type Durability uint8
 const (
 	// Full durability, the default: an acknowledged commit survives a crash of the
 	// process, of the operating system, and a loss of power. Each transaction waits
-	// for the disk once (PRAGMA synchronous=FULL).
+	// for the disk once (PRAGMA synchronous=FULL). On macOS that includes the drive's
+	// cache (PRAGMA fullfsync), which takes much longer than a plain sync there.
 	Full Durability = iota
 
 	// Normal durability: an acknowledged commit survives a crash of the process. A

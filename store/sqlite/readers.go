@@ -36,7 +36,7 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 			return nil, e.openFailed(ctx, "query", err)
 		}
 		results, fail := c.snapshot(ctx, "query", stmts)
-		if c.resting != nil && !c.resting.still(e.path) {
+		if c.resting != nil && !c.resting.still(e.target) {
 			_ = c.close()
 			continue // what it has read may be of two states
 		}

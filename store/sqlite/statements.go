@@ -30,6 +30,7 @@ type prepared struct {
 	rows     int // of the last run, and likely of the next
 	readOnly bool
 	notifies bool // see Engine.Notification
+	slow     bool // see runApplication
 
 	prev, next *prepared // in order of use
 }

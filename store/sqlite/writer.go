@@ -63,7 +63,9 @@ func (c *conn) runAll(stmts []engine.Statement, results []engine.Result) (int, e
 	c.fresh()
 	for i := range stmts {
 		p, err := c.stmts.get(stmts[i].SQL)
-		if err == nil {
+		if err == nil && stmts[i].Name == "application" {
+			err = p.runApplication(c, stmts[i].Args, &results[i])
+		} else if err == nil {
 			err = p.run(c, stmts[i].Args, &results[i])
 		}
 		if want := stmts[i].Expect; err == nil && want > 0 && results[i].RowsAffected != int64(want) {

@@ -15,6 +15,9 @@ import (
 // SendTx puts an event into the inbox within tx, a transaction on the store's SQLite or PostgreSQL
 // database. With a key it is accepted once, as by [Store.PrepareSendOnce]; expired keys are removed
 // with the store's own sends. The errors are [ErrInvalid], those of a read, and those of tx.
+//
+// The event is as durable as tx. A SQLite transaction that is less durable than the store's own is
+// logged once: see package sqlite for how to open its database.
 func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send) error {
 	_, isPool := tx.(*sql.DB)
 	switch {
@@ -45,6 +48,9 @@ func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send
 		if _, err := tx.ExecContext(ctx, st.SQL, args...); err != nil {
 			return fmt.Errorf("send to %q in a transaction: %w", e.ExecutionID, err)
 		}
+	}
+	if s.traits.Dialect == engine.SQLite {
+		s.warnIfLessDurable(ctx, tx)
 	}
 	return nil
 }

@@ -37,6 +37,8 @@ type Store struct {
 	removals   removals
 	sender     plan.Sender
 	sendTables atomic.Pointer[plan.SendTables] // nil until they are needed
+
+	sawUnsyncedTx atomic.Bool // see warnIfLessDurable
 }
 
 type counters struct {

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"net/url"
 
 	"github.com/ncruces/go-sqlite3/driver"
 
@@ -69,7 +70,7 @@ func showSignUp(ctx context.Context, f *fleet.Fleet, start func()) error {
 
 // openUsers opens the fleet's SQLite file with database/sql, and creates the application's table.
 func openUsers(ctx context.Context, path string) (*sql.DB, error) {
-	db, err := driver.Open(path)
+	db, err := driver.Open("file:" + url.PathEscape(path) + "?_pragma=synchronous(full)&_pragma=fullfsync(on)")
 	if err != nil {
 		return nil, err
 	}

@@ -4,8 +4,10 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"log/slog"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -16,6 +18,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -197,5 +200,35 @@ func TestSendTxOfAMethod(t *testing.T) {
 	}
 	if sent, all := count(t, f, "credits WHERE amount<3"), count(t, f, "credits"); sent != 2 || all != 2 {
 		t.Errorf("%d credits that were sent, %d in all", sent, all)
+	}
+}
+
+func TestSendTxWarnsOfALessDurableTransaction(t *testing.T) {
+	for name, c := range map[string]struct {
+		durability sqlite.Durability
+		params     string
+		warnings   int
+	}{
+		"the driver's default": {sqlite.Full, "", 1},
+		"the manual's recipe":  {sqlite.Full, "?_pragma=synchronous(full)&_pragma=fullfsync(on)", 0},
+		"as Send":              {sqlite.Normal, "", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			var log testkit.Buffer
+			f, err := fleet.Open(t.Context(), sqlite.File("app.db", sqlite.WithDurability(c.durability)), fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+			must(t, err)
+			defer f.Close(context.Background())
+			db := openSQL(t, "sqlite3", "file:app.db"+c.params)
+			for range 2 {
+				tx, err := db.BeginTx(t.Context(), nil)
+				must(t, err)
+				must(t, f.SendTx(t.Context(), tx, "order", "a", "placed", nil))
+				must(t, tx.Commit())
+			}
+			if n := strings.Count(log.String(), "_pragma=synchronous(full)"); n != c.warnings {
+				t.Errorf("%d warnings, want %d:\n%s", n, c.warnings, log.String())
+			}
+		})
 	}
 }

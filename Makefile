@@ -18,6 +18,8 @@ IN_NESTED = set -e; for module in $(NESTED); do ( \
 		export CGO_CFLAGS=-O0; race=; \
 	fi; $(1) ); done
 
+SHIPPED = ./actor/... ./batcher/... ./client/... ./store/...
+
 .DEFAULT_GOAL := help
 
 .PHONY: help
@@ -53,6 +55,11 @@ lint: ## Check formatting, vet and staticcheck
 	$(GO) vet ./...
 	$(GO) run honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION) ./...
 	@$(call IN_NESTED,$(GO) vet ./... && $(GO) run honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION) ./...)
+
+.PHONY: vet-platforms
+vet-platforms: ## Vet the library and the CLI for macOS and Windows
+	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 $(GO) vet $(SHIPPED)
+	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(GO) vet $(SHIPPED)
 
 .PHONY: compat
 compat: ## Compare the API, commands and schema with those of all releases, and upgrade their databases

@@ -12,10 +12,13 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"flag"
 	"log"
+	"net"
 	"net/http"
 	"os"
 	"os/signal"
+	"syscall"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -37,8 +40,15 @@ type Payment struct{ At time.Time }
 type Receipt struct{ Order, To string }
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	address := flag.String("listen", "127.0.0.1:8080", "the address to serve; :8080 in a container")
+	flag.Parse()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	listener, err := net.Listen("tcp", *address)
+	if err != nil {
+		log.Fatal(err)
+	}
+	log.Print("listening on ", listener.Addr())
 	f, err := fleet.Open(ctx, sqlite.File("orders.db"))
 	if err != nil {
 		log.Fatal(err)
@@ -50,9 +60,9 @@ func main() {
 		}
 		return nil
 	})
-	server := http.Server{Addr: "localhost:8080", Handler: routes(f)}
+	server := http.Server{Handler: routes(f)}
 	go func() {
-		log.Print(server.ListenAndServe())
+		log.Print(server.Serve(listener))
 		stop()
 	}()
 	log.Print(f.Run(ctx))

@@ -90,8 +90,9 @@ func (r *Read) Perform(src Source) *Result {
 	if r.probeBefore {
 		res.before, res.Err = src.Probe(Question{After: r.query.After, Writers: r.marks, Spans: r.audit})
 	}
-	// An idle process makes one request.
-	if p := res.before; res.Err == nil && !r.peek && (p == nil || p.Last > r.query.After) {
+	// An idle process makes one request. But a writer may end between a probe's look at the rows and its
+	// list, and then only the sequence tells of it.
+	if p := res.before; res.Err == nil && !r.peek && (p == nil || p.Last > r.query.After || r.marks && !p.LastIsExact) {
 		res.rows, res.Err = src.Inbox(r.query)
 	}
 	if res.Err == nil && len(res.rows) > 0 && !r.siblingsUntil.IsZero() {

@@ -26,7 +26,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 // rig is a feed in fake time that reads a real PostgreSQL, and owns all slots of "order".
 type rig struct {
 	*testing.T
-	source *Prober
+	source feed.Source
 	feed   *feed.Feed
 	now    time.Time
 	log    testkit.Buffer
@@ -45,8 +45,8 @@ func newRig(t *testing.T, url string) *rig {
 	})
 	must(t, err)
 	t.Cleanup(func() { must(t, s.Close(context.Background())) })
-	r.source = NewProber(New(t.Context(), s), slog.New(slog.NewTextHandler(&r.log, nil)))
-	r.source.now = func() time.Time { return r.now }
+	prober := NewProber(New(t.Context(), s), slog.New(slog.NewTextHandler(&r.log, nil)))
+	r.source, prober.now = prober, func() time.Time { return r.now }
 	r.feed = feed.New(feed.Config{Page: 1000, Horizon: 10 * time.Second, Early: 1000, Concurrent: true, Patience: time.Minute}, r)
 	r.feed.SetListening(true)
 	for n := range int64(store.Slots) {

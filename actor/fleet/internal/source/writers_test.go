@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"net/url"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/internal/pgcluster"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
@@ -104,6 +106,38 @@ func TestAPlainRoleSeesTheWritersOfOthers(t *testing.T) {
 	if checkOrder(r, url, "BEGIN; %s", "COMMIT"); r.log.String() != "" {
 		t.Error(&r.log)
 	}
+}
+
+// interrupted lets something happen between a probe's snapshot and its look at the locks.
+type interrupted struct {
+	feed.Source
+	between func()
+}
+
+func (s interrupted) Probe(q feed.Question) (*feed.Probe, error) {
+	p, err := s.Source.Probe(q)
+	if err != nil || !q.Writers {
+		return p, err
+	}
+	s.between()
+	later, err := s.Source.Probe(q)
+	if err == nil {
+		p.Writers = later.Writers
+	}
+	return p, err
+}
+
+// Without the sequence, the probe tells of no row and of no writer.
+func TestAWriterThatEndsDuringAProbeIsRead(t *testing.T) {
+	url := postgrestest.Schema(t)
+	r, long, other := newRig(t, asRole(t, url)), connect(t, url), connect(t, url)
+	long.exec("BEGIN;"+insert, "long")
+	other.fill("other", 1, "0")
+	r.run(5 * time.Second)
+	other.exec("DELETE FROM quorate_inbox")
+	r.source = interrupted{r.source, sync.OnceFunc(func() { long.exec("COMMIT") })}
+	r.run(5 * time.Second)
+	r.wantDelivered(1)
 }
 
 func TestHiddenLocksAreReportedAndDoneWithout(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/appsql"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/plan"
 )
 
@@ -72,9 +73,8 @@ type Commit struct {
 	Children []ChildRow
 
 	statements []appsql.Statement // see Exec
-	journal    []plan.JournalRow  // see plan.SetJournal
-	needs      []plan.InboxRow    // likewise
 	taken      []plan.InboxRow    // what Take knows about Takes, at the same positions
+	journal
 }
 
 // Take adds an entry to Takes, and makes the commit lose unless its row still holds that
@@ -149,8 +149,8 @@ func (c *Commit) Join(next *Commit) {
 	c.Stops = append(c.Stops, next.Stops...)
 	c.Labels = append(c.Labels, next.Labels...)
 	c.Children = append(c.Children, next.Children...)
-	c.journal = append(c.journal, next.journal...)
-	c.needs = append(c.needs, next.needs...)
+	j, more := hidden.Of(c), hidden.Of(next)
+	j.rows, j.needs = append(j.rows, more.rows...), append(j.needs, more.needs...)
 	c.statements = append(c.statements, next.statements...)
 }
 

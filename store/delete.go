@@ -15,7 +15,6 @@ import (
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/retry"
-	"github.com/quorate/quorate/internal/storehook"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -184,13 +183,6 @@ func victimOf(e *Execution) victim {
 		v.at += ":" + e.base.token
 	}
 	return v
-}
-
-func init() {
-	storehook.Uncreate = func(ctx context.Context, store, execution any) (bool, error) {
-		n, err := store.(*Store).remove(ctx, []victim{victimOf(execution.(*Execution))}, deleteEvents)
-		return n > 0, err
-	}
 }
 
 var (

@@ -1,6 +1,6 @@
 package store
 
-import "github.com/quorate/quorate/internal/plan"
+import "github.com/quorate/quorate/internal/hidden"
 
 // The journal of a workflow is written by its execution's commits, and read by internal/runlog.
 // A trigger removes it with the execution, whoever deletes that.
@@ -26,22 +26,11 @@ REVOKE ALL ON FUNCTION quorate_deleted() FROM PUBLIC;
 END$do$`
 )
 
-func init() {
-	plan.MaxState = func(s any) int { return s.(*Store).limits.MaxState }
-	plan.SetJournal = func(commit any, rows []plan.JournalRow, event any) {
-		c := commit.(*Commit)
-		c.journal = rows
-		if e, _ := event.(*InboxEntry); e != nil {
-			c.needs = []plan.InboxRow{e.row()}
-		}
-	}
-}
-
 func journalSize(c *Commit) (size int) {
-	for _, row := range c.journal {
+	for _, row := range hidden.Of(c).rows {
 		size += 64 + len(c.Execution.ID) + len(row.Data)
 	}
-	for _, row := range c.needs {
+	for _, row := range hidden.Of(c).needs {
 		size += 64 + len(c.Execution.ID) + len(row.Fingerprint)
 	}
 	return size

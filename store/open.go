@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -42,6 +43,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 		return nil, err
 	}
 	s := &Store{options: o, eng: eng, traits: eng.Traits()}
+	hidden.Of(s).s = s
 	if s.traits.Name == "rqlite" {
 		s.large = newLargeReads(maxReadBytes)
 	}

@@ -25,6 +25,7 @@ import (
 // other error of a write means that nothing was applied. Reads are linearizable:
 // a read sees every commit that any caller had acknowledged before it began.
 type Store struct {
+	inside
 	options
 	eng        engine.Engine
 	owned      bool // Open opened eng

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/ids"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/store/engine"
@@ -175,7 +176,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 	switch {
 	case n > l.MaxRows:
 		return 0, tooLarge("number of side writes", n, l.MaxRows)
-	case n == 0 && len(c.Children)+len(c.journal)+len(c.needs) == 0 && c.ProcessedEvent == "" && c.Trace == nil:
+	case n == 0 && len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).needs) == 0 && c.ProcessedEvent == "" && c.Trace == nil:
 		return 0, nil
 	}
 	b := &plan.Beside{SideRows: plan.SideRows{Labels: labels}}
@@ -185,7 +186,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 			return 0, err
 		}
 	}
-	b.Journal, b.Needs, size = c.journal, c.needs, size+journalSize(c)
+	b.Journal, b.Needs, size = hidden.Of(c).rows, hidden.Of(c).needs, size+journalSize(c)
 	for _, label := range labels {
 		size += len(label.Name) + len(label.Value)
 	}

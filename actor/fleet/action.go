@@ -6,12 +6,10 @@ import (
 	"fmt"
 	"slices"
 	"sync/atomic"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 )
 
@@ -71,24 +69,11 @@ func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	case ActionResume:
 		return f.Resume(ctx, it.ID)
 	case ActionDelete:
-		return f.delete(ctx, it)
+		return f.control.Delete(ctx, it)
 	case ActionRetryStep:
 		return f.retryStep(ctx, it.ID)
 	}
 	return &store.InvalidError{Field: "Action", Reason: "is not one of the actions"}
-}
-
-// untilKnown calls do again, a few times, if it is not known whether it has worked. A second time it
-// must change nothing.
-func untilKnown(ctx context.Context, do func() error) error {
-	err := do()
-	for pause := 100 * time.Millisecond; errors.Is(err, store.ErrOutcomeUnknown) && pause < 5*time.Second && retry.Sleep(ctx, pause); pause *= 2 {
-		// A request that was not taken says nothing about the one before.
-		if again := do(); !errors.Is(again, store.ErrUnavailable) {
-			err = again
-		}
-	}
-	return err
 }
 
 // DoAll does something to many executions, and returns how many were changed. Those that have

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
@@ -37,29 +38,26 @@ func (f *Fleet) retryStep(ctx context.Context, id string) error {
 		return f.retryParked(ctx, x)
 	}
 	// Resume would commit, and so cost a step that is running beside this one its result.
-	_, err = f.wake(ctx, x.DefinitionID, id).Await(ctx)
-	return err
+	return f.process.Wake(ctx, x.DefinitionID, id)
 }
 
 func (f *Fleet) retryFailed(ctx context.Context, x *store.Execution) error {
-	earlier, err := f.eventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
-		return isRetryRequest(e) || record.IsReusable(x) && e.Event.Kind == Start && !e.Parked
+	earlier, err := f.process.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
+		return lifecycle.IsRetryRequest(e) || record.IsReusable(x) && e.Event.Kind == Start && !e.Parked
 	})
 	switch {
 	case err != nil:
 	case earlier == nil:
 		// Urgent like a replayed event, so that an index finds it.
-		_, err = f.sendUrgent(ctx, x.DefinitionID, x.ID, record.RetryKind, nil).Await(ctx)
-	case !isRetryRequest(earlier):
+		_, err = f.process.SendUrgent(ctx, x.DefinitionID, x.ID, record.RetryKind, nil).Await(ctx)
+	case !lifecycle.IsRetryRequest(earlier):
 		return retryRefusal{x.ID, "a new run is about to reuse its id"}
 	}
 	return err
 }
 
-func isRetryRequest(e *store.InboxEntry) bool { return e.Event.Kind == record.RetryKind && !e.Parked }
-
 func (f *Fleet) retryParked(ctx context.Context, x *store.Execution) error {
-	e, err := f.eventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return record.IsHaltedBy(x, e) })
+	e, err := f.process.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return record.IsHaltedBy(x, e) })
 	switch {
 	case err != nil:
 		return err

@@ -10,11 +10,15 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/ids"
 	"github.com/quorate/quorate/internal/jsontext"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -43,8 +47,9 @@ var errInHandler = &store.InvalidError{Field: "ctx", Reason: "is a handler's, wh
 // The other errors are a [*RejectedError], [ErrStray], [ErrDiscarded], [ErrFailed], [ErrParked],
 // [ErrNoReply], and those of [Fleet.Send]. A handler's context is refused with [store.ErrInvalid].
 func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...SendOption) *CallFuture[Out] {
-	hub := &m.f.replies
-	future := &CallFuture[Out]{hub: hub, kind: m.kind, call: replies.Call{Definition: m.definition, Execution: id}}
+	to := hidden.Of(m)
+	f, hub := to.Fleet, &to.Fleet.process.Replies
+	future := &CallFuture[Out]{hub: hub, kind: to.Kind, call: replies.Call{Definition: to.Definition, Execution: id}}
 	c := &future.call
 	var asked sending
 	for _, opt := range opts {
@@ -53,16 +58,16 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	c.ID = store.NewID()
 	eventID, once := c.ID, asked.once != ""
 	if once {
-		sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%q/%s", m.definition, id, m.kind, asked.once))
+		sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%q/%s", to.Definition, id, to.Kind, asked.once))
 		c.ID, c.Since = hex.EncodeToString(sum[:record.CallIDLength/2]), time.Now()
 		eventID = c.ID + ids.Random()[:16] // Step.Key differs when the key is used anew
 	}
 	var sent *actor.DoneFuture
 	switch {
-	case !hub.Add(m.f.store.Sync(), c):
-		sent = m.f.store.RejectSend(ctx, &engine.Error{Op: "send", Outcome: engine.NotApplied, Reason: store.ErrClosed})
-	case inHandler(ctx):
-		sent = m.f.store.RejectSend(ctx, errInHandler)
+	case !hub.Add(f.store.Sync(), c):
+		sent = f.store.RejectSend(ctx, &engine.Error{Op: "send", Outcome: engine.NotApplied, Reason: store.ErrClosed})
+	case invoke.InHandler(ctx):
+		sent = f.store.RejectSend(ctx, errInHandler)
 	default:
 		sent = m.Send(ctx, id, in, append(slices.Clip(opts), func(s *sending) {
 			s.Event.ID = eventID
@@ -74,7 +79,8 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 		return future
 	}
 	hub.Watch(ctx, c, func(trouble error) error { return unanswered(retry.Ended(ctx), trouble) })
-	local := !once && m.f.owns(m.definition, id) // a repetition's reply may be stored already
+	d := f.definition(to.Definition)
+	local := !once && d != nil && d.worker.Owns(id) // a repetition's reply may be stored already
 	go func() {
 		if _, err := sent.Await(context.Background()); err != nil { // within the store's time limit
 			hub.Abort(c, err)
@@ -83,18 +89,6 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 		}
 	}()
 	return future
-}
-
-// owns reports whether this process owns an execution at the moment.
-func (f *Fleet) owns(definition, id string) bool {
-	f.mu.Lock()
-	d := f.definitions[definition]
-	f.mu.Unlock()
-	if d == nil {
-		return false
-	}
-	slot := d.tenures[store.Slot(definition, id)%store.Slots].Load()
-	return slot != nil && slot.Has(id)
 }
 
 func unanswered(why, trouble error) error {
@@ -118,11 +112,6 @@ func (e callError) Error() string {
 	return e.why.Error()
 }
 
-func inHandler(ctx context.Context) bool {
-	c := callOf(ctx)
-	return c != nil && c.task.q.outlet == nil && c.task.call.Load() == c
-}
-
 // CallFuture is the reply to a [Method.Call]. Its methods may be called any number of times, from any
 // goroutine. It works with [actor.AwaitAll].
 type CallFuture[T any] struct {
@@ -138,7 +127,7 @@ func (f *CallFuture[T]) Done() <-chan struct{} { return f.call.Done() }
 // [store.ErrOutcomeUnknown], and the future can be awaited again. With a handler's context it gives up
 // at once.
 func (f *CallFuture[T]) Await(ctx context.Context) (reply T, err error) {
-	if !inHandler(ctx) {
+	if !invoke.InHandler(ctx) {
 		select {
 		case <-f.Done():
 		case <-ctx.Done():
@@ -148,7 +137,7 @@ func (f *CallFuture[T]) Await(ctx context.Context) (reply T, err error) {
 	case <-f.Done():
 		err = decodeResult(f.call.Result(), &reply)
 	default:
-		if inHandler(ctx) {
+		if invoke.InHandler(ctx) {
 			err = unanswered(fmt.Errorf("%w: %v", actor.ErrPending, errInHandler), nil)
 		} else {
 			err = unanswered(fmt.Errorf("%w: %w", actor.ErrPending, retry.Ended(ctx)), f.hub.Trouble())
@@ -175,9 +164,42 @@ func decodeResult(r replies.Result, reply any) error {
 		return withOutcome(fmt.Errorf("%w: the reply: %v", store.ErrInvalidData, err), store.ErrOutcomeUnknown)
 	}
 	for key, text := range jsontext.Parts(answer.Raw()) {
-		if known, err := verdict(jsontext.Unquote(key)).decode(text, reply); known {
+		if known, err := decodeVerdict(replies.Verdict(jsontext.Unquote(key)), text, reply); known {
 			return err
 		}
 	}
 	return withOutcome(fmt.Errorf("%w: the reply has an unknown form", store.ErrInvalidData), store.ErrOutcomeUnknown)
+}
+
+// decodeVerdict sets reply, or returns the call's error.
+func decodeVerdict(v replies.Verdict, text string, reply any) (known bool, err error) {
+	switch v {
+	case replies.CallReplied:
+		if err := strictjson.Unmarshal(text, reply); err != nil {
+			return true, withOutcome(fmt.Errorf("the reply does not fit the caller's type: %w", err), engine.ErrApplied)
+		}
+		return true, nil
+	case replies.CallHandled:
+		if _, empty := reply.(*struct{}); !empty {
+			return true, withOutcome(errors.New("the handler does not reply: it was not set with OnCall"), engine.ErrApplied)
+		}
+		return true, nil
+	case replies.CallRejected:
+		rejected := new(RejectedError)
+		err := strictjson.Unmarshal(text, rejected)
+		return err == nil, withOutcome(rejected, engine.ErrNotApplied)
+	case replies.CallFailed:
+		var why string
+		err := strictjson.Unmarshal(text, &why)
+		return err == nil, withOutcome(fmt.Errorf("%w: %s", ErrFailed, why), engine.ErrApplied)
+	case replies.CallEnded:
+		why := new(runlog.Error)
+		err := strictjson.Unmarshal(text, why)
+		return err == nil, withOutcome(fmt.Errorf("%w: %w", ErrFailed, why), engine.ErrApplied)
+	case replies.CallStrayed:
+		return true, withOutcome(ErrStray, engine.ErrNotApplied)
+	case replies.CallDiscarded:
+		return true, withOutcome(ErrDiscarded, engine.ErrNotApplied)
+	}
+	return false, nil
 }

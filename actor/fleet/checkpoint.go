@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"reflect"
 
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/internal/strictjson"
 )
@@ -25,22 +26,22 @@ import (
 // that says that the database is unreachable, no attempt is counted.
 func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, key string) (T, error)) (T, error) {
 	var zero T
-	j, err := journalOf(ctx, name)
+	j, err := invoke.JournalOf(ctx, name)
 	if err != nil {
 		return zero, checkpointError(name, err)
 	}
-	text, found, err := j.claim(ctx, name)
+	text, found, err := j.Claim(ctx, name)
 	if err != nil {
 		return zero, checkpointError(name, err)
 	}
 	if !found {
-		defer j.releaseUnlessStored(name)
-		result, err := do(ctx, j.event.Event.ID+"/"+name)
+		defer j.ReleaseUnlessStored(name)
+		result, err := do(ctx, j.Key(name))
 		if err != nil {
 			return zero, err
 		}
 		if text, err = encodeCheckpoint(result); err == nil {
-			text, err = j.saveResult(name, text)
+			text, err = j.SaveResult(name, text)
 		}
 		if err != nil {
 			return zero, checkpointError(name, err)
@@ -54,14 +55,14 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 // [Fleet.Inspect]. If ctx has ended, Progress still tries to store the cursor, and returns the
 // context's cause. Limits and other errors are as for [Memo].
 func Progress[T any](ctx context.Context, name string, cursor T) error {
-	j, err := journalOf(ctx, name)
+	j, err := invoke.JournalOf(ctx, name)
 	if err != nil {
 		return checkpointError(name, err)
 	}
-	j.call.restartTimeout()
+	j.RestartTimeout()
 	text, err := encodeCheckpoint(cursor)
 	if err == nil {
-		err = j.saveCursor(name, text)
+		err = j.SaveCursor(name, text)
 	}
 	if err != nil {
 		return checkpointError(name, err)
@@ -72,11 +73,11 @@ func Progress[T any](ctx context.Context, name string, cursor T) error {
 // Recall returns what [Progress] or [Memo] has stored under a name for the event that is handled, in
 // this attempt or an earlier one. The errors are as for Memo.
 func Recall[T any](ctx context.Context, name string) (value T, found bool, err error) {
-	j, err := journalOf(ctx, name)
+	j, err := invoke.JournalOf(ctx, name)
 	if err != nil {
 		return value, false, checkpointError(name, err)
 	}
-	stored, found := j.lookUp(name)
+	stored, found := j.LookUp(name)
 	if !found {
 		return value, false, nil
 	}

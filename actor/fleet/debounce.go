@@ -28,7 +28,7 @@ func Debounce[In any](f *Fleet, name string, quiet time.Duration, run func(ctx c
 		return run(ctx, last)
 	})
 	return OnCall(d, Start, func(_ context.Context, s *Step[store.Object], _ In) (struct{}, error) {
-		s.State = s.event.Data
+		s.State = s.to.Event.Data
 		s.After("quiet", quiet)
 		return struct{}{}, nil
 	})

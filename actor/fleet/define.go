@@ -5,14 +5,17 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
-	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/handlers"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/worker"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/coordination"
 )
 
 // Definition is a kind of execution whose state is a Go type: see [Define].
@@ -60,34 +63,34 @@ func (d *Definition[S]) Wait(ctx context.Context, id string, until func(state S,
 	}
 }
 
-// definition is what a process knows of a kind of execution.
+// definition is what a process knows of a kind of execution, or of a publisher.
 type definition struct {
 	name string
 	options
-	handlers map[string]*handler // by the kind of event
-	publish  Publisher           // in place of handlers, for messages: see publish.go
-
+	worker     worker.Definition
+	handlers   handlers.Definition
 	migrations migrations
-	workflow   *workflow // or nil
-
-	onFailure *handler                                       // or nil
-	tenures   [store.Slots]atomic.Pointer[coordination.Slot] // of the slots that this process owns
 }
 
-// handler handles an event: it changes the step's execution and says what else shall happen.
-type handler struct {
-	options
-	call func(ctx context.Context, s *step) error
-	took atomic.Int64 // how long it ran the last time, in nanoseconds; 0 before
-
-	// checkpoints tells that it has used some. They should not rest on a state that is not stored.
-	checkpoints atomic.Bool
+func (f *Fleet) newDefinition(name string, o options) *definition {
+	d := &definition{name: name, options: o}
+	d.worker = worker.Definition{
+		Name: name, Priority: o.priority, Workers: o.concurrency, Periodic: o.periodic, Kinds: make(map[string][]worker.Limit),
+		NewExecutor: d.handlers.NewExecutor, Lead: func(ctx context.Context) { f.purge(ctx, d) },
+	}
+	d.handlers = handlers.Definition{
+		Rules:  lifecycle.Rules{Name: name, Reuse: o.reuse, CreatedBy: o.createdBy, Knows: d.worker.Knows},
+		Policy: o.policy(), Priority: o.priority, Job: o.job, Halt: o.halt, ParkStrays: o.parkStrays, Trace: o.trace, Payloads: o.payloads,
+		Handlers: make(map[string]*handlers.Handler),
+	}
+	return d
 }
 
-// isQuick reports whether what was handled before may wait for this one to share its commit.
-func (h *handler) isQuick() bool {
-	took := h.took.Load()
-	return took > 0 && took < int64(5*time.Millisecond) && !h.checkpoints.Load()
+// definition returns the one of that name, or nil.
+func (f *Fleet) definition(name string) *definition {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.definitions[name]
 }
 
 // AnyKind stands for all kinds of events that have no handler of their own: see [On]. Those are also
@@ -109,7 +112,7 @@ const AnyKind = "*"
 func Define[S any](f *Fleet, name string, opts ...Option) *Definition[S] {
 	o, err := f.options.with(ofDefinition, opts)
 	must("define "+name, err)
-	return &Definition[S]{f, f.define(&definition{name: name, options: o, handlers: make(map[string]*handler)}), statejson.New(reflect.TypeFor[S]())}
+	return &Definition[S]{f, f.define(f.newDefinition(name, o)), statejson.New(reflect.TypeFor[S]())}
 }
 
 // mustNotRun panics if something is defined that Run would not see. It is called with the lock held.
@@ -138,7 +141,7 @@ func (f *Fleet) define(d *definition) *definition {
 func On[S, E any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], event E) error, opts ...Option) {
 	d.on(kind, opts, func(ctx context.Context, s *Step[S]) error {
 		var e E
-		if err := decode(s.event.Data, &e); err != nil {
+		if err := decode(s.to.Event.Data, &e); err != nil {
 			return Permanent(fmt.Errorf("the event's data: %w", err))
 		}
 		return handle(ctx, s, e)
@@ -157,7 +160,7 @@ func OnTimer[S any](d *Definition[S], name string, handle func(ctx context.Conte
 // OnChild sets the handler for the end of a child of another definition: see [Step.Spawn].
 func OnChild[S any](d *Definition[S], definition string, handle func(ctx context.Context, s *Step[S], c Child) error, opts ...Option) {
 	On(d, record.ChildPrefix+definition, func(ctx context.Context, s *Step[S], c Child) error {
-		if record.EndedChild(&s.event) == "" {
+		if record.EndedChild(&s.to.Event) == "" {
 			return Permanent(errors.New("the event is not the end of a child"))
 		}
 		return handle(ctx, s, c)
@@ -178,19 +181,19 @@ func OnCancel[S any](d *Definition[S], handle func(ctx context.Context, s *Step[
 
 func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.Context, s *Step[S]) error) {
 	o, err := d.d.options.with(ofHandler, opts)
-	must(fmt.Sprintf("handler of %s for %q", d.d.name, kind), errors.Join(err, errIfReserved(kind)))
+	must(fmt.Sprintf("handler of %s for %q", d.d.name, kind), errors.Join(err, process.ErrIfReserved(kind)))
 	d.f.mu.Lock()
 	defer d.f.mu.Unlock()
 	d.f.mustNotRun(d.d.name)
-	if d.d.handlers[kind] != nil {
+	if d.d.handlers.Handlers[kind] != nil {
 		panic(fmt.Sprintf("fleet: %s has two handlers for %q", d.d.name, kind))
 	}
-	d.d.handlers[kind] = d.newHandler(o, handle)
+	d.d.handlers.Handlers[kind], d.d.worker.Kinds[kind] = d.newHandler(o, handle), o.limits
 }
 
-func (d *Definition[S]) newHandler(o options, handle func(ctx context.Context, s *Step[S]) error) *handler {
-	return &handler{options: o, call: func(ctx context.Context, raw *step) error {
-		s := &Step[S]{ID: raw.id, Kind: raw.event.Kind, Attempt: raw.attempt, step: raw}
+func (d *Definition[S]) newHandler(o options, handle func(ctx context.Context, s *Step[S]) error) *handlers.Handler {
+	return &handlers.Handler{Policy: o.policy(), Call: func(ctx context.Context, raw *effects.Step) error {
+		s := &Step[S]{ID: raw.ID, Kind: raw.Event.Kind, Attempt: raw.Attempt, step: step{raw}}
 		stored, err := d.readState(raw, &s.State)
 		if err != nil {
 			return err
@@ -200,16 +203,8 @@ func (d *Definition[S]) newHandler(o options, handle func(ctx context.Context, s
 		}
 		next, err := d.writeState(raw, stored, &s.State)
 		if err == nil {
-			raw.commit.Execution.Context = next
+			raw.Commit.Execution.Context = next
 		}
 		return err
 	}}
-}
-
-// handler returns the one for a kind of event, or nil.
-func (d *definition) handler(kind string) *handler {
-	if h := d.handlers[kind]; h != nil || kind == record.CancelKind {
-		return h
-	}
-	return d.handlers[AnyKind]
 }

@@ -3,44 +3,30 @@ package fleet
 import (
 	"errors"
 	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/publishing"
 )
 
 var (
 	// ErrTimeout is the cause with which the context of a handler ends that ran for too
 	// long: see [WithTimeout].
-	ErrTimeout = errors.New("fleet: the handler has run for too long")
+	ErrTimeout = fault.ErrTimeout
 	// ErrStopped is the cause with which the context of a handler ends when its process
 	// does not own the execution any more or is to stop, or the execution was terminated.
-	ErrStopped = errors.New("fleet: this process gives the execution back")
+	ErrStopped = fault.ErrStopped
 	// ErrStray is why an event is parked whose execution has finished or was never there: see
 	// [WithStraysParked].
-	ErrStray = errors.New("the execution has finished or was never there")
+	ErrStray = fault.ErrStray
 	// ErrNotRunning is what [Fleet.Ready] returns while [Fleet.Run] is not under way, or is to
 	// end.
 	ErrNotRunning = errors.New("fleet: this process does not run the fleet")
 )
 
-// permanent is an error that no retry mends.
-type permanent struct{ error }
-
-func (p permanent) Unwrap() error { return p.error }
-
 // Permanent marks an error of a handler that would come again each time: the event is parked
 // at once.
-func Permanent(err error) error {
-	if err == nil {
-		return nil
-	}
-	return permanent{err}
-}
-
-// delivered is an error of a publisher that has done a part of its work.
-type delivered struct {
-	n int
-	error
-}
-
-func (d delivered) Unwrap() error { return d.error }
+func Permanent(err error) error { return fault.Permanent(err) }
 
 // Delivered is returned by a [Publisher] that fails on its way: the first n messages were delivered
 // and do not come again, and err is why the next one was not.
@@ -48,14 +34,30 @@ func Delivered(n int, err error) error {
 	if err == nil {
 		return nil
 	}
-	return delivered{n, err}
+	return publishing.Partial{N: n, Err: err}
 }
-
-// again is no failure: the event is to be handled later.
-type again struct{ after time.Duration }
-
-func (a again) Error() string { return "to be handled again in " + a.after.String() }
 
 // Again is returned by a handler that wants its event again after a pause. That does not
 // count as an attempt. Later events of the execution wait.
-func Again(after time.Duration) error { return again{max(0, after)} }
+func Again(after time.Duration) error { return fault.Again(after) }
+
+// RejectedError is a handler's refusal of a call: see [Reject].
+type RejectedError struct {
+	// Code is for programs, such as "seat_taken", and Message for people.
+	Code    string `json:"code"`
+	Message string `json:"message"`
+}
+
+// Error returns the code and the message.
+func (e *RejectedError) Error() string { return "rejected: " + e.Code + ": " + e.Message }
+
+// Reject returns the error with which a handler refuses a call. The event is removed, nothing of the step
+// is stored, and the caller gets a [*RejectedError]. If the event was only sent, nobody would hear of
+// that, so the error is [Permanent].
+func Reject(code, message string) error { return Permanent(&RejectedError{code, message}) }
+
+// rejection finds the refusal in a handler's error, or returns nil.
+func rejection(err error) *process.Rejection {
+	rejected, _ := errors.AsType[*RejectedError](err)
+	return (*process.Rejection)(rejected)
+}

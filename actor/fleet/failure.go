@@ -2,11 +2,10 @@ package fleet
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
-	"github.com/quorate/quorate/actor/fleet/internal/attempt"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/handlers"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/store"
 )
 
@@ -45,55 +44,17 @@ func OnFailure[S any](d *Definition[S], handle func(ctx context.Context, s *Step
 	d.f.mu.Lock()
 	defer d.f.mu.Unlock()
 	d.f.mustNotRun(d.d.name)
-	if d.d.onFailure != nil {
+	if d.d.handlers.OnFailure != nil {
 		panic(fmt.Sprintf("fleet: %s has two OnFailure handlers", d.d.name))
 	}
-	d.d.onFailure = d.newHandler(o, func(ctx context.Context, s *Step[S]) error {
-		e := callOf(ctx).event
+	d.d.handlers.OnFailure = d.newHandler(o, func(ctx context.Context, s *Step[S]) error {
+		e := invoke.CallOf(ctx).Event
 		failure := Failure{Reason: e.ExhaustedBy, Attempts: e.ExhaustedAfter, Data: e.Event.Data}
 		s.Attempt -= e.ExhaustedAfter
 		err := handle(ctx, s, failure)
 		if err == error(failure) { // one that wraps it says that the handler has tried
-			return errDeclined
+			return handlers.ErrDeclined
 		}
 		return err
 	})
-}
-
-var errDeclined = errors.New("no OnFailure handler takes the event")
-
-// declining stands in where a newer program has given up an event, and this one has no OnFailure.
-var declining = &handler{options: presets, call: func(context.Context, *step) error { return errDeclined }}
-
-func isExhausted(e *store.InboxEntry) bool { return e.ExhaustedAfter > 0 }
-
-// handlerFor returns the handler whose turn it is for an event, or nil.
-func (d *definition) handlerFor(e *store.InboxEntry) *handler {
-	switch h := d.handler(e.Event.Kind); {
-	case h == nil, !isExhausted(e):
-		return h
-	case d.onFailure == nil:
-		return declining
-	}
-	return d.onFailure
-}
-
-// explainLast completes a failure with what OnFailure means for it.
-func (t *task) explainLast(e *store.InboxEntry, f *attempt.Failure) {
-	switch {
-	case errors.Is(f.Err, errDeclined):
-		f.Kind, f.Err, f.Text = attempt.Declined, errors.New(e.ExhaustedBy), e.ExhaustedBy
-	case isExhausted(e) && (f.Kind == attempt.Retry || f.Kind == attempt.Permanent):
-		f.Text = "OnFailure: " + f.Text + "\nThe event had failed with: " + e.ExhaustedBy
-	case t.q.onFailure != nil && t.reachesHandler(e, f.Err):
-		f.HasFallback, f.Reason = true, textOf(f.Err)
-	}
-}
-
-// reachesHandler reports whether a failed event has a handler, and a state for it to work on.
-func (t *task) reachesHandler(e *store.InboxEntry, err error) bool {
-	x := t.state
-	return e.Err == nil && e.Event.Kind != record.WakeKind && t.q.handler(e.Event.Kind) != nil &&
-		x != nil && x.DefinitionID == t.q.name && (!x.Status.Finished() || t.q.restarts(x, e)) &&
-		!errors.Is(err, ErrStray) && !errors.Is(err, errFirstParked)
 }

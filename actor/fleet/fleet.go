@@ -10,7 +10,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/control"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/worker"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -20,17 +23,13 @@ import (
 // Fleet sends events to executions and, while [Fleet.Run] is under way, handles them. Make
 // one with [Open] or [New]. Its methods are safe for concurrent use.
 type Fleet struct {
-	options
-	store *actor.Store
-	owned bool // Open opened store
-
-	watching atomic.Bool  // see watchChanges
-	nudged   atomic.Int64 // the minute of the last nudge
-
-	drops   dropLog
-	upgrade upgradeWatch
-	replies replies.Hub
-	answers atomic.Bool // it has handlers for calls, or has answered one
+	inside
+	options options
+	store   *actor.Store
+	owned   bool // Open opened store
+	process process.Process
+	control control.Operator
+	nudged  atomic.Int64 // the minute of the last nudge
 
 	mu          sync.Mutex
 	definitions map[string]*definition
@@ -55,7 +54,7 @@ func Open(ctx context.Context, source engine.Source, opts ...Option) (*Fleet, er
 	if err != nil {
 		return nil, err
 	}
-	return &Fleet{options: o, store: s, owned: true, definitions: make(map[string]*definition)}, nil
+	return newFleet(s, o, true), nil
 }
 
 // New returns a fleet on a store that is open, which stays the caller's to close.
@@ -70,7 +69,17 @@ func New(s *actor.Store, opts ...Option) (*Fleet, error) {
 	if len(o.store) > 0 {
 		return nil, &store.InvalidError{Field: "WithStore", Reason: "goes with Open"}
 	}
-	return &Fleet{options: o, store: s, definitions: make(map[string]*definition)}, nil
+	return newFleet(s, o, false), nil
+}
+
+func newFleet(s *actor.Store, o options, owned bool) *Fleet {
+	f := &Fleet{options: o, store: s, owned: owned, definitions: make(map[string]*definition)}
+	f.process = process.Process{
+		Store: s, Log: o.log, Observer: handlingObserver{o.observer}, Observed: o.isObserved(),
+		Defines: func(name string) bool { return f.definition(name) != nil }, Reject: Reject, Rejected: rejection,
+	}
+	f.control.Process, hidden.Of(f).f = &f.process, f
+	return f
 }
 
 // Store returns the store beneath.
@@ -93,7 +102,7 @@ func (f *Fleet) Close(ctx context.Context) error {
 			err = fmt.Errorf("fleet: Run has not ended: %w", context.Cause(ctx))
 		}
 	}
-	f.replies.Close()
+	f.process.Replies.Close()
 	if !f.owned {
 		return err
 	}
@@ -141,15 +150,10 @@ func Traceparent(span string) SendOption {
 // data is encoded as a JSON object; nil means {}. Send blocks only while the store is full, until
 // ctx ends. The errors are those of [actor.Store.Send].
 func (f *Fleet) Send(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) *actor.DoneFuture {
-	if err := errIfReserved(kind); err != nil {
+	if err := process.ErrIfReserved(kind); err != nil {
 		return f.store.RejectSend(ctx, err)
 	}
 	return f.sendEvent(ctx, definition, id, kind, data, opts...)
-}
-
-// sendUrgent sends an event of the fleet's own, which goes before all others.
-func (f *Fleet) sendUrgent(ctx context.Context, definition, id, kind string, data any) *actor.DoneFuture {
-	return f.sendEvent(ctx, definition, id, kind, data, func(s *sending) { s.At = atOnce })
 }
 
 func (f *Fleet) sendEvent(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) *actor.DoneFuture {
@@ -168,11 +172,11 @@ func (f *Fleet) sendEvent(ctx context.Context, definition, id, kind string, data
 }
 
 func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, data any, opts []SendOption) (sending, error) {
-	e, err := store.NewEvent(kind, data)
-	if err = cmp.Or(errIfOwn(id), err); err != nil {
+	send, err := process.NewSend(definition, id, kind, data)
+	if err != nil {
 		return sending{}, err
 	}
-	s := sending{Send: store.Send{DefinitionID: definition, ExecutionID: id, Event: e}}
+	s := sending{Send: send}
 	if len(opts) > 0 {
 		changed := s // options move it to the heap
 		for _, opt := range opts {
@@ -180,9 +184,7 @@ func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, dat
 		}
 		s = changed
 	}
-	if span := f.observer.Traceparent(ctx); span != "" && record.TraceOf(&s.Event) == "" {
-		_ = record.SetTrace(&s.Event, span)
-	}
+	f.process.Trace(ctx, &s.Event)
 	return s, nil
 }
 
@@ -214,12 +216,19 @@ func (f *Fleet) Run(ctx context.Context) error {
 		close(f.ended)
 		f.life, f.stop = nil, nil
 	}()
-	defer f.drops.flush()
-	p, err := coordination.New(ctx, f.store.Sync().Engine(), coordination.WithLogger(f.log))
+	p, err := coordination.New(ctx, f.store.Sync().Engine(), coordination.WithLogger(f.options.log))
 	if err != nil {
 		return cmp.Or(context.Cause(ctx), fmt.Errorf("run fleet: %w", err))
 	}
-	err = newRunner(f).run(ctx, p)
+	cfg := worker.Config{Lease: f.options.lease, Grace: f.options.grace, Concurrency: f.options.concurrency}
+	if cfg.Beside = append(cfg.Beside, f.expireReplies); f.process.Observed {
+		cfg.Beside = append(cfg.Beside, func(ctx context.Context) { f.reportStatus(ctx, p) })
+	}
+	definitions := make(map[string]*worker.Definition)
+	for name, d := range f.definitions {
+		definitions[name] = &d.worker
+	}
+	err = worker.Run(ctx, &f.process, p, cfg, definitions)
 	return errors.Join(err, p.Close(context.WithoutCancel(ctx)))
 }
 

@@ -2,62 +2,23 @@ package fleet
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"runtime/debug"
-	"strings"
 
-	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/store"
 )
-
-// safely calls a function of the application, whose panic becomes an error. So does a panic in a method
-// of the error that it returns, which is what a nil pointer in an error usually leads to.
-func safely(f func() error) (err error) {
-	defer func() {
-		if v := recover(); v != nil {
-			err = &actor.PanicError{Value: v, Stack: debug.Stack()}
-		}
-		if err != nil {
-			err = usable(err)
-		}
-	}()
-	return f()
-}
-
-// unmatched is an error that no chain holds, so that looking for it walks all of one.
-type unmatched struct{ error }
-
-func usable(err error) (checked error) {
-	defer func() {
-		if v := recover(); v != nil {
-			checked = fmt.Errorf("the returned error, a %T, panics when it is used (is it a nil pointer?): %v", err, v)
-		}
-	}()
-	_, _, _ = err.Error(), errors.Is(err, unmatched{}), errors.As(err, new(unmatched))
-	return err
-}
-
-// textOf returns an error's text as every engine can store it.
-func textOf(err error) string {
-	text := "<nil>"
-	if err != nil {
-		text = usable(err).Error()
-	}
-	return record.Storable(strings.ReplaceAll(text, "\x00", "\uFFFD"), record.MaxText)
-}
 
 // guardedObserver keeps a panic of the application's Observer from ending the process.
 type guardedObserver struct {
 	to  Observer
 	log *slog.Logger
-	news
+	process.News
 }
 
 func (g *guardedObserver) survive() {
-	if v := recover(); v != nil && g.isNews("panic") {
+	if v := recover(); v != nil && g.IsNews("panic") {
 		g.log.Error("fleet: the observer panics", "panic", fmt.Sprint(v), "stack", string(debug.Stack()))
 	}
 }
@@ -81,3 +42,16 @@ func (g *guardedObserver) Failed(e Handling, parked bool)      { defer g.survive
 func (g *guardedObserver) Request(r store.Request)             { defer g.survive(); g.to.Request(r) }
 func (g *guardedObserver) Status(all []Status)                 { defer g.survive(); g.to.Status(all) }
 func (g *guardedObserver) Lost(definition string)              { defer g.survive(); g.to.Lost(definition) }
+
+// handlingObserver is an Observer as the worker calls it.
+type handlingObserver struct{ Observer }
+
+func (o handlingObserver) Begin(ctx context.Context, e process.Handling) context.Context {
+	return o.Observer.Begin(ctx, Handling(e))
+}
+func (o handlingObserver) End(ctx context.Context, e process.Handling) {
+	o.Observer.End(ctx, Handling(e))
+}
+func (o handlingObserver) Failed(e process.Handling, parked bool) {
+	o.Observer.Failed(Handling(e), parked)
+}

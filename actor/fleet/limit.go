@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/worker"
 	"github.com/quorate/quorate/store"
 )
 
@@ -55,80 +55,20 @@ func WithLimit(l Limit) Option {
 	}
 }
 
-// limit is one of the two bounds of a Limit. Its name is that of its ledgers, so it must not change.
-type limit struct {
-	permit.Limit
-	by    func(id string) string
-	level level
-}
-
 func (o *options) addLimit(by func(string) string, l permit.Limit) {
 	if by != nil {
 		l.Name += " by group"
 	}
 	switch {
 	case o.wrong != nil:
-	case slices.ContainsFunc(o.limits, func(other limit) bool { return other.level == o.level && other.Name == l.Name }):
+	case slices.ContainsFunc(o.limits, func(other worker.Limit) bool {
+		return other.OfHandler == (o.level == ofHandler) && other.Name == l.Name
+	}):
 		o.wrong = &store.InvalidError{Field: "WithLimit", Reason: fmt.Sprintf("sets %q twice", l.Name)}
 	case len(o.limits) == sched.MaxLimits:
 		o.wrong = &store.InvalidError{Field: "WithLimit", Reason: fmt.Sprintf("sets more than %d bounds on one handler", sched.MaxLimits)}
 	}
-	o.limits = append(slices.Clip(o.limits), limit{l, by, o.level})
-}
-
-// rank orders the limits of an event. Starts expire, so they are taken last; and what is shared most
-// widely is held for the shortest time.
-func (l *limit) rank() (n int) {
-	for _, later := range [...]bool{l.Running == 0, l.by == nil, l.level == ofDefinition} {
-		if n *= 2; later {
-			n++
-		}
-	}
-	return n
-}
-
-// applyLimits tells the scheduler which limits apply to the events of a definition.
-func (r *runner) applyLimits(d *definition, to *sched.Definition) {
-	byName, byHandler := make(map[string]*limit), make(map[*handler][]*limit)
-	for kind, h := range d.handlers {
-		for _, l := range h.limits {
-			if l.Definition = d.name; l.level == ofHandler {
-				l.Name += " of " + kind
-			}
-			byName[l.Name] = cmp.Or(byName[l.Name], &l)
-			byHandler[h], to.Grouped = append(byHandler[h], byName[l.Name]), to.Grouped || l.by != nil
-		}
-		slices.SortStableFunc(byHandler[h], func(a, b *limit) int { return a.rank() - b.rank() })
-	}
-	if len(byName) == 0 {
-		return
-	}
-	last := &sched.Needs{} // most events have the needs of the one before
-	to.Needs = func(e *store.InboxEntry) *sched.Needs {
-		keys := make([]permit.Key, 0, sched.MaxLimits)
-		for _, l := range byHandler[d.handler(e.Event.Kind)] {
-			if e.Event.Kind != record.CancelKind || l.level == ofHandler {
-				keys = append(keys, permit.Key{Limit: &l.Limit, Group: r.groupOf(l, e.ExecutionID)})
-			}
-		}
-		if len(keys) == 0 {
-			return nil
-		}
-		if !slices.Equal(keys, last.Keys) {
-			last = &sched.Needs{Keys: append([]permit.Key(nil), keys...)}
-		}
-		return last
-	}
-}
-
-func (r *runner) groupOf(l *limit, id string) (group string) {
-	if l.by == nil {
-		return ""
-	}
-	if err := safely(func() error { group = l.by(id); return nil }); err != nil && r.isNews("group/"+l.Definition) {
-		go r.log.Error("fleet: Limit.By panics, so such executions share one group", "definition", l.Definition, "execution", id, "error", err)
-	}
-	return group
+	o.limits = append(slices.Clip(o.limits), worker.Limit{Limit: l, By: by, OfHandler: o.level == ofHandler})
 }
 
 // reachedLimits says which limits hold events of a definition back, or returns "".

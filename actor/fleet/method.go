@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
@@ -14,9 +15,8 @@ import (
 // Method sends one kind of event, with a payload and a reply that the compiler checks. Both may be any
 // JSON value. [OnCall], [Job] and [NewMethod] return one. It is safe for concurrent use.
 type Method[In, Out any] struct {
-	f                *Fleet
-	definition, kind string
-	job              *Definition[store.Object] // if Job has made it
+	addressed
+	job *Definition[store.Object] // if Job has made it
 }
 
 // NewMethod returns a method without its handler, for a process that only sends. The kind of a [Job] is
@@ -25,7 +25,9 @@ func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] 
 	if definition == "" || kind == "" || kind == AnyKind || strings.HasPrefix(kind, record.OwnPrefix) {
 		panic(fmt.Sprintf("fleet: method %q of %q: a name is empty or reserved", kind, definition))
 	}
-	return &Method[In, Out]{f: f, definition: definition, kind: kind}
+	m := new(Method[In, Out])
+	*hidden.Of(m) = address{f, definition, kind}
+	return m
 }
 
 // OnCall is [On] for a handler that replies. The reply, 1 MiB of JSON at most, is stored with the step.
@@ -34,16 +36,16 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 	m := NewMethod[In, Out](d.f, d.d.name, kind)
 	d.on(kind, opts, func(ctx context.Context, s *Step[S]) error {
 		var in In
-		if err := unpack(s.event.Data, &in); err != nil {
+		if err := unpack(s.to.Event.Data, &in); err != nil {
 			return Permanent(fmt.Errorf("the event's data: %w", err))
 		}
 		out, err := handle(ctx, s, in)
 		if err != nil {
 			return err
 		}
-		return s.replyWith(out)
+		return s.to.Reply(out)
 	})
-	d.f.answers.Store(true)
+	d.f.process.Answers.Store(true)
 	return m
 }
 
@@ -60,7 +62,7 @@ func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In
 		if s.State, err = record.Pack(out); err != nil {
 			return out, Permanent(fmt.Errorf("the result: %w", err))
 		}
-		if s.commit.Execution.ParentID != "" {
+		if s.to.Commit.Execution.ParentID != "" {
 			s.Result(s.State)
 		}
 		s.Finish(record.Done)
@@ -75,7 +77,7 @@ func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In
 // whose payload cannot be decoded is parked without a call of handle.
 func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Context, in In, failure Failure) error, opts ...Option) {
 	if job.job == nil {
-		panic(fmt.Sprintf("fleet: OnJobFailure of %s: the method is not from Job", job.definition))
+		panic(fmt.Sprintf("fleet: OnJobFailure of %s: the method is not from Job", hidden.Of(job).Definition))
 	}
 	OnFailure(job.job, func(ctx context.Context, s *Step[store.Object], failure Failure) error {
 		var in In
@@ -89,11 +91,12 @@ func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Con
 
 // Send sends the event without asking for a reply: see [Fleet.Send].
 func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...SendOption) *actor.DoneFuture {
+	to := hidden.Of(m)
 	data, err := packPayload(in)
 	if err != nil {
-		return m.f.store.RejectSend(ctx, err)
+		return to.Fleet.store.RejectSend(ctx, err)
 	}
-	return m.f.sendEvent(ctx, m.definition, id, m.kind, data, opts...)
+	return to.Fleet.sendEvent(ctx, to.Definition, id, to.Kind, data, opts...)
 }
 
 func packPayload(in any) (store.Object, error) {

@@ -6,8 +6,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/lookup"
-	"github.com/quorate/quorate/actor/fleet/internal/testhook"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/store"
@@ -76,7 +76,7 @@ func (m *migrations) apply(x *store.Execution, isNew bool) (changed bool, err er
 		return false, err
 	}
 	for i := version; i < len(m.steps) && !isNew; i++ {
-		if err := safely(func() error { return m.steps[i](&x.Context) }); err != nil {
+		if err := fault.Safely(func() error { return m.steps[i](&x.Context) }); err != nil {
 			return false, fmt.Errorf("migrate the state to version %d: %w", i+1, err)
 		}
 	}
@@ -94,19 +94,19 @@ func (m *migrations) view(x *store.Execution) (*store.Execution, error) {
 }
 
 // migrate prepares the state for a step's handler.
-func (d *definition) migrate(s *step) error {
-	m, x := &d.migrations, s.commit.Execution
-	changed, err := m.apply(x, record.TakeNoState(x) || s.first)
+func (d *definition) migrate(s *effects.Step) error {
+	m, x := &d.migrations, s.Commit.Execution
+	changed, err := m.apply(x, record.TakeNoState(x) || s.First)
 	if err != nil {
-		return mismatchError{fmt.Errorf("%w: %w", statejson.ErrMismatch, err)}
+		return fault.Mismatch(fmt.Errorf("%w: %w", statejson.ErrMismatch, err))
 	}
 	if !changed || m.heeded.Load() {
 		return nil
 	}
 	// Releases before store schema 4 would take a migrated state for an old one. They cannot start again.
-	switch old, err := lookup.HasOldMember(s.family.ctx, s.family.store, record.SlotsPrefix+d.name); {
+	switch old, err := s.HasOldMember(); {
 	case err != nil:
-		return unreachable{err}
+		return fault.Unreachable(err)
 	case old:
 		return fmt.Errorf("the state cannot be migrated while an older release of Quorate runs its definition: %w", Again(5*time.Second))
 	}
@@ -120,18 +120,4 @@ func describeVersion(x *store.Execution) string {
 		return ""
 	}
 	return fmt.Sprintf(" Its state is stored at version %d.", record.StateVersion.Of(x))
-}
-
-func init() {
-	testhook.MigratedState = func(fleet any, x *store.Execution) (store.Object, error) {
-		f := fleet.(*Fleet)
-		f.mu.Lock()
-		d := f.definitions[x.DefinitionID]
-		f.mu.Unlock()
-		if d == nil {
-			return x.Context, nil
-		}
-		x, err := d.migrations.view(x)
-		return x.Context, err
-	}
 }

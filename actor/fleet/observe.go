@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
@@ -95,23 +96,24 @@ const statusInterval = 15 * time.Second
 
 // reportStatus tells the observer how all definitions stand until ctx ends, as long as this
 // process is the one that does so. Paused definitions have no owner, so it is not one of these.
-func (r *runner) reportStatus(ctx context.Context, p *coordination.Provider) {
+func (f *Fleet) reportStatus(ctx context.Context, p *coordination.Provider) {
+	var news process.News
 	election, err := p.Election("fleet-status", coordination.ElectionOptions{Lease: 4 * statusInterval, RenewDeadline: 3 * statusInterval, RetryInterval: statusInterval})
 	if err == nil {
 		err = election.Lead(ctx, func(ctx context.Context, _ coordination.Term) error {
-			defer r.observer.Status(nil)
+			defer f.options.observer.Status(nil)
 			for retry.Sleep(ctx, statusInterval) { // at first, perhaps no process owns anything yet
-				all, err := r.Status(ctx)
+				all, err := f.Status(ctx)
 				if err == nil {
-					r.observer.Status(all)
-				} else if ctx.Err() == nil && r.isNews("status") {
-					r.log.Warn("fleet: the observer cannot be told how the definitions stand", "error", err)
+					f.options.observer.Status(all)
+				} else if ctx.Err() == nil && news.IsNews("status") {
+					f.options.log.Warn("fleet: the observer cannot be told how the definitions stand", "error", err)
 				}
 			}
 			return nil
 		})
 	}
 	if ctx.Err() == nil {
-		r.log.Error("fleet: nobody tells the observer how the definitions stand", "error", err)
+		f.options.log.Error("fleet: nobody tells the observer how the definitions stand", "error", err)
 	}
 }

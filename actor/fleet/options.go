@@ -6,7 +6,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/worker"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -38,8 +41,8 @@ type options struct {
 
 	keepDone, keepFailed time.Duration
 
-	limits []limit
-	flow   turn.Settings
+	limits []worker.Limit
+	flowOptions
 
 	maxAttempts int
 	firstPause  time.Duration
@@ -112,7 +115,7 @@ func WithConcurrency(handlers int) Option {
 // and a higher one is more urgent. The others get their share all the same. For [Define].
 func WithPriority(p int) Option {
 	return func(o *options) {
-		o.at(ofDefinition|ofPublisher, "WithPriority", p >= 0 && p < priorities)
+		o.at(ofDefinition|ofPublisher, "WithPriority", p >= 0 && p < sched.Priorities)
 		o.priority = p
 	}
 }
@@ -138,6 +141,28 @@ func WithStraysParked() Option {
 // default they go on. For [Define], and for workflows and their steps: see package flow.
 func WithHalt() Option {
 	return func(o *options) { o.at(ofDefinition|ofStep, "WithHalt", true); o.halt = true }
+}
+
+// WithReuse lets an event that could create an execution start a finished one afresh: with the zero
+// state, and without the timers, children and parent of its last run. Labels, the trace and [Once] keys
+// stay. Events that were sent before a [Fleet.Cancel] or [Fleet.Terminate] ended it start nothing.
+// For [Define].
+func WithReuse() Option {
+	return func(o *options) { o.at(ofDefinition, "WithReuse", true); o.reuse = true }
+}
+
+// WithTrace records the timeline of each execution: for each event its wait, duration, attempts and
+// last error, and what it sent, scheduled and spawned. The web UI and "quorate show" draw it. It costs a
+// row, called a step, for each commit and each parked event. [actor.Store.ReadTrace] returns the latest
+// 200 steps, or as many as [store.WithTraceMax] says. For [Define].
+func WithTrace() Option {
+	return func(o *options) { o.at(ofDefinition, "WithTrace", true); o.trace = true }
+}
+
+// WithTracePayloads is [WithTrace] that also keeps the data of each event, or its size if that is
+// above 4 KiB. For [Define].
+func WithTracePayloads() Option {
+	return func(o *options) { o.at(ofDefinition, "WithTracePayloads", true); o.trace, o.payloads = true, true }
 }
 
 // WithMaxAttempts sets how often an event is tried before it is parked. 0 means the default
@@ -174,6 +199,10 @@ func (o *options) with(l level, opts []Option) (options, error) {
 		if opt != nil {
 			opt(&next)
 		}
+		if flow := hidden.Of(&next); flow.Unchecked { // package flow cannot call at
+			flow.Unchecked = false
+			next.at(ofFleet|ofDefinition, "WithJournalLimit", flow.MaxSteps >= 0 && flow.MaxBytes >= 0)
+		}
 	}
 	if next.wrong != nil {
 		return next, next.wrong
@@ -188,6 +217,10 @@ func (o *options) with(l level, opts []Option) (options, error) {
 	preset(&next.firstPause, o.firstPause)
 	preset(&next.timeout, o.timeout)
 	return next, nil
+}
+
+func (o *options) policy() attempt.Policy {
+	return attempt.Policy{MaxAttempts: o.maxAttempts, Backoff: o.firstPause, Timeout: o.timeout, Halt: o.halt}
 }
 
 // presets are what the options of a fleet begin with.

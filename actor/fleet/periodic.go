@@ -5,9 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/coordination"
 )
 
 const periodicTimer = "tick"
@@ -43,19 +41,4 @@ func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick ti
 		}
 		return job(ctx, s.Tick())
 	}, opts...)
-}
-
-// schedulePeriodic lets each new owner of a periodic job store its expression. If each process did
-// so at its start, an old one that restarts during a deployment could have the last word.
-func (r *runner) schedulePeriodic(ctx context.Context, q *queue, slot *coordination.Slot) {
-	if id := record.PeriodicPrefix + q.name; !q.periodic || store.Slot(q.name, id) != slotOf(q.name, slot.Number) || !slot.Has(id) {
-		return
-	}
-	for pause := time.Second; ; pause = min(2*pause, time.Minute) {
-		_, err := r.Send(ctx, q.name, record.PeriodicPrefix+q.name, record.ScheduleKind, nil).Await(ctx)
-		if err == nil || !retry.Sleep(ctx, pause) {
-			return
-		}
-		r.log.Warn("fleet: a periodic job could not be scheduled; trying again", "definition", q.name, "error", err)
-	}
 }

@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"github.com/quorate/quorate/internal/retry"
@@ -26,21 +27,22 @@ const purgeInterval = 10 * time.Second
 // purge removes what is older than its retention until ctx ends. The process that owns the first
 // slot of a definition does so. One kind does not wait for the other: where executions finish all
 // the time, there is always one more that is too old.
-func (r *runner) purge(ctx context.Context, q *queue) {
-	r.tasks.Go(func() { r.watchChanges(ctx) })
-	r.purgeAll(ctx, q, q.keepDone, store.StatusDone, store.StatusCancelled)
-	r.purgeAll(ctx, q, q.keepFailed, store.StatusFailed)
+func (f *Fleet) purge(ctx context.Context, q *definition) {
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
+	f.purgeAll(ctx, &tasks, q, q.keepDone, store.StatusDone, store.StatusCancelled)
+	f.purgeAll(ctx, &tasks, q, q.keepFailed, store.StatusFailed)
 }
 
-func (r *runner) purgeAll(ctx context.Context, q *queue, after time.Duration, statuses ...store.Status) {
+func (f *Fleet) purgeAll(ctx context.Context, tasks *sync.WaitGroup, q *definition, after time.Duration, statuses ...store.Status) {
 	if after == 0 {
 		return
 	}
-	r.tasks.Go(func() {
+	tasks.Go(func() {
 		old := retained{after: after, query: store.ListQuery{DefinitionID: q.name, Status: statuses, Limit: 500}}
 		for ctx.Err() == nil {
-			if err := old.purge(ctx, r.store.Sync()); err != nil && ctx.Err() == nil {
-				r.log.Warn("fleet: finished executions cannot be removed", "definition", q.name, "error", err)
+			if err := old.purge(ctx, f.store.Sync()); err != nil && ctx.Err() == nil {
+				f.options.log.Warn("fleet: finished executions cannot be removed", "definition", q.name, "error", err)
 			}
 			retry.Sleep(ctx, purgeInterval)
 		}

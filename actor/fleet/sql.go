@@ -5,7 +5,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/quorate/quorate/internal/appsql"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -13,22 +14,14 @@ import (
 // [store.Commit.Exec] for what sql and args may be. The handler itself does not see the write, the
 // execution's next one does. If the database refuses it, the attempt has failed; an invalid statement
 // is a [Permanent] error.
-func (s *step) Exec(sql string, args ...any) {
-	st, traits := appsql.New(sql, args), s.family.store.Engine().Traits()
-	if _, err := st.Encode(&traits); err != nil {
-		s.fail(Permanent(err))
-		return
-	}
-	s.commit.Exec(sql, st.Args...)
-	s.hasSQL = true
-}
+func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 
 // SendTx is [Fleet.Send] within a transaction of the application on the fleet's database: the event
 // is sent if, and only if, tx commits. tx is a *sql.Tx, or postgres.Pgx of a pgx.Tx; for rqlite see
 // [Fleet.SendStatements]. [Try] has no effect. Roll tx back after an error: see [store.Store.SendTx].
 func (f *Fleet) SendTx(ctx context.Context, tx engine.Execer, definition, id, kind string, data any, opts ...SendOption) error {
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
-	if err = cmp.Or(errIfReserved(kind), err); err != nil {
+	if err = cmp.Or(process.ErrIfReserved(kind), err); err != nil {
 		return err
 	}
 	if err := f.store.Sync().SendTx(ctx, tx, s.once, s.Send); err != nil {
@@ -45,7 +38,7 @@ func (f *Fleet) SendTx(ctx context.Context, tx engine.Execer, definition, id, ki
 // application's own in one [engine.Engine.Exec]. Running them again within 24 hours sends nothing.
 func (f *Fleet) SendStatements(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) ([]engine.Statement, error) {
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
-	if err = cmp.Or(errIfReserved(kind), err); err != nil {
+	if err = cmp.Or(process.ErrIfReserved(kind), err); err != nil {
 		return nil, err
 	}
 	stmts, err := f.store.Sync().SendStatements(ctx, s.once, s.Send)
@@ -61,7 +54,8 @@ func (m *Method[In, Out]) SendTx(ctx context.Context, tx engine.Execer, id strin
 	if err != nil {
 		return err
 	}
-	return m.f.SendTx(ctx, tx, m.definition, id, m.kind, data, opts...)
+	to := hidden.Of(m)
+	return to.Fleet.SendTx(ctx, tx, to.Definition, id, to.Kind, data, opts...)
 }
 
 // SendStatements returns statements that send the event: see [Fleet.SendStatements].
@@ -70,7 +64,8 @@ func (m *Method[In, Out]) SendStatements(ctx context.Context, id string, in In, 
 	if err != nil {
 		return nil, err
 	}
-	return m.f.SendStatements(ctx, m.definition, id, m.kind, data, opts...)
+	to := hidden.Of(m)
+	return to.Fleet.SendStatements(ctx, to.Definition, id, to.Kind, data, opts...)
 }
 
 // nudge sends no events, which still wakes the fleets and removes expired keys. It may fail: fleets

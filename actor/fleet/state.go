@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
@@ -36,11 +38,11 @@ func (d *Definition[S]) decodeState(x *store.Execution, memo string, state *S) (
 }
 
 // readState is decodeState for a handler.
-func (d *Definition[S]) readState(s *step, state *S) (stored string, err error) {
+func (d *Definition[S]) readState(s *effects.Step, state *S) (stored string, err error) {
 	if err := d.d.migrate(s); err != nil {
 		return "", err
 	}
-	stored, err = d.decodeState(s.commit.Execution, *s.own, state)
+	stored, err = d.decodeState(s.Commit.Execution, *s.Memo, state)
 	if err != nil && stored != "{}" { // otherwise the type is at fault, not another program
 		err = fmt.Errorf("%w: %w", statejson.ErrMismatch, err)
 	}
@@ -48,11 +50,11 @@ func (d *Definition[S]) readState(s *step, state *S) (stored string, err error) 
 }
 
 // writeState encodes the state that a handler left, with what its type does not know of stored.
-func (d *Definition[S]) writeState(s *step, stored string, state *S) (store.Object, error) {
+func (d *Definition[S]) writeState(s *effects.Step, stored string, state *S) (store.Object, error) {
 	if raw, ok := any(state).(*store.Object); ok {
 		return *raw, nil
 	}
-	text, err := d.codec.Encode(stored, s.own, state)
+	text, err := d.codec.Encode(stored, s.Memo, state)
 	if err != nil {
 		return store.Object{}, stateError(err)
 	}
@@ -71,13 +73,8 @@ func stateError(err error) error {
 	if unknown, ok := errors.AsType[*statejson.UnknownFieldError](err); ok {
 		err = fmt.Errorf("%w; if the field is gone for good, call RetireFields(%q) on the definition", err, unknown.Path)
 	}
-	return mismatchError{err}
+	return fault.Mismatch(err)
 }
-
-// mismatchError leaves an event to a program whose type fits the stored state.
-type mismatchError struct{ error }
-
-func (mismatchError) Is(target error) bool { return target == errUnhandled }
 
 // decode sets v to what an object holds. An Object is taken as it is.
 func decode(o store.Object, v any) error {

@@ -8,6 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/control"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
@@ -123,6 +127,14 @@ type Inspection struct {
 	Journal *Journal `json:",omitempty"`
 }
 
+// Restarts reports whether the execution has finished, and an event for its next run waits, runs or is
+// parked: see [WithReuse].
+func (in *Inspection) Restarts() bool {
+	x := in.Execution
+	return x != nil && x.Status.Finished() && record.IsReusable(x) &&
+		slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return lifecycle.MayRestart(x, &e) })
+}
+
 // Relative is a child, with its own children.
 type Relative struct {
 	store.Summary
@@ -234,8 +246,8 @@ type childWaits struct {
 // their first event while there is room.
 func (f *Fleet) inspectChildren(ctx context.Context, in *Inspection, room int) (w childWaits, err error) {
 	x := in.Execution
-	s := f.newStep(ctx, x)
-	running, err := s.family.firstRunning(0, len(in.Children)+room+checkedChildren, nil)
+	s := effects.New(ctx, f.store.Sync(), x)
+	running, err := s.Family.FirstRunning(0, len(in.Children)+room+control.CheckedChildren, nil)
 	if err != nil {
 		return w, err
 	}
@@ -256,7 +268,7 @@ func (f *Fleet) inspectChildren(ctx context.Context, in *Inspection, room int) (
 		w.running = len(slices.DeleteFunc(all, func(c Relative) bool { return c.Status.Finished() }))
 		return w, nil
 	}
-	if w.unreported, err = f.unreported(ctx, x, running[:min(len(running), checkedChildren)]); len(w.unreported) > 0 {
+	if w.unreported, err = f.control.Unreported(ctx, x, running[:min(len(running), control.CheckedChildren)]); len(w.unreported) > 0 {
 		if now, err := f.store.Load(ctx, x.ID).Await(ctx); err != nil || now.Version != x.Version {
 			w.unreported = nil // it may have heard of them meanwhile
 		}
@@ -331,7 +343,7 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 	case x != nil && x.Status == store.StatusSuspended:
 		say("%s", sentence("It is suspended", x.Error))
 	case due && next.Passed && next.Attempts == 0 && next.RetryAt.IsZero() && next.Error != "" && note == "": // nobody has taken it
-		if next.Error == errUnhandled.Error() {
+		if next.Error == fault.ErrUnhandled.Error() {
 			say("No process that runs %s knows events of the kind %q. What is behind it waits; if that kind is a mistake, discard event %d.", name, words.Kind(next), next.Seq)
 		} else {
 			say("%s", sentence(fmt.Sprintf("No process has taken the event %q", words.Kind(next)), next.Error))
@@ -350,7 +362,7 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 			say("%s", limits)
 		}
 	}
-	if next != nil && isExhausted(next) {
+	if next != nil && lifecycle.IsExhausted(next) {
 		say("%s", sentence("It has gone to the OnFailure handler after it had failed "+times(next.ExhaustedAfter), next.ExhaustedBy))
 	}
 	if parked != nil {

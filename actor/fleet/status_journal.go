@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
@@ -216,7 +217,7 @@ func (r *storedRun) prospects(waiting []store.InboxEntry) string {
 	switch from, refusal := r.retryFrom(); {
 	case refusal != "":
 		return " It cannot be retried: " + refusal + "."
-	case slices.ContainsFunc(waiting, func(e store.InboxEntry) bool { return isRetryRequest(&e) }):
+	case slices.ContainsFunc(waiting, func(e store.InboxEntry) bool { return lifecycle.IsRetryRequest(&e) }):
 		return fmt.Sprintf(" A retry from step %q waits for a process to take it.", from)
 	default:
 		return fmt.Sprintf(" It can be retried from step %q.", from)

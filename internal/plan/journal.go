@@ -8,13 +8,6 @@ type JournalRow struct {
 	Data  string
 }
 
-// SetJournal gives a *store.Commit its journal rows, and makes it need the event of a
-// *store.InboxEntry unless that is nil. Package store sets it, so that it has to export nothing.
-var SetJournal func(commit any, rows []JournalRow, event any)
-
-// MaxState returns that limit of a *store.Store. Package store sets it too.
-var MaxState func(store any) int
-
 var (
 	journalTogether    = NewText("journal", insertJournal+` VALUES {(?,?,?)}`+replaceJournal).id()
 	journalApart       = journalText(``, ``, isNotLost).id()

@@ -37,6 +37,11 @@ const (
 	RunTimer        = "workflow"       // a run's only timer
 )
 
+// ChangedOutside is what a wake event carries after another service has changed the status.
+type ChangedOutside struct {
+	Outside bool `json:"outside"`
+}
+
 // IsOwn reports whether the fleet itself has sent an event. The kind alone does not tell: an
 // application may have kinds such as "child:added".
 func IsOwn(e *store.InboxEntry) bool {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/jsontext"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/record"
@@ -20,7 +21,7 @@ import (
 const maxBuffer = 1 << 10
 
 // bufferLimit leaves most of a small MaxState to the rest of the execution.
-func bufferLimit(s *store.Store) int { return min(maxBuffer, plan.MaxState(s)/16) }
+func bufferLimit(s *store.Store) int { return min(maxBuffer, hidden.Of(s).MaxState()/16) }
 
 // addToBuffer keeps entries in the execution, which every commit writes anyway. If they do not fit, it
 // empties the buffer and returns everything as rows.

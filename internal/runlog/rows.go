@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/jsontext"
-	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -18,7 +18,7 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 		return err
 	}
 	rows, err := addToBuffer(c.Execution, changed, bufferLimit(s))
-	plan.SetJournal(c, rows, needs)
+	hidden.Of(c).Set(rows, needs)
 	return err
 }
 

@@ -60,7 +60,7 @@ func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet)
 		w.bubble.Store(bubble)
 		log := slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
 		quiet := []fleet.Option{fleet.WithLogger(log), fleet.WithLease(24 * time.Hour)} // renewing leases costs time
-		quiet = append(quiet, turn.Fleet.(turn.Bridge[*fleet.Fleet, fleet.Option]).WithVerify)
+		quiet = append(quiet, turn.Option[fleet.Option](func(s *turn.Settings) { s.Verify = true }))
 		inner, err := fleet.Open(t.Context(), source, append(quiet, opts...)...)
 		if err != nil {
 			t.Fatalf("fleettest: %v", err)

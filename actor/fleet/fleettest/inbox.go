@@ -9,7 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
-	"github.com/quorate/quorate/actor/fleet/internal/testhook"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/strictjson"
@@ -98,7 +98,7 @@ func (f *Fleet) Execution(id string) *store.Execution {
 func State[S any](f *Fleet, id string) S {
 	f.t.Helper()
 	var s S
-	state, err := testhook.MigratedState(f.Fleet, f.Execution(id))
+	state, err := hidden.Of(f.Fleet).MigratedState(f.Execution(id))
 	if err == nil {
 		err = strictjson.Unmarshal(state.Raw(), &s)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
@@ -104,7 +105,7 @@ var errExited = errors.New("the step has ended its goroutine")
 func execute(ctx context.Context, o *operation, key string, outcomes chan<- outcome) {
 	out := outcome{step: o, failure: attempt.Failure{Err: mistake{errExited}}}
 	defer func() { outcomes <- out }()
-	out.failure = bridge.Call(o.policy, func() (err error) {
+	out.failure = turn.Call(o.policy, func() (err error) {
 		out.value, err = o.do(ctx, key)
 		return err
 	})

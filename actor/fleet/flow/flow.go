@@ -8,13 +8,13 @@ import (
 	"reflect"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 )
-
-var bridge = turn.Fleet.(turn.Bridge[*fleet.Fleet, fleet.Option])
 
 const (
 	maxName     = 200
@@ -26,7 +26,7 @@ const (
 // workflow is a definition without its types.
 type workflow struct {
 	turn.Settings
-	policy  func([]fleet.Option) (turn.Policy, error)
+	policy  func([]fleet.Option) (attempt.Policy, error)
 	accepts func(input json.RawMessage) error
 	run     func(r *Run, input json.RawMessage) (json.RawMessage, error)
 	warm    warmRuns
@@ -54,7 +54,7 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 		r.require("the result of", name, err)
 		return result, nil
 	}}
-	w.Settings, w.policy = bridge.Define(f, name, opts, w.takeTurn)
+	w.Settings, w.policy = hidden.Of(f).DefineWorkflow(name, opts, w.takeTurn)
 	w.MaxSteps, w.MaxBytes = cmp.Or(w.MaxSteps, 10_000), cmp.Or(w.MaxBytes, 16<<20)
 	return fleet.NewMethod[In, Out](f, name, fleet.Start)
 }
@@ -62,7 +62,9 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 // WithJournalLimit bounds a run's journal: its steps of all kinds, 10,000 by default, and the bytes of
 // their values and errors, 16 MiB by default. 0 means the default. A run that has reached either is parked
 // before its next step. For [Define] and [fleet.Open].
-func WithJournalLimit(steps, bytes int) fleet.Option { return bridge.WithJournalLimit(steps, bytes) }
+func WithJournalLimit(steps, bytes int) fleet.Option {
+	return turn.Option[fleet.Option](func(s *turn.Settings) { s.MaxSteps, s.MaxBytes, s.Unchecked = steps, bytes, true })
+}
 
 // Result waits until the run with this id has finished, and returns its result, in any process and for as
 // long as the run is retained. It reads the run at intervals of up to half a second, until ctx ends. In
@@ -76,8 +78,8 @@ func Result[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], i
 	if workflow == nil {
 		return zero, errNoWorkflow
 	}
-	f, definition, _ := bridge.Target(workflow)
-	if err := bridge.Result(ctx, f, definition, id, &out); err != nil {
+	to := hidden.Of(workflow)
+	if err := hidden.Of(to.Fleet).AwaitRun(ctx, to.Definition, id, &out); err != nil {
 		return zero, fmt.Errorf("result of %q: %w", id, err)
 	}
 	return out, nil

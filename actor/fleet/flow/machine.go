@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"sync/atomic"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 )
 
@@ -74,7 +76,7 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 	}
 	m := &machine{workflow: w, id: e.ExecutionID, header: e.Header, log: newJournal(entries), executing: make(map[*runlog.Entry]execution), outcomes: make(chan outcome)}
 	if len(entries) == 0 {
-		input := bridge.Unpack(e.Event.Data)
+		input := json.RawMessage(record.Unpack(e.Event.Data))
 		if err := cmp.Or(checkSize(len(input)), w.accepts(input)); err != nil {
 			return nil, refuse(err)
 		}
@@ -143,7 +145,7 @@ func arrival(e turn.Event) int64 {
 }
 
 func (m *machine) keepMessage(e turn.Event) error {
-	name, value := e.Event.Kind, bridge.Unpack(e.Event.Data)
+	name, value := e.Event.Kind, json.RawMessage(record.Unpack(e.Event.Data))
 	switch err := cmp.Or(names.Check("kind", name, maxName), checkSize(len(value))); {
 	case m.log.arrived[[2]string{name, e.Event.ID}]:
 		return nil

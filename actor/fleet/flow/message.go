@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/names"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
@@ -32,11 +33,11 @@ func (m Message[T]) check() error {
 // Send sends a message to a run, as [fleet.Fleet.Send] does. A run keeps up to 1,000 that it has not
 // received yet. Further ones are parked, as are those for a run that has not started.
 func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string, message Message[T], value T, opts ...fleet.SendOption) *actor.DoneFuture {
-	f, definition, _ := bridge.Target(workflow)
+	to := hidden.Of(workflow)
 	if err := message.check(); err != nil {
-		return f.Store().RejectSend(ctx, err)
+		return to.Fleet.Store().RejectSend(ctx, err)
 	}
-	return fleet.NewMethod[T, struct{}](f, definition, string(message)).Send(ctx, id, value, opts...)
+	return fleet.NewMethod[T, struct{}](to.Fleet, to.Definition, string(message)).Send(ctx, id, value, opts...)
 }
 
 // Receive returns the oldest message of that name which the run has not received. The error matches

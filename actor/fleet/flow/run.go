@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/names"
 	"github.com/quorate/quorate/internal/runlog"
@@ -57,7 +58,7 @@ type operation struct {
 	seenAt     int  // how many were declared when the function first got its error
 
 	do     func(ctx context.Context, key string) (json.RawMessage, error) // of a step or compensation
-	policy turn.Policy
+	policy attempt.Policy
 
 	message string // of a receive
 	accepts func(json.RawMessage) error
@@ -110,7 +111,7 @@ func (r *Run) call() {
 		close(r.paused)
 	}()
 	r.executing.Store(true)
-	fault = bridge.Call(turn.Policy{}, func() (err error) {
+	fault = turn.Call(attempt.Policy{}, func() (err error) {
 		if r.result, err = r.m.workflow.run(r, r.m.log.entries[0].Value); err != nil {
 			r.failure = runlog.NewError(err)
 			if step, ok := errors.AsType[*StepError](err); ok {

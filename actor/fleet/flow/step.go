@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/runlog"
 )
 
@@ -97,15 +98,15 @@ func Spawn[In, Out any](r *Run, name string, child *fleet.Method[In, Out], in In
 		r.require("child", name, errNoWorkflow)
 		return &Future[Out]{r.detached(runlog.Child, name)}
 	}
-	_, definition, kind := bridge.Target(child)
-	if kind != fleet.Start {
+	to := hidden.Of(child)
+	if to.Kind != fleet.Start {
 		r.require("child", name, errors.New("the method starts neither a workflow nor a job"))
 	}
 	o, _ := r.declare(runlog.Child, name)
 	if o.State == runlog.Waiting {
 		input, err := encode(in)
 		r.require("the input of child", name, err)
-		o.definition, o.input = definition, input
+		o.definition, o.input = to.Definition, input
 		r.queue = append(r.queue, o)
 	}
 	return &Future[Out]{o}

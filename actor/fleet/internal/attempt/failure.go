@@ -23,6 +23,13 @@ const (
 	Declined                // the fallback does not take it, so it is parked as if there were none
 )
 
+// Policy is the options of a handler, a publisher or a workflow's step.
+type Policy struct {
+	MaxAttempts      int
+	Backoff, Timeout time.Duration
+	Halt             bool
+}
+
 // Failure is why an event was not handled, and what its handler's options say about that.
 type Failure struct {
 	Kind Kind

@@ -44,11 +44,11 @@ var faults = []fault{
 // stormFaults are in code for which this package has models. TestJobsInAStorm has to find them.
 var stormFaults = []fault{
 	{"the statements of a repeated commit are applied", "../../../internal/plan/application.go", "if guard.Text != nil {", "if false {"},
-	{"calls with different keys share a reply", "../caller.go", "m.kind, asked.once))", `m.kind, ""))`},
+	{"calls with different keys share a reply", "../caller.go", "to.Kind, asked.once))", `to.Kind, ""))`},
 	{"a reply expires before its key", "../../../internal/record/meta.go", "meta == onceCall &&", "false &&"},
-	{"stored checkpoints are not read", "../journal.go", "j.remember(c)", "_ = c"},
-	{"a replaced schedule keeps its tick", "../cron.go", "s.Stop(name)", ""},
-	{"a replayed tick sets another", "../cron.go", "!ok || c.Key != e.Event.ID", "!ok"},
+	{"stored checkpoints are not read", "invoke/checkpoints.go", "j.remember(c)", "_ = c"},
+	{"a replaced schedule keeps its tick", "effects/schedule.go", "s.Stop(name)", ""},
+	{"a replayed tick sets another", "effects/schedule.go", "!ok || c.Key != e.Event.ID", "!ok"},
 }
 
 // Without -mutate this only checks that the faults still fit the code.

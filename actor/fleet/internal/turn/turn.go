@@ -1,4 +1,4 @@
-// Package turn is what package flow needs of package fleet beyond its exported names. A turn is the
+// Package turn is what packages flow and runs know of each other. A turn is the
 // handling of one event of a workflow's run.
 package turn
 
@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
@@ -90,31 +92,16 @@ type Settings struct {
 	MaxSteps, MaxBytes int
 	// Verify replays the function at each step.
 	Verify bool
+	// Unchecked tells that the limits were just set, and package fleet has yet to check them.
+	Unchecked bool
 }
 
-// Policy is the options of a step.
-type Policy struct {
-	MaxAttempts      int
-	Backoff, Timeout time.Duration
-	Halt             bool
+// Option returns a fleet.Option that changes the settings.
+func Option[F ~func(O), O hidden.Holder[Settings]](change func(*Settings)) F {
+	return func(o O) { change(hidden.Of[Settings](o)) }
 }
 
-// Bridge is what package fleet provides. Its types are parameters, since it imports this package.
-type Bridge[Fleet, Option any] struct {
-	// Define adds a workflow, and returns its settings and what gives its steps their policies.
-	Define func(f Fleet, name string, opts []Option, h Handler) (Settings, func([]Option) (Policy, error))
-	// Target returns where a *fleet.Method sends to.
-	Target func(method any) (f Fleet, definition, kind string)
-	// Result waits for the end of a run, and decodes its result.
-	Result func(ctx context.Context, f Fleet, definition, id string, out any) error
-	// Call calls a function of the application, and classifies its error or panic. Err is nil without one.
-	Call func(p Policy, do func() error) attempt.Failure
-	// Unpack returns the JSON value that an event's data stands for.
-	Unpack func(store.Object) json.RawMessage
-
-	WithJournalLimit func(steps, bytes int) Option
-	WithVerify       Option
+// Call calls a function of the application, and classifies its error or panic. Err is nil without one.
+func Call(p attempt.Policy, do func() error) attempt.Failure {
+	return fault.Classify(fault.Safely(do), p)
 }
-
-// Fleet is the Bridge[*fleet.Fleet, fleet.Option].
-var Fleet any

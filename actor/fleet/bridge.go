@@ -1,0 +1,60 @@
+package fleet
+
+import (
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/runs"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/store"
+)
+
+// What packages flow and fleettest reach through [hidden.Of], beyond the exported names.
+type (
+	inside      = hidden.Field[bridge]        // of a Fleet
+	addressed   = hidden.Field[address]       // of a Method
+	flowOptions = hidden.Field[turn.Settings] // of what an Option sets
+)
+
+// address is where a method sends to.
+type address struct {
+	Fleet            *Fleet
+	Definition, Kind string
+}
+
+type bridge struct{ f *Fleet }
+
+// DefineWorkflow adds a workflow, and returns its settings and what gives its steps their policies.
+func (b bridge) DefineWorkflow(name string, opts []Option, takeTurn turn.Handler) (turn.Settings, func([]Option) (attempt.Policy, error)) {
+	o, err := b.f.options.with(ofDefinition, opts)
+	if err == nil && len(o.createdBy) > 0 {
+		err = &store.InvalidError{Field: "WithCreatedBy", Reason: "means nothing for a workflow"}
+	}
+	must("define "+name, err)
+	d := b.f.newDefinition(name, o)
+	d.worker.NewExecutor = runs.Define(&d.handlers, takeTurn)
+	for kind := range d.handlers.Handlers {
+		d.worker.Kinds[kind] = o.limits
+	}
+	b.f.define(d)
+	b.f.process.Answers.Store(true)
+	return *hidden.Of(&o), o.stepPolicy
+}
+
+func (o *options) stepPolicy(opts []Option) (attempt.Policy, error) {
+	if len(opts) > 0 {
+		own, err := o.with(ofStep, opts)
+		if err != nil {
+			return attempt.Policy{}, err
+		}
+		o = &own
+	}
+	return o.policy(), nil
+}
+
+// MigratedState returns an execution's state as its definition sees it.
+func (b bridge) MigratedState(x *store.Execution) (_ store.Object, err error) {
+	if d := b.f.definition(x.DefinitionID); d != nil {
+		x, err = d.migrations.view(x)
+	}
+	return x.Context, err
+}

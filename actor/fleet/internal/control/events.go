@@ -1,0 +1,180 @@
+package control
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Replay lets parked events be handled again.
+func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
+	return inParts(seqs, func(part []int64) error {
+		waiting, err := o.Entries(ctx, part, false)
+		if err != nil {
+			return err
+		}
+		if err := o.tellOwners(ctx, waiting, func([]int64) any { return nil }); err != nil {
+			return err
+		}
+		return untilKnown(ctx, func() error { return o.Store.Sync().Replay(ctx, part...) })
+	})
+}
+
+// Discard removes events.
+func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
+	return inParts(seqs, func(part []int64) error {
+		waiting, err := o.Entries(ctx, part, false)
+		if err != nil {
+			return err
+		}
+		parked, err := o.Entries(ctx, part, true)
+		if err != nil {
+			return err
+		}
+		var all []*store.InboxEntry
+		var answers []store.Reply
+		for _, e := range slices.Concat(waiting, parked) {
+			if record.StartsChild(&e) || record.EndedChild(&e.Event) != "" {
+				err := o.retryConflicts(ctx, func() error { return o.discardForChild(ctx, &e) })
+				if err != nil && !errors.Is(err, store.ErrGone) {
+					return err
+				}
+			}
+			if err := o.discardTick(ctx, &e); err != nil {
+				return err
+			}
+			if all = append(all, &e); record.IsCall(&e.Event) {
+				answers = append(answers, replies.CallDiscarded.To(&e.Event))
+			}
+		}
+		if err := o.Drop(ctx, all, answers); err != nil {
+			return err
+		}
+		return o.tellOwners(ctx, waiting, func(seqs []int64) any { return inboxrow.Discarded{Seqs: seqs} })
+	})
+}
+
+// discardForChild removes the start or the end of a child with a commit that keeps the parent from
+// waiting for it. Where none is needed, it leaves the event.
+func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry) error {
+	x, err := o.Store.Load(ctx, e.ExecutionID).Await(ctx)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		x = record.New(e.DefinitionID, e.ExecutionID)
+	case errors.Is(err, store.ErrInvalidData), err == nil && x.DefinitionID != e.DefinitionID:
+		return nil
+	case err != nil:
+		return err
+	}
+	s := effects.New(ctx, o.Store.Sync(), x)
+	hadParent := x.ParentID != ""
+	record.Adopt(x, e)
+	switch {
+	case !record.StartsChild(e):
+		if known, err := s.ChildEnded(&e.Event); fault.IsUnreachable(err) {
+			return err
+		} else if !known || x.Status.Finished() {
+			return nil
+		}
+		s.Changed[0].Child.Result = store.Object{} // which may be why the event was parked
+		s.Family.Apply(s.Changed)
+		s.Family.Save(&s.Commit, func() bool { return false }) // that is for its owner to decide
+	case !x.Status.Finished():
+		s.Abort(record.Discarded, !record.HasStarted(x))
+		s.Ended()
+		if x.Version > 0 {
+			s.Check(o.addWake(ctx, s))
+		}
+	case hadParent:
+		return nil
+	default:
+		s.TellParent()
+	}
+	s.Commit.Take(e)
+	return o.commitStep(ctx, s)
+}
+
+// discardTick replaces a pending tick with the next. It leaves other events alone.
+func (o Operator) discardTick(ctx context.Context, e *store.InboxEntry) error {
+	err := o.retryConflicts(ctx, func() error {
+		s, err := o.SkipTick(ctx, e)
+		if s == nil || err != nil {
+			return err
+		}
+		s.Commit.Take(e)
+		return o.commitStep(ctx, s)
+	})
+	if errors.Is(err, store.ErrGone) {
+		return nil
+	}
+	return err
+}
+
+// SkipTick returns a step that lets a schedule go on without its tick e, or nil if none is needed.
+func (o Operator) SkipTick(ctx context.Context, e *store.InboxEntry) (*effects.Step, error) {
+	if !record.IsTick(&e.Event) {
+		return nil, nil
+	}
+	x, err := o.Store.Load(ctx, e.ExecutionID).Await(ctx)
+	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	next, err := effects.SuccessorOf(x, e)
+	if next == nil {
+		return nil, err
+	}
+	s := effects.New(ctx, o.Store.Sync(), x)
+	s.Repeat(next)
+	return s, s.Err
+}
+
+// tellOwners wakes the executions that events are for, with data that follows from the numbers of their
+// events.
+func (o Operator) tellOwners(ctx context.Context, events []store.InboxEntry, data func(seqs []int64) any) error {
+	seqs := make(map[[2]string][]int64)
+	for _, e := range events {
+		if e.Event.Kind != record.WakeKind {
+			of := [2]string{e.DefinitionID, e.ExecutionID}
+			seqs[of] = append(seqs[of], e.Seq)
+		}
+	}
+	var told []*actor.DoneFuture
+	needed := make(map[string]bool) // by definition
+	for of, seqs := range seqs {
+		if !needed[of[0]] {
+			needs, err := o.needsWake(ctx, of[0], of[1])
+			needed[of[0]] = needs || err != nil // one too many does less harm than one too few
+		}
+		if needed[of[0]] {
+			told = append(told, o.SendUrgent(ctx, of[0], of[1], record.WakeKind, data(seqs)))
+		}
+	}
+	_, err := actor.AwaitAll(ctx, told...)
+	return err
+}
+
+// inParts hands numbers of events to do, some at a time, so that none of its transactions is long.
+func inParts(seqs []int64, do func(part []int64) error) error {
+	n := 0
+	for part := range slices.Chunk(seqs, 500) {
+		if err := do(part); err != nil && n > 0 {
+			return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
+		} else if err != nil {
+			return err
+		}
+		n += len(part)
+	}
+	return nil
+}

@@ -1,0 +1,117 @@
+package control
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// A child learns of its parent from its first event. This file sees to it that the parent hears of
+// the end also if that event is never handled.
+
+// FindParent gives an execution its parent if its Start event is parked.
+func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
+	if x.ParentID != "" || len(x.ID) != 32 || strings.Trim(x.ID, "0123456789abcdef") != "" { // not an id from Spawn
+		return nil
+	}
+	start, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, record.StartsChild)
+	record.Adopt(x, start)
+	return err
+}
+
+// Delete removes an execution, and tells its parent if that has not been done.
+func (o Operator) Delete(ctx context.Context, it store.Summary) error {
+	x, err := o.Store.Load(ctx, it.ID).Await(ctx)
+	if errors.Is(err, store.ErrInvalidData) {
+		x, _, err = o.salvage(ctx, it.ID, err)
+	}
+	var end []store.Send
+	if abandon := err == nil && lifecycle.On(lifecycle.Delete, x) == lifecycle.Abandon; abandon || err == nil && x.ParentID == "" {
+		err = o.FindParent(ctx, x)
+		s := effects.New(ctx, o.Store.Sync(), x)
+		if abandon {
+			s.End(store.StatusCancelled, record.Deleted, "")
+		}
+		s.TellParent()
+		end = s.Commit.Sends
+	}
+	if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
+		return err
+	}
+	err = untilKnown(ctx, func() error { return o.Store.Sync().Delete(ctx, &store.Execution{ID: it.ID, Version: it.Version}) })
+	if err != nil || len(end) == 0 {
+		return err
+	}
+	ctx = context.WithoutCancel(ctx)
+	if _, err := o.Store.Send(ctx, end...).Await(ctx); err != nil {
+		// Not wrapped: it must not read as "nothing has happened".
+		return fmt.Errorf("the execution %q is deleted, but its parent may not have heard of that; resume %q: %v", it.ID, x.ParentID, err)
+	}
+	return nil
+}
+
+// Unreported returns the ends of those children for which a parent waits in vain, since they were
+// ended or deleted without the fleet.
+func (o Operator) Unreported(ctx context.Context, x *store.Execution, running []store.ChildRow) (ends []record.Child, err error) {
+	for _, row := range running {
+		definition := row.Child.RootPath
+		child, err := o.Store.Load(ctx, row.ID).Await(ctx)
+		if errors.Is(err, store.ErrNotFound) {
+			var start *store.InboxEntry
+			if start, err = o.EventsOf(definition, row.ID).Find(ctx, record.StartsChild); start != nil {
+				continue
+			} else if err == nil {
+				child, err = o.Store.Load(ctx, row.ID).Await(ctx) // it may have started meanwhile
+			}
+		}
+		end := record.Child{ID: row.ID, Definition: definition, Finished: true, Outcome: record.Deleted}
+		switch {
+		case errors.Is(err, store.ErrInvalidData), err == nil && !child.Status.Finished():
+			continue
+		case err == nil:
+			end = record.EndOf(child)
+		case !errors.Is(err, store.ErrNotFound):
+			return nil, err
+		}
+		sent, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return record.EndedChild(&e.Event) == row.ID })
+		if err != nil {
+			return nil, err
+		}
+		if sent == nil {
+			ends = append(ends, end)
+		}
+	}
+	return ends, nil
+}
+
+// CheckedChildren is how many of the oldest running children are checked at a time.
+const CheckedChildren = 10
+
+// reportEnds sends a parent the ends that it has missed. It ignores those that it knows by then.
+func (o Operator) reportEnds(ctx context.Context, x *store.Execution) error {
+	s := effects.New(ctx, o.Store.Sync(), x)
+	for after := int64(0); s.Running() > 0; {
+		running, err := s.Family.FirstRunning(after, CheckedChildren, nil)
+		if err != nil {
+			return err
+		}
+		ends, err := o.Unreported(ctx, x, running)
+		if len(ends) == 0 {
+			return err
+		}
+		for _, c := range ends {
+			if _, err := o.Send(ctx, time.Time{}, "", x.DefinitionID, x.ID, record.ChildPrefix+c.Definition, c).Await(ctx); err != nil {
+				return err
+			}
+		}
+		after = running[len(running)-1].Position
+	}
+	return nil
+}

@@ -1,0 +1,98 @@
+package effects
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Spawn starts a child.
+func (s *Step) Spawn(definition string, data any) (id string) {
+	e, err := s.newEvent(record.StartKind, data)
+	if err != nil {
+		return ""
+	}
+	x := s.Commit.Execution
+	s.Check(record.NameParent(&e, record.Parent{Definition: x.DefinitionID, ID: s.ID}))
+	record.RunningChildren.Set(x, int64(s.Running()+1))
+	if s.Rules != nil && s.Rules.Knows(record.ChildPrefix+definition) {
+		s.Check(record.Await(x, definition))
+	}
+	s.Changed = append(s.Changed, store.ChildRow{Position: s.Spawned() + 1, ID: e.ID, Child: store.Child{RootPath: definition, Submachine: true}})
+	s.Commit.Sends = append(s.Commit.Sends, store.Send{DefinitionID: definition, ExecutionID: e.ID, Event: e})
+	return e.ID
+}
+
+// SpawnKeyed is Spawn for a child whose id follows from key, and not from the event that is handled.
+func (s *Step) SpawnKeyed(key, definition string, data any) string {
+	defer func(id string, events int) { s.Event.ID, s.events = id, events }(s.Event.ID, s.events)
+	s.Event.ID, s.events = key, 0
+	return s.Spawn(definition, data)
+}
+
+// Running returns how many children have not ended.
+func (s *Step) Running() (n int) { return int(record.RunningChildren.Of(s.Commit.Execution)) }
+
+// Spawned returns how many children the execution has had, with those of this step.
+func (s *Step) Spawned() int64 {
+	n := s.Family.size()
+	if len(s.Changed) > 0 {
+		n = max(n, s.Changed[len(s.Changed)-1].Position)
+	}
+	return n
+}
+
+// ChildEnded notes the end of a child, before the handler for it runs. It reports false for one
+// that is not running, such as a child of an earlier execution with the same id.
+func (s *Step) ChildEnded(e *store.Event) (bool, error) {
+	var c record.Child
+	if err := e.Data.Decode(&c); err != nil {
+		return false, fault.Permanent(err)
+	}
+	row, found, err := s.Family.FindRunning(c.ID)
+	if !found {
+		return false, err
+	}
+	row.Child.Finished, row.Child.Outcome, row.Child.Result = true, c.Outcome, c.Result
+	s.Changed = append(s.Changed, row)
+	record.RunningChildren.Set(s.Commit.Execution, int64(s.Running()-1))
+	return true, nil
+}
+
+// TellParent sends the end of the execution to its parent, if it has one in a fleet.
+func (s *Step) TellParent() {
+	x := s.Commit.Execution
+	if p, ok := record.ParentOf(x); ok {
+		s.send(time.Time{}, "", p.Definition, p.ID, record.ChildPrefix+x.DefinitionID, record.EndOf(x))
+	}
+}
+
+// maxCancels is how many children one commit cancels, so that it stays within the store's limits.
+const maxCancels = 20_000
+
+// CancelChildren asks the next running children to end. A wake event brings on the rest.
+func (s *Step) CancelChildren() {
+	x, upTo := s.Commit.Execution, s.Spawned()
+	limit := maxCancels
+	if s.Family.stored == 0 {
+		limit = int(upTo) + 1 // a process of an earlier release would not go on
+	}
+	running, err := s.Family.FirstRunning(record.CancelledUpTo.Of(x), limit, s.Changed)
+	s.Check(err)
+	for _, row := range running {
+		s.SendUrgent(row.Child.RootPath, row.ID, record.CancelKind)
+	}
+	if len(running) == limit {
+		upTo = running[limit-1].Position
+		s.SendUrgent(x.DefinitionID, x.ID, record.WakeKind)
+	}
+	record.CancelledUpTo.Set(x, upTo)
+}
+
+// HasChildrenToCancel reports whether an execution was cancelled, and not all children in rows were
+// asked to end: there are too many for a commit, or an earlier release has terminated it.
+func HasChildrenToCancel(x *store.Execution) bool {
+	return x.Status == store.StatusCancelled && record.RunningChildren.Of(x) > 0 && record.CancelledUpTo.Of(x) < record.ChildRows.Of(x)
+}

@@ -1,0 +1,208 @@
+package effects
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"iter"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// maxInline is how many bytes of children stay in their parent's JSON, where they cost no read.
+// Beyond that they move to rows of their own, for good.
+const maxInline = 16 << 10
+
+// Family is the children of an execution during one commit, wherever they are stored. It reads
+// nothing until it is asked.
+type Family struct {
+	ctx    context.Context
+	store  *store.Store
+	parent *store.Execution // before the commit
+
+	stored  int64                     // rows in the table; any beyond are left from an earlier parent with this id
+	count   int64                     // of all children
+	inline  map[string]store.ChildRow // those of the JSON, and those that have changed; nil before open
+	other   store.Object              // entries of the JSON that are no children
+	running map[string]store.ChildRow // rows that were looked up; zero if there is no such running child
+	rows    []store.ChildRow          // all rows, if they were read
+	changed bool
+}
+
+// NewFamily returns the children of a parent.
+func NewFamily(ctx context.Context, s *store.Store, parent *store.Execution) Family {
+	return Family{ctx: ctx, store: s, parent: parent}
+}
+
+func (f *Family) open() {
+	if f.inline != nil {
+		return
+	}
+	f.inline, f.running = make(map[string]store.ChildRow), make(map[string]store.ChildRow)
+	f.stored = record.ChildRows.Of(f.parent)
+	f.count = f.stored
+	var texts map[string]json.RawMessage
+	_ = f.parent.Children.Decode(&texts) // any object fits
+	for _, id := range f.parent.Children.Keys() {
+		var c store.Child
+		if c.UnmarshalJSON(texts[id]) != nil {
+			_ = f.other.Set(id, texts[id]) // it came from such an object
+			continue
+		}
+		f.count++
+		f.inline[id] = store.ChildRow{Position: f.count, ID: id, Child: c}
+	}
+}
+
+// size returns how many children the parent has had.
+func (f *Family) size() int64 {
+	f.open()
+	return f.count
+}
+
+// Apply takes over the changes of a step that has succeeded.
+func (f *Family) Apply(changes []store.ChildRow) {
+	for _, row := range changes {
+		f.count = max(f.size(), row.Position)
+		f.inline[row.ID], f.changed = row, true
+	}
+}
+
+// read yields the rows of the table that q selects, and an error last if there is one.
+func (f *Family) read(q store.ChildQuery) iter.Seq2[store.ChildRow, error] {
+	return func(yield func(store.ChildRow, error) bool) {
+		q.ParentID = f.parent.ID
+		for found := 0; q.After < f.stored && (q.IDs == nil || found < len(q.IDs)); {
+			rows, err := f.store.Children(f.ctx, q)
+			if err != nil {
+				if !errors.Is(err, store.ErrInvalidData) && !errors.Is(err, store.ErrInvalid) {
+					err = fault.Unreachable(err)
+				}
+				yield(store.ChildRow{}, err)
+			}
+			if len(rows) == 0 {
+				return
+			}
+			for _, row := range rows {
+				if row.Position > f.stored || !yield(row, nil) {
+					return
+				}
+				q.After, found = row.Position, found+1
+			}
+		}
+	}
+}
+
+// Prefetch looks up running children with one read.
+func (f *Family) Prefetch(ids ...string) error {
+	f.open()
+	found := make(map[string]store.ChildRow, len(ids))
+	for row, err := range f.read(store.ChildQuery{IDs: ids, Running: true}) {
+		if err != nil {
+			return err
+		}
+		found[row.ID] = row
+	}
+	for _, id := range ids {
+		f.running[id] = found[id]
+	}
+	return nil
+}
+
+// FindRunning returns the child with that id, if there is one that has not finished.
+func (f *Family) FindRunning(id string) (row store.ChildRow, found bool, err error) {
+	f.open()
+	if row, found = f.inline[id]; found {
+		return row, !row.Child.Finished, nil
+	}
+	if _, fetched := f.running[id]; !fetched {
+		err = f.Prefetch(id)
+	}
+	row = f.running[id]
+	return row, row.ID != "", err
+}
+
+// All returns the children by position, with the changes of a step.
+func (f *Family) All(changes []store.ChildRow) ([]store.ChildRow, error) {
+	if f.open(); f.rows == nil {
+		var rows []store.ChildRow
+		for row, err := range f.read(store.ChildQuery{}) {
+			if err != nil {
+				return nil, err
+			}
+			rows = append(rows, row)
+		}
+		f.rows = rows
+	}
+	return f.overlay(f.rows, changes), nil
+}
+
+// FirstRunning returns up to limit children after a position that have not finished, with the changes
+// of a step.
+func (f *Family) FirstRunning(after int64, limit int, changes []store.ChildRow) ([]store.ChildRow, error) {
+	f.open()
+	var rows []store.ChildRow
+	for row, err := range f.read(store.ChildQuery{Running: true, After: after}) {
+		if err != nil {
+			return nil, err
+		}
+		if rows = append(rows, row); len(rows) >= limit+len(f.inline)+len(changes) { // so many may have ended since
+			break
+		}
+	}
+	rows = slices.DeleteFunc(f.overlay(rows, changes), func(row store.ChildRow) bool { return row.Child.Finished || row.Position <= after })
+	return rows[:min(len(rows), limit)], nil
+}
+
+// overlay returns rows of the table together with what is newer, by position.
+func (f *Family) overlay(rows, changes []store.ChildRow) []store.ChildRow {
+	byPosition := func(a, b store.ChildRow) int { return cmp.Compare(a.Position, b.Position) }
+	rows = slices.Clone(rows)
+	for _, row := range append(slices.SortedFunc(maps.Values(f.inline), byPosition), changes...) {
+		if i, found := slices.BinarySearchFunc(rows, row, byPosition); found {
+			rows[i] = row
+		} else {
+			rows = slices.Insert(rows, i, row)
+		}
+	}
+	return rows
+}
+
+// Save adds the changes to a commit. mayMove is asked before children move to rows.
+func (f *Family) Save(c *store.Commit, mayMove func() bool) {
+	if !f.changed {
+		return
+	}
+	x, rows := c.Execution, f.overlay(nil, nil)
+	if f.stored == 0 {
+		if object, err := f.object(rows); err == nil && (len(object.Raw()) <= maxInline || !mayMove()) {
+			x.Children = object
+			return
+		}
+	}
+	x.Children, c.Children = f.other, rows
+	record.ChildRows.Set(x, f.count)
+}
+
+// object returns children as their parent's JSON holds them. SetChild would take quadratic time.
+func (f *Family) object(rows []store.ChildRow) (store.Object, error) {
+	b := []byte(f.other.Raw())
+	b = b[:len(b)-1]
+	for _, row := range rows {
+		text, err := row.Child.MarshalJSON()
+		if err != nil {
+			return store.Object{}, err
+		}
+		if len(b) > 1 {
+			b = append(b, ',')
+		}
+		b = append(append(jsontext.AppendQuoted(b, row.ID), ':'), text...)
+	}
+	return store.ParseObject(string(append(b, '}')))
+}

@@ -1,0 +1,69 @@
+package effects
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// Reply answers the step's event, if that is a call.
+func (s *Step) Reply(value any) error {
+	if !record.IsCall(&s.Event) {
+		return nil
+	}
+	r, err := replies.CallReplied.Encode(&s.Event, value)
+	s.Commit.Replies = []store.Reply{r}
+	return err
+}
+
+// AnswerCallers replies to the calls that wait for an execution which has finished.
+func (s *Step) AnswerCallers() {
+	x := s.Commit.Execution
+	all := record.TakeCallers(x)
+	if len(all) == 0 {
+		return
+	}
+	data, err := OutcomeOfRun(x)
+	s.Check(err)
+	// A large result for many calls would be too much for the commit. A wake event brings on the rest.
+	const maxBytes = 8 << 20
+	for key, expires := range all {
+		if len(s.Commit.Replies)*len(data.Raw()) > maxBytes {
+			s.Check(record.SetCallers(x, all))
+			s.SendUrgent(x.DefinitionID, x.ID, record.WakeKind)
+			return
+		}
+		delete(all, key)
+		expires = max(expires, time.Now().Add(record.ReplyLife).UnixMilli())
+		s.Commit.Replies = append(s.Commit.Replies, store.Reply{CallID: strings.TrimPrefix(key, record.CallerPrefix), Expires: time.UnixMilli(expires), Data: data})
+	}
+}
+
+// OutcomeOfRun returns the reply that stands for a finished run.
+func OutcomeOfRun(x *store.Execution) (store.Object, error) {
+	switch x.Status {
+	case store.StatusDone:
+		return replies.CallReplied.With(json.RawMessage(record.Unpack(x.Context)))
+	case store.StatusCancelled:
+		return replies.CallEnded.With(runlog.NewError(CancelledAs(x.Outcome)))
+	}
+	if h, _, _ := runlog.HeaderOf(x); h.Failure != nil {
+		return replies.CallEnded.With(h.Failure)
+	}
+	return replies.CallEnded.With(runlog.NewError(errors.New(x.Error)))
+}
+
+// CancelledAs returns the error of a run or a child that was cancelled.
+func CancelledAs(outcome string) error {
+	if outcome == record.Cancelled {
+		return runlog.ErrCancelled
+	}
+	return fmt.Errorf("%w: %s", runlog.ErrCancelled, outcome)
+}

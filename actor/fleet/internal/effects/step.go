@@ -1,0 +1,161 @@
+// Package effects builds the commit of one step: the events that it sends, its timers, children, replies
+// and SQL, and what follows from the end of its execution. Handlers, runs and operators all use it.
+// Methods that fleet.Step has too are described there.
+package effects
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/internal/appsql"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Step is a change of one execution.
+type Step struct {
+	ID     string // of the execution
+	Event  store.Event
+	Commit store.Commit // the new state, and what shall happen beside it
+	HasSQL bool         // Exec was called
+	Err    error        // of a method that cannot return one
+	events int          // that were sent or published
+
+	Family  *Family          // before this step
+	Changed []store.ChildRow // the children that have changed in it
+
+	// The rest is zero outside of a definition's executor.
+	Rules   *lifecycle.Rules
+	Attempt int
+	First   bool    // the execution has handled no event yet
+	Memo    *string // the last state that held nothing but what its type knows, as text
+}
+
+// New returns a step that changes x outside of any handler.
+func New(ctx context.Context, s *store.Store, x *store.Execution) *Step {
+	return &Step{ID: x.ID, Event: store.Event{ID: store.NewID()}, Commit: store.Commit{Execution: x}, Family: new(NewFamily(ctx, s, x))}
+}
+
+// Check keeps the first error of a method that cannot return it, which fails the step.
+func (s *Step) Check(err error) {
+	if s.Err == nil {
+		s.Err = err
+	}
+}
+
+// SendAt sends an event of the application.
+func (s *Step) SendAt(at time.Time, definition, id, kind string, data any) {
+	s.Check(fault.Permanent(cmp.Or(process.ErrIfOwn(id), process.ErrIfReserved(kind))))
+	s.send(record.DueAt(at), "", definition, id, kind, data)
+}
+
+// SendUrgent sends an event of the fleet's own, which goes before all others.
+func (s *Step) SendUrgent(definition, id, kind string) {
+	s.send(inboxrow.UrgentAt, "", definition, id, kind, nil)
+}
+
+func (s *Step) send(at time.Time, name, definition, id, kind string, data any) {
+	if e, err := s.newEvent(kind, data); err == nil {
+		if definition == "" || id == "" {
+			s.Check(fault.Permanent(fmt.Errorf("an event of the kind %q is sent to nobody: its definition is %q, its id %q", kind, definition, id)))
+		}
+		s.Commit.Sends = append(s.Commit.Sends, store.Send{DefinitionID: definition, ExecutionID: id, Event: e, At: at, Name: name})
+	}
+}
+
+// newEvent returns an event whose id follows from the one that is handled, so that a handler
+// that runs again sends the same ones.
+func (s *Step) newEvent(kind string, data any) (store.Event, error) {
+	e := store.Event{Kind: kind, CreatedTime: time.Now().UTC()}
+	if data != nil {
+		var err error
+		if e.Data, err = store.NewObject(data); err != nil {
+			s.Check(fault.Permanent(fmt.Errorf("the data of an event of the kind %q: %w", kind, err)))
+			return e, s.Err
+		}
+	}
+	if trace := record.TraceOf(&s.Event); trace != "" {
+		s.Check(record.SetTrace(&e, trace))
+	}
+	s.events++
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d", s.Event.ID, s.events))
+	e.ID = hex.EncodeToString(sum[:16])
+	return e, s.Err
+}
+
+// At sets a timer.
+func (s *Step) At(name string, t time.Time) {
+	s.Stop(name)
+	s.send(cmp.Or(record.DueAt(t), time.Now()), name, s.Commit.Execution.DefinitionID, s.ID, record.TimerPrefix+name, nil)
+}
+
+// Stop stops a timer.
+func (s *Step) Stop(name string) {
+	record.Unschedule(s.Commit.Execution, name)
+	s.Commit.Join(&store.Commit{Execution: s.Commit.Execution, Stops: []string{name}})
+}
+
+// Publish sends a message to a publisher.
+func (s *Step) Publish(target string, data any) {
+	s.Check(fault.Permanent(process.ErrIfReserved(target)))
+	s.send(time.Time{}, "", record.PublisherPrefix+target, s.ID, target, data)
+}
+
+// Exec adds a statement of the application.
+func (s *Step) Exec(sql string, args ...any) {
+	st, traits := appsql.New(sql, args), s.Family.store.Engine().Traits()
+	if _, err := st.Encode(&traits); err != nil {
+		s.Check(fault.Permanent(err))
+		return
+	}
+	s.Commit.Exec(sql, st.Args...)
+	s.HasSQL = true
+}
+
+// Result sets what the parent gets.
+func (s *Step) Result(v any) {
+	result, err := store.NewObject(v)
+	if err == nil {
+		err = record.SetResult(s.Commit.Execution, result)
+	}
+	if err != nil {
+		s.Check(fault.Permanent(fmt.Errorf("the result: %w", err)))
+	}
+}
+
+// End finishes the execution. [Step.Ended] has to follow.
+func (s *Step) End(status store.Status, outcome, reason string) {
+	record.End(s.Commit.Execution, status, outcome, reason)
+}
+
+// Abort cancels the execution without a handler. first tells that it has had none.
+func (s *Step) Abort(outcome string, first bool) {
+	if first {
+		record.MarkNoState(s.Commit.Execution)
+	}
+	s.End(store.StatusCancelled, outcome, "")
+}
+
+// Ended adds what follows from the end of an execution: its parent hears of it, and if it was
+// cancelled its children are too.
+func (s *Step) Ended() {
+	if s.Commit.Execution.Status == store.StatusCancelled && s.Running() > 0 {
+		s.CancelChildren()
+	}
+	s.TellParent()
+	s.AnswerCallers()
+}
+
+// HasOldMember reports whether a release before store schema 4 runs the execution's definition.
+func (s *Step) HasOldMember() (bool, error) {
+	return lookup.HasOldMember(s.Family.ctx, s.Family.store, record.SlotsPrefix+s.Commit.Execution.DefinitionID)
+}

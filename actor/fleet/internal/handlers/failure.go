@@ -1,0 +1,94 @@
+package handlers
+
+import (
+	"errors"
+
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+func (t *Executor) Explain(e *store.InboxEntry, err error) attempt.Failure {
+	policy := t.Def.Policy
+	if h := t.Def.handlerFor(e); h != nil {
+		policy = h.Policy
+	}
+	f := fault.Explain(err, policy)
+	switch {
+	case errors.Is(err, ErrDeclined):
+		f.Kind, f.Err, f.Text = attempt.Declined, errors.New(e.ExhaustedBy), e.ExhaustedBy
+	case lifecycle.IsExhausted(e) && (f.Kind == attempt.Retry || f.Kind == attempt.Permanent):
+		f.Text = "OnFailure: " + f.Text + "\nThe event had failed with: " + e.ExhaustedBy
+	case t.Def.OnFailure != nil && t.reachesHandler(e, err):
+		f.HasFallback, f.Reason = true, fault.Text(err)
+	}
+	return f
+}
+
+// reachesHandler reports whether a failed event has a handler, and a state for it to work on.
+func (t *Executor) reachesHandler(e *store.InboxEntry, err error) bool {
+	x := t.State
+	return e.Err == nil && e.Event.Kind != record.WakeKind && t.Def.handler(e.Event.Kind) != nil &&
+		x != nil && x.DefinitionID == t.Def.Name && (!x.Status.Finished() || t.Def.Restarts(x, e)) &&
+		!errors.Is(err, fault.ErrStray) && !errors.Is(err, fault.ErrFirstParked)
+}
+
+func (t *Executor) Parking(e *store.InboxEntry, f attempt.Failure) error {
+	t.traceParking(e, f.Text)
+	if err := t.parkTick(e); err != nil || !t.Def.Halt {
+		return err
+	}
+	return t.halt(e, f.Err)
+}
+
+// parkTick sets the next tick before e is parked. After a crash in between, e gets another attempt.
+func (t *Executor) parkTick(e *store.InboxEntry) error {
+	s, err := t.Control.SkipTick(t.Ctx, e)
+	if s == nil || err != nil {
+		return err
+	}
+	done, err := t.Store.Commit(t.Ctx, &s.Commit).Await(t.Ctx)
+	if attempt.Refused(err) {
+		t.Log.Error("fleet: a schedule stands still until its parked tick is replayed or discarded", "definition", t.Def.Name, "execution", t.ID, "error", err)
+		return nil
+	}
+	if err == nil {
+		t.State = done.Execution()
+	}
+	return err
+}
+
+// halt suspends the execution, if there is one that could go on.
+func (t *Executor) halt(e *store.InboxEntry, why error) error {
+	x := t.State.Clone()
+	if t.Def.Restarts(x, e) {
+		x = record.Restarted(x)
+	}
+	if x.DefinitionID != t.Def.Name || errors.Is(why, fault.ErrStray) || errors.Is(why, fault.ErrFirstParked) || errors.Is(why, turn.ErrRefused) {
+		return nil
+	}
+	if lifecycle.On(lifecycle.Parking, x) != lifecycle.Halt && !record.IsHaltedBy(x, e) {
+		return nil
+	}
+	record.Halt(x, e, fault.Text(why))
+	s := effects.New(t.Ctx, t.Store.Sync(), x)
+	if !record.HasStarted(x) { // Resume may begin the run without a first step
+		if err := t.stopOldTimers(s); err != nil {
+			return err
+		}
+	}
+	done, err := t.Store.Commit(t.Ctx, &s.Commit).Await(t.Ctx)
+	if attempt.Refused(err) {
+		t.Log.Error("fleet: an event is parked, but its execution cannot be suspended", "definition", t.Def.Name, "execution", t.ID, "error", err)
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	t.State = done.Execution()
+	return nil
+}

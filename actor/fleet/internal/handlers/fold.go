@@ -1,0 +1,200 @@
+package handlers
+
+import (
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// fold is events that one commit handles.
+type fold struct {
+	Next   store.Commit // what they have made so far
+	events []*store.InboxEntry
+	first  bool // the execution has handled no event before the current one
+	ran    bool // a handler has; otherwise there is nothing to store
+	hasSQL bool // the next handler may want to read what it writes
+
+	family effects.Family
+	tracer *tracer
+}
+
+// maxWait is for how long what a handler made may wait for later ones to share its commit.
+const maxWait = 100 * time.Millisecond
+
+// maxFoldBytes ends a fold of large events, whose results would be too much for one commit.
+const maxFoldBytes = 4 << 20
+
+// Handle lets handlers run, each on the state that the one before it has left.
+func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
+	t.fold = fold{events: events[:0:0], Next: store.Commit{Execution: t.State}, family: effects.NewFamily(t.Ctx, t.Store.Sync(), t.State)}
+	if t.Def.Trace {
+		t.tracer = &tracer{payloads: t.Def.Payloads}
+	}
+	if err := t.prefetchChildren(events); fault.IsUnreachable(err) { // any other error comes again with its event
+		return attempt.Outcome{Err: err}
+	}
+	began, bytes, started := time.Now(), 0, record.HasStarted(t.State)
+	for i, e := range events {
+		x := t.Next.Execution
+		// Events are dropped only for an end that is stored.
+		full := bytes > maxFoldBytes || t.tracer.isFull() || t.hasSQL || t.ran && x.Status.Finished()
+		if h := t.Def.handler(e.Event.Kind); i > 0 && (full || time.Since(began) > maxWait || h != nil && !h.isQuick() || !t.Host.Owned()) {
+			break // the others wait for the next commit
+		}
+		bytes += len(e.Event.Data.Raw())
+		if t.Def.Restarts(x, e) { // in memory: nothing of that is stored unless a step succeeds
+			x, started = record.Restarted(x), false
+			t.Next.Execution, t.family = x, effects.NewFamily(t.Ctx, t.Store.Sync(), x)
+		}
+		t.tracer.begin(e)
+		t.first = !started && (!t.ran || record.IsPlaceholder(x))
+		verdict, replied := t.Def.Decide(x, t.first, t.Next.Stops, e), len(t.Next.Replies)
+		out.Err, out.Suspended = t.variant.Apply(verdict, e), verdict == lifecycle.Wait
+		if record.IsCall(&e.Event) {
+			out.Err = t.answer(e, verdict, replied, out.Err)
+		}
+		if out.Err != nil || out.Suspended {
+			break
+		}
+		t.events = append(t.events, e)
+		t.Next.Take(e)
+		t.tracer.end()
+	}
+	if t.Def.Reuse {
+		t.markReusable()
+		if kind := events[0].Event.Kind; kind == record.CancelKind || kind == record.WakeKind {
+			out.Withdrawn = record.WithdrawnUpTo.Of(t.Next.Execution)
+		}
+	}
+	t.SaveFamily(&t.Next)
+	out.Handled = len(t.events)
+	return out
+}
+
+// SaveFamily adds the children that have changed to a commit.
+func (t *Executor) SaveFamily(c *store.Commit) {
+	t.family.Save(c, func() bool { return t.IsUpgraded(t.Ctx, t.Def.Name) })
+}
+
+// prefetchChildren looks up the children whose ends are among events.
+func (t *Executor) prefetchChildren(events []*store.InboxEntry) error {
+	var ids []string
+	for _, e := range events {
+		if id := record.EndedChild(&e.Event); id != "" {
+			ids = append(ids, id)
+		}
+	}
+	if len(ids) == 0 || t.Next.Execution.Status != store.StatusRunning {
+		return nil
+	}
+	return t.family.Prefetch(ids...)
+}
+
+// StepFor begins the step for an event, on the state that the fold has reached.
+func (t *Executor) StepFor(e *store.InboxEntry) *effects.Step {
+	x := t.Next.Execution.Clone()
+	record.Adopt(x, e)
+	return &effects.Step{ID: t.ID, Attempt: e.Attempts + 1, Event: e.Event, Commit: store.Commit{Execution: x}, Memo: &t.memo, Family: &t.family, Rules: &t.Def.Rules}
+}
+
+// Add adds what a step has made, unless it has failed.
+func (t *Executor) Add(s *effects.Step) error {
+	if s.Err != nil {
+		return s.Err
+	}
+	t.ran, t.hasSQL = true, s.HasSQL
+	t.tracer.add(&s.Commit)
+	t.family.Apply(s.Changed)
+	t.Next.Join(&s.Commit)
+	return nil
+}
+
+// answer sees to it that a call which the fold takes has a reply, and returns the event's error in place
+// of err. before is the number of replies to earlier events.
+func (t *Executor) answer(e *store.InboxEntry, verdict lifecycle.Verdict, before int, err error) error {
+	t.Answers.Store(true)
+	var r store.Reply
+	switch rejected, stepped := t.Rejected(err), verdict == lifecycle.Handle || verdict == lifecycle.Collect; {
+	case rejected != nil:
+		t.tracer.rejected(rejected)
+		r, err = replies.CallRejected.Encode(&e.Event, process.Rejection{Code: record.Storable(rejected.Code, record.MaxText), Message: record.Storable(rejected.Message, record.MaxText)})
+		// Only a commit finds out whether the handler saw the newest state.
+		t.ran = t.ran || isRemembered(t.State) && record.HasStarted(t.State)
+		if err == nil && record.IsHaltedBy(t.Next.Execution, e) {
+			t.endHalt()
+		}
+	case err != nil, verdict == lifecycle.Wait, len(t.Next.Replies) > before, stepped && t.Def.Workflow: // a run replies when it ends
+		return err
+	case stepped && lifecycle.IsExhausted(e):
+		r, err = replies.CallFailed.Encode(&e.Event, record.Storable(e.ExhaustedBy, record.MaxText))
+	case stepped:
+		r = replies.CallHandled.To(&e.Event)
+	case record.IsWithdrawn(t.Next.Execution, e):
+		r = replies.CallDiscarded.To(&e.Event)
+	default:
+		r = replies.CallStrayed.To(&e.Event)
+	}
+	if err == nil {
+		t.Next.Replies = append(t.Next.Replies, r)
+	}
+	return err
+}
+
+// endHalt lets the execution go on when the event that halted it is taken without a step.
+func (t *Executor) endHalt() {
+	x := t.Next.Execution.Clone()
+	record.KeepUnstarted(x)
+	record.GoOn(x)
+	t.Next.Execution, t.ran = x, true
+}
+
+// markReusable marks the execution in the fold's commit. One that was terminated before its first step
+// gets a commit for that.
+func (t *Executor) markReusable() {
+	if x := t.Next.Execution; !record.IsReusable(x) && x.DefinitionID == t.Def.Name && (t.ran || x.Status.Finished()) {
+		t.Next.Execution, t.ran = x.Clone(), true
+		record.MarkReusable(t.Next.Execution)
+	}
+}
+
+// clearPlaceholder deals with an execution that was stored only to be suspended, once it is resumed and
+// the fold leaves no event that could start it. It comes before the fold's own write, so that a crash in
+// between repeats it.
+func (t *Executor) clearPlaceholder() error {
+	x := t.Next.Execution
+	// An event that does not start it changes nothing but the status, so its note is still there.
+	isPlaceholder := t.State.Version > 0 && !record.HasStarted(t.State) && record.IsPlaceholder(x)
+	if !isPlaceholder || x.Status != store.StatusRunning || x.DefinitionID != t.Def.Name || x.ParentID != "" {
+		return nil
+	}
+	creator, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool {
+		return t.Def.MayCreate(e) && !slices.ContainsFunc(t.events, func(taken *store.InboxEntry) bool { return taken.Seq == e.Seq })
+	})
+	if creator != nil || err != nil {
+		return err
+	}
+	if record.IsReusable(t.State) { // it has replaced an earlier run, whose labels and trace stay
+		s := effects.New(t.Ctx, t.Store.Sync(), x.Clone())
+		record.Begin(s.Commit.Execution)
+		s.Abort(record.Discarded, true)
+		t.Next.Execution, t.ran = s.Commit.Execution, true
+		return nil
+	}
+	switch removed, err := hidden.Of(t.Store.Sync()).Uncreate(t.Ctx, t.State); {
+	case err != nil:
+		return err
+	case !removed:
+		return store.ErrConflict
+	}
+	t.State, t.ran = record.New(t.Def.Name, t.ID), false
+	return nil
+}

@@ -1,0 +1,151 @@
+package handlers
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/timeline"
+	"github.com/quorate/quorate/store"
+)
+
+// What a trace keeps of one event.
+const (
+	maxTracedPayload = 4 << 10
+	maxTracedError   = 500
+	maxTracedEffects = 20
+)
+
+// tracer collects the step of one fold. It is nil without WithTrace.
+type tracer struct {
+	payloads bool
+	current  timeline.Event
+	handled  []timeline.Event
+	bytes    int // of payloads, errors and effects, roughly
+}
+
+// isFull ends a fold, which keeps steps small without dropping anything.
+func (tr *tracer) isFull() bool { return tr != nil && tr.bytes > 32<<10 }
+
+func (tr *tracer) begin(e *store.InboxEntry) {
+	if tr != nil {
+		tr.current = tracedEvent(e, tr.payloads)
+		tr.current.Began, tr.current.Skipped = time.Now(), true
+	}
+}
+
+// add records what a step of the current event has asked for.
+func (tr *tracer) add(c *store.Commit) {
+	if tr == nil {
+		return
+	}
+	tr.current.Skipped = false
+	for _, name := range c.Stops {
+		// Setting a timer stops it first.
+		if !slices.ContainsFunc(c.Sends, func(s store.Send) bool { return s.Name == name }) {
+			tr.addEffect(timeline.Effect{Verb: timeline.Stopped, Name: name})
+		}
+	}
+	for i := range c.Sends {
+		if c.Sends[i].Event.Kind != record.WakeKind {
+			tr.addEffect(effectOf(&c.Sends[i]))
+		}
+	}
+}
+
+func (tr *tracer) addEffect(e timeline.Effect) {
+	if len(tr.current.Effects) == maxTracedEffects {
+		tr.current.OmittedEffects++
+		return
+	}
+	tr.current.Effects = append(tr.current.Effects, e)
+	tr.bytes += 64 + len(e.Name) + len(e.Definition) + len(e.ID)
+}
+
+// rejected records a rejection, which takes a call without a step.
+func (tr *tracer) rejected(r *process.Rejection) {
+	if tr != nil {
+		tr.current.Skipped, tr.current.Rejection = false, tracedError(r.Code+": "+r.Message)
+	}
+}
+
+// end keeps the current event, which the commit will take.
+func (tr *tracer) end() {
+	if tr != nil {
+		e := tr.current
+		e.Took, e.Began = time.Since(e.Began), e.Began.UTC()
+		tr.handled = append(tr.handled, e)
+		tr.bytes += len(e.Payload) + len(e.Error) + len(e.Rejection)
+	}
+}
+
+func tracedEvent(e *store.InboxEntry, payload bool) timeline.Event {
+	failure, _ := inboxrow.SplitNote(e.Error)
+	if lifecycle.IsExhausted(e) {
+		failure = e.ExhaustedBy
+	}
+	traced := timeline.Event{Kind: e.Event.Kind, Key: e.Event.ID, Failed: e.Attempts, Replayed: e.Replayed, OnFailure: lifecycle.IsExhausted(e)}
+	if e.Attempts > 0 {
+		traced.Error = tracedError(failure)
+	}
+	// A replay or a delegation overwrites the due time, and a timer was created long before that.
+	lost := (e.Replayed || e.Passed) && strings.HasPrefix(e.Event.Kind, record.TimerPrefix)
+	if due := time.UnixMicro(feed.RowOf(e).Since); !lost && due.After(inboxrow.DelegatedAt) && due.Before(record.LastDue) {
+		traced.Due = due.UTC()
+	}
+	switch data := e.Event.Data.Raw(); {
+	case !payload || data == "{}":
+	case len(data) > maxTracedPayload:
+		traced.OmittedBytes = len(data)
+	default:
+		traced.Payload = data
+	}
+	return traced
+}
+
+func tracedError(text string) string {
+	return record.Storable(errortext.FirstLine(text), maxTracedError)
+}
+
+func effectOf(s *store.Send) timeline.Effect {
+	switch _, isChild := record.ParentIn(&s.Event); {
+	case s.Name != "":
+		return timeline.Effect{Verb: timeline.Scheduled, Name: s.Name, Due: s.At.UTC()}
+	case s.DefinitionID == record.PublisherPrefix+s.Event.Kind:
+		return timeline.Effect{Verb: timeline.Published, Name: s.Event.Kind}
+	case isChild && s.Event.Kind == record.StartKind:
+		return timeline.Effect{Verb: timeline.Spawned, Definition: s.DefinitionID, ID: s.ExecutionID}
+	}
+	return timeline.Effect{Verb: timeline.Sent, Name: s.Event.Kind, Definition: s.DefinitionID, ID: s.ExecutionID, Due: record.DueAt(s.At).UTC()}
+}
+
+// trace adds a step to what a fold stores.
+func (t *Executor) trace() error {
+	x := t.Next.Execution
+	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: t.tracer.handled, Status: x.Status, Error: tracedError(x.Error)})
+	t.Next.Trace = &text
+	return err
+}
+
+// traceParking records why an event is parked, since a replay forgets that. An execution that was never
+// stored gets no step, because nothing would delete it.
+func (t *Executor) traceParking(e *store.InboxEntry, failure string) {
+	if !t.Def.Trace || t.State == nil || t.State.Version == 0 || t.State.DefinitionID != t.Def.Name {
+		return
+	}
+	parked := tracedEvent(e, t.Def.Payloads)
+	parked.Failed, parked.Error = e.Attempts+1, tracedError(failure)
+	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: []timeline.Event{}, Status: t.State.Status, Parked: &parked})
+	if err == nil {
+		_, err = t.Store.AppendTrace(t.Ctx, t.ID, text).Await(t.Ctx)
+	}
+	if err != nil {
+		t.Log.Warn("fleet: a parked event may be missing from the timeline", "definition", t.Def.Name, "execution", t.ID, "error", err)
+	}
+}

@@ -1,0 +1,211 @@
+package handlers
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Apply carries out the verdict on an event. The event is taken unless that fails, or it has to wait.
+func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
+	switch x := t.Next.Execution; v {
+	case lifecycle.Handle, lifecycle.Collect:
+		s := t.StepFor(e)
+		if err := t.Step(s, e, t.first, v == lifecycle.Collect); err != nil {
+			return err
+		}
+		return t.Add(s)
+	case lifecycle.Cancel:
+		return t.cancelStep(e, t.first)
+	case lifecycle.Complete:
+		return t.completeEnd(e)
+	case lifecycle.TellParent:
+		if x.ParentID != "" {
+			return nil
+		}
+		s := t.StepFor(e)
+		s.TellParent()
+		return t.Add(s)
+	case lifecycle.Stray:
+		return t.stray(x, e)
+	case lifecycle.Ignore, lifecycle.Wait:
+		return nil
+	case lifecycle.Unreadable:
+		return fault.Permanent(e.Err)
+	case lifecycle.Foreign:
+		return fault.Permanent(fmt.Errorf("the execution is of another definition, %q", x.DefinitionID))
+	}
+	return fault.Permanent(fmt.Errorf("the verdict %q is not for an event of a handler", v))
+}
+
+// Step lets the handler of an event run. first tells that the execution has handled no event yet.
+func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds bool) error {
+	x, kind := s.Commit.Execution, e.Event.Kind
+	if s.First = first; first {
+		x.Priority = t.Def.Priority
+		record.Begin(x)
+		if err := t.stopOldTimers(s); err != nil {
+			return err
+		}
+	}
+	if childEnds {
+		// An unknown child changes nothing, but the commit finds out whether this state is the newest.
+		if known, err := s.ChildEnded(&e.Event); err != nil || !known && !t.Def.Workflow { // a turn that was cut short may have noted it
+			return err
+		}
+	}
+	nextTick, err := effects.SuccessorOf(x, e)
+	if err != nil {
+		return err
+	}
+	switch h := t.Def.handlerFor(e); {
+	case h != nil:
+		if err := t.run(h, s, e); fault.IsUnreachable(s.Err) {
+			return s.Err
+		} else if err != nil {
+			return err
+		}
+	case kind == record.CancelKind:
+		s.Abort(record.Cancelled, first)
+	case !childEnds || !isUnheard(e) && record.Awaits(x, strings.TrimPrefix(kind, record.ChildPrefix)):
+		return fault.ErrUnhandled
+	}
+	s.Repeat(nextTick)
+	if record.IsHaltedBy(x, e) {
+		record.GoOn(x) // somebody has mended what it needed
+	}
+	if x.Status.Finished() {
+		s.Ended()
+	}
+	return s.Err
+}
+
+// run calls a handler.
+func (t *Executor) run(h *Handler, s *effects.Step, e *store.InboxEntry) error {
+	name := e.Event.Kind
+	if lifecycle.IsExhausted(e) {
+		name = "OnFailure"
+	} else if t.Observed && t.Def.Handlers[name] == nil {
+		name = lifecycle.AnyKind
+	}
+	c := t.Start(name, h.Timeout, e)
+	if span := t.Observer.Traceparent(c.Ctx); span != "" {
+		s.Check(record.SetTrace(&s.Event, span))
+	}
+	err := fault.Safely(func() error { return t.variant.Invoke(c, h, s) })
+	if c.HasCheckpoints() {
+		h.Alone.Store(true)
+	}
+	h.took.Store(int64(time.Since(c.Began)) + 1)
+	return c.End(err)
+}
+
+func (*Executor) Invoke(c *invoke.Call, h *Handler, s *effects.Step) error {
+	return h.Call(c.Scope(), s)
+}
+
+// stopOldTimers keeps the timers of an earlier run from firing in the one that a step begins.
+func (t *Executor) stopOldTimers(s *effects.Step) error {
+	if !t.Def.Reuse || t.Def.Job || t.State.Version == 0 {
+		return nil
+	}
+	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+		if e.Name != "" && !e.Parked {
+			s.Stop(e.Name)
+		}
+		return false
+	})
+	return fault.Unreachable(err)
+}
+
+// stray decides about an event whose execution has finished or is not there. It is dropped if the
+// result is nil.
+func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
+	switch {
+	case t.Def.ParkStrays:
+		return fault.Permanent(fault.ErrStray)
+	case !x.Status.Finished(), t.Def.Reuse:
+		creator, err := t.Events().FindLasting(t.Ctx, func(other *store.InboxEntry) bool {
+			return (other.Parked || lifecycle.IsUrgent(other)) && t.Def.MayCreate(other) && !record.IsWithdrawn(x, other) // parked, or just replayed
+		})
+		if err != nil {
+			return fault.Unreachable(err)
+		}
+		if creator != nil {
+			return fault.Permanent(fault.ErrFirstParked)
+		}
+	}
+	t.Drops.Add(t.Log, e)
+	return nil
+}
+
+// completeEnd handles a wake event for an execution that has finished: whoever ended it may not have
+// told its parent, or not all of its children.
+func (t *Executor) completeEnd(e *store.InboxEntry) error {
+	s := t.StepFor(e)
+	var changed record.ChangedOutside
+	if e.Event.Data.Decode(&changed) == nil && changed.Outside {
+		s.Ended()
+	} else if effects.HasChildrenToCancel(s.Commit.Execution) {
+		s.CancelChildren()
+	} else {
+		s.AnswerCallers()
+	}
+	if len(s.Commit.Sends)+len(s.Commit.Replies) == 0 {
+		return s.Err
+	}
+	return t.Add(s)
+}
+
+// cancelStep handles a request to cancel. Without an execution it does nothing, unless an event that
+// was sent before it would create one.
+func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
+	s := t.StepFor(e)
+	x := s.Commit.Execution
+	var creator *store.InboxEntry
+	if first && (x.Version == 0 || t.State.Status.Finished()) {
+		var err error
+		creator, err = t.Events().Find(t.Ctx, func(other *store.InboxEntry) bool {
+			return (other.Seq < e.Seq || lifecycle.IsUrgent(other)) && t.Def.MayCreate(other) && !record.IsWithdrawn(x, other) // a replay gives a new number
+		})
+		if err != nil {
+			return fault.Unreachable(err)
+		}
+		if creator == nil {
+			return nil
+		}
+		record.Adopt(x, creator)
+	}
+	if err := t.Control.FindParent(t.Ctx, x); err != nil {
+		return fault.Unreachable(err)
+	}
+	if err := t.Step(s, e, first, false); err != nil {
+		return err
+	}
+	if first && !x.Status.Finished() { // the first event must not run after the last cleanup
+		if creator != nil && !creator.Parked && !creator.At.After(time.Now()) && e.At.Equal(inboxrow.UrgentAt) {
+			// It comes again behind the events that wait, with a new key, so that nobody takes the second
+			// cleanup for a repetition of the first.
+			_, err := t.Send(t.Ctx, time.Time{}, e.Event.ID, t.Def.Name, t.ID, record.CancelKind, nil).Await(t.Ctx)
+			return fault.Unreachable(err)
+		}
+		s.End(store.StatusCancelled, record.Cancelled, "")
+		record.CancelledUpTo.Set(x, s.Spawned()) // children of the cleanup go on
+		s.Ended()
+	}
+	if t.Def.Reuse && x.Status.Finished() {
+		record.Withdraw(x, e.Seq)
+	}
+	if x.Status.Finished() && (t.Def.Reuse || t.Answers.Load()) {
+		s.SendUrgent(t.Def.Name, t.ID, record.WakeKind) // an event in backoff would hold up callers and the next run
+	}
+	return t.Add(s)
+}

@@ -1,0 +1,128 @@
+package invoke
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Call is a handler that runs.
+type Call struct {
+	Event   *store.InboxEntry
+	Began   time.Time
+	Timeout time.Duration
+	Ctx     context.Context
+	// InRun tells that it is a workflow's turn, which has no checkpoints.
+	InRun bool
+
+	task    *Task
+	cancel  context.CancelCauseFunc
+	shown   *process.Handling // to the observer, if there is one
+	scope   handlerContext
+	journal atomic.Pointer[Journal] // nil until the handler uses a checkpoint
+
+	mu    sync.Mutex // keeps a restart of the timer from undoing its end
+	timer *time.Timer
+}
+
+// handlerContext leads from a handler's context to its call. It is part of the call, which spares
+// the allocation of [context.WithValue].
+type handlerContext struct {
+	context.Context
+	call *Call
+}
+
+type callKey struct{}
+
+func (c *handlerContext) Value(key any) any {
+	if key == (callKey{}) {
+		return c.call
+	}
+	return c.Context.Value(key)
+}
+
+// CallOf returns the call of a handler that ctx is derived from, or nil. It may have ended.
+func CallOf(ctx context.Context) *Call {
+	c, _ := ctx.Value(callKey{}).(*Call)
+	return c
+}
+
+// InHandler reports whether ctx belongs to a handler that runs.
+func InHandler(ctx context.Context) bool {
+	c := CallOf(ctx)
+	return c != nil && c.task.Call() == c
+}
+
+// Start makes the context for a handler that is about to run, whose name is for the observer. Call
+// [Call.End] with its error.
+func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry) *Call {
+	t.Calls++
+	c := &Call{task: t, Event: e, Began: time.Now(), Timeout: timeout}
+	c.Ctx, c.cancel = context.WithCancelCause(t.Ctx)
+	if t.call.Store(c); t.Cancelled() {
+		c.cancel(fault.ErrStopped)
+	}
+	c.timer = time.AfterFunc(timeout, c.expire)
+	if t.Observed {
+		c.shown = new(t.Handling(&e.Event, e.Attempts+1, nil))
+		c.shown.Handler = handler
+		c.shown.First = e.Attempts == 0 && (e.RetryAt.IsZero() || e.Passed) // or it waited for a process that knows its kind
+		if since := time.UnixMicro(feed.RowOf(e).Since); c.shown.First && since.After(inboxrow.DelegatedAt) {
+			c.shown.Waited = max(0, c.Began.Sub(since))
+		}
+		c.Ctx = t.Observer.Begin(c.Ctx, *c.shown)
+	}
+	return c
+}
+
+// Scope returns Ctx with a way back to the call: see [CallOf].
+func (c *Call) Scope() context.Context {
+	c.scope = handlerContext{c.Ctx, c}
+	return &c.scope
+}
+
+// HasCheckpoints reports whether the handler has used any.
+func (c *Call) HasCheckpoints() bool { return c.journal.Load() != nil }
+
+// ExpireAfter moves the end of the timeout, unless that has passed.
+func (c *Call) ExpireAfter(d time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.timer.Stop() {
+		c.timer.Reset(d)
+	}
+}
+
+// expire cancels a handler's context, and frees its worker if it goes on all the same.
+func (c *Call) expire() {
+	c.cancel(fault.ErrTimeout)
+	time.AfterFunc(sched.Patience, func() {
+		if t := c.task; t.Host.Stuck(c) {
+			t.Log.Error("fleet: a handler goes on although its context has ended; its execution stands still", "definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
+		}
+	})
+}
+
+// End returns the handler's error, with the reason if its context has ended.
+func (c *Call) End(err error) error {
+	c.task.call.Store(nil)
+	c.mu.Lock()
+	c.timer.Stop()
+	c.mu.Unlock()
+	if err = fault.WithCause(c.Ctx, err); c.shown != nil {
+		if c.shown.Took = time.Since(c.Began); !fault.IsAgain(err) {
+			c.shown.Err = err
+		}
+		c.task.Observer.End(c.Ctx, *c.shown)
+	}
+	c.cancel(nil)
+	return err
+}

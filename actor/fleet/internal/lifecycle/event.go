@@ -1,0 +1,160 @@
+package lifecycle
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// Verdicts on events that come before the table. The last four are for the runs of workflows.
+const (
+	Unreadable Verdict = "unreadable" // parked
+	Foreign    Verdict = "foreign"    // parked, since the execution is of another definition
+	Poke       Verdict = "poke"       // the run is sent an event that gives it a turn
+	Retry      Verdict = "retry"      // the run goes on, if it has failed
+	Join       Verdict = "join"       // the call gets the result of the finished run
+	Early      Verdict = "early"      // parked, since the run has not begun
+)
+
+// AnyKind is the kind of the handler for events that have none of their own.
+const AnyKind = "*"
+
+// Rules are what a definition says about the life of its executions.
+type Rules struct {
+	Name            string
+	Reuse, Workflow bool
+	CreatedBy       []string
+	// Knows reports whether this program has a handler for a kind of event.
+	Knows func(kind string) bool
+}
+
+// ForKind returns what belongs to the handler for a kind of event, if there is one.
+func ForKind[T any](handlers map[string]T, kind string) (h T, ok bool) {
+	if h, ok = handlers[kind]; !ok && kind != record.CancelKind {
+		h, ok = handlers[AnyKind]
+	}
+	return h, ok
+}
+
+// Decide returns what an event does to x, which may hold steps that are not stored yet. first tells that
+// it has handled no event, and stopped are the timers that those steps have stopped. Ask [Rules.Restarts] before.
+func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *store.InboxEntry) Verdict {
+	ours, wake := x.DefinitionID == r.Name, e.Event.Kind == record.WakeKind
+	if e.Err != nil {
+		return Unreadable
+	} else if v := r.forRun(x, e); v != "" {
+		return v
+	}
+	switch {
+	case wake && !ours, !wake && e.Name != "" && slices.Contains(stopped, e.Name):
+		return Ignore
+	case !ours:
+		return Foreign
+	}
+	active := record.Running
+	if first {
+		active = record.Queued
+	}
+	phase := active
+	if x.Status == store.StatusSuspended || x.Status.Finished() {
+		phase = record.PhaseOf(x)
+	}
+	if phase == record.Reusable { // and the event does not restart it
+		phase = record.Finished
+	}
+	row := &table[r.input(x, e)]
+	if row[phase] == Wait && (IsUrgent(e) || record.IsHaltedBy(x, e)) {
+		return row[active]
+	}
+	return row[phase]
+}
+
+// Restarts reports whether an event is handled as if its finished execution did not exist. That goes by
+// the definition, since an execution may have finished before it was marked as reusable.
+func (r *Rules) Restarts(x *store.Execution, e *store.InboxEntry) bool {
+	return r.Reuse && x.Status.Finished() && x.DefinitionID == r.Name && table[r.input(x, e)][record.Reusable] == Restart
+}
+
+func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
+	switch kind, finished := e.Event.Kind, x.Status.Finished(); {
+	case kind == record.WakeKind:
+		return Wake
+	case kind == record.CancelKind:
+		return CancelRequest
+	case record.EndedChild(&e.Event) != "":
+		return ChildEnd
+	case record.IsOwn(e):
+		return Timer
+	case finished && record.StartsChild(e): // before the end it is like any other start
+		return ChildStart
+	case r.Reuse && record.IsWithdrawn(x, e):
+		return Withdrawn
+	case r.MayCreate(e) && !(finished && beganRun(x, e)):
+		return Creating
+	}
+	return Ordinary
+}
+
+// forRun returns "" unless an event means something else to a workflow than to other definitions.
+func (r *Rules) forRun(x *store.Execution, e *store.InboxEntry) Verdict {
+	if !r.Workflow || x.DefinitionID != r.Name {
+		return ""
+	}
+	switch kind, begun, finished := e.Event.Kind, record.IsRun(x), x.Status.Finished(); {
+	case kind == record.WakeKind && begun && x.Status == store.StatusRunning && !reportsHandled(e):
+		return Poke
+	case kind == record.RetryKind:
+		return Retry
+	case kind == record.ResumeKind && (finished || !begun):
+		return Ignore
+	case kind == record.StartKind && finished && record.IsCall(&e.Event) && !r.Reuse:
+		return Join
+	case kind != record.StartKind && !begun && !finished && !record.IsOwn(e) && x.Status != store.StatusSuspended:
+		return Early
+	}
+	return ""
+}
+
+// MayCreate reports whether an event may create its execution. One whose kind is not known here may
+// do so in a newer program.
+func (r *Rules) MayCreate(e *store.InboxEntry) bool {
+	kind := e.Event.Kind
+	return !record.IsOwn(e) && (len(r.CreatedBy) == 0 || kind == record.StartKind || slices.Contains(r.CreatedBy, kind) || !r.Knows(kind))
+}
+
+// MayRestart reports whether an event is for the next run of a finished execution, as far as that can
+// be told without the definition.
+func MayRestart(x *store.Execution, e *store.InboxEntry) bool {
+	return e.DefinitionID == x.DefinitionID && !record.IsOwn(e) && !record.IsWithdrawn(x, e) && !record.StartsChild(e) && !beganRun(x, e)
+}
+
+// beganRun reports whether an event is the one that began an execution's run.
+func beganRun(x *store.Execution, e *store.InboxEntry) bool {
+	h, begun, _ := runlog.HeaderOf(x)
+	return begun && h.Start == e.Event.ID
+}
+
+// reportsHandled reports whether a wake event only tells of a turn in another process. It needs no turn
+// itself, which might be stolen and reported in the same way, without end.
+func reportsHandled(wake *store.InboxEntry) bool {
+	var d inboxrow.Discarded
+	return wake.Event.Data.Decode(&d) == nil && d.Handled
+}
+
+// IsUrgent reports whether an event has priority.
+func IsUrgent(e *store.InboxEntry) bool { return feed.RowOf(e).Class <= inboxrow.Urgent }
+
+// IsExhausted reports whether an event's handler was given up, so that OnFailure has its turn.
+func IsExhausted(e *store.InboxEntry) bool { return e.ExhaustedAfter > 0 }
+
+// IsCancelRequest reports whether an event asks to cancel before all others.
+func IsCancelRequest(e *store.InboxEntry) bool {
+	return e.Event.Kind == record.CancelKind && !e.Parked && IsUrgent(e)
+}
+
+// IsRetryRequest reports whether an event is going to let a failed run go on.
+func IsRetryRequest(e *store.InboxEntry) bool { return e.Event.Kind == record.RetryKind && !e.Parked }

@@ -1,0 +1,107 @@
+package process
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// ErrIfOwn refuses the id of the settings where an execution of the application is expected.
+func ErrIfOwn(id string) error {
+	if id == record.SettingsID {
+		return &store.InvalidError{Field: "id", Reason: "is that of the fleet's own settings"}
+	}
+	return nil
+}
+
+// ErrIfReserved refuses the one kind that never reaches a handler.
+func ErrIfReserved(kind string) error {
+	if kind == record.WakeKind {
+		return &store.InvalidError{Field: "kind", Reason: "is " + record.WakeKind + ", which is reserved"}
+	}
+	return nil
+}
+
+// NewSend returns an event for an execution.
+func NewSend(definition, id, kind string, data any) (store.Send, error) {
+	e, err := store.NewEvent(kind, data)
+	return store.Send{DefinitionID: definition, ExecutionID: id, Event: e}, cmp.Or(ErrIfOwn(id), err)
+}
+
+// Trace gives an event the span of its sender, unless it has one.
+func (p *Process) Trace(ctx context.Context, e *store.Event) {
+	if span := p.Observer.Traceparent(ctx); span != "" && record.TraceOf(e) == "" {
+		_ = record.SetTrace(e, span)
+	}
+}
+
+// Send sends an event of the fleet's own, which is due at a time and has a key, unless those are zero.
+func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, kind string, data any) *actor.DoneFuture {
+	s, err := NewSend(definition, id, kind, data)
+	if err != nil {
+		return p.Store.RejectSend(ctx, err)
+	}
+	s.At = at
+	if p.Trace(ctx, &s.Event); once != "" {
+		return p.Store.SendOnce(ctx, once, s)
+	}
+	return p.Store.Send(ctx, s)
+}
+
+// SendUrgent sends one that goes before all others.
+func (p *Process) SendUrgent(ctx context.Context, definition, id, kind string, data any) *actor.DoneFuture {
+	return p.Send(ctx, inboxrow.UrgentAt, "", definition, id, kind, data)
+}
+
+// Wake lets the owner of an execution look at it again, and try now what waits for another attempt.
+func (p *Process) Wake(ctx context.Context, definition, id string) error {
+	_, err := p.SendUrgent(ctx, definition, id, record.WakeKind, nil).Await(ctx)
+	return err
+}
+
+// EventsOf selects the events that wait for an execution. definition is "" if it is not known.
+func (p *Process) EventsOf(definition, id string) lookup.Events {
+	return lookup.Events{Store: p.Store.Sync(), Definition: definition, ID: id}
+}
+
+// Entries reads events by their numbers, in several requests if they are large.
+func (p *Process) Entries(ctx context.Context, seqs []int64, parked bool) ([]store.InboxEntry, error) {
+	entries, err := p.Store.Inbox(ctx, store.InboxQuery{Seqs: seqs, Parked: parked, Limit: len(seqs)}).Await(ctx)
+	if len(seqs) == 1 || !errors.Is(err, store.ErrTooLarge) {
+		return entries, err
+	}
+	if entries, err = p.Entries(ctx, seqs[:len(seqs)/2], parked); err != nil {
+		return nil, err
+	}
+	rest, err := p.Entries(ctx, seqs[len(seqs)/2:], parked)
+	return append(entries, rest...), err
+}
+
+// Drop removes events without a commit. answers has a reply for each call among them, in order.
+func (p *Process) Drop(ctx context.Context, events []*store.InboxEntry, answers []store.Reply) error {
+	var writes []*actor.DoneFuture
+	if len(answers) > 0 {
+		for _, e := range events {
+			if record.IsCall(&e.Event) {
+				writes = append(writes, p.Store.Reply(ctx, e, answers[len(writes)]))
+			}
+		}
+		events = slices.DeleteFunc(slices.Clone(events), func(e *store.InboxEntry) bool { return record.IsCall(&e.Event) })
+	}
+	_, first := p.Store.DropEntries(ctx, events...).Await(ctx)
+	for i, w := range writes {
+		if _, err := w.Await(ctx); first == nil {
+			first = err
+		}
+		p.Replies.Check(answers[i].CallID) // another process may have answered first
+	}
+	return first
+}

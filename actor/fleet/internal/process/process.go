@@ -1,0 +1,78 @@
+// Package process holds what all parts of one fleet share, whether or not it runs: its store, log and
+// observer, and the calls that wait.
+package process
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+)
+
+// Process is one fleet's share of the world. Its fields are set before it is used.
+type Process struct {
+	Store    *actor.Store
+	Log      *slog.Logger
+	Observer Observer
+	Observed bool // the Observer is the application's
+
+	// Defines reports whether the fleet has a definition.
+	Defines func(definition string) bool
+	// Reject is fleet.Reject, and Rejected finds what it made in an error, or returns nil.
+	Reject   func(code, message string) error
+	Rejected func(error) *Rejection
+
+	Replies replies.Hub
+	Answers atomic.Bool // it has handlers for calls, or has answered one
+	upgrade upgradeWatch
+}
+
+// Observer is the part of fleet.Observer that hears of events and leases.
+type Observer interface {
+	Begin(context.Context, Handling) context.Context
+	End(context.Context, Handling)
+	Failed(e Handling, parked bool)
+	Traceparent(context.Context) string
+	Lost(definition string)
+}
+
+// Handling converts to fleet.Handling.
+type Handling struct {
+	Definition, Execution, Kind, Key, Handler string
+	Attempt                                   int
+	Traceparent                               string
+	First                                     bool
+	Waited, Took                              time.Duration
+	Err                                       error
+}
+
+// Rejection converts to fleet.RejectedError.
+type Rejection struct {
+	Code    string `json:"code"`
+	Message string `json:"message"`
+}
+
+// News limits log lines about what may hold for many events to one a minute.
+type News struct {
+	mu    sync.Mutex
+	quiet map[string]time.Time
+}
+
+// IsNews reports whether it is time for a line.
+func (n *News) IsNews(what string) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	now := time.Now()
+	if now.Before(n.quiet[what]) {
+		return false
+	}
+	if n.quiet == nil {
+		n.quiet = make(map[string]time.Time)
+	}
+	n.quiet[what] = now.Add(time.Minute)
+	return true
+}

@@ -1,0 +1,115 @@
+// Package runs is the executor of workflows. It is that of package handlers, with the verdicts that only
+// runs get, and with a turn of package flow in place of each handler.
+package runs
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/handlers"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// Define makes a definition a workflow, and returns what makes its executors.
+func Define(d *handlers.Definition, takeTurn turn.Handler) func(*invoke.Task) attempt.Executor {
+	h := &handlers.Handler{Policy: d.Policy}
+	h.Alone.Store(true) // a turn commits by itself
+	d.Handlers = map[string]*handlers.Handler{record.StartKind: h, record.CancelKind: h, lifecycle.AnyKind: h}
+	d.Workflow, d.Halt, d.CreatedBy = true, true, []string{record.StartKind}
+	return func(task *invoke.Task) attempt.Executor {
+		t := &executor{takeTurn: takeTurn}
+		t.Init(d, task, t)
+		return t
+	}
+}
+
+type executor struct {
+	handlers.Executor
+	takeTurn turn.Handler
+	turn     atomic.Pointer[runTurn] // the one under way
+	unsaved  []*runlog.Entry         // what a turn has put into its latest commit, until that is stored
+}
+
+func (t *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
+	out := t.Executor.Handle(events)
+	if out.Err != nil && out.Handled == 0 && !fault.IsUnreachable(out.Err) {
+		out.Err = t.keepOutcomes(out.Err)
+	}
+	return out
+}
+
+func (t *executor) Commit() (stopped, set []string, err error) {
+	if stopped, set, err = t.Executor.Commit(); attempt.Refused(err) {
+		err = t.keepOutcomes(err)
+	}
+	return stopped, set, err
+}
+
+// keepOutcomes stores only the outcomes of steps from a commit that cannot be stored, so that those steps
+// do not run again. It returns the refusal, unless the database fails.
+func (t *executor) keepOutcomes(refusal error) error {
+	outcomes := slices.DeleteFunc(t.unsaved, func(e *runlog.Entry) bool {
+		return e.Kind != runlog.Step && e.Kind != runlog.Undo || e.State != runlog.Done && e.State != runlog.Failed
+	})
+	if t.unsaved = nil; len(outcomes) == 0 {
+		return refusal
+	}
+	c := &store.Commit{Execution: t.State.Clone()}
+	h, _, err := runlog.HeaderOf(t.State) // it counts them, since a commit goes before each step
+	if err := cmp.Or(err, runlog.Write(t.Store.Sync(), c, h, outcomes, nil)); err != nil {
+		return errors.Join(refusal, err)
+	}
+	switch committed, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx); {
+	case err == nil:
+		t.State = committed.Execution()
+	case !attempt.Refused(err):
+		return fault.Unreachable(err)
+	}
+	return refusal
+}
+
+// Cache leaves out a run that sleeps for long.
+func (t *executor) Cache() sched.Cache {
+	c := t.Executor.Cache()
+	if c.State != nil {
+		if h, _, _ := runlog.HeaderOf(c.State); h.Stamp == "" && h.Wake > time.Now().Add(time.Minute).UnixMicro() {
+			return sched.Cache{}
+		}
+	}
+	return c
+}
+
+var errNoTurn = errors.New("the turn has not begun")
+
+// Interrupt tells a turn of a request to cancel, and stops it if its execution was terminated.
+func (t *executor) Interrupt() error {
+	now := t.turn.Load()
+	if now == nil {
+		return errNoTurn // the scheduler asks again
+	}
+	x, err := t.Store.Load(t.Ctx, t.ID).Await(t.Ctx)
+	if err == nil && x.Status.Finished() && x.Version != now.version {
+		t.Cancel()
+		return nil
+	} else if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return err
+	}
+	request, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+		return lifecycle.IsCancelRequest(e) && e.Seq > now.call.Event.Seq
+	})
+	if request != nil {
+		now.cancel.Do(func() { close(now.cancelled) })
+	}
+	return err
+}

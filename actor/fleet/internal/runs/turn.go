@@ -1,0 +1,176 @@
+package runs
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// runTurn implements [turn.Turn].
+type runTurn struct {
+	task     *executor
+	call     *invoke.Call
+	step     *effects.Step
+	version  int64 // of the execution before the turn
+	begun    bool  // the run's header is stored
+	hadTimer bool
+	timer    int64 // when it is due, if it is surely still set
+
+	cancelled chan struct{}
+	cancel    sync.Once
+}
+
+func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
+	entries, err := runlog.Read(t.task.Ctx, t.task.Store.Sync(), t.step.Commit.Execution, n)
+	if err != nil && !errors.Is(err, store.ErrInvalidData) {
+		return nil, fault.Unreachable(err)
+	}
+	return entries, fault.Permanent(err)
+}
+
+func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
+	s, task, x := t.step, t.task, t.step.Commit.Execution
+	var needs *store.InboxEntry
+	if !t.begun {
+		needs = t.call.Event
+	}
+	if s.Check(t.write(h, changed, needs)); s.Err != nil {
+		return s.Err
+	}
+	s.Family.Apply(s.Changed)
+	task.SaveFamily(&s.Commit)
+	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
+	committed, err := task.Store.Commit(task.Ctx, &s.Commit).Await(task.Ctx)
+	t.Extend(time.Now())
+	if attempt.Refused(err) {
+		return err
+	} else if err != nil {
+		return fault.Unreachable(err) // also for a conflict: the next attempt reads again
+	}
+	t.begun, task.State, task.unsaved = true, committed.Execution(), nil
+	*x = *task.State.Clone() // in place, since the fold holds it
+	s.Commit, s.Changed = store.Commit{Execution: x}, nil
+	*s.Family = effects.NewFamily(task.Ctx, task.Store.Sync(), task.State)
+	return nil
+}
+
+func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
+	switch s := t.step; {
+	case h.Wake == 0 && t.hadTimer:
+		s.Stop(record.RunTimer)
+	case h.Wake != t.timer:
+		s.At(record.RunTimer, time.UnixMicro(h.Wake))
+	}
+	return t.write(h, changed, nil)
+}
+
+func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.InboxEntry) error {
+	t.task.unsaved = changed
+	return fault.Permanent(runlog.Write(t.task.Store.Sync(), &t.step.Commit, h, changed, needs))
+}
+
+// failureMember is where the result of a failed run holds its error for the parent.
+const failureMember = "$error"
+
+func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) (err error) {
+	s, x := t.step, t.step.Commit.Execution
+	switch {
+	case h.Failure == nil:
+		if x.Context, err = record.Pack(result); x.ParentID != "" {
+			s.Result(x.Context)
+		}
+		s.End(store.StatusDone, record.Done, "")
+	case h.Cancelled:
+		s.End(store.StatusCancelled, record.Cancelled, "")
+	default:
+		if s.End(store.StatusFailed, record.Failed, h.Failure.Error()); x.ParentID != "" {
+			s.Result(map[string]*runlog.Error{failureMember: h.Failure})
+			h.RetryFrom = "" // the parent acts on the failure
+		}
+	}
+	h.Wake = 0
+	return cmp.Or(fault.Permanent(err), t.Suspend(h, changed))
+}
+
+func (t *runTurn) Spawn(key, definition string, input json.RawMessage) string {
+	data, err := record.Pack(input)
+	t.step.Check(fault.Permanent(err))
+	return t.step.SpawnKeyed(key, definition, data) // the same event may spawn others when it is handled again after a Save
+}
+
+func (t *runTurn) CancelChildren() {
+	s := t.step
+	if s.Running() == 0 {
+		return
+	}
+	running, err := s.Family.FirstRunning(0, s.Running(), s.Changed)
+	s.Check(err)
+	for _, row := range running {
+		s.SendUrgent(row.Child.RootPath, row.ID, record.CancelKind)
+	}
+}
+
+func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
+	s := t.step
+	if len(s.Changed) > 0 { // the event is the end of a running child
+		var c record.Child
+		if err := s.Event.Data.Decode(&c); err != nil {
+			return nil, fault.Permanent(err)
+		}
+		ends = append(ends, childEnd(c))
+		s.Changed[0].Child.Result = store.Object{} // the journal has it
+	}
+	if open-len(ends) <= s.Running() {
+		return ends, nil
+	}
+	rows, err := s.Family.All(s.Changed)
+	for _, row := range rows {
+		if row.Child.Finished {
+			ends = append(ends, turn.ChildEnd{ID: row.ID, Error: &runlog.Error{Text: "the event with the child's result was discarded"}})
+		}
+	}
+	return ends, err
+}
+
+func childEnd(c record.Child) turn.ChildEnd {
+	end := turn.ChildEnd{ID: c.ID}
+	switch c.Outcome {
+	case record.Failed:
+		if _, err := c.Result.Get(failureMember, &end.Error); err != nil || end.Error == nil {
+			end.Error = runlog.NewError(errors.New(cmp.Or(c.Error, c.Outcome)))
+		}
+	case record.Cancelled, record.Terminated, record.Discarded, record.Deleted:
+		end.Error = runlog.NewError(effects.CancelledAs(c.Outcome))
+	default:
+		end.Value = json.RawMessage(record.Unpack(c.Result))
+	}
+	return end
+}
+
+func (t *runTurn) Cancelled() <-chan struct{} { return t.cancelled }
+func (t *runTurn) Life() context.Context      { return t.task.Stopping }
+func (t *runTurn) Leaving() bool              { return t.Life().Err() != nil || !t.task.Host.Owned() }
+func (t *runTurn) Extend(from time.Time)      { t.call.ExpireAfter(time.Until(from.Add(t.call.Timeout))) }
+
+func (t *runTurn) Warn(text string, err error) {
+	if task := t.task; task.IsNews(text + "/" + task.Def.Name) {
+		task.Log.Warn("flow: "+text, "definition", task.Def.Name, "execution", task.ID, "error", err)
+	}
+}
+
+func (t *runTurn) Retrying(attempt int, err error) {
+	t.Warn("a step has failed and will be retried", err)
+	t.task.Observer.Failed(t.task.Handling(&t.call.Event.Event, attempt, err), false)
+}

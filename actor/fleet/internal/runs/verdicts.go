@@ -1,0 +1,167 @@
+package runs
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/handlers"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+var errNotBegun = fmt.Errorf("%w: the run has not started; send %q, then replay this event", turn.ErrRefused, record.StartKind)
+
+func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
+	switch v {
+	case lifecycle.Poke: // not by a commit, which would defeat a turn that the last owner is finishing
+		_, err := t.Send(t.Ctx, time.Time{}, "", t.Def.Name, t.ID, record.ResumeKind, e.Event.Data).Await(t.Ctx)
+		return fault.Unreachable(err)
+	case lifecycle.Retry:
+		return t.retryRun(e)
+	case lifecycle.Join:
+		data, err := effects.OutcomeOfRun(t.Next.Execution)
+		if err == nil {
+			t.Next.Replies = append(t.Next.Replies, store.Reply{CallID: record.CallID(&e.Event), Expires: record.ReplyExpiry(&e.Event), Data: data})
+		}
+		return err
+	case lifecycle.Early:
+		return fault.Permanent(errNotBegun)
+	case lifecycle.Cancel, lifecycle.Ignore:
+		if e.Event.Kind == record.CancelKind && t.State.Status == store.StatusFailed {
+			if err := t.withdrawRetry(e); err != nil {
+				return err
+			}
+		}
+	}
+	return t.Executor.Apply(v, e)
+}
+
+// retryRun lets a failed run go on. To any other it does nothing, so a request may be repeated.
+func (t *executor) retryRun(e *store.InboxEntry) error {
+	s := t.StepFor(e)
+	x := s.Commit.Execution
+	switch h, begun, err := runlog.HeaderOf(x); {
+	case err != nil:
+		return fault.Permanent(err)
+	case x.Status == store.StatusFailed && h.RetryFrom == "":
+		return fault.Permanent(fmt.Errorf("%w: the run has no step to retry from", turn.ErrRefused))
+	case x.Status == store.StatusFailed:
+		record.Reopen(x)
+	case !begun, x.Status != store.StatusRunning && !record.IsHaltedBy(x, e): // otherwise this event's turn was cut short
+		return nil
+	}
+	if err := t.Step(s, e, false, false); err != nil {
+		return err
+	}
+	return t.Add(s)
+}
+
+// withdrawRetry discards the requests to retry a failed run that a request to cancel has overtaken.
+func (t *executor) withdrawRetry(cancel *store.InboxEntry) error {
+	var seqs []int64
+	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+		if lifecycle.IsRetryRequest(e) && e.Seq < cancel.Seq {
+			seqs = append(seqs, e.Seq)
+		}
+		return false
+	})
+	if err == nil {
+		err = t.Control.Discard(t.Ctx, seqs...)
+	}
+	return fault.Unreachable(err)
+}
+
+const maxCallers = 1000
+
+// Invoke gives the run a turn.
+func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) error {
+	x, cause := s.Commit.Execution, causeOf(c.Event)
+	header, begun, err := runlog.HeaderOf(x)
+	switch {
+	case err != nil:
+		return fault.Permanent(err)
+	case !begun && cause == turn.Cancelled: // no step runs before the header is stored
+		s.End(store.StatusCancelled, record.Cancelled, "")
+		return nil
+	case !begun && cause != turn.Started:
+		return fault.Permanent(errNotBegun)
+	case cause == turn.Cancelled && (header.Cancelled || header.Failure != nil) && x.Status == store.StatusSuspended && !record.IsHaltedBy(x, c.Event):
+		return nil // it is being compensated already
+	case cause == turn.Cancelled, record.IsHaltedBy(x, c.Event):
+		record.GoOn(x)
+	}
+	if cause == turn.Cancelled && s.Running() > 0 {
+		if err := t.replayChildEnds(); err != nil {
+			return fault.Unreachable(err)
+		}
+	}
+	// A call that starts a run outlives its event: the commit that ends the run replies.
+	if cause == turn.Started && record.IsCall(&s.Event) {
+		if n, err := record.AddCaller(x, &s.Event); n > maxCallers {
+			return t.Reject("too_many_calls", fmt.Sprintf("%d calls wait for the run already; use flow.Result", maxCallers))
+		} else if err != nil {
+			return fault.Permanent(err)
+		}
+	}
+	if t.Def.Reuse {
+		record.MarkReusable(x)
+	}
+	now := &runTurn{task: t, call: c, step: s, begun: begun, hadTimer: header.Wake != 0, version: x.Version, cancelled: make(chan struct{})}
+	if (cause == turn.Messaged || cause == turn.ChildEnded) && !c.Event.Replayed {
+		now.timer = header.Wake
+	}
+	c.InRun = true
+	t.turn.Store(now)
+	defer t.turn.Store(nil)
+	switch err = t.takeTurn(c.Scope(), now, turn.Event{Cause: cause, InboxEntry: c.Event, Header: header}); {
+	case errors.Is(err, turn.ErrOtherCode):
+		return fault.Mismatch(err)
+	case err == nil && cause != turn.Started && record.IsCall(&s.Event):
+		s.Commit.Replies = append(s.Commit.Replies, replies.CallHandled.To(&s.Event))
+	}
+	return err
+}
+
+func causeOf(e *store.InboxEntry) turn.Cause {
+	switch kind := e.Event.Kind; {
+	case kind == record.StartKind:
+		return turn.Started
+	case kind == record.CancelKind:
+		return turn.Cancelled
+	case kind == record.TimerPrefix+record.RunTimer:
+		return turn.Woken
+	case kind == record.RetryKind:
+		return turn.Retried
+	case kind == record.ResumeKind && len(sched.Discarded(e)) == 0:
+		return turn.Resumed
+	case kind == record.ResumeKind:
+		return turn.Disturbed
+	case record.EndedChild(&e.Event) != "":
+		return turn.ChildEnded
+	}
+	return turn.Messaged
+}
+
+// replayChildEnds replays the parked ends of children, for which a cancelled run would wait in vain.
+func (t *executor) replayChildEnds() error {
+	var seqs []int64
+	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+		if e.Parked && record.EndedChild(&e.Event) != "" {
+			seqs = append(seqs, e.Seq)
+		}
+		return false
+	})
+	if err != nil {
+		return err
+	}
+	return t.Control.Replay(t.Ctx, seqs...)
+}

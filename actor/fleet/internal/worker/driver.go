@@ -1,0 +1,212 @@
+package worker
+
+import (
+	"cmp"
+	"context"
+	"runtime"
+	"runtime/pprof"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/permit"
+	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/coordination"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// driver gives the scheduler's core a lock, a clock and goroutines. It decides nothing.
+type driver struct {
+	coreMu  sync.Mutex // taken by input alone
+	core    *sched.Core
+	timer   *time.Timer     // nil when the driver has stopped
+	alarm   time.Time       // of the timer
+	permits *permitdb.Lease // nil while there is none
+	tenures map[*sched.Slot]tenure
+	active  map[*sched.Task]*task // neither finished nor abandoned
+
+	sentMu  sync.Mutex
+	unheard [][]store.InboxEntry // sent by this process; the core hears of them before any other input
+
+	working sync.WaitGroup // counts the active tasks
+	reads   chan *feed.Read
+	asks    chan []permit.Ask
+	endAsks context.CancelFunc
+	hands   chan *task
+	spare   atomic.Int64 // goroutines that wait for hands
+
+	slotsMoved chan struct{} // wakes the listener
+}
+
+type tenure struct {
+	lease    *coordination.Slot
+	released chan struct{}
+}
+
+// startDriver starts the scheduler, which reads the inbox until ctx ends.
+func (w *worker) startDriver(ctx context.Context) {
+	cfg := sched.Defaults()
+	cfg.Workers, cfg.Grace = cmp.Or(w.Concurrency, cfg.Workers), w.Grace
+	cfg.Active, cfg.Commits = max(cfg.Active, cfg.Workers), max(cfg.Commits, cfg.Workers)
+	cfg.Feed.Concurrent = w.Store.Sync().Traits().Dialect == engine.PostgreSQL
+	var definitions []sched.Definition
+	for name, d := range w.definitions {
+		d.labels = pprof.WithLabels(context.Background(), pprof.Labels("definition", name))
+		definitions = append(definitions, sched.Definition{Name: name, Priority: d.Priority, Workers: d.Workers, OwnWorkers: d.Publisher, Knows: d.Knows})
+		w.applyLimits(d, &definitions[len(definitions)-1])
+	}
+	asking, endAsks := context.WithCancel(w.Ctx) // handlers hold permits during the grace too
+	w.Stopping = ctx
+	w.driver = driver{
+		asks: make(chan []permit.Ask, 1), endAsks: endAsks, slotsMoved: make(chan struct{}, 1),
+		core: sched.New(cfg, definitions), tenures: make(map[*sched.Slot]tenure), active: make(map[*sched.Task]*task),
+		reads: make(chan *feed.Read, 1), hands: make(chan *task),
+		timer: time.AfterFunc(time.Hour, func() { w.input(func(*sched.Core) {}) }),
+	}
+	w.tasks.Go(func() { w.read(ctx) })
+	w.tasks.Go(func() { w.exchange(asking) })
+	w.tasks.Go(func() { w.listen(ctx) })
+}
+
+// stopDriver waits for the last tasks. All slots are released by then, so no new one starts.
+func (w *worker) stopDriver() {
+	w.working.Wait()
+	w.input(func(*sched.Core) {
+		w.timer.Stop()
+		w.timer = nil
+	})
+	w.endAsks()
+	close(w.hands)
+}
+
+// input tells the core something, and starts what follows from it.
+func (w *worker) input(tell func(*sched.Core)) {
+	w.coreMu.Lock()
+	defer w.coreMu.Unlock()
+	now := time.Now()
+	w.core.Tick(now)
+	w.sentMu.Lock()
+	unheard := w.unheard
+	w.unheard = nil
+	w.sentMu.Unlock()
+	for _, sent := range unheard {
+		w.core.Sent(sent)
+	}
+	if tell(w.core); w.timer == nil {
+		return
+	}
+	effects, wake := w.core.Flush()
+	for _, e := range effects {
+		w.perform(e)
+	}
+	clear(effects)
+	if wake.Before(w.alarm) || !w.alarm.After(now) {
+		w.alarm = wake
+		w.timer.Reset(wake.Sub(now))
+	}
+}
+
+// sent takes events that this process has stored. The store's next batch waits for it, so it leaves the
+// work to another goroutine.
+func (w *worker) sent(events []store.InboxEntry) {
+	w.sentMu.Lock()
+	defer w.sentMu.Unlock()
+	if w.unheard = append(w.unheard, events); len(w.unheard) == 1 {
+		go w.input(func(*sched.Core) {})
+	}
+}
+
+// perform starts an effect. It runs under the lock, so it neither blocks nor calls the application.
+func (w *worker) perform(e sched.Effect) {
+	switch t := w.active[e.Task]; e.Action {
+	case sched.Read:
+		w.reads <- e.Read
+	case sched.Exchange:
+		w.asks <- e.Asks
+	case sched.Load:
+		var x *store.Execution
+		var err error
+		p, loaded := e.Prefetch, make(chan struct{}) // waiting for a sync.Once would stop fake time
+		p.Await = func() (*store.Execution, error) { <-loaded; return x, err }
+		w.tasks.Go(func() {
+			defer close(loaded)
+			x, err = w.Store.Load(w.Stopping, p.Execution).Await(w.Stopping)
+		})
+	case sched.Start:
+		t := newTask(w, e.Task, w.tenures[e.Task.Slot].lease)
+		t.permits, w.active[e.Task] = w.permits, t
+		w.working.Add(1)
+		select {
+		case w.hands <- t:
+		default:
+			go w.work(t)
+		}
+	case sched.Note, sched.HandOver, sched.Acquit, sched.Check:
+		t.chores.Go(func() {
+			ok := t.attempt.Chore(e.Action)
+			w.input(func(c *sched.Core) { c.ChoreDone(e.Task, e.Action, ok) })
+		})
+	case sched.Cancel:
+		t.Cancel()
+	case sched.Abandon:
+		delete(w.active, e.Task)
+		go func() {
+			defer w.working.Done()
+			t.abandon()
+		}()
+	case sched.Release:
+		close(w.tenures[e.Slot].released)
+		delete(w.tenures, e.Slot)
+		w.slotMoved()
+	case sched.Rollback:
+		w.tasks.Go(func() {
+			w.Log.Warn("fleet: the database may have been rolled back, so the inbox is read again", "reason", e.Text)
+		})
+	case sched.Overflow:
+		if w.IsNews("overflow/" + e.Text) {
+			w.tasks.Go(func() {
+				w.Log.Warn("fleet: so many executions have events waiting in this process that those of others stay in the database", "definition", e.Text)
+			})
+		}
+	}
+}
+
+// gain hands a slot to the core. The channel is closed when the core lets it go.
+func (w *worker) gain(d *Definition, lease *coordination.Slot) (slot *sched.Slot, released chan struct{}) {
+	released = make(chan struct{})
+	w.input(func(c *sched.Core) {
+		slot = c.Gain(d.Name, slotOf(d.Name, lease.Number), lease.Has, lease.Abandoned)
+		w.tenures[slot] = tenure{lease, released}
+	})
+	w.slotMoved()
+	return slot, released
+}
+
+func (w *worker) finish(t *sched.Task, res *sched.Result) {
+	w.input(func(c *sched.Core) {
+		if w.active[t] != nil {
+			delete(w.active, t)
+			c.Finish(t, res)
+			w.working.Done()
+		}
+	})
+}
+
+// maxSpare is how many goroutines wait for tasks. A new one would have to grow its stack first.
+const maxSpare = 2048
+
+func (w *worker) work(t *task) {
+	// The collector halves a stack of which less than a quarter is in use, and the next task would grow it again.
+	var ballast [1280]byte
+	defer runtime.KeepAlive(&ballast)
+	for t != nil {
+		t.work()
+		if t = nil; w.spare.Add(1) <= maxSpare {
+			t = <-w.hands // closed when the driver stops
+		}
+		w.spare.Add(-1)
+	}
+}

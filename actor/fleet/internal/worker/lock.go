@@ -1,0 +1,87 @@
+package worker
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store/coordination"
+)
+
+// lockNames is how many locks there are for all executions, since their rows are never deleted.
+// Executions that share one wait for each other, which is rare. All releases must agree on the names.
+const lockNames = 1 << 20
+
+// executionLocks are the locks of executions that several processes may handle.
+type executionLocks struct {
+	provider *coordination.Provider
+	lease    time.Duration
+
+	mu sync.Mutex
+	// refused are kept for the next try: a Lock tells a dead holder with a wrong clock by watching it.
+	refused map[string]*coordination.Lock
+}
+
+const maxRefused = 10_000
+
+// try returns nil if somebody else holds the lock.
+func (x *executionLocks) try(ctx context.Context, key string) (held *coordination.Held, err error) {
+	x.mu.Lock()
+	lock := x.refused[key]
+	delete(x.refused, key)
+	x.mu.Unlock()
+	if lock == nil {
+		name := fmt.Sprintf("%sturn/%d", record.SlotsPrefix, crc32.ChecksumIEEE([]byte(key))%lockNames)
+		if lock, err = x.provider.Lock(name, coordination.LockOptions{Lease: x.lease, KeepAlive: true}); err != nil {
+			return nil, err
+		}
+	}
+	if held, err = lock.TryAcquire(ctx); !errors.Is(err, coordination.ErrWouldBlock) {
+		return held, err
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.refused == nil || len(x.refused) == maxRefused {
+		x.refused = make(map[string]*coordination.Lock)
+	}
+	x.refused[key] = lock
+	return nil, nil
+}
+
+type heldLock struct {
+	*coordination.Held
+	unwatch func() bool
+}
+
+func (t *task) Lock() (bool, error) {
+	key := t.ID
+	if t.def.Publisher { // its messages do not wait for an execution's handlers
+		key = t.def.Name + "/" + t.ID
+		// A process of an earlier release would deliver them without the lock.
+		if old, err := lookup.HasOldMember(t.Ctx, t.Store.Sync(), record.SlotsPrefix+t.def.Name); old || err != nil {
+			return false, err
+		}
+	}
+	held, err := t.w.locks.try(t.Ctx, key)
+	if held == nil {
+		return false, err
+	}
+	t.lock.Store(&heldLock{held, context.AfterFunc(held.Context(), t.Cancel)})
+	if t.abandoned.Load() { // then nobody would release the lock
+		t.Unlock()
+		return false, nil
+	}
+	return true, nil
+}
+
+func (t *task) Unlock() {
+	if lock := t.lock.Swap(nil); lock != nil {
+		lock.unwatch()
+		_ = lock.Release(t.Ctx) // or else its lease ends
+	}
+}

@@ -1,0 +1,99 @@
+package worker
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/source"
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/topic"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// read performs the scheduler's reads until ctx ends.
+func (w *worker) read(ctx context.Context) {
+	src := source.NewProber(source.New(ctx, w.Store), w.Log)
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case read := <-w.reads:
+			res := read.Perform(src)
+			if res.Err != nil && ctx.Err() == nil && w.IsNews("inbox") {
+				w.Log.Warn("fleet: the inbox cannot be read", "error", res.Err)
+			}
+			w.input(func(c *sched.Core) { c.ReadDone(res) })
+		}
+	}
+}
+
+// listen lets the database tell of others' events, if it can. Otherwise the scheduler polls often.
+func (w *worker) listen(ctx context.Context) {
+	n, ok := w.Store.Sync().Engine().(engine.Notifier)
+	for ok {
+		err := w.listenToSlots(ctx, n)
+		w.input(func(c *sched.Core) { c.Notified(false) })
+		if errors.Is(err, errSlotsMoved) {
+			continue
+		}
+		if errors.Is(err, errors.ErrUnsupported) {
+			w.Log.Info("fleet: notifications do not work on this connection, so the inbox is polled", "reason", err)
+			return
+		}
+		if err != nil && ctx.Err() == nil && w.IsNews("listen") {
+			w.Log.Warn("fleet: not told of new events; polling for them meanwhile", "error", err)
+		}
+		ok = retry.Sleep(ctx, time.Second)
+	}
+}
+
+var errSlotsMoved = errors.New("the process has other slots now")
+
+// slotsSettle is how long the listener waits for more slots to move, since they do so in groups.
+const slotsSettle = 50 * time.Millisecond
+
+// listenToSlots listens for the events of the slots that this process has, until those change.
+func (w *worker) listenToSlots(ctx context.Context, n engine.Notifier) error {
+	topics := w.topics()
+	ctx, stop := context.WithCancel(topic.With(ctx, topics))
+	defer stop()
+	ended := make(chan error)
+	go func() {
+		ended <- n.Listen(ctx, store.InboxChannel, func() { w.input(func(c *sched.Core) { c.Notified(true) }) })
+	}()
+	for {
+		select {
+		case err := <-ended:
+			return err
+		case <-w.slotsMoved:
+			if retry.Sleep(ctx, slotsSettle) && !slices.Equal(topics, w.topics()) {
+				stop()
+				<-ended
+				return errSlotsMoved
+			}
+		}
+	}
+}
+
+// topics returns those of this process's slots, in order.
+func (w *worker) topics() (topics []topic.Topic) {
+	w.input(func(c *sched.Core) {
+		for id := range c.Slots() {
+			topics = append(topics, topic.Of(id))
+		}
+	})
+	slices.Sort(topics)
+	return slices.Compact(topics)
+}
+
+// slotMoved tells the listener that a slot was gained or released.
+func (w *worker) slotMoved() {
+	select {
+	case w.slotsMoved <- struct{}{}:
+	default:
+	}
+}

@@ -1,0 +1,157 @@
+// Package worker runs the definitions of a process: it takes part in the sharing of slots, drives the
+// scheduler, and holds leases, locks and permits. What events mean is up to each definition's executor.
+package worker
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/control"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/coordination"
+)
+
+// Definition is what a worker has to know of one.
+type Definition struct {
+	Name              string
+	Priority, Workers int
+	Publisher         bool
+	Periodic          bool
+	// Kinds are those that have a handler, each with its limits.
+	Kinds       map[string][]Limit
+	NewExecutor func(*invoke.Task) attempt.Executor
+	// Lead runs while this process owns the first slot.
+	Lead func(context.Context)
+
+	labels  context.Context                                // of its handlers, for profiles
+	tenures [store.Slots]atomic.Pointer[coordination.Slot] // of the slots that this process owns
+}
+
+// Knows reports whether the definition has a handler for a kind of event.
+func (d *Definition) Knows(kind string) bool {
+	_, ok := lifecycle.ForKind(d.Kinds, kind)
+	return ok
+}
+
+// Owns reports whether this process owns an execution at the moment.
+func (d *Definition) Owns(id string) bool {
+	slot := d.tenures[store.Slot(d.Name, id)%store.Slots].Load()
+	return slot != nil && slot.Has(id)
+}
+
+// Config is the options of a worker.
+type Config struct {
+	Lease, Grace time.Duration
+	Concurrency  int
+	// Beside run for as long as the worker.
+	Beside []func(context.Context)
+}
+
+// worker is one call of Run.
+type worker struct {
+	invoke.Env
+	Config
+	definitions map[string]*Definition
+	tasks       sync.WaitGroup // background loops
+	locks       executionLocks
+	watching    atomic.Bool // see watchChanges
+	driver
+}
+
+func newWorker(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) *worker {
+	w := &worker{Config: cfg, definitions: definitions, locks: executionLocks{provider: leases, lease: cfg.Lease}}
+	w.Process, w.Control, w.Ctx = p, control.Operator{Process: p}, context.WithoutCancel(ctx)
+	return w
+}
+
+// Run handles events until ctx ends, and returns its cause or why it could not go on.
+func Run(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) error {
+	w := newWorker(ctx, p, leases, cfg, definitions)
+	defer w.Drops.Flush()
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	var pauses pauses
+	pauses.follow(ctx, w)
+	w.startDriver(ctx)
+	defer w.Store.WatchSends(w.sent)()
+	for _, loop := range cfg.Beside {
+		w.tasks.Go(func() { loop(ctx) })
+	}
+	var serving sync.WaitGroup
+	for name, d := range definitions {
+		slots, err := leases.Slots(record.SlotsPrefix+name, store.Slots, coordination.SlotsOptions{Lease: w.Lease, Split: true})
+		if err != nil {
+			stop(err)
+			break
+		}
+		serving.Go(func() {
+			err := pauses.whileNotPaused(ctx, name, func(ctx context.Context) error { return w.serve(ctx, d, slots) })
+			if err != nil && ctx.Err() == nil {
+				stop(err)
+			}
+		})
+	}
+	serving.Wait()
+	stop(nil)
+	w.stopDriver()
+	w.tasks.Wait()
+	return context.Cause(ctx)
+}
+
+func slotOf(definition string, number int) int64 {
+	return store.Slot(definition, "")&^0xff | int64(number)
+}
+
+// serve runs a definition until ctx ends and its slots are released. Handlers may go on after that, for
+// the grace.
+func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.Slots) error {
+	w.input(func(c *sched.Core) { c.Open(d.Name) })
+	stop := sync.OnceFunc(func() { w.input(func(c *sched.Core) { c.Stop(d.Name) }) })
+	defer stop()
+	defer context.AfterFunc(ctx, stop)()
+	return slots.Run(ctx, func(ctx context.Context, s *coordination.Slot) { w.own(ctx, d, s) })
+}
+
+// own handles the events of a slot until ctx ends, and returns when the slot may be released.
+func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slot) {
+	slot, released := w.gain(d, lease)
+	defer context.AfterFunc(lease.Lease(), func() { w.input(func(c *sched.Core) { c.Lose(slot) }) })()
+	if lease.Number == 0 && lease.Has("") {
+		w.tasks.Go(func() { w.watchChanges(ctx) })
+		w.tasks.Go(func() { d.Lead(ctx) })
+	}
+	d.tenures[lease.Number].Store(lease)
+	w.schedulePeriodic(ctx, d, lease)
+	<-ctx.Done()
+	d.tenures[lease.Number].CompareAndSwap(lease, nil)
+	w.input(func(c *sched.Core) { c.Drain(slot) })
+	if errors.Is(context.Cause(ctx), coordination.ErrLost) {
+		w.Observer.Lost(d.Name)
+	}
+	<-released
+}
+
+// schedulePeriodic lets each new owner of a periodic job store its expression. If each process did
+// so at its start, an old one that restarts during a deployment could have the last word.
+func (w *worker) schedulePeriodic(ctx context.Context, d *Definition, slot *coordination.Slot) {
+	if id := record.PeriodicPrefix + d.Name; !d.Periodic || store.Slot(d.Name, id) != slotOf(d.Name, slot.Number) || !slot.Has(id) {
+		return
+	}
+	for pause := time.Second; ; pause = min(2*pause, time.Minute) {
+		_, err := w.Send(ctx, time.Time{}, "", d.Name, record.PeriodicPrefix+d.Name, record.ScheduleKind, nil).Await(ctx)
+		if err == nil || !retry.Sleep(ctx, pause) {
+			return
+		}
+		w.Log.Warn("fleet: a periodic job could not be scheduled; trying again", "definition", d.Name, "error", err)
+	}
+}

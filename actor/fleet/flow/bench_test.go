@@ -12,8 +12,6 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-// The tests of this package need all engines and several processes, and are in ../internal/jobstest.
-
 func nothing(context.Context, string) (int, error) { return 1, nil }
 
 // BenchmarkStep shows how the cost of a step depends on the length of its run.

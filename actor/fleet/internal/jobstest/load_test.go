@@ -6,29 +6,17 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/store/engine"
-	"github.com/quorate/quorate/store/sqlite"
 )
 
 type (
 	none = struct{}
 	step = fleet.Step[none]
 )
-
-// inMemory runs a test on SQLite in fake time.
-func inMemory(t *testing.T, test func(*testing.T, engine.Engine)) {
-	synctest.Test(t, func(t *testing.T) {
-		eng, err := sqlite.File(":memory:")(t.Context())
-		must(t, err)
-		t.Cleanup(func() { must(t, eng.Close()) })
-		test(t, eng)
-	})
-}
 
 // meter counts requests, and delays those for permits.
 type meter struct {

@@ -15,16 +15,6 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// ofOneSlot returns ids that have the same owner.
-func ofOneSlot(definition string, n int) (ids []string) {
-	for i := 0; len(ids) < n; i++ {
-		if id := fmt.Sprint("x", i); store.Slot(definition, id)%store.Slots == 7 {
-			ids = append(ids, id)
-		}
-	}
-	return ids
-}
-
 func TestIdleWorkersStealSlowEvents(t *testing.T) {
 	const processes, executions, each, takes = 3, 6, 2, 5 * time.Second
 	for name, limit := range map[string]fleet.Option{"plain": nil, "limited": fleet.WithLimit(fleet.Limit{Running: 100})} {
@@ -70,7 +60,7 @@ func TestIdleWorkersStealSlowEvents(t *testing.T) {
 // Each run's timeout is due a second before its message, and both wait for a worker.
 func TestOverloadKeepsDueTimes(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
-		const timeout = 20 * time.Second
+		const timeout, note = 20 * time.Second, flow.Message[string]("note")
 		ctx := t.Context()
 		var f *fleet.Fleet
 		var w *fleet.Method[none, bool]

@@ -1,4 +1,4 @@
-package jobstest
+package flow_test
 
 import (
 	"context"
@@ -10,7 +10,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -19,20 +18,9 @@ import (
 	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
-	"github.com/quorate/quorate/store/sqlite"
 )
 
 var flowSeeds = flag.Int("flow.seeds", 0, "how many workflows to generate, and to run on all engines")
-
-// onSQLite is everywhere for what does not depend on the engine.
-func onSQLite(t *testing.T, test func(t *testing.T, eng engine.Engine)) {
-	synctest.Test(t, func(t *testing.T) {
-		eng, err := sqlite.File(":memory:")(t.Context())
-		must(t, err)
-		t.Cleanup(func() { must(t, eng.Close()) })
-		test(t, eng)
-	})
-}
 
 // mortalEngine is the database of a process that dies at a point: 1 is before its first write of a
 // journal, 2 after it, and so on.
@@ -184,7 +172,7 @@ func (g *generatedFlow) play(eng engine.Engine, point int32) (outcome string, di
 }
 
 func TestFlowSurvivesACrashAtEveryWrite(t *testing.T) {
-	seeds, stride, on := testkit.Size(1, 3), testkit.Size[int32](7, 1), onSQLite
+	seeds, stride, on := testkit.Size(1, 3), testkit.Size[int32](7, 1), inMemory
 	if *flowSeeds > 0 {
 		seeds, stride, on = *flowSeeds, 1, everywhere
 	}

@@ -1,4 +1,4 @@
-package jobstest
+package flow_test
 
 import (
 	"context"
@@ -18,7 +18,7 @@ import (
 
 // The owner's only worker is busy throughout, so another process takes every turn.
 func TestFlowWhoseTurnsAreStolen(t *testing.T) {
-	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		var turns atomic.Int32
 		var f *fleet.Fleet
@@ -55,7 +55,7 @@ func TestFlowWhoseTurnsAreStolen(t *testing.T) {
 }
 
 func TestFlowGracefulStop(t *testing.T) {
-	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		var stopped atomic.Bool
 		code := func(r *flow.Run, _ string) (string, error) {
@@ -117,7 +117,7 @@ func TestFlowRetriesStepsThatFailedTogether(t *testing.T) {
 }
 
 func TestFlowWhoseRetryWaitsHasNotEnded(t *testing.T) {
-	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		f, w, stop := deploy(t, eng, func(r *flow.Run, _ string) (string, error) {
 			return flow.Do(r, "a", s.fail, fleet.WithMaxAttempts(1))
@@ -142,7 +142,7 @@ func TestFlowWhoseRetryWaitsHasNotEnded(t *testing.T) {
 }
 
 func TestFlowJournalLimitStopsParallelSteps(t *testing.T) {
-	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		code := func(r *flow.Run, _ string) (string, error) {
 			var futures []*flow.Future[string]

@@ -1,4 +1,4 @@
-package jobstest
+package fleethttp_test
 
 import (
 	"context"
@@ -19,6 +19,23 @@ import (
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
+
+type till struct{ Sum int }
+
+// defineTill replies with the new sum. It rejects a negative one, and finishes at 100.
+func defineTill(f *fleet.Fleet) (*fleet.Definition[till], *fleet.Method[int, int]) {
+	d := fleet.Define[till](f, "till")
+	return d, fleet.OnCall(d, "add", func(_ context.Context, s *fleet.Step[till], n int) (int, error) {
+		switch s.State.Sum += n; {
+		case s.State.Sum < 0:
+			s.After("never", time.Hour)
+			return 0, fmt.Errorf("add: %w", fleet.Reject("overdrawn", "too little"))
+		case s.State.Sum == 100:
+			s.Finish("full")
+		}
+		return s.State.Sum, nil
+	})
+}
 
 func serveJSON(h http.Handler, request, header, body string) *httptest.ResponseRecorder {
 	method, path, _ := strings.Cut(request, " ")
@@ -148,11 +165,11 @@ func TestHTTPDoesNotTakeNullForZero(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := open(t, eng)
 		h := fleethttp.New(fleethttp.Config{Authorize: allowAll},
-			fleethttp.Send("/number", "a", fleet.NewMethod[float64, none](f, "item", "price")),
-			fleethttp.Send("/text", "a", fleet.NewMethod[string, none](f, "item", "name")),
-			fleethttp.Send("/flag", "a", fleet.NewMethod[bool, none](f, "item", "listed")),
-			fleethttp.Send("/optional", "a", fleet.NewMethod[*int, none](f, "item", "discount")),
-			fleethttp.Send("/nothing", "a", fleet.NewMethod[none, none](f, "item", "touch")))
+			fleethttp.Send("/number", "a", fleet.NewMethod[float64, struct{}](f, "item", "price")),
+			fleethttp.Send("/text", "a", fleet.NewMethod[string, struct{}](f, "item", "name")),
+			fleethttp.Send("/flag", "a", fleet.NewMethod[bool, struct{}](f, "item", "listed")),
+			fleethttp.Send("/optional", "a", fleet.NewMethod[*int, struct{}](f, "item", "discount")),
+			fleethttp.Send("/nothing", "a", fleet.NewMethod[struct{}, struct{}](f, "item", "touch")))
 		for path, want := range map[string]int{"/number": 400, "/text": 400, "/flag": 400, "/optional": 202, "/nothing": 202} {
 			if w := serveJSON(h, "POST "+path, "", " null\n"); w.Code != want {
 				t.Errorf("%s: %d %s", path, w.Code, w.Body)

@@ -1,4 +1,4 @@
-package jobstest
+package flow_test
 
 import (
 	"context"
@@ -192,7 +192,7 @@ func TestFlowIsNotParkedByAStepThatItHasCancelled(t *testing.T) {
 }
 
 func TestFlowParksWhenAnotherGoroutineUsesItsRun(t *testing.T) {
-	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		_, w, _ := deploy(t, eng, func(r *flow.Run, _ string) (string, error) {
 			awake, used := make(chan struct{}), make(chan struct{})

@@ -1,4 +1,4 @@
-package jobstest
+package flow_test
 
 import (
 	"context"
@@ -24,7 +24,7 @@ func TestFlowKeepsAnOutcomeWhoseCommitIsRefused(t *testing.T) {
 	for name, value := range values {
 		for _, use := range []string{"result", "child", "child and step"} {
 			t.Run(name+" "+use, func(t *testing.T) {
-				onSQLite(t, func(t *testing.T, eng engine.Engine) {
+				inMemory(t, func(t *testing.T, eng engine.Engine) {
 					var s service
 					var fixed atomic.Bool
 					f := open(t, eng, withMaxState(32<<10))
@@ -59,7 +59,7 @@ func TestFlowKeepsAnOutcomeWhoseCommitIsRefused(t *testing.T) {
 }
 
 func TestFlowWithASmallMaxState(t *testing.T) {
-	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		f := open(t, eng, withMaxState(1000))
 		w := flow.Define(f, "w", func(r *flow.Run, _ string) (last string, err error) {

@@ -1,4 +1,4 @@
-package jobstest
+package flow_test
 
 import (
 	"context"
@@ -68,7 +68,7 @@ func TestFlowSurvivesARollingDeployment(t *testing.T) {
 }
 
 func TestFlowMarkerSurvivesARollback(t *testing.T) {
-	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		version := func(choose func(*flow.Run) bool) func(*flow.Run, string) (string, error) {
 			return func(r *flow.Run, _ string) (string, error) {
@@ -105,7 +105,7 @@ func TestFlowMarkerSurvivesARollback(t *testing.T) {
 }
 
 func TestFlowIsCompensatedAfterAStepWasAdded(t *testing.T) {
-	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		old := func(r *flow.Run, _ string) (string, error) {
 			r.Undo("a", s.undo)
@@ -146,7 +146,7 @@ func TestFlowOnADatabaseOfSchema4(t *testing.T) {
 }
 
 func TestFlowCosts(t *testing.T) {
-	onSQLite(t, func(t *testing.T, eng engine.Engine) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		var replays atomic.Int32
 		counted := &mortalEngine{Engine: eng}
@@ -186,7 +186,7 @@ func TestFlowCosts(t *testing.T) {
 // The journal takes several pages to read, the children move to rows, and the replies need two commits.
 func TestFlowLargeRun(t *testing.T) {
 	testkit.LongOnly(t)
-	on := onSQLite
+	on := inMemory
 	if *flowSeeds > 0 {
 		on = everywhere
 	}

@@ -1,4 +1,4 @@
-package jobstest
+package flow_test
 
 import (
 	"context"

@@ -38,7 +38,7 @@ func (f *Feed) planProbes(now time.Time, r *Read) {
 	r.watches = len(f.stragglers) > 0
 	since := now.Sub(f.probed)
 	mark := since >= quietMarkInterval || f.mayMark(now) && f.unmarked > f.Page/100
-	r.probeBefore = r.peek || since >= auditInterval || f.Concurrent && mark
+	r.probeBefore = r.peek || r.scan != &f.live && !r.fallen.counted || since >= auditInterval || f.Concurrent && mark
 	if done := f.live.done; r.scan == &f.live && now.Sub(f.audited) >= auditInterval {
 		f.audited, r.probeBefore = now, true
 		r.audit = []Span{{max(0, done-auditWindow), done, auditWindow}}

@@ -69,6 +69,7 @@ type Read struct {
 	audit        []Span
 	// siblingsUntil, if set, adds the rows of the page's executions that have a due time up to it.
 	siblingsUntil time.Time
+	fallen        fallen // of a backlog
 
 	scan  *scan // or
 	sweep *sweep
@@ -82,6 +83,7 @@ type Result struct {
 	Err            error
 	before, after  *Probe
 	rows, siblings []store.InboxEntry
+	overdue        *overdue
 }
 
 // Perform makes the requests of a read. It does not touch the Feed, so it needs no lock.
@@ -96,18 +98,25 @@ func (r *Read) Perform(src Source) *Result {
 		res.rows, res.Err = src.Inbox(r.query)
 	}
 	if res.Err == nil && len(res.rows) > 0 && !r.siblingsUntil.IsZero() {
-		ids := make([]string, len(res.rows))
-		for i := range ids {
-			ids[i] = res.rows[i].ExecutionID
-		}
-		slices.Sort(ids)
-		res.siblings, res.Err = Timed(src.Inbox, slices.Compact(ids), r.siblingsUntil, r.query.Limit)
+		res.siblings, res.Err = Timed(src.Inbox, executionsOf(res.rows), r.siblingsUntil, r.query.Limit)
+	}
+	if res.Err == nil {
+		res.overdue, res.Err = r.readOverdue(src, res.rows)
 	}
 	late := !r.trustedUntil.IsZero() && src.Now().After(r.trustedUntil)
 	if res.Err == nil && (r.watches || late) {
 		res.after, res.Err = src.Probe(Question{After: r.query.After, Writers: r.watches})
 	}
 	return res
+}
+
+func executionsOf(rows []store.InboxEntry) []string {
+	ids := make([]string, len(rows))
+	for i := range ids {
+		ids[i] = rows[i].ExecutionID
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
 }
 
 // Timed reads all rows of some executions that have a due time up to until, page by page.

@@ -17,6 +17,7 @@ type scan struct {
 	start      time.Time // of a backlog
 	started    int64     // of a backlog: the tasks of its definition at its last read
 	served     int64     // its last read
+	fallen     fallen    // of a backlog
 
 	done int64 // all rows up to here were delivered
 	at   int64 // how far this pass has come; done between passes
@@ -58,7 +59,7 @@ func (f *Feed) scanRead(now time.Time, s *scan) *Read {
 		s.at = s.done // a new pass settles what this one has read
 	}
 	s.served = f.reads
-	r := &Read{scan: s, first: s.at == s.done, query: store.InboxQuery{Slots: slotsOf(s), After: s.at, Until: inboxrow.DelegatedAt, Limit: f.Page}}
+	r := &Read{scan: s, fallen: s.fallen, first: s.at == s.done, query: store.InboxQuery{Slots: slotsOf(s), After: s.at, Until: inboxrow.DelegatedAt, Limit: f.Page}}
 	if live {
 		r.query.Until = now.Add(f.Horizon)
 		if r.first {
@@ -103,7 +104,14 @@ func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
 	s.done = max(s.done, min(reached, s.stable))
 	s.at = max(s.done, reached)
 
-	f.deliver(rows, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
+	if s != &f.live && !s.fallen.counted {
+		s.fallen = fallen{counted: true, began: f.top, behind: store.InboxEntry{Send: store.Send{At: inboxrow.DelegatedAt.Add(time.Millisecond)}}}
+	}
+	page := rows
+	if res.overdue != nil && !withheld {
+		page, s.fallen.behind = res.overdue.among(rows), res.overdue.behind
+	}
+	f.deliver(page, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
 	if len(res.siblings) > 0 {
 		// Events of the next page may be older than a timer that fell due after those of this one arrived.
 		arrived := int64(math.MinInt64)

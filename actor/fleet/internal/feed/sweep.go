@@ -56,6 +56,9 @@ func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
 		if w.leaps {
 			r.query.Until = inboxrow.DelegatedAt
 		}
+		if w.settled.IsZero() {
+			r.siblingsUntil = now // an earlier owner may have tried a timer that is on a later page
+		}
 		return r
 	}
 	r.query.Slots, r.query.Until = slotsOf(f.backlogs...), inboxrow.DelegatedAt
@@ -79,6 +82,7 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 	}
 	if w == &f.ahead {
 		f.sweptAhead(now, res.rows)
+		f.deliver(res.siblings, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && RowOf(e).Class < inboxrow.Delayed })
 		return
 	}
 	f.sweptDelegated(res.rows, r.query.Behind == nil)

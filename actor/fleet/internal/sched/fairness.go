@@ -2,7 +2,6 @@ package sched
 
 import (
 	"cmp"
-	"math/bits"
 	"slices"
 )
 
@@ -12,8 +11,9 @@ const Priorities = 5
 // fairness lets definitions take turns, and the executions of one, so that none waits behind the
 // backlog of another.
 type fairness struct {
-	turns  [Priorities][]*definition // that had ready mailboxes when they were last looked at
-	picked uint64
+	turns [Priorities][]*definition // that had ready mailboxes when they were last looked at
+	// wait is how far off the next turn of each priority is. The nearest goes first, and of equal ones the higher.
+	wait [Priorities]int
 }
 
 func (f *fairness) enqueue(m *mailbox) {
@@ -47,26 +47,30 @@ func (l *lanes) next() *mailbox {
 	return cmp.Or(l.gated.first, l.free.first)
 }
 
-// pick returns the next mailbox to start, or nil. It looks at the highest priority first. Every
-// fourth time it begins with the next lower one, every sixteenth with the one below that, and so on, so
-// that none starves.
+// pick returns the next mailbox to start, or nil. Of the priorities that have one, each gets twice as
+// many starts as the one below it.
 func (c *Core) pick() *mailbox {
 	if c.commits >= c.cfg.Commits {
 		return nil
 	}
-	first := min(bits.TrailingZeros64(c.picked+1)/2, Priorities-1)
-	for i := range Priorities {
-		level := Priorities - 1 - (first+i)%Priorities
-		turns := slices.DeleteFunc(c.turns[level], func(d *definition) bool { return d.ready[level].len() == 0 })
-		c.turns[level] = turns
-		if at := slices.IndexFunc(turns, c.hasWorker); at >= 0 {
-			d := turns[at]
-			c.turns[level] = append(slices.Delete(turns, at, at+1), d)
-			c.picked++
-			return d.ready[level].next()
+	best, bestAt := -1, 0
+	for level := Priorities - 1; level >= 0; level-- {
+		c.turns[level] = slices.DeleteFunc(c.turns[level], func(d *definition) bool { return d.ready[level].len() == 0 })
+		if at := slices.IndexFunc(c.turns[level], c.hasWorker); at >= 0 && (best < 0 || c.wait[level] < c.wait[best]) {
+			best, bestAt = level, at
 		}
 	}
-	return nil
+	if best < 0 {
+		return nil
+	}
+	passed := c.wait[best]
+	for level := range c.wait {
+		c.wait[level] = max(0, c.wait[level]-passed) // a priority that rests saves no turns
+	}
+	c.wait[best] = 1 << (Priorities - 1 - best)
+	d := c.turns[best][bestAt]
+	c.turns[best] = append(slices.Delete(c.turns[best], bestAt, bestAt+1), d)
+	return d.ready[best].next()
 }
 
 func (c *Core) hasWorker(d *definition) bool {

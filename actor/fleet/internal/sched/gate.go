@@ -36,6 +36,11 @@ type gate struct {
 	lacks int
 	// reserved are the pools that keep a permit for the head while it is asking.
 	reserved []*pool
+	// called tells that the pool which the head lacked has woken it, and it has not tried again yet.
+	called bool
+	// passed counts the pools at which the head has had its turn. It keeps that if an earlier permit
+	// has expired meanwhile.
+	passed int
 }
 
 // leads puts a mailbox at the gate of its needs, and reports whether it is the head there.
@@ -81,7 +86,7 @@ func (c *Core) leaveGate(m *mailbox) {
 	delete(c.prefetches, m)
 	g := m.gate
 	if m.gate = nil; g.head == m {
-		g.head = nil
+		g.head, g.passed = nil, 0
 	}
 	switch {
 	case g.head != nil:
@@ -98,14 +103,20 @@ func (c *Core) leaveGate(m *mailbox) {
 }
 
 // admit returns how many events of a gate's head may start now, up to limit. If none may, the mailbox
-// waits for the first pool that has no permit.
+// waits for the first pool that has no permit for it.
 func (c *Core) admit(m *mailbox, limit int) int {
 	g := m.gate
+	if g.called {
+		g.passed = max(g.passed, g.lacks+1)
+		c.uncall(g)
+	}
 	for i, p := range g.pools {
 		free := p.free(c.now)
-		if free == 0 {
+		// Those who wait go first, or a group whose own permit comes back together with a shared one
+		// would always take both.
+		if free == 0 || i >= g.passed && free <= p.called+p.waiters.len {
 			// Two heads must not each keep what the other waits for.
-			if g.lacks = i; p.short || p.reserved > 0 {
+			if g.lacks = i; p.short || p.reserved > 0 || p.called > 0 || free > 0 {
 				c.enter(m, throttled)
 			} else {
 				c.enter(m, asking)
@@ -121,6 +132,15 @@ func (c *Core) admit(m *mailbox, limit int) int {
 		}
 	}
 	return limit
+}
+
+// uncall ends the turn of a head that a pool has woken.
+func (c *Core) uncall(g *gate) {
+	p := g.pools[g.lacks]
+	g.called = false
+	if p.called--; p.waiters.len > 0 {
+		c.touch(p)
+	}
 }
 
 func (g *gate) reserve(now time.Time) {

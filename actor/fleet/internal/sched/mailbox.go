@@ -144,6 +144,9 @@ func (c *Core) enter(m *mailbox, s state) {
 	if c.count(m, -1); m.state == asking {
 		c.unreserve(m.gate)
 	}
+	if m.state == ready && m.gate != nil && m.gate.called {
+		c.uncall(m.gate)
+	}
 	m.unlink()
 	c.deadlines.remove(m)
 	m.state = s

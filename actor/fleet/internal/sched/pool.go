@@ -15,6 +15,7 @@ type pool struct {
 	pins     int  // heads that wait for a later pool, and keep a permit of this one meanwhile
 	reserved int  // by heads that are asking another pool
 	waiters  list // heads that lack it
+	called   int  // heads that lacked it, and are ready since it has permits for them
 	short    bool // the last grant was less than it needed, so waiting may take long
 
 	asked  bool // it is in Core.asks, or its ask is in flight
@@ -138,13 +139,12 @@ func (c *Core) giveBack(t *Task, calls int) {
 // tend wakes waiters of a pool, and decides when it asks its ledger.
 func (c *Core) tend(p *pool) {
 	c.alarms.remove(p)
-	for woken := 0; p.free(c.now) > woken && p.waiters.len > 0; {
+	for p.free(c.now) > p.called && p.waiters.len > 0 {
 		m := p.waiters.first
 		hasWorker := m.state == asking
-		if c.enter(m, ready); hasWorker {
+		c.enter(m, ready)
+		if m.gate.called, p.called = true, p.called+1; hasWorker {
 			c.start(m)
-		} else {
-			woken++
 		}
 	}
 	if p.asked {
@@ -172,6 +172,8 @@ func (c *Core) nextAsk(p *pool) (at time.Time, ask bool) {
 		return p.askAt, p.listed || waits || p.used > 0
 	}
 	switch {
+	case waits && p.short && p.called > 0: // more starts are of no use until those heads have a worker
+		return c.now.Add(permitPoll), false
 	case waits && p.starts > 0 && c.now.Before(p.expires):
 		return c.now.Add(max(p.next.Sub(c.now), time.Millisecond)), false
 	case waits:
@@ -261,7 +263,7 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 		}
 		c.tend(p)
 		for range p.waiters.len { // in their order
-			if m := p.waiters.first; p.short && m.state == asking {
+			if m := p.waiters.first; (p.short || p.called > 0) && m.state == asking { // a called head may need its worker
 				c.enter(m, throttled)
 			} else {
 				m.unlink()

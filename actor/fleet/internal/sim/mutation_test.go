@@ -32,6 +32,7 @@ var faults = []fault{
 	{"a sweep leaps over timers that it has not read", "feed/sweep.go", "At: w.settled}", "At: w.until}"},
 	{"a sweep leaps over delegated events", "feed/sweep.go", "&store.InboxEntry{Passed: true}", "&store.InboxEntry{Passed: true, Seq: 1 << 60}"},
 	{"a rollback goes unnoticed", "feed/audit.go", `if why == "" {`, "if true {"},
+	{"a head that asks keeps the worker that a called one needs", "sched/pool.go", "(p.short || p.called > 0) &&", "p.short &&"},
 	{"permits of other processes are not counted", "permit/ledger.go", "free -= a.Held", ""},
 	{"a rate is not shared", "permit/ledger.go", "first := max(l.Next, ", "first := max(0, "},
 	{"crashes are not counted", "attempt/marks.go", "row.Crashes += weight", "_ = weight"},

@@ -3,6 +3,7 @@ package appsql
 import (
 	"errors"
 	"math"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
@@ -23,6 +24,11 @@ var texts = []struct {
 	{"DELETE FROM t /* /* */ ; COMMIT -- */", 0, false, true},
 	{`INSERT INTO t SELECT e'\'; COMMIT --'`, 0, false, true},
 	{"DELETE FROM t WHERE a=@a('); COMMIT --'", 0, false, true},
+	{"DELETE FROM t -- x\r; COMMIT", 0, true, false},
+	{"DELETE FROM t /* WHERE a", 0, true, false},
+	{"DELETE FROM t /* /* */ WHERE a", 0, true, false},
+	{"\ufeffDELETE FROM t", 0, true, false},
+	{sql: "DELETE FROM t /*"},
 	{sql: ""}, {sql: "COMMIT"}, {sql: "-- INSERT\nend"}, {sql: "ROLLBACK"}, {sql: "SAVEPOINT a"}, {sql: "CALL p()"},
 	{sql: "PRAGMA foreign_keys=0"}, {sql: "DROP TABLE t"}, {sql: "DELETE FROM t; COMMIT"}, {sql: "DELETE FROM t\x00 WHERE a"},
 	{sql: "DELETE FROM t returning a"}, {sql: "UPDATE t SET a=?"}, {sql: "UPDATE t SET a=$0"}, {sql: "UPDATE t SET a=$a"},
@@ -39,6 +45,40 @@ func TestTexts(t *testing.T) {
 	}
 	if got, _ := normalize(texts[0].sql, 2, engine.SQLite); got != "update t SET a=?2,b=?1,c='$3;?'" {
 		t.Errorf("got %q", got)
+	}
+}
+
+// What passes has the effect that the text itself has in SQLite, and is refused if that is.
+func TestTextsMeanWhatTheyMeanToSQLite(t *testing.T) {
+	db, err := sqlite3.Open(":memory:")
+	if err == nil {
+		defer db.Close()
+		err = db.Exec("CREATE TABLE t(a)")
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	effect := func(sql string) string {
+		if db.Exec("DELETE FROM t;"+sql) != nil {
+			return "refused"
+		}
+		stmt, _, err := db.Prepare("SELECT group_concat(quote(a)) FROM t")
+		if err != nil || !stmt.Step() {
+			t.Fatal(err)
+		}
+		defer stmt.Close()
+		return stmt.ColumnText(0)
+	}
+	pieces := []string{"'", "'b'", "x'62'", "e'", `\`, "--", "\r", "\n", " ", "\f", "\ufeff", "/*", "*/", "/", "*", "||", "||", "$", "?", ";", `"`, "`", "[", "]", "1", "é"}
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 20_000 {
+		sql := "INSERT INTO t SELECT 'a'"
+		for range 1 + random.IntN(8) {
+			sql += pieces[random.IntN(len(pieces))]
+		}
+		if text, err := normalize(sql, 0, engine.SQLite); err == nil && effect(text) != effect(sql) {
+			t.Errorf("%q gives %s, and %s as %q", sql, effect(sql), effect(text), text)
+		}
 	}
 }
 

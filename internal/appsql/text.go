@@ -59,6 +59,9 @@ func normalize(sql string, args int, dialect engine.Dialect) (string, error) {
 		}
 		end = l.End
 	}
+	if l.Unclosed {
+		return "", errors.New("a comment is not closed")
+	}
 	if i := slices.Index(params.used, false); i >= 0 {
 		return "", fmt.Errorf("argument %d has no parameter", i+1)
 	}

@@ -24,6 +24,8 @@ type Lexer struct {
 
 	Start, End int // the token
 	Kind       Kind
+	// Unclosed tells that the SQL has ended in a comment that the database would refuse.
+	Unclosed bool
 }
 
 // Next moves to the next token, and reports whether there is one.
@@ -35,14 +37,21 @@ func (l *Lexer) Next() bool {
 		case c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == '\v':
 			i++
 			continue
-		case c == '-' && strings.HasPrefix(s[i:], "--"):
+		case l.SQLite && strings.HasPrefix(s[i:], byteOrderMark):
+			i += len(byteOrderMark)
+			continue
+		case l.SQLite && strings.HasPrefix(s[i:], "--"):
 			i = after(s, i+2, "\n")
 			continue
+		case c == '-' && strings.HasPrefix(s[i:], "--"):
+			i = lineEnd(s, i+2)
+			continue
 		case l.SQLite && strings.HasPrefix(s[i:], "/*"):
+			l.Unclosed = i+2 == len(s) // any longer one ends with the SQL
 			i = after(s, i+2, "*/")
 			continue
 		case c == '/' && strings.HasPrefix(s[i:], "/*"):
-			i = afterComment(s, i+2)
+			i, l.Unclosed = afterComment(s, i+2)
 			continue
 		case c == '\'':
 			l.set(Text, i, afterQuoted(s, i+1, '\'', false))
@@ -62,7 +71,7 @@ func (l *Lexer) Next() bool {
 				end++
 			}
 			if !l.SQLite && end == i+1 && (c == 'e' || c == 'E') && end < len(s) && s[end] == '\'' {
-				l.set(Text, i, afterQuoted(s, end+1, '\'', true))
+				l.set(Text, i, afterEscaped(s, end+1))
 			} else {
 				l.set(Word, i, end)
 			}
@@ -81,7 +90,12 @@ func (l *Lexer) Next() bool {
 	return false
 }
 
+const byteOrderMark = "\ufeff"
+
 func (l *Lexer) set(kind Kind, start, end int) { l.Kind, l.Start, l.End = kind, start, end }
+
+// Joins reports whether a byte would become part of a name or number beside it.
+func Joins(c byte) bool { return isWord(c) || c == '$' }
 
 func isWord(c byte) bool {
 	return c == '_' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c >= 0x80
@@ -95,21 +109,51 @@ func after(s string, i int, mark string) int {
 	return len(s)
 }
 
+// lineEnd returns the position at which a line ends for PostgreSQL.
+func lineEnd(s string, i int) int {
+	if at := strings.IndexAny(s[i:], "\n\r"); at >= 0 {
+		return i + at
+	}
+	return len(s)
+}
+
+// afterEscaped returns the position behind an E'literal'. One that follows on a later line is part
+// of it, and has escapes too.
+func afterEscaped(s string, i int) int {
+	end := afterQuoted(s, i, '\'', true)
+	for i, newLine := end, false; i < len(s); {
+		switch c := s[i]; {
+		case c == '\'' && newLine:
+			end = afterQuoted(s, i+1, '\'', true)
+			i, newLine = end, false
+		case c == '\n' || c == '\r':
+			i, newLine = i+1, true
+		case c == ' ' || c == '\t' || c == '\f' || c == '\v':
+			i++
+		case strings.HasPrefix(s[i:], "--"):
+			i = lineEnd(s, i)
+		default:
+			return end
+		}
+	}
+	return end
+}
+
 // afterComment returns the position behind a comment's end. PostgreSQL's nest.
-func afterComment(s string, i int) int {
+func afterComment(s string, i int) (end int, unclosed bool) {
 	for depth := 1; i < len(s); i++ {
 		switch {
 		case strings.HasPrefix(s[i:], "*/"):
 			i++
 			if depth--; depth == 0 {
-				return i + 1
+				return i + 1, false
 			}
 		case strings.HasPrefix(s[i:], "/*"):
 			i++
 			depth++
 		}
 	}
-	return len(s)
+	return len(s), true
 }
 
 // afterQuoted returns the position behind the closing quote; a doubled one, and

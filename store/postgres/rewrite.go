@@ -39,16 +39,16 @@ func parse(sql string) *text {
 			}
 			n = v - 1
 		}
-		t.parts = append(t.parts, sql[from:l.Start])
+		t.parts = append(t.parts, t.apart(sql[from:l.Start], true))
 		t.params = append(t.params, n)
 		t.count = max(t.count, n+1)
 		from = l.End
 	}
-	t.parts = append(t.parts, sql[from:])
+	t.parts = append(t.parts, t.apart(sql[from:], false))
 	switch firstWord(sql) {
 	case "SELECT":
 		t.plain, t.reads = true, !hasWord(sql, "INTO", "FOR")
-	case "INSERT", "UPDATE", "DELETE", "WITH", "VALUES":
+	case "INSERT", "UPDATE", "DELETE", "MERGE", "WITH", "VALUES":
 		t.plain = true
 	case "BEGIN", "COMMIT":
 		t.plain, t.bounds = true, true
@@ -56,6 +56,17 @@ func parse(sql string) *text {
 		t.bounds = true
 	}
 	return t
+}
+
+// apart keeps the next part from running into the parameters around it: LIMIT$1 would be one name.
+func (t *text) apart(part string, beforeParam bool) string {
+	if len(t.parts) > 0 && part != "" && sqllex.Joins(part[0]) {
+		part = " " + part
+	}
+	if beforeParam && part != "" && sqllex.Joins(part[len(part)-1]) {
+		part += " "
+	}
+	return part
 }
 
 // sqlNow is the present in microseconds by the server's clock: when the
@@ -92,7 +103,7 @@ func firstWord(sql string) string {
 		if l.Kind == sqllex.Word {
 			return strings.ToUpper(sql[l.Start:l.End])
 		}
-		if sql[l.Start] != '(' {
+		if sql[l.Start] != '(' && sql[l.Start] != ';' {
 			return ""
 		}
 	}

@@ -30,7 +30,9 @@ func TestParametersAreFoundOutsideOfLiteralsNamesAndComments(t *testing.T) {
 		"SELECT $$ open ?":                            "SELECT $$ open ?",
 		"SELECT ?0,?99999999999999999999":             "SELECT ?0,?99999999999999999999",
 		"SELECT w.at=e.version||':'||e.token,?::text": "SELECT w.at=e.version||':'||e.token,$1::text",
-		"": "",
+		"SELECT ? -- ?\r,?":                           "SELECT $1 -- ?\r,$2",
+		"SELECT?AND true LIMIT?":                      "SELECT $1 AND true LIMIT $2",
+		"":                                            "",
 	} {
 		p := parse(sql)
 		args := make([]engine.Value, p.count)

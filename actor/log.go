@@ -21,7 +21,7 @@ type Log struct {
 // used beside it. Close it before ws. Of the options, those about reads have no
 // meaning. The errors are [store.ErrInvalid].
 //
-// One request is under way at a time unless [WithInFlight] says otherwise: so the
+// One request is under way at a time unless [WithInFlight] says otherwise. The
 // appends of one goroutine to one workspace land in their order.
 func NewLog(ws *workspace.Store, opts ...Option) (*Log, error) {
 	if ws == nil {
@@ -89,7 +89,8 @@ func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspac
 	case len(entries) == 0:
 		f.resolve(nil, nil, nil)
 	default:
-		f.sent.ticket.Size = a.Size()
+		// The key keeps them behind one that is held up.
+		f.sent.ticket.Key, f.sent.ticket.Joins, f.sent.ticket.Size = ref.Tenant+"\x00"+ref.Workspace, true, a.Size()
 		f.sent.submit(ctx, l.try)
 	}
 	return &f.AppendFuture

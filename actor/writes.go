@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/batcher"
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -21,6 +22,7 @@ type writes[W any] struct {
 	failures *failures
 	overtook atomic.Uint64 // writes that were not sent because they could not win
 	told     atomic.Uint64 // times that callers were told verdicts
+	waiting  waitingRoom
 	writer[W]
 }
 
@@ -47,6 +49,7 @@ type sending[W any] struct {
 	verdict error  // for what is queued behind it
 	told    uint64 // what lane.told became with the verdict
 	future  resolver
+	aside   *aside // nil unless it has left its flight
 }
 
 // resolver is the future of a write.
@@ -57,6 +60,7 @@ type resolver interface {
 
 func newWrites[W any](o *options, traits engine.Traits, limit time.Duration, inFlight int, t trouble, to writer[W]) (*writes[W], error) {
 	l := &writes[W]{limit: limit, trouble: t, failures: o.failures(), writer: to}
+	l.waiting.maxItems, l.waiting.maxBytes = min(maxWaiting, o.maxPending/2), o.maxPendingBytes/2
 	cfg := batcher.Config[*sending[W]]{
 		MaxItems:        o.maxBatch,
 		MaxBytes:        traits.MaxBatchBytes,
@@ -160,19 +164,25 @@ type flight[W any] struct {
 	left    []*batcher.Ticket[*sending[W]] // what it carries
 	again   []*batcher.Ticket[*sending[W]] // what the next one will
 	told    uint64                         // what lane.told became with the first result, 0 before
+	stage   heldup.Stage
+	taken   map[*sending[W]]bool // by other flights: see take
 }
 
-// flush sends a batch until each write has a verdict, or its time limit has passed.
 func (l *writes[W]) flush(ctx context.Context, batch []*batcher.Ticket[*sending[W]]) {
-	f := &flight[W]{lane: l, batch: batch, ctx: ctx, left: batch}
+	(&flight[W]{lane: l, batch: batch, ctx: ctx, left: batch, stage: heldup.Stage{State: heldup.First}}).fly()
+}
+
+// fly sends the batch until each write has a verdict, is taken aside, or its time limit has passed.
+func (f *flight[W]) fly() {
+	l := f.lane
 	for len(f.left) > 0 {
 		ws := make([]W, len(f.left))
 		for i, t := range f.left {
 			ws[i], t.Item.verdict = t.Item.w, errNoVerdict
 		}
 		var cancel context.CancelFunc
-		f.request, cancel = l.limited(ctx, f.left)
-		l.apply(f.request, ws, f.report)
+		f.request, cancel = l.limited(f.ctx, f.left)
+		l.apply(heldup.With(f.request, f.stage, f.take), ws, f.report)
 		cancel()
 		f.left, f.again = f.again, nil
 	}
@@ -181,11 +191,6 @@ func (l *writes[W]) flush(ctx context.Context, batch []*batcher.Ticket[*sending[
 // report takes the verdict on a write.
 func (f *flight[W]) report(i int, err error) {
 	s := f.left[i].Item
-	if len(f.left) > 1 && engine.HeldUp(err) {
-		// Another transaction holds its row. It waits for that by itself.
-		go f.lane.alone(f.ctx, s, f.lane.b.Detach(&s.ticket))
-		return
-	}
 	if err != nil && f.request.Err() != nil {
 		switch {
 		case f.ctx.Err() == nil && isOpen(err) && time.Now().Before(s.ticket.Deadline()):
@@ -201,17 +206,6 @@ func (f *flight[W]) report(i int, err error) {
 	}
 	s.verdict, s.told = err, f.told
 	s.settle(err)
-}
-
-// alone sends one write by itself.
-func (l *writes[W]) alone(ctx context.Context, s *sending[W], done func()) {
-	defer done()
-	defer func() {
-		if v := recover(); v != nil {
-			s.settle(l.unknown(s.w, &PanicError{Value: v}))
-		}
-	}()
-	l.flush(ctx, []*batcher.Ticket[*sending[W]]{&s.ticket})
 }
 
 // isOpen reports whether sending a write again may give it a verdict.

@@ -8,6 +8,7 @@ import (
 	"github.com/cenkalti/backoff/v4"
 
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/internal/retry"
@@ -25,7 +26,7 @@ import (
 // write that the database refuses is found by halving the batch, so that the
 // others are applied. One whose row another application's transaction holds is
 // reported with [engine.ErrLocked] if there are others, which need not wait for it;
-// alone, it waits. When a request ends without a definite answer, the same
+// alone, or if it sends events, it waits. When a request ends without a definite answer, the same
 // request is sent again until there is one: a write that was applied before does
 // nothing the second time. If ctx ends or the store's limit passes before that, the
 // error matches [ErrOutcomeUnknown].
@@ -40,10 +41,14 @@ func (s *Store) Apply(ctx context.Context, writes []*Write, report func(i int, e
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeLimit, failure.ErrTimeout)
 	defer cancel()
-	a := &applying{s: s, ctx: ctx, report: report, several: len(writes) > 1}
+	a := &applying{s: s, ctx: ctx, request: ctx, report: report, several: len(writes) > 1}
+	if a.stage, a.taker = heldup.Of(ctx); a.stage.State == heldup.Direct {
+		a.stage.State = heldup.First
+		a.request = heldup.With(ctx, a.stage, nil)
+	}
 	if len(writes) == 1 {
 		writes[0].at = 0
-		a.run(writes)
+		a.finish(writes)
 		return
 	}
 	batch := make([]*Write, 0, len(writes))
@@ -59,7 +64,7 @@ func (s *Store) Apply(ctx context.Context, writes []*Write, report func(i int, e
 		w.at = int32(i)
 		batch = append(batch, w)
 	}
-	a.run(batch)
+	a.finish(batch)
 }
 
 // applying is one call of Apply.
@@ -69,6 +74,12 @@ type applying struct {
 	report  func(i int, err error)
 	several bool                        // writes were given
 	pauses  *backoff.ExponentialBackOff // nil before the first
+
+	stage   heldup.Stage
+	request context.Context // ctx, with the stage
+	taker   heldup.Taker    // nil if this call sends all parts itself
+	held    []*Write        // held up, or behind those that are: see aside.go
+	cause   error           // of that
 }
 
 // pause waits before a request is sent again, longer each time. It returns false when the
@@ -80,8 +91,12 @@ func (a *applying) pause() bool {
 	return retry.Sleep(a.ctx, a.pauses.NextBackOff())
 }
 
-// run sends a batch until it has an answer, and reports every write of it.
+// run sends a batch until it has an answer, and reports every write of it that is not held up.
 func (a *applying) run(batch []*Write) {
+	if len(a.held) > 0 { // its events must not overtake those
+		a.held = append(a.held, batch...)
+		return
+	}
 	rows := make([]*plan.Write, len(batch))
 	uncertain := false
 	for i, w := range batch {
@@ -114,16 +129,11 @@ func (a *applying) run(batch []*Write) {
 			}
 			p = plan.Build(rows, &a.s.traits, a.s.traceMax, true)
 			continue
-		case engine.HeldUp(err) && len(batch) > 1 && !onlySends(batch):
-			a.part(batch, err)
+		case a.ctx.Err() == nil && (engine.HeldUp(err) || a.sortsOut(batch, err)):
+			a.held, a.cause = slices.Clone(batch), err
 			return
-		case engine.HeldUp(err) && a.several && !onlySends(batch):
-			a.hold(batch[0], err)
-			return
-		case engine.HeldUp(err) && a.pause():
-			continue // events wait too, for an earlier copy of their request, and keep their order
 		case engine.OutcomeOf(err) == engine.NotApplied:
-			a.refused(batch, p.Blame(err))
+			a.refused(batch, a.stage.Explain(a.ctx, p.Blame(err)))
 			return
 		}
 		for _, w := range batch {
@@ -146,7 +156,10 @@ func (a *applying) run(batch []*Write) {
 
 // send sends a plan once. Without an error, each of its commits knows whether it won.
 func (a *applying) send(p *plan.Plan) error {
-	ctx, stmts := a.ctx, p.Statements
+	if a.stage.State == heldup.Suspect {
+		p.SkipTurn()
+	}
+	ctx, stmts := a.request, p.Statements
 	if n, ok := a.s.eng.(engine.Notifier); ok && p.Sends() {
 		ctx, stmts = topic.With(ctx, p.Topics()), append(stmts, n.Notification(InboxChannel))
 	}
@@ -221,9 +234,14 @@ func (a *applying) refused(batch []*Write, err error) {
 	a.run(again)
 }
 
-// halves parts a batch, but not the events of an earlier request. The second half is empty if
-// that leaves nothing to part.
+// halves parts a batch, but not the events of an earlier request. Statements of the application
+// are the likely cause, so they go last. The second half is empty if there is nothing to part.
 func (a *applying) halves(batch []*Write) (first, second []*Write) {
+	if slices.ContainsFunc(batch, hasStatements) {
+		if first = slices.DeleteFunc(slices.Clone(batch), hasStatements); len(first) > 0 {
+			return first, slices.DeleteFunc(slices.Clone(batch), func(w *Write) bool { return !hasStatements(w) })
+		}
+	}
 	if plan.LeavesTokens(&a.s.traits) && slices.ContainsFunc(batch, func(w *Write) bool { return w.rows.IsBound() }) {
 		for _, w := range batch {
 			if w.rows.IsBound() {
@@ -241,73 +259,19 @@ func (a *applying) halves(batch []*Write) (first, second []*Write) {
 	return batch[:half], batch[half:]
 }
 
-func onlySends(batch []*Write) bool {
-	return !slices.ContainsFunc(batch, func(w *Write) bool { return w.rows.Kind != plan.KindSend })
+// sortsOut reports whether a refused batch goes the way of one that is held up. Halving it here
+// would take two requests for each statement that always fails, while the others wait. Only
+// PostgreSQL's engine limits the parts that run at once.
+func (a *applying) sortsOut(batch []*Write, err error) bool {
+	if a.s.traits.Dialect != engine.PostgreSQL || len(batch) == 1 || engine.OutcomeOf(err) != engine.NotApplied || !failure.Refused(err) ||
+		!slices.ContainsFunc(batch, hasStatements) {
+		return false
+	}
+	a.s.counters.splits.Add(1)
+	return true
 }
 
-// part sends the writes again whose executions no other transaction holds, and reports
-// the others. If it cannot learn which are held up, it sends each half by itself. Events go
-// last, together.
-func (a *applying) part(batch []*Write, held error) {
-	var sends, rest []*Write
-	for _, w := range batch {
-		if w.rows.Kind == plan.KindSend {
-			sends = append(sends, w)
-		} else {
-			rest = append(rest, w)
-		}
-	}
-	if len(sends) > 0 {
-		a.run(rest)
-		a.run(sends)
-		return
-	}
-	r := plan.Rows{Text: plan.Free}
-	for _, w := range batch {
-		if w.Key() != "" && !w.creates() {
-			r.Args = append(r.Args, engine.Text(w.Key()))
-		}
-	}
-	free := make(map[string]bool)
-	var results []engine.Result
-	var err error
-	if len(r.Args) > 0 {
-		results, err = a.s.eng.Exec(a.ctx, r.Emit(nil, &a.s.traits))
-	}
-	for i := range results {
-		for k := range results[i].Len() {
-			id, _ := results[i].Row(k)[0].Text()
-			free[id] = true
-		}
-	}
-	var others, heldUp []*Write
-	for _, w := range batch {
-		if w.Key() == "" || w.creates() || free[w.Key()] {
-			others = append(others, w)
-		} else {
-			heldUp = append(heldUp, w)
-		}
-	}
-	if err != nil || len(heldUp) == 0 || len(others) == 0 {
-		half := len(batch) / 2
-		a.run(batch[:half])
-		a.run(batch[half:])
-		return
-	}
-	for _, w := range heldUp {
-		a.hold(w, held)
-	}
-	a.run(others)
-}
-
-// hold reports a write that was held up. An earlier send of it may have been applied.
-func (a *applying) hold(w *Write, held error) {
-	if w.rows.Uncertain || w.rows.Undone && w.IsCommit() {
-		a.judge([]*Write{w}, held)
-		return
-	}
-	a.report(int(w.at), held)
-}
+func hasStatements(w *Write) bool { return w.rows.HasStatements() }
 
 // mayPass reports whether the same request may find the database able to answer
 // later.

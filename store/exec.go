@@ -12,7 +12,8 @@ import (
 //
 // sql is one INSERT, UPDATE, DELETE or WITH, without RETURNING; on SQLite also REPLACE, on PostgreSQL
 // also MERGE or SELECT. Its parameters are ?, ?1 or $1 on every engine. The arguments are those of
-// database/sql, and are copied. Anything else fails the commit with [ErrInvalid].
+// database/sql, and are copied; PostgreSQL takes times, durations and bytes as it does from pgx.
+// Anything else fails the commit with [ErrInvalid].
 //
 // If the database refuses a statement, this commit alone fails, with an [*engine.StatementError]
 // whose Index counts the calls of Exec from 0. Changing no row is no error.

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -17,10 +18,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// The names by which an engine knows the application's statements, which have to run as on its own
+// connection.
+const (
+	// On PostgreSQL the arguments are untyped texts, but for those that depend on their parameter's
+	// type: a blob is bytes, an integer a duration, and a typed text a time for [TimeTexts].
+	Name   = "application"
+	TxName = "application in a workspace" // its arguments are the engine's values
+)
+
 // Statement is a statement with a copy of its arguments.
 type Statement struct {
 	SQL  string
-	Args []any // each a driver.Value
+	Args []any // each a driver.Value or a time.Duration
 	err  error
 }
 
@@ -30,6 +40,13 @@ func New(sql string, args []any) Statement {
 	for i, arg := range args {
 		if text, ok := arg.(json.RawMessage); ok && text != nil {
 			arg = string(text)
+		}
+		if d, ok := arg.(*time.Duration); ok && d != nil {
+			arg = *d
+		}
+		if d, ok := arg.(time.Duration); ok {
+			s.Args[i] = d
+			continue
 		}
 		v, err := driver.DefaultParameterConverter.ConvertValue(arg)
 		if err != nil {
@@ -66,7 +83,7 @@ func (s *Statement) Encode(traits *engine.Traits) (engine.Statement, error) {
 			return invalid(fmt.Errorf("argument %d: %w", i+1, err))
 		}
 	}
-	return engine.Statement{Name: "application", SQL: sql, Args: args}, nil
+	return engine.Statement{Name: Name, SQL: sql, Args: args}, nil
 }
 
 // encode refuses what an engine would refuse later, and with it the whole batch.
@@ -80,8 +97,14 @@ func encode(arg any, traits *engine.Traits) (engine.Value, error) {
 			return engine.Null(), nil
 		}
 		return engine.Blob(string(v)), nil
+	case time.Duration:
+		return engine.Int(int64(v)), nil
 	case time.Time:
-		return encode(v.UTC().Format("2006-01-02T15:04:05.000000000Z"), traits) // a fixed width sorts as text
+		utc := v.UTC().Format("2006-01-02T15:04:05.000000000Z") // a fixed width sorts as text
+		if traits.Dialect == engine.PostgreSQL {
+			return engine.Text(utc + " " + postgresTime(v)), nil
+		}
+		return encode(utc, traits)
 	case bool:
 		if value = engine.Int(0); v {
 			value = engine.Int(1)
@@ -92,7 +115,7 @@ func encode(arg any, traits *engine.Traits) (engine.Value, error) {
 		if math.IsNaN(v) || math.IsInf(v, 0) {
 			return value, errors.New("the number is not finite")
 		}
-		value = engine.Float(v)
+		value, arg = engine.Float(v), strconv.FormatFloat(v, 'f', -1, 64) // 1e+06 is no integer
 	case string:
 		if traits.Name == "rqlite" && names.IsBlobLiteral(v) {
 			return value, errors.New("rqlite would take the text for a blob literal")
@@ -114,6 +137,23 @@ func encode(arg any, traits *engine.Traits) (engine.Value, error) {
 		return engine.Untyped(fmt.Sprint(arg)), nil
 	}
 	return value, nil
+}
+
+// TimeTexts returns the forms of a time: for PostgreSQL's types of times, and for all others.
+func TimeTexts(arg string) (zoned, utc string) {
+	utc, zoned, _ = strings.Cut(arg, " ")
+	return zoned, utc
+}
+
+// postgresTime keeps the zone, since a date and a timestamp without one take the time on its clock. The
+// server would round where pgx cuts off, perhaps into the next day.
+func postgresTime(t time.Time) string {
+	const layout = "-01-02 15:04:05.000000-07:00:00"
+	year, era := t.Year(), ""
+	if year < 1 {
+		year, era = 1-year, " BC"
+	}
+	return fmt.Sprintf("%04d%s%s", year, t.Format(layout), era)
 }
 
 func checkText(s string) error {

@@ -22,7 +22,10 @@ var (
 // takeTurn keeps batches from deadlocking on the application's rows, which they lock in no
 // particular order. A single commit does without, so that it holds up nobody while it waits for a
 // row. The first number is arbitrary, the second tells stores apart.
-var takeTurn = engine.Statement{Name: "lock", SQL: `SELECT pg_advisory_xact_lock(1366650738,'executions'::regclass::oid::int)::text`}
+var takeTurn = engine.Statement{Name: TurnName, SQL: `SELECT pg_advisory_xact_lock(1366650738,'executions'::regclass::oid::int)::text`}
+
+// TurnName is the name of the statement by which batches take turns.
+const TurnName = "turn"
 
 // HasStatements reports whether the write is a commit with statements of the application.
 func (w *Write) HasStatements() bool {
@@ -53,6 +56,12 @@ func (p *Plan) emitApplication() {
 		p.Statements = append(p.Statements, takeTurn)
 	}
 	p.Statements = append(p.Statements, stmts...)
+}
+
+// SkipTurn is for a request that gives up too soon for a deadlock, and must not wait for batches that
+// are held up.
+func (p *Plan) SkipTurn() {
+	p.Statements = slices.DeleteFunc(p.Statements, func(st engine.Statement) bool { return st.Name == TurnName })
 }
 
 // Guarded reports whether only a commit with statements can undo the plan. No form helps then: the

@@ -136,9 +136,6 @@ var interleaved = form{
 		` THEN pg_advisory_xact_lock(w.bucket)::text ELSE pg_advisory_xact_lock_shared(w.bucket)::text END) AS n FROM w`),
 }.withArrays()
 
-// Free reads which executions no other transaction holds.
-var Free = NewText("free", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id FROM w JOIN executions e ON e.id=w.id FOR NO KEY UPDATE OF e SKIP LOCKED`)
-
 func (p *Plan) emitInterleaved() {
 	var expected strings.Builder
 	sorted := slices.Clone(p.commits)

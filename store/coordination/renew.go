@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -166,8 +167,10 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 	if len(due) > 1 && engine.HeldUp(err) {
 		// A transaction holds the row of one; the others are not to be lost for it.
 		cancel()
-		p.renewAll(parent, due[:len(due)/2], count)
-		p.renewAll(parent, due[len(due)/2:], count)
+		stage, _ := heldup.Of(parent)
+		for _, part := range heldup.Parts(due) {
+			p.tasks.Go(func() { p.renewAll(heldup.With(parent, stage.Part(err), nil), part, count) })
+		}
 		return
 	}
 	if err != nil {

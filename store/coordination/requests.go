@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/batcher"
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -24,6 +25,7 @@ type lane struct {
 	op    string // "exec" or "query"
 	limit time.Duration
 	send  func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error)
+	held  heldNames
 }
 
 // operation is a list of statements that decides by itself, whatever travels with
@@ -33,6 +35,7 @@ type operation struct {
 	order  string // where rows are locked one by one, all requests lock in this order
 	stmts  []engine.Statement
 	answer chan answer
+	done   func() // nil unless it was set aside
 }
 
 type answer struct {
@@ -119,21 +122,44 @@ func (l *lane) do(ctx context.Context, key, order string, stmts []engine.Stateme
 	return a.results, a.err
 }
 
-// flush sends a batch. If the database refuses it, or a lock holds it up, only an
-// operation alone can tell whose fault that is.
+// flush sends a batch, but for operations whose last request was held up.
 func (l *lane) flush(ctx context.Context, batch []*batcher.Ticket[*operation]) {
-	ctx, cancel := context.WithTimeout(ctx, l.limit)
-	defer cancel()
-	ops := make([]*operation, len(batch))
-	for i, t := range batch {
-		ops[i] = t.Item
+	ops := make([]*operation, 0, len(batch))
+	for _, t := range batch {
+		if stage, held := l.held.get(t.Item.order); held {
+			l.setAside(ctx, []*operation{t.Item}, stage)
+		} else {
+			ops = append(ops, t.Item)
+		}
 	}
-	slices.SortStableFunc(ops, func(a, b *operation) int { return cmp.Compare(a.order, b.order) })
+	if len(ops) > 0 {
+		slices.SortStableFunc(ops, func(a, b *operation) int { return cmp.Compare(a.order, b.order) })
+		l.run(ctx, batch, ops, heldup.Stage{State: heldup.First})
+	}
+}
+
+// run sends operations, of a batch unless they were set aside. If the database refuses them, or a lock
+// holds them up, only an operation alone can tell whose fault that is.
+func (l *lane) run(parent context.Context, batch []*batcher.Ticket[*operation], ops []*operation, stage heldup.Stage) {
+	ctx, cancel := context.WithTimeout(heldup.With(parent, stage, nil), l.limit)
+	defer cancel()
 	results, err := l.together(ctx, ops)
+	switch held := engine.HeldUp(err); {
+	case held && len(ops) > 1:
+		for _, part := range heldup.Parts(ops) {
+			l.setAside(parent, part, stage.Part(err))
+		}
+		return
+	case held:
+		l.held.set(ops[0].order, stage.Again(err))
+	case stage.Waits():
+		l.held.forget(ops[0].order)
+	}
 	alone := err != nil && len(ops) > 1 && ctx.Err() == nil &&
-		engine.OutcomeOf(err) == engine.NotApplied && !errors.Is(err, ErrClosed) &&
-		(!errors.Is(err, engine.ErrUnavailable) || engine.HeldUp(err))
-	l.ResultsComing(batch)
+		engine.OutcomeOf(err) == engine.NotApplied && !errors.Is(err, ErrClosed) && !errors.Is(err, engine.ErrUnavailable)
+	if batch != nil {
+		l.ResultsComing(batch)
+	}
 	for _, o := range ops {
 		switch {
 		case alone:
@@ -144,6 +170,9 @@ func (l *lane) flush(ctx context.Context, batch []*batcher.Ticket[*operation]) {
 			n := len(o.stmts)
 			o.reply(results[:n:n], nil)
 			results = results[n:]
+		}
+		if o.done != nil {
+			o.done()
 		}
 	}
 }

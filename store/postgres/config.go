@@ -21,11 +21,6 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// planner keeps the server from plans that it would choose for a table that is
-// still small and go on using, in prepared statements, when the table has grown.
-// All of the store's statements find rows by an index.
-const planner = "-c enable_seqscan=off -c enable_bitmapscan=off -c enable_hashjoin=off -c enable_mergejoin=off -c jit=off"
-
 // maxHandshake bounds what a server may say before it has let us in.
 const maxHandshake = 1 << 20
 
@@ -136,7 +131,7 @@ func (s *server) forSession(pooled bool) *pgconn.Config {
 		cfg.RuntimeParams = s.login
 		return cfg
 	}
-	cfg.RuntimeParams["options"] = strings.TrimSpace(planner + " -c quorate.session=on " + cfg.RuntimeParams["options"])
+	cfg.RuntimeParams["options"] = strings.TrimSpace("-c quorate.session=on " + cfg.RuntimeParams["options"])
 	cfg.RuntimeParams["client_min_messages"] = "warning" // see conn.notice
 	if s.local["lock_timeout"] == "" {
 		cfg.RuntimeParams["lock_timeout"] = lockTimeout()

@@ -22,14 +22,16 @@
 // Prepared statements keep their plans. One made when a table was small would read the
 // whole of it for each row once it has grown, so the engine's sessions prefer indexes
 // (enable_seqscan and others are off), and statements are prepared again after a minute.
-// Use a connection of your own for plain SQL.
+// The application's statements in a commit or a workspace's transaction get the server's
+// settings. Use a connection of your own for other SQL.
 //
 // # Locks
 //
 // A call of [Engine.Exec] that waits more than 200 ms for another transaction's lock
 // fails with [engine.ErrLocked], so that one locked row holds up nothing else. A
-// lock_timeout in the connection string overrides that. Interactive transactions,
-// queries and schema changes wait as long as their context allows.
+// lock_timeout in the connection string overrides that. Interactive transactions
+// and queries wait as long as their context allows, and schema changes try again for as long.
+// Quorate's own writes have shorter limits, and wait on a part of the pool: see docs/postgres.md.
 //
 // # Failures of the network
 //

@@ -22,6 +22,7 @@ import (
 type Engine struct {
 	opts       *options
 	pool       *pool
+	lanes      *lanes
 	texts      texts
 	pacer      topic.Pacer
 	unprepared atomic.Bool
@@ -64,7 +65,7 @@ func Open(ctx context.Context, target string, opts ...Option) (*Engine, error) {
 	if err != nil {
 		return nil, fmt.Errorf("postgres: %w", err)
 	}
-	e := &Engine{opts: o}
+	e := &Engine{opts: o, lanes: newLanes(o.maxConns)}
 	e.unprepared.Store(o.unprepared)
 	e.pool = newPool(e, servers)
 	if err := e.do(ctx, "connect", patient, func(*conn) *failure { return nil }); err != nil {
@@ -156,6 +157,8 @@ const (
 	// keeping calls keep the connection if they succeed, and stay users of the
 	// pool.
 	keeping
+	// aside calls are bounded by a lane, and leave the share's turns to others.
+	aside
 )
 
 // do runs body on a connection, again as long as it makes sense, and says what
@@ -238,7 +241,7 @@ func (e *Engine) sleep(ctx context.Context, d time.Duration) bool {
 // attempt runs body on a connection, once.
 func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure) *failure {
 	sharing := e.sharing()
-	if sharing {
+	if sharing && m&aside == 0 {
 		defer e.pool.share.enter(ctx)() // so an interactive transaction holds a turn only to begin
 		if ctx.Err() != nil {
 			return ended(ctx)

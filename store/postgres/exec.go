@@ -3,10 +3,15 @@ package postgres
 import (
 	"context"
 	"errors"
+	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/replicated"
+	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -42,14 +47,40 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		return nil, f.toError("exec")
 	}
 	stmts = e.narrow(ctx, stmts)
+	stage, _ := heldup.Of(ctx)
+	in, allowed, f := e.admit(ctx, stage)
+	if f != nil {
+		return nil, f.toError("exec")
+	}
+	m := patient
+	if in != nil {
+		m |= aside
+		defer in.leave()
+	}
+	limited := allowed
+	if allowed == firstTry && e.pool.servers[0].local["lock_timeout"] != "" {
+		limited.lock = 200 * time.Millisecond // that of the connection string is for writes that wait alone
+	}
+	list := frame(stmts, limited)
 	var results []engine.Result
-	err := e.do(ctx, "exec", patient, func(c *conn) (f *failure) {
-		if results, f = e.runConfirmed(c, stmts); f != nil && errors.Is(f.reason, engine.ErrLocked) {
+	tries := 0
+	err := e.do(ctx, "exec", m, func(c *conn) (f *failure) {
+		if results, f = list.unframe(e.runConfirmed(c, list.stmts)); f == nil {
+			return nil
+		}
+		// A deadlock may take as long as the wait for a lock, and come back as often.
+		if tries++; stage.State != heldup.Direct && (f.code == "40P01" || f.again == contended && tries > 2) {
+			f.reason = engine.ErrLocked
+		}
+		if errors.Is(f.reason, engine.ErrLocked) {
 			f.again = never
 		}
 		return f
 	})
 	if err != nil {
+		if allowed == firstTry && engine.HeldUp(err) {
+			e.lanes.metAt.Store(new(time.Now()))
+		}
 		return nil, err
 	}
 	e.notified(stmts)
@@ -161,13 +192,14 @@ var lockSchema = engine.Statement{SQL: "SELECT pg_advisory_xact_lock(57918372640
 // Define runs schema statements, in order and in one transaction. Each must be
 // idempotent; for a column that is ADD COLUMN IF NOT EXISTS.
 //
-// It waits as Exec does, and for locks too. Since repeating is safe, it tries again after
-// an unknown outcome, until ctx ends. Errors: as for Exec, and [ErrForeignOwner].
+// It waits as Exec does. For a lock it waits 400 ms at most, so that it holds up nobody for
+// longer. After that, and after an unknown outcome, it tries again until ctx ends.
+// Errors: as for Exec, and [ErrForeignOwner].
 func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
 		return e.usable(ctx, "define")
 	}
-	stmts := append(e.writeSettings("0"), lockSchema)
+	stmts := append(e.writeSettings("0"), lockSchema, engine.Statement{})
 	first := len(stmts)
 	for i, sql := range ddl {
 		if strings.TrimSpace(sql) == "" {
@@ -177,7 +209,10 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	}
 	// CREATE IF NOT EXISTS leaves alone what another role has planted in the meantime.
 	stmts = append(stmts, e.opts.inspection()...)
-	for tries := 0; ; tries++ {
+	for tries, locked := 0, 0; ; tries++ {
+		// Whoever needs a table queues behind a statement that waits for it. The longer waits get past
+		// transactions that overlap.
+		stmts[first-1] = limitLocks(nameLimit, millis(50*time.Millisecond<<(locked%4)))
 		err := e.do(ctx, "define", patient, func(c *conn) *failure {
 			j, f := e.newJob(stmts, engine.Unknown)
 			if f != nil {
@@ -185,7 +220,9 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 			}
 			j.unprepared = true
 			results, f := c.run(j)
-			if f != nil {
+			if f != nil && errors.Is(f.reason, engine.ErrLocked) {
+				f.again = never
+			} else if f != nil {
 				var st *engine.StatementError
 				if errors.As(f.err, &st) && tries < maxStale && (strings.Contains(st.Message, "42P07") || strings.Contains(st.Message, "pg_type_typname_nsp_index") || strings.Contains(st.Message, "pg_class_relname_nsp_index")) {
 					f.again = contended // another program made it just now, without our lock
@@ -198,6 +235,19 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 			}
 			return shifted(f, first, len(ddl))
 		})
+		if errors.Is(err, engine.ErrLocked) {
+			if locked++; locked == 4 {
+				e.opts.logger.Warn("quorate: a change of the schema waits for another transaction, such as that of pg_dump")
+			}
+			pause := 100 * time.Millisecond << min(locked-1, 3)
+			if e.sleep(ctx, pause+rand.N(pause)) {
+				continue
+			}
+			if ctx.Err() == nil {
+				return closedFailure().toError("define")
+			}
+			return fmt.Errorf("%w: %w", retry.Ended(ctx), err)
+		}
 		if !errors.Is(err, engine.ErrOutcomeUnknown) || errors.Is(err, engine.ErrClosed) || !e.sleep(ctx, patience/100) {
 			return err
 		}

@@ -48,7 +48,7 @@ func newOptions(opts []Option) (*options, error) {
 
 // WithMaxConns sets how many connections there may be. They are opened when first needed,
 // and kept. Calls beyond that wait for one, as long as their context allows; an interactive
-// transaction holds one to its end.
+// transaction holds one to its end, and such transactions leave a quarter to other calls.
 //
 // By default the pool follows how crowded the server is: it has up to 16 connections, 3 beside
 // many other processes, and as few as 1 on a full server. See docs/postgres.md.

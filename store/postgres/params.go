@@ -64,6 +64,8 @@ func paramType(st *engine.Statement, i int) (oid uint32, now bool) {
 		return oidInt8, false
 	case st.Arrays:
 		return arrayOf[elementType(st, i)], false
+	case adapts(st, i):
+		return 0, false
 	}
 	return typeOf(st.Args[i]), st.Args[i].Kind() == engine.KindNow
 }
@@ -77,8 +79,8 @@ type arguments struct {
 	types   []uint32
 }
 
-// set encodes the parameters of st.
-func (a *arguments) set(st *engine.Statement) {
+// set encodes the parameters of st. types are those that the server has chosen, if an argument adapts.
+func (a *arguments) set(st *engine.Statement, types []uint32) {
 	if size := encodedSize(st); size > cap(a.buf) {
 		clear(a.values[:cap(a.values)]) // they point into the old buffer
 		a.buf = make([]byte, 0, size+size/4)
@@ -91,6 +93,8 @@ func (a *arguments) set(st *engine.Statement) {
 			a.buf = appendValue(a.buf, engine.Int(int64(st.Expect)))
 		case st.Arrays:
 			a.buf = appendArray(a.buf, st, i)
+		case adapts(st, i):
+			a.buf, format = appendAdapted(a.buf, st.Args[i], types[i])
 		default:
 			a.buf, null = appendValue(a.buf, st.Args[i]), st.Args[i].IsNull()
 			if st.Args[i].Kind() == engine.KindText {

@@ -59,7 +59,7 @@ func setLocal(settings map[string]string) []engine.Statement {
 	if len(settings) == 0 {
 		return nil
 	}
-	s := engine.Statement{SQL: "SELECT " + strings.Repeat(",pg_catalog.set_config(?,?,true)", len(settings))[1:]}
+	s := engine.Statement{Name: nameLocal, SQL: "SELECT " + strings.Repeat(",pg_catalog.set_config(?,?,true)", len(settings))[1:]}
 	for name, value := range settings {
 		s.Args = append(s.Args, engine.Text(name), engine.Text(value))
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/quorate/quorate/internal/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -53,7 +54,7 @@ func (e *Engine) newJob(stmts []engine.Statement, lost engine.Outcome) (*job, *f
 		}
 		j.texts[i] = t
 		// A statement on a table that one before it makes cannot be prepared.
-		j.unprepared = j.unprepared || !t.plain
+		j.unprepared = j.unprepared || !t.plain && t.sql != checkDeferred.SQL
 	}
 	return j, nil
 }
@@ -113,11 +114,15 @@ func (c *conn) run(j *job) ([]engine.Result, *failure) {
 			return nil, f
 		}
 	}
+	types, f := c.describe(j, plans)
+	if f != nil {
+		return nil, f
+	}
 	p := c.pg.StartPipeline(context.Background())
 	c.reserve(j)
 	for i := range j.stmts {
 		a := &c.args
-		a.set(&j.stmts[i])
+		a.set(&j.stmts[i], types[j.stmts[i].SQL])
 		if plan := plans[i]; plan != nil {
 			p.SendQueryStatement(plan.desc, a.values, a.formats, plan.formats)
 		} else {
@@ -168,6 +173,9 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 			}
 		}
 		if err != nil {
+			if f := c.ownTrouble(&j.stmts[i], err); f != nil {
+				return nil, f
+			}
 			f := c.failed(i, j.last(), j.lost, err)
 			if refused, ok := errors.AsType[*engine.StatementError](f.err); ok {
 				refused.Miscounted = isMiscounted(&j.stmts[i], err)
@@ -260,6 +268,22 @@ func (c *conn) failed(index, last int, lost engine.Outcome, err error) *failure 
 	return c.broken(lost, errors.New(c.scrub.Text(message(pg))))
 }
 
+// ownTrouble returns a failure if a statement of the application has met what otherwise says that the
+// server cannot be used: it is out of memory or temporary space, say, or cannot reach a foreign server.
+// That holds up this statement alone. A pooler's errors name no routine.
+func (c *conn) ownTrouble(st *engine.Statement, err error) *failure {
+	pg, ok := errors.AsType[*pgconn.PgError](err)
+	if !ok || st.Name != appsql.Name || pg.SeverityUnlocalized != "ERROR" || pg.Routine == "" {
+		return nil
+	}
+	f := refused(c.scrub, 0, pg)
+	if pg.Code != "53400" && (f.again != patiently || f.reason != engine.ErrUnavailable) {
+		return nil
+	}
+	f.reason, f.again = engine.ErrInterrupted, never
+	return f
+}
+
 // broken builds the failure of a connection that is of no more use.
 func (c *conn) broken(outcome engine.Outcome, err error) *failure {
 	c.retired = true
@@ -292,6 +316,7 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 		return nil
 	}
 	p := c.pg.StartPipeline(context.Background())
+	settings := c.sendSettings(p, j, nameLimit)
 	for _, name := range c.statements.drop {
 		p.SendDeallocate(name)
 	}
@@ -312,10 +337,8 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 		return c.broken(engine.NotApplied, err)
 	}
 	f := func() *failure {
-		for range drops {
-			if _, err := p.GetResults(); err != nil {
-				return c.failed(0, 1, engine.NotApplied, err)
-			}
+		if f := c.skipResults(p, settings+drops); f != nil {
+			return f
 		}
 		c.statements.drop = c.statements.drop[:0]
 		for k, i := range missing {
@@ -342,6 +365,31 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 		if plans[i] == nil && width(&j.stmts[i]) <= maxPreparedParams {
 			// What does not fit although it was just made is sent as text.
 			plans[i] = c.statements.find(j.texts[i].sql, &j.stmts[i])
+		}
+	}
+	return nil
+}
+
+// sendSettings sends the job's settings of these names ahead of statements that are to be prepared, and counts them.
+func (c *conn) sendSettings(p *pgconn.Pipeline, j *job, names ...string) (sent int) {
+	for i := range j.stmts {
+		if st, a := &j.stmts[i], &c.args; slices.Contains(names, st.Name) {
+			a.set(st, nil)
+			p.SendQueryParams(j.texts[i].render(st.Args), a.values, a.types, a.formats, nil)
+			sent++
+		}
+	}
+	return sent
+}
+
+func (c *conn) skipResults(p *pgconn.Pipeline, n int) *failure {
+	for range n {
+		got, err := p.GetResults()
+		if rows, ok := got.(*pgconn.ResultReader); ok && err == nil {
+			_, err = rows.Close()
+		}
+		if err != nil {
+			return c.failed(0, 1, engine.NotApplied, err)
 		}
 	}
 	return nil

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -92,6 +93,7 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 		setup = setLocal(s.local)
 	}
 	j := &job{stmts: append(setup, o.inspection()...), lost: engine.NotApplied, unprepared: true}
+	j.stmts = slices.Insert(j.stmts, len(j.stmts)-1, setPlanner) // under the inspection's search_path
 	for _, st := range j.stmts {
 		j.texts = append(j.texts, parse(st.SQL))
 	}

@@ -1,11 +1,13 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -15,6 +17,10 @@ type tx struct {
 
 	mu sync.Mutex // for the engine's Close
 	c  *conn      // nil when it is over
+
+	// Of a transaction that was begun at a stage of package heldup, until its first Exec has ended:
+	opening *allowance
+	in      *lane // may be nil
 }
 
 var beginTx = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED"}
@@ -28,8 +34,23 @@ var beginTx = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED"}
 // repaired here: its methods then fail with [engine.ErrUnavailable], and the
 // transaction may be run again from its beginning.
 func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
-	t := &tx{e: e}
-	err := e.do(ctx, "begin", patient|keeping, func(c *conn) *failure {
+	t, m := &tx{e: e}, patient|keeping
+	stage, _ := heldup.Of(ctx)
+	if f := e.enter(ctx, &e.lanes.txs, stage.Tries); f != nil {
+		return nil, f.toError("begin")
+	}
+	in, allowed, f := e.admit(ctx, stage)
+	if t.in = in; f != nil {
+		e.lanes.txs.leave()
+		return nil, f.toError("begin")
+	}
+	if stage.State != heldup.Direct {
+		t.opening = &allowed
+	}
+	if in != nil {
+		m |= aside
+	}
+	err := e.do(ctx, "begin", m, func(c *conn) *failure {
 		j, f := e.newJob(append([]engine.Statement{beginTx}, e.writeSettings("0")...), engine.NotApplied)
 		if f == nil {
 			_, f = c.run(j)
@@ -40,6 +61,8 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 		return f
 	})
 	if err != nil {
+		t.opened()
+		e.lanes.txs.leave()
 		return nil, err
 	}
 	e.mu.Lock()
@@ -77,17 +100,41 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 		if f != nil {
 			return f
 		}
-		j, f := t.e.newJob(stmts, engine.NotApplied)
-		if f == nil {
-			results, f = c.run(j)
+		list := frame(stmts, allowance{})
+		if t.opening != nil {
+			list = t.e.frameOpening(stmts, *t.opening)
 		}
+		results, f = list.unframe(t.e.runAfter(c, nil, list.stmts, engine.NotApplied))
 		return f
 	})
-	if f != nil {
+	if f != nil && t.opening != nil && *t.opening == firstTry && errors.Is(f.reason, engine.ErrLocked) {
+		t.e.lanes.metAt.Store(new(time.Now()))
+	}
+	if t.opened(); f != nil {
 		t.rollback()
 		return nil, f.toError("exec")
 	}
 	return results, nil
+}
+
+// frameOpening limits the wait of a transaction's first statements, which its caller can repeat.
+func (e *Engine) frameOpening(stmts []engine.Statement, a allowance) (f framed) {
+	limit := lockTimeout()
+	if a.lock > 0 {
+		limit = millis(a.lock)
+	}
+	f.add(limitLocks(nameLimit, limit))
+	f.stmts = append(f.stmts, stmts...)
+	f.add(limitLocks("", cmp.Or(e.pool.servers[0].local["lock_timeout"], "0")))
+	return f
+}
+
+// opened ends what only holds for the first statements.
+func (t *tx) opened() {
+	if t.in != nil {
+		t.in.leave()
+	}
+	t.opening, t.in = nil, nil
 }
 
 var askNow = engine.Statement{SQL: "SELECT (extract(epoch from clock_timestamp())*1000000)::bigint AS now"}
@@ -178,6 +225,8 @@ func (t *tx) release() {
 	delete(t.e.open, t)
 	t.e.mu.Unlock()
 	t.e.pool.put(c)
+	t.opened()
+	t.e.lanes.txs.leave()
 	t.e.pool.users.Done()
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/ids"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -113,6 +114,8 @@ func (s *Store) Apply(ctx context.Context, appends []*Append, report func(i int,
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, failure.ErrTimeout)
 	defer cancel()
 	a := applying{s: s, ctx: ctx, all: appends, report: report, holds: make(map[Ref]*holdWatch)}
+	a.stage, a.taker = heldup.Of(ctx)
+	a.stage.State = max(a.stage.State, heldup.First)
 	index := make([]int, 0, len(appends))
 	for i, ap := range appends {
 		if len(ap.records) == 0 {
@@ -121,5 +124,5 @@ func (s *Store) Apply(ctx context.Context, appends []*Append, report func(i int,
 		}
 		index = append(index, i)
 	}
-	a.run(index)
+	a.finish(index)
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/ids"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
@@ -92,6 +93,11 @@ type applying struct {
 	all    []*Append
 	report func(i int, err error)
 	holds  map[Ref]*holdWatch
+
+	stage heldup.Stage
+	taker heldup.Taker // nil if this call sends all parts itself
+	held  []int        // held up, or behind those that are: see aside.go
+	cause error        // of that
 }
 
 // group is appends to one workspace that move the end of its log together.
@@ -188,9 +194,13 @@ func (a *applying) batch(groups []*group) []engine.Statement {
 	return stmts
 }
 
-// run applies the appends at the given positions and reports them.
+// run applies the appends at the given positions and reports those that are not held up.
 func (a *applying) run(index []int) {
 	for len(index) > 0 {
+		if len(a.held) > 0 { // they must not overtake those
+			a.held = append(a.held, index...)
+			return
+		}
 		groups, left := a.groups(index)
 		index = append(a.send(groups), left...)
 		slices.Sort(index)
@@ -210,7 +220,7 @@ func (a *applying) send(groups []*group) (again []int) {
 	}
 	stmts := a.batch(groups)
 	for pause := retry.Pauses(); ; {
-		results, err := a.s.eng.Exec(a.ctx, stmts)
+		results, err := a.s.eng.Exec(heldup.With(a.ctx, a.stage, nil), stmts)
 		if err == nil && len(results) != len(stmts) {
 			err = errResults("exec", engine.Applied)
 		}
@@ -218,11 +228,15 @@ func (a *applying) send(groups []*group) (again []int) {
 		switch {
 		case err == nil:
 			return a.settle(groups, results)
-		case definite && len(index) > 1 && failure.Splittable(err), len(groups) > 1 && engine.HeldUp(err):
+		case engine.HeldUp(err) && a.ctx.Err() == nil && (len(groups) > 1 || errors.Is(err, engine.ErrLocked)):
+			a.held, a.cause = index, err
+			return nil
+		case definite && len(index) > 1 && failure.Splittable(err):
 			a.run(index[:len(index)/2])
 			a.run(index[len(index)/2:])
 			return nil
-		case definite && !uncertain && (!errors.Is(err, engine.ErrLocked) || a.ctx.Err() != nil):
+		case definite && !uncertain:
+			err = a.stage.Explain(a.ctx, err)
 			for _, at := range index {
 				a.report(at, fmt.Errorf("append to workspace %v: %w", a.all[at].ref, err))
 			}
@@ -230,8 +244,6 @@ func (a *applying) send(groups []*group) (again []int) {
 		case failure.Refused(err), errors.Is(err, ErrClosed):
 			a.unknown(index, err)
 			return nil
-		case errors.Is(err, engine.ErrLocked):
-			continue // a transaction holds the workspace; waiting for it was the pause
 		}
 		if !definite {
 			a.s.stats.unknown.Add(1)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/migration"
 	"github.com/quorate/quorate/internal/option"
 	"github.com/quorate/quorate/internal/retry"
@@ -154,14 +155,15 @@ func (s *Store) write(ctx context.Context, what string, ref Ref, stmt engine.Sta
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, failure.ErrTimeout)
 	defer cancel()
-	uncertain := false
+	uncertain, stage := false, heldup.Stage{State: heldup.First}
 	for pause := retry.Pauses(); ; {
-		_, err := s.eng.Exec(ctx, []engine.Statement{stmt})
+		_, err := s.eng.Exec(heldup.With(ctx, stage, nil), []engine.Statement{stmt})
 		definite := engine.OutcomeOf(err) == engine.NotApplied
 		switch {
 		case engine.OutcomeOf(err) == engine.Applied:
 			return nil
 		case errors.Is(err, engine.ErrLocked) && ctx.Err() == nil:
+			stage = stage.Again(err)
 			continue // a transaction holds the workspace; waiting for it was the pause
 		case definite && !uncertain:
 			return fmt.Errorf("%s of workspace %v: %w", what, ref, err)

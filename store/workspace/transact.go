@@ -2,10 +2,12 @@ package workspace
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -70,15 +72,11 @@ func wrap(ref Ref, err error) error { return fmt.Errorf("transact on workspace %
 // locked runs a transaction where the engine has interactive ones: the workspace's row is
 // locked from before the first read to the end.
 func (s *Store) locked(ctx context.Context, ref Ref, fn func(context.Context, *Tx) error) error {
-	tx, err := s.tr.Begin(ctx)
+	tx, results, err := s.lock(ctx, ref)
 	if err != nil {
 		return wrap(ref, err)
 	}
 	defer tx.Rollback()
-	results, err := tx.Exec(ctx, []engine.Statement{{SQL: sqlLock, Args: args(ref)}, {SQL: sqlRow, Args: args(ref)}})
-	if err != nil {
-		return wrap(ref, err)
-	}
 	base, err := rowOf(results[1:])
 	if err != nil {
 		return wrap(ref, err)
@@ -106,6 +104,25 @@ func (s *Store) locked(ctx context.Context, ref Ref, fn func(context.Context, *T
 	}
 	s.announce(c, results)
 	return nil
+}
+
+// lock begins a transaction that holds the workspace's row, and reads that. It does not keep a
+// connection for as long as another transaction has the row.
+func (s *Store) lock(ctx context.Context, ref Ref) (engine.Tx, []engine.Result, error) {
+	for stage := (heldup.Stage{State: heldup.First}); ; {
+		tx, err := s.tr.Begin(heldup.With(ctx, stage, nil))
+		if err != nil {
+			return nil, nil, err
+		}
+		results, err := tx.Exec(ctx, []engine.Statement{{SQL: sqlLock, Args: args(ref)}, {SQL: sqlRow, Args: args(ref)}})
+		if err == nil {
+			return tx, results, nil
+		}
+		if tx.Rollback(); !errors.Is(err, engine.ErrLocked) {
+			return nil, nil, err
+		}
+		stage = stage.Again(err)
+	}
 }
 
 // optimistic runs a transaction where the engine has no interactive ones.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -91,7 +92,10 @@ func (t *Tx) Exec(stmts ...engine.Statement) error {
 	if err := t.usable(); err != nil {
 		return err
 	}
-	t.own = append(t.own, stmts...)
+	for _, st := range stmts {
+		st.Name = appsql.TxName
+		t.own = append(t.own, st)
+	}
 	return nil
 }
 

@@ -1,0 +1,97 @@
+package actor
+
+import (
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/batcher"
+	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/internal/retry"
+)
+
+// maxWaiting bounds the writes of a lane that wait for a lock or are slow. It is half of the commits
+// that a fleet has under way.
+const maxWaiting = 1024
+
+// waitingRoom keeps writes that are held up from taking more than half of a lane's room.
+type waitingRoom struct {
+	maxItems, maxBytes int
+
+	mu           sync.Mutex
+	items, bytes int
+}
+
+// enter reports whether there is room. There always is for the first.
+func (r *waitingRoom) enter(items, bytes int) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.items > 0 && items > 0 && (r.items+items > r.maxItems || r.bytes+bytes > r.maxBytes) {
+		return false
+	}
+	r.items, r.bytes = r.items+items, r.bytes+bytes
+	return true
+}
+
+func (r *waitingRoom) leave(bytes int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.items, r.bytes = r.items-1, r.bytes-bytes
+}
+
+// aside is a write that has left its flight. What is queued behind it still waits.
+type aside struct {
+	done    func() // takes it off the batcher's books
+	waiting bool   // it is in the waiting room
+}
+
+// take is the flight's [heldup.Taker]. The writes go on in a flight of their own, which has no slot.
+func (f *flight[W]) take(at []int, next heldup.Stage) bool {
+	l := f.lane
+	part := make([]*batcher.Ticket[*sending[W]], len(at))
+	items, bytes := 0, 0
+	for i, k := range at {
+		t := f.left[k]
+		if part[i] = t; t.Item.aside == nil || !t.Item.aside.waiting {
+			items, bytes = items+1, bytes+t.Size
+		}
+	}
+	if next.Waits() && !l.waiting.enter(items, bytes) {
+		return false
+	}
+	if f.taken == nil {
+		f.taken = make(map[*sending[W]]bool)
+	}
+	for _, t := range part {
+		s := t.Item
+		if s.aside == nil {
+			s.aside = &aside{done: l.b.Detach(t)}
+		}
+		s.aside.waiting, f.taken[s] = s.aside.waiting || next.Waits(), true
+	}
+	go (&flight[W]{lane: l, batch: part, ctx: f.ctx, left: part, stage: next}).flyAside()
+	return true
+}
+
+// flyAside does for a flight without a slot what the batcher does for the others.
+func (f *flight[W]) flyAside() {
+	returned := false
+	defer func() {
+		v := recover()
+		for _, t := range f.batch {
+			s := t.Item
+			if f.taken[s] {
+				continue
+			}
+			if !returned {
+				s.settle(f.lane.unknown(s.w, &PanicError{Value: v}))
+			}
+			if s.aside.waiting {
+				f.lane.waiting.leave(t.Size)
+			}
+			s.aside.done()
+		}
+	}()
+	retry.Sleep(f.ctx, min(f.stage.Pause(), time.Until(f.batch[0].Deadline())))
+	f.fly()
+	returned = true
+}

@@ -1,0 +1,103 @@
+// Package heldup is how writes that have to wait get out of the way of others. A request that is
+// held up is sent again in parts, until each write that waits is alone. Its context tells the engine
+// how far that has come, and the engine grants time and connections accordingly.
+package heldup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// State is what is known of the writes of a request.
+type State uint8
+
+// The states.
+const (
+	Direct  State = iota // the request is not sent by this package's rules
+	First                // nothing speaks against them
+	Suspect              // they were in a request that was held up
+	Locked               // they wait for another transaction
+	Slow                 // they take long
+)
+
+// Stage is the state of a request, and how it got there.
+type Stage struct {
+	State State
+	// Tries counts the requests before this one. Those with fewer go first.
+	Tries int
+	// Cause is the error of the last one.
+	Cause error
+}
+
+// Part returns the stage of a part of a request that has failed with err.
+func (s Stage) Part(err error) Stage { return Stage{Suspect, s.Tries + 1, err} }
+
+// Again returns the stage of a request that was held up by err and cannot be parted.
+func (s Stage) Again(err error) Stage {
+	if errors.Is(err, engine.ErrLocked) {
+		return Stage{Locked, s.Tries + 1, err}
+	}
+	return Stage{Slow, s.Tries + 1, err}
+}
+
+// Waits reports whether the writes of the request are themselves what is held up.
+func (s Stage) Waits() bool { return s.State == Locked || s.State == Slow }
+
+// Pause returns how long to wait before the request is sent. It is short, since the engine limits
+// how many such requests run.
+func (s Stage) Pause() time.Duration {
+	if !s.Waits() {
+		return 0
+	}
+	half := 2 * time.Millisecond << min(s.Tries, 5)
+	return half + rand.N(half)
+}
+
+// ways is into how many parts a request falls. With halves, it would take two requests for each
+// write if all of them wait.
+const ways = 16
+
+// Parts cuts a list into parts, in order.
+func Parts[T any](list []T) [][]T {
+	return slices.Collect(slices.Chunk(list, max(1, (len(list)+ways-1)/ways)))
+}
+
+// Taker takes over writes of a call, named by their positions, and sends them again at a stage
+// without holding the call up. It returns false if it has no room for them.
+type Taker func(at []int, next Stage) bool
+
+type (
+	key     struct{}
+	request struct {
+		stage Stage
+		taker Taker
+	}
+)
+
+// With returns the context of a request at a stage. The taker may be nil.
+func With(ctx context.Context, s Stage, t Taker) context.Context {
+	return context.WithValue(ctx, key{}, &request{s, t})
+}
+
+// Of returns what [With] was given, or zero values.
+func Of(ctx context.Context) (Stage, Taker) {
+	if r, ok := ctx.Value(key{}).(*request); ok {
+		return r.stage, r.taker
+	}
+	return Stage{}, nil
+}
+
+// Explain returns what held a request up in place of err, if that only says that its time ran out
+// before it was applied.
+func (s Stage) Explain(ctx context.Context, err error) error {
+	if !engine.HeldUp(s.Cause) || ctx.Err() == nil || engine.OutcomeOf(err) != engine.NotApplied || !errors.Is(err, ctx.Err()) {
+		return err
+	}
+	return fmt.Errorf("%w; before that: %w", err, s.Cause)
+}

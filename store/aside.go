@@ -1,0 +1,119 @@
+package store
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// part is writes that are to be sent again at a stage.
+type part struct {
+	writes []*Write
+	stage  heldup.Stage
+}
+
+// finish sends a batch, and then the parts of what was held up, unless the taker sends those.
+func (a *applying) finish(batch []*Write) {
+	var later []part
+	for {
+		a.run(batch)
+		for _, p := range a.parts() {
+			switch {
+			case a.taker != nil && a.taker(positions(p.writes), p.stage):
+			case a.taker != nil, a.several && a.stage.Waits() && p.writes[0].rows.Kind != plan.KindSend:
+				a.giveUp(p.writes, p.stage.Cause)
+			default:
+				later = append(later, p)
+			}
+		}
+		if len(later) == 0 {
+			return
+		}
+		batch, a.stage, a.held, later = later[0].writes, later[0].stage, nil, later[1:]
+		a.request = heldup.With(a.ctx, a.stage, nil)
+		retry.Sleep(a.ctx, a.stage.Pause())
+	}
+}
+
+func positions(writes []*Write) []int {
+	at := make([]int, len(writes))
+	for i, w := range writes {
+		at[i] = int(w.at)
+	}
+	return at
+}
+
+// parts divides what was held up, so that writes which are unlikely to be the cause get through with
+// the next request: events and writes without statements of the application first, and then the
+// others by their first statement.
+func (a *applying) parts() []part {
+	if len(a.held) == 0 {
+		return nil
+	}
+	slices.SortFunc(a.held, func(v, w *Write) int { return cmp.Compare(v.at, w.at) })
+	events := make(map[string]int) // by execution
+	for _, w := range a.held {
+		if w.rows.Kind == plan.KindSend {
+			for _, e := range w.rows.Plain.Sends {
+				events[e.ID]++
+			}
+		}
+	}
+	// Events stay together, for their order and for the token that they share.
+	var sends, plain, once []*Write
+	var texts []string
+	byText := make(map[string][]*Write)
+	for _, w := range a.held {
+		switch r := &w.rows; {
+		case r.Kind == plan.KindSend && r.Other != "" && events[r.Plain.Sends[0].ID] == 1:
+			once = append(once, w)
+		case r.Kind == plan.KindSend:
+			sends = append(sends, w)
+		case r.HasStatements():
+			text := r.Statements[0].SQL
+			if byText[text] == nil {
+				texts = append(texts, text)
+			}
+			byText[text] = append(byText[text], w)
+		default:
+			plain = append(plain, w)
+		}
+	}
+	if (len(a.held) == 1 || len(sends) == len(a.held)) && engine.HeldUp(a.cause) {
+		return []part{{a.held, a.stage.Again(a.cause)}}
+	}
+	likely := a.stage.Part(a.cause).Part(a.cause) // behind the unlikely ones of other batches
+	all := []part{{sends, a.stage.Part(a.cause)}, {plain, a.stage.Part(a.cause)}, {once, likely}}
+	for _, texts := range heldup.Parts(texts) {
+		p := part{stage: likely}
+		for _, text := range texts {
+			p.writes = append(p.writes, byText[text]...)
+		}
+		all = append(all, p)
+	}
+	all = slices.DeleteFunc(all, func(p part) bool { return len(p.writes) == 0 })
+	if len(all) > 1 || len(sends) > 0 {
+		return all
+	}
+	stage := all[0].stage
+	all = nil
+	for _, writes := range heldup.Parts(a.held) {
+		all = append(all, part{writes, stage})
+	}
+	return all
+}
+
+// giveUp reports writes that are held up. An earlier send of them may have been applied.
+func (a *applying) giveUp(writes []*Write, held error) {
+	for _, w := range writes {
+		if w.rows.Uncertain || w.rows.Undone && (w.IsCommit() || w.rows.IsBound()) {
+			a.judge([]*Write{w}, held)
+		} else {
+			a.report(int(w.at), held)
+		}
+	}
+}

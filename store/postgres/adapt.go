@@ -1,0 +1,108 @@
+package postgres
+
+import (
+	"context"
+	"strconv"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/quorate/quorate/internal/appsql"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Most arguments of the application are texts that the server converts. Bytes, times and durations have
+// no text that suits all types, so they adapt to the type of their parameter, as they do in pgx.
+
+const (
+	oidDate        = 1082
+	oidTime        = 1083
+	oidTimestamp   = 1114
+	oidTimestampTZ = 1184
+	oidInterval    = 1186
+	oidUUID        = 2950
+	oidFirstOwn    = 16384 // of the types that a database has added
+)
+
+func adapts(st *engine.Statement, i int) bool {
+	return st.Name == appsql.Name && !st.Args[i].IsNull() && !st.Args[i].IsUntyped()
+}
+
+func hasAdapting(st *engine.Statement) bool {
+	for i := 0; st.Name == appsql.Name && i < len(st.Args); i++ {
+		if adapts(st, i) {
+			return true
+		}
+	}
+	return false
+}
+
+func appendAdapted(b []byte, v engine.Value, oid uint32) (_ []byte, format int16) {
+	if nanos, ok := v.Int(); ok && oid == oidInterval {
+		return append(strconv.AppendInt(b, nanos/1000, 10), " microseconds"...), formatText
+	} else if ok {
+		return strconv.AppendInt(b, nanos, 10), formatText
+	}
+	if text, ok := v.Text(); ok {
+		zoned, utc := appsql.TimeTexts(text)
+		if oid == oidDate || oid == oidTime || oid == oidTimestamp || oid == oidTimestampTZ || oid >= oidFirstOwn {
+			return append(b, zoned...), formatText
+		}
+		return append(b, utc...), formatText
+	}
+	bytes, _ := v.Bytes()
+	if oid == oidBytes || oid >= oidFirstOwn || oid == oidUUID && len(bytes) == 16 {
+		return append(b, bytes...), formatBinary
+	}
+	return append(b, bytes...), formatText
+}
+
+// describe returns the types of the parameters of those statements whose arguments adapt, by their
+// text. For statements that are not prepared that takes a round trip.
+func (c *conn) describe(j *job, plans []*prepared) (types map[string][]uint32, f *failure) {
+	var unknown []int
+	for i := range j.stmts {
+		st := &j.stmts[i]
+		if _, seen := types[st.SQL]; seen || !hasAdapting(st) {
+			continue
+		}
+		if types == nil {
+			types = make(map[string][]uint32)
+		}
+		if types[st.SQL] = nil; plans[i] != nil {
+			types[st.SQL] = plans[i].desc.ParamOIDs
+		} else {
+			unknown = append(unknown, i)
+		}
+	}
+	if len(unknown) == 0 {
+		return types, nil
+	}
+	p := c.pg.StartPipeline(context.Background())
+	defer func() {
+		if err := p.Close(); err != nil && f == nil {
+			f = c.broken(engine.NotApplied, err)
+		}
+	}()
+	settings := c.sendSettings(p, j, nameLocal, nameLimit)
+	for _, i := range unknown {
+		p.SendPrepare("", j.texts[i].render(j.stmts[i].Args), nil)
+	}
+	if err := p.Sync(); err != nil {
+		return nil, c.broken(engine.NotApplied, err)
+	}
+	if f := c.skipResults(p, settings); f != nil {
+		return nil, f
+	}
+	for _, i := range unknown {
+		got, err := p.GetResults()
+		if err != nil {
+			return nil, c.failed(i, len(j.stmts)+1, engine.NotApplied, err)
+		}
+		desc, ok := got.(*pgconn.StatementDescription)
+		if !ok || len(desc.ParamOIDs) != len(j.stmts[i].Args) {
+			return nil, c.broken(engine.NotApplied, unexpected("%T where a statement's description was expected", got))
+		}
+		types[j.stmts[i].SQL] = desc.ParamOIDs
+	}
+	return types, nil
+}

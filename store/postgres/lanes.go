@@ -1,0 +1,144 @@
+package postgres
+
+import (
+	"container/list"
+	"context"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/internal/heldup"
+)
+
+// lanes bound the connections of calls that may wait for long, so that any number of them leave
+// the rest of the pool to the others.
+type lanes struct {
+	sorting lane // requests that find out which writes wait
+	polling lane // writes that look whether their lock is free
+	long    lane // writes that wait on the server, or take long
+	txs     lane // interactive transactions
+
+	metAt atomic.Pointer[time.Time] // when a first try last used up its whole allowance
+}
+
+func newLanes(maxConns int) *lanes {
+	return &lanes{
+		sorting: lane{free: max(1, maxConns/8)},
+		polling: lane{free: 1},
+		long:    lane{free: max(1, maxConns/4)},
+		txs:     lane{free: maxConns - maxConns/4},
+	}
+}
+
+// allowance is the time that a request gets. Zero values leave the session's limits as they are.
+type allowance struct {
+	lock        time.Duration // for each lock
+	application time.Duration // for all statements of the application together
+	// probe tells that the request is likely to be held up, so that nothing at all may wait for longer.
+	probe bool
+}
+
+var (
+	firstTry = allowance{application: 300 * time.Millisecond}
+	// Writes that wait tend to come in numbers. So after one, first tries get less for waryTime.
+	wary    = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
+	sorting = allowance{lock: time.Millisecond, application: 100 * time.Millisecond, probe: true}
+	polling = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond, probe: true}
+)
+
+const waryTime = time.Second
+
+func millis(d time.Duration) string { return strconv.FormatInt(d.Milliseconds(), 10) }
+
+// admit waits until a request may run. It returns the lane that the caller has to leave, if any.
+func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*lane, allowance, *failure) {
+	l := e.lanes
+	var in *lane
+	var a allowance
+	switch s.State {
+	case heldup.Direct:
+		return nil, allowance{}, nil
+	case heldup.First:
+		if at := l.metAt.Load(); at != nil && time.Since(*at) < waryTime {
+			return nil, wary, nil
+		}
+		return nil, firstTry, nil
+	case heldup.Suspect:
+		in, a = &l.sorting, sorting
+	case heldup.Slow:
+		in = &l.long
+	case heldup.Locked:
+		// Only who waits on the server has a place in the queue of a row that is always in demand.
+		if l.long.tryEnter() {
+			return &l.long, allowance{}, nil
+		}
+		in, a = &l.polling, polling
+	}
+	if f := e.enter(ctx, in, s.Tries); f != nil {
+		return nil, a, f
+	}
+	return in, a, nil
+}
+
+// ranks is how many numbers of tries a lane tells apart.
+const ranks = 6
+
+// lane lets a number of calls in: those with the fewest tries first, and otherwise in order.
+type lane struct {
+	mu     sync.Mutex
+	free   int
+	queues [ranks]list.List // of chan struct{}, closed to let a call in
+}
+
+func (l *lane) tryEnter() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.free == 0 {
+		return false
+	}
+	l.free--
+	return true
+}
+
+// enter waits for a place in a lane, until ctx or the engine ends.
+func (e *Engine) enter(ctx context.Context, l *lane, tries int) (f *failure) {
+	l.mu.Lock()
+	if l.free > 0 {
+		l.free--
+		l.mu.Unlock()
+		return nil
+	}
+	turn, queue := make(chan struct{}), &l.queues[min(tries, ranks-1)]
+	place := queue.PushBack(turn)
+	l.mu.Unlock()
+	select {
+	case <-turn:
+		return nil
+	case <-ctx.Done():
+		f = ended(ctx)
+	case <-e.pool.ending.Done():
+		f = closedFailure()
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	select {
+	case <-turn:
+		return nil // the call finds out by itself that it has ended
+	default:
+		queue.Remove(place)
+		return f
+	}
+}
+
+func (l *lane) leave() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for i := range l.queues {
+		if q := &l.queues[i]; q.Len() > 0 {
+			close(q.Remove(q.Front()).(chan struct{}))
+			return
+		}
+	}
+	l.free++
+}

@@ -10,7 +10,6 @@ import (
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Client exchanges permits for one process. It is not safe for concurrent use.
@@ -21,7 +20,6 @@ type Client struct {
 
 	alive   map[permit.Holder]bool
 	checked time.Time // when alive was emptied
-	swept   time.Time
 }
 
 // Lease covers all permits that a process holds. They are free when it ends.
@@ -30,11 +28,7 @@ type Lease struct {
 	holder permit.Holder
 }
 
-const (
-	aliveInterval = time.Second
-	// sweepInterval is also how long an unused row stays, which outlasts any request that has read it.
-	sweepInterval = time.Hour
-)
+const aliveInterval = time.Second
 
 // New returns a client whose leases last for lease, or the provider's default.
 func New(s *store.Store, p *coordination.Provider, lease time.Duration) *Client {
@@ -68,13 +62,7 @@ func (c *Client) Exchange(ctx context.Context, lease *Lease, asks []permit.Ask) 
 		clear(c.alive)
 		c.checked = time.Now()
 	}
-	var unswept error
-	if time.Since(c.swept) > sweepInterval {
-		c.swept = time.Now()
-		_, unswept = c.store.Engine().Exec(ctx, []engine.Statement{{Name: "permits", SQL: sweepSQL, Args: []engine.Value{engine.Now(-sweepInterval)}}})
-	}
-	grants, err := permit.Exchange(&table{Client: c, ctx: ctx}, lease.holder, asks)
-	return grants, errors.Join(err, unswept)
+	return permit.Exchange(&table{Client: c, ctx: ctx}, lease.holder, asks)
 }
 
 func (t *table) Alive(h permit.Holder) bool {

@@ -24,7 +24,6 @@ const (
 	readSQL   = `SELECT version AS version,ledger AS ledger,until AS until FROM quorate_permits` + isRow
 	insertSQL = `INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until) VALUES(?1,?2,?3,?4,?5,?6) ON CONFLICT(definition_id,name,group_id) DO NOTHING`
 	updateSQL = `UPDATE quorate_permits SET version=?4,ledger=?5,until=?6` + isRow + ` AND version=?7`
-	sweepSQL  = `DELETE FROM quorate_permits WHERE until<?1`
 	// inUseSQL leaves out the ledgers whose last accounts were closed, and those of rates at rest.
 	inUseSQL = `SELECT name AS name,group_id AS group_id,ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND until>?2 ORDER BY name,group_id LIMIT 1000`
 )
@@ -141,7 +140,7 @@ type Use struct {
 
 // Reached returns limits of a definition that hold events back, of the first thousand in use.
 func Reached(ctx context.Context, s *store.Store, definition string) (reached []Use, err error) {
-	results, now, err := query(ctx, s.Engine(), engine.Statement{Name: "permits", SQL: inUseSQL, Args: []engine.Value{stored(definition), engine.Now(0)}})
+	results, now, err := query(ctx, s.Engine(), engine.Statement{Name: "reached limits", SQL: inUseSQL, Args: []engine.Value{stored(definition), engine.Now(0)}})
 	if failure.Refused(err) {
 		return nil, nil // no fleet of this release has made the table yet
 	}

@@ -2,6 +2,7 @@ package worker
 
 import (
 	"context"
+	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
@@ -12,6 +13,7 @@ import (
 // lease, so a fleet without limits has none.
 func (w *worker) exchange(ctx context.Context) {
 	client := permitdb.New(w.Store.Sync(), w.locks.provider, w.Lease)
+	sweep := sync.OnceFunc(func() { w.tasks.Go(func() { permitdb.Sweep(ctx, w.Store.Sync(), w.Log) }) })
 	var lease *permitdb.Lease
 	unwatch := func() bool { return false }
 	for {
@@ -35,6 +37,7 @@ func (w *worker) exchange(ctx context.Context) {
 		var err error
 		if lease == nil {
 			if lease, err = client.Join(ctx); err == nil {
+				sweep()
 				joined := lease
 				w.input(func(*sched.Core) { w.permits = joined })
 				unwatch = context.AfterFunc(joined.Context(), func() { w.losePermits(joined) })

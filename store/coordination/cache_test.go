@@ -229,17 +229,17 @@ func TestSweepRemovesWhatHasEndedAndNothingElse(t *testing.T) {
 	})
 }
 
-func TestSweepIsBounded(t *testing.T) {
+func TestSweepLeavesNothingBehind(t *testing.T) {
 	bubble(t, func(f *fixture) {
 		c := f.cache(f.p, "sweep", CacheOptions{})
 		values := make(map[string][]byte)
-		for i := range sweepRows*sweepTurns + 10 {
+		for i := range 10*sweepRows + 10 {
 			values[fmt.Sprint(i)] = nil
 		}
 		f.ok(c.SetMany(f.ctx, values, time.Second))
 		after(time.Minute)
 		f.ok(f.p.sweepOnce(f.ctx))
-		if n := f.count("quorate_cache WHERE expires>0"); n != 10 {
+		if n := f.count("quorate_cache WHERE expires>0"); n != 0 {
 			f.Errorf("%d values left", n)
 		}
 	}, WithSweepInterval(time.Hour))

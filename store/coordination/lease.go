@@ -47,6 +47,7 @@ func (p *Provider) AcquireLease(ctx context.Context, name, holder string, ttl ti
 	if ttl <= 0 {
 		return false, invalid("ttl", "is not positive")
 	}
+	p.sweepLeases()
 	token := lease.Token(holder)
 	return p.changeLease(ctx, "acquire lock", name, func(row leaseRow) []engine.Statement {
 		if row.token != token && p.leaseHeld(name, row) {

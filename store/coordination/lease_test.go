@@ -1,6 +1,7 @@
 package coordination
 
 import (
+	"fmt"
 	"testing"
 	"time"
 )
@@ -24,4 +25,27 @@ func TestLeaseOfAClockThatIsAheadLastsAsLongAsItIsRenewed(t *testing.T) {
 		after(time.Second)
 		acquires(f.p, "b", true)
 	})
+}
+
+func TestLeasesThatNobodyReleasesLeaveNoRows(t *testing.T) {
+	const abandoned, kept = sweepRows + 1, 3
+	for rows, opt := range map[int]Option{kept: nil, kept + abandoned: WithoutSharedClock()} {
+		bubble(t, func(f *fixture) {
+			acquire := func(name string, ttl time.Duration) {
+				if got, err := f.p.AcquireLease(f.ctx, name, "holder", ttl); !got || err != nil {
+					f.Fatal(got, err)
+				}
+			}
+			for i := range abandoned {
+				acquire(fmt.Sprint("job/", i), time.Minute)
+			}
+			acquire("live", 24*time.Hour)
+			_, err := f.p.do(f.ctx, "prepare", "", statement(raiseEpochSQL), f.p.lockAcquire("fenced", "token", time.Minute, never))
+			f.ok(err)
+			after(3 * time.Hour)
+			if n := f.count("quorate_locks"); int(n) != rows {
+				f.Errorf("%d rows, want %d", n, rows)
+			}
+		}, opt)
+	}
 }

@@ -39,7 +39,7 @@ func WithLogger(l *slog.Logger) Option { return func(o *options) { o.log = l } }
 func WithTimeLimit(d time.Duration) Option { return func(o *options) { o.limit = d } }
 
 // WithSweepInterval sets the pause between two sweeps, which remove what caches and
-// limiters no longer need, a few thousand rows at a time. The default is a minute.
+// limiters no longer need, in small transactions. The default is a minute.
 func WithSweepInterval(d time.Duration) Option { return func(o *options) { o.sweepInterval = d } }
 
 // WithoutSharedClock makes the provider trust no clock but its own monotonic one.

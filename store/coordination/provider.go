@@ -35,11 +35,12 @@ type Provider struct {
 	quit  chan struct{} // closed when Close begins
 	tasks sync.WaitGroup
 
+	sweeper, leaseSweeper sync.Once // start them
+
 	mu      sync.Mutex
 	closed  bool
 	waiting map[string]*queue
 	renew   renewer
-	sweeps  bool         // the sweeper runs
 	lost    atomic.Int64 // leases that were kept alive, and still lost
 }
 

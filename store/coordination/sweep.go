@@ -3,92 +3,103 @@ package coordination
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // sweep begins to remove the rows of caches and limiters that nothing reads any more, on
 // one goroutine of the provider, unless it has begun.
 func (p *Provider) sweep() {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.sweeps || p.closed {
-		return
-	}
-	p.sweeps = true
-	p.tasks.Go(func() {
-		for {
-			t := time.NewTimer(jittered(p.sweepInterval, 0.2))
+	p.sweeper.Do(func() { p.keepSweeping(p.sweepInterval, p.sweepOnce) })
+}
+
+// keepSweeping sweeps after one sweep interval, and then after each pause, until the provider closes.
+func (p *Provider) keepSweeping(pause time.Duration, sweep func(context.Context) error) {
+	p.spawn(func(ctx context.Context) {
+		for wait := p.sweepInterval; ; wait = pause {
 			select {
-			case <-t.C:
+			case <-time.After(jittered(wait, 0.2)):
 			case <-p.quit:
-				t.Stop()
 				return
 			}
-			if err := p.sweepOnce(p.ctx); err != nil && !errors.Is(err, ErrClosed) {
+			if err := sweep(ctx); err != nil && !errors.Is(err, ErrClosed) {
 				p.log.Warn("coordination: expired rows were not removed", "error", err)
 			}
 		}
 	})
 }
 
-// sweepRows bounds what one transaction removes, so that others get their turn, and
-// sweepTurns how many transactions a sweep has.
-const (
-	sweepRows  = 500
-	sweepTurns = 10
-)
+// sweepRows bounds what one transaction removes, so that others get their turn.
+const sweepRows = 500
 
-// The condition stands twice, so that a row stays that is renewed between the choosing and
-// the removing. Only PostgreSQL allows that.
+// A removal tests the time again, so that a row stays that was renewed since it was chosen.
 const (
-	sweepSpacesSQL = `SELECT space FROM quorate_cache WHERE until<=?1 UNION SELECT space FROM quorate_cache_tags WHERE until<=?1 LIMIT 100`
-	sweepCacheSQL  = `DELETE FROM quorate_cache WHERE until<=?1 AND space=?2 AND expires=0
-AND key IN (SELECT key FROM quorate_cache WHERE until<=?1 AND space=?2 AND expires=0 ORDER BY until LIMIT ?3)`
+	endedEntriesSQL = `SELECT space,key,expires FROM quorate_cache WHERE until<=?1 ORDER BY until LIMIT ?2`
+	endedTagsSQL    = `SELECT space,key,tag FROM quorate_cache_tags WHERE until<=?1 ORDER BY until LIMIT ?2`
+	hasEnded        = ` WHERE until+0<=?1 AND space=?2 AND key=?3`
+
 	// A value leaves a tombstone, so that a computation that began before it still loses:
 	// see cache_row.go.
-	sweepValuesSQL = `UPDATE quorate_cache SET value='', expires=0, until=?4, took=0 WHERE until<=?1 AND space=?2 AND expires>0
-AND key IN (SELECT key FROM quorate_cache WHERE until<=?1 AND space=?2 AND expires>0 ORDER BY until LIMIT ?3)`
-	sweepTagsSQL = `DELETE FROM quorate_cache_tags WHERE until<=?1 AND space=?2
-AND (tag,key) IN (SELECT tag,key FROM quorate_cache_tags WHERE until<=?1 AND space=?2 ORDER BY until LIMIT ?3)`
-	sweepLimitsSQL = `DELETE FROM quorate_limits WHERE tat<=?1
+	sweepValueSQL     = `UPDATE quorate_cache SET value='', expires=0, until=?4, took=0` + hasEnded + ` AND expires>0`
+	sweepTombstoneSQL = `DELETE FROM quorate_cache` + hasEnded + ` AND expires=0`
+	sweepTagSQL       = `DELETE FROM quorate_cache_tags` + hasEnded + ` AND tag=?4`
+	sweepLimitsSQL    = `DELETE FROM quorate_limits WHERE tat<=?1
 AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2)`
 )
 
-// sweepOnce removes what has ended, up to the bounds.
+// sweepOnce removes all that has ended, and takes half of the time for that at most.
 func (p *Provider) sweepOnce(ctx context.Context) error {
-	res, err := p.read(ctx, "sweep", "", statement(sweepSpacesSQL, p.now(0)))
-	if err != nil {
-		return err
-	}
-	for i := range res[0].Len() {
-		space, _ := res[0].Row(i)[0].Text()
-		if err := p.sweepRounds(ctx, "sweep cache", space, beginCache(space, 0),
-			statement(sweepValuesSQL, p.now(0), engine.Text(space), engine.Int(sweepRows), p.now(tombstone)),
-			statement(sweepCacheSQL, p.now(0), engine.Text(space), engine.Int(sweepRows)),
-			statement(sweepTagsSQL, p.now(0), engine.Text(space), engine.Int(sweepRows))); err != nil {
-			return err
-		}
-	}
-	// It locks rows of many names, so its name puts it last in a request.
-	return p.sweepRounds(ctx, "sweep", "~", statement(sweepLimitsSQL, p.now(0), engine.Int(sweepRows)))
-}
-
-// sweepRounds repeats removals until there is nothing more, up to the bounds.
-func (p *Provider) sweepRounds(ctx context.Context, op, name string, stmts ...engine.Statement) error {
-	for range sweepTurns {
-		res, err := p.do(ctx, op, name, stmts...)
+	for {
+		began := time.Now()
+		// It locks rows of many names, so its name puts it last in a request.
+		limits, err := p.do(ctx, "sweep", "~", sweeping(sweepLimitsSQL, p.now(0), engine.Int(sweepRows)))
 		if err != nil {
 			return err
 		}
-		more := false
-		for i := range res {
-			more = more || res[i].RowsAffected == sweepRows
-		}
-		if !more {
-			return nil
+		more, err := p.sweepCaches(ctx)
+		if err != nil || !more && limits[0].RowsAffected < sweepRows || !retry.Sleep(ctx, time.Since(began)) {
+			return err
 		}
 	}
-	return nil
+}
+
+func sweeping(sql string, args ...engine.Value) engine.Statement {
+	return engine.Statement{Name: "sweep", SQL: sql, Args: args}
+}
+
+// sweepCaches removes the oldest entries and tags that have ended, and reports whether to go on. If
+// they are gone already, another process is sweeping.
+func (p *Provider) sweepCaches(ctx context.Context) (more bool, err error) {
+	now, limit := p.now(0), engine.Int(sweepRows)
+	ended, err := p.read(ctx, "sweep", "", sweeping(endedEntriesSQL, now, limit), sweeping(endedTagsSQL, now, limit))
+	if err != nil {
+		return false, err
+	}
+	removals := make(map[string][]engine.Statement) // by cache
+	remove := func(sql string, row []engine.Value, args ...engine.Value) {
+		space, _ := row[0].Text()
+		removals[space] = append(removals[space], sweeping(sql, append([]engine.Value{now, row[0], row[1]}, args...)...))
+	}
+	for i := range ended[0].Len() {
+		if row := ended[0].Fields(i, 3); row[2] == engine.Int(0) {
+			remove(sweepTombstoneSQL, row)
+		} else {
+			remove(sweepValueSQL, row, p.now(tombstone))
+		}
+	}
+	for i := range ended[1].Len() {
+		row := ended[1].Fields(i, 3)
+		remove(sweepTagSQL, row, row[2])
+	}
+	for space, stmts := range removals {
+		res, err := p.do(ctx, "sweep cache", space, slices.Insert(stmts, 0, beginCache(space, 0))...)
+		if err != nil {
+			return false, err
+		}
+		more = more || slices.ContainsFunc(res[1:], func(r engine.Result) bool { return r.RowsAffected > 0 })
+	}
+	return more && max(ended[0].Len(), ended[1].Len()) == sweepRows, nil
 }

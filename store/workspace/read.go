@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/store/engine"
 )
@@ -41,21 +42,36 @@ func (q *Query) matches(e *Envelope) bool {
 	return e.Seq > q.After && (q.Before == 0 || e.Seq < q.Before) && (q.Types == nil || slices.Contains(q.Types, e.Type))
 }
 
+// maxTypes is up to how many types are found one by one in their index. A list of types gives no order
+// there, so a database goes through the log for it.
+const maxTypes = 100
+
 func (q *Query) statement(ref Ref) engine.Statement {
 	before := q.Before
 	if before == 0 {
 		before = math.MaxInt64
 	}
-	sql, a := eventColumns+" AND seq>?3 AND seq<?4", args(ref, engine.Int(q.After), engine.Int(before))
-	if len(q.Types) > 0 {
-		sql += " AND event_type" + oneOf(&a, texts(q.Types))
-	}
-	sql += " ORDER BY seq"
+	const within = " AND seq>?3 AND seq<?4"
+	a, direction, limit := args(ref, engine.Int(q.After), engine.Int(before)), "", ""
 	if q.Last {
-		sql += " DESC"
+		direction = " DESC"
 	}
 	if q.Limit > 0 {
-		sql += " LIMIT " + param(&a, engine.Int(int64(q.Limit)))
+		limit = " LIMIT " + param(&a, engine.Int(int64(q.Limit)))
+	}
+	first := " ORDER BY seq" + direction + limit
+	sql := eventColumns + within
+	switch {
+	case len(q.Types) == 0:
+		sql += first
+	case len(q.Types) == 1 || len(q.Types) > maxTypes:
+		sql += " AND event_type" + oneOf(&a, texts(q.Types)) + first
+	default:
+		var each []string
+		for _, name := range slices.Compact(slices.Sorted(slices.Values(q.Types))) {
+			each = append(each, "SELECT seq FROM (SELECT seq FROM quorate_ws_events WHERE "+ofWorkspace+within+" AND event_type="+param(&a, engine.Text(name))+first+") t")
+		}
+		sql = eventColumns + " AND seq IN (" + strings.Join(each, " UNION ALL ") + first + ") ORDER BY seq+0" + direction
 	}
 	return engine.Statement{SQL: sql, Args: a}
 }

@@ -39,18 +39,27 @@ func (s *Store) Due(ctx context.Context, now time.Time, limit int, p Policy) ([]
 		}
 		return column + " IN (" + strings.Join(places, ",") + ")"
 	}
-	sql := sqlRuns + "r.status IN ('pending','retrying','running') AND r.next_attempt_at<=?1"
+	enabled := "r.next_attempt_at<=?1"
 	if len(p.Disabled) > 0 {
-		sql += " AND NOT " + in("r.rule", p.Disabled)
+		enabled += " AND NOT " + in("r.rule", p.Disabled)
 	}
+	free := enabled
 	if len(p.Ordered) > 0 {
-		holds := "h.status IN ('pending','retrying','running')"
-		if len(p.Blocking) > 0 {
-			holds += " OR h.status='dead' AND " + in("h.rule", p.Blocking)
+		// A look for each status, so that none goes through the runs that have succeeded.
+		noneEarlier := func(status Status) string {
+			return "NOT EXISTS(SELECT 1 FROM quorate_ws_runs h WHERE h.tenant_id=r.tenant_id AND h.workspace_id=r.workspace_id AND h.rule=r.rule AND h.scope_key=r.scope_key" +
+				" AND h.status='" + string(status) + "' AND (h.fired_seq,h.position)<(r.fired_seq,r.position))"
 		}
-		sql += " AND (r.status='running' OR NOT " + in("r.rule", p.Ordered) + " OR NOT EXISTS(SELECT 1 FROM quorate_ws_runs h" +
-			" WHERE h.tenant_id=r.tenant_id AND h.workspace_id=r.workspace_id AND h.rule=r.rule AND h.scope_key=r.scope_key AND (" + holds + ")" +
-			" AND (h.fired_seq<r.fired_seq OR h.fired_seq=r.fired_seq AND h.position<r.position)))"
+		inTurn := noneEarlier(Pending) + " AND " + noneEarlier(Retrying) + " AND " + noneEarlier(Running)
+		if len(p.Blocking) > 0 {
+			inTurn += " AND (NOT " + in("r.rule", p.Blocking) + " OR " + noneEarlier(Dead) + ")"
+		}
+		free += " AND (NOT " + in("r.rule", p.Ordered) + " OR " + inTurn + ")"
 	}
-	return s.query(ctx, sql+" ORDER BY r.next_attempt_at,r.tenant_id,r.workspace_id,r.position LIMIT ?2", args)
+	// The index has the runs of each status in order, so those of each are read only up to the limit.
+	const first = " ORDER BY next_attempt_at,tenant_id,workspace_id,position LIMIT ?2"
+	of := func(status Status, condition string) string {
+		return "SELECT * FROM (SELECT tenant_id,workspace_id,body,next_attempt_at,position FROM quorate_ws_runs r WHERE r.status='" + string(status) + "' AND " + condition + first + ") q"
+	}
+	return s.query(ctx, of(Pending, free)+" UNION ALL "+of(Retrying, free)+" UNION ALL "+of(Running, enabled)+first, args)
 }

@@ -81,7 +81,10 @@ func (t *Tx) Run(ctx context.Context, id string) (Run, bool, error) {
 // they fired: by FiredSeq, then by creation.
 func (t *Tx) ScopeRuns(ctx context.Context, rule, scopeKey string) ([]Run, error) {
 	all := []Run{}
-	stmts := []engine.Statement{t.selectRuns("rule=?3 AND scope_key=?4 AND status<>'succeeded'", rule, scopeKey)}
+	stmts := []engine.Statement{ // with <> it would go through all that have succeeded
+		t.selectRuns("rule=?3 AND scope_key=?4 AND status<'succeeded'", rule, scopeKey),
+		t.selectRuns("rule=?3 AND scope_key=?4 AND status>'succeeded'", rule, scopeKey),
+	}
 	for _, id := range t.order {
 		saved := t.saved[id]
 		if saved.rule != rule || saved.scopeKey != scopeKey || saved.status == Succeeded {

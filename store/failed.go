@@ -164,7 +164,9 @@ func (s *Store) retrying(ctx context.Context, q FailedQuery, limit int) ([]engin
 	stmts := []engine.Statement{s.failed(q, columns+`due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?) q WHERE retry_at>0 AND `+hasFailed, limit,
 		engine.Int(clock.Now(s.eng).UnixMilli()), most)}
 	for _, name := range names {
-		stmts = append(stmts, s.failed(q, columns+`definition_id=? AND due=0 AND parked=0 ORDER BY seq LIMIT ?) q WHERE retry_at>0 AND `+hasFailed, limit, engine.Text(name), most))
+		// With = the primary key would give that order too, and PostgreSQL may take it through all timers.
+		stmts = append(stmts, s.failed(q, columns+`definition_id IN (?,?) AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?) q WHERE retry_at>0 AND `+hasFailed, limit,
+			engine.Text(name), engine.Text(name), most))
 	}
 	return stmts, nil
 }

@@ -121,7 +121,8 @@ type Inspection struct {
 	// latest first. MoreCheckpoints counts the others.
 	Checkpoints     []CheckpointSummary `json:",omitempty"`
 	MoreCheckpoints int                 `json:",omitempty"`
-	// Replies are up to ten of its replies to calls, those that expire last first.
+	// Replies are up to ten of its replies to calls, those that expire last first. If it has more
+	// than a thousand, later ones may be missing.
 	Replies []store.Reply `json:",omitempty"`
 	// Journal has up to 200 steps if it is the run of a workflow: see [Fleet.Journal].
 	Journal *Journal `json:",omitempty"`

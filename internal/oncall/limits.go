@@ -60,12 +60,15 @@ type ledger struct {
 const (
 	permitLocks = record.PermitsPrefix
 	holdersSQL  = `SELECT name,fence FROM quorate_locks WHERE name>='` + permitLocks + `' AND name<'fleet/permits0' AND deadline_us>?`
-	limitsSQL   = `SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now FROM quorate_permits WHERE ?2 IN ('',definition_id)` +
-		` ORDER BY until<=?1,definition_id,name,group_id LIMIT ?3`
+	limitsSQL   = `SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now FROM quorate_permits`
 )
 
 func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
-	rows, err := queryOptional(ctx, s, "quorate_permits", 5, limitsSQL, engine.Now(0), engine.Text(q.Definition), engine.Int(int64(q.Limit)))
+	sql, args := limitsSQL, []engine.Value{engine.Now(0), engine.Int(int64(q.Limit))}
+	if q.Definition != "" {
+		sql, args = sql+` WHERE definition_id=?3`, append(args, engine.Text(q.Definition))
+	}
+	rows, err := queryOptional(ctx, s, "quorate_permits", 5, sql+` ORDER BY until<=?1,definition_id,name,group_id LIMIT ?2`, args...)
 	if len(rows) == 0 {
 		return nil, err
 	}

@@ -31,11 +31,11 @@ type Events struct {
 // Find returns an event that matches, or nil. Plain events have no index by execution, so it may
 // go through the whole backlog of the definition.
 func (q Events) Find(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
-	order := "seq"
-	if q.Definition == "" {
-		order = "seq+0" // the primary key would lead through all timers
+	condition, order := plain, "seq+0" // the primary key would lead through all timers
+	if q.Definition != "" {
+		condition, order = plain+" AND definition_id IN (?4,?4)", "definition_id,seq" // with = it would again
 	}
-	if e, err := q.find(ctx, plain, order, 1, match); e != nil || err != nil {
+	if e, err := q.find(ctx, condition, order, 1, match); e != nil || err != nil {
 		return e, err
 	}
 	// In this order, an event that is parked or replayed meanwhile is not missed.
@@ -44,7 +44,11 @@ func (q Events) Find(ctx context.Context, match func(*store.InboxEntry) bool) (*
 
 // FindLasting is Find among the events that are parked, delayed or urgent, which an index finds.
 func (q Events) FindLasting(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
-	return q.find(ctx, lasting, "seq+0", page, match)
+	condition := lasting
+	if q.Definition != "" {
+		condition += " AND definition_id=?4"
+	}
+	return q.find(ctx, condition, "seq+0", page, match)
 }
 
 const (
@@ -53,15 +57,14 @@ const (
 )
 
 func (q Events) find(ctx context.Context, condition, order string, limit int, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
-	args := []engine.Value{engine.Text(q.ID)}
-	if q.Definition != "" {
-		condition += " AND definition_id=?"
-		args = append(args, engine.Text(q.Definition))
-	}
-	sql := `SELECT seq,definition_id,due,name,parked,event,replayed FROM quorate_inbox WHERE execution_id=? AND ` + condition +
-		` AND ` + order + `>? ORDER BY ` + order + ` LIMIT ?`
+	sql := `SELECT seq,definition_id,due,name,parked,event,replayed FROM quorate_inbox WHERE execution_id=?1 AND ` + condition +
+		` AND ` + strings.TrimPrefix(order, "definition_id,") + `>?2 ORDER BY ` + order + ` LIMIT ?3`
 	for after := int64(0); ; {
-		res, err := query(ctx, q.Store, "find event", sql, append(args, engine.Int(after), engine.Int(int64(limit)))...)
+		args := []engine.Value{engine.Text(q.ID), engine.Int(after), engine.Int(int64(limit))}
+		if q.Definition != "" {
+			args = append(args, engine.Text(q.Definition))
+		}
+		res, err := query(ctx, q.Store, "find event", sql, args...)
 		if errors.Is(err, store.ErrTooLarge) && limit > 1 {
 			limit = 1
 			continue

@@ -84,11 +84,19 @@ func read(ctx context.Context, s *store.Store, calls []*Call, audit bool) ([]Res
 	return results, nil
 }
 
-// Latest returns up to ten replies of an execution, those that expire last first.
+// No index has an execution's replies by time. So latest looks at a thousand of its own, which are
+// mostly all, and at the latest thousand of all executions, among which are those of a busy one.
+const latest = `SELECT call_id,expires,(SELECT r.data FROM quorate_replies r WHERE r.execution_id=?1 AND r.call_id=q.call_id AND r.expires+0=q.expires) AS data FROM (` +
+	`SELECT call_id,expires FROM (SELECT call_id,expires FROM quorate_replies WHERE execution_id=?1 ORDER BY call_id LIMIT 1000) own UNION ` +
+	`SELECT call_id,expires FROM (SELECT execution_id,call_id,expires FROM quorate_replies ORDER BY expires DESC LIMIT 1000) recent WHERE execution_id=?1` +
+	` ORDER BY expires DESC LIMIT 10) q WHERE expires>?2 ORDER BY expires DESC`
+
+// Latest returns up to ten replies of an execution, those that expire last first. If it has more than a
+// thousand, later ones may be missing.
 func Latest(ctx context.Context, s *store.Store, id string) ([]store.Reply, error) {
 	found, err := query(ctx, s, engine.Statement{
 		Name: "latest replies", Args: []engine.Value{engine.Text(id), engine.Int(time.Now().UnixMilli())},
-		SQL: `SELECT call_id,expires,data FROM quorate_replies WHERE execution_id=? AND expires+0>? ORDER BY expires+0 DESC LIMIT 10`,
+		SQL: latest,
 	})
 	if err != nil {
 		return nil, err

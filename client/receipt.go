@@ -22,9 +22,9 @@ var errNeedsReceipt = errors.New("the write would be forwarded without a receipt
 
 func newReceipt() []engine.Statement {
 	return []engine.Statement{
-		{SQL: `CREATE TABLE IF NOT EXISTS quorate_forwarded(n INTEGER PRIMARY KEY,token TEXT NOT NULL UNIQUE)`},
-		{SQL: `INSERT INTO quorate_forwarded(token) VALUES(?)`, Args: []engine.Value{engine.Text(ids.Ordered())}},
-		{SQL: `DELETE FROM quorate_forwarded WHERE n<=(SELECT max(n) FROM quorate_forwarded)-?`, Args: []engine.Value{engine.Int(keptReceipts)}},
+		{Name: "receipt", SQL: `CREATE TABLE IF NOT EXISTS quorate_forwarded(n INTEGER PRIMARY KEY,token TEXT NOT NULL UNIQUE)`},
+		{Name: "receipt", SQL: `INSERT INTO quorate_forwarded(token) VALUES(?)`, Args: []engine.Value{engine.Text(ids.Ordered())}},
+		{Name: "receipt", SQL: `DELETE FROM quorate_forwarded WHERE n<=(SELECT max(n) FROM quorate_forwarded)-?`, Args: []engine.Value{engine.Int(keptReceipts)}},
 	}
 }
 

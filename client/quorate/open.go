@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
@@ -26,12 +27,17 @@ func (c *call) open(db string, writes bool) error {
 	if err != nil {
 		return err
 	}
-	quiet := slog.New(slog.DiscardHandler)
-	c.Fleet, err = fleet.Open(c, source, fleet.WithLogger(quiet),
-		fleet.WithStore(actor.WithLogger(quiet), actor.WithStore(store.WithMustExist())))
+	err = c.openSource(source)
 	if named, _ := parseDatabase(db); named.file != "" && errors.Is(err, fs.ErrNotExist) { // a server's socket can be missing too
 		return noDatabase(db)
 	}
+	return err
+}
+
+func (c *call) openSource(source engine.Source) (err error) {
+	quiet := slog.New(slog.DiscardHandler)
+	c.Fleet, err = fleet.Open(c, source, fleet.WithLogger(quiet),
+		fleet.WithStore(actor.WithLogger(quiet), actor.WithStore(store.WithMustExist())))
 	if err != nil {
 		return err
 	}

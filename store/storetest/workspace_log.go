@@ -82,6 +82,8 @@ var wsLogCases = []workspaceCase{
 			{"[]", workspace.Query{Types: []string{}}},
 			{"[3 6]", workspace.Query{Types: []string{"x:a"}, Limit: 2, Last: true}},
 			{"[3]", workspace.Query{Types: []string{"x:a"}, After: 1, Limit: 1}},
+			{"[2 3]", workspace.Query{Types: []string{"x:a", "x:b"}, After: 1, Limit: 2}},
+			{"[3 5]", workspace.Query{Types: []string{"x:a", "x:b"}, Before: 6, Limit: 2, Last: true}},
 		} {
 			w.equal("read", seqs(w.read(ws1, c.q)), c.want)
 			w.transact(ws1, func(ctx context.Context, tx *workspace.Tx) {

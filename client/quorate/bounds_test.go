@@ -1,0 +1,38 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"io"
+	"strings"
+	"testing"
+
+	"github.com/quorate/quorate/internal/bounds"
+	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// No statement of any package reads or writes more rows than internal/bounds/table.go says.
+func TestBounds(t *testing.T) {
+	t.Parallel()
+	bounds.Run(t, testkit.Size(3000, 30_000), runOn)
+}
+
+// runOn runs a command on a database that has no name.
+func runOn(ctx context.Context, db engine.Source, args ...string) error {
+	c := &call{Context: ctx, in: strings.NewReader(""), out: io.Discard, stdout: io.Discard, stderr: io.Discard, progress: newProgress(io.Discard)}
+	defer c.progress.hide()
+	words, err := c.parse(args)
+	if err != nil {
+		return err
+	}
+	k, err := findCommand(words[0])
+	if err != nil {
+		return err
+	}
+	c.name, c.args = k.name, words[1:]
+	if err := errors.Join(k.check(&c.flags, c.args), c.openSource(db)); err != nil {
+		return err
+	}
+	return errors.Join(c.record(k.run(c)), c.close())
+}

@@ -1,0 +1,15 @@
+package client
+
+import (
+	"testing"
+
+	"github.com/quorate/quorate/internal/bounds"
+	"github.com/quorate/quorate/internal/testkit"
+)
+
+func TestReceiptsAreBounded(t *testing.T) {
+	t.Parallel()
+	full := append(newReceipt(), testkit.Statement(
+		`WITH RECURSIVE g(i) AS (SELECT 2 UNION ALL SELECT i+1 FROM g WHERE i<?) INSERT INTO quorate_forwarded(token) SELECT i FROM g`, keptReceipts))
+	bounds.Check(t, full, newReceipt())
+}

@@ -1,0 +1,40 @@
+package bounds
+
+import (
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/store"
+)
+
+// playStore uses the store without a fleet.
+func (w *world) playStore() {
+	ctx := w.ctx
+	w.scene("store")
+	s := must(store.New(ctx, w.eng, store.WithLogger(quiet)))
+	defer func() { w.ok(s.Close()) }()
+
+	x, event := store.NewExecution("plain"), must(store.NewEvent("sent", nil))
+	timer := store.Timer{ExecutionID: x.ID, Path: "t", FireAt: time.Now()}
+	first := &store.Commit{
+		Execution: x, ProcessedEvent: "e1", Emits: []store.Emit{{Target: "plain", Event: event}}, Spawns: []store.Spawn{{ChildID: "child"}},
+		Timers: []store.TimerOp{store.Schedule("t", timer.FireAt), store.Schedule("u", timer.FireAt)},
+	}
+	saved := must(s.Commit(ctx, first)).Execution()
+	if _, err := s.Commit(ctx, first); !errors.Is(err, store.ErrConflict) {
+		w.Errorf("the same commit again: %v", err)
+	}
+	must(s.Commit(ctx, &store.Commit{Execution: saved, Fires: []store.Timer{timer}, Timers: []store.TimerOp{store.CancelTimer("u")}}))
+	must(s.LoadForEvent(ctx, "order/1", "e1"))
+	must(s.IsProcessed(ctx, "order/1", "e1"))
+	must(s.ForgetEvents(ctx, time.Now()))
+
+	due := must(s.DueTimers(ctx, store.TimerQuery{}))
+	must(s.DueTimers(ctx, store.TimerQuery{After: due[len(due)-1]}))
+	w.ok(s.DeleteTimer(ctx, due[0]))
+	w.ok(s.AckOutbox(ctx, must(s.PendingOutbox(ctx, store.OutboxQuery{}))[0].Seq))
+	w.ok(s.AckSpawn(ctx, must(s.PendingSpawns(ctx, store.SpawnQuery{}))[0].Seq))
+
+	w.scene("outbox of one target")
+	must(s.PendingOutbox(ctx, store.OutboxQuery{Target: "plain"}))
+}

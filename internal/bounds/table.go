@@ -1,0 +1,165 @@
+package bounds
+
+import "slices"
+
+// few is the work of finding a row by its key, with all that its indexes and triggers add.
+const few = 50
+
+// byKey returns the bounds of statements that go to rows which they know.
+func byKey(written int, statements ...string) (bounds []bound) {
+	for _, s := range statements {
+		bounds = append(bounds, is(s, few, written, "its keys"))
+	}
+	return bounds
+}
+
+func is(statement string, read, written int, by string) bound {
+	return bound{statement: statement, read: read, written: written, by: by}
+}
+
+// table has the bounds of all statements, in a database with n rows of each kind. Each line has
+// the rows that a statement may read and write. SQLite's are estimated from its steps, so a row that
+// it returns, sorts or writes counts up to three times.
+func table(n int) []bound {
+	return slices.Concat(commits(), inbox(), lists(), cleanUp(), coordinating(), workspaces(), proportional(n))
+}
+
+func commits() []bound {
+	return slices.Concat(
+		byKey(0, "load", "load for event", "is processed", "look", "need", "replies", "unreadable execution", "SELECT quorate_schema", "SELECT quorate_migrations"),
+		byKey(1, "create", "relist", "emit", "processed", "schedule", "cancel", "fire", "spawn", "trace", "trim", "label", "journal", "reply",
+			"stop", "sent", "defer", "mark event", "checkpoint", "ack outbox", "ack spawns", "delete timer", "child"),
+		byKey(4, "send", "take", "drop", "replay"), // with keys of Once, or checkpoints
+		[]bound{
+			is("update", few, 1, "its keys").only(onSQLite, onRqlite),
+			is("lose", few, 1, "its keys").rare(),
+			is("free", few, 0, "its keys").rare(),
+			is("large values", few, 0, "its keys").rare(),
+			is("application", few, 0, "the application"),
+			is("lock", few, 0, "its keys").only(onPostgres),
+			is("append trace", 1100, 1, "the steps that are kept of one trace"),
+			is("read trace", 100, 0, "the steps that are kept of one trace"),
+			is("read journal", 100, 0, "a page of one journal"),
+			is("children", 1000, 0, "the children of one parent"),
+			is("checkpoints", few, 0, "a page of those of one event"),
+			is("inspect checkpoints", few, 0, "those of one execution"),
+			is("SELECT sqlite_master", 300, 0, "the schema").only(onSQLite, onRqlite),
+			is("SELECT pg_class", 0, 0, "the schema").only(onPostgres),
+			is("SELECT quorate_permits", 0, 0, "asks whether the table exists"),
+			is("SELECT quorate_ws_commits", few, 0, "its keys"),
+			is("DELETE quorate_inbox", few, 0, "tests the right to write"),
+		})
+}
+
+func inbox() []bound {
+	return slices.Concat(byKey(0, "last event", "any event", "count events"), []bound{
+		is("writers", 0, 0, "the server's locks").only(onPostgres),
+		is("survey", 0, 0, "the server's statistics").only(onPostgres),
+		is("members", few, 0, "the processes of one definition").rare(),
+		is("raw execution", few, 0, "its key").rare(),
+		is("inbox", 500, 0, "a page"),
+		is("audit", 20_000, 0, "a span of 10,000 numbers"),
+		is("transactions", 0, 0, "those that are open, for a role that may not see locks").rare(),
+		is("find event", few, 0, "the timers and parked events of one execution").rare(),
+		is("definitions", few, 0, "a look for each definition"),
+		is("overdue events", 3000, 0, "counts to 1,000"),
+		is("delayed events", 3000, 0, "counts to 1,000"),
+		is("parked events", 3000, 0, "counts to 1,000"),
+		is("due events", 3000, 0, "counts to 1,000"),
+		is("oldest event", 3000, 0, "the first 1,000"),
+		is("stamp events", 3000, 1001, "the first 1,000").only(onRqlite),
+		is("failed events", 6000, 0, "the latest 1,000, each with its text"),
+		is("failed events", 60_000, 0, "the latest 10,000, each with its text").in("failed events"),
+		is("failed events", few, 0, "those of one execution").in("failed events of one"),
+		is("failed events", 20_000, 0, "the first 10,000 that are due of a definition").in("retrying events"),
+		is("latest replies", 2500, 0, "1,000 of one execution, and the latest 1,000"),
+		is("changed executions", few, 1, "a page of 500 that other services changed"),
+		is("permits", few, 1, "its keys"),
+		is("on call", 1100, 0, "the slots of all definitions, or the 1,000 entries of the audit log"),
+		is("on call", few, 0, "the ledgers of one definition").in("limits of one"),
+		is("pending outbox", 200, 0, "a page"),
+		is("pending spawns", 200, 0, "a page"),
+		is("due timers", 200, 0, "a page"),
+	})
+}
+
+func lists() []bound {
+	return []bound{
+		is("list", 3000, 0, "a page of up to 500 for each definition and status"),
+		is("count", 3000, 0, "counts to 1,000"),
+		is("errors", 1100, 0, "counts to 1,000 for each of 1,000 kinds"),
+	}
+}
+
+func cleanUp() []bound {
+	return slices.Concat(byKey(0, "waiting events", "received events", "keys of events"), []bound{
+		is("delete", few, 10, "what belongs to one execution"),
+		is("expire replies", 3000, 1000, "a page of 1,000"),
+		is("forget events", 600, 200, "a page of 200"),
+		is("sweep permits", 1100, 1, "a page of 500"),
+		is("receipt", few, 1, "one goes for each that comes; client's TestReceiptsAreBounded sends it").rare(),
+		is("sweep", 1600, 500, "a page of 500"),
+	})
+}
+
+func coordinating() []bound {
+	return slices.Concat(
+		byKey(0, "SELECT quorate_rwlocks", "SELECT quorate_elections", "SELECT quorate_schedules", "SELECT quorate_limits", "SELECT quorate_cache", "SELECT quorate_cache_tags"),
+		byKey(1, "INSERT quorate_locks", "DELETE quorate_locks", "INSERT quorate_rwlocks", "UPDATE quorate_rwlocks", "INSERT quorate_rwlock_holders",
+			"INSERT quorate_elections", "UPDATE quorate_elections", "INSERT quorate_schedules", "INSERT quorate_limits", "DELETE quorate_limits", "INSERT quorate_cache", "INSERT quorate_cache_tags"),
+		[]bound{
+			is("SELECT quorate_locks", 600, 0, "the 64 slots of each definition"),
+			is("UPDATE quorate_locks", 2000, 512, "the slots of one process"),
+			is("SELECT quorate_rwlock_holders", few, 0, "the holders of a name, and those who left within a lease"),
+			is("DELETE quorate_rwlock_holders", few, 8, "the same"),
+			is("UPDATE quorate_rwlock_holders", few, 8, "the definitions of one process"),
+			is("UPDATE quorate_schedules", few, 1, "its key").only(onSQLite, onPostgres),
+			is("UPDATE quorate_cache", few, 1, "the entries with one tag"),
+			is("DELETE quorate_cache", few, 0, "the entries of one cache"),
+			is("DELETE quorate_cache_tags", few, 2, "the tags of one entry, or the entries with one tag"),
+		})
+}
+
+func workspaces() []bound {
+	return slices.Concat(
+		byKey(0, "SELECT quorate_ws_workspaces", "SELECT quorate_ws_cursors", "SELECT quorate_ws_documents"),
+		byKey(1, "INSERT quorate_ws_workspaces", "UPDATE quorate_ws_workspaces", "INSERT quorate_ws_commits", "DELETE quorate_ws_commits", "INSERT quorate_ws_events",
+			"INSERT quorate_ws_documents", "DELETE quorate_ws_documents", "INSERT quorate_ws_cursors", "INSERT quorate_ws_runs"),
+		[]bound{
+			is("SELECT quorate_ws_events", 100, 0, "its limit, for each type"),
+			is("SELECT quorate_ws_runs", 200, 0, "its limit for each status, or the unfinished runs of one scope"),
+		})
+}
+
+// proportional are the statements whose work grows with some rows, and with these only. Either all of
+// them are asked for, or an index that finds fewer would slow down each write. docs/performance.md lists them.
+func proportional(n int) []bound {
+	return []bound{
+		is("find event", n+few, 0, "the due events of its definition").in("result behind a backlog"),
+		is("find event", 2*n+few, 0, "all due events, since an id without an execution has no definition").in("change what has not begun"),
+		is("waiting calls", 2*n, 0, "the due events of the calls' definitions"),
+		is("failed events", 2*n+few, 0, "all parked events").in("failed events of a kind"),
+		is("on call", 4*n, 0, "all timers and delayed events").in("schedules"),
+		is("on call", 2*n, 0, "the groups of limits that were used within two hours").in("limits"),
+		is("reached limits", n+few, 0, "those of them that are of one definition"),
+		is("list", 8*n, 0, "the executions with the first label, or on PostgreSQL those of the other filters").in("list by label and more"),
+		is("count", 15*n, 0, "the same, with a look for each status").in("list by label and more"),
+		is("list", 3*n, 0, "the executions of that time").in("list by prefix and time"),
+		is("count", 3*n, 0, "the same").in("list by prefix and time"),
+		is("pending outbox", n+few, 0, "the entries behind its cursor").in("outbox of one target"),
+		is("check", few, 0, "counts the rows that a commit changed").rare(),
+		is("copy", 0, 0, "the whole database, which it opens itself").rare(),
+		is("check", 20*n, 0, "the whole database").in("check"),
+
+		is("UPDATE quorate_cache", 5*n, n+few, "the entries with the tag").in("empty a cache"),
+		is("DELETE quorate_cache", 2*n, n+few, "the entries of the cache").in("empty a cache"),
+		is("DELETE quorate_cache_tags", 2*n, n+few, "their tags").in("empty a cache"),
+		is("SELECT quorate_ws_runs", 2*n+few, 0, "the runs of one workspace").in("search or read all"),
+		is("SELECT quorate_ws_workspaces", n+few, 0, "all workspaces").in("search or read all"),
+		is("SELECT quorate_ws_documents", n+few, 0, "the documents of one kind").in("search or read all"),
+	}
+}
+
+// excesses are KNOWN FAULTS, which are not judged: statements whose work grows with rows that do not
+// concern them. This list has to become empty. Add nothing to it.
+var excesses = []string{"forget", "waiting children", "due events", "oldest event", "inbox"}

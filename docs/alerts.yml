@@ -38,3 +38,15 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value }} executions of {{ $labels.quorate_definition }} have been suspended for hours: does somebody still want that?"
+      - alert: QuorateCleanup
+        expr: max by (quorate_definition) (quorate_retention_late_seconds) > 3600 or max(quorate_database_unswept) == 1
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: Old rows are not removed in time, so the database grows. quorate status says which.
+      - alert: QuoratePinned
+        expr: max(quorate_database_pinned) == 1
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: An old snapshot or a long reader keeps the database from reusing space. quorate status names it.

@@ -51,9 +51,9 @@ const (
 	promptEvents = ` FROM (SELECT seq,definition_id,execution_id,slot,attempts,retry_at FROM quorate_inbox WHERE definition_id=? AND due=0 AND parked=0 ORDER BY seq LIMIT ?) q`
 	// The first event that nothing holds back, or else the last one that was looked at. On
 	// rqlite its arrival may not be known, or only roughly, so also the first one of our own.
-	firstEvent = `SELECT retry_at AS retry_at,event AS event,execution_id AS id,error AS error,arrived AS arrived FROM quorate_inbox WHERE seq=? OR seq=coalesce(` +
+	firstEvent = `SELECT retry_at AS retry_at,event AS event,execution_id AS id,error AS error,arrived AS arrived FROM quorate_inbox WHERE seq IN (?,coalesce(` +
 		`(SELECT q.seq` + promptEvents + ` WHERE ` + isFree + ` ORDER BY q.seq LIMIT 1),(SELECT CASE WHEN count(*)>? THEN max(q.seq) END` + promptEvents + `))` +
-		` OR seq=(SELECT q.seq` + promptEvents + ` WHERE q.slot>=0 AND ` + isFree + ` ORDER BY q.seq LIMIT 1) ORDER BY seq`
+		`,(SELECT q.seq` + promptEvents + ` WHERE q.slot>=0 AND ` + isFree + ` ORDER BY q.seq LIMIT 1)) ORDER BY seq`
 
 	heldEvents = `sum(CASE WHEN q.retry_at>? THEN 1 ELSE 0 END) AS held,sum(CASE WHEN q.retry_at>? AND ` + hasFailed + ` THEN 1 ELSE 0 END) AS retrying`
 	// hasFailed selects, of the events that wait for another attempt, those that were not just put

@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 
+	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/plan"
 )
@@ -21,8 +22,7 @@ func (b bridge) MaxState() int { return b.s.limits.MaxState }
 // Uncreate removes an execution as Delete does, but leaves the events that wait for it, their keys and
 // their replies. It reports false if the row has changed or is gone.
 func (b bridge) Uncreate(ctx context.Context, x *Execution) (bool, error) {
-	n, err := b.s.remove(ctx, []victim{victimOf(x)}, deleteEvents)
-	return n > 0, err
+	return cleanup.Uncreate(ctx, b.s.tables(), victimOf(x))
 }
 
 type journalWrite struct {

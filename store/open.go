@@ -54,9 +54,10 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 }
 
 // Close closes the engine if [Open] opened it; calls under way then end with an
-// error, later ones with [ErrClosed]. A store made by [New] has nothing to close.
-// Closing twice is no error.
+// error, later ones with [ErrClosed]. A store made by [New] only stops cleaning up
+// after its sends. Closing twice is no error.
 func (s *Store) Close() error {
+	s.chores.Close()
 	if !s.owned {
 		return nil
 	}

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/option"
 	"github.com/quorate/quorate/internal/plan"
@@ -35,7 +36,8 @@ type Store struct {
 	updating   turns.Queues[string] // by execution
 	versions   versions
 	counters   counters
-	removals   removals
+	purger     cleanup.Purger
+	chores     cleanup.Chores
 	sender     plan.Sender
 	sendTables atomic.Pointer[plan.SendTables] // nil until they are needed
 

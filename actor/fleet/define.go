@@ -76,7 +76,7 @@ func (f *Fleet) newDefinition(name string, o options) *definition {
 	d := &definition{name: name, options: o}
 	d.worker = worker.Definition{
 		Name: name, Priority: o.priority, Workers: o.concurrency, Periodic: o.periodic, Kinds: make(map[string][]worker.Limit),
-		NewExecutor: d.handlers.NewExecutor, Lead: func(ctx context.Context) { f.purge(ctx, d) },
+		NewExecutor: d.handlers.NewExecutor, Lead: func(ctx context.Context) { f.cleanUp(ctx, d) },
 	}
 	d.handlers = handlers.Definition{
 		Rules:  lifecycle.Rules{Name: name, Reuse: o.reuse, CreatedBy: o.createdBy, Knows: d.worker.Knows},

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/control"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
+	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -30,6 +31,8 @@ type Fleet struct {
 	process process.Process
 	control control.Operator
 	nudged  atomic.Int64 // the minute of the last nudge
+
+	sweeper cleanup.Sweeper
 
 	mu          sync.Mutex
 	definitions map[string]*definition
@@ -221,7 +224,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 		return cmp.Or(context.Cause(ctx), fmt.Errorf("run fleet: %w", err))
 	}
 	cfg := worker.Config{Lease: f.options.lease, Grace: f.options.grace, Concurrency: f.options.concurrency}
-	if cfg.Beside = append(cfg.Beside, f.expireReplies); f.process.Observed {
+	if f.process.Observed {
 		cfg.Beside = append(cfg.Beside, func(ctx context.Context) { f.reportStatus(ctx, p) })
 	}
 	definitions := make(map[string]*worker.Definition)

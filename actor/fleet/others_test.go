@@ -49,7 +49,7 @@ func TestIdleFleetAsksLittle(t *testing.T) {
 			}
 		}, fleet.WithLease(0))()
 		time.Sleep(20 * time.Second)
-		most := int64(2*60 + 5) // two a second, with some jitter
+		most := int64(2*60 + 6 + 5) // two a second and a look for expired rows every ten, with some jitter
 		if _, ok := eng.(engine.Notifier); !ok {
 			most *= 2 // it looks for what others have sent
 		}

@@ -2,16 +2,20 @@ package fleet
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/cleanup"
+	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // WithRetention removes executions some time after they have finished, with all that is their
 // own: done is for those that were done or cancelled, failed for those that failed. 0 keeps
-// them, as is the default. Parked events stay until they are discarded or replayed, and the keys
+// them, as is the default. One stays while an event is due for it. Parked events stay until they are discarded or replayed, and the keys
 // of [Once] last as long as they would have. For [Define].
 func WithRetention(done, failed time.Duration) Option {
 	return func(o *options) {
@@ -20,72 +24,65 @@ func WithRetention(done, failed time.Duration) Option {
 	}
 }
 
-// purgeInterval is the pause between two looks for executions that are to be removed, and
-// between two looks whether removing them keeps up.
-const purgeInterval = 10 * time.Second
-
-// purge removes what is older than its retention until ctx ends. The process that owns the first
-// slot of a definition does so. One kind does not wait for the other: where executions finish all
-// the time, there is always one more that is too old.
-func (f *Fleet) purge(ctx context.Context, q *definition) {
-	var tasks sync.WaitGroup
-	defer tasks.Wait()
-	f.purgeAll(ctx, &tasks, q, q.keepDone, store.StatusDone, store.StatusCancelled)
-	f.purgeAll(ctx, &tasks, q, q.keepFailed, store.StatusFailed)
+// Cleanup is how the removal of old rows stands: see docs/cleanup.md.
+type Cleanup struct {
+	// RetentionLate is for how long the oldest finished execution should have been gone. Up to a few
+	// minutes are usual.
+	RetentionLate time.Duration
+	// Kept counts the executions that finished over a day ago, and that no retention will remove.
+	Kept store.Count
+	// Unswept names what has expired and should long be gone, such as "replies, Once keys". Pinned says what
+	// keeps the database from reusing space: an old snapshot or a long reader. Both are about the whole
+	// database, and empty if all is well.
+	Unswept, Pinned string
+	// Error is why the database would not tell, such as a missing right. The rest is unknown then.
+	Error string `json:",omitempty"`
 }
 
-func (f *Fleet) purgeAll(ctx context.Context, tasks *sync.WaitGroup, q *definition, after time.Duration, statuses ...store.Status) {
-	if after == 0 {
-		return
-	}
-	tasks.Go(func() {
-		old := retained{after: after, query: store.ListQuery{DefinitionID: q.name, Status: statuses, Limit: 500}}
-		for ctx.Err() == nil {
-			if err := old.purge(ctx, f.store.Sync()); err != nil && ctx.Err() == nil {
-				f.options.log.Warn("fleet: finished executions cannot be removed", "definition", q.name, "error", err)
-			}
-			retry.Sleep(ctx, purgeInterval)
-		}
+// tables lets package cleanup send requests, which the observer hears of.
+func (f *Fleet) tables() cleanup.DB {
+	s := f.store.Sync()
+	return cleanup.Over(s.Engine(), s.TimeLimit(), func(writes bool, took time.Duration, err error) {
+		f.options.observer.Request(store.Request{Engine: s.Traits().Name, Writes: writes, Took: took, Err: err})
 	})
 }
 
-// retained is executions that are kept for a time after they have finished.
-type retained struct {
-	after time.Duration
-	query store.ListQuery
-
-	share float64       // of the database's time
-	late  time.Duration // for how long the oldest one should have been gone
-}
-
-// purge removes what is too old. A large backlog may take its time, so that nobody notices; but
-// if more comes than goes, it takes a larger share of the database's time.
-func (old *retained) purge(ctx context.Context, s *store.Store) error {
-	for looked := (time.Time{}); ; {
-		if time.Since(looked) > purgeInterval {
-			looked = time.Now()
-			first := old.query
-			first.Limit, first.FinishedBefore = 1, looked.Add(-old.after)
-			page, err := s.List(ctx, first)
-			if err != nil || len(page.Items) == 0 {
-				old.late = 0
-				return err
-			}
-			old.adjust(looked.Add(-old.after).Sub(page.Items[0].FinishedAt))
+// lookAtCleanup fills in Cleanup.
+func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status) error {
+	names := make([]string, len(all))
+	for i := range all {
+		names[i] = all[i].DefinitionID
+	}
+	report, err := cleanup.Look(ctx, f.tables(), names)
+	if err != nil && !failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized) {
+		return fmt.Errorf("look at the clean-up: %w", err)
+	}
+	for i := range all {
+		if err != nil {
+			all[i].Cleanup.Error = err.Error()
+			continue
 		}
-		old.query.FinishedBefore = time.Now().Add(-old.after)
-		if n, err := s.Purge(ctx, old.query, old.share); n == 0 || err != nil {
-			return err
+		d := report.Definitions[i]
+		all[i].Cleanup = Cleanup{
+			RetentionLate: d.Late, Kept: store.Count{N: min(d.Kept, cleanup.Many), More: d.Kept > cleanup.Many},
+			Unswept: report.Unswept, Pinned: report.Pinned,
 		}
 	}
+	return nil
 }
 
-func (old *retained) adjust(late time.Duration) {
-	const least, most = 0.1, 0.8
-	if old.late > 0 && late > old.late {
-		old.share = min(1.5*old.share, most)
-	} else {
-		old.share = max(0.9*old.share, least)
+// cleanUp is the work of the process that owns the first slot of a definition, until ctx ends.
+func (f *Fleet) cleanUp(ctx context.Context, d *definition) {
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
+	// One ending does not wait for the other, which may have a backlog of days.
+	for ending, keep := range map[cleanup.Ending]time.Duration{cleanup.Done: d.keepDone, cleanup.Failed: d.keepFailed} {
+		retention := &cleanup.Retention{Definition: d.name, Ending: ending, Keep: keep}
+		tasks.Go(func() {
+			retention.Run(ctx, f.tables(), func(err error) {
+				f.options.log.Warn("fleet: finished executions cannot be removed", "definition", d.name, "error", err)
+			})
+		})
 	}
-	old.late = late
+	f.sweeper.Run(ctx, f.tables(), func(err error) { f.options.log.Warn("fleet: expired rows cannot be removed", "error", err) })
 }

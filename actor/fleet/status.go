@@ -30,6 +30,8 @@ type Status struct {
 	Processes, Slots int
 	// Paused tells that [Fleet.Pause] holds it.
 	Paused bool
+	// Cleanup is how the removal of old rows stands. Only [Fleet.Status] fills it in.
+	Cleanup Cleanup `json:",omitzero"`
 }
 
 // Late returns for how long the oldest due event has waited to be handled.
@@ -62,6 +64,18 @@ func (s *Status) Stuck(late time.Duration) (why, detail string) {
 // them. It only reads, and costs little however many executions and events there are: see
 // [store.Backlog]. It blocks for a few reads. The errors are those of [store.Store.List].
 func (f *Fleet) Status(ctx context.Context) ([]Status, error) {
+	all, err := f.standing(ctx)
+	if err == nil && len(all) > 0 {
+		err = f.lookAtCleanup(ctx, all)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return all, nil
+}
+
+// standing is Status without Cleanup.
+func (f *Fleet) standing(ctx context.Context) ([]Status, error) {
 	backlogs, err := f.store.Sync().Backlogs(ctx)
 	if err != nil {
 		return nil, err
@@ -146,7 +160,7 @@ type Relative struct {
 // reads, and blocks for some reads. If there is neither an execution with this id nor an event
 // for one, the error matches [store.ErrNotFound]; others are those of [Fleet.Status].
 func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
-	all, err := f.Status(ctx)
+	all, err := f.standing(ctx)
 	if err != nil {
 		return nil, err
 	}

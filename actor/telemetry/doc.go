@@ -15,6 +15,13 @@
 //	quorate.processes   {process}   processes that run the definition
 //	quorate.paused                  1 if it is paused, otherwise 0
 //
+// These tell how clean-up stands. The last two are about the whole database, and have no attribute.
+//
+//	quorate.retention.late    s           for how long the oldest finished execution should have been gone
+//	quorate.executions.kept   {execution} executions that finished over a day ago, and that no retention removes
+//	quorate.database.unswept              1 if expired keys or replies are not removed in time
+//	quorate.database.pinned               1 if an old snapshot or a long reader keeps space from being reused
+//
 // Counting stops at a thousand, so 1000 stands for more too.
 //
 // # What this process does

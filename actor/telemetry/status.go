@@ -29,6 +29,11 @@ func (s *status) create(m metric.Meter) error {
 	executions := gauge("quorate.executions", "{execution}", "Executions by state. 1000 stands for more too.")
 	processes := gauge("quorate.processes", "{process}", "Processes that run the definition.")
 	paused := gauge("quorate.paused", "", "1 if the definition is paused, otherwise 0.")
+	retention, err := m.Float64ObservableGauge("quorate.retention.late", metric.WithUnit("s"), metric.WithDescription("For how long the oldest finished execution should have been gone."))
+	errs = append(errs, err)
+	kept := gauge("quorate.executions.kept", "{execution}", "Executions that finished over a day ago, and that no retention removes. 1000 stands for more too.")
+	unswept := gauge("quorate.database.unswept", "", "1 if expired keys or replies are not removed in time, otherwise 0.")
+	pinned := gauge("quorate.database.pinned", "", "1 if an old snapshot or a long reader keeps the database from reusing space, otherwise 0.")
 	_, err = m.RegisterCallback(func(_ context.Context, o metric.Observer) error {
 		latest := s.latest.Load()
 		if latest == nil {
@@ -48,13 +53,25 @@ func (s *status) create(m metric.Meter) error {
 				o.ObserveInt64(c.of, int64(c.n.N), of(d.DefinitionID, attribute.String("quorate.state", c.state)))
 			}
 			o.ObserveInt64(processes, int64(d.Processes), of(d.DefinitionID))
-			held := int64(0)
-			if d.Paused {
-				held = 1
+			o.ObserveInt64(paused, oneIf(d.Paused), of(d.DefinitionID))
+			if d.Cleanup.Error != "" {
+				continue
 			}
-			o.ObserveInt64(paused, held, of(d.DefinitionID))
+			o.ObserveFloat64(retention, d.Cleanup.RetentionLate.Seconds(), of(d.DefinitionID))
+			o.ObserveInt64(kept, int64(d.Cleanup.Kept.N), of(d.DefinitionID))
+			if i == 0 {
+				o.ObserveInt64(unswept, oneIf(d.Cleanup.Unswept != ""))
+				o.ObserveInt64(pinned, oneIf(d.Cleanup.Pinned != ""))
+			}
 		}
 		return nil
-	}, late, events, executions, processes, paused)
+	}, late, events, executions, processes, paused, retention, kept, unswept, pinned)
 	return errors.Join(append(errs, err)...)
+}
+
+func oneIf(b bool) int64 {
+	if b {
+		return 1
+	}
+	return 0
 }

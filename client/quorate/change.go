@@ -156,7 +156,7 @@ func purge(c *call) error {
 		return err
 	}
 	c.beginChange(nil, nil)
-	q.Limit = 100
+	q.Limit = 2000 // each call goes through the backlog once
 	for n := 0; ; {
 		c.progress.show("purge: %s of %s", words.Thousands(n), words.Count(total))
 		removed, err := c.Store().Sync().Purge(c, q.ListQuery, 0)

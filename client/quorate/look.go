@@ -94,7 +94,17 @@ func printStatus(out io.Writer, self string, all []fleet.Status, late time.Durat
 	}
 	t.print(out)
 	fmt.Fprintln(out)
-	var first table
+	var first, remarks table
+	for _, f := range oncall.Cleanup(all) {
+		to := &remarks
+		if f.Alarm {
+			to = &notes[1]
+		}
+		to.add(line(f.Subject, 30), line(f.What, 100), line(f.Advice, 100))
+	}
+	if len(remarks.rows) > 0 {
+		defer func() { fmt.Fprintln(out); remarks.print(out) }()
+	}
 	for _, urgency := range notes {
 		first.rows = append(first.rows, urgency.rows...)
 	}

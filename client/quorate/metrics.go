@@ -92,13 +92,24 @@ func (m *metrics) text() []byte {
 		return []store.Count{s.Running, s.Suspended, s.Failed}
 	})
 	gauge("quorate_processes", "Processes that run the definition.", func(s *fleet.Status) float64 { return float64(s.Processes) })
-	gauge("quorate_paused", "1 if the definition is paused, otherwise 0.", func(s *fleet.Status) float64 {
-		if s.Paused {
-			return 1
-		}
-		return 0
-	})
+	gauge("quorate_paused", "1 if the definition is paused, otherwise 0.", func(s *fleet.Status) float64 { return oneIf(s.Paused) })
+	if len(m.all) == 0 || m.all[0].Cleanup.Error != "" {
+		return out.Bytes()
+	}
+	gauge("quorate_retention_late_seconds", "For how long the oldest finished execution should have been gone.", func(s *fleet.Status) float64 { return s.Cleanup.RetentionLate.Seconds() })
+	gauge("quorate_executions_kept", "Executions that finished over a day ago, and that no retention removes. 1000 stands for more too.", func(s *fleet.Status) float64 { return float64(s.Cleanup.Kept.N) })
+	head("quorate_database_unswept", "gauge", "1 if expired keys or replies are not removed in time, otherwise 0.")
+	fmt.Fprintln(&out, "quorate_database_unswept", oneIf(m.all[0].Cleanup.Unswept != ""))
+	head("quorate_database_pinned", "gauge", "1 if an old snapshot or a long reader keeps the database from reusing space, otherwise 0.")
+	fmt.Fprintln(&out, "quorate_database_pinned", oneIf(m.all[0].Cleanup.Pinned != ""))
 	return out.Bytes()
+}
+
+func oneIf(b bool) float64 {
+	if b {
+		return 1
+	}
+	return 0
 }
 
 // label returns a text as the value of a label.

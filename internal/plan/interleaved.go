@@ -120,8 +120,6 @@ var interleaved = form{
 		// Most events share one token, which is looked up once.
 		` WHERE (w.token IN (SELECT t.token FROM (SELECT DISTINCT token FROM w OFFSET 0) t`+
 		` WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=t.token AND s.tx=pg_current_xact_id() LIMIT 1)=1)) IS TRUE ORDER BY w.n RETURNING seq`).number().token(),
-	forgetSent: NewText("forget", `WITH w(a,b) AS (VALUES {(?,?)}) DELETE FROM quorate_sent WHERE ctid=ANY(ARRAY(`+
-		`SELECT s.ctid FROM w JOIN quorate_sent s ON s.token>=w.a AND s.token<w.b FOR UPDATE OF s SKIP LOCKED))`),
 	markEvent:  markEventPostgres,
 	checkpoint: checkpointPostgres,
 	journal:    journalInterleaved,
@@ -169,7 +167,7 @@ func (p *Plan) emitInterleaved() {
 	p.emit(lockExecutions)
 	p.emitDecisions(relist, nil)
 	p.emitDecisions(relistTaking, nil)
-	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendAlone, sendOnce, forgetSent, markEvent, checkpoint, deferEvent, take, replyDropped, dropEvents,
+	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendAlone, sendOnce, markEvent, checkpoint, deferEvent, take, replyDropped, dropEvents,
 		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, journal)
 }
 

@@ -42,7 +42,6 @@ const (
 	sendAlone
 	sendOnce // in place of it, where a request may arrive twice
 	sent
-	forgetSent
 	replyDropped
 	deferEvent
 	dropEvents
@@ -66,7 +65,7 @@ type form [statements]*Text
 var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
-		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, forgetSent, markEvent, checkpoint, deferEvent, replyDropped, dropEvents,
+		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, markEvent, checkpoint, deferEvent, replyDropped, dropEvents,
 		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, journal,
 	}
 )
@@ -144,9 +143,6 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 			}
 		case KindSend:
 			p.sends = true
-			for _, f := range w.Forget {
-				p.add(forgetSent, nil, engine.Text(f.From), engine.Text(f.To))
-			}
 			if w.Other == "" && !LeavesTokens(traits) {
 				p.addSends(sendAlone, w, w.Plain.Sends)
 				continue

@@ -17,13 +17,15 @@ import (
 // nothing. One token stands for all its events; so after a request without a clear answer they
 // stay together. A token may be forgotten once its request can no longer be on its way. Only the
 // process that made it can tell when that is: the clocks of others may differ, and each may
-// jump. So a process gives its tokens a name that changes every second, and later forgets
+// jump. So a process gives its tokens a name that changes every minute, and later forgets
 // the names one by one, by its monotonic clock. What it leaves behind when it ends is
 // forgotten by the others, after so long that their clocks may well be wrong.
 
 const (
 	// sentLife is how long a token is kept beyond the time that its request may take.
 	sentLife = 10 * time.Minute
+	// nameLife is how long a name is given to new tokens.
+	nameLife = time.Minute
 	// abandonedLife is how long one is kept whose process is gone.
 	abandonedLife = 24 * time.Hour
 )
@@ -55,6 +57,7 @@ func (w *Write) IsBound() bool { return w.Kind == KindSend && (w.Uncertain || w.
 type Sender struct {
 	mu    sync.Mutex
 	names []senderName // oldest first; the last one is in use
+	sends int          // under that one
 }
 
 type senderName struct {
@@ -65,23 +68,33 @@ type senderName struct {
 // Tokens are those from one text up to another.
 type Tokens struct{ From, To string }
 
-// Token returns a new token, and which older ones the request may forget. now is the time of
-// day, limit how long the request may take.
-func (s *Sender) Token(now time.Time, limit time.Duration) (token string, forget []Tokens) {
+// Chore is what the sends of a process have left to clean up. The zero value is nothing.
+type Chore struct {
+	// Sends is how many there were since the last chore.
+	Sends int
+	// Forget are the process's own tokens that can go now.
+	Forget []Tokens
+}
+
+// Token returns a new token, and once a minute a chore. now is the time of day, limit how long the
+// request may take.
+func (s *Sender) Token(now time.Time, limit time.Duration) (token string, chore Chore) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if n := len(s.names); n == 0 || time.Since(s.names[n-1].since) >= time.Second {
+	if n := len(s.names); n == 0 || time.Since(s.names[n-1].since) >= nameLife {
 		s.names = append(s.names, senderName{ids.OrderedAt(now)[:20], time.Now()})
-		forget = append(forget, Tokens{To: ids.OrderedAt(now.Add(-abandonedLife))[:12]}, Tokens{"~", onceToken(oncePeriod(now.Add(-clockError)), "")})
-		// Not all at once: each may stand for thousands.
-		for range 2 {
-			if old := s.names[0]; time.Since(old.since) > limit+sentLife {
-				forget = append(forget, Tokens{old.text, old.text + "g"}) // behind all digits
-				s.names = s.names[1:]
-			}
+		chore.Sends, s.sends = s.sends, 0
+		for ; time.Since(s.names[0].since) > nameLife+limit+sentLife; s.names = s.names[1:] {
+			chore.Forget = append(chore.Forget, Tokens{s.names[0].text, s.names[0].text + "g"}) // behind all digits
 		}
 	}
-	return s.names[len(s.names)-1].text + ids.Random()[:16], forget
+	s.sends++
+	return s.names[len(s.names)-1].text + ids.Random()[:16], chore
+}
+
+// AbandonedTokens returns the tokens of requests that are so old that their processes must be gone.
+func AbandonedTokens(now time.Time) Tokens {
+	return Tokens{To: ids.OrderedAt(now.Add(-abandonedLife))[:12]}
 }
 
 // An event whose sender chose its id is accepted once. Its token consists of that id and the
@@ -91,12 +104,18 @@ func (s *Sender) Token(now time.Time, limit time.Duration) (token string, forget
 
 const (
 	clockError = 3 * time.Hour
-	onceLife   = 24*time.Hour + 2*clockError
+	// OncePeriod is the length of a period.
+	OncePeriod = 24*time.Hour + 2*clockError
 )
 
-func oncePeriod(t time.Time) int64 { return t.Unix() / int64(onceLife/time.Second) }
+func oncePeriod(t time.Time) int64 { return t.Unix() / int64(OncePeriod/time.Second) }
 
 func onceToken(period int64, key string) string { return fmt.Sprintf("~%08d/%s", period, key) }
+
+// ExpiredKeys returns the tokens and links of the periods that have ended on every clock.
+func ExpiredKeys(now time.Time) Tokens {
+	return Tokens{"~", onceToken(oncePeriod(now.Add(-clockError)), "")}
+}
 
 // OnceTokens returns the tokens of an event that is accepted once. The first tells whether it
 // was sent before. Both are left behind.

@@ -23,11 +23,11 @@ func TestTokensAreForgottenByTheirSender(t *testing.T) {
 		for time.Since(began) < 20*time.Minute {
 			for by := range senders {
 				wrong := time.Duration(by-1) * time.Hour
-				token, forget := senders[by].Token(time.Now().Add(wrong), limit)
+				token, chore := senders[by].Token(time.Now().Add(wrong), limit)
 				if _, there := kept[token]; there || len(token) != 36 {
 					t.Fatalf("token %q", token)
 				}
-				for _, f := range forget {
+				for _, f := range append(chore.Forget, plan.AbandonedTokens(time.Now().Add(wrong))) {
 					for token, s := range kept {
 						if token < f.From || token >= f.To {
 							continue
@@ -43,15 +43,15 @@ func TestTokensAreForgottenByTheirSender(t *testing.T) {
 			time.Sleep(2500 * time.Millisecond)
 		}
 		for _, s := range kept {
-			if age := time.Since(s.at); age > limit+11*time.Minute {
+			if age := time.Since(s.at); age > limit+13*time.Minute {
 				t.Fatalf("a token of sender %d is still there after %v", s.by, age)
 			}
 		}
 		// Those of a process that is gone are forgotten by others, the next day.
 		time.Sleep(26 * time.Hour)
-		_, forget := senders[0].Token(time.Now().Add(-time.Hour), limit)
+		abandoned := plan.AbandonedTokens(time.Now().Add(-time.Hour))
 		for token, s := range kept {
-			if s.by != 0 && token >= forget[0].To {
+			if s.by != 0 && token >= abandoned.To {
 				t.Fatalf("a token of sender %d is left", s.by)
 			}
 		}
@@ -73,8 +73,7 @@ func TestAcceptedOnceForADay(t *testing.T) {
 						t.Fatalf("%v later, by clocks wrong by %v and %v: left were %s and %s, looked for is %s", later, mine, theirs, token, other, again)
 					}
 					for _, third := range wrong {
-						_, forget := new(plan.Sender).Token(at.Add(later+third), 0)
-						for _, f := range forget {
+						for _, f := range []plan.Tokens{plan.ExpiredKeys(at.Add(later + third)), plan.AbandonedTokens(at.Add(later + third))} {
 							if f.From <= again && again < f.To {
 								t.Fatalf("%v later, %s was forgotten by a clock wrong by %v", later, again, third)
 							}

@@ -77,7 +77,6 @@ var together = form{
 		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w`+
 		` WHERE NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token) ORDER BY w.n`).number().token(),
 	sent:       NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).token(),
-	forgetSent: NewText("forget", `WITH w(a,b) AS (VALUES {(?,?)}) DELETE FROM quorate_sent WHERE token IN (SELECT s.token FROM w JOIN quorate_sent s ON s.token>=w.a AND s.token<w.b)`),
 	markEvent:  markEventSQLite,
 	checkpoint: checkpointSQLite,
 	journal:    journalTogether,

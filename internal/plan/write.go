@@ -168,14 +168,13 @@ type Spawn struct{ Child, RootPath, Context string }
 
 // Plain is the content of a write that is not a commit: one of the three.
 type Plain struct {
-	Seqs   []int64 // acknowledged
-	Drops  []InboxRow
-	Reply  *Reply // to the one event of Drops
-	Sends  []Send
-	Forget []Tokens // that older requests left behind
-	Defer  *Deferral
-	Timer  Timer  // deleted
-	Step   string // appended to the trace
+	Seqs  []int64 // acknowledged
+	Drops []InboxRow
+	Reply *Reply // to the one event of Drops
+	Sends []Send
+	Defer *Deferral
+	Timer Timer  // deleted
+	Step  string // appended to the trace
 
 	Checkpoint *Checkpoint
 

@@ -322,7 +322,7 @@ func (c *conn) authorize(action sqlite3.AuthorizerActionCode, name, arg, _, _ st
 		switch name {
 		case "user_version", "application_id",
 			"table_info", "table_xinfo", "table_list", "index_info", "index_xinfo", "index_list",
-			"foreign_key_list", "foreign_key_check", "integrity_check", "quick_check":
+			"foreign_key_list", "foreign_key_check", "integrity_check", "quick_check", "database_list":
 		case "journal_mode", "synchronous", "page_size", "page_count", "freelist_count",
 			"schema_version", "data_version", "encoding", "compile_options", "query_only":
 			if arg != "" {

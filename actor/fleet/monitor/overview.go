@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -36,6 +37,7 @@ type overview struct {
 	Stuck         []stuck
 	MoreSuspended bool
 	Resting       store.Count // executions that have not moved for restAfter
+	Cleanup       []oncall.Finding
 	Traffic       chart
 	Headline      string
 	Calm          bool
@@ -142,6 +144,7 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 	o.MoreFailing = max(0, len(o.Failing)-mostErrors)
 	o.Failing = o.Failing[:len(o.Failing)-o.MoreFailing]
 	o.findStuck(suspended)
+	o.Cleanup = oncall.Cleanup(o.Status)
 	o.sumUp()
 	// By the minute, so that rows seldom change places.
 	slices.SortStableFunc(o.Status, func(a, b fleet.Status) int { return cmp.Compare(b.Late()/time.Minute, a.Late()/time.Minute) })
@@ -194,6 +197,9 @@ func (o *overview) sumUp() {
 		if part.n.N > 0 {
 			say = append(say, words.Count(part.n)+part.what)
 		}
+	}
+	if slices.ContainsFunc(o.Cleanup, func(f oncall.Finding) bool { return f.Alarm }) {
+		say = append(say, "Clean-up is behind")
 	}
 	o.Calm = len(say) == 0
 	o.Headline = strings.Join(say, ", ")

@@ -4,6 +4,7 @@ package database
 import (
 	"context"
 	"fmt"
+	"os"
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/delay"
@@ -72,6 +73,20 @@ func (d *Database) CPUScope() string {
 		return "includes the database"
 	}
 	return "includes no server: its processes were not found on this machine"
+}
+
+// Size returns the bytes of a SQLite file with its log, or of PostgreSQL's tables with their indexes.
+// It is 0 for rqlite.
+func (d *Database) Size(ctx context.Context, eng engine.Engine) (size int, err error) {
+	if d.Engine == "postgres" {
+		return Number(ctx, eng, "SELECT sum(pg_total_relation_size(oid)) FROM pg_class WHERE relkind='r' AND relnamespace=current_schema()::regnamespace")
+	}
+	for _, suffix := range []string{"", "-wal"} {
+		if info, err := os.Stat(d.Where[0] + suffix); err == nil && d.Engine == "sqlite" {
+			size += int(info.Size())
+		}
+	}
+	return size, nil
 }
 
 // Close removes what [Create] has made.

@@ -32,6 +32,9 @@ var All = []*Shape{
 	{"flow-memory", "peak memory of a worker that starts -waiting sleeping workflows, and of the next in -duration", once(flowMemory)},
 	{"flow-steps", "cost of a workflow's step, among 1,000 against among 100", flowSteps(0)},
 	{"flow-waits", "flow-steps with a sleep of 2 ms after each step", flowSteps(2 * time.Millisecond)},
+	{"steady", "cost and size in each tenth of -duration: new jobs at -rate, with keys that expire, and a retention of -keep", once(steady)},
+	{"retained", "steady without keys, and with two events for each execution", once(retained)},
+	{"expired-keys", "latency of sends at -rate for -duration, while -waiting expired keys are removed, against none", expiredKeys},
 }
 
 // Options are the settings of a measurement.
@@ -48,6 +51,7 @@ type Options struct {
 	Fresh    bool          // floor: every second event creates its execution
 	Waiting  int           // event-memory, flow-memory: how many events or workflows
 	Duration time.Duration // event-memory, flow-memory: how long a new worker is watched
+	Keep     time.Duration // steady, retained: the retention
 }
 
 // Measure runs the shape. The program must call [Serve] when it starts.

@@ -46,6 +46,9 @@ func TestEveryShapeDoesItsWork(t *testing.T) {
 		"event-memory": {"events=50", "handled", true},
 		"flow-memory":  {"workflows=50", "peak_mb", true},
 		"flow-steps":   {"ratio", "writes", false},
+		"steady":       {"10", "disk_mb", true},
+		"retained":     {"10 to 4", "per_s", false},
+		"expired-keys": {"keys=50", "send_p99_ms", true},
 		"flow-waits":   {"ratio", "writes", false},
 	}
 	var all sync.WaitGroup // not t.Parallel, which runs few at a time: the shapes mostly wait

@@ -116,24 +116,6 @@ func Latest(ctx context.Context, s *store.Store, id string) ([]store.Reply, erro
 	return all, nil
 }
 
-// Sweep removes the replies that have expired, in short transactions.
-func Sweep(ctx context.Context, s *store.Store) error {
-	const batch = 1000
-	const expired = ` FROM quorate_replies WHERE expires<? ORDER BY expires LIMIT ?`
-	sql := `DELETE FROM quorate_replies WHERE (execution_id,call_id,expires) IN (SELECT execution_id,call_id,expires` + expired + `)`
-	if s.Traits().Dialect == engine.PostgreSQL {
-		sql = `DELETE FROM quorate_replies WHERE ctid=ANY(ARRAY(SELECT ctid` + expired + ` FOR UPDATE SKIP LOCKED))`
-	}
-	for {
-		limited, cancel := context.WithTimeout(ctx, s.TimeLimit())
-		results, err := s.Engine().Exec(limited, []engine.Statement{{Name: "expire replies", SQL: sql, Args: []engine.Value{engine.Int(time.Now().UnixMilli()), engine.Int(batch)}}})
-		cancel()
-		if err != nil || len(results) != 1 || results[0].RowsAffected < batch {
-			return err
-		}
-	}
-}
-
 func query(ctx context.Context, s *store.Store, stmts ...engine.Statement) ([]engine.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
 	defer cancel()

@@ -1,0 +1,70 @@
+// Package cleanup removes what is no longer needed: executions, and rows that have expired. It also
+// tells how that stands.
+//
+// All of it works in small transactions of its own, and rests between them. Each kind of work keeps
+// its place in an index: on PostgreSQL, deleted rows stay in the way until they are vacuumed, which
+// an old snapshot can put off for hours.
+package cleanup
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// DB is a database with the tables of a store.
+type DB struct {
+	Engine engine.Engine
+	// Query and Exec end within a time limit, and return a result for each statement.
+	Query, Exec func(context.Context, []engine.Statement) ([]engine.Result, error)
+}
+
+// Over returns the DB of an engine. observe is called after each request.
+func Over(eng engine.Engine, limit time.Duration, observe func(writes bool, took time.Duration, err error)) DB {
+	request := func(writes bool) func(context.Context, []engine.Statement) ([]engine.Result, error) {
+		return func(ctx context.Context, stmts []engine.Statement) (results []engine.Result, err error) {
+			ctx, cancel := context.WithTimeoutCause(ctx, limit, failure.ErrTimeout)
+			defer cancel()
+			began := time.Now()
+			if writes {
+				results, err = eng.Exec(ctx, stmts)
+			} else {
+				results, err = eng.Query(ctx, engine.Linearizable, stmts)
+			}
+			if err == nil && len(results) != len(stmts) {
+				err = engine.ErrProtocol
+			}
+			observe(writes, time.Since(began), err)
+			return results, err
+		}
+	}
+	return DB{Engine: eng, Query: request(false), Exec: request(true)}
+}
+
+func (db DB) now() time.Time { return clock.Now(db.Engine) }
+
+func (db DB) isPostgres() bool { return db.Engine.Traits().Dialect == engine.PostgreSQL }
+
+// rows runs one query, and returns n values of each row.
+func (db DB) rows(ctx context.Context, n int, name, sql string, args ...engine.Value) ([][]engine.Value, error) {
+	results, err := db.Query(ctx, []engine.Statement{{Name: name, SQL: sql, Args: args}})
+	if err != nil {
+		return nil, err
+	}
+	return rowsOf(&results[0], n), nil
+}
+
+func rowsOf(res *engine.Result, n int) [][]engine.Value {
+	rows := make([][]engine.Value, res.Len())
+	for i := range rows {
+		rows[i] = res.Fields(i, n)
+	}
+	return rows
+}
+
+func text(v engine.Value) string { s, _ := v.Bytes(); return s }
+
+func integer(v engine.Value) int64 { n, _ := v.Int(); return n }

@@ -1,0 +1,193 @@
+package cleanup
+
+import (
+	"context"
+	"hash/maphash"
+	"slices"
+	"strconv"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// queue is rows that have no index by execution, because it would cost each of them a page. To find
+// those of an execution, one has to go through all.
+type queue struct {
+	name string
+	// page selects seq and id of the rows behind ?1, up to ?2 of them.
+	page string
+	args []engine.Value // from ?3 on
+}
+
+// dueEvents are the events of a definition that were sent to be handled at once.
+func dueEvents(definition string) queue {
+	return queue{"due events", `SELECT seq AS seq,execution_id AS id FROM quorate_inbox WHERE definition_id=?3 AND due=0 AND parked=0 AND seq>?1 ORDER BY seq LIMIT ?2`,
+		[]engine.Value{engine.Text(definition)}}
+}
+
+var waitingChildren = queue{"waiting children", `SELECT seq AS seq,parent_id AS id FROM spawns WHERE seq>?1 ORDER BY seq LIMIT ?2`, nil}
+
+const queuePage = 5000
+
+// scan visits the rows of a queue, page by page. With an id, the database leaves out most rows of others.
+func (q queue) scan(ctx context.Context, db DB, id string, visit func(seq engine.Value, id string)) error {
+	for after := int64(0); ; {
+		args := append([]engine.Value{engine.Int(after), engine.Int(queuePage)}, q.args...)
+		stmts := []engine.Statement{{Name: q.name, SQL: `SELECT count(*) AS n,max(seq) AS last FROM (` + q.page + `) q`, Args: args}, {Name: q.name, SQL: q.page, Args: args}}
+		if id != "" {
+			stmts[1].SQL, stmts[1].Args = `SELECT seq AS seq,id AS id FROM (`+q.page+`) q WHERE id=?`+strconv.Itoa(len(args)+1), append(slices.Clip(args), engine.Text(id))
+		}
+		results, err := db.Query(ctx, stmts)
+		if err != nil {
+			return err
+		}
+		for i := range results[1].Len() {
+			row := results[1].Fields(i, 2)
+			visit(row[0], text(row[1]))
+		}
+		page := results[0].Fields(0, 2)
+		if integer(page[0]) < queuePage || integer(page[1]) <= after {
+			return nil
+		}
+		after = integer(page[1])
+	}
+}
+
+// find gives each victim its rows of the queue.
+func (q queue) find(ctx context.Context, db DB, victims []*Victim, add func(*Victim, engine.Value)) error {
+	only, at := "", byID(victims)
+	switch len(victims) {
+	case 0:
+		return nil
+	case 1:
+		only = victims[0].ID
+	}
+	return q.scan(ctx, db, only, func(seq engine.Value, id string) {
+		if v := at[id]; v != nil {
+			add(v, seq)
+		}
+	})
+}
+
+// members returns a test for the executions that have rows in the queue now. It takes four bytes for
+// each row, and now and then takes another execution for one of them, each time a different one.
+func (q queue) members(ctx context.Context, db DB) (func(*Victim) bool, error) {
+	var hashes []uint32
+	seed := maphash.MakeSeed()
+	err := q.scan(ctx, db, "", func(_ engine.Value, id string) { hashes = append(hashes, uint32(maphash.String(seed, id))) })
+	slices.Sort(hashes)
+	return func(v *Victim) bool {
+		_, found := slices.BinarySearch(hashes, uint32(maphash.String(seed, v.ID)))
+		return found
+	}, err
+}
+
+func byID(victims []*Victim) map[string]*Victim {
+	at := make(map[string]*Victim, len(victims))
+	for _, v := range victims {
+		at[v.ID] = v
+	}
+	return at
+}
+
+// findAll looks for all that waits for the victims, before the transaction that removes them.
+func findAll(ctx context.Context, db DB, victims []*Victim) error {
+	definitions := make(map[string][]*Victim)
+	for _, v := range victims {
+		definitions[v.Definition] = append(definitions[v.Definition], v)
+	}
+	for name, some := range definitions {
+		if err := dueEvents(name).find(ctx, db, some, func(v *Victim, seq engine.Value) { v.events, v.due = append(v.events, seq), true }); err != nil {
+			return err
+		}
+	}
+	if err := findChildren(ctx, db, victims); err != nil {
+		return err
+	}
+	return findIndexed(ctx, db, victims)
+}
+
+func findChildren(ctx context.Context, db DB, victims []*Victim) error {
+	return waitingChildren.find(ctx, db, victims, func(v *Victim, seq engine.Value) { v.spawns = append(v.spawns, seq) })
+}
+
+const (
+	isThere    = `(SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1`
+	isReusable = `CAST(e.data AS TEXT) LIKE '%"` + inboxrow.Reusable + `"%'`
+
+	selectLinks = `WITH w(id,a,b) AS (VALUES {(?,?,?)}) SELECT s.token AS token FROM w CROSS JOIN `
+)
+
+var (
+	// Under the same id, but another definition, the inbox has the messages that an execution has
+	// published; these are not its own.
+	lastingOf = plan.NewText("waiting events", `SELECT execution_id AS id,seq AS seq,CASE WHEN parked=0 THEN due END AS due,CASE WHEN name IS NULL AND parked=0 THEN`+
+		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND `+isReusable+`) END AS restarts FROM quorate_inbox`+
+		` WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate_inbox.execution_id)`+
+		` AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN ({?})`)
+	reusableOf = plan.NewText("reusable executions", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
+		` WHERE (SELECT 1 FROM executions e WHERE e.id=w.id AND `+isReusable+` LIMIT 1)=1`)
+	// If there is no execution yet, its events stay, and so does what keeps them from being repeated.
+	receivedOf = plan.NewText("received events", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
+		` WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1 AND `+isThere)
+	linksOf = dialects{
+		engine.SQLite:     plan.NewText("keys of events", selectLinks+`quorate_sent s WHERE s.token>=w.a AND s.token<w.b AND `+isThere),
+		engine.PostgreSQL: plan.NewText("keys of events", selectLinks+`LATERAL (SELECT token FROM quorate_sent WHERE token>=w.a AND token<w.b OFFSET 0) s WHERE `+isThere),
+	}
+)
+
+// findIndexed looks for what an index by execution finds.
+func findIndexed(ctx context.Context, db DB, victims []*Victim) error {
+	traits := db.Engine.Traits()
+	traits.RowsPerStatement = max(traits.RowsPerStatement, pageSize)
+	at, now := byID(victims), db.now().UnixMilli()
+	for some := range slices.Chunk(victims, pageSize) {
+		lasting, received, reusable := plan.Rows{Text: lastingOf}, plan.Rows{Text: receivedOf}, plan.Rows{Text: reusableOf}
+		for _, v := range some {
+			if lasting.Args = append(lasting.Args, engine.Text(v.ID)); v.due {
+				reusable.Args = append(reusable.Args, engine.Text(v.ID))
+			}
+		}
+		received.Args = lasting.Args
+		results, err := db.Query(ctx, reusable.Emit(received.Emit(lasting.Emit(nil, &traits), &traits), &traits))
+		if err != nil {
+			return err
+		}
+		for i := range results {
+			for _, row := range rowsOf(&results[i], 4) {
+				switch v := at[text(row[0])]; {
+				case v == nil: // the table compares ids in its own way
+				case i < received.First:
+					v.events = append(v.events, row[1])
+					v.due = v.due || !row[2].IsNull() && integer(row[2]) <= now
+					v.restarts = v.restarts || !row[3].IsNull()
+				case i < reusable.First:
+					v.received = true
+				default:
+					v.restarts = true
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// findTokens looks for the tokens of the events that an execution has accepted once.
+func findTokens(ctx context.Context, db DB, v *Victim) error {
+	traits := db.Engine.Traits()
+	links := plan.Rows{Text: linksOf[traits.Dialect]}
+	for _, r := range plan.OnceLinks(db.now(), v.ID) {
+		links.Args = append(links.Args, engine.Text(v.ID), engine.Text(r.From), engine.Text(r.To))
+	}
+	results, err := db.Query(ctx, links.Emit(nil, &traits))
+	if err != nil {
+		return err
+	}
+	for i := range results {
+		for _, row := range rowsOf(&results[i], 1) {
+			v.tokens = append(v.tokens, plan.LinkedTokens(text(row[0]))...)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,77 @@
+package cleanup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Only the processes that run a definition know its retention. So that others can tell whether it is
+// behind, they post it, with how far it has got. Nothing depends on these notices but [Look], so they are
+// entries of coordination's cache, under a prefix that no program can have.
+const (
+	noticeSpace = `space='~retention'`
+
+	postNotice = `INSERT INTO quorate_cache(space,key,value,expires,until,took,version,written) VALUES('~retention',?1,?2,?3,?3,0,0,?4)` +
+		` ON CONFLICT(space,key) DO UPDATE SET value=excluded.value,expires=excluded.expires,until=excluded.until,written=excluded.written`
+	findNotice   = `SELECT 1 AS found FROM quorate_cache WHERE ` + noticeSpace + ` AND key=?`
+	removeNotice = `DELETE FROM quorate_cache WHERE ` + noticeSpace + ` AND key=?`
+	readNotices  = `SELECT key AS key,value AS value FROM quorate_cache WHERE ` + noticeSpace + ` AND expires+0>?`
+
+	noticeFormat = "keep %d through %d" // in microseconds
+	noticeLife   = 30 * 24 * time.Hour
+	// A notice is renewed at these intervals: while retention finds work, and while it does not.
+	busyRenewal, idleRenewal = time.Minute, 24 * time.Hour
+)
+
+func noticeKey(definition string, ending Ending) string { return string(ending) + "/" + definition }
+
+// notice is what a process knows of the one that it keeps up.
+type notice struct {
+	posted   time.Time
+	outdated bool
+}
+
+// post renews the notice if it is time to. Without retention, it takes down that of an earlier program.
+func (n *notice) post(ctx context.Context, db DB, r *Retention) error {
+	if age := time.Since(n.posted); age < busyRenewal || age < idleRenewal && !n.outdated {
+		return nil
+	}
+	key := engine.Text(noticeKey(r.Definition, r.Ending))
+	stmt := engine.Statement{Name: "retention notice", SQL: postNotice, Args: []engine.Value{
+		key, engine.Text(fmt.Sprintf(noticeFormat, r.Keep.Microseconds(), max(0, r.through().UnixMicro()))), engine.Now(noticeLife), engine.Now(0)}}
+	if r.Keep == 0 {
+		if found, err := db.rows(ctx, 1, stmt.Name, findNotice, key); len(found) == 0 {
+			return err
+		}
+		stmt.SQL, stmt.Args = removeNotice, stmt.Args[:1]
+	}
+	if _, err := db.Exec(ctx, []engine.Statement{stmt}); err != nil {
+		return fmt.Errorf("note how retention stands: %w", err)
+	}
+	*n = notice{posted: time.Now()}
+	return nil
+}
+
+// posting is what a notice says, in microseconds.
+type posting struct{ keep, through int64 }
+
+// postings returns all notices by their keys.
+func postings(ctx context.Context, db DB) (map[string]posting, error) {
+	rows, err := db.rows(ctx, 2, "retention notices", readNotices, engine.Now(0))
+	if failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized) {
+		return nil, nil // no fleet has made the table yet
+	}
+	all := make(map[string]posting)
+	for _, row := range rows {
+		var p posting
+		if _, err := fmt.Sscanf(text(row[1]), noticeFormat, &p.keep, &p.through); err == nil {
+			all[text(row[0])] = p
+		}
+	}
+	return all, err
+}

@@ -1,0 +1,170 @@
+package cleanup
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Ending is how executions have finished, as far as retention tells that apart.
+type Ending string
+
+// Done includes executions that were cancelled.
+const (
+	Done   Ending = "done"
+	Failed Ending = "failed"
+)
+
+// lists are the values of quorate_list for each ending.
+var lists = map[Ending][]string{Done: {"DONE", "DONE+", "CANCELLED", "CANCELLED+"}, Failed: {"FAILED", "FAILED+"}}
+
+// Interval is the pause between two looks for what is to be removed.
+const Interval = 10 * time.Second
+
+const (
+	// usualShare is the part of the database's time that retention takes while it keeps up.
+	usualShare = 0.1
+	// lookShare is the part that it may spend on going through the backlog.
+	lookShare = 0.05
+	// overlap is how far a pass goes back into the last one, for commits that were under way then.
+	overlap = 30 * time.Second
+	// A pass starts with the oldest execution at most this often, and for at most this part of the time.
+	// That finds those that had to stay, and those that a slow clock dated back.
+	fullPassInterval, fullPassShare = time.Minute, 0.01
+)
+
+// Retention removes the executions of a definition some time after they have finished.
+//
+// It works in passes. A pass takes all that have expired when it begins, so one look at the definition's
+// backlog serves it, however many they are. An event that the look misses was accepted after they had
+// expired, and counts as sent after their removal. An execution stays while an event is due for it: only
+// its owner can tell whether that is a stray or starts it again.
+type Retention struct {
+	Definition string
+	Ending     Ending
+	// Keep is for how long they stay; 0 for ever.
+	Keep time.Duration
+
+	purger   Purger
+	passed   time.Time // the last pass took those that had finished before
+	refused  time.Time // when the oldest finished that the database would not let go; zero if none
+	fullPass time.Time // when the next one is due
+	notice   notice
+}
+
+// Run removes executions until ctx ends, and reports what fails.
+func (r *Retention) Run(ctx context.Context, db DB, report func(error)) {
+	for ctx.Err() == nil {
+		next := time.Now().Add(Interval)
+		var err error
+		if r.Keep > 0 {
+			var looked time.Duration
+			looked, err = r.pass(ctx, db)
+			next = next.Add(restAfter(max(looked-quickRead, 0), lookShare))
+		}
+		unposted := r.notice.post(ctx, db, r)
+		if err = cmp.Or(err, unposted); err != nil && ctx.Err() == nil {
+			report(err)
+		} else if r.Keep == 0 {
+			return
+		}
+		retry.Sleep(ctx, time.Until(next))
+	}
+}
+
+// through returns the time before which retention has dealt with all that finished.
+func (r *Retention) through() time.Time { return cmp.Or(r.refused, r.passed) }
+
+// pass removes what has expired, and returns how long it has looked at the backlog.
+func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err error) {
+	began := time.Now()
+	upTo, full := db.now().Add(-r.Keep), !began.Before(r.fullPass)
+	at := position{moved: max(1, r.passed.Add(-overlap).UnixMicro())} // 0 is not known
+	if full {
+		at.moved = 1
+	}
+	var reading time.Duration
+	var hasEvents, hasChildren func(*Victim) bool
+	var first int64
+	var refused time.Time
+	var refusal error
+	for more := true; more; {
+		asked := time.Now()
+		victims, err := r.page(ctx, db, at, upTo)
+		if err != nil {
+			return looked, fmt.Errorf("list finished executions: %w", err)
+		}
+		if reading += time.Since(asked); len(victims) == 0 {
+			break
+		}
+		last := victims[len(victims)-1]
+		at, more, r.notice.outdated = position{last.moved, last.ID}, len(victims) == pageSize, true
+		if hasEvents == nil {
+			asked := time.Now()
+			if hasEvents, err = dueEvents(r.Definition).members(ctx, db); err == nil {
+				hasChildren, err = waitingChildren.members(ctx, db)
+			}
+			if looked, first = time.Since(asked), victims[0].moved; err != nil {
+				return looked, fmt.Errorf("look at the backlog: %w", err)
+			}
+		}
+		victims = slices.DeleteFunc(victims, hasEvents)
+		parents := slices.DeleteFunc(slices.Clone(victims), func(v *Victim) bool { return !hasChildren(v) })
+		if err = findChildren(ctx, db, parents); err == nil {
+			err = findIndexed(ctx, db, victims)
+		}
+		if err != nil {
+			return looked, fmt.Errorf("look for what waits: %w", err)
+		}
+		// A large backlog may take its time, so that nobody notices. But executions have to go well
+		// faster than they finished, whatever share that takes.
+		pace := pace{usualShare, began.Add(looked + Interval/2 + time.Duration(at.moved-first)*time.Microsecond/2)}
+		_, err = r.purger.removeAll(ctx, db, slices.DeleteFunc(victims, func(v *Victim) bool { return v.due || v.restarts }), pace, func(v *Victim, err error) {
+			refused, refusal = cmp.Or(refused, time.UnixMicro(v.moved)), cmp.Or(refusal, err)
+		})
+		if err == nil && more { // a pass may take days
+			err = r.notice.post(ctx, db, r)
+		}
+		if err != nil {
+			return looked, err
+		}
+	}
+	if r.passed = upTo; full {
+		r.refused, r.fullPass = refused, began.Add(max(fullPassInterval, restAfter(reading, fullPassShare)))
+	} else {
+		r.refused = cmp.Or(r.refused, refused)
+	}
+	return looked, refusal
+}
+
+// position is a place among finished executions.
+type position struct {
+	moved int64
+	id    string
+}
+
+// page returns the next executions that finished before a time, the oldest first.
+func (r *Retention) page(ctx context.Context, db DB, after position, before time.Time) ([]*Victim, error) {
+	id, behind := "id", "substr(?3,2)" // rqlite would take some ids for blobs
+	if db.isPostgres() {
+		id += ` COLLATE "C"` // another service may have made the table
+	}
+	var parts []string
+	for _, list := range lists[r.Ending] {
+		parts = append(parts, `SELECT * FROM (SELECT `+id+` AS id,version AS version,commit_token AS token,quorate_moved AS moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
+			`' AND (quorate_moved,`+id+`)>(?2,`+behind+`) AND quorate_moved<?4 ORDER BY quorate_moved,`+id+` LIMIT ?5) q`)
+	}
+	rows, err := db.rows(ctx, 4, "expired executions", strings.Join(parts, " UNION ALL ")+` ORDER BY moved,id LIMIT ?5`,
+		engine.Text(r.Definition), engine.Int(after.moved), engine.Text("-"+after.id), engine.Int(before.UnixMicro()), engine.Int(pageSize))
+	victims := make([]*Victim, len(rows))
+	for i, row := range rows {
+		victims[i] = &Victim{ID: text(row[0]), Definition: r.Definition, Version: integer(row[1]), Token: new(text(row[2])), moved: integer(row[3])}
+	}
+	return victims, err
+}

@@ -18,7 +18,8 @@ IN_NESTED = set -e; for module in $(NESTED); do ( \
 		export CGO_CFLAGS=-O0; race=; \
 	fi; $(1) ); done
 
-SHIPPED = ./actor/... ./batcher/... ./client/... ./store/...
+# Vet compiles what the packages import. For another system nobody runs that, so it need not be optimized.
+VET_SHIPPED = vet -gcflags='all=-N -l -dwarf=false' ./actor/... ./batcher/... ./client/... ./store/...
 
 .DEFAULT_GOAL := help
 
@@ -58,8 +59,8 @@ lint: ## Check formatting, vet and staticcheck
 
 .PHONY: vet-platforms
 vet-platforms: ## Vet the library and the CLI for macOS and Windows
-	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 $(GO) vet $(SHIPPED)
-	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(GO) vet $(SHIPPED)
+	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 $(GO) $(VET_SHIPPED)
+	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(GO) $(VET_SHIPPED)
 
 .PHONY: compat
 compat: ## Compare the API, commands and schema with those of all releases, and upgrade their databases

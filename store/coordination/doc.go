@@ -41,8 +41,9 @@
 // for at most three intervals plus one minute, and logs why: see [Runner].
 //
 // When a process dies, others on its host (Linux, the same PID namespace) see that at once
-// and take over without waiting for the lease. Copies of a running virtual machine look like
-// one host, so do not copy one whose processes hold leases.
+// and take over without waiting for the lease. That needs a writable /dev/shm, where each process
+// leaves a mark that tells machines from one snapshot apart. Take such a snapshot before the
+// process starts: its copies would share its mark and its leases.
 //
 // # Lost answers
 //

@@ -9,11 +9,10 @@ import (
 )
 
 // Each token ends in @ and the identity of the process that made it: the host, since
-// it booted, with its PID namespace; the process id; and when the process started. So
-// another process on the same host sees at once that a holder has died, and need not
-// wait for the lease. Across hosts, and where an identity cannot be had, the lease
-// decides. (Virtual machines that are copies of one running machine look like one
-// host: do not copy one that holds leases.)
+// it booted, with its PID namespace; the mark that the process has left there; the process
+// id; and when the process started. So another process on the same host sees at once that a
+// holder has died, and need not wait for the lease. Across hosts, and where an identity cannot
+// be had, the lease decides. Earlier releases have no marks, and take one for a part of the host.
 
 // newToken returns a token that nobody else has: 130 random bits, and this process.
 func newToken() string { return lease.TokenPrefix + rand.Text() + "@" + thisProcess() }
@@ -37,6 +36,7 @@ func providerOf(token string) string {
 func hostOf(token string) string {
 	_, identity := lease.Worker(token)
 	host, _, _ := strings.Cut(identity, ".")
+	host, _, _ = strings.Cut(host, "-")
 	return host
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 // thisProcess returns the identity of this process, or "" if it cannot be had: where
-// /proc is missing, or shows another PID namespace.
+// /proc is missing, or shows another PID namespace, and where no mark can be left.
 var thisProcess = sync.OnceValue(func() string {
 	pid := strconv.Itoa(os.Getpid())
 	boot, err := os.ReadFile("/proc/sys/kernel/random/boot_id")
@@ -21,9 +21,13 @@ var thisProcess = sync.OnceValue(func() string {
 	if err != nil || err2 != nil || err3 != nil || self != pid || state == "" {
 		return ""
 	}
+	mark := leaveMark(markFolder)
+	if !hasMark(markFolder, mark) {
+		return ""
+	}
 	clock, _ := os.Readlink("/proc/self/ns/time") // start times count by it; older kernels have none
 	host := sha256.Sum256([]byte(string(boot) + pids + clock))
-	return hex.EncodeToString(host[:8]) + "." + pid + "." + started
+	return hex.EncodeToString(host[:8]) + "-" + mark + "." + pid + "." + started
 })
 
 // processEnded reports whether a process that was on this host is gone.
@@ -33,17 +37,23 @@ func processEnded(identity string) bool {
 	}
 	host, process, ok := strings.Cut(identity, ".")
 	pid, started, ok2 := strings.Cut(process, ".")
-	if own, _, _ := strings.Cut(thisProcess(), "."); !ok || !ok2 || host != own {
+	host, mark, _ := strings.Cut(host, "-")
+	if own, _, _ := strings.Cut(thisProcess(), "-"); !ok || !ok2 || host != own {
 		return false
 	}
 	n, err := strconv.Atoi(pid)
 	if err != nil || n <= 0 {
 		return false
 	}
-	if syscall.Kill(n, 0) == syscall.ESRCH {
+	return isGone(n, started) && hasMark(markFolder, mark)
+}
+
+// isGone reports whether this machine has no running process of that id and start time.
+func isGone(pid int, started string) bool {
+	if syscall.Kill(pid, 0) == syscall.ESRCH {
 		return true
 	}
-	state, since := processState(pid)
+	state, since := processState(strconv.Itoa(pid))
 	return state == "Z" || state == "X" || state != "" && since != started
 }
 

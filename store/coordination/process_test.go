@@ -118,12 +118,16 @@ func TestOnlyAProcessThatSurelyEndedIsDead(t *testing.T) {
 		t.Fatal(err)
 	}
 	own := strconv.Itoa(os.Getpid())
+	twin := hostOf("A@" + thisProcess()) // restored from the same snapshot
 	for identity, want := range map[string]bool{
 		thisProcess():           false,
 		host + "." + own + ".1": true, // the number was used again
-		host + "." + strconv.Itoa(gone.Process.Pid) + "." + started: true,
-		"0123456789abcdef." + own + ".1":                            false, // on another host
-		"":                                                          false, ".": false, "..": false, host: false, host + "..": false, host + ".-1.1": false, host + ".x.1": false,
+		host + "." + strconv.Itoa(gone.Process.Pid) + "." + started:              true,
+		twin + "-0123456789ab." + strconv.Itoa(gone.Process.Pid) + "." + started: false,
+		twin + "-0123456789ab." + own + ".1":                                     false,
+		twin + "." + own + ".1":                                                  false, // an earlier release, which may be here or there
+		"0123456789abcdef." + own + ".1":                                         false, // on another host
+		"":                                                                       false, ".": false, "..": false, host: false, host + "..": false, host + ".-1.1": false, host + ".x.1": false,
 	} {
 		if got := dead("A@" + identity); got != want {
 			t.Errorf("%q: dead %v, want %v", identity, got, want)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/sequences"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -49,6 +50,11 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	}
 	if err := s.ensureSchema(ctx); err != nil {
 		return nil, fmt.Errorf("open store on %s: %w", s.traits.Name, err)
+	}
+	if s.traits.Dialect == engine.PostgreSQL && !s.mustExist {
+		if _, err := eng.Query(sequences.Require(ctx), engine.Linearizable, []engine.Statement{{SQL: "SELECT 1"}}); err != nil {
+			return nil, fmt.Errorf("open store on %s: %w", s.traits.Name, err)
+		}
 	}
 	return s, nil
 }

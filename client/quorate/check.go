@@ -2,8 +2,10 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/sequences"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -15,14 +17,21 @@ const (
 	causeOrphans  = "Another service deleted executions without these rows, or added rows for missing executions."
 	causeStray    = "A sender used the wrong definition for an id. A fleet parks such events: see quorate parked -by error."
 	causeNoJSON   = "Another program wrote these. quorate list shows them as unreadable: repair them, or use quorate delete ID."
-	causeDamage   = "The file is damaged. Keep a copy of it, and restore a backup."
+	causeBehind   = "Rows were copied here without their sequences, as logical replication does. Run quorate migrate as the tables' owner."
+	causeHidden   = "This role may not read them, so they were not checked. Grant it USAGE or SELECT on the sequences."
+	causeReused   = "Rows were copied here without their sequences, and new events of these executions count as cancelled. As the tables' owner, run:\n" +
+		"  SELECT setval(pg_get_serial_sequence('quorate_inbox','seq'),(extract(epoch FROM now())*1000000)::bigint+60000000)"
+	causeDamage = "The file is damaged. Keep a copy of it, and restore a backup."
 )
 
-// checks are what should hold in every database, as queries for the number of exceptions.
-var checks = []struct {
+// rule is what should hold in a database, as a query for the number of exceptions.
+type rule struct {
 	what, sql, sqlite, cause string
 	harmless                 bool // exceptions raise no alarm
-}{
+}
+
+// checks are the rules of every database.
+var checks = []rule{
 	{"executions are listed as they are stored", `SELECT count(*) AS n FROM executions WHERE quorate_listed<>version`, "", causeTriggers, false},
 	{"finished executions say when they finished", `SELECT count(*) AS n FROM executions WHERE quorate_moved=0 AND quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+')`, "", causeNoTime, true},
 	{"labels belong to executions", `SELECT count(*) AS n FROM quorate_labels l WHERE NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=l.execution_id)`, "", causeOrphans, false},
@@ -33,12 +42,38 @@ var checks = []struct {
 	{"the file is whole", "", `SELECT count(*) AS n FROM pragma_quick_check WHERE quick_check<>'ok'`, causeDamage, false},
 }
 
+// sequenceChecks are the rules of PostgreSQL, whose sequences lie outside of the tables.
+func sequenceChecks(c *call) ([]rule, error) {
+	if c.engine.Traits().Dialect != engine.PostgreSQL {
+		return nil, nil
+	}
+	found, err := sequences.Look(func(stmts ...engine.Statement) ([]engine.Result, error) {
+		return c.engine.Query(c, engine.Linearizable, stmts)
+	})
+	if err != nil {
+		return nil, fmt.Errorf("check the sequences: %w", err)
+	}
+	rules := []rule{
+		{"sequences can be read", fmt.Sprint("SELECT ", len(found.Unreadable)), "", causeHidden, true},
+		{"sequences are ahead of their tables", fmt.Sprint("SELECT ", len(found.Behind())), "", causeBehind, false},
+	}
+	if last := found.LastEventSQL(); last != "" && found.Behind() == nil {
+		rules = append(rules, rule{"cancellations cover only events that were sent", `SELECT count(*) AS n FROM executions WHERE substring(data FROM '"withdrawn_up_to": *([0-9]{1,18})')::bigint>` +
+			last, "", causeReused, false})
+	}
+	return rules, nil
+}
+
 // check verifies the database.
 func check(c *call) error {
+	more, err := sequenceChecks(c)
+	if err != nil {
+		return err
+	}
 	bad := false
 	var causes []string
 	t := newTable("", "RESULT", " EXCEPTIONS", "WHAT MUST HOLD")
-	for _, k := range checks {
+	for _, k := range slices.Concat(checks, more) {
 		sql := k.sql
 		if sql == "" {
 			if sql = k.sqlite; c.engine.Traits().Name != "sqlite" {

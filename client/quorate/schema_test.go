@@ -63,3 +63,18 @@ func TestCommandsWithoutDDLRights(t *testing.T) {
 	untrusting, _, _ := strings.Cut(app, "&trusted_owners")
 	expectOutput(t, untrusting, "status", 1, "trusted_owners")
 }
+
+func TestSequencesBehindTheirTables(t *testing.T) {
+	roles := compat.NewRoles(t)
+	owner, app := roles.Owner.Address, roles.App.Address
+	expectOutput(t, owner, "migrate", 0, "up to date")
+	roles.Owner.Script(t, `INSERT INTO executions(id,definition_id,version,data) VALUES('x','d',1,'{"history":{"withdrawn_up_to":7}}')`)
+	expectOutput(t, app, "check", exitAlarm, "count as cancelled")
+	roles.Owner.Script(t, `INSERT INTO quorate_inbox(seq,slot,definition_id,execution_id,event) VALUES(9,1,'d','x','{}')`)
+	expectOutput(t, owner, "check", exitAlarm, "Run quorate migrate")
+	expectOutput(t, app, "check", exitAlarm, "Run quorate migrate")
+	expectOutput(t, app, "send d y k -yes", exitMissing, "sequences of quorate_inbox are behind")
+	expectOutput(t, owner, "migrate", 0, "up to date")
+	expectOutput(t, app, "check", 0, "ok")
+	expectOutput(t, app, "send d y k -yes", 0, "Sent")
+}

@@ -41,3 +41,12 @@ func (s *Server) ReplicateTo(ctx context.Context, subscriber *Server) error {
 	_, err = s.Query(ctx, "DROP PUBLICATION everything")
 	return err
 }
+
+// ShareLogin gives s the password of another server, so that one URL works for both.
+func (s *Server) ShareLogin(ctx context.Context, other *Server) error {
+	_, err := s.Query(ctx, "ALTER ROLE quorate PASSWORD '"+other.password+"'")
+	if err == nil {
+		s.password = other.password
+	}
+	return err
+}

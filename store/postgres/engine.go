@@ -26,8 +26,9 @@ type Engine struct {
 	texts      texts
 	pacer      topic.Pacer
 	unprepared atomic.Bool
-	away       atomic.Bool // the server could not be used, and it was logged
-	unsynced   sync.Once   // for the warning that commits do not wait for the disk
+	away       atomic.Bool            // the server could not be used, and it was logged
+	numbered   atomic.Pointer[string] // the serverID whose sequences were last found in order
+	unsynced   sync.Once              // for the warning that commits do not wait for the disk
 
 	mu   sync.Mutex
 	open map[*tx]struct{}
@@ -290,6 +291,11 @@ func (e *Engine) explain(ctx context.Context, c *conn, f *failure) *failure {
 	if f.again == stale && (f.code == "26000" || f.code == "42P05") {
 		c.retired = true
 		e.foundPooler("it lost a prepared statement")
+	}
+	if isOtherServer(f) { // new logins look at it
+		f.reason, f.again, f.err = engine.ErrUnavailable, stale, errors.New("the pooler has switched to another server")
+		c.retired = true
+		e.pool.forget()
 	}
 	if f.code == "0A000" || f.again == moved {
 		c.retired = true

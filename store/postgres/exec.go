@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/sequences"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -132,6 +133,11 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 	confirm := replicated.Required(ctx)
 	var results []engine.Result
 	err := e.do(ctx, "query", patient, func(c *conn) *failure {
+		if sequences.Required(ctx) {
+			if f := e.mendSequences(c); f != nil {
+				return f
+			}
+		}
 		setup, list := e.readSettings(), stmts
 		if !single {
 			setup, list = slices.Insert(setup, 0, begin), append(slices.Clip(stmts), end)

@@ -37,6 +37,11 @@ type exchange struct {
 	binds    []string // names of the prepared statements
 }
 
+// find returns the place of the first statement that contains text, or -1.
+func (m *exchange) find(text string) int {
+	return slices.IndexFunc(m.parses, func(p *pgproto3.Parse) bool { return strings.Contains(p.Query, text) })
+}
+
 func newServer(t testing.TB) *fakeServer {
 	s := &fakeServer{t: t}
 	t.Cleanup(s.wg.Wait)
@@ -110,8 +115,10 @@ func (s *fakeServer) serve(conn net.Conn) {
 			m.executes++
 		case *pgproto3.Sync:
 			out, cut := usual(m), false
-			if at := slices.IndexFunc(m.parses, func(p *pgproto3.Parse) bool { return strings.Contains(p.Query, "pg_is_in_recovery") }); at >= 0 {
+			if at := m.find("pg_is_in_recovery"); at >= 0 {
 				out = append(results(m, at), suitable...)
+			} else if m.find("pg_get_serial_sequence") >= 0 {
+				out = usual(m) // there are no sequences
 			} else if s.answer != nil {
 				if own, c := s.answer(m); own != nil || c {
 					out, cut = own, c

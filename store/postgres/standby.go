@@ -40,10 +40,15 @@ var hasStandby = engine.Statement{SQL: "SELECT " + sqlServerID + " WHERE current
 // if there is one, has all that they wrote or read.
 func (e *Engine) runConfirmed(c *conn, stmts []engine.Statement) ([]engine.Result, *failure) {
 	pooled := e.unprepared.Load()
+	guard, f := e.beforeWrite(c)
+	if f != nil {
+		return nil, f
+	}
 	setup, f := e.compressionSettings(c, stmts)
 	if f != nil {
 		return nil, f
 	}
+	setup = append(guard, setup...)
 	if pooled {
 		setup = append(append(setup, e.writeSettings(lockTimeout())...), hasStandby)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -51,7 +52,11 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 		m |= aside
 	}
 	err := e.do(ctx, "begin", m, func(c *conn) *failure {
-		j, f := e.newJob(append([]engine.Statement{beginTx}, e.writeSettings("0")...), engine.NotApplied)
+		guard, f := e.beforeWrite(c)
+		if f != nil {
+			return f
+		}
+		j, f := e.newJob(slices.Concat([]engine.Statement{beginTx}, guard, e.writeSettings("0")), engine.NotApplied)
 		if f == nil {
 			_, f = c.run(j)
 		}

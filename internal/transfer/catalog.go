@@ -27,7 +27,7 @@ var (
 	// sharedTables are Quorate's, although their names do not say so.
 	sharedTables = []string{"executions", "outbox", "processed_events", "timers", "spawns", "trace"}
 	// localTables describe one database or one transaction, and are not copied.
-	localTables = []string{"quorate_schema", "quorate_migrations", "quorate_lost", journalTable}
+	localTables = []string{"quorate_schema", "quorate_migrations", "quorate_lost", "quorate_forwarded", journalTable}
 )
 
 func (t table) holdsData() bool {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/names"
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/sequences"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -68,10 +69,48 @@ func (d database) exec(ctx context.Context, stmts ...engine.Statement) error {
 
 // sequence returns the highest number that a table with an integer key has given out.
 func (d database) sequence(ctx context.Context, t table) (int64, error) {
-	if d.isPostgres() {
-		return d.number(ctx, `SELECT pg_sequence_last_value(pg_get_serial_sequence(?,?)::regclass) AS n`, engine.Text(quote(t.name)), engine.Text(t.columns[0].name))
+	if !d.isPostgres() {
+		return d.number(ctx, `SELECT seq AS n FROM sqlite_sequence WHERE lower(name)=?`, engine.Text(t.name))
 	}
-	return d.number(ctx, `SELECT seq AS n FROM sqlite_sequence WHERE lower(name)=?`, engine.Text(t.name))
+	rows, err := d.query(ctx, 3, `SELECT s,has_sequence_privilege(s,'SELECT'),has_sequence_privilege(s,'USAGE') FROM pg_get_serial_sequence(?,?) s WHERE s IS NOT NULL`,
+		engine.Text(quote(t.name)), engine.Text(t.columns[0].name))
+	if len(rows) == 0 {
+		return 0, err
+	}
+	switch name := rows[0].text(0); {
+	case rows[0].int(1) == 1: // this is right also for one that was restarted, and not used since
+		return d.number(ctx, `SELECT last_value-(NOT is_called)::int AS n FROM `+name)
+	case rows[0].int(2) == 1:
+		return d.number(ctx, `SELECT pg_sequence_last_value(?::regclass) AS n`, engine.Text(name))
+	default: // PostgreSQL 18 would answer null, as for one that was never used
+		return 0, fmt.Errorf("%s: %w: the numbers of %s cannot go on where they stopped: GRANT SELECT ON SEQUENCE %s to this role", d.role, engine.ErrUnauthorized, t.name, name)
+	}
+}
+
+// checkWhole refuses a source that shows less than there is, which no checksum would notice.
+func (d database) checkWhole(ctx context.Context, tables []table) error {
+	if !d.isPostgres() {
+		return nil
+	}
+	for _, t := range tables {
+		hidden, err := d.number(ctx, `SELECT row_security_active(?) AS n`, engine.Text(quote(t.name)))
+		if err != nil {
+			return err
+		}
+		if hidden == 1 {
+			return fmt.Errorf("%s: %w: row security may hide rows of %s from this role: copy as the table's owner, or with BYPASSRLS", d.role, engine.ErrUnauthorized, t.name)
+		}
+	}
+	found, err := sequences.Look(func(stmts ...engine.Statement) ([]engine.Result, error) {
+		return d.Query(ctx, engine.Linearizable, stmts)
+	})
+	if err == nil {
+		err = found.Err()
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", d.role, err)
+	}
+	return nil
 }
 
 // setSequence makes new rows continue after last, so that the number of a deleted row is not reused.

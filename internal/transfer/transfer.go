@@ -125,6 +125,9 @@ func (c *copier) survey(ctx context.Context) (contents, error) {
 	if err := sameVersions(ctx, c.from, c.to); err != nil {
 		return nil, err
 	}
+	if err := c.from.checkWhole(ctx, c.tables); err != nil {
+		return nil, err
+	}
 	want, err := c.digest(ctx, c.from, "reading")
 	for name, d := range want {
 		if d.rows > 0 {

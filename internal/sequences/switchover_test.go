@@ -10,13 +10,14 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/compat"
 	"github.com/quorate/quorate/internal/pgcluster"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/postgres"
 )
 
 // A sender keeps running while its address moves to a logical subscriber, and a worker too while it moves back.
 func TestSwitchover(t *testing.T) {
-	for _, way := range []string{"direct", "pgbouncer"} {
+	for _, way := range testkit.Size([]string{"pgbouncer"}, []string{"direct", "pgbouncer"}) {
 		t.Run(way, func(t *testing.T) {
 			t.Parallel()
 			ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)

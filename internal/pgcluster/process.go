@@ -81,7 +81,8 @@ func (f folder) log() string {
 func (f folder) command(ctx context.Context, program string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Dir, cmd.SysProcAttr = string(f), attributes()
-	cmd.Env = []string{"LC_ALL=C", "HOME=" + string(f), "PATH=" + os.Getenv("PATH")}
+	// The programs of PostgreSQL 14 do not look for the password file in HOME.
+	cmd.Env = []string{"LC_ALL=C", "HOME=" + string(f), "PGPASSFILE=" + f.path(".pgpass"), "PATH=" + os.Getenv("PATH")}
 	return cmd
 }
 

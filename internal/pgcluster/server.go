@@ -88,7 +88,7 @@ func (s *Server) StartStandby(ctx context.Context, mode Mode) (_ *Server, err er
 	}()
 	name := "standby_" + strings.ToLower(rand.Text())
 	source := "postgres://quorate@" + link.Addr + "/postgres?application_name=" + name
-	if err := standby.start(ctx, "pg_basebackup", "--dbname="+source, "--write-recovery-conf", "--checkpoint=fast", "--no-manifest"); err != nil {
+	if err := standby.start(ctx, "pg_basebackup", "--dbname="+source, "--no-password", "--write-recovery-conf", "--checkpoint=fast", "--no-manifest"); err != nil {
 		return nil, err
 	}
 	// The copy has the primary's setting, and would wait for the primary's standby once promoted.

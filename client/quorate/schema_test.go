@@ -1,11 +1,17 @@
 package main
 
 import (
+	"context"
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/compat"
+	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 )
 
@@ -42,6 +48,23 @@ func TestMigrateCommand(t *testing.T) {
 		expectOutput(t, db.Address, "migrate -down", 3, "newer release")
 	})
 	expectOutput(t, filepath.Join(t.TempDir(), "missing.db"), "migrate -down", 3, "no database")
+}
+
+func TestMigrateDownBesideAWorker(t *testing.T) {
+	testkit.LongOnly(t)
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		db := compat.NewDatabase(t, name)
+		f := db.Fleet(t, fleet.WithLease(9*time.Second))
+		fleet.On(fleet.Define[struct{}](f, "order"), "open", func(context.Context, *fleet.Step[struct{}], struct{}) error { return nil })
+		expectOutput(t, db.Address, "migrate", 0, "up to date")
+		compat.Run(t, f)
+		compat.Await(t, "64", func() string {
+			return fmt.Sprint(len(compat.Texts(t, f.Store().Sync().Engine(), "SELECT name FROM quorate_locks WHERE "+lease.IsTied)))
+		})
+		expectOutput(t, db.Address, "workers", 0, "64 of 64")
+		expectOutput(t, db.Address, "workers", 0, "s\n") // the anchor's lease ends within seconds
+		expectOutput(t, db.Address, "migrate -down", 1, lease.WorkerTag()[1:])
+	})
 }
 
 func TestCommandsWithoutDDLRights(t *testing.T) {

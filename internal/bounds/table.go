@@ -112,7 +112,7 @@ func coordinating() []bound {
 			is("UPDATE quorate_locks", 2000, 512, "the slots of one process"),
 			is("SELECT quorate_rwlock_holders", few, 0, "the holders of a name, and those who left within a lease"),
 			is("DELETE quorate_rwlock_holders", few, 8, "the same"),
-			is("UPDATE quorate_rwlock_holders", few, 8, "the definitions of one process"),
+			is("UPDATE quorate_rwlock_holders", 2000, 8, "the definitions of one process; its anchor reads their slots"),
 			is("UPDATE quorate_schedules", few, 1, "its key").only(onSQLite, onPostgres),
 			is("UPDATE quorate_cache", few, 1, "the entries with one tag"),
 			is("DELETE quorate_cache", few, 0, "the entries of one cache"),

@@ -41,9 +41,9 @@ func (w Worker) Cells() []string {
 
 const (
 	slotsPrefix = "~" + record.SlotsPrefix
-	liveSlots   = ` WHERE name>='` + slotsPrefix + `' AND name<'~fleet0' AND deadline_us>?1`
-	workersSQL  = `SELECT name,token,deadline_us,1 AS slots FROM quorate_locks` + liveSlots +
-		` UNION ALL SELECT name,token,deadline_us,0 FROM quorate_rwlock_holders` + liveSlots + ` AND kind='r'`
+	ofFleets    = ` WHERE name>='` + slotsPrefix + `' AND name<'~fleet0'`
+	workersSQL  = `SELECT name,token,` + lease.SlotDeadline + ` AS deadline_us,1 AS slots FROM quorate_locks` + ofFleets + ` AND ` + lease.SlotDeadline + `>?1` +
+		` UNION ALL SELECT name,token,deadline_us,0 FROM quorate_rwlock_holders` + ofFleets + ` AND deadline_us>?1 AND kind='r'`
 )
 
 func workers(ctx context.Context, s *store.Store, q Query) ([]Worker, error) {

@@ -54,6 +54,9 @@ type hold struct {
 
 	due     time.Time   // of the next renewal in the background; guarded by Provider.mu
 	failing atomic.Bool // the last renewal failed; after a stall two may overlap
+
+	anchor *anchor             // if it is the lease of one
+	tie    atomic.Pointer[tie] // if it is that of a slot under one
 }
 
 // start begins a hold whose lease was requested at the moment sent. It returns true,
@@ -131,6 +134,12 @@ func (h *hold) state() error {
 		return ErrNotHeld
 	}
 	return h.over
+}
+
+func (h *hold) isOver() bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.over != nil
 }
 
 func (h *hold) fail(op string, err error) error {

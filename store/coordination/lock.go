@@ -66,6 +66,8 @@ type Lock struct {
 	name string
 	opts LockOptions
 
+	anchor *anchor // under which a slot is taken next; changed only while it is not busy
+
 	mu   sync.Mutex
 	busy bool
 	seen watched // used only by the call that has set busy
@@ -146,6 +148,9 @@ func (l *Lock) leave() {
 
 func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
 	h := &Held{hold: hold{p: l.p, kind: kindLock, name: l.name, token: l.p.tokenFor(l.name), lease: l.opts.Lease}}
+	if l.anchor != nil {
+		h.token = l.anchor.slotToken()
+	}
 	var sent time.Time // when the request left that got it
 	h.renewal = func() engine.Statement { return l.p.lockRenew(h.name, h.token, h.lease) }
 	h.vacating = func(why leaving) []engine.Statement {
@@ -179,6 +184,9 @@ func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
 				return false, err
 			}
 			seen = never
+			if anchor, tied := row.anchor(); tied && isSlot(l.name) {
+				return l.p.anchors.reclaimOne(ctx, l.name, anchor)
+			}
 			if row.live && (l.seen.idle(row.version) >= row.lease || dead(row.token)) {
 				seen = row.version
 			}

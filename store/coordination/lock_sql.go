@@ -10,7 +10,8 @@ import (
 )
 
 // Rows of quorate_locks with a fence are never deleted, since fences must only grow. A row is
-// vacant if deadline_us is 0; then token is empty. version changes with every write.
+// vacant if deadline_us is 0; then token is empty, unless a tied slot was abandoned.
+// version changes with every write.
 // released is the token of the latest holder that released in time. It tells a release
 // whose answer was lost from a lease that was lost, and keeps an acquire that arrives
 // after the release of its own token from taking the lock.
@@ -20,12 +21,14 @@ const never = -1
 
 // lockAcquireSQL takes a lock that is vacant or expired, or whose holder was seen to be
 // dead at version ?6. For its live holder, whose answer was lost, it renews. ?4 is the
-// instant, ?5 the new deadline; a request that arrives late must not shorten a lease.
+// instant, ?5 the new deadline; a request that arrives late must not shorten a lease,
+// nor that of a slot which was tied meanwhile.
 const lockAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?2,'',1,1,?3,?5)
 ON CONFLICT(name) DO UPDATE SET
 fence=quorate_locks.fence+CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN 0 ELSE 1 END,
 deadline_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?5 THEN quorate_locks.deadline_us ELSE ?5 END,
-token=?2,version=quorate_locks.version+1,lease_us=?3
+lease_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.lease_us ELSE ?3 END,
+token=?2,version=quorate_locks.version+1
 WHERE quorate_locks.released<>?2 AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR quorate_locks.version=?6)
 RETURNING fence`
 

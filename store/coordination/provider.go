@@ -29,6 +29,7 @@ type Provider struct {
 	phase  int64  // of the times at which elections and slots wake, in nanoseconds
 
 	skewedLeases leaseWatch
+	anchors      anchors
 
 	ctx   context.Context // of background work; ends when Close gives up
 	abort context.CancelCauseFunc
@@ -60,7 +61,8 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 		return nil, fmt.Errorf("open the coordination provider: %w", err)
 	}
 	p := &Provider{options: o, eng: eng, traits: eng.Traits(), phase: rand.Int64N(int64(time.Hour)), quit: make(chan struct{})}
-	p.id = strconv.FormatUint(rand.Uint64(), 36)
+	p.id = knowsAnchors + strconv.FormatUint(rand.Uint64(), 36)
+	p.anchors = anchors{p: p, taking: make(chan struct{}, 1), byLease: make(map[time.Duration]*anchor)}
 	p.slots = slotWatch{p: p, waiters: make(map[time.Duration][]*slotWaiter)}
 	p.writes = newLane(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		return p.eng.Exec(ctx, stmts)

@@ -99,17 +99,17 @@ func (p *Provider) dueRenewals() (due []*hold, wait time.Duration, wake chan str
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.renew.next = time.Time{}
-	if p.closed || len(p.renew.holds) == 0 {
+	var first *hold
+	for h := range p.renew.holds {
+		if !h.tied() && (first == nil || h.due.Before(first.due)) {
+			first = h
+		}
+	}
+	if p.closed || first == nil {
 		p.renew.wake = nil
 		return nil, 0, nil
 	}
 	now := time.Now()
-	var first *hold
-	for h := range p.renew.holds {
-		if first == nil || h.due.Before(first.due) {
-			first = h
-		}
-	}
 	if first.due.After(now) {
 		p.renew.next = first.due
 		return nil, first.due.Sub(now), p.renew.wake
@@ -119,7 +119,7 @@ func (p *Provider) dueRenewals() (due []*hold, wait time.Duration, wake chan str
 		if isSlot(first.name) && isSlot(h.name) && h.lease == first.lease {
 			window = h.lease / renewShare // they are held for long, so bring them into step
 		}
-		if h.due.Sub(now) <= window {
+		if h.due.Sub(now) <= window && !h.tied() {
 			due = append(due, h)
 		}
 	}
@@ -145,10 +145,10 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 	for _, h := range due {
 		limit = min(limit, h.lease/renewShare)
 	}
+	sent := time.Now() // before an anchor chooses what it lists
 	stmts, parts := p.renewalList(due, count)
 	ctx, cancel := context.WithTimeout(parent, limit)
 	defer cancel()
-	sent := time.Now()
 	// An engine may take a while to give up on a connection that has fallen silent, and
 	// the next attempt must not wait for that.
 	answers := make(chan answer, 1)
@@ -201,6 +201,9 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 			}
 			if err == nil {
 				p.nextRenewal(h, sent.Add(h.lease/renewShare))
+				if h.anchor != nil {
+					h.anchor.renewedBy(stmts[i], sent)
+				}
 				continue
 			}
 			p.keepNoMore(h) // it may have ended just before its care began
@@ -223,19 +226,21 @@ func (p *Provider) nextRenewal(h *hold, at time.Time) {
 func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statement, parts [][]*hold) {
 	rows := max(1, min(p.traits.RowsPerStatement, (p.traits.MaxParams-2)/2))
 	for len(due) > 0 {
-		n, counted := 1, count && isSlot(due[0].name)
+		n, counted, tying := 1, count && isSlot(due[0].name) && due[0].anchor == nil, due[0].toTie()
 		most := 1
 		if counted {
 			most = len(due)
 		} else if due[0].kind == kindLock {
 			most = min(rows, len(due))
 		}
-		for n < most && due[n].kind == due[0].kind && isSlot(due[n].name) == isSlot(due[0].name) {
+		for n < most && due[n].kind == due[0].kind && isSlot(due[n].name) == isSlot(due[0].name) && due[n].toTie() == tying {
 			n++
 		}
 		switch {
 		case counted:
-			stmts = append(stmts, p.countedRenewal(due[:n]))
+			stmts = append(stmts, p.countedRenewal(due[:n], tying))
+		case count && due[0].anchor != nil:
+			stmts = append(stmts, due[0].anchor.countedRenewal())
 		case n == 1:
 			stmts = append(stmts, due[0].renewal())
 		default:

@@ -3,6 +3,7 @@ package coordination
 import (
 	"encoding/json"
 
+	"github.com/quorate/quorate/internal/lease"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -12,8 +13,9 @@ import (
 // ordinary renewals follow and tell which lease it was, and why.
 
 // countedRenewal returns the statement that renews some slots, or some memberships. They travel as
-// one JSON object, so that the text is short and the same for any number.
-func (p *Provider) countedRenewal(holds []*hold) engine.Statement {
+// one JSON object, so that the text is short and the same for any number. With tying, it ties
+// the slots to their anchors, unless the schema was taken down to a version that knows none.
+func (p *Provider) countedRenewal(holds []*hold, tying bool) engine.Statement {
 	tokens := make(map[string]string, len(holds))
 	for _, h := range holds {
 		tokens[h.name] = h.token
@@ -27,6 +29,11 @@ func (p *Provider) countedRenewal(holds []*hold) engine.Statement {
 	if p.traits.Dialect == engine.PostgreSQL {
 		from = `json_each_text(CAST(?3 AS json)) AS w WHERE name=ANY(ARRAY[w.key])` // by the index, even if the table seems empty
 	}
-	return statement(`UPDATE `+table+` SET version=version+1,deadline_us=lease_us+?2 FROM `+from+filter+
+	set := `deadline_us=lease_us+?2`
+	if tying {
+		set = `deadline_us=` + lease.TiedDeadline + `,lease_us=` + lease.TiedLease
+		filter = ` AND EXISTS(SELECT 1 FROM quorate_migrations m WHERE m.component='coordination' AND m.version>=3)`
+	}
+	return statement(`UPDATE `+table+` SET version=version+1,`+set+` FROM `+from+filter+
 		` AND token=w.value AND deadline_us>?1 AND deadline_us<=lease_us+?2`, p.judge(), p.now(0), engine.Text(string(object)))
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/store/engine"
@@ -37,7 +38,8 @@ type SlotsOptions struct {
 //
 // Each slot is a [Lock], and each process that takes part a reader of an [RWLock]. From
 // these every process works out its share: it gives back what it has above that, and takes
-// free slots up to it.
+// free slots up to it. One lease stands for all slots of a provider, so a renewal writes
+// none of their rows.
 type Slots struct {
 	p    *Provider
 	name string
@@ -48,6 +50,10 @@ type Slots struct {
 	// Owned by Run.
 	roster roster
 	locks  map[part]*Lock
+	anchor *anchor
+
+	// mayTie is false while a member could not take over tied slots.
+	mayTie atomic.Bool
 
 	mu      sync.Mutex
 	told    time.Time // when it was last said that slots were lost
@@ -64,13 +70,14 @@ type Slot struct {
 	// Abandoned tells that the last holder did not release it: it died, or lost its lease.
 	Abandoned bool
 
-	part part
-	held *Held
+	part   part
+	held   *Held
+	anchor *anchor
 }
 
 // Valid reports whether the slot is certainly held at this moment. That may be so for a
 // while after its context has ended.
-func (s *Slot) Valid() bool { return s.held.Valid() }
+func (s *Slot) Valid() bool { return s.held.Valid() && s.anchor.Valid() }
 
 // Lease returns a context that ends when the lease is lost or released, but not when others
 // should have the slot: work that still finishes something then must stop.
@@ -133,6 +140,7 @@ func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Sl
 	}()
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
+	defer s.dropAnchor(ctx)
 	var tasks sync.WaitGroup
 	defer tasks.Wait()
 	var member *ReadHeld
@@ -163,8 +171,22 @@ func (s *Slots) Run(ctx context.Context, work func(ctx context.Context, slot *Sl
 	return context.Cause(ctx)
 }
 
-// join makes this process a member, unless it is.
-func (s *Slots) join(ctx context.Context, member **ReadHeld) error {
+// dropAnchor ends the use of the anchor, which has ended or has no slots of this name any more.
+func (s *Slots) dropAnchor(ctx context.Context) {
+	if s.anchor != nil {
+		s.released(s.p.anchors.done(ctx, s.anchor))
+		s.anchor = nil
+	}
+}
+
+// join makes this process a member with an anchor, unless it is.
+func (s *Slots) join(ctx context.Context, member **ReadHeld) (err error) {
+	if s.anchor == nil || !s.anchor.Valid() {
+		s.dropAnchor(ctx)
+		if s.anchor, err = s.p.anchors.use(ctx, s.lock); err != nil {
+			return err
+		}
+	}
 	if *member != nil && (*member).Valid() {
 		return nil
 	}
@@ -208,6 +230,7 @@ func (s *Slots) readMembers(ctx context.Context, member *ReadHeld) error {
 	if s.roster.update(member.token, parseEpoch(&res[0]), &res[1], processes) {
 		s.p.slots.announce()
 	}
+	s.mayTie.Store(s.roster.allKnowAnchors())
 	return nil
 }
 
@@ -230,13 +253,12 @@ func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
 	if missing == 0 && !s.roster.skewed() {
 		return nil
 	}
-	res, processes, err := s.p.lookTogether(ctx, s.partsQuery(s.name+"/0", s.name+"/:")) // the colon follows the digits
+	rows, processes, err := s.lookAtParts(ctx)
 	if err != nil {
 		return &Error{"look at slots", s.name[1:], err}
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	rows := s.partRows(res)
 	var free []part
 	for _, p := range parts {
 		if _, busy := s.mine[p]; busy {
@@ -258,10 +280,35 @@ func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
 		if missing > 0 && !s.holdsPartOf(p.slot) {
 			s.mine[p] = func(error) {}
 			missing--
-			take(s.locks[p], &Slot{Number: p.slot, Abandoned: rows[p].token != "", part: p})
+			s.locks[p].anchor = s.anchor
+			take(s.locks[p], &Slot{Number: p.slot, Abandoned: rows[p].token != "", part: p, anchor: s.anchor})
 		}
 	}
 	return nil
+}
+
+// lookAtParts reads the rows of all parts. It frees all whose anchors have ended, also for members that
+// could not do so.
+func (s *Slots) lookAtParts(ctx context.Context) (map[part]lockRow, *liveness, error) {
+	first, last := s.name+"/0", s.name+"/:" // the colon follows the digits
+	res, processes, err := s.p.lookTogether(ctx, append(s.partsQuery(first, last), s.p.anchors.query()))
+	if err != nil {
+		return nil, nil, err
+	}
+	rows := s.partRows(res)
+	var anchors []string
+	for _, row := range rows {
+		if token, tied := row.anchor(); tied && token != s.anchor.token {
+			anchors = append(anchors, token)
+		}
+	}
+	if freed, err := s.p.anchors.reclaim(ctx, first, last, anchors, &res[1], processes); !freed {
+		return rows, processes, err
+	}
+	if res, processes, err = s.p.lookTogether(ctx, s.partsQuery(first, last)); err != nil {
+		return nil, nil, err
+	}
+	return s.partRows(res), processes, nil
 }
 
 // holdsPartOf keeps work from running twice at once for one number. It is called with the lock held.
@@ -344,9 +391,14 @@ func (s *Slots) hold(ctx context.Context, l *Lock, slot *Slot, work func(context
 	}
 	slot.held, slot.Token = held, held.Token()
 	defer func() { s.released(held.Release(context.WithoutCancel(ctx))) }()
+	if !slot.anchor.Valid() {
+		return
+	}
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
 	defer context.AfterFunc(held.Context(), func() { end(ErrLost); s.lost() })()
+	defer context.AfterFunc(slot.anchor.Context(), func() { held.end(ErrLost) })()
+	slot.anchor.add(&tie{hold: &held.hold, slots: s, giveBack: func() { end(errGivenBack) }})
 	s.mu.Lock()
 	wanted := s.mine[slot.part] != nil
 	if wanted {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/quorate/quorate/internal/lease"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -19,8 +20,8 @@ type SlotsShare struct {
 }
 
 const (
-	takenSQL   = `SELECT name AS name FROM quorate_locks WHERE name>=? AND name<? AND deadline_us>?`
-	membersSQL = `SELECT name AS name FROM quorate_rwlock_holders WHERE name>=? AND name<? AND kind='r' AND deadline_us>?`
+	takenSQL   = `SELECT name AS name FROM quorate_locks WHERE name>=? AND name<? AND ` + lease.SlotDeadline + `>?`
+	membersSQL = `SELECT name AS name FROM quorate_rwlock_holders WHERE name>=? AND name<? AND name<>'` + lease.AnchorName + `' AND kind='r' AND deadline_us>?`
 )
 
 // LookAtSlots returns how slots are shared whose names begin with a prefix, by their names. It

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/store/engine"
@@ -124,6 +125,19 @@ func (r *roster) mixed() bool {
 		}
 	}
 	return false
+}
+
+// knowsAnchors begins the ids of providers that can take over tied slots.
+const knowsAnchors = "a-"
+
+// allKnowAnchors reports whether no member is of a release before anchors.
+func (r *roster) allKnowAnchors() bool {
+	for _, m := range r.others {
+		if m.state != memberDead && !strings.HasPrefix(m.provider, knowsAnchors) {
+			return false
+		}
+	}
+	return true
 }
 
 // successors is how many healthy members each member probes. One would find every failure; more

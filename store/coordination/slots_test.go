@@ -163,7 +163,7 @@ func TestIdleSlotsCostOneReadAnInterval(t *testing.T) {
 		f.tap.spoil(nil)
 		after(100 * time.Second)
 		s := f.p.Stats()
-		if reads, writes := s.ReadRequests-before.ReadRequests, f.tap.writes(); reads > 110 || writes > 21 || s.Leases != 65 {
+		if reads, writes := s.ReadRequests-before.ReadRequests, f.tap.writes(); reads > 110 || writes > 21 || s.Leases != 66 {
 			t.Errorf("%d reads and %d writes in 100 s, %d leases", reads, writes, s.Leases)
 		}
 		f.is(stop(), context.Canceled)

@@ -1,0 +1,122 @@
+package coordination
+
+import (
+	"context"
+	"crypto/rand"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/retry"
+)
+
+// anchor is the one lease that stands for all slots of a provider whose leases have the same length.
+// Package lease has the format of the rows.
+//
+// A slot is taken with a deadline of its own, and its first renewal ties it to the anchor. The holder
+// counts on a slot only while the anchor is valid too, and never unties one. So a tie does no harm,
+// whenever its request arrives. Others free a tied slot only once the anchor's row is gone.
+type anchor struct {
+	*ReadHeld
+	users int // calls of Slots.Run; guarded by anchors.mu
+
+	mu       sync.Mutex
+	ties     map[string]*tie // by the id in the slot's token
+	renewals int
+}
+
+// tie is a slot that is held under an anchor, or was and may still be in its row.
+type tie struct {
+	hold     *hold
+	slots    *Slots
+	giveBack func()
+	made     atomic.Pointer[time.Time] // when the row was first seen to be tied
+}
+
+// tied reports whether the hold is renewed by way of its anchor.
+func (h *hold) tied() bool {
+	t := h.tie.Load()
+	return t != nil && t.made.Load() != nil
+}
+
+// toTie reports whether the next renewal should tie the hold to its anchor.
+func (h *hold) toTie() bool {
+	t := h.tie.Load()
+	return t != nil && t.slots.mayTie.Load()
+}
+
+// slotToken returns a new token for a slot.
+func (a *anchor) slotToken() string {
+	return (lease.TokenPrefix + rand.Text())[:lease.IDLength] + "/" + a.token
+}
+
+// add lets the anchor stand for a slot that has one of its tokens.
+func (a *anchor) add(t *tie) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.ties[t.hold.token[:lease.IDLength]] = t
+	t.hold.tie.Store(t)
+}
+
+// anchors are those of a provider, and what it has seen of the others'.
+type anchors struct {
+	p      *Provider
+	taking chan struct{} // full while one is being acquired
+
+	mu      sync.Mutex
+	byLease map[time.Duration]*anchor
+	seen    roster
+}
+
+// use returns a valid anchor, for which the caller has to call done.
+func (as *anchors) use(ctx context.Context, opts LockOptions) (*anchor, error) {
+	select {
+	case as.taking <- struct{}{}:
+		defer func() { <-as.taking }()
+	case <-ctx.Done():
+		return nil, retry.Ended(ctx)
+	}
+	if a := as.share(opts.Lease); a != nil {
+		return a, nil
+	}
+	opts.KeepAlive = false // not before the renewer can tell it from a member
+	held, err := (&RWLock{p: as.p, name: lease.AnchorName, opts: opts}).AcquireRead(ctx)
+	if err != nil {
+		return nil, err
+	}
+	a := &anchor{ReadHeld: held, users: 1, ties: make(map[string]*tie)}
+	held.anchor = a
+	as.p.keep(&held.hold, held.Until().Add(-opts.Lease))
+	as.mu.Lock()
+	defer as.mu.Unlock()
+	as.byLease[opts.Lease] = a
+	return a, nil
+}
+
+// share adds a user to the anchor with this lease, if there is a valid one.
+func (as *anchors) share(lease time.Duration) *anchor {
+	as.mu.Lock()
+	defer as.mu.Unlock()
+	a := as.byLease[lease]
+	if a == nil || !a.Valid() {
+		return nil
+	}
+	a.users++
+	return a
+}
+
+// done releases the anchor if this was its last user, who must hold no slot under it any more.
+func (as *anchors) done(ctx context.Context, a *anchor) error {
+	as.mu.Lock()
+	a.users--
+	last := a.users == 0
+	if last && as.byLease[a.lease] == a {
+		delete(as.byLease, a.lease)
+	}
+	as.mu.Unlock()
+	if !last {
+		return nil
+	}
+	return a.Release(context.WithoutCancel(ctx))
+}

@@ -1,0 +1,71 @@
+package coordination
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Tied slots are taken over in two writes. The first deletes their anchor by the rules for any lease,
+// and so is ordered with its renewals. The second lets the slots expire. Their tokens stay, which tells
+// the next holder that they were abandoned.
+const (
+	endAnchorSQL = `DELETE FROM quorate_rwlock_holders WHERE ` + lease.IsAnchor + ` AND token=?1 AND (deadline_us<=?2 OR version=?3)`
+	reclaimSQL   = `UPDATE quorate_locks SET version=version+1,deadline_us=0 WHERE name>=?1 AND name<=?2 AND ` + lease.IsTied +
+		` AND ` + lease.AnchorToken + `=?3 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders WHERE ` + lease.IsAnchor + ` AND token=?3)`
+)
+
+var tiedLease, _ = strconv.ParseInt(lease.TiedLease, 10, 64)
+
+// anchor returns the token of the anchor that the row of a slot is tied to.
+func (r lockRow) anchor() (token string, tied bool) {
+	if !r.live || r.lease.Microseconds() != tiedLease || len(r.token) <= lease.IDLength {
+		return "", false
+	}
+	return r.token[lease.IDLength+1:], true
+}
+
+// query returns the statement that reads all anchors.
+func (as *anchors) query() engine.Statement {
+	return statement(memberRowsSQL, engine.Text(lease.AnchorName), as.p.judge())
+}
+
+// reclaim frees the slots with names from first to last that are tied to one of the anchors with these
+// tokens, if the result of query shows that it has ended. It reports whether there was such an anchor.
+func (as *anchors) reclaim(ctx context.Context, first, last string, tokens []string, rows *engine.Result, processes *liveness) (bool, error) {
+	slices.Sort(tokens)
+	var end, free []engine.Statement
+	as.mu.Lock()
+	as.seen.update("", 0, rows, processes)
+	for _, token := range slices.Compact(tokens) {
+		version := int64(never)
+		if m := as.seen.others[token]; m.state == memberDead {
+			version = m.seen.version
+		} else if m.state != memberGone {
+			continue
+		}
+		end = append(end, statement(endAnchorSQL, engine.Text(token), as.p.judge(), engine.Int(version)))
+		free = append(free, statement(reclaimSQL, engine.Text(first), engine.Text(last), engine.Text(token)))
+	}
+	as.mu.Unlock()
+	if len(end) == 0 {
+		return false, nil
+	}
+	_, err := as.p.submit(ctx, "", "rwlock "+lease.AnchorName, end)
+	if err == nil {
+		_, err = as.p.submit(ctx, "", "lock "+first, free)
+	}
+	return err == nil, err
+}
+
+// reclaimOne is reclaim for one slot.
+func (as *anchors) reclaimOne(ctx context.Context, name, anchor string) (bool, error) {
+	res, processes, err := as.p.lookTogether(ctx, []engine.Statement{as.query()})
+	if err != nil {
+		return false, err
+	}
+	return as.reclaim(ctx, name, name, []string{anchor}, &res[0], processes)
+}

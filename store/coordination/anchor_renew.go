@@ -1,0 +1,157 @@
+package coordination
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// The renewal of an anchor also checks which slots are tied to it. So the holder learns as soon as
+// with a lease for each if a row is no longer its own, as after a rollback of the database. And it
+// finds rows that it no longer holds, which nobody else would free.
+//
+// The counted renewal changes the row only if the list is as expected. Otherwise an ordinary one
+// follows, and a read of the list. RETURNING cannot carry it: rqlite answers with rows only if its own
+// parser understands the statement.
+
+// tiedSQL lists the ids of the slots that are tied to the anchor ?1, in order. It looks in ranges of
+// names: ?2 is a JSON object with the first as key, and the last as value.
+var tiedSQL = [...]string{
+	engine.SQLite: `SELECT coalesce(group_concat(l.id,' '),'') AS tied FROM (SELECT DISTINCT ` + lease.SlotID +
+		` AS id FROM json_each(?2) AS w CROSS JOIN quorate_locks WHERE ` + tiedInRange + ` ORDER BY 1) AS l`,
+	// The offset leaves the planner no choice but the index.
+	engine.PostgreSQL: `SELECT coalesce(string_agg(DISTINCT l.id,' ' ORDER BY l.id),'') AS tied FROM json_each_text(CAST(?2 AS json)) AS w,` +
+		`LATERAL (SELECT ` + lease.SlotID + ` AS id FROM quorate_locks WHERE ` + tiedInRange + ` OFFSET 0) AS l`,
+}
+
+const (
+	tiedInRange = `quorate_locks.name>=w.key AND quorate_locks.name<=w.value AND ` + lease.IsTied + ` AND ` + lease.AnchorToken + `=?1`
+
+	anchorRenewSQL = `UPDATE quorate_rwlock_holders SET version=version+1,deadline_us=lease_us+?4 WHERE ` + lease.IsAnchor +
+		` AND token=?1 AND deadline_us>?3 AND deadline_us<=lease_us+?4 AND ?5=`
+	freeStraySQL = `UPDATE quorate_locks SET version=version+1,deadline_us=0 WHERE name>=?1 AND name<=?2 AND token=?3`
+)
+
+// The names of all slots lie between these.
+const firstSlot, lastSlot = "~0", "~~"
+
+const (
+	// rangeFrom is the number of slots of a name from which one range is cheaper than a look at each.
+	rangeFrom = 16
+	// auditRenewals is how many renewals pass between two that read all slots.
+	auditRenewals = 12
+)
+
+var allSlots = map[string]string{firstSlot: lastSlot}
+
+// countedRenewal returns the statement that renews the anchor if its slots are as expected.
+func (a *anchor) countedRenewal() engine.Statement {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	var ids []string
+	for id, t := range a.ties {
+		if (t.hold.tied() || t.hold.toTie()) && t.hold.Valid() {
+			ids = append(ids, id)
+		}
+	}
+	slices.Sort(ids)
+	ranges := allSlots
+	if a.renewals++; a.renewals%auditRenewals != 0 {
+		ranges = a.ranges()
+	}
+	return statement(anchorRenewSQL+"("+tiedSQL[a.p.traits.Dialect]+")",
+		engine.Text(a.token), jsonText(ranges), a.p.judge(), a.p.now(0), engine.Text(strings.Join(ids, " ")))
+}
+
+func jsonText(object map[string]string) engine.Value {
+	text, _ := json.Marshal(object)
+	return engine.Text(string(text))
+}
+
+// renewedBy goes on after a statement that was sent at the moment sent has renewed the anchor.
+func (a *anchor) renewedBy(stmt engine.Statement, sent time.Time) {
+	if !stmt.Returning {
+		a.listed(sent, stmt.Args[len(stmt.Args)-1])
+		return
+	}
+	a.p.spawn(func(ctx context.Context) {
+		ctx, cancel := context.WithTimeout(ctx, a.lease/renewShare)
+		defer cancel()
+		read := statement(tiedSQL[a.p.traits.Dialect], engine.Text(a.token), jsonText(allSlots))
+		res, err := a.p.eng.Query(ctx, engine.Linearizable, []engine.Statement{read})
+		if err != nil || res[0].Len() != 1 {
+			a.p.nextRenewal(&a.hold, time.Now().Add(a.lease/renewWindow))
+			return
+		}
+		a.listed(sent, res[0].Fields(0, 1)[0])
+	})
+}
+
+// ranges covers the slots of all ties. It is called with the lock held.
+func (a *anchor) ranges() map[string]string {
+	names := make(map[string][]string)
+	for _, t := range a.ties {
+		names[t.slots.name] = append(names[t.slots.name], t.hold.name)
+	}
+	ranges := make(map[string]string)
+	for _, list := range names {
+		if len(list) >= rangeFrom {
+			first := slices.Min(list)
+			ranges[first] = max(ranges[first], slices.Max(list))
+			continue
+		}
+		for _, name := range list {
+			ranges[name] = max(ranges[name], name)
+		}
+	}
+	return ranges
+}
+
+// listed takes the ids of the slots that were tied to the anchor after the moment sent.
+func (a *anchor) listed(sent time.Time, ids engine.Value) {
+	list, _ := ids.Text()
+	strays := make(map[string]bool)
+	for id := range strings.FieldsSeq(list) {
+		strays[id] = true
+	}
+	now := time.Now()
+	a.mu.Lock()
+	for id, t := range a.ties {
+		listed := strays[id]
+		if t.hold.isOver() {
+			if !listed {
+				delete(a.ties, id)
+			}
+			continue
+		}
+		delete(strays, id)
+		switch made := t.made.Load(); {
+		case !t.hold.Valid(): // it is being released
+		case listed:
+			t.made.CompareAndSwap(nil, &now)
+			if t.hold.extend(sent) && !t.slots.mayTie.Load() {
+				t.giveBack()
+			}
+		case made != nil && made.Before(sent):
+			_ = t.hold.renewed(sent, nil) // it is lost, unless a release explains it
+		}
+	}
+	a.mu.Unlock()
+	if len(strays) > 0 {
+		a.free(strays)
+	}
+}
+
+// free gives up tied slots whose holds are over. If that fails, a later renewal lists them again.
+func (a *anchor) free(ids map[string]bool) {
+	var stmts []engine.Statement
+	for id := range ids {
+		stmts = append(stmts, statement(freeStraySQL, engine.Text(firstSlot), engine.Text(lastSlot), engine.Text(id+"/"+a.token)))
+	}
+	a.p.spawn(func(ctx context.Context) { _, _ = a.p.writes.do(ctx, "", "lock "+firstSlot, stmts) })
+}

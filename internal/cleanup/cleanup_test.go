@@ -124,7 +124,7 @@ func (d *database) wait(definition, prefix string, n int, due int64) {
 func (d *database) oldKeys(n int, ago time.Duration) {
 	d.t.Helper()
 	token, _ := plan.OnceTokens(time.Now().Add(-ago), "")
-	d.fill("quorate_sent(token)", n, "'%s'||i", token)
+	d.fill("quorate_sent(token)", n, "'%s'||(i*7919%%1000003)||'0123456789abcdef0123456789'", token) // as long as hashes, and in no order
 }
 
 func (d *database) count(table string) int {

@@ -65,7 +65,7 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 	var unswept []string
 	for _, e := range allExpiring {
 		from, to := e.expired(now.Add(-e.grace))
-		ask(e.page(from, to, Many+1), func(res *engine.Result) {
+		ask(e.look(db, from, to, Many+1), func(res *engine.Result) {
 			if integer(res.Fields(0, 1)[0]) > Many {
 				unswept = append(unswept, e.name)
 			}

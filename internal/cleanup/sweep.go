@@ -55,6 +55,14 @@ func (e expiring) page(from, to engine.Value, size int) engine.Statement {
 		SQL: "SELECT count(*) AS n,max(" + e.column + ") AS last FROM (" + e.first(e.column, "<") + ") q"}
 }
 
+// look is page for one who only wants to know whether there are so many rows.
+func (e expiring) look(db DB, from, to engine.Value, many int) engine.Statement {
+	if e.isScattered(db) {
+		return sampleKeys(from, to)
+	}
+	return e.page(from, to, many)
+}
+
 // sweep removes up to most rows of a range, and returns how many and where it has got to. It leaves the
 // range to another process that turns out to be at work on it.
 func (e expiring) sweep(ctx context.Context, db DB, from, to engine.Value, most int) (removed int, at engine.Value, err error) {
@@ -62,34 +70,43 @@ func (e expiring) sweep(ctx context.Context, db DB, from, to engine.Value, most 
 	if db.isPostgres() {
 		remove = "DELETE FROM " + e.table + " WHERE ctid=ANY(ARRAY(" + e.first("ctid", "<=") + " FOR UPDATE SKIP LOCKED))"
 	}
-	for size := minSweep; removed < most; {
-		began := time.Now()
+	removed, err = paced(ctx, most, func(size int) (int, bool, error) {
 		found, err := db.Query(ctx, []engine.Statement{e.page(from, to, size)})
 		if err != nil {
-			return removed, from, fmt.Errorf("look for expired %s: %w", e.name, err)
+			return 0, false, err
 		}
 		page := found[0].Fields(0, 2)
 		n := integer(page[0])
 		if n == 0 {
-			break
+			return 0, false, nil
 		}
 		results, err := db.Exec(ctx, []engine.Statement{{Name: "sweep", SQL: remove, Args: []engine.Value{from, page[1], engine.Int(n)}}})
 		if err != nil {
-			return removed, from, fmt.Errorf("remove expired %s: %w", e.name, err)
+			return 0, false, err
 		}
-		if removed += int(results[0].RowsAffected); results[0].RowsAffected < n {
-			break
+		if results[0].RowsAffected == n {
+			from = page[1]
 		}
-		if from = page[1]; n < int64(size) {
-			break
+		return int(results[0].RowsAffected), results[0].RowsAffected == int64(size), nil
+	})
+	return removed, from, err
+}
+
+// paced repeats a step that removes up to size rows, until it has no more or has removed most. It rests at
+// least as long as it works.
+func paced(ctx context.Context, most int, step func(size int) (removed int, more bool, err error)) (total int, err error) {
+	for size := minSweep; ; {
+		began := time.Now()
+		n, more, err := step(size)
+		if total += n; err != nil || !more || total >= most {
+			return total, err
 		}
 		took := time.Since(began)
 		if !retry.Sleep(ctx, max(took, minSweep*time.Second/sweepRate-took)) {
-			return removed, from, retry.Ended(ctx)
+			return total, retry.Ended(ctx)
 		}
 		size = min(max(int(time.Since(began).Seconds()*sweepRate), minSweep), 2*size, maxSweep)
 	}
-	return removed, from, nil
 }
 
 // Sweeper removes replies, keys and tokens that have expired. The zero value is ready.
@@ -136,7 +153,7 @@ func (s *Sweeper) sweepSome(ctx context.Context, db DB, most int) error {
 			if start, ends[i] = e.expired(db.now()); rewind {
 				s.at[i] = start
 			}
-			looks = append(looks, e.page(s.at[i], ends[i], 1))
+			looks = append(looks, e.look(db, s.at[i], ends[i], 1))
 		}
 		// Most often there is nothing, which one request finds out.
 		found, err := db.Query(ctx, looks)
@@ -145,14 +162,22 @@ func (s *Sweeper) sweepSome(ctx context.Context, db DB, most int) error {
 		}
 		var failed error // of one kind, which does not keep the others
 		for i, e := range allExpiring {
-			if integer(found[i].Fields(0, 1)[0]) == 0 {
-				continue
-			}
 			var n int
-			if n, s.at[i], err = e.sweep(ctx, db, s.at[i], ends[i], min(most, sweepTurn)); err != nil {
-				failed = err
+			var err error
+			switch look := found[i].Fields(0, 2); {
+			case e.isScattered(db) && integer(look[0]) > 0:
+				n, err = sweepKeyPages(ctx, db, s.at[i], ends[i], integer(look[1]), min(most, sweepTurn))
+				more = more || n > 0 // other pages may have some too
+			case e.isScattered(db): // the next sample may find what this one has missed
+			case integer(look[0]) > 0:
+				n, s.at[i], err = e.sweep(ctx, db, s.at[i], ends[i], min(most, sweepTurn))
+				more = more || n >= sweepTurn
+			default:
+				s.at[i] = ends[i]
 			}
-			most, more = most-n, more || n >= sweepTurn
+			if most -= n; err != nil {
+				failed = fmt.Errorf("remove expired %s: %w", e.name, err)
+			}
 		}
 		if failed != nil {
 			return failed

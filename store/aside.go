@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"github.com/quorate/quorate/internal/heldup"
@@ -86,12 +87,19 @@ func (a *applying) parts() []part {
 	if (len(a.held) == 1 || len(sends) == len(a.held)) && engine.HeldUp(a.cause) {
 		return []part{{a.held, a.stage.Again(a.cause)}}
 	}
-	likely := a.stage.Part(a.cause).Part(a.cause) // behind the unlikely ones of other batches
-	all := []part{{sends, a.stage.Part(a.cause)}, {plain, a.stage.Part(a.cause)}, {once, likely}}
+	// The more likely a part is the cause, the more parts of other batches go before it.
+	unlikely := a.stage.Part(a.cause)
+	possible := unlikely.Part(a.cause)
+	likely := possible.Part(a.cause)
+	all := []part{{sends, unlikely}, {plain, unlikely}, {once, unlikely}}
+	blamed, _ := errors.AsType[*heldup.Statement](a.cause)
 	for _, texts := range heldup.Parts(texts) {
-		p := part{stage: likely}
+		p := part{stage: possible}
 		for _, text := range texts {
 			p.writes = append(p.writes, byText[text]...)
+			if blamed != nil && blamed.SQL == text {
+				p.stage = likely
+			}
 		}
 		all = append(all, p)
 	}
@@ -99,10 +107,9 @@ func (a *applying) parts() []part {
 	if len(all) > 1 || len(sends) > 0 {
 		return all
 	}
-	stage := all[0].stage
 	all = nil
 	for _, writes := range heldup.Parts(a.held) {
-		all = append(all, part{writes, stage})
+		all = append(all, part{writes, likely})
 	}
 	return all
 }

@@ -68,6 +68,15 @@ func Parts[T any](list []T) [][]T {
 	return slices.Collect(slices.Chunk(list, max(1, (len(list)+ways-1)/ways)))
 }
 
+// Statement is the error of the application's statement at which a request was held up.
+type Statement struct {
+	SQL string
+	Err error
+}
+
+func (s *Statement) Error() string { return s.Err.Error() }
+func (s *Statement) Unwrap() error { return s.Err }
+
 // Taker takes over writes of a call, named by their positions, and sends them again at a stage
 // without holding the call up. It returns false if it has no room for them.
 type Taker func(at []int, next Stage) bool

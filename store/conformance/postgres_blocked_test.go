@@ -58,6 +58,9 @@ func must[T any](v T, err error) func(*jam) T {
 func newJam(t *testing.T, settings string, opts ...actor.Option) *jam {
 	url, quiet := postgrestest.Schema(t), slog.New(slog.DiscardHandler)
 	j := &jam{T: t, ctx: t.Context()}
+	if settings != "" { // they are not for the creation of the tables
+		must(0, must(store.Open(j.ctx, postgres.Server(url)))(j).Close())(j)
+	}
 	j.s = must(actor.Open(j.ctx, postgres.Server(url+settings, postgres.WithLogger(quiet)), append(opts, actor.WithLogger(quiet))...))(j)
 	t.Cleanup(func() { _ = j.s.Close(j.ctx) }) // which has ended by then
 	j.app = must(pgx.Connect(j.ctx, url))(j)

@@ -144,6 +144,7 @@ func (l *lane) run(parent context.Context, batch []*batcher.Ticket[*operation], 
 	ctx, cancel := context.WithTimeout(heldup.With(parent, stage, nil), l.limit)
 	defer cancel()
 	results, err := l.together(ctx, ops)
+	err = stage.Explain(ctx, err)
 	switch held := engine.HeldUp(err); {
 	case held && len(ops) > 1:
 		for _, part := range heldup.Parts(ops) {

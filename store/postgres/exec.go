@@ -58,14 +58,15 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		m |= aside
 		defer in.leave()
 	}
-	limited := allowed
-	if allowed == firstTry && e.pool.servers[0].local["lock_timeout"] != "" {
-		limited.lock = 200 * time.Millisecond // that of the connection string is for writes that wait alone
-	}
-	list := frame(stmts, limited)
 	var results []engine.Result
 	tries := 0
 	err := e.do(ctx, "exec", m, func(c *conn) (f *failure) {
+		allowed = e.lanes.now(allowed)
+		limited := allowed
+		if allowed == firstTry && e.pool.servers[0].local["lock_timeout"] != "" {
+			limited.lock = 200 * time.Millisecond // that of the connection string is for writes that wait alone
+		}
+		list := frame(stmts, limited)
 		if results, f = list.unframe(e.runConfirmed(c, list.stmts)); f == nil {
 			return nil
 		}
@@ -76,12 +77,12 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		if errors.Is(f.reason, engine.ErrLocked) {
 			f.again = never
 		}
+		if allowed == firstTry && (f.reason == engine.ErrLocked || f.reason == engine.ErrInterrupted && ctx.Err() == nil) {
+			e.lanes.metAt.Store(new(time.Now())) // before the next call gets the connection
+		}
 		return f
 	})
 	if err != nil {
-		if allowed == firstTry && engine.HeldUp(err) {
-			e.lanes.metAt.Store(new(time.Now()))
-		}
 		return nil, err
 	}
 	e.notified(stmts)

@@ -60,9 +60,6 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*lane, allowance, *
 	case heldup.Direct:
 		return nil, allowance{}, nil
 	case heldup.First:
-		if at := l.metAt.Load(); at != nil && time.Since(*at) < waryTime {
-			return nil, wary, nil
-		}
 		return nil, firstTry, nil
 	case heldup.Suspect:
 		in, a = &l.sorting, sorting
@@ -81,8 +78,16 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*lane, allowance, *
 	return in, a, nil
 }
 
+// now returns the allowance of a request that has got its connection, which may have taken a while.
+func (l *lanes) now(a allowance) allowance {
+	if at := l.metAt.Load(); a == firstTry && at != nil && time.Since(*at) < waryTime {
+		return wary
+	}
+	return a
+}
+
 // ranks is how many numbers of tries a lane tells apart.
-const ranks = 6
+const ranks = 12
 
 // lane lets a number of calls in: those with the fewest tries first, and otherwise in order.
 type lane struct {

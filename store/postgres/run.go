@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/quorate/quorate/internal/appsql"
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -177,6 +178,9 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 				return nil, f
 			}
 			f := c.failed(i, j.last(), j.lost, err)
+			if st := &j.stmts[i]; st.Name == appsql.Name && (f.reason == engine.ErrLocked || f.reason == engine.ErrInterrupted) {
+				f.err = &heldup.Statement{SQL: st.SQL, Err: f.err}
+			}
 			if refused, ok := errors.AsType[*engine.StatementError](f.err); ok {
 				refused.Miscounted = isMiscounted(&j.stmts[i], err)
 			}

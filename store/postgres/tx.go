@@ -107,6 +107,7 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 		}
 		list := frame(stmts, allowance{})
 		if t.opening != nil {
+			*t.opening = t.e.lanes.now(*t.opening)
 			list = t.e.frameOpening(stmts, *t.opening)
 		}
 		results, f = list.unframe(t.e.runAfter(c, nil, list.stmts, engine.NotApplied))

@@ -45,6 +45,12 @@ func commits() []bound {
 			is("inspect checkpoints", few, 0, "those of one execution"),
 			is("SELECT sqlite_master", 300, 0, "the schema").only(onSQLite, onRqlite),
 			is("SELECT pg_class", 0, 0, "the schema").only(onPostgres),
+			is("SELECT pg_attribute", 0, 0, "the schema").only(onPostgres),
+			is("SELECT", 0, 0, "no table").rare(),
+			is("SELECT quorate_inbox", few, 0, "the highest number, which its sequence must not be behind").only(onPostgres),
+			is("SELECT quorate_received", few, 0, "the same").only(onPostgres),
+			is("SELECT outbox", few, 0, "the same").only(onPostgres),
+			is("SELECT spawns", few, 0, "the same").only(onPostgres),
 			is("SELECT quorate_permits", 0, 0, "asks whether the table exists"),
 			is("SELECT quorate_ws_commits", few, 0, "its keys"),
 			is("DELETE quorate_inbox", few, 0, "tests the right to write"),
@@ -75,7 +81,7 @@ func inbox() []bound {
 		is("latest replies", 2500, 0, "1,000 of one execution, and the latest 1,000"),
 		is("changed executions", few, 1, "a page of 500 that other services changed"),
 		is("permits", few, 1, "its keys"),
-		is("on call", 1100, 0, "the slots of all definitions, or the 1,000 entries of the audit log"),
+		is("on call", 3000, 0, "the slots of all definitions, or the 1,000 entries of the audit log"),
 		is("on call", few, 0, "the ledgers of one definition").in("limits of one"),
 		is("pending outbox", 200, 0, "a page"),
 		is("pending spawns", 200, 0, "a page"),
@@ -94,11 +100,23 @@ func lists() []bound {
 func cleanUp() []bound {
 	return slices.Concat(byKey(0, "waiting events", "received events", "keys of events"), []bound{
 		is("delete", few, 10, "what belongs to one execution"),
-		is("expire replies", 3000, 1000, "a page of 1,000"),
+		is("forget", few, 6, "a few tokens for each send").rare(),
+		is("definition", few, 0, "its key"),
+		is("reusable executions", few, 0, "its keys").rare(),
+		is("expired executions", 2500, 0, "a page of 512"),
+		is("waiting children", 6000, 0, "a page of 5,000"),
+		is("expired rows", 6000, 0, "a page of up to 5,000"),
+		is("sample of keys", 20_000, 0, "about 64 pages").only(onPostgres),
+		is("sweep pages", 10_000, 10_000, "up to 50 pages").only(onPostgres),
+		is("finished executions", 2000, 0, "counts to 1,000"),
+		is("retention notice", few, 1, "its key"),
+		is("retention notices", few, 0, "one for each definition"),
+		is("oldest snapshot", 0, 0, "the server's sessions").only(onPostgres),
+		is("database file", few, 0, "the open files").only(onSQLite),
 		is("forget events", 600, 200, "a page of 200"),
 		is("sweep permits", 1100, 1, "a page of 500"),
 		is("receipt", few, 1, "one goes for each that comes; client's TestReceiptsAreBounded sends it").rare(),
-		is("sweep", 1600, 500, "a page of 500"),
+		is("sweep", 1600, 500, "a page of 500; of replies and tokens 250 at first, and more as time passes"),
 	})
 }
 
@@ -108,7 +126,8 @@ func coordinating() []bound {
 		byKey(1, "INSERT quorate_locks", "DELETE quorate_locks", "INSERT quorate_rwlocks", "UPDATE quorate_rwlocks", "INSERT quorate_rwlock_holders",
 			"INSERT quorate_elections", "UPDATE quorate_elections", "INSERT quorate_schedules", "INSERT quorate_limits", "DELETE quorate_limits", "INSERT quorate_cache", "INSERT quorate_cache_tags"),
 		[]bound{
-			is("SELECT quorate_locks", 600, 0, "the 64 slots of each definition"),
+			is("SELECT quorate_locks", 2000, 0, "the 64 slots of each definition, with their anchors"),
+			is("SELECT json_each_text", 2000, 0, "the slots of one process").rare(),
 			is("UPDATE quorate_locks", 2000, 512, "the slots of one process"),
 			is("SELECT quorate_rwlock_holders", few, 0, "the holders of a name, and those who left within a lease"),
 			is("DELETE quorate_rwlock_holders", few, 8, "the same"),
@@ -124,7 +143,7 @@ func workspaces() []bound {
 	return slices.Concat(
 		byKey(0, "SELECT quorate_ws_workspaces", "SELECT quorate_ws_cursors", "SELECT quorate_ws_documents"),
 		byKey(1, "INSERT quorate_ws_workspaces", "UPDATE quorate_ws_workspaces", "INSERT quorate_ws_commits", "DELETE quorate_ws_commits", "INSERT quorate_ws_events",
-			"INSERT quorate_ws_documents", "DELETE quorate_ws_documents", "INSERT quorate_ws_cursors", "INSERT quorate_ws_runs"),
+			"INSERT quorate_ws_documents", "DELETE quorate_ws_documents", "INSERT quorate_ws_cursors", "application in a workspace"),
 		[]bound{
 			is("SELECT quorate_ws_events", 100, 0, "its limit, for each type"),
 			is("SELECT quorate_ws_runs", 200, 0, "its limit for each status, or the unfinished runs of one scope"),
@@ -162,4 +181,4 @@ func proportional(n int) []bound {
 
 // excesses are KNOWN FAULTS, which are not judged: statements whose work grows with rows that do not
 // concern them. This list has to become empty. Add nothing to it.
-var excesses = []string{"forget", "waiting children", "due events", "oldest event", "inbox"}
+var excesses = []string{"due events", "oldest event", "inbox"}

@@ -77,7 +77,7 @@ func (f *Fleet) cleanUp(ctx context.Context, d *definition) {
 	defer tasks.Wait()
 	// One ending does not wait for the other, which may have a backlog of days.
 	for ending, keep := range map[cleanup.Ending]time.Duration{cleanup.Done: d.keepDone, cleanup.Failed: d.keepFailed} {
-		retention := &cleanup.Retention{Definition: d.name, Ending: ending, Keep: keep}
+		retention := &cleanup.Retention{Definition: d.name, Ending: ending, Keep: keep, Reuse: d.reuse}
 		tasks.Go(func() {
 			retention.Run(ctx, f.tables(), func(err error) {
 				f.options.log.Warn("fleet: finished executions cannot be removed", "definition", d.name, "error", err)

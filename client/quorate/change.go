@@ -166,7 +166,7 @@ func purge(c *call) error {
 		}
 		if removed == 0 {
 			if n < total.N {
-				c.note("Some were kept, because they changed meanwhile.")
+				c.note("Some were kept, because they changed meanwhile, or an event will start them again.")
 			}
 			return c.done("Removed: %s", number(n, "execution"))
 		}

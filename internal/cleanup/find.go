@@ -5,6 +5,7 @@ import (
 	"hash/maphash"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
@@ -70,18 +71,31 @@ func (q queue) find(ctx context.Context, db DB, victims []*Victim, add func(*Vic
 	})
 }
 
-// members returns a test for the executions that have rows in the queue now. It takes four bytes for
-// each row, and now and then takes another execution for one of them, each time a different one.
-func (q queue) members(ctx context.Context, db DB) (func(*Victim) bool, error) {
-	var hashes []uint32
-	seed := maphash.MakeSeed()
-	err := q.scan(ctx, db, "", func(_ engine.Value, id string) { hashes = append(hashes, uint32(maphash.String(seed, id))) })
-	slices.Sort(hashes)
-	return func(v *Victim) bool {
-		_, found := slices.BinarySearch(hashes, uint32(maphash.String(seed, v.ID)))
-		return found
-	}, err
+// members are the executions that had rows in a queue at one time. It takes four bytes for each row, and
+// now and then takes another execution for one of them, each time a different one.
+type members struct {
+	seed    maphash.Seed
+	hashes  []uint32
+	asked   int       // about so many executions
+	renewal time.Time // no other look before
 }
+
+func (q queue) members(ctx context.Context, db DB) (members, error) {
+	m, began := members{seed: maphash.MakeSeed()}, time.Now()
+	err := q.scan(ctx, db, "", func(_ engine.Value, id string) { m.hashes = append(m.hashes, uint32(maphash.String(m.seed, id))) })
+	slices.Sort(m.hashes)
+	m.renewal = time.Now().Add(restAfter(time.Since(began), lookShare))
+	return m, err
+}
+
+func (m *members) has(v *Victim) bool {
+	m.asked++
+	_, found := slices.BinarySearch(m.hashes, uint32(maphash.String(m.seed, v.ID)))
+	return found
+}
+
+// stale reports whether another look costs little beside the work that this one has served.
+func (m *members) stale() bool { return m.asked >= len(m.hashes) && !time.Now().Before(m.renewal) }
 
 func byID(victims []*Victim) map[string]*Victim {
 	at := make(map[string]*Victim, len(victims))
@@ -123,8 +137,8 @@ var (
 	// Under the same id, but another definition, the inbox has the messages that an execution has
 	// published; these are not its own.
 	lastingOf = plan.NewText("waiting events", `SELECT execution_id AS id,seq AS seq,CASE WHEN parked=0 THEN due END AS due,CASE WHEN name IS NULL AND parked=0 THEN`+
-		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND `+isReusable+`) END AS restarts FROM quorate_inbox`+
-		` WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate_inbox.execution_id)`+
+		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND `+isReusable+`) END AS restarts,`+
+		`CASE WHEN name IS NULL AND parked=0 THEN 1 END AS sent FROM quorate_inbox WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate_inbox.execution_id)`+
 		` AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN ({?})`)
 	reusableOf = plan.NewText("reusable executions", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
 		` WHERE (SELECT 1 FROM executions e WHERE e.id=w.id AND `+isReusable+` LIMIT 1)=1`)
@@ -155,12 +169,13 @@ func findIndexed(ctx context.Context, db DB, victims []*Victim) error {
 			return err
 		}
 		for i := range results {
-			for _, row := range rowsOf(&results[i], 4) {
+			for _, row := range rowsOf(&results[i], 5) {
 				switch v := at[text(row[0])]; {
 				case v == nil: // the table compares ids in its own way
 				case i < received.First:
 					v.events = append(v.events, row[1])
 					v.due = v.due || !row[2].IsNull() && integer(row[2]) <= now
+					v.sent = v.sent || !row[4].IsNull()
 					v.restarts = v.restarts || !row[3].IsNull()
 				case i < reusable.First:
 					v.received = true

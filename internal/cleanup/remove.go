@@ -23,6 +23,7 @@ type Victim struct {
 	tokens         []string       // of events that it accepted once
 	received       bool           // it has rows in quorate_received
 	due            bool           // an event waits that could be handled now
+	sent           bool           // an event waits that is neither a timer nor parked
 	restarts       bool           // an event waits that may start it again
 }
 

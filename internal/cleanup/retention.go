@@ -42,14 +42,17 @@ const (
 // Retention removes the executions of a definition some time after they have finished.
 //
 // It works in passes. A pass takes all that have expired when it begins, so one look at the definition's
-// backlog serves it, however many they are. An event that the look misses was accepted after they had
-// expired, and counts as sent after their removal. An execution stays while an event is due for it: only
-// its owner can tell whether that is a stray or starts it again.
+// backlog would serve it, however many they are. An event that the look misses was accepted after they had
+// expired, and counts as sent after their removal. But if its handler runs meanwhile, it has to run again,
+// so a long pass renews the look as often as that is cheap. An execution stays while an event is due for
+// it: only its owner can tell whether that is a stray or starts it again.
 type Retention struct {
 	Definition string
 	Ending     Ending
 	// Keep is for how long they stay; 0 for ever.
 	Keep time.Duration
+	// Reuse tells that an event may start any of them again, also one that is not marked so.
+	Reuse bool
 
 	purger   Purger
 	passed   time.Time // the last pass took those that had finished before
@@ -90,7 +93,7 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 		at.moved = 1
 	}
 	var reading time.Duration
-	var hasEvents, hasChildren func(*Victim) bool
+	var events, children members
 	var first int64
 	var refused time.Time
 	var refusal error
@@ -105,17 +108,20 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 		}
 		last := victims[len(victims)-1]
 		at, more, r.notice.outdated = position{last.moved, last.ID}, len(victims) == pageSize, true
-		if hasEvents == nil {
+		if first == 0 {
 			asked := time.Now()
-			if hasEvents, err = dueEvents(r.Definition).members(ctx, db); err == nil {
-				hasChildren, err = waitingChildren.members(ctx, db)
+			if events, err = dueEvents(r.Definition).members(ctx, db); err == nil {
+				children, err = waitingChildren.members(ctx, db)
 			}
-			if looked, first = time.Since(asked), victims[0].moved; err != nil {
-				return looked, fmt.Errorf("look at the backlog: %w", err)
-			}
+			looked, first = time.Since(asked), victims[0].moved
+		} else if events.stale() {
+			events, err = dueEvents(r.Definition).members(ctx, db)
 		}
-		victims = slices.DeleteFunc(victims, hasEvents)
-		parents := slices.DeleteFunc(slices.Clone(victims), func(v *Victim) bool { return !hasChildren(v) })
+		if err != nil {
+			return looked, fmt.Errorf("look at the backlog: %w", err)
+		}
+		victims = slices.DeleteFunc(victims, events.has)
+		parents := slices.DeleteFunc(slices.Clone(victims), func(v *Victim) bool { return !children.has(v) })
 		if err = findChildren(ctx, db, parents); err == nil {
 			err = findIndexed(ctx, db, victims)
 		}
@@ -125,7 +131,7 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 		// A large backlog may take its time, so that nobody notices. But executions have to go well
 		// faster than they finished, whatever share that takes.
 		pace := pace{usualShare, began.Add(looked + Interval/2 + time.Duration(at.moved-first)*time.Microsecond/2)}
-		_, err = r.purger.removeAll(ctx, db, slices.DeleteFunc(victims, func(v *Victim) bool { return v.due || v.restarts }), pace, func(v *Victim, err error) {
+		_, err = r.purger.removeAll(ctx, db, slices.DeleteFunc(victims, func(v *Victim) bool { return v.due || v.restarts || v.sent && r.Reuse }), pace, func(v *Victim, err error) {
 			refused, refusal = cmp.Or(refused, time.UnixMicro(v.moved)), cmp.Or(refusal, err)
 		})
 		if err == nil && more { // a pass may take days

@@ -401,4 +401,6 @@ func TestReportTellsOfALongReader(t *testing.T) {
 	if got := d.look().Pinned; !strings.Contains(got, "a long reader") {
 		t.Errorf("140 MiB later: %q", got)
 	}
+	check(t, reader.Exec("COMMIT"))
+	compat.Await(t, "", func() string { d.send(""); return d.look().Pinned })
 }

@@ -10,6 +10,7 @@ import (
 	"math/rand/v2"
 	"net"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -157,13 +158,34 @@ func tlsFor(host string, cfg *tls.Config) *tls.Config {
 // parseConfig parses a connection string and keeps it out of the error.
 func parseConfig(target string) (*pgconn.Config, error) {
 	cfg, err := pgconn.ParseConfig(target)
-	if file, ok := errors.AsType[*fs.PathError](err); ok && !isMislaid(target) {
+	file, lacksFile := errors.AsType[*fs.PathError](err)
+	if lacksFile && strayPassword.MatchString(file.Path) || err == nil && hasStrayPassword(cfg) {
+		return nil, &engine.InvalidError{Field: "connection string", Reason: "has a password or a URL inside another value: write an empty value as '', and begin the keys of a URL with ?"}
+	}
+	if lacksFile && !isMislaid(target) {
 		return nil, &engine.InvalidError{Field: "connection string", Reason: "needs a file that cannot be read: " + file.Error()}
 	}
 	if err != nil || isMislaid(target) {
 		return nil, &engine.InvalidError{Field: "connection string", Reason: "cannot be parsed: want postgres://user:password@host:port/database?sslmode=verify-full, with percent escapes in the password, or key=value pairs"}
 	}
 	return cfg, nil
+}
+
+// strayPassword matches a value that has swallowed the password, as the user does in "user= password=x"
+// and the database in "/db&password=x". Errors quote such values, and a host's name is looked up.
+var strayPassword = regexp.MustCompile(`(?i)(^|[&;?])(ssl)?password=|^postgres(ql)?://`)
+
+func hasStrayPassword(cfg *pgconn.Config) bool {
+	values := []string{cfg.User, cfg.Database}
+	for key, value := range cfg.RuntimeParams {
+		if !strings.Contains(key, ".") { // the application's own settings may hold anything
+			values = append(values, value)
+		}
+	}
+	for _, h := range hostsOf(cfg) {
+		values = append(values, h.Host)
+	}
+	return slices.ContainsFunc(values, strayPassword.MatchString)
 }
 
 // isMislaid reports whether a URL has a slash or an @ in its password that is not escaped. A

@@ -187,7 +187,12 @@ func TestNoErrorQuotesThePassword(t *testing.T) {
 // A password with a slash or an @ that is not escaped must not end up as a host's name.
 func TestAMislaidPasswordIsNotSentAnywhere(t *testing.T) {
 	for _, target := range []string{"postgres://user:42/secret@db.example.com/db", "postgres://user/42secret@db.example.com",
-		"postgres://user:4@42secret@db.example.com/db", "postgres://user:4@42/secret@db.example.com/db", "postgres://user:4@42?secret=@db.example.com/db"} {
+		"postgres://user:4@42secret@db.example.com/db", "postgres://user:4@42/secret@db.example.com/db", "postgres://user:4@42?secret=@db.example.com/db",
+		// Nor may it end up in another value, behind a key whose own is missing or behind the wrong separator.
+		"host= password=42", "host=db.example.com user= password=42", "host=db.example.com dbname= password=42",
+		"host=db.example.com application_name= password=42", "host=db.example.com sslmode=verify-full sslrootcert= password=42",
+		"host=db.example.com dbname=postgres://user:42@db.example.com/db", "postgres://db.example.com/db&password=42",
+		"postgres://db.example.com/db?user=app;password=42", "postgres://db.example.com/db?user=app?password=42"} {
 		dial := WithDialContext(func(_ context.Context, _, addr string) (net.Conn, error) {
 			t.Errorf("connected to %s", addr)
 			return nil, errors.New("refused")

@@ -48,12 +48,15 @@ const (
 		` FROM (SELECT definition_id,execution_id,seq,slot,attempts,retry_at,due FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?) q GROUP BY q.definition_id`
 	parkedEvents = `SELECT definition_id AS definition,count(*) AS n FROM (SELECT definition_id FROM quorate_inbox WHERE parked=1 ORDER BY seq LIMIT ?) q GROUP BY definition_id`
 
-	promptEvents = ` FROM (SELECT seq,definition_id,execution_id,slot,attempts,retry_at FROM quorate_inbox WHERE definition_id=? AND due=0 AND parked=0 ORDER BY seq LIMIT ?) q`
+	// firstDue takes the definition twice. With = the primary key would give that order too, and PostgreSQL
+	// may take it through all timers.
+	firstDue     = ` FROM quorate_inbox WHERE definition_id IN (?,?) AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?`
+	promptEvents = ` FROM (SELECT seq,definition_id,execution_id,slot,attempts,retry_at` + firstDue + `) q`
 	// The first event that nothing holds back, or else the last one that was looked at. On
 	// rqlite its arrival may not be known, or only roughly, so also the first one of our own.
 	firstEvent = `SELECT retry_at AS retry_at,event AS event,execution_id AS id,error AS error,arrived AS arrived FROM quorate_inbox WHERE seq IN (?,coalesce(` +
-		`(SELECT q.seq` + promptEvents + ` WHERE ` + isFree + ` ORDER BY q.seq LIMIT 1),(SELECT CASE WHEN count(*)>? THEN max(q.seq) END` + promptEvents + `))` +
-		`,(SELECT q.seq` + promptEvents + ` WHERE q.slot>=0 AND ` + isFree + ` ORDER BY q.seq LIMIT 1)) ORDER BY seq`
+		`(SELECT q.seq` + promptEvents + ` WHERE ` + isFree + ` ORDER BY q.definition_id,q.seq LIMIT 1),(SELECT CASE WHEN count(*)>? THEN max(q.seq) END` + promptEvents + `))` +
+		`,(SELECT q.seq` + promptEvents + ` WHERE q.slot>=0 AND ` + isFree + ` ORDER BY q.definition_id,q.seq LIMIT 1)) ORDER BY seq`
 
 	heldEvents = `sum(CASE WHEN q.retry_at>? THEN 1 ELSE 0 END) AS held,sum(CASE WHEN q.retry_at>? AND ` + hasFailed + ` THEN 1 ELSE 0 END) AS retrying`
 	// hasFailed selects, of the events that wait for another attempt, those that were not just put
@@ -153,7 +156,7 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 func (s *Store) prompt(ctx context.Context, all []Backlog, urgent map[string]engine.Value, now engine.Value) error {
 	var stmts []engine.Statement
 	for _, b := range all {
-		of := []engine.Value{engine.Text(b.DefinitionID), engine.Int(maxCounted + 1)}
+		of := []engine.Value{engine.Text(b.DefinitionID), engine.Text(b.DefinitionID), engine.Int(maxCounted + 1)}
 		first, _ := urgent[b.DefinitionID].Int()
 		stmts = append(stmts,
 			engine.Statement{Name: "due events", SQL: `SELECT count(*) AS n,` + heldEvents + promptEvents, Args: append([]engine.Value{now, now}, of...)},
@@ -230,8 +233,8 @@ func (s *Store) Waiting(ctx context.Context, executionID string, definitionIDs .
 		{Name: "delayed events", SQL: lasting + `0 ORDER BY seq LIMIT 1000`, Args: []engine.Value{id}},
 	}
 	for _, definition := range definitionIDs {
-		stmts = append(stmts, engine.Statement{Name: "due events", Args: []engine.Value{engine.Text(definition), engine.Int(waitingEvents), id},
-			SQL: selectEntries + ` WHERE seq IN (SELECT q.seq FROM (SELECT seq,execution_id FROM quorate_inbox WHERE definition_id=? AND due=0 AND parked=0 ORDER BY seq LIMIT ?) q WHERE q.execution_id=?) AND name IS NULL ORDER BY seq LIMIT 1000`})
+		stmts = append(stmts, engine.Statement{Name: "due events", Args: []engine.Value{engine.Text(definition), engine.Text(definition), engine.Int(waitingEvents), id},
+			SQL: selectEntries + ` WHERE seq IN (SELECT q.seq FROM (SELECT seq,execution_id` + firstDue + `) q WHERE q.execution_id=?) AND name IS NULL ORDER BY seq LIMIT 1000`})
 	}
 	results, err := s.queryInParts(ctx, inboxEvents, 1000, stmts)
 	if err != nil {

@@ -57,7 +57,7 @@ func (s *Store) stampArrivals(ctx context.Context, definition string, now engine
 	_, err := s.exec(ctx, []engine.Statement{{
 		Name: "stamp events",
 		SQL:  `UPDATE quorate_inbox SET arrived=? WHERE slot<0 AND arrived NOT BETWEEN ? AND ? AND seq IN (SELECT q.seq` + promptEvents + `)`,
-		Args: []engine.Value{now, engine.Int(minArrival), engine.Int(lastMilli), engine.Text(definition), engine.Int(maxCounted + 1)},
+		Args: []engine.Value{now, engine.Int(minArrival), engine.Int(lastMilli), engine.Text(definition), engine.Text(definition), engine.Int(maxCounted + 1)},
 	}})
 	if err != nil {
 		s.log.Warn("quorate: events of another service do not say when they arrived, so they are not counted as late", "definition", definition, "error", err)

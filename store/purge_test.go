@@ -19,7 +19,7 @@ type backlogged struct {
 
 func (b *backlogged) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	for _, s := range stmts {
-		if s.Name == "due events" {
+		if s.Name == "backlog" {
 			time.Sleep(b.took)
 		}
 	}

@@ -83,7 +83,7 @@ func TestEachNamedStatementHasABound(t *testing.T) {
 		for node := range ast.Preorder(file) {
 			if literal, ok := nameOf(node).(*ast.BasicLit); ok {
 				name := must(strconv.Unquote(literal.Value))
-				if found++; !slices.Contains(excesses, name) && !slices.ContainsFunc(table(0), func(b bound) bool { return b.statement == name }) {
+				if found++; !slices.ContainsFunc(table(0), func(b bound) bool { return b.statement == name }) {
 					t.Errorf("%s: the statement %q has no bound in table.go", path, name)
 				}
 			}

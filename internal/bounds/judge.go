@@ -40,9 +40,6 @@ func judge(bounds []bound, engine string, peaks map[use]peak, played bool) (prob
 	used := make(map[bound]bool)
 	for _, u := range sorted(peaks) {
 		p := peaks[u]
-		if slices.Contains(excesses, u.statement) {
-			continue
-		}
 		i := slices.IndexFunc(bounds, func(b bound) bool { return b.statement == u.statement && b.scene == u.scene })
 		if i < 0 {
 			i = slices.IndexFunc(bounds, func(b bound) bool { return b.statement == u.statement && b.scene == "" })
@@ -58,7 +55,7 @@ func judge(bounds []bound, engine string, peaks map[use]peak, played bool) (prob
 		}
 	}
 	for _, b := range bounds {
-		if played && !used[b] && !slices.Contains(excesses, b.statement) && (b.on == "" || slices.Contains(strings.Fields(b.on), engine)) {
+		if played && !used[b] && (b.on == "" || slices.Contains(strings.Fields(b.on), engine)) {
 			problems = append(problems, fmt.Sprintf("%q has a bound, but was not seen in scene %q: add a scene that sends it, or remove the bound", b.statement, cmp.Or(b.scene, "any")))
 		}
 	}

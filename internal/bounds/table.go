@@ -71,7 +71,7 @@ func inbox() []bound {
 		is("overdue events", 3000, 0, "counts to 1,000"),
 		is("delayed events", 3000, 0, "counts to 1,000"),
 		is("parked events", 3000, 0, "counts to 1,000"),
-		is("due events", 3000, 0, "counts to 1,000"),
+		is("due events", 21_000, 0, "counts to 1,000, or looks among the first 20,000"),
 		is("oldest event", 3000, 0, "the first 1,000"),
 		is("stamp events", 3000, 1001, "the first 1,000").only(onRqlite),
 		is("failed events", 6000, 0, "the latest 1,000, each with its text"),
@@ -100,7 +100,8 @@ func lists() []bound {
 func cleanUp() []bound {
 	return slices.Concat(byKey(0, "waiting events", "received events", "keys of events"), []bound{
 		is("delete", few, 10, "what belongs to one execution"),
-		is("forget", few, 6, "a few tokens for each send").rare(),
+		is("forget", few, 6, "the losers of the last batch").rare(),
+		is("backlog", 11_000, 0, "a page of 5,000"),
 		is("definition", few, 0, "its key"),
 		is("reusable executions", few, 0, "its keys").rare(),
 		is("expired executions", 2500, 0, "a page of 512"),
@@ -154,6 +155,8 @@ func workspaces() []bound {
 // them are asked for, or an index that finds fewer would slow down each write. docs/performance.md lists them.
 func proportional(n int) []bound {
 	return []bound{
+		is("inbox", 8*n, 0, "the whole inbox, once, for a process that gains slots").in("start"),
+		is("inbox", 8*n, 0, "the same").in("second process"),
 		is("find event", n+few, 0, "the due events of its definition").in("result behind a backlog"),
 		is("find event", 2*n+few, 0, "all due events, since an id without an execution has no definition").in("change what has not begun"),
 		is("waiting calls", 2*n, 0, "the due events of the calls' definitions"),
@@ -178,7 +181,3 @@ func proportional(n int) []bound {
 		is("SELECT quorate_ws_documents", n+few, 0, "the documents of one kind").in("search or read all"),
 	}
 }
-
-// excesses are KNOWN FAULTS, which are not judged: statements whose work grows with rows that do not
-// concern them. This list has to become empty. Add nothing to it.
-var excesses = []string{"due events", "oldest event", "inbox"}

@@ -270,7 +270,7 @@ func TestRetentionLooksAtItsOwnBacklogOnce(t *testing.T) {
 		d.want("spawns", 0)
 		d.mu.Lock()
 		defer d.mu.Unlock()
-		if n := d.read["due events"]; n < backlog || n >= 2*backlog && d.read["expired executions"] == finished {
+		if n := d.read["backlog"]; n < backlog || n >= 2*backlog && d.read["expired executions"] == finished {
 			t.Errorf("%d due events were read", n)
 		}
 	})

@@ -21,9 +21,10 @@ type queue struct {
 	args []engine.Value // from ?3 on
 }
 
-// dueEvents are the events of a definition that were sent to be handled at once.
+// dueEvents are the events of a definition that were sent to be handled at once. With = in place of IN,
+// PostgreSQL may take the primary key through all timers.
 func dueEvents(definition string) queue {
-	return queue{"due events", `SELECT seq AS seq,execution_id AS id FROM quorate_inbox WHERE definition_id=?3 AND due=0 AND parked=0 AND seq>?1 ORDER BY seq LIMIT ?2`,
+	return queue{"backlog", `SELECT seq AS seq,execution_id AS id FROM quorate_inbox WHERE definition_id IN (?3,?3) AND due=0 AND parked=0 AND seq>?1 ORDER BY definition_id,seq LIMIT ?2`,
 		[]engine.Value{engine.Text(definition)}}
 }
 

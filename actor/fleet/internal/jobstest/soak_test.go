@@ -100,7 +100,10 @@ func soakDay(t *testing.T, f *fleet.Fleet, n int, ticks *int) {
 			return err
 		})
 	}
-	surely(t, func() error { _, err := f.Send(ctx, "cart", fmt.Sprint("cart/", n), "open", nil).Await(ctx); return err })
+	surely(t, func() error {
+		_, err := f.Send(ctx, "cart", fmt.Sprint("cart/", n), "open", nil).Await(ctx)
+		return err
+	})
 	time.Sleep(25 * time.Second)
 }
 

@@ -149,7 +149,7 @@ func (c *Commit) Join(next *Commit) {
 	c.Stops = append(c.Stops, next.Stops...)
 	c.Labels = append(c.Labels, next.Labels...)
 	c.Children = append(c.Children, next.Children...)
-	j, more := hidden.Of(c), hidden.Of(next)
+	j, more := hidden.Of(&c.journal), hidden.Of(&next.journal)
 	j.rows, j.needs = append(j.rows, more.rows...), append(j.needs, more.needs...)
 	c.statements = append(c.statements, next.statements...)
 }

@@ -44,7 +44,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 		return nil, err
 	}
 	s := &Store{options: o, eng: eng, traits: eng.Traits()}
-	hidden.Of(s).s = s
+	hidden.Of(&s.inside).s = s
 	if s.traits.Name == "rqlite" {
 		s.large = newLargeReads(maxReadBytes)
 	}

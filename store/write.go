@@ -45,9 +45,6 @@ func (w *Write) Size() int { return int(w.size) }
 // IsCommit reports whether the write is a commit.
 func (w *Write) IsCommit() bool { return w.rows.Kind == plan.KindCommit }
 
-// creates reports whether the write is a commit that creates its execution.
-func (w *Write) creates() bool { return w.IsCommit() && w.rows.Base == 0 }
-
 // Ref returns the identity of a commit.
 func (w *Write) Ref() CommitRef {
 	r := CommitRef{ID: w.rows.ID, Token: w.rows.Token}

@@ -81,7 +81,7 @@ func newFleet(s *actor.Store, o options, owned bool) *Fleet {
 		Store: s, Log: o.log, Observer: handlingObserver{o.observer}, Observed: o.isObserved(),
 		Defines: func(name string) bool { return f.definition(name) != nil }, Reject: Reject, Rejected: rejection,
 	}
-	f.control.Process, hidden.Of(f).f = &f.process, f
+	f.control.Process, hidden.Of(&f.inside).f = &f.process, f
 	return f
 }
 

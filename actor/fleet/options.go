@@ -199,7 +199,7 @@ func (o *options) with(l level, opts []Option) (options, error) {
 		if opt != nil {
 			opt(&next)
 		}
-		if flow := hidden.Of(&next); flow.Unchecked { // package flow cannot call at
+		if flow := hidden.Of(&next.flowOptions); flow.Unchecked { // package flow cannot call at
 			flow.Unchecked = false
 			next.at(ofFleet|ofDefinition, "WithJournalLimit", flow.MaxSteps >= 0 && flow.MaxBytes >= 0)
 		}

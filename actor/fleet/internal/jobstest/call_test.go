@@ -156,7 +156,7 @@ type replyReads struct {
 }
 
 func (e *replyReads) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if strings.Contains(stmts[0].SQL, "quorate_replies") {
+	if stmts[0].Name == "replies" {
 		e.n.Add(1)
 	}
 	return e.Engine.Query(ctx, level, stmts)

@@ -58,6 +58,8 @@ func sweepPage(ctx context.Context, s *store.Store, after rowKey) (last rowKey, 
 			removals = append(removals, engine.Statement{Name: "sweep permits", SQL: removeSQL, Args: append(last[:], unused)})
 		}
 	}
-	_, err = s.Engine().Exec(ctx, removals)
+	if len(removals) > 0 {
+		_, err = s.Engine().Exec(ctx, removals)
+	}
 	return last, err == nil && results[0].Len() == sweepRows, err
 }

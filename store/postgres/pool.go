@@ -178,6 +178,9 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 	for i := range p.servers {
 		at := (first + i) % len(p.servers)
 		c, f := p.login(dialing, p.servers[at])
+		if end, ok := ctx.Deadline(); ok && f != nil && !time.Now().Before(end) {
+			p.e.sleep(ctx, patience) // a dial notices the deadline before ctx does, and the server is not to blame
+		}
 		if p.ending.Err() != nil && f != nil {
 			return nil, closedFailure()
 		}

@@ -169,7 +169,7 @@ type flight[W any] struct {
 }
 
 func (l *writes[W]) flush(ctx context.Context, batch []*batcher.Ticket[*sending[W]]) {
-	(&flight[W]{lane: l, batch: batch, ctx: ctx, left: batch, stage: heldup.Stage{State: heldup.First}}).fly()
+	(&flight[W]{lane: l, batch: batch, ctx: ctx, left: batch, stage: heldup.Stage{State: heldup.First, Batch: true}}).fly()
 }
 
 // fly sends the batch until each write has a verdict, is taken aside, or its time limit has passed.

@@ -33,17 +33,20 @@ type Stage struct {
 	Tries int
 	// Cause is the error of the last one.
 	Cause error
+	// Batch tells that the request serves many callers, and that its sender has few such under way.
+	// It does not queue behind the requests of single callers.
+	Batch bool
 }
 
 // Part returns the stage of a part of a request that has failed with err.
-func (s Stage) Part(err error) Stage { return Stage{Suspect, s.Tries + 1, err} }
+func (s Stage) Part(err error) Stage { return Stage{Suspect, s.Tries + 1, err, s.Batch} }
 
 // Again returns the stage of a request that was held up by err and cannot be parted.
 func (s Stage) Again(err error) Stage {
 	if errors.Is(err, engine.ErrLocked) {
-		return Stage{Locked, s.Tries + 1, err}
+		return Stage{Locked, s.Tries + 1, err, s.Batch}
 	}
-	return Stage{Slow, s.Tries + 1, err}
+	return Stage{Slow, s.Tries + 1, err, s.Batch}
 }
 
 // Waits reports whether the writes of the request are themselves what is held up.

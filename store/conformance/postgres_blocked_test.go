@@ -16,6 +16,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -56,12 +57,16 @@ func must[T any](v T, err error) func(*jam) T {
 }
 
 func newJam(t *testing.T, settings string, opts ...actor.Option) *jam {
+	return newJamOn(t, postgres.Server, settings, opts...)
+}
+
+func newJamOn(t *testing.T, server func(string, ...postgres.Option) engine.Source, settings string, opts ...actor.Option) *jam {
 	url, quiet := postgrestest.Schema(t), slog.New(slog.DiscardHandler)
 	j := &jam{T: t, ctx: t.Context()}
 	if settings != "" { // they are not for the creation of the tables
 		must(0, must(store.Open(j.ctx, postgres.Server(url)))(j).Close())(j)
 	}
-	j.s = must(actor.Open(j.ctx, postgres.Server(url+settings, postgres.WithLogger(quiet)), append(opts, actor.WithLogger(quiet))...))(j)
+	j.s = must(actor.Open(j.ctx, server(url+settings, postgres.WithLogger(quiet)), append(opts, actor.WithLogger(quiet))...))(j)
 	t.Cleanup(func() { _ = j.s.Close(j.ctx) }) // which has ended by then
 	j.app = must(pgx.Connect(j.ctx, url))(j)
 	t.Cleanup(func() { _ = j.app.Close(context.Background()) })
@@ -131,7 +136,8 @@ type way struct {
 	name, settings string
 	prepare        func(j *jam, n int)
 	write          func(j *jam, i int) begun
-	all, fails     bool // whatever their number; they fail at once
+	all, fails     bool // whatever their number; they fail after one try
+	single         bool // each is a request of its own
 }
 
 func holding(sql string) func(*jam, int) {
@@ -179,14 +185,33 @@ var ways = []way{
 	}, write: func(j *jam, i int) begun {
 		return await(j, j.s.SendOnce(j.ctx, "key", eventFor(fmt.Sprint("x", i), "e")))
 	}},
-	{name: "synchronous", prepare: holding(lockAccounts), write: func(j *jam, i int) begun {
+	{name: "synchronous", single: true, prepare: holding(lockAccounts), write: func(j *jam, i int) begun {
 		return inBackground(func() error {
 			_, err := j.s.Sync().Commit(j.ctx, commitWith(fmt.Sprint("x", i), credit, i))
 			return err
 		})
 	}},
+	{name: "exec", single: true, fails: true, prepare: holding(lockAccounts), write: func(j *jam, i int) begun {
+		return inBackground(func() error {
+			_, err := j.s.Sync().Engine().Exec(j.ctx, []engine.Statement{testkit.Statement(credit, i)})
+			return err
+		})
+	}},
+	{name: "delete", single: true, fails: true, prepare: func(j *jam, n int) {
+		must(j.app.Exec(j.ctx, "INSERT INTO executions(id,definition_id,data,version) SELECT 'x'||i,'d','{}',1 FROM generate_series(0,$1::int-1) i", n))(j)
+		j.hold("SELECT FROM executions FOR UPDATE")
+	}, write: func(j *jam, i int) begun {
+		return inBackground(func() error { return j.s.Sync().Delete(j.ctx, &store.Execution{ID: fmt.Sprint("x", i), Version: 1}) })
+	}},
+	{name: "replay", single: true, fails: true, prepare: func(j *jam, n int) {
+		must(j.s.Send(j.ctx, slices.Repeat([]store.Send{eventFor("x", "e")}, n)...).Await(j.ctx))(j)
+		must(j.app.Exec(j.ctx, "UPDATE quorate_inbox SET parked=1"))(j)
+		j.hold("SELECT FROM quorate_inbox FOR UPDATE")
+	}, write: func(j *jam, i int) begun {
+		return inBackground(func() error { return j.s.Sync().Replay(j.ctx, int64(i+1)) })
+	}},
 	{name: "log", prepare: (*jam).holdWorkspaces, write: func(j *jam, i int) begun { return await(j, j.log.Append(j.ctx, spaceOf(i), entryOf("e"))) }},
-	{name: "append", prepare: (*jam).holdWorkspaces, write: func(j *jam, i int) begun {
+	{name: "append", single: true, prepare: (*jam).holdWorkspaces, write: func(j *jam, i int) begun {
 		return inBackground(func() error { _, err := j.ws.Append(j.ctx, spaceOf(i), entryOf("e")); return err })
 	}},
 	{name: "transact", prepare: (*jam).holdWorkspaces, write: func(j *jam, i int) begun {
@@ -296,6 +321,63 @@ func (w way) run(j *jam, n int, gap time.Duration) {
 	<-through
 	blocked.Wait()
 	j.Log("slowest:", slowest, "blocked writes after their release:", time.Since(began).Round(time.Millisecond))
+}
+
+// firstTries counts the requests that are not a repetition.
+type firstTries struct {
+	*postgres.Engine
+	begun, ended atomic.Int64
+}
+
+func (e *firstTries) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	if stage, _ := heldup.Of(ctx); stage.Tries == 0 {
+		e.begun.Add(1)
+		defer e.ended.Add(1)
+	}
+	return e.Engine.Exec(ctx, stmts)
+}
+
+// A send passes the queue of single calls that are blocked all at once, however small the pool is.
+func TestPostgresBlockedWritesHoldNoPlaceBeforeABatch(t *testing.T) {
+	postgrestest.Require(t)
+	n := testkit.Size(64, 200)
+	for _, w := range ways {
+		if !w.single {
+			continue
+		}
+		for _, conns := range []int{1, 2} {
+			t.Run(fmt.Sprint(w.name, "/", conns), func(t *testing.T) {
+				t.Parallel()
+				var tries firstTries
+				j := newJamOn(t, func(url string, opts ...postgres.Option) engine.Source {
+					return func(ctx context.Context) (_ engine.Engine, err error) {
+						tries.Engine, err = postgres.Open(ctx, url, append(opts, postgres.WithMaxConns(conns))...)
+						return &tries, err
+					}
+				}, "")
+				w.prepare(j, n)
+				all := tries.begun.Load() + int64(n)
+				var ends []begun
+				for i := range n {
+					ends = append(ends, w.write(j, i))
+				}
+				for tries.begun.Load() < all {
+					time.Sleep(time.Millisecond)
+				}
+				before := tries.ended.Load()
+				must(j.s.Send(j.ctx, eventFor("free", "e")).Await(j.ctx))(j)
+				if passed := tries.ended.Load() - before; passed > int64(n*3/4) {
+					t.Errorf("%d requests went before a send, with %d blocked calls", passed, n)
+				}
+				j.release()
+				for _, end := range ends {
+					if err := end(); err != nil && !(w.fails && errors.Is(err, engine.ErrLocked)) {
+						t.Error(err)
+					}
+				}
+			})
+		}
+	}
 }
 
 // What follows a write that waits, for the same execution or workspace, stays behind it.

@@ -80,7 +80,7 @@ func (p *Provider) renewals(ctx context.Context) {
 		case wake == nil:
 			return
 		case len(due) > 0:
-			p.tasks.Go(func() { p.renewAll(ctx, due, true) })
+			p.tasks.Go(func() { p.renewAll(heldup.With(ctx, heldup.Stage{Batch: true}, nil), due, true) })
 			continue
 		}
 		timer.Reset(wait)

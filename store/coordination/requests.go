@@ -134,7 +134,7 @@ func (l *lane) flush(ctx context.Context, batch []*batcher.Ticket[*operation]) {
 	}
 	if len(ops) > 0 {
 		slices.SortStableFunc(ops, func(a, b *operation) int { return cmp.Compare(a.order, b.order) })
-		l.run(ctx, batch, ops, heldup.Stage{State: heldup.First})
+		l.run(ctx, batch, ops, heldup.Stage{State: heldup.First, Batch: true})
 	}
 }
 

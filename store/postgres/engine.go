@@ -160,6 +160,9 @@ const (
 	keeping
 	// aside calls are bounded by a lane, and leave the share's turns to others.
 	aside
+	// single calls pass the lane of that name. They do so for each attempt, so that they all wait at the
+	// same time for a server that is not there.
+	single
 )
 
 // do runs body on a connection, again as long as it makes sense, and says what
@@ -241,6 +244,12 @@ func (e *Engine) sleep(ctx context.Context, d time.Duration) bool {
 
 // attempt runs body on a connection, once.
 func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure) *failure {
+	if m&single != 0 {
+		if f := e.enter(ctx, &e.lanes.singles, 0); f != nil {
+			return f
+		}
+		defer e.lanes.singles.leave()
+	}
 	sharing := e.sharing()
 	if sharing && m&aside == 0 {
 		defer e.pool.share.enter(ctx)() // so an interactive transaction holds a turn only to begin

@@ -57,6 +57,8 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if in != nil {
 		m |= aside
 		defer in.leave()
+	} else if !stage.Batch {
+		m |= single
 	}
 	var results []engine.Result
 	tries := 0

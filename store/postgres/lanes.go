@@ -18,6 +18,9 @@ type lanes struct {
 	polling lane // writes that look whether their lock is free
 	long    lane // writes that wait on the server, or take long
 	txs     lane // interactive transactions
+	// singles are the writes of single callers. They may use the whole pool, but the rest of them
+	// queue here, so that batches and reads get the next connection that is free.
+	singles lane
 
 	metAt atomic.Pointer[time.Time] // when a first try last used up its whole allowance
 }
@@ -28,6 +31,7 @@ func newLanes(maxConns int) *lanes {
 		polling: lane{free: 1},
 		long:    lane{free: max(1, maxConns/4)},
 		txs:     lane{free: maxConns - maxConns/4},
+		singles: lane{free: maxConns},
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -121,7 +122,7 @@ func (t *table) Swap(rows []permit.Row) ([]bool, error) {
 			stmts[at].SQL, stmts[at].Args = updateSQL, append(stmts[at].Args, engine.Text(row.Version))
 		}
 	}
-	results, err := t.store.Engine().Exec(t.ctx, stmts)
+	results, err := t.store.Engine().Exec(heldup.With(t.ctx, heldup.Stage{Batch: true}, nil), stmts)
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,56 @@
+package postgres
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgproto3"
+
+	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/store/engine"
+)
+
+func TestSingleWritesFillThePoolAndLetBatchesPass(t *testing.T) {
+	const calls, each = 160, 200 * time.Millisecond
+	for _, conns := range []int{1, 2, 16} {
+		synctest.Test(t, func(t *testing.T) {
+			s := newServer(t)
+			var slow atomic.Bool
+			s.answer = func(m *exchange) ([]pgproto3.BackendMessage, bool) {
+				if slow.Load() && m.executes > 0 && m.find("quorate.path") < 0 {
+					time.Sleep(each)
+				}
+				return nil, false
+			}
+			e, err := s.open(WithMaxConns(conns))
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer e.Close()
+			write := func(ctx context.Context) {
+				if _, err := e.Exec(ctx, []engine.Statement{put("a", 1)}); err != nil {
+					t.Error(err)
+				}
+			}
+			slow.Store(true)
+			began := time.Now()
+			var callers sync.WaitGroup
+			for range calls {
+				callers.Go(func() { write(t.Context()) })
+			}
+			synctest.Wait()
+			write(heldup.With(t.Context(), heldup.Stage{Batch: true}, nil))
+			if took := time.Since(began); took != 2*each {
+				t.Errorf("%d connections: a batch took %v, want the time of one other call and its own", conns, took)
+			}
+			callers.Wait()
+			if took, want := time.Since(began), time.Duration(calls/conns+1)*each; took != want {
+				t.Errorf("%d connections: all calls took %v, want %v", conns, took, want)
+			}
+		})
+	}
+}

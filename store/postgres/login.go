@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/jackc/pgx/v5/pgconn"
 
@@ -56,10 +57,22 @@ func (s *server) renewed(ctx context.Context, o *options) (*server, *failure) {
 }
 
 func secretsOf(cfg *pgconn.Config) *scrub.Scrubber {
-	if cfg.Password == "" {
+	var secrets []string
+	if cfg.Password != "" {
+		secrets = append(secrets, cfg.Password, cfg.User+":"+cfg.Password)
+	}
+	// In user%3Apassword the password becomes part of the user's name. A role may have a colon, so that
+	// cannot be refused. The server quotes the name cut to its limit.
+	const maxName = 63
+	for _, user := range []string{cfg.User, cfg.User[:min(len(cfg.User), maxName)]} {
+		if _, rest, _ := strings.Cut(user, ":"); rest != "" {
+			secrets = append(secrets, user)
+		}
+	}
+	if secrets == nil {
 		return nil
 	}
-	return scrub.New(cfg.Password, cfg.User+":"+cfg.Password)
+	return scrub.New(secrets...)
 }
 
 // forFiles returns a connection string for which the driver looks up one host's password in the password

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"github.com/quorate/quorate/internal/pgcluster"
 	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
 func must(t testing.TB, err error) {
@@ -27,6 +29,18 @@ func must(t testing.TB, err error) {
 
 // noReuse gives each call a new connection.
 var noReuse = WithMaxLifetime(time.Nanosecond)
+
+func TestAPasswordInTheUsersNameIsNotQuoted(t *testing.T) {
+	u, err := url.Parse(postgrestest.Schema(t))
+	must(t, err)
+	for _, name := range []string{"app:Zq7hunter", "app:Zq7hunter" + strings.Repeat("long", 20)} {
+		for _, u.User = range []*url.Userinfo{url.User(name), url.UserPassword(name, "other")} {
+			if _, err := Open(t.Context(), u.String(), WithRetryTimeout(time.Millisecond)); err == nil || strings.Contains(err.Error(), "hunter") {
+				t.Errorf("got %v", err)
+			}
+		}
+	}
+}
 
 // A server as hosting services run it: TLS, SCRAM, and credentials that are renewed.
 func TestHostedServer(t *testing.T) {

@@ -97,6 +97,10 @@ func (a *applying) run(batch []*Write) {
 		a.held = append(a.held, batch...)
 		return
 	}
+	if len(batch) > 1 && slices.ContainsFunc(batch, configures) {
+		a.runIsolated(batch)
+		return
+	}
 	rows := make([]*plan.Write, len(batch))
 	uncertain := false
 	for i, w := range batch {

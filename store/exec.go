@@ -13,6 +13,7 @@ import (
 // sql is one INSERT, UPDATE, DELETE or WITH, without RETURNING; on SQLite also REPLACE, on PostgreSQL
 // also MERGE or SELECT. Its parameters are ?, ?1 or $1 on every engine. The arguments are those of
 // database/sql, and are copied; PostgreSQL takes times, durations and bytes as it does from pgx.
+// A commit that calls set_config gets a transaction of its own, to which the setting must be local.
 // Anything else fails the commit with [ErrInvalid].
 //
 // If the database refuses a statement, this commit alone fails, with an [*engine.StatementError]
@@ -29,12 +30,27 @@ func (w *Write) addStatements(c *Commit, traits *engine.Traits) (size int, err e
 			return 0, err
 		}
 		w.rows.Statements = append(w.rows.Statements, st)
+		w.configures = w.configures || traits.Dialect == engine.PostgreSQL && appsql.Configures(st.SQL)
 		size += len(st.SQL)
 		for _, v := range st.Args {
 			size += v.Size()
 		}
 	}
 	return size, nil
+}
+
+func configures(w *Write) bool { return w.configures }
+
+// runIsolated gives each commit that changes settings a transaction of its own, behind the other writes.
+func (a *applying) runIsolated(batch []*Write) {
+	if rest := slices.DeleteFunc(slices.Clone(batch), configures); len(rest) > 0 {
+		a.run(rest)
+	}
+	for _, w := range batch {
+		if w.configures {
+			a.run([]*Write{w})
+		}
+	}
 }
 
 // runWithoutLosers goes on after a commit with statements has lost, and undone its batch. One read

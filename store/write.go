@@ -28,6 +28,8 @@ type Write struct {
 	// settles tells that the commit is sent again after an unknown outcome. Several updates
 	// may share that, so the numbers of its rows are nobody's alone.
 	settles bool
+	// configures tells that a statement of the application changes a setting of its transaction.
+	configures bool
 	// state is what a commit's row says. A copy costs less than decoding the row
 	// would: its texts and Objects are immutable, so it shares them with the
 	// caller's.

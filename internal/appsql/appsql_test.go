@@ -83,12 +83,38 @@ func TestTextsMeanWhatTheyMeanToSQLite(t *testing.T) {
 }
 
 func TestUnfitArguments(t *testing.T) {
-	for _, arg := range []any{struct{}{}, []int{1}, uint64(math.MaxUint64), math.NaN(), "\xff", "\x00", "x'00'"} {
+	for _, arg := range []any{struct{}{}, []int{1}, uint64(math.MaxUint64), math.NaN(), "\xff", "\x00", "x'00'", sqlite3.ZeroBlob(3)} {
 		s := New("UPDATE t SET a=?", []any{arg})
 		_, err := s.Encode(&engine.Traits{Name: "rqlite", MaxParams: 1})
 		if !errors.Is(err, engine.ErrInvalid) || !strings.Contains(err.Error(), "argument 1") {
 			t.Errorf("%#v: %v", arg, err)
 		}
+	}
+}
+
+func TestOnlyLocalSettingsPass(t *testing.T) {
+	for _, c := range []struct {
+		sql  string
+		args []any
+		pass bool
+	}{
+		{"SELECT pg_catalog.SET_CONFIG ('a.b',concat(1,2),TRUE)", nil, true},
+		{`SELECT "set_config"('a.b','c','t'::bool)`, nil, true},
+		{"SELECT ?,set_config('a.b',?,?)", []any{1, ",", true}, true},
+		{"SELECT set_config('a.b',$2,$1)", []any{true, "c"}, true},
+		{"SELECT set_config('a.b',$2,$1)", []any{false, "true"}, false},
+		{"SELECT set_config('a.b','c',false)", nil, false},
+		{"SELECT set_config('a.b','c',NOT true)", nil, false},
+		{"SELECT set_config('a.b',set_config('a.c','d',NULL),true)", nil, false},
+		{"SELECT set_config(", nil, false},
+	} {
+		s := New(c.sql, c.args)
+		if _, err := s.Encode(&engine.Traits{Dialect: engine.PostgreSQL, MaxParams: 3}); (err == nil) != c.pass || !Configures(c.sql) {
+			t.Errorf("%s %v: %v, configures: %v", c.sql, c.args, err, Configures(c.sql))
+		}
+	}
+	if Configures("UPDATE t SET set_config='set_config(' -- set_config()") {
+		t.Error("a column, text or comment is taken for a call")
 	}
 }
 

@@ -4,11 +4,14 @@ package appsql
 
 import (
 	"bytes"
+	"database/sql"
 	"database/sql/driver"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
+	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -22,7 +25,8 @@ import (
 // connection.
 const (
 	// On PostgreSQL the arguments are untyped texts, but for those that depend on their parameter's
-	// type: a blob is bytes, an integer a duration, and a typed text a time for [TimeTexts].
+	// type: a blob is bytes, an integer a duration, and a typed text is for [JSONText] or
+	// else [TimeTexts].
 	Name   = "application"
 	TxName = "application in a workspace" // its arguments are the engine's values
 )
@@ -30,7 +34,7 @@ const (
 // Statement is a statement with a copy of its arguments.
 type Statement struct {
 	SQL  string
-	Args []any // each a driver.Value or a time.Duration
+	Args []any // each a driver.Value, a time.Duration or a json.RawMessage
 	err  error
 }
 
@@ -38,27 +42,46 @@ type Statement struct {
 func New(sql string, args []any) Statement {
 	s := Statement{SQL: sql, Args: make([]any, len(args))}
 	for i, arg := range args {
-		if text, ok := arg.(json.RawMessage); ok && text != nil {
-			arg = string(text)
-		}
-		if d, ok := arg.(*time.Duration); ok && d != nil {
-			arg = *d
-		}
-		if d, ok := arg.(time.Duration); ok {
-			s.Args[i] = d
-			continue
-		}
-		v, err := driver.DefaultParameterConverter.ConvertValue(arg)
-		if err != nil {
+		var err error
+		if s.Args[i], err = convert(arg); err != nil {
 			s.err = fmt.Errorf("argument %d: %w", i+1, err)
 			break
 		}
-		if b, ok := v.([]byte); ok {
-			v = bytes.Clone(b)
-		}
-		s.Args[i] = v
 	}
 	return s
+}
+
+// convert returns a copy of an argument. It keeps the types whose meaning database/sql would lose.
+func convert(arg any) (any, error) {
+	switch v := arg.(type) {
+	case json.RawMessage:
+		if v != nil {
+			return slices.Clone(v), nil
+		}
+	case time.Duration:
+		return v, nil
+	case sql.Null[time.Duration]:
+		if v.Valid {
+			return v.V, nil
+		}
+	case sql.Null[*time.Duration]:
+		if v.Valid {
+			return convert(v.V)
+		}
+	case *time.Duration, **time.Duration, *sql.Null[time.Duration]:
+		if p := reflect.ValueOf(v); !p.IsNil() {
+			return convert(p.Elem().Interface())
+		}
+	}
+	// Told by its name, since programs without SQLite must not import the driver.
+	if t := reflect.TypeOf(arg); t != nil && t.Name() == "ZeroBlob" && t.PkgPath() == "github.com/ncruces/go-sqlite3" {
+		return nil, errors.New("sqlite3.ZeroBlob is not supported: write zeroblob(?) and pass the length")
+	}
+	v, err := driver.DefaultParameterConverter.ConvertValue(arg)
+	if b, ok := v.([]byte); ok {
+		v = bytes.Clone(b)
+	}
+	return v, err
 }
 
 // Encode returns the statement for an engine, or an [*engine.InvalidError].
@@ -74,6 +97,9 @@ func (s *Statement) Encode(traits *engine.Traits) (engine.Statement, error) {
 		return invalid(s.err)
 	}
 	sql, err := normalize(s.SQL, len(s.Args), traits.Dialect)
+	if err == nil && traits.Dialect == engine.PostgreSQL {
+		err = checkSettings(sql, s.Args)
+	}
 	if err != nil {
 		return invalid(err)
 	}
@@ -97,6 +123,11 @@ func encode(arg any, traits *engine.Traits) (engine.Value, error) {
 			return engine.Null(), nil
 		}
 		return engine.Blob(string(v)), nil
+	case json.RawMessage:
+		if traits.Dialect == engine.PostgreSQL && bytes.Contains(v, []byte(`\`)) { // bytea would read escapes
+			return engine.Text(jsonMark + string(v)), checkText(string(v))
+		}
+		return encode(string(v), traits)
 	case time.Duration:
 		return engine.Int(int64(v)), nil
 	case time.Time:
@@ -138,6 +169,12 @@ func encode(arg any, traits *engine.Traits) (engine.Value, error) {
 	}
 	return value, nil
 }
+
+// jsonMark begins no time.
+const jsonMark = "json "
+
+// JSONText returns the JSON of an argument, if it is not a time.
+func JSONText(arg string) (text string, ok bool) { return strings.CutPrefix(arg, jsonMark) }
 
 // TimeTexts returns the forms of a time: for PostgreSQL's types of times, and for all others.
 func TimeTexts(arg string) (zoned, utc string) {

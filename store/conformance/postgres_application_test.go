@@ -15,6 +15,7 @@ import (
 
 	"github.com/quorate/quorate/internal/appsql"
 	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
@@ -107,6 +108,18 @@ func TestPostgresTakesArgumentsAsPgxDoes(t *testing.T) {
 		if got, err := s.ours("SELECT $1::text||' '||$2::text", time.Date(2026, 3, 2, 0, 30, 0, 1, east), time.Second); got != "2026-03-01T22:30:00.000000001Z 1000000000" {
 			t.Errorf("as texts, a time and a duration are %q, %v", got, err)
 		}
+		null := sql.Null[time.Duration]{V: hour, Valid: true}
+		for _, arg := range []any{null, &null, sql.Null[*time.Duration]{V: &hour, Valid: true}, new(&hour)} {
+			if got, err := s.ours("SELECT $1::interval::text", arg); got != "01:00:00" {
+				t.Errorf("an hour as %T is %q, %v", arg, got, err)
+			}
+		}
+		if _, err := s.own.Exec(t.Context(), "CREATE DOMAIN document AS jsonb"); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := s.ours("SELECT $1::document::text", json.RawMessage(`"\\"`)); got != `"\\"` {
+			t.Errorf("JSON for a domain is %q, %v", got, err)
+		}
 		for _, c := range []struct {
 			arg   any
 			types []string // that have to work
@@ -125,7 +138,10 @@ func TestPostgresTakesArgumentsAsPgxDoes(t *testing.T) {
 			{[]byte("0123456789abcde\xff"), []string{"bytea", "uuid"}},
 			{[]byte{}, []string{"bytea", "text"}},
 			{[]byte(nil), []string{"bytea", "text"}},
-			{json.RawMessage(`{"a":1}`), []string{"json", "jsonb", "text"}},
+			{json.RawMessage(`{"a":1}`), []string{"json", "jsonb", "text", "bytea"}},
+			{json.RawMessage(`{"a":"\\n\"ä"}`), []string{"json", "jsonb", "text", "bytea"}},
+			{sql.Null[time.Duration]{V: time.Minute, Valid: true}, []string{"bigint"}},
+			{sql.Null[time.Duration]{V: time.Minute}, []string{"interval", "bigint"}},
 			{1e6, []string{"bigint", "numeric", "float8"}},
 			{1e-7, []string{"numeric", "float8", "float4"}},
 			{float32(0.1), []string{"float4"}},
@@ -144,6 +160,61 @@ func TestPostgresTakesArgumentsAsPgxDoes(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestPostgresArgumentsFollowAChangedColumn(t *testing.T) {
+	t.Parallel()
+	j := newJam(t, "&timezone=UTC")
+	eng, traits := j.s.Sync().Engine(), j.s.Sync().Engine().Traits()
+	for i, c := range []struct {
+		from, to string
+		arg      any
+		want     string
+	}{
+		{"timestamp", "timestamptz", time.Date(2026, 3, 2, 9, 0, 0, 0, time.FixedZone("", -5*3600)), "2026-03-02 14:00:00+00"},
+		{"real", "float8", 0.1, "0.1"},
+		{"bigint", "interval", time.Minute, "00:01:00"},
+		{"bytea", "text", []byte(`a\\`), `a\\`},
+		{"text", "bytea", []byte(`\\`), `\x5c5c`},
+		{"json", "bytea", json.RawMessage(`"\\"`), `\x225c5c22`},
+	} {
+		table := fmt.Sprint("changed", i)
+		must(j.app.Exec(j.ctx, "CREATE TABLE "+table+"(v "+c.from+")"))(j)
+		app := appsql.New("WITH i AS (INSERT INTO "+table+" VALUES($1) RETURNING v) SELECT v::text FROM i", []any{c.arg})
+		insert := must(app.Encode(&traits))(j)
+		alter := engine.Statement{SQL: "ALTER TABLE " + table + " ALTER v TYPE " + c.to + " USING NULL"}
+		must(eng.Exec(j.ctx, []engine.Statement{insert}))(j)
+
+		// The change comes after the engine has asked for the type.
+		results, err := eng.Exec(j.ctx, []engine.Statement{alter, insert})
+		if _, refused := errors.AsType[*engine.StatementError](err); !refused && must(results, err)(j)[1].Values[0] != engine.Text(c.want) {
+			t.Errorf("while %s becomes %s: got %v, want %s or a refusal", c.from, c.to, results[1].Values, c.want)
+		}
+		must(j.app.Exec(j.ctx, alter.SQL))(j)
+		if results, err = eng.Exec(j.ctx, []engine.Statement{insert}); err != nil || results[0].Values[0] != engine.Text(c.want) {
+			t.Errorf("after %s became %s: got %v, %v, want %s", c.from, c.to, results, err, c.want)
+		}
+	}
+}
+
+func TestPostgresSettingsStayInTheirCommit(t *testing.T) {
+	t.Parallel()
+	j := newJam(t, "")
+	must(j.app.Exec(j.ctx, "CREATE TABLE seen(want text,got text)"))(j)
+	var writes []*store.Write
+	for i, tenant := range []string{"", "acme", "", "other", ""} {
+		c := commitWith(fmt.Sprint("x", i), "")
+		if tenant != "" {
+			c.Exec("SELECT set_config('app.tenant',$1,true)", tenant)
+		}
+		c.Exec("INSERT INTO seen VALUES($1,coalesce(current_setting('app.tenant',true),''))", tenant)
+		writes = append(writes, must(j.s.Sync().PrepareCommit(c))(j))
+	}
+	j.s.Sync().Apply(j.ctx, writes, func(_ int, err error) { must(0, err)(j) })
+	var right int
+	if must(0, j.app.QueryRow(j.ctx, "SELECT count(*) FROM seen WHERE want=got").Scan(&right))(j); right != len(writes) {
+		t.Errorf("%d of %d commits saw their own setting", right, len(writes))
 	}
 }
 

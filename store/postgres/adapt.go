@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Most arguments of the application are texts that the server converts. Bytes, times and durations have
+// Most arguments of the application are texts that the server converts. Bytes, JSON, times and durations have
 // no text that suits all types, so they adapt to the type of their parameter, as they do in pgx.
 
 const (
@@ -36,29 +36,47 @@ func hasAdapting(st *engine.Statement) bool {
 	return false
 }
 
-func appendAdapted(b []byte, v engine.Value, oid uint32) (_ []byte, format int16) {
+// takesColumnTypes reports whether the server chooses the type of a parameter in a statement of the
+// application. Prepared, it would keep that type when the column gets another, and convert values twice.
+func takesColumnTypes(st *engine.Statement) bool {
+	for i := 0; isApplication(*st) && i < paramCount(st); i++ {
+		if oid, _ := paramType(st, i); oid == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// appendAdapted appends v for a parameter that was described as oid. The column's type may have changed
+// since. So a text that another type would misread is declared as oid, and the others as 0.
+func appendAdapted(b []byte, v engine.Value, oid uint32) (_ []byte, format int16, declared uint32) {
 	if nanos, ok := v.Int(); ok && oid == oidInterval {
-		return append(strconv.AppendInt(b, nanos/1000, 10), " microseconds"...), formatText
+		return append(strconv.AppendInt(b, nanos/1000, 10), " microseconds"...), formatText, oid
 	} else if ok {
-		return strconv.AppendInt(b, nanos, 10), formatText
+		return strconv.AppendInt(b, nanos, 10), formatText, oid
 	}
 	if text, ok := v.Text(); ok {
+		if json, ok := appsql.JSONText(text); ok && oid == oidBytes {
+			return append(b, json...), formatBinary, 0
+		} else if ok {
+			return append(b, json...), formatText, oid
+		}
 		zoned, utc := appsql.TimeTexts(text)
 		if oid == oidDate || oid == oidTime || oid == oidTimestamp || oid == oidTimestampTZ || oid >= oidFirstOwn {
-			return append(b, zoned...), formatText
+			return append(b, zoned...), formatText, 0
 		}
-		return append(b, utc...), formatText
+		return append(b, utc...), formatText, 0
 	}
 	bytes, _ := v.Bytes()
 	if oid == oidBytes || oid >= oidFirstOwn || oid == oidUUID && len(bytes) == 16 {
-		return append(b, bytes...), formatBinary
+		return append(b, bytes...), formatBinary, 0
 	}
-	return append(b, bytes...), formatText
+	return append(b, bytes...), formatText, oid
 }
 
 // describe returns the types of the parameters of those statements whose arguments adapt, by their
-// text. For statements that are not prepared that takes a round trip.
-func (c *conn) describe(j *job, plans []*prepared) (types map[string][]uint32, f *failure) {
+// text. That takes a round trip.
+func (c *conn) describe(j *job) (types map[string][]uint32, f *failure) {
 	var unknown []int
 	for i := range j.stmts {
 		st := &j.stmts[i]
@@ -68,11 +86,7 @@ func (c *conn) describe(j *job, plans []*prepared) (types map[string][]uint32, f
 		if types == nil {
 			types = make(map[string][]uint32)
 		}
-		if types[st.SQL] = nil; plans[i] != nil {
-			types[st.SQL] = plans[i].desc.ParamOIDs
-		} else {
-			unknown = append(unknown, i)
-		}
+		types[st.SQL], unknown = nil, append(unknown, i)
 	}
 	if len(unknown) == 0 {
 		return types, nil

@@ -18,6 +18,8 @@
 // Statements are prepared when a connection first sees them, with the types of their
 // arguments. Commits and loads bind an array for each column, so their statements serve any
 // number of rows. Other lists have 64 rows at most, since more gain nothing.
+// An application's statements whose arguments take their columns' types are not kept prepared,
+// and for times, durations and bytes the engine first asks for those types in a round trip.
 //
 // Prepared statements keep their plans. One made when a table was small would read the
 // whole of it for each row once it has grown, so the engine's sessions prefer indexes

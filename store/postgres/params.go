@@ -88,13 +88,14 @@ func (a *arguments) set(st *engine.Statement, types []uint32) {
 	a.buf, a.values, a.formats, a.types = a.buf[:0], a.values[:0], a.formats[:0], a.types[:0]
 	for i := range paramCount(st) {
 		from, format, null := len(a.buf), formatBinary, false
+		oid, _ := paramType(st, i)
 		switch {
 		case i == width(st):
 			a.buf = appendValue(a.buf, engine.Int(int64(st.Expect)))
 		case st.Arrays:
 			a.buf = appendArray(a.buf, st, i)
 		case adapts(st, i):
-			a.buf, format = appendAdapted(a.buf, st.Args[i], types[i])
+			a.buf, format, oid = appendAdapted(a.buf, st.Args[i], types[i])
 		default:
 			a.buf, null = appendValue(a.buf, st.Args[i]), st.Args[i].IsNull()
 			if st.Args[i].Kind() == engine.KindText {
@@ -105,7 +106,6 @@ func (a *arguments) set(st *engine.Statement, types []uint32) {
 		if null {
 			value = nil
 		}
-		oid, _ := paramType(st, i)
 		a.values, a.formats, a.types = append(a.values, value), append(a.formats, format), append(a.types, oid)
 	}
 }

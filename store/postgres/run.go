@@ -115,7 +115,7 @@ func (c *conn) run(j *job) ([]engine.Result, *failure) {
 			return nil, f
 		}
 	}
-	types, f := c.describe(j, plans)
+	types, f := c.describe(j)
 	if f != nil {
 		return nil, f
 	}
@@ -298,13 +298,17 @@ func (c *conn) broken(outcome engine.Outcome, err error) *failure {
 	return f
 }
 
+func worthPreparing(st *engine.Statement) bool {
+	return width(st) <= maxPreparedParams && !takesColumnTypes(st)
+}
+
 // prepare finds, or makes, the prepared statement of each of the job's.
 func (c *conn) prepare(j *job, plans []*prepared) *failure {
 	var missing []int
 	now := time.Now()
 	for i := range j.stmts {
 		st := &j.stmts[i]
-		if width(st) > maxPreparedParams {
+		if !worthPreparing(st) {
 			continue
 		}
 		plan := c.statements.find(j.texts[i].sql, st)
@@ -366,7 +370,7 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 		return f
 	}
 	for i := range j.stmts {
-		if plans[i] == nil && width(&j.stmts[i]) <= maxPreparedParams {
+		if plans[i] == nil && worthPreparing(&j.stmts[i]) {
 			// What does not fit although it was just made is sent as text.
 			plans[i] = c.statements.find(j.texts[i].sql, &j.stmts[i])
 		}

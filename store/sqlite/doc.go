@@ -44,9 +44,11 @@
 //
 // To use the file through database/sql too, take github.com/ncruces/go-sqlite3/driver:
 //
-//	db, err := driver.Open("file:fleet.db?_pragma=synchronous(full)&_pragma=fullfsync(on)")
+//	db, err := driver.Open("file:fleet.db?_pragma=synchronous(full)&_pragma=fullfsync(on)" +
+//		"&_timefmt=2006-01-02T15:04:05.000000000Z07:00")
 //
-// The parameters make its commits as durable as those of [Full].
+// The pragmas make its commits as durable as those of [Full]. With _timefmt it writes a time
+// in UTC as the statements of a commit do.
 //
 // Do not open it with github.com/mattn/go-sqlite3 or modernc.org/sqlite in the same
 // process. They take POSIX locks, which a process loses when it closes any descriptor of

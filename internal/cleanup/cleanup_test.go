@@ -225,6 +225,16 @@ func TestExpiredRowsGoInSmallTransactionsOfTheirOwn(t *testing.T) {
 	})
 }
 
+func TestKeysFromASlowClockGoAtTheNextSweep(t *testing.T) {
+	onEachEngine(t, func(t *testing.T, d *database) {
+		var s cleanup.Sweeper
+		check(t, s.Sweep(t.Context(), d.tables()))
+		d.oldKeys(10, 5*day)
+		check(t, s.Sweep(t.Context(), d.tables()))
+		d.want("quorate_sent", 0)
+	})
+}
+
 // Where no fleet runs, those who send keep the table of tokens steady.
 func TestSendersCleanUpAfterThemselves(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

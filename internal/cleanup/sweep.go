@@ -40,7 +40,8 @@ const (
 	sweepRate = 50_000
 	// A transaction is as small as that rate allows, since on SQLite all other writes wait for it.
 	minSweep, maxSweep = 250, 5000
-	// rewindInterval is how often a sweep begins at the start, for rows that a slow clock wrote behind it.
+	// rewindInterval is how often a sweep on PostgreSQL begins at the start, for rows that a slow clock wrote
+	// behind it. Elsewhere no dead rows are in the way, so each does.
 	rewindInterval = time.Hour
 )
 
@@ -114,6 +115,7 @@ type Sweeper struct {
 	running sync.Mutex
 	at      [len(allExpiring)]engine.Value // all before is gone
 	rewound time.Time
+	page    engine.Value // of the last keys that went, on PostgreSQL; null if a look from there found no more
 }
 
 // sweepTurn is how many rows of one kind go before the others have their turn.
@@ -140,17 +142,17 @@ func (s *Sweeper) Sweep(ctx context.Context, db DB) error { return s.sweepSome(c
 
 // sweepSome removes about so many rows at most.
 func (s *Sweeper) sweepSome(ctx context.Context, db DB, most int) error {
-	rewind := s.rewound.IsZero() || time.Since(s.rewound) >= rewindInterval
+	rewind := !db.isPostgres() || s.rewound.IsZero() || time.Since(s.rewound) >= rewindInterval
 	if rewind {
 		s.rewound = time.Now()
 	}
-	for more := true; more && most > 0; rewind = false {
+	for more, first := true, true; more && most > 0; first = false {
 		more = false
 		var ends [len(allExpiring)]engine.Value
 		var looks []engine.Statement
 		for i, e := range allExpiring {
 			var start engine.Value
-			if start, ends[i] = e.expired(db.now()); rewind {
+			if start, ends[i] = e.expired(db.now()); rewind && first {
 				s.at[i] = start
 			}
 			looks = append(looks, e.look(db, s.at[i], ends[i], 1))
@@ -165,10 +167,14 @@ func (s *Sweeper) sweepSome(ctx context.Context, db DB, most int) error {
 			var n int
 			var err error
 			switch look := found[i].Fields(0, 2); {
-			case e.isScattered(db) && integer(look[0]) > 0:
-				n, err = sweepKeyPages(ctx, db, s.at[i], ends[i], integer(look[1]), min(most, sweepTurn))
+			case e.isScattered(db):
+				if integer(look[0]) > 0 {
+					s.page = look[1]
+				}
+				if !s.page.IsNull() && (integer(look[0]) > 0 || first) {
+					n, s.page, err = sweepKeyPages(ctx, db, s.at[i], ends[i], integer(s.page), min(most, sweepTurn))
+				}
 				more = more || n > 0 // other pages may have some too
-			case e.isScattered(db): // the next sample may find what this one has missed
 			case integer(look[0]) > 0:
 				n, s.at[i], err = e.sweep(ctx, db, s.at[i], ends[i], min(most, sweepTurn))
 				more = more || n >= sweepTurn

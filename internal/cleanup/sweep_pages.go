@@ -29,13 +29,14 @@ func sampleKeys(from, to engine.Value) engine.Statement {
 }
 
 // sweepKeyPages removes up to most rows of a range, from a page on until it comes to some that have none.
-func sweepKeyPages(ctx context.Context, db DB, from, to engine.Value, page int64, most int) (int, error) {
+// It returns the page from which it removed the last ones, or null.
+func sweepKeyPages(ctx context.Context, db DB, from, to engine.Value, page int64, most int) (removed int, last engine.Value, err error) {
 	const remove = `DELETE FROM quorate_sent WHERE ctid=ANY(ARRAY(SELECT ctid FROM quorate_sent` +
 		` WHERE ` + isExpiredKey + ` AND ctid>=CAST(?3 AS tid) AND ctid<CAST(?4 AS tid) FOR UPDATE SKIP LOCKED))`
 	start := func() engine.Value { return engine.Text(fmt.Sprintf("(%d,0)", page)) }
 	empty := 0
-	return paced(ctx, most, func(size int) (int, bool, error) {
-		first := start()
+	removed, err = paced(ctx, most, func(size int) (int, bool, error) {
+		first, at := start(), page
 		page += int64(size / keysPerPage)
 		results, err := db.Exec(ctx, []engine.Statement{{Name: "sweep pages", SQL: remove, Args: []engine.Value{from, to, first, start()}}})
 		if err != nil {
@@ -43,8 +44,9 @@ func sweepKeyPages(ctx context.Context, db DB, from, to engine.Value, page int64
 		}
 		n := int(results[0].RowsAffected)
 		if empty += size; n > 0 {
-			empty = 0
+			empty, last = 0, engine.Int(at)
 		}
 		return n, empty < maxSweep, nil
 	})
+	return removed, last, err
 }

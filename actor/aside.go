@@ -51,24 +51,24 @@ func (f *flight[W]) take(at []int, next heldup.Stage) bool {
 	items, bytes := 0, 0
 	for i, k := range at {
 		t := f.left[k]
-		if part[i] = t; t.Item.aside == nil || !t.Item.aside.waiting {
+		if part[i] = t; !f.asides[t].waiting {
 			items, bytes = items+1, bytes+t.Size
 		}
 	}
 	if next.Waits() && !l.waiting.enter(items, bytes) {
 		return false
 	}
-	if f.taken == nil {
-		f.taken = make(map[*sending[W]]bool)
-	}
+	asides := make(map[*batcher.Ticket[*sending[W]]]aside, len(part))
 	for _, t := range part {
-		s := t.Item
-		if s.aside == nil {
-			s.aside = &aside{done: l.b.Detach(t)}
+		a, left := f.asides[t]
+		if !left {
+			a.done = l.b.Detach(t)
 		}
-		s.aside.waiting, f.taken[s] = s.aside.waiting || next.Waits(), true
+		a.waiting = a.waiting || next.Waits()
+		asides[t] = a
+		delete(f.asides, t)
 	}
-	go (&flight[W]{lane: l, batch: part, ctx: f.ctx, left: part, stage: next}).flyAside()
+	go (&flight[W]{lane: l, batch: part, ctx: f.ctx, left: part, stage: next, asides: asides}).flyAside()
 	return true
 }
 
@@ -78,17 +78,17 @@ func (f *flight[W]) flyAside() {
 	defer func() {
 		v := recover()
 		for _, t := range f.batch {
-			s := t.Item
-			if f.taken[s] {
+			a, ours := f.asides[t]
+			if !ours {
 				continue
 			}
 			if !returned {
-				s.settle(f.lane.unknown(s.w, &PanicError{Value: v}))
+				t.Item.settle(f.lane.unknown(t.Item.w, &PanicError{Value: v}))
 			}
-			if s.aside.waiting {
+			if a.waiting {
 				f.lane.waiting.leave(t.Size)
 			}
-			s.aside.done()
+			a.done()
 		}
 	}()
 	retry.Sleep(f.ctx, min(f.stage.Pause(), time.Until(f.batch[0].Deadline())))

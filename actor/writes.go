@@ -49,7 +49,6 @@ type sending[W any] struct {
 	verdict error  // for what is queued behind it
 	told    uint64 // what lane.told became with the verdict
 	future  resolver
-	aside   *aside // nil unless it has left its flight
 }
 
 // resolver is the future of a write.
@@ -165,7 +164,7 @@ type flight[W any] struct {
 	again   []*batcher.Ticket[*sending[W]] // what the next one will
 	told    uint64                         // what lane.told became with the first result, 0 before
 	stage   heldup.Stage
-	taken   map[*sending[W]]bool // by other flights: see take
+	asides  map[*batcher.Ticket[*sending[W]]]aside // what it has from another flight, and has not passed on
 }
 
 func (l *writes[W]) flush(ctx context.Context, batch []*batcher.Ticket[*sending[W]]) {

@@ -315,6 +315,8 @@ func TestLongHistoriesGoFewAtATime(t *testing.T) {
 		d.fill("processed_events(execution_id,event_id)", 20_000, "'x'||(1+i%%10),i")
 		d.retain("job", time.Hour)
 		d.await("processed_events", 0)
+		d.mu.Lock()
+		defer d.mu.Unlock()
 		if d.largest > 5000 {
 			t.Errorf("a transaction has changed %d rows", d.largest)
 		}

@@ -21,10 +21,9 @@ type queue struct {
 	args []engine.Value // from ?3 on
 }
 
-// dueEvents are the events of a definition that were sent to be handled at once. With = in place of IN,
-// PostgreSQL may take the primary key through all timers.
-func dueEvents(definition string) queue {
-	return queue{"backlog", `SELECT seq AS seq,execution_id AS id FROM quorate_inbox WHERE definition_id IN (?3,?3) AND due=0 AND parked=0 AND seq>?1 ORDER BY definition_id,seq LIMIT ?2`,
+// dueEvents are the events of a definition that were sent to be handled at once.
+func dueEvents(db DB, definition string) queue {
+	return queue{"backlog", `SELECT seq AS seq,execution_id AS id FROM quorate_inbox WHERE ` + plan.BehindInDefinition(db.Engine.Traits().Dialect, "?3", "?1") + ` AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?2`,
 		[]engine.Value{engine.Text(definition)}}
 }
 
@@ -113,7 +112,7 @@ func findAll(ctx context.Context, db DB, victims []*Victim) error {
 		definitions[v.Definition] = append(definitions[v.Definition], v)
 	}
 	for name, some := range definitions {
-		if err := dueEvents(name).find(ctx, db, some, func(v *Victim, seq engine.Value) { v.events, v.due = append(v.events, seq), true }); err != nil {
+		if err := dueEvents(db, name).find(ctx, db, some, func(v *Victim, seq engine.Value) { v.events, v.due = append(v.events, seq), true }); err != nil {
 			return err
 		}
 	}

@@ -110,12 +110,12 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 		at, more, r.notice.outdated = position{last.moved, last.ID}, len(victims) == pageSize, true
 		if first == 0 {
 			asked := time.Now()
-			if events, err = dueEvents(r.Definition).members(ctx, db); err == nil {
+			if events, err = dueEvents(db, r.Definition).members(ctx, db); err == nil {
 				children, err = waitingChildren.members(ctx, db)
 			}
 			looked, first = time.Since(asked), victims[0].moved
 		} else if events.stale() {
-			events, err = dueEvents(r.Definition).members(ctx, db)
+			events, err = dueEvents(db, r.Definition).members(ctx, db)
 		}
 		if err != nil {
 			return looked, fmt.Errorf("look at the backlog: %w", err)

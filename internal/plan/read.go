@@ -36,3 +36,13 @@ func loadForEvent(isIts string) *Text {
 		alone(`SELECT ?1 AS n,` + loaded + `,` +
 			`EXISTS(SELECT 1 FROM processed_events p WHERE p.execution_id=?2 AND p.event_id=?3) AS processed FROM executions e WHERE e.id=?2`)
 }
+
+// BehindInDefinition returns the condition for a definition's events behind a sequence number, for a query
+// that orders them by definition and number. With a condition on the number alone, PostgreSQL may take the
+// primary key through all timers. SQLite cannot search for a pair that has its row id in it.
+func BehindInDefinition(dialect engine.Dialect, definition, seq string) string {
+	if dialect == engine.PostgreSQL {
+		return "(definition_id,seq)>(" + definition + "," + seq + ") AND definition_id<=" + definition
+	}
+	return "definition_id=" + definition + " AND seq>" + seq
+}

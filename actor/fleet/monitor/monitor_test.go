@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"go.uber.org/goleak"
@@ -522,6 +523,7 @@ func TestHiddenData(t *testing.T) {
 func TestTraffic(t *testing.T) {
 	on(t, func(t *testing.T, f *fleettest.Fleet, v *visitor, _ *atomic.Bool) {
 		wants(t, v.get(""), "counting begins")
+		synctest.Wait() // for the first count
 		for i := range 50 {
 			f.Fleet.Send(t.Context(), "order", fmt.Sprint("o-", i), "lost", nil)
 		}

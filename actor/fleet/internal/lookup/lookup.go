@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -33,7 +34,7 @@ type Events struct {
 func (q Events) Find(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
 	condition, order := plain, "seq+0" // the primary key would lead through all timers
 	if q.Definition != "" {
-		condition, order = plain+" AND definition_id IN (?4,?4)", "definition_id,seq" // with = it would again
+		condition, order = plain, byDefinition
 	}
 	if e, err := q.find(ctx, condition, order, 1, match); e != nil || err != nil {
 		return e, err
@@ -52,13 +53,19 @@ func (q Events) FindLasting(ctx context.Context, match func(*store.InboxEntry) b
 }
 
 const (
+	byDefinition = "definition_id,seq"
+
 	page   = 32
 	passed = 2 // the due time of an event that is for any process
 )
 
 func (q Events) find(ctx context.Context, condition, order string, limit int, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
+	behind := order + ">?2"
+	if order == byDefinition {
+		behind = plan.BehindInDefinition(q.Store.Traits().Dialect, "?4", "?2")
+	}
 	sql := `SELECT seq,definition_id,due,name,parked,event,replayed FROM quorate_inbox WHERE execution_id=?1 AND ` + condition +
-		` AND ` + strings.TrimPrefix(order, "definition_id,") + `>?2 ORDER BY ` + order + ` LIMIT ?3`
+		` AND ` + behind + ` ORDER BY ` + order + ` LIMIT ?3`
 	for after := int64(0); ; {
 		args := []engine.Value{engine.Text(q.ID), engine.Int(after), engine.Int(int64(limit))}
 		if q.Definition != "" {

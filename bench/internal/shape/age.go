@@ -29,12 +29,24 @@ func (c quickClock) TimeOfDay() time.Time {
 	return c.began.Add(time.Duration(float64(time.Since(c.began)) / float64(c.period) * float64(plan.OncePeriod)))
 }
 
+// notifies is what an [engine.Notifier] adds to an engine.
+type notifies interface {
+	Notification(channel string) engine.Statement
+	Listen(ctx context.Context, channel string, wake func()) error
+}
+
 // steady runs jobs under new ids and with keys, all of which expire meanwhile. The last column compares
 // the last tenth of the time with the fourth.
 func steady(ctx context.Context, t *trial) error {
 	quick := clock.Engine{Own: quickClock{time.Now(), max(t.Duration/20, 100*time.Millisecond)}}
 	sender, err := fleet.Open(ctx, func(ctx context.Context) (_ engine.Engine, err error) {
 		quick.Engine, err = t.db.Open(ctx, 0)
+		if n, ok := quick.Engine.(notifies); ok { // or the worker would have to poll
+			return struct {
+				clock.Engine
+				notifies
+			}{quick, n}, err
+		}
 		return quick, err
 	})
 	if err != nil {

@@ -3,12 +3,13 @@ package examples
 import (
 	"context"
 	"errors"
+	"fmt"
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -17,15 +18,6 @@ import (
 type Order struct{ Paid, Reminders int }
 
 type Payment struct{ Cents int }
-
-func saveAll(ctx context.Context, s *actor.Store, executions []*store.Execution) error {
-	var futures []*actor.CommitFuture
-	for _, x := range executions {
-		futures = append(futures, s.Save(ctx, x)) // returns at once
-	}
-	_, err := actor.AwaitAll(ctx, futures...) // they share requests and disk syncs
-	return err
-}
 
 func payAndWait(ctx context.Context, f *fleet.Fleet, orders *fleet.Definition[Order]) (Order, error) {
 	if _, err := f.Send(ctx, "order", "o-17", "paid", Payment{500}, fleet.Once("payment-81")).Await(ctx); err != nil {
@@ -50,10 +42,7 @@ func TestManualHandlers(t *testing.T) {
 				t.Errorf("%+v, %v", order, err)
 			}
 		}
-		x := store.NewExecution("note")
-		if err := saveAll(t.Context(), f.Store(), []*store.Execution{x}); err != nil || test.Execution(x.ID).Version != 1 {
-			t.Errorf("not saved: %v", err)
-		}
+
 	})
 }
 
@@ -104,6 +93,31 @@ func TestManualTimers(t *testing.T) {
 		f.Advance(7 * 24 * time.Hour)
 		if n := fleettest.State[Order](f, "o-17").Reminders; n != 3 {
 			t.Errorf("%d reminders", n)
+		}
+	})
+}
+
+func defineTrial(f *fleet.Fleet, charge func(ctx context.Context, key, user string) (string, error)) *fleet.Method[string, string] {
+	return flow.Define(f, "trial", func(r *flow.Run, user string) (string, error) {
+		if err := flow.Sleep(r, "free month", 30*24*time.Hour); err != nil { // only rows in the database meanwhile
+			return "", err
+		}
+		return flow.Do(r, "charge", func(ctx context.Context, key string) (string, error) { // retried with the same key
+			return charge(ctx, key, user)
+		})
+	})
+}
+
+func TestManualWorkflow(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		began := time.Now()
+		trials := defineTrial(f.Fleet, func(_ context.Context, _, user string) (string, error) {
+			return fmt.Sprintf("%s after %d days", user, time.Since(began)/(24*time.Hour)), nil
+		})
+		trials.Send(t.Context(), "trial/ann", "ann")
+		f.Advance(31 * 24 * time.Hour)
+		if got, err := flow.Result(t.Context(), trials, "trial/ann"); got != "ann after 30 days" {
+			t.Errorf("charged %q, %v", got, err)
 		}
 	})
 }

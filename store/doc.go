@@ -35,8 +35,9 @@
 // Any SQL tool may read the tables: executions (id, definition_id, version, and the
 // whole Execution as JSON in data, so its status is json_extract(data,'$.status')), outbox,
 // processed_events, timers, spawns and trace.
-// The column commit_token, and all names that begin with quorate_, are for the store
-// alone. A program that writes executions by itself sets data and adds one to version.
+// A program that writes executions by itself sets data and adds one to version, and may insert
+// events for a fleet into quorate_inbox: see docs/sharing.md. The column commit_token, and all
+// other names that begin with quorate_, are for the store alone to write.
 //
 // # Batches of your own
 //

@@ -2,7 +2,7 @@
 //
 // testdata has a directory for each release, with what "make baseline" recorded on it: its
 // API, the behavior of its commands, its DDL, and databases that it wrote. Those files never
-// change. See docs/schema.md.
+// change. See CONTRIBUTING.md.
 package compat
 
 import (

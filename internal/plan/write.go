@@ -166,7 +166,7 @@ type Deferral struct {
 // Spawn is a child to create.
 type Spawn struct{ Child, RootPath, Context string }
 
-// Plain is the content of a write that is not a commit: one of the three.
+// Plain is the content of a write that is not a commit. Its kind says which fields count.
 type Plain struct {
 	Seqs  []int64 // acknowledged
 	Drops []InboxRow

@@ -14,16 +14,47 @@
 //	})
 //	hotel, err := trips.Call(ctx, "trip/17", trip).Await(ctx)
 //
+// [Define] adds a workflow to a fleet, and returns a [fleet.Method]. Its Send starts a run, Call also waits for
+// the result, and [Result] gets the result later, in any process. Runs execute in the processes that define the
+// workflow and call [fleet.Fleet.Run].
+//
+// # Replay
+//
 // A run stores the outcome of each step in its journal. When it has to wait, its function is unwound. Later
 // the function is replayed: it runs from its first line, in any process, and steps that have ended return
 // what the journal holds. So the function must depend only on its input and on what this package returns.
 // Clocks, random numbers and I/O belong inside [Do].
+//
+// # Steps
+//
+// [Do] runs a function and stores its result. A step that fails is retried with backoff, by default for 25
+// attempts in about an hour, and then Do returns a [*StepError]. A step that a crash interrupts runs again, so
+// pass its key to other services as an idempotency key.
+//
+// # Waiting
+//
+// [Sleep] waits for a time, and [Receive] for a [Message] that somebody sends with [Send]. A waiting run holds
+// no worker, and survives restarts.
+//
+// Use futures instead of goroutines. [Go] starts a step, [After] a timer, and [Spawn] another workflow or a job
+// as a child; [Expect] stands for a message. [Future.Await] waits for one future, [All] for all, and [First]
+// for the earliest.
+//
+// # Compensation and cancellation
+//
+// [Run.Undo] registers a compensation. If the function returns an error, its compensations run in reverse order,
+// and the run fails. After [fleet.Fleet.Cancel], steps and waits return [ErrCancelled]: return that error, and
+// the run compensates and ends as cancelled.
+//
+// Deferred calls are no substitute: they run each time the function is unwound, and end at their first step then.
+//
+// # Changing the code
 //
 // Steps are matched by name, so code may add, remove and reorder them while runs are in flight. A name has
 // up to 200 bytes. One that is used again, as in a loop, is numbered: "poll", "poll#2". A value has up to
 // 1 MiB of JSON that decodes to the same value. Code that breaks these rules, panics outside a step or does
 // not match its journal parks the run, which goes on after [fleet.Fleet.Replay].
 //
-// Deferred calls run each time the function is unwound, and end at their first step then. Compensate with
-// [Run.Undo] instead.
+// [Run.Changed] keeps runs in flight on an old branch. In the repository, docs/workflows.md says which changes
+// need it. Test workflows with [github.com/quorate/quorate/actor/fleet/fleettest], which replays them at each step.
 package flow

@@ -1,0 +1,60 @@
+package actor_test
+
+import (
+	"context"
+	"fmt"
+	"log"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+// Without a wait between them, commits share requests and disk syncs.
+func Example_saveManyAtOnce() {
+	ctx := context.Background()
+	s, err := actor.Open(ctx, sqlite.File(":memory:"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer s.Close(ctx)
+
+	var futures []*actor.CommitFuture
+	for range 20 {
+		futures = append(futures, s.Save(ctx, store.NewExecution("order"))) // returns at once
+	}
+	saved, err := actor.AwaitAll(ctx, futures...)
+	fmt.Println(len(saved), err)
+	// Output: 20 <nil>
+}
+
+// Updates of one execution take turns, so none is lost.
+func ExampleStore_Update_countVisits() {
+	ctx := context.Background()
+	s, err := actor.Open(ctx, sqlite.File(":memory:"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer s.Close(ctx)
+	page := store.NewExecution("page")
+	if _, err := s.Save(ctx, page).Await(ctx); err != nil {
+		log.Fatal(err)
+	}
+
+	visit := func(c *store.Commit) error { // runs again after a conflict
+		var visits int
+		if _, err := c.Execution.Context.Get("visits", &visits); err != nil {
+			return err
+		}
+		return c.Execution.Context.Set("visits", visits+1)
+	}
+	if _, err := actor.AwaitAll(ctx, s.Update(ctx, page.ID, visit), s.Update(ctx, page.ID, visit)); err != nil {
+		log.Fatal(err)
+	}
+	page, err = s.Load(ctx, page.ID).Await(ctx)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(page.Context.Raw())
+	// Output: {"visits":2}
+}

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -216,13 +218,55 @@ func (s *Store) Accepted(ctx context.Context) (int64, error) {
 // isLasting selects the events that are in the index by execution, as it says itself.
 const isLasting = `(name IS NOT NULL OR due>0 OR parked=1)`
 
-// waitingEvents bounds how far [Store.Waiting] looks into the backlog of each definition.
-const waitingEvents = 20_000
+const (
+	// backlogPage is how many due events of a definition one statement goes through.
+	backlogPage = 20_000
+	// maxWaiting is how many events of each sort [Store.Waiting] returns.
+	maxWaiting = 1000
+)
 
 // Waiting returns the events that wait for one execution: those to be handled, in their order,
-// and then the parked ones. Events that were sent to be handled at once are looked for among
-// the first 20,000 of each of the definitions. The errors are those of [Store.Inbox].
+// and then the parked ones. It returns the first 1,000 parked ones, as many that were sent for later, and as many
+// that were sent to be handled at once. For the last it goes through the backlogs of the definitions, a page at a time.
+// The errors are those of [Store.Inbox].
 func (s *Store) Waiting(ctx context.Context, executionID string, definitionIDs ...string) ([]InboxEntry, error) {
+	return s.waiting(ctx, executionID, definitionIDs, math.MaxInt)
+}
+
+// dueFor returns the numbers of an execution's events on the first pages of some backlogs.
+func (s *Store) dueFor(ctx context.Context, id engine.Value, definitions []string, pages int) (seqs []int64, _ error) {
+	page := ` FROM (SELECT seq,execution_id,name FROM quorate_inbox WHERE ` + plan.BehindInDefinition(s.traits.Dialect, "?1", "?2") +
+		` AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?3) q`
+	after := make(map[string]int64)
+	for ; pages > 0 && len(definitions) > 0 && len(seqs) < maxWaiting; pages-- {
+		var stmts []engine.Statement
+		for _, name := range definitions {
+			args := []engine.Value{engine.Text(name), engine.Int(after[name]), engine.Int(backlogPage), id}
+			stmts = append(stmts, engine.Statement{Name: "due events", SQL: `SELECT count(*) AS n,max(q.seq) AS last` + page, Args: args[:3]},
+				engine.Statement{Name: "due events", SQL: `SELECT q.seq AS seq` + page + ` WHERE q.execution_id=?4 AND q.name IS NULL`, Args: args})
+		}
+		results, err := s.query(ctx, Linearizable, stmts)
+		if err != nil {
+			return nil, err
+		}
+		var longer []string
+		for i, name := range definitions {
+			for k := range results[2*i+1].Len() {
+				seq, _ := results[2*i+1].Fields(k, 1)[0].Int()
+				seqs = append(seqs, seq)
+			}
+			if read := results[2*i].Fields(0, 2); intOf(read[0]) == backlogPage {
+				after[name], _ = read[1].Int()
+				longer = append(longer, name)
+			}
+		}
+		definitions = longer
+	}
+	slices.Sort(seqs)
+	return seqs[:min(len(seqs), maxWaiting)], nil
+}
+
+func (s *Store) waiting(ctx context.Context, executionID string, definitionIDs []string, pages int) ([]InboxEntry, error) {
 	if err := s.limits.name("executionID", executionID); err != nil {
 		return nil, err
 	}
@@ -232,9 +276,16 @@ func (s *Store) Waiting(ctx context.Context, executionID string, definitionIDs .
 		{Name: "parked events", SQL: lasting + `1 ORDER BY seq LIMIT 1000`, Args: []engine.Value{id}},
 		{Name: "delayed events", SQL: lasting + `0 ORDER BY seq LIMIT 1000`, Args: []engine.Value{id}},
 	}
-	for _, definition := range definitionIDs {
-		stmts = append(stmts, engine.Statement{Name: "due events", Args: []engine.Value{engine.Text(definition), engine.Text(definition), engine.Int(waitingEvents), id},
-			SQL: selectEntries + ` WHERE seq IN (SELECT q.seq FROM (SELECT seq,execution_id` + firstDue + `) q WHERE q.execution_id=?) AND name IS NULL ORDER BY seq LIMIT 1000`})
+	due, err := s.dueFor(ctx, id, definitionIDs, pages) // first, since they may become one of the others meanwhile
+	if err != nil {
+		return nil, fmt.Errorf("events of execution %q: %w", executionID, err)
+	} else if len(due) > 0 {
+		args := make([]engine.Value, len(due))
+		for i, seq := range due {
+			args[i] = engine.Int(seq)
+		}
+		stmts = append(stmts, engine.Statement{Name: "due events", Args: args,
+			SQL: selectEntries + ` WHERE seq IN (?` + strings.Repeat(",?", len(due)-1) + `) AND due+0=0 AND parked+0=0 ORDER BY seq`})
 	}
 	results, err := s.queryInParts(ctx, inboxEvents, 1000, stmts)
 	if err != nil {

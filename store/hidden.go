@@ -25,6 +25,43 @@ func (b bridge) Uncreate(ctx context.Context, x *Execution) (bool, error) {
 	return cleanup.Uncreate(ctx, b.s.tables(), victimOf(x))
 }
 
+// DeleteWith is Delete without a search through the backlog: of its due events, those with these numbers go.
+func (b bridge) DeleteWith(ctx context.Context, x *Execution, events []int64) error {
+	v := victimOf(x)
+	if gone, err := cleanup.DeleteWith(ctx, b.s.tables(), v, events); gone || err != nil {
+		return err
+	}
+	return &ConflictError{ID: x.ID, Expected: x.Version}
+}
+
+// ListWithTimes is List, and also returns the time that gives each execution its place in a list by time.
+func (b bridge) ListWithTimes(ctx context.Context, q ListQuery) (Page, []int64, error) {
+	page, rows, err := b.s.list(ctx, q)
+	if rows == nil {
+		return page, nil, err
+	}
+	return page, rows.moved, err
+}
+
+// Place checks a query, and returns whether it lists by time, and where its cursor stands.
+func (b bridge) Place(q ListQuery) (timed bool, moved int64, id string, err error) {
+	l, err := b.s.listing(&q, 1)
+	if err != nil {
+		return false, 0, "", err
+	}
+	return l.timed(), l.moved, l.after, nil
+}
+
+// Cursor returns the one that stands at a place.
+func (bridge) Cursor(q ListQuery, moved int64, id string) string {
+	return makeCursor(moved, id, filterHash(&q))
+}
+
+// WaitingInFront is Waiting that looks at the first page of a definition's backlog only.
+func (b bridge) WaitingInFront(ctx context.Context, executionID, definitionID string) ([]InboxEntry, error) {
+	return b.s.waiting(ctx, executionID, []string{definitionID}, 1)
+}
+
 type journalWrite struct {
 	rows  []plan.JournalRow
 	needs []plan.InboxRow

@@ -78,8 +78,13 @@ func (s *Store) List(ctx context.Context, q ListQuery) (Page, error) {
 	return page, err
 }
 
-// list returns a page, and the token of each execution on it.
-func (s *Store) list(ctx context.Context, q ListQuery) (Page, []string, error) {
+// listed is what a page does not tell of its executions: their tokens, and the times that order them.
+type listed struct {
+	tokens []string
+	moved  []int64
+}
+
+func (s *Store) list(ctx context.Context, q ListQuery) (Page, *listed, error) {
 	l, err := s.listing(&q, 100)
 	if err != nil || l.nothing {
 		return Page{}, nil, err
@@ -96,6 +101,7 @@ func (s *Store) list(ctx context.Context, q ListQuery) (Page, []string, error) {
 	}
 	n := min(res.Len(), l.limit)
 	page, tokens := Page{Items: make([]Summary, n)}, make([]string, n)
+	rows := &listed{tokens, make([]int64, n)}
 	var moved int64
 	for i := range page.Items {
 		row, it := res.Row(i), &page.Items[i]
@@ -108,6 +114,7 @@ func (s *Store) list(ctx context.Context, q ListQuery) (Page, []string, error) {
 		it.readSummary(summary)
 		created, _ := row[cols[5]].Int()
 		moved, _ = row[cols[6]].Int()
+		rows.moved[i] = moved
 		tokens[i], _ = row[cols[7]].Bytes()
 		it.CreatedAt = fromMicros(created)
 		if it.Status.Finished() {
@@ -123,7 +130,7 @@ func (s *Store) list(ctx context.Context, q ListQuery) (Page, []string, error) {
 		}
 		page.Next = makeCursor(moved, last, l.filter)
 	}
-	return page, tokens, nil
+	return page, rows, nil
 }
 
 // maxCounted is where counting stops, unless a query says otherwise.

@@ -4,14 +4,26 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/queued"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
+
+// StatusQueued is the status of an execution that was accepted and has handled no event: its first one waits,
+// runs, is tried again or is parked. So is the next run of a finished id. It is never stored. [Fleet.List],
+// [Fleet.Count] and [Fleet.Find] select these only if their query names it, and then show each id once.
+//
+// The times of such an execution are when its first event was sent, and its Error is that event's. It has no
+// labels, and a filter by Error is refused. Each page goes through the due events of the definitions
+// concerned, so ask for large pages; a list by time also reads the events.
+const StatusQueued store.Status = record.StatusQueued
 
 // Action is what people do to executions, one by one or all that a filter selects.
 type Action string
@@ -23,7 +35,8 @@ const (
 	ActionSuspend   Action = "suspend"
 	ActionResume    Action = "resume"
 	// ActionDelete removes an execution that has finished: see [store.Store.Delete]. A parent
-	// that still waits for it hears of its end.
+	// that still waits for it hears of its end. One that was listed with [StatusQueued] is removed with
+	// its events and the run before it, unless it has begun since.
 	ActionDelete Action = "delete"
 	// ActionRetryStep lets the run of a workflow go on from the step that failed, whether that waits for
 	// another attempt, has parked the run or has failed it. Steps that have succeeded do not run again.
@@ -31,7 +44,7 @@ const (
 	ActionRetryStep Action = "retry-step"
 )
 
-// Statuses returns in which statuses executions are that the action can change. It is empty for
+// Statuses returns in which stored statuses executions are that the action can change. It is empty for
 // an action that does not exist.
 func (a Action) Statuses() []store.Status {
 	switch a {
@@ -45,19 +58,51 @@ func (a Action) Statuses() []store.Status {
 	return nil
 }
 
-// Narrow returns q without the statuses in which the action can change nothing.
+// Narrow returns q without the statuses in which the action can change nothing. If q names [StatusQueued],
+// that stays for all actions but [ActionRetryStep].
 func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 	fitting := a.Statuses()
 	if q.Status != nil {
+		if fitting != nil && a != ActionRetryStep {
+			fitting = append(fitting, StatusQueued)
+		}
 		fitting = slices.DeleteFunc(fitting, func(s store.Status) bool { return !slices.Contains(q.Status, s) })
 	}
 	q.Status = append([]store.Status{}, fitting...) // nil would select all
 	return q
 }
 
-// Do does something to one execution, of which it needs the ID, the DefinitionID and the Version.
-// It blocks until that is stored. The errors are those of the action's method.
+// Do does something to one execution, of which it needs the ID, the DefinitionID and the Version, and the Status if
+// that is [StatusQueued]. It blocks until that is stored. The errors are those of the action's method.
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
+	waiting, err := f.queuedAmong(ctx, a, []store.Summary{it})
+	if err != nil {
+		return err
+	}
+	return f.do(ctx, a, it, waiting[it.ID])
+}
+
+// queuedAmong finds the first events of a list all at once, for the actions that would search for each.
+func (f *Fleet) queuedAmong(ctx context.Context, a Action, list []store.Summary) (map[string]*queued.Execution, error) {
+	if a == ActionCancel || a == ActionRetryStep {
+		return nil, nil
+	}
+	return f.queued.Among(ctx, list)
+}
+
+// do is Do. q is nil unless the execution was listed as queued, and still is.
+func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Execution) error {
+	switch {
+	case a == ActionDelete && it.Status == StatusQueued:
+		return f.control.DeleteQueued(ctx, q)
+	case q == nil:
+	case a == ActionTerminate:
+		return f.control.ChangeQueued(ctx, q, lifecycle.Terminate)
+	case a == ActionSuspend:
+		return f.control.ChangeQueued(ctx, q, lifecycle.Suspend)
+	case a == ActionResume:
+		return f.process.Wake(ctx, it.DefinitionID, it.ID)
+	}
 	switch a {
 	case ActionCancel:
 		_, err := f.Cancel(ctx, it.DefinitionID, it.ID).Await(ctx)
@@ -80,12 +125,16 @@ func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 // moved on meanwhile, so that it does not apply any more, are skipped. It blocks until all is
 // stored. After an error, which is the first one, others may have been changed.
 func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (int, error) {
+	waiting, err := f.queuedAmong(ctx, a, found)
+	if err != nil {
+		return 0, fmt.Errorf("no execution was changed: %w", err)
+	}
 	var n atomic.Int64
 	var g errgroup.Group
 	g.SetLimit(256) // they share transactions
 	for _, it := range found {
 		g.Go(func() error {
-			err := f.Do(ctx, a, it)
+			err := f.do(ctx, a, it, waiting[it.ID])
 			if errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrNotFound) {
 				return nil
 			}
@@ -95,24 +144,28 @@ func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (int
 			return err
 		})
 	}
-	err := g.Wait()
-	if err != nil {
+	if err = g.Wait(); err != nil {
 		err = fmt.Errorf("%d of %d executions were not changed: %w", len(found)-int(n.Load()), len(found), err)
 	}
 	return int(n.Load()), err
 }
 
-// List returns a page of executions, without what the fleet keeps for itself. The rest is as for
-// [store.Store.List].
+// List returns a page of executions, without what the fleet keeps for itself, and with those that
+// have not begun if q names [StatusQueued]. The rest is as for [store.Store.List].
 func (f *Fleet) List(ctx context.Context, q store.ListQuery) (store.Page, error) {
+	if queued.IsSelected(q) {
+		return f.queued.List(ctx, q)
+	}
 	page, err := f.store.List(ctx, q).Await(ctx)
 	page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool { return it.DefinitionID == record.SettingsID })
 	return page, err
 }
 
-// Count counts executions, without what the fleet keeps for itself. The rest is as for
-// [store.Store.Count].
+// Count counts the executions that [Fleet.List] returns. The rest is as for [store.Store.Count].
 func (f *Fleet) Count(ctx context.Context, q store.ListQuery) (store.Count, error) {
+	if queued.IsSelected(q) {
+		return f.queued.Count(ctx, q)
+	}
 	n, err := f.store.Count(ctx, q).Await(ctx)
 	if err != nil || n.More || n.N == 0 || q.DefinitionID != "" {
 		return n, err
@@ -128,7 +181,9 @@ func (f *Fleet) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 // [store.Store.List].
 func (f *Fleet) Find(ctx context.Context, q store.ListQuery, limit int) (found []store.Summary, more bool, err error) {
 	for q.Cursor = ""; ; {
-		q.Limit = min(1000, limit-len(found)+1)
+		if q.Limit = min(limit-len(found), math.MaxInt32-1) + 1; !queued.IsSelected(q) { // each of whose pages goes through the backlog
+			q.Limit = min(1000, q.Limit)
+		}
 		page, err := f.List(ctx, q)
 		if err != nil {
 			return nil, false, err

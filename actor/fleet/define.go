@@ -93,6 +93,14 @@ func (f *Fleet) definition(name string) *definition {
 	return f.definitions[name]
 }
 
+// rulesOf returns those of a definition, or nil if this process does not know it.
+func (f *Fleet) rulesOf(name string) *lifecycle.Rules {
+	if d := f.definition(name); d != nil {
+		return &d.handlers.Rules
+	}
+	return nil
+}
+
 // AnyKind stands for all kinds of events that have no handler of their own: see [On]. Those are also
 // timers and the ends of children, but not the request to cancel, which [OnCancel] is for.
 const AnyKind = "*"

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/control"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
 	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/hidden"
@@ -30,6 +31,7 @@ type Fleet struct {
 	owned   bool // Open opened store
 	process process.Process
 	control control.Operator
+	queued  queued.Reader
 	nudged  atomic.Int64 // the minute of the last nudge
 
 	sweeper cleanup.Sweeper
@@ -82,6 +84,7 @@ func newFleet(s *actor.Store, o options, owned bool) *Fleet {
 		Defines: func(name string) bool { return f.definition(name) != nil }, Reject: Reject, Rejected: rejection,
 	}
 	f.control.Process, hidden.Of(&f.inside).f = &f.process, f
+	f.queued = queued.Reader{Process: &f.process, Rules: f.rulesOf}
 	return f
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/words"
@@ -118,6 +119,9 @@ func (f *Fleet) standing(ctx context.Context) ([]Status, error) {
 type Inspection struct {
 	// Execution is its state; nil if there is none yet.
 	Execution *store.Execution
+	// Phase is where it stands: queued (see [StatusQueued]), running, suspended, halted by a parked event, or finished.
+	// It is cancelling while a request of [Fleet.Cancel] waits, and empty if only events wait that cannot begin it.
+	Phase string `json:",omitempty"`
 	// Why says in a few sentences why it does not move at this moment.
 	Why string
 	// Definition is how its definition stands.
@@ -164,9 +168,9 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	if err != nil {
 		return nil, err
 	}
-	names := make([]string, len(all))
-	for i := range all {
-		names[i] = all[i].DefinitionID
+	names, err := f.backlogsFor(ctx, id, all)
+	if err != nil {
+		return nil, err
 	}
 	in := &Inspection{}
 	// In this order, an event that creates the execution meanwhile is not missed.
@@ -192,12 +196,8 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	if in.Children, in.MoreChildren, err = f.relatives(ctx, id, &room); err != nil {
 		return nil, err
 	}
-	name := ""
-	if x != nil {
-		name = x.DefinitionID
-	} else {
-		name = in.Waiting[0].DefinitionID
-	}
+	var name string
+	name, in.Phase = f.queued.PhaseOf(x, in.Waiting)
 	var waits childWaits
 	if x != nil && !x.Status.Finished() {
 		if waits, err = f.inspectChildren(ctx, in, room); err != nil {
@@ -205,7 +205,7 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 		}
 	}
 	in.Definition.DefinitionID = name
-	if i := slices.Index(names, name); i >= 0 {
+	if i := slices.IndexFunc(all, func(s Status) bool { return s.DefinitionID == name }); i >= 0 {
 		in.Definition = all[i]
 	}
 	var limits string
@@ -223,6 +223,21 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	in.Why = in.why(waits, limits, run)
 	in.Why += describeSchedules(x) + describeVersion(x)
 	return in, nil
+}
+
+// backlogsFor returns the definitions whose due events are searched for those of an execution. If it is stored, the
+// long backlogs of other definitions do not concern it.
+func (f *Fleet) backlogsFor(ctx context.Context, id string, all []Status) (names []string, _ error) {
+	x, err := f.store.Load(ctx, id).Await(ctx)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return nil, err
+	}
+	for _, s := range all {
+		if name := s.DefinitionID; x == nil || name == x.DefinitionID || !s.Due.More || strings.HasPrefix(name, record.PublisherPrefix) {
+			names = append(names, name)
+		}
+	}
+	return names, nil
 }
 
 // relatives returns the children of an execution, and theirs, while there is room.
@@ -301,7 +316,7 @@ func (f *Fleet) stuck(ctx context.Context, children []Relative) (*store.InboxEnt
 			continue
 		}
 		asked++
-		waiting, err := f.store.Sync().Waiting(ctx, c.ID, c.DefinitionID)
+		waiting, err := hidden.Of(f.store.Sync()).WaitingInFront(ctx, c.ID, c.DefinitionID)
 		if err != nil {
 			return nil, err
 		}

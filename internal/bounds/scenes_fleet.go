@@ -147,6 +147,15 @@ func (w *world) playFleet() {
 		w.Errorf("the result of nothing: %v", err)
 	}
 
+	w.scene("queued")
+	q := store.ListQuery{Status: []store.Status{fleet.StatusQueued}, IDPrefix: "other/new/200"}
+	found, _, err := a.Find(ctx, q, 3)
+	w.ok(err)
+	for i, action := range []fleet.Action{fleet.ActionTerminate, fleet.ActionSuspend, fleet.ActionDelete} {
+		must(a.DoAll(ctx, action, found[i:i+1]))
+	}
+	must(a.Count(ctx, store.ListQuery{Status: q.Status, DefinitionID: "order"}))
+
 	w.scene("clean-up")
 	w.changeAsAnotherService("order/9")
 	time.Sleep(70 * time.Second) // some reads come once a minute

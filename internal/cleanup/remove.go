@@ -1,6 +1,7 @@
 package cleanup
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -47,6 +48,19 @@ func Delete(ctx context.Context, db DB, v Victim) (bool, error) {
 		err = findTokens(ctx, db, &v)
 	}
 	if err != nil {
+		return false, fmt.Errorf("delete execution %q: %w", v.ID, err)
+	}
+	n, err := remove(ctx, db, victims, deleting)
+	return n > 0, err
+}
+
+// DeleteWith is Delete for a caller that knows the numbers of the due events.
+func DeleteWith(ctx context.Context, db DB, v Victim, events []int64) (bool, error) {
+	for _, seq := range events {
+		v.events = append(v.events, engine.Int(seq))
+	}
+	victims := []*Victim{&v}
+	if err := cmp.Or(findChildren(ctx, db, victims), findIndexed(ctx, db, victims), findTokens(ctx, db, &v)); err != nil {
 		return false, fmt.Errorf("delete execution %q: %w", v.ID, err)
 	}
 	n, err := remove(ctx, db, victims, deleting)

@@ -11,7 +11,8 @@ import (
 const (
 	// unstartedAt is in an execution that was stored before it had handled any event. It names a
 	// version, so a commit of a release that does not know it makes it void.
-	unstartedAt Number = "unstarted_at_version"
+	unstartedAt  Number = UnstartedKey
+	UnstartedKey        = "unstarted_at_version" // for SQL
 
 	WithdrawnUpTo   Number = "withdrawn_up_to"    // the last event that was cancelled with the execution
 	RunningChildren Number = "running_children"   // how many have not ended

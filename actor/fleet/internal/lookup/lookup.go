@@ -171,14 +171,23 @@ func HasOldMember(ctx context.Context, s *store.Store, slots string) (bool, erro
 }
 
 func query(ctx context.Context, s *store.Store, name, sql string, args ...engine.Value) (*engine.Result, error) {
+	results, err := queryAll(ctx, s, engine.Statement{Name: name, SQL: sql, Args: args})
+	if err != nil {
+		return nil, err
+	}
+	return &results[0], nil
+}
+
+// queryAll runs statements on one state.
+func queryAll(ctx context.Context, s *store.Store, stmts ...engine.Statement) ([]engine.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
 	defer cancel()
-	results, err := s.Engine().Query(ctx, engine.Linearizable, []engine.Statement{{Name: name, SQL: sql, Args: args}})
-	if err == nil && len(results) != 1 {
+	results, err := s.Engine().Query(ctx, engine.Linearizable, stmts)
+	if err == nil && len(results) != len(stmts) {
 		err = engine.ErrProtocol
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
+		return nil, fmt.Errorf("%s: %w", stmts[0].Name, err)
 	}
-	return &results[0], nil
+	return results, nil
 }

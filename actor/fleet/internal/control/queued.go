@@ -1,0 +1,74 @@
+package control
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/queued"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+var errNotQueued = fmt.Errorf("it is not queued any more: %w: %w", store.ErrConflict, engine.ErrNotApplied)
+
+// ChangeQueued is Terminate or Suspend without a search for the first event.
+func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in lifecycle.Input) error {
+	err := o.commitStep(ctx, o.apply(ctx, q.Next(), in))
+	switch {
+	case !errors.Is(err, store.ErrConflict):
+		return err
+	case in == lifecycle.Suspend: // it has begun meanwhile
+		return o.Suspend(ctx, q.First.ExecutionID)
+	}
+	return o.Terminate(ctx, q.First.ExecutionID)
+}
+
+// DeleteQueued removes a queued execution with its events, and the run before it. It ends it first, so that
+// either that commit or the one of the first event loses. After a crash in between it is cancelled. q is nil
+// for one that is not queued any more.
+func (o Operator) DeleteQueued(ctx context.Context, q *queued.Execution) error {
+	if q == nil {
+		return errNotQueued
+	}
+	x := q.Next()
+	seqs, last := make([]int64, len(q.Events)), q.First.Seq
+	for i, e := range q.Events {
+		seqs[i], last = e.Seq, max(last, e.Seq)
+	}
+	s := effects.New(ctx, o.Store.Sync(), x)
+	record.Withdraw(x, last)
+	s.Abort(record.Deleted, true)
+	s.Ended()
+	if err := o.commitStep(ctx, s); err != nil {
+		return err
+	}
+	ctx = context.WithoutCancel(ctx)
+	err := o.retryConflicts(ctx, func() error { // its owner may mark it as reusable
+		x, err := o.Store.Load(ctx, x.ID).Await(ctx)
+		if err == nil && x.Outcome == record.Deleted { // else a later send has begun the next run
+			err = untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, seqs) })
+		}
+		if errors.Is(err, store.ErrNotFound) {
+			return nil
+		}
+		return err
+	})
+	if err == nil { // the owner may hold the events in memory
+		events := make([]store.InboxEntry, len(seqs))
+		for i, seq := range seqs {
+			events[i] = store.InboxEntry{Seq: seq, Send: store.Send{DefinitionID: x.DefinitionID, ExecutionID: x.ID}}
+		}
+		err = o.tellOwners(ctx, events, func(seqs []int64) any { return inboxrow.Discarded{Seqs: seqs} })
+	}
+	if err != nil {
+		// Not wrapped: it must not read as "nothing has happened".
+		return fmt.Errorf("the execution %q is cancelled, but may not be deleted: %v", x.ID, err)
+	}
+	return nil
+}

@@ -1,0 +1,145 @@
+package lookup
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Unstarted selects the events that may be the first of their execution: it is not stored, has finished,
+// or has handled none. Timers are left out.
+type Unstarted struct {
+	Store *store.Store
+	// Definition is "" for all definitions.
+	Definition string
+	// Only ids behind After count, that are within First and Last. Empty ones set no bound.
+	After, First, Last string
+}
+
+// Ref names an event without its content.
+type Ref struct {
+	Definition, ID string
+	Seq            int64
+	Parked         bool
+}
+
+const (
+	scanPage = 5000
+
+	selectRefs  = `SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked FROM `
+	isUnstarted = `q.name IS NULL AND coalesce((SELECT CASE WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1` +
+		` WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0 WHEN CAST(e.data AS TEXT) LIKE '%"` + record.UnstartedKey + `"%' THEN 1 ELSE 0 END` +
+		` FROM executions e WHERE e.id=q.execution_id),1)=1`
+)
+
+// Scan visits them, a page of the inbox at a time, in no order. visit may lower Last, which saves work. An event
+// that waits all the while is visited at least once, also if it is parked or replayed meanwhile.
+func (q *Unstarted) Scan(ctx context.Context, visit func([]Ref)) error {
+	for name := q.Definition; ; {
+		if q.Definition == "" {
+			res, err := query(ctx, q.Store, "definitions", `SELECT min(definition_id) AS next FROM quorate_inbox WHERE `+plain+` AND definition_id>substr(?,2)`, text(name))
+			if err != nil {
+				return err
+			}
+			if name, _ = res.Fields(0, 1)[0].Bytes(); name == "" {
+				break
+			}
+		}
+		if err := q.scanPlain(ctx, name, visit); err != nil {
+			return err
+		}
+		if q.Definition != "" {
+			break
+		}
+	}
+	return q.scanLasting(ctx, visit) // last, since events move only in this direction
+}
+
+// scanPlain goes through all plain events of a definition, which have no index by execution.
+func (q *Unstarted) scanPlain(ctx context.Context, definition string, visit func([]Ref)) error {
+	page := `(SELECT seq,definition_id,execution_id,name,parked FROM quorate_inbox WHERE ` + plan.BehindInDefinition(q.Store.Traits().Dialect, "?1", "?2") +
+		` AND ` + plain + ` ORDER BY definition_id,seq LIMIT ` + strconv.Itoa(scanPage) + `) q`
+	for after := int64(0); ; {
+		args := []engine.Value{engine.Text(definition), engine.Int(after)}
+		within, all := q.within(args)
+		results, err := queryAll(ctx, q.Store,
+			engine.Statement{Name: "queued events", SQL: `SELECT count(*) AS n,max(q.seq) AS last FROM ` + page, Args: args},
+			engine.Statement{Name: "queued events", SQL: selectRefs + page + ` WHERE CASE WHEN ` + within + ` THEN ` + isUnstarted + ` END`, Args: all})
+		if err != nil {
+			return err
+		}
+		visit(refsIn(&results[1]))
+		read := results[0].Fields(0, 2)
+		if n, _ := read[0].Int(); n < scanPage {
+			return nil
+		}
+		after, _ = read[1].Int()
+	}
+}
+
+// scanLasting goes through the index by execution, in which timers lie between the others.
+func (q *Unstarted) scanLasting(ctx context.Context, visit func([]Ref)) error {
+	const from = `quorate_inbox q WHERE ` + lasting + ` AND `
+	for page := *q; ; {
+		page.Last = q.Last
+		within, args := page.within(nil)
+		end, err := query(ctx, q.Store, "queued events", `SELECT q.execution_id AS id FROM `+from+within+` ORDER BY q.execution_id LIMIT 1 OFFSET `+strconv.Itoa(scanPage), args...)
+		if err != nil {
+			return err
+		}
+		if end.Len() > 0 {
+			page.Last, _ = end.Fields(0, 1)[0].Bytes()
+		}
+		if within, args = page.within(nil); q.Definition != "" {
+			args = append(args, engine.Text(q.Definition))
+			within += ` AND q.definition_id=?` + strconv.Itoa(len(args))
+		}
+		res, err := query(ctx, q.Store, "queued events", selectRefs+from+within+` AND `+isUnstarted+` ORDER BY q.execution_id`, args...)
+		if err != nil {
+			return err
+		}
+		if visit(refsIn(res)); end.Len() == 0 || page.Last <= page.After {
+			return nil
+		}
+		page.After = page.Last
+	}
+}
+
+// within returns the condition on ids, and args with its own behind them. Each end gets one bound, since
+// SQLite's index search uses only one.
+func (q *Unstarted) within(args []engine.Value) (string, []engine.Value) {
+	compare := func(operator, id string) string {
+		args = append(args[:len(args):len(args)], text(id))
+		return fmt.Sprintf("q.execution_id%ssubstr(?%d,2)", operator, len(args))
+	}
+	operator, id := ">", q.After
+	if q.First > q.After {
+		operator, id = ">=", q.First
+	}
+	condition := compare(operator, id)
+	if q.Last != "" {
+		condition += " AND " + compare("<=", q.Last)
+	}
+	return condition, args
+}
+
+// text is the argument for substr(?,2). Without the dash, rqlite takes some texts for blobs.
+func text(s string) engine.Value { return engine.Text("-" + s) }
+
+func refsIn(res *engine.Result) []Ref {
+	refs := make([]Ref, res.Len())
+	for i := range refs {
+		row, r := res.Fields(i, 4), &refs[i]
+		r.Definition, _ = row[0].Bytes()
+		r.ID, _ = row[1].Bytes()
+		r.Seq, _ = row[2].Int()
+		parked, _ := row[3].Int()
+		r.Parked = parked == 1
+	}
+	return refs
+}

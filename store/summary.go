@@ -52,9 +52,12 @@ func listKey(status Status, parent string) string {
 // moves all the time costs its index a write in so many minutes, not one for each commit.
 const movedStep = int64(10 * time.Minute / time.Microsecond)
 
-// movedBy returns what quorate_moved is to be after a commit that leaves this status.
-func (b *base) movedBy(status Status, list string, now int64) int64 {
-	if b.moved != 0 && b.list == list && (status.Finished() || max(now-b.moved, b.moved-now) < movedStep) {
+// movedBy returns what quorate_moved is to be after a commit of e.
+func (b *base) movedBy(e *Execution, list string, now int64) int64 {
+	if ended := e.FinishedAt.UnixMicro(); e.Status.Finished() && b.moved < ended && ended <= now {
+		return now // a reused id may begin and end a run in one commit
+	}
+	if b.moved != 0 && b.list == list && (e.Status.Finished() || max(now-b.moved, b.moved-now) < movedStep) {
 		return b.moved
 	}
 	return now

@@ -99,7 +99,7 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 		r.Created = e.base.created
 		r.BaseToken, r.BaseKnown = e.base.token, e.base.known()
 		// Without a token, the row may have been written by another program.
-		r.Moved = e.base.movedBy(e.Status, r.List, r.Moved)
+		r.Moved = e.base.movedBy(e, r.List, r.Moved)
 		r.Relist = e.base.token == "" || e.base.definition != r.Definition || e.base.list != r.List || e.base.moved != r.Moved
 	}
 	var err error

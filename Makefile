@@ -51,11 +51,15 @@ test-long: ## Run the long variants of the tests that have one, without the race
 	GO=$(GO) .ci/long
 
 .PHONY: lint
-lint: ## Check formatting, vet and staticcheck
+lint: ## Check formatting, vet, staticcheck and the workflows
 	@out=$$(gofmt -l .); if [ -n "$$out" ]; then echo "gofmt would change:"; echo "$$out"; exit 1; fi
 	$(GO) vet ./...
 	$(GO) run honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION) ./...
 	@$(call IN_NESTED,$(GO) vet ./... && $(GO) run honnef.co/go/tools/cmd/staticcheck@$(STATICCHECK_VERSION) ./...)
+	@dir=$$(mktemp -d); trap 'rm -rf "$$dir"' EXIT; set -e; $(GO) build -o "$$dir" ./client/quoratevet; \
+	for module in ./ $(NESTED); do ( cd $$module; \
+		packages=$$($(GO) list -f '{{.ImportPath}} {{.Imports}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/fleet\/flow[] ]/ {print $$1}'); \
+		[ -z "$$packages" ] || { echo "quoratevet in $$module"; "$$dir/quoratevet" -shallow $$packages; } ); done
 
 .PHONY: vet-platforms
 vet-platforms: ## Vet the library and the CLI for macOS and Windows

@@ -55,6 +55,7 @@ type replay struct {
 
 // step returns the function of a step, which fails now and then.
 func (r *replay) step(name string) func(context.Context, string) (int, error) {
+	//quoratevet:ignore the checker needs the time of this very replay
 	declared := stepCall{Run: r.ID(), Step: name, Declared: time.Now(), Seen: maps.Clone(r.seen), Undos: slices.Clone(r.undos)}
 	return func(ctx context.Context, key string) (int, error) {
 		c := declared

@@ -202,7 +202,7 @@ func TestFlowDoesNotBeginWithoutItsEvent(t *testing.T) {
 		f, gate := open(t, eng), make(chan struct{})
 		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
 			entered.Add(1)
-			<-gate
+			<-gate //quoratevet:ignore holds the replay for the test
 			return flow.Do(r, r.ID(), s.do)
 		})
 		startRun(t, w, "discarded", "")
@@ -370,7 +370,7 @@ func TestFlowSuspensionCannotBeCaught(t *testing.T) {
 			func() {
 				defer func() { _ = recover() }()
 				defer func() { panic("while it is unwound") }()
-				defer func() { _, _ = flow.Do(r, "deferred", s.do) }()
+				defer func() { _, _ = flow.Do(r, "deferred", s.do) }() //quoratevet:ignore wrong on purpose
 				_ = flow.Sleep(r, "nap", time.Hour)
 			}()
 			return flow.Do(r, "after", s.do)
@@ -484,13 +484,13 @@ func TestFlowMistakesParkUntilTheyAreFixed(t *testing.T) {
 		},
 		"is empty":          func(r *flow.Run) { _, _ = flow.Do(r, "", s.do) },
 		"WithReuse":         func(r *flow.Run) { _, _ = flow.Do(r, "b", s.do, fleet.WithReuse()) },
-		"not deterministic": func(r *flow.Run) { _, _ = flow.Do(r, fmt.Sprint(counter.Add(1)), s.do) },
+		"not deterministic": func(r *flow.Run) { _, _ = flow.Do(r, fmt.Sprint(counter.Add(1)), s.do) }, //quoratevet:ignore wrong on purpose
 	} {
 		t.Run(want, func(t *testing.T) {
 			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 				var broken atomic.Bool
 				w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
-					if broken.Load() {
+					if broken.Load() { //quoratevet:ignore stands for a deployment
 						wrong(r)
 						return "", errSoldOut
 					}

@@ -32,7 +32,7 @@ func defineTroubled(f *fleettest.Fleet, s *service, fixed *atomic.Bool) {
 		case "parked", "discarded", "suspended":
 			return flow.Do(r, "pay", pay, fleet.WithHalt())
 		case "mismatch":
-			if !fixed.Load() {
+			if !fixed.Load() { //quoratevet:ignore stands for a deployment
 				return flow.Do[string](r, "pay", nil)
 			}
 		case "compensated":

@@ -43,7 +43,7 @@ func TestFlowReachesUndosBehindAddedSteps(t *testing.T) {
 				w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (_ string, err error) {
 					value := "added"
 					switch {
-					case !deployed.Load():
+					case !deployed.Load(): //quoratevet:ignore stands for a deployment
 					case added == "sleep":
 						err = flow.Sleep(r, "added", time.Hour)
 					case added == "check that fails", added == "check that is cancelled":
@@ -95,7 +95,7 @@ func TestFlowWithoutItsUndoRepeatsNoStep(t *testing.T) {
 		var s service
 		var removed atomic.Bool
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
-			if !removed.Load() {
+			if !removed.Load() { //quoratevet:ignore stands for a deployment
 				r.Undo("a", s.undo)
 			}
 			for {
@@ -123,7 +123,7 @@ func TestFlowCancelsARunThatAChildsEndHasParked(t *testing.T) {
 		child := fleet.Job(f.Fleet, "child", func(_ context.Context, in string) (string, error) { return in, nil })
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
 			r.Undo("a", s.undo)
-			if _, _ = flow.Spawn(r, "child", child, "").Await(); !mended.Load() {
+			if _, _ = flow.Spawn(r, "child", child, "").Await(); !mended.Load() { //quoratevet:ignore stands for a deployment
 				panic("a bug")
 			}
 			return flow.Do(r, "too late", s.do)
@@ -145,7 +145,7 @@ func TestFlowKeepsACancellationThatMeetsABug(t *testing.T) {
 		var mended atomic.Bool
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
 			r.Undo("a", s.undo)
-			if _, _ = flow.Do(r, "a", s.do); !mended.Load() {
+			if _, _ = flow.Do(r, "a", s.do); !mended.Load() { //quoratevet:ignore stands for a deployment
 				panic("a bug")
 			}
 			return flow.Do(r, "too late", s.do)
@@ -208,7 +208,7 @@ func TestFlowParksWhenAnotherGoroutineUsesItsRun(t *testing.T) {
 				flow.Go(r, "outer", misuse)
 				_, _ = flow.Do(r, "a", s.do)
 			} else {
-				go func() { _, _ = misuse(t.Context(), "") }()
+				go func() { _, _ = misuse(t.Context(), "") }() //quoratevet:ignore wrong on purpose
 			}
 			close(awake)
 			<-used
@@ -227,7 +227,7 @@ func TestFlowUndoBehindAnAddedStepSeesLaterResults(t *testing.T) {
 		var s service
 		var deployed atomic.Bool
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
-			if deployed.Load() {
+			if deployed.Load() { //quoratevet:ignore stands for a deployment
 				if _, err := flow.Do(r, "check", func(context.Context, string) (struct{}, error) { return struct{}{}, errSoldOut }); err != nil {
 					return "", err
 				}

@@ -32,7 +32,7 @@ func TestFlowKeepsAnOutcomeWhoseCommitIsRefused(t *testing.T) {
 					flow.Define(f, "w", func(r *flow.Run, _ string) (json.RawMessage, error) {
 						_, _ = flow.Do(r, "a", s.do)
 						out := json.RawMessage(value)
-						if fixed.Load() {
+						if fixed.Load() { //quoratevet:ignore stands for a deployment
 							out = json.RawMessage(`"fits"`)
 						}
 						switch use {

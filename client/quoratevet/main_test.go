@@ -1,0 +1,39 @@
+package main
+
+import (
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"golang.org/x/tools/go/analysis/analysistest"
+)
+
+// The cases are compiled against the real package flow. One run loads it for all of them.
+func TestReports(t *testing.T) {
+	root, err := filepath.Abs("../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, result := range analysistest.Run(t, root, newAnalyzer(), "./client/quoratevet/testdata/wrong", "./client/quoratevet/testdata/right") {
+		if result.Action.Package.IllTyped {
+			t.Errorf("%s does not compile: %v", result.Action.Package, result.Action.Package.Errors)
+		}
+	}
+}
+
+func TestOnlyTheCheckImportsTheTools(t *testing.T) {
+	out, err := exec.CommandContext(t.Context(), "go", "list", "-f", `{{.ImportPath}} {{join .Deps " "}}`, module+"/...").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var importers []string
+	for line := range strings.Lines(string(out)) {
+		if name, deps, _ := strings.Cut(line, " "); strings.Contains(deps, "golang.org/x/tools") {
+			importers = append(importers, name)
+		}
+	}
+	if len(importers) != 1 || importers[0] != module+"/client/quoratevet" {
+		t.Errorf("golang.org/x/tools is compiled for %q", importers)
+	}
+}

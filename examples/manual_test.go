@@ -97,25 +97,22 @@ func TestManualTimers(t *testing.T) {
 	})
 }
 
-func defineTrial(f *fleet.Fleet, charge func(ctx context.Context, key, user string) (string, error)) *fleet.Method[string, string] {
-	return flow.Define(f, "trial", func(r *flow.Run, user string) (string, error) {
-		if err := flow.Sleep(r, "free month", 30*24*time.Hour); err != nil { // only rows in the database meanwhile
-			return "", err
-		}
-		return flow.Do(r, "charge", func(ctx context.Context, key string) (string, error) { // retried with the same key
-			return charge(ctx, key, user)
-		})
-	})
-}
-
 func TestManualWorkflow(t *testing.T) {
-	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		began := time.Now()
-		trials := defineTrial(f.Fleet, func(_ context.Context, _, user string) (string, error) {
+	fleettest.Run(t, func(t *testing.T, test *fleettest.Fleet) {
+		f, began := test.Fleet, time.Now()
+		charge := func(_ context.Context, _, user string) (string, error) {
 			return fmt.Sprintf("%s after %d days", user, time.Since(began)/(24*time.Hour)), nil
+		}
+		trials := flow.Define(f, "trial", func(r *flow.Run, user string) (string, error) {
+			if err := flow.Sleep(r, "free month", 30*24*time.Hour); err != nil { // only rows in the database meanwhile
+				return "", err
+			}
+			return flow.Do(r, "charge", func(ctx context.Context, key string) (string, error) { // retried with the same key
+				return charge(ctx, key, user)
+			})
 		})
 		trials.Send(t.Context(), "trial/ann", "ann")
-		f.Advance(31 * 24 * time.Hour)
+		test.Advance(31 * 24 * time.Hour)
 		if got, err := flow.Result(t.Context(), trials, "trial/ann"); got != "ann after 30 days" {
 			t.Errorf("charged %q, %v", got, err)
 		}

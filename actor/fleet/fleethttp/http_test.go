@@ -153,7 +153,7 @@ func FuzzHTTPEcho(fuzz *testing.F) {
 	}
 	fuzz.Fuzz(func(t *testing.T, body string) {
 		w := serveJSON(h, "POST /echo", "", body)
-		want, err := json.Marshal(json.RawMessage(body))
+		want, err := json.Marshal(json.RawMessage(strings.TrimPrefix(body, "\ufeff")))
 		got, _ := json.Marshal(json.RawMessage(w.Body.Bytes()))
 		if w.Code != 400 && (err != nil || w.Code != 200 || string(got) != string(want)) {
 			t.Errorf("%q: %d %s", body, w.Code, w.Body)

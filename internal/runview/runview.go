@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strconv"
 	"time"
 
@@ -24,11 +25,12 @@ type Row struct {
 	From, To float64
 }
 
-// Rows lays out a journal. Waits count as idle time, so that a long sleep does not shrink the other bars.
+// Rows lays out a journal in order of time. Waits count as idle time, so that a long sleep does not shrink the other bars.
 func Rows(j *fleet.Journal) []Row {
 	rows, now := make([]Row, len(j.Entries)), time.Now()
 	marks := make([]timeline.Row, 0, 2*len(rows)) // the start and the end of each
-	for i, e := range j.Entries {
+	// A compensation has its place in the journal long before it runs.
+	for i, e := range slices.SortedStableFunc(slices.Values(j.Entries), func(a, b fleet.JournalEntry) int { return a.Began.Compare(b.Began) }) {
 		rows[i] = Row{JournalEntry: e, Took: "-"}
 		var took time.Duration
 		if e.State != "registered" && e.State != "abandoned" {
@@ -36,7 +38,7 @@ func Rows(j *fleet.Journal) []Row {
 			rows[i].Took = timeline.Duration(took)
 		}
 		start := timeline.Row{At: e.Began}
-		if !rows[i].IsWait() && e.State != "parked" && e.State != "retrying" {
+		if !rows[i].IsWait() {
 			start.Took = took
 		}
 		marks = append(marks, start, timeline.Row{At: e.Began.Add(took)})

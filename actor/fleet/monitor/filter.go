@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -133,15 +134,18 @@ func (r *request) query() (q selection.Executions, err error) {
 	return q.Containing(part), err
 }
 
+var spacedWord = regexp.MustCompile(`([\s\pZ]*)([^\s\pZ]+)`)
+
 // parseLabels returns nil unless text starts with name=value.
 func parseLabels(text string) (labels []store.Label) {
-	for word := range strings.FieldsSeq(text) {
+	for _, m := range spacedWord.FindAllStringSubmatch(text, -1) {
+		space, word := m[1], m[2]
 		name, value, ok := strings.Cut(word, "=")
 		switch last := len(labels) - 1; {
 		case ok:
 			labels = append(labels, store.Label{Name: name, Value: value})
 		case last >= 0: // a value of several words
-			labels[last].Value += " " + word
+			labels[last].Value += space + word
 		default:
 			return nil
 		}

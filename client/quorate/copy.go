@@ -31,6 +31,10 @@ func copyAll(c *call) error {
 	if err := errors.Join(sourceErr, targetErr); err != nil {
 		return err
 	}
+	origin, _ := parseDatabase(from) // sourceOf has reported their errors
+	if destination, _ := parseDatabase(to); origin.isSame(destination) {
+		return usageError("SOURCE and TARGET are the same database")
+	}
 	report, err := transfer.Copy(c, source, target, func(step, table string, rows, of int64) {
 		c.progress.show("%s %s: %s of %s", step, table, words.Thousands(rows), words.Thousands(of))
 	})
@@ -50,6 +54,6 @@ func copyAll(c *call) error {
 		t.add(words.Thousands(report.Rows[name]), name)
 	}
 	t.print(c.out)
-	c.footer("The copy is complete and verified; this run wrote %s. Run workers on only one of the two databases.", number(int(report.Written), "row"))
+	c.footer("The copy in %s is complete and verified; this run wrote %s. Run workers on only one of the two databases.", withoutPassword(to), number(int(report.Written), "row"))
 	return nil
 }

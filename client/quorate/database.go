@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -135,7 +136,29 @@ func sourceOf(text string, a access) (engine.Source, error) {
 	case a == writing:
 		return sqlite.File(db.file, sqlite.WithMustExist(), sqlite.WithLogger(quiet)), nil
 	}
+	if err := checkNewFile(db.file); err != nil {
+		return nil, err
+	}
 	return sqlite.File(db.file, sqlite.WithLogger(quiet)), nil
+}
+
+var bareAddress = regexp.MustCompile(`^(([\w.-]*|\[[\da-fA-F:]+\]):\d{2,5}|localhost|\d+(\.\d+){3})(,.*|/[\w-]*)?$`)
+
+// checkNewFile refuses a name that hardly means a file to be made.
+func checkNewFile(name string) error {
+	switch {
+	case name == ":memory:":
+		return usageError("an in-memory database ends with this command: give the path of a file")
+	case bareAddress.MatchString(name) && !exists(name):
+		return usageError("this looks like a server's address: begin it with http:// for rqlite, postgres:// for PostgreSQL, or ./ for a file")
+	}
+	return nil
+}
+
+// isSame reports whether two arguments surely name one database.
+func (db database) isSame(other database) bool {
+	return isSameFile(db.file, other.file) || db.server != "" && db.server == other.server ||
+		slices.ContainsFunc(db.nodes, func(node string) bool { return slices.Contains(other.nodes, node) })
 }
 
 var (

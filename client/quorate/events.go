@@ -59,7 +59,7 @@ func (c *call) showFailed() error {
 			continue
 		}
 		for _, e := range entries {
-			t.add(fmt.Sprint(e.Seq), line(e.DefinitionID, 30), line(e.ExecutionID, 64), line(words.Kind(&e), 30), fmt.Sprint(e.Attempts), errorLine(e.Error, 80))
+			t.add(fmt.Sprint(e.Seq), line(e.DefinitionID, 30), line(e.ExecutionID, idWidth), line(words.Kind(&e), 30), fmt.Sprint(e.Attempts), errorLine(e.Error, 80))
 		}
 	}
 	if !c.json {

@@ -149,7 +149,7 @@ func list(c *call) error {
 				}
 				continue
 			}
-			t.add(line(it.ID, 64), line(it.DefinitionID, 30), statusName(it.Status), words.Ago(it.MovedAt), errorLine(cmp.Or(it.Error, it.Outcome), 80))
+			t.add(line(it.ID, idWidth), line(it.DefinitionID, 30), statusName(it.Status), words.Ago(it.MovedAt), errorLine(cmp.Or(it.Error, it.Outcome), 80))
 		}
 		shown += len(items)
 		q.Cursor, more = page.Next, page.Next != "" || len(items) < len(page.Items)
@@ -219,7 +219,7 @@ func show(c *call) error {
 		}{in, entriesJSON(in.Waiting), h.labels, h.timeline.Rows, h.changes})
 	}
 	if x := in.Execution; x != nil {
-		fmt.Fprintf(c.out, "%s %s: %s", x.DefinitionID, line(id, 64), strings.ToLower(string(x.Status)))
+		fmt.Fprintf(c.out, "%s %s: %s", x.DefinitionID, line(id, idWidth), strings.ToLower(string(x.Status)))
 		if !x.CreatedAt.IsZero() {
 			fmt.Fprintf(c.out, ", created %s (%s)", stamp(x.CreatedAt), words.Ago(x.CreatedAt))
 		}
@@ -228,7 +228,7 @@ func show(c *call) error {
 			fmt.Fprintf(c.out, "Its parent: %s show %s\n", c.self, argument(x.ParentID))
 		}
 	} else {
-		fmt.Fprintf(c.out, "%s %s: not there yet\n", in.Waiting[0].DefinitionID, line(id, 64))
+		fmt.Fprintf(c.out, "%s %s: not there yet\n", in.Waiting[0].DefinitionID, line(id, idWidth))
 	}
 	fmt.Fprintln(c.out, line(in.Why, 500))
 	switch {
@@ -316,7 +316,7 @@ func tree(t *table, children []fleet.Relative, branch string) {
 		below = "  " + branch
 	}
 	for _, r := range children {
-		t.add(branch+line(r.ID, 64), line(r.DefinitionID, 30), statusName(r.Status), words.Ago(r.MovedAt), errorLine(cmp.Or(r.Error, r.Outcome), 80))
+		t.add(branch+line(r.ID, idWidth), line(r.DefinitionID, 30), statusName(r.Status), words.Ago(r.MovedAt), errorLine(cmp.Or(r.Error, r.Outcome), 80))
 		tree(t, r.Children, below)
 	}
 }

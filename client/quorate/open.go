@@ -57,6 +57,9 @@ func backup(c *call) error {
 	if !ok {
 		return errors.New("backup copies SQLite files only: for rqlite use its /db/backup, for PostgreSQL pg_dump")
 	}
+	if err := checkNewFile(c.args[0]); err != nil {
+		return err
+	}
 	if err := e.Backup(c, c.args[0]); err != nil {
 		return err
 	}

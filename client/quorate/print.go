@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 	"unicode"
+	"unicode/utf16"
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/errortext"
@@ -69,13 +70,38 @@ func (v visible) Write(text []byte) (int, error) {
 		switch {
 		case r == '\t':
 			return ' '
-		case r == '\n', unicode.IsGraphic(r), r == '\u00ad', r == '\u200c', r == '\u200d': // soft hyphens and joiners are ordinary text
+		case isHarmless(r):
 			return r
 		}
 		return '�'
 	}, text))
 	return len(text), err
 }
+
+func isHarmless(r rune) bool {
+	return r == '\n' || unicode.IsGraphic(r) || r == '\u00ad' || r == '\u200c' || r == '\u200d' // soft hyphens and joiners are ordinary text
+}
+
+// escaped is an output for JSON, which often ends on a terminal too. Programs decode the same values.
+type escaped struct{ io.Writer }
+
+func (e escaped) Write(text []byte) (int, error) {
+	var out []byte
+	for _, r := range string(text) {
+		if isHarmless(r) {
+			out = utf8.AppendRune(out, r)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			out = fmt.Appendf(out, `\u%04x`, unit)
+		}
+	}
+	_, err := e.Writer.Write(out)
+	return len(text), err
+}
+
+// idWidth holds any id. Ids often differ only at their ends, and people paste them into commands.
+const idWidth = 1300
 
 // line returns the first line of a text, or at most n characters of it.
 func line(text string, n int) string {
@@ -89,7 +115,7 @@ func line(text string, n int) string {
 
 // print prints values as JSON, one a line.
 func (c *call) print(values ...any) error {
-	e := json.NewEncoder(c.out)
+	e := json.NewEncoder(escaped{c.out})
 	e.SetEscapeHTML(false)
 	for _, v := range values {
 		if err := e.Encode(v); err != nil {

@@ -86,7 +86,7 @@ func (c *call) printTimeline(all timeline.Timeline) {
 
 func (c *call) printNotes(notes []timeline.Note) {
 	for _, n := range notes {
-		fmt.Fprintln(c.out, "     ", strings.TrimSpace(line(n.Text, 200)+" "+line(n.Execution, 64)))
+		fmt.Fprintln(c.out, "     ", strings.TrimSpace(line(n.Text, 200)+" "+line(n.Execution, idWidth)))
 	}
 }
 

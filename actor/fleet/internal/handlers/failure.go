@@ -75,6 +75,9 @@ func (t *Executor) halt(e *store.InboxEntry, why error) error {
 		return nil
 	}
 	record.Halt(x, e, fault.Text(why))
+	if t.Def.Reuse { // after Resume it counts as begun, and Terminate goes by this mark
+		record.MarkReusable(x)
+	}
 	s := effects.New(t.Ctx, t.Store.Sync(), x)
 	if !record.HasStarted(x) { // Resume may begin the run without a first step
 		if err := t.stopOldTimers(s); err != nil {

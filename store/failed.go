@@ -22,6 +22,8 @@ type FailedQuery struct {
 	Retrying bool
 	// DefinitionID and ExecutionID say whom they are for; empty keeps all.
 	DefinitionID, ExecutionID string
+	// IDPrefix keeps, of the events that are looked at, those for executions whose id begins with it.
+	IDPrefix string
 	// Error keeps events whose error has the same first line, apart from numbers and ids. Status
 	// codes, as in "status 402", must agree, unless Error is the [ErrorGroup] of the line. A blank
 	// keeps events without an error text; empty keeps all.
@@ -67,7 +69,7 @@ func (s *Store) FailedEvents(ctx context.Context, q FailedQuery) (groups []Faile
 	var found []failedEvent
 	for i := range results {
 		for k := range results[i].Len() {
-			found = appendFailed(found, results[i].Fields(k, 3))
+			found = appendFailed(found, results[i].Fields(k, 4))
 		}
 	}
 	slices.SortFunc(found, func(a, b failedEvent) int { return cmp.Compare(b.seq, a.seq) })
@@ -77,7 +79,7 @@ func (s *Store) FailedEvents(ctx context.Context, q FailedQuery) (groups []Faile
 		if q.Error != "" && e.group != wanted && ErrorGroup(e.error) != q.Error {
 			continue
 		}
-		if q.Contains != "" && !errortext.Contains(e.error, q.Contains) {
+		if q.Contains != "" && !errortext.Contains(e.error, q.Contains) || !strings.HasPrefix(e.execution, q.IDPrefix) {
 			continue
 		}
 		key := [2]string{e.definition, e.group}
@@ -99,6 +101,7 @@ func (s *Store) FailedEvents(ctx context.Context, q FailedQuery) (groups []Faile
 type failedEvent struct {
 	seq                      int64
 	definition, error, group string
+	execution                string // only for a query with IDPrefix
 }
 
 // appendFailed appends the events of a row, which holds those with the same text.
@@ -106,10 +109,11 @@ func appendFailed(found []failedEvent, row []engine.Value) []failedEvent {
 	seqs, _ := row[0].Bytes()
 	definition, _ := row[1].Bytes()
 	text, _ := row[2].Bytes()
+	execution, _ := row[3].Bytes()
 	group := errortext.Kind(text)
 	for seq := range strings.SplitSeq(seqs, ",") {
 		n, _ := strconv.ParseInt(seq, 10, 64)
-		found = append(found, failedEvent{n, definition, text, group})
+		found = append(found, failedEvent{n, definition, text, group, execution})
 	}
 	return found
 }
@@ -140,8 +144,12 @@ func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Val
 		from += ` AND ? IN ('-'||` + text + `,'-'||` + line + `)`
 		args = append(args, engine.Text("-"+strings.Trim(q.Error, errortext.Blank)))
 	}
+	id := `''`
+	if q.IDPrefix != "" {
+		id = `execution_id`
+	}
 	return engine.Statement{Name: "failed events", Args: append(args, engine.Int(int64(limit)+1)),
-		SQL: `SELECT ` + list + ` AS seqs,definition_id AS definition,error AS error FROM (SELECT seq,definition_id,` + line + ` AS error FROM ` + from + ` ORDER BY seq DESC LIMIT ?) q GROUP BY definition_id,error`}
+		SQL: `SELECT ` + list + ` AS seqs,definition_id AS definition,error AS error,id AS id FROM (SELECT seq,definition_id,` + id + ` AS id,` + line + ` AS error FROM ` + from + ` ORDER BY seq DESC LIMIT ?) q GROUP BY definition_id,error,id`}
 }
 
 // retrying selects the events that are tried again. No index has these alone, so it goes through

@@ -43,7 +43,7 @@ type command struct {
 
 const (
 	filters      = "all definition status label parent roots error exact contains prefix idle finished since"
-	eventFilters = "definition execution error exact contains"
+	eventFilters = "definition execution prefix error exact contains"
 	many         = 1 << 30
 )
 

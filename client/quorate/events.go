@@ -99,6 +99,16 @@ func (c *call) showGroups(groups []store.FailedGroup) error {
 	return nil
 }
 
+// printLongError prints the first error of which a table shows only a line, such as a panic with its stack.
+func (c *call) printLongError(entries []store.InboxEntry) {
+	for _, e := range entries {
+		if text := strings.TrimSpace(e.Error); strings.Contains(text, "\n") {
+			fmt.Fprintf(c.out, "\nThe error of event %d\n  %s\n", e.Seq, strings.NewReplacer("\r\n", "\n  ", "\n", "\n  ").Replace(text))
+			return
+		}
+	}
+}
+
 // entriesJSON returns entries for printing. An event that cannot be decoded is null, and Err says why.
 func entriesJSON(entries []store.InboxEntry) (out []any) {
 	type unreadable struct {

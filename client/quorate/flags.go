@@ -194,7 +194,7 @@ func (f *flags) query() selection.Executions {
 
 // eventQuery returns the filters for events.
 func (f *flags) eventQuery() store.FailedQuery {
-	return store.FailedQuery{Retrying: f.retrying, DefinitionID: f.definition, ExecutionID: f.exec, Error: f.errorText, Exact: f.exact, Contains: f.contains}
+	return store.FailedQuery{Retrying: f.retrying, DefinitionID: f.definition, ExecutionID: f.exec, IDPrefix: f.prefix, Error: f.errorText, Exact: f.exact, Contains: f.contains}
 }
 
 // filtered reports whether any flag selects executions or events.

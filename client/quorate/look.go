@@ -275,6 +275,7 @@ func show(c *call) error {
 		if n := len(in.Waiting); n > 50 {
 			fmt.Fprintf(c.out, "  … and %d more\n", n-50)
 		}
+		c.printLongError(in.Waiting)
 	}
 	if len(in.Replies) > 0 {
 		fmt.Fprintln(c.out, "\nReplies (up to 10)")

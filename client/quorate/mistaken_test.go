@@ -49,3 +49,24 @@ func TestPauseRefusesWhatNoDefinitionIsCalled(t *testing.T) {
 	o.expect(exitUsage, "2000 bytes", "pause", "-yes", strings.Repeat("x", 2000))
 	o.expect(exitUsage, "UTF-8", "pause", "-yes", "\xff")
 }
+
+func TestEventsByPrefix(t *testing.T) {
+	operateEverywhere(t, func(o operator) {
+		for _, id := range []string{"acme/1", "acme/2", "Acme/3", "other/1"} {
+			o.fail("order", id, "declined")
+		}
+		o.objects(2, "", "parked", "-prefix", "p-acme/")
+		o.objects(0, "", "parked", "-prefix", "p-a%")
+		o.expect(0, "-prefix p-acme/", "parked", "-prefix", "p-acme/", "-by", "error")
+		o.expect(0, "1 event", "replay", "-prefix", "p-Acme/", "-yes")
+		o.expect(0, "2 events", "discard", "-prefix", "p-acme/", "-yes")
+		o.objects(1, "other/1", "parked")
+	})
+}
+
+func TestShowHasTheStackOfAPanic(t *testing.T) {
+	o := sqliteOperator(t)
+	o.fail("order", "1", "panic: boom\n\ngoroutine 7 [running]:\nmain.pay()\n\tpay.go:12")
+	o.save("order", "p-1", store.StatusRunning, "")
+	o.expect(0, "pay.go:12", "show", "p-1")
+}

@@ -1,7 +1,9 @@
 package runlog
 
 import (
+	"context"
 	"errors"
+	"io/fs"
 	"slices"
 	"strings"
 
@@ -16,6 +18,10 @@ type Error struct {
 	Text string `json:"text"`
 	// Causes are the texts of the errors that it wrapped.
 	Causes []string `json:"causes,omitempty"`
+	// Typed are those of them that can be made again, the outermost first.
+	Typed []Typed `json:"typed,omitempty"`
+
+	original error // until the process forgets it
 }
 
 const (
@@ -26,8 +32,14 @@ const (
 
 // NewError returns what is stored of err.
 func NewError(err error) *Error {
-	e := &Error{Text: cut(err.Error(), maxText)}
+	e := &Error{Text: cut(err.Error(), maxText), original: err}
 	e.collect(err)
+	for _, sentinel := range commonSentinels {
+		if errors.Is(err, sentinel) {
+			e.add(sentinel.Error())
+		}
+	}
+	e.collectTyped(err)
 	return e
 }
 
@@ -65,7 +77,22 @@ func (e *Error) Error() string { return e.Text }
 // Is matches by text, which is all that another process can know of an error. What became of a write
 // inside a run says nothing about the call that awaits the run, so outcomes never match.
 func (e *Error) Is(target error) bool {
-	return !slices.Contains([]error{engine.ErrApplied, engine.ErrNotApplied, engine.ErrOutcomeUnknown}, target) && e.has(target.Error())
+	return !slices.Contains(outcomes, target) && (e.has(target.Error()) || e.isByMethod(target))
+}
+
+var outcomes = []error{engine.ErrApplied, engine.ErrNotApplied, engine.ErrOutcomeUnknown}
+
+// commonSentinels are those that errors of the standard library match by an Is method.
+var commonSentinels = []error{fs.ErrNotExist, fs.ErrExist, fs.ErrPermission, errors.ErrUnsupported, context.Canceled, context.DeadlineExceeded}
+
+// Learn returns a copy of e that matches target, if only the error that e was made from does. Otherwise it returns nil.
+func (e *Error) Learn(target error) *Error {
+	if e.original == nil || slices.Contains(outcomes, target) || e.Is(target) || !errors.Is(e.original, target) {
+		return nil
+	}
+	wiser := *e
+	wiser.Causes = append(slices.Clip(e.Causes), cut(target.Error(), maxCause))
+	return &wiser
 }
 
 func cut(text string, limit int) string {

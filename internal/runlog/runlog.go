@@ -5,6 +5,7 @@
 package runlog
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -35,6 +36,12 @@ type Header struct {
 	// RetryFrom names the step from which a [record.RetryKind] event resumes the run after it has failed.
 	// It is empty where that would be unsound: something was undone, or has acted on the failure.
 	RetryFrom string `json:"retry_from,omitempty"`
+	// Build identifies the program that has added all entries from the place BuildFrom on.
+	Build     string `json:"build,omitempty"`
+	BuildFrom int    `json:"build_from,omitempty"`
+	// OrderFrom is the place from which entries have [Entry.Skips] and [Entry.After]. Release 4af4767 drops those
+	// from the entries that it writes, and this from the header.
+	OrderFrom int `json:"order_from,omitempty"`
 }
 
 // HeaderOf returns the header of an execution, if that is a workflow's run.
@@ -98,6 +105,18 @@ type Entry struct {
 	// Child is the id of a child that has started, and Event that of a message's event.
 	Child string `json:"child,omitempty"`
 	Event string `json:"event,omitempty"`
+	// Skips is the place of the latest entry that the function had not come to when it added this one, or 0.
+	Skips int `json:"skips,omitempty"`
+	// After is the place of the entry that the function came to just before a marker. Missed tells that code
+	// without the marker has added entries since code with it last looked.
+	After  int  `json:"after,omitempty"`
+	Missed bool `json:"missed,omitempty"`
+	// Key ends a step's idempotency key, if its name does not.
+	Key string `json:"key,omitempty"`
+	// Digest stands for a child's name and input.
+	Digest string `json:"digest,omitempty"`
+	// Fitted tells that a value from outside the run had the fields of the type that first read it.
+	Fitted bool `json:"fitted,omitempty"`
 	// Error is the last one, even if a later attempt has succeeded.
 	Error *Error          `json:"error,omitempty"`
 	Value json.RawMessage `json:"value,omitempty"`
@@ -105,6 +124,9 @@ type Entry struct {
 
 // Open reports whether the entry has not ended.
 func (e *Entry) Open() bool { return e.State == Waiting || e.State == Running || e.State == Parked }
+
+// KeySuffix returns what follows [KeyPrefix] in the idempotency key of a step.
+func (e *Entry) KeySuffix() string { return cmp.Or(e.Key, e.Name) }
 
 // encode returns the row. Each step is encoded twice, and package json would parse its value again.
 func (e *Entry) encode() string {
@@ -128,6 +150,16 @@ func (e *Entry) encode() string {
 	number(`,"forgiven":`, int64(e.Forgiven))
 	text(`,"child":`, e.Child)
 	text(`,"event":`, e.Event)
+	number(`,"skips":`, int64(e.Skips))
+	number(`,"after":`, int64(e.After))
+	text(`,"key":`, e.Key)
+	text(`,"digest":`, e.Digest)
+	if e.Missed {
+		b = append(b, `,"missed":true`...)
+	}
+	if e.Fitted {
+		b = append(b, `,"fitted":true`...)
+	}
 	if e.Error != nil {
 		encoded, _ := json.Marshal(e.Error) // texts always encode
 		b = append(append(b, `,"error":`...), encoded...)

@@ -17,8 +17,9 @@ var (
 )
 
 // StepError is the error of every step that has not succeeded. It is made from the journal, even the first
-// time, so that all replays see the same. The journal keeps texts: errors.Is finds a sentinel that the
-// original error wrapped by its text, and errors.As finds none of the original types.
+// time, so that all replays see the same. errors.Is finds a wrapped sentinel by its text, and
+// what an Is method matches if the function asks as soon as the step has failed. errors.As finds the types
+// whose data is in exported fields that JSON can hold, but no interfaces.
 type StepError struct {
 	// Step is the step's name in the journal.
 	Step string
@@ -36,3 +37,23 @@ func (e *StepError) Unwrap() error { return e.Err }
 
 // mistake is an error inside a step that is the program's, so it parks the run.
 type mistake struct{ error }
+
+// storedError is the error of an entry. An Is method cannot be stored, so the journal gets its answers.
+type storedError struct {
+	seen *runlog.Error
+	of   *operation
+}
+
+func (e *storedError) Error() string { return e.seen.Text }
+func (e *storedError) Unwrap() error { return e.seen }
+
+func (e *storedError) Is(target error) bool {
+	wiser, r := e.seen.Learn(target), e.of.run
+	if wiser != nil && isCalledBy((*Run).call) && r.executing.Load() && !r.dry && !r.unwinding {
+		if latest := e.of.Error.Learn(target); latest != nil {
+			e.of.Error = latest
+			r.m.log.touch(e.of.Entry)
+		}
+	}
+	return wiser != nil
+}

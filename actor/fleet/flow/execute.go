@@ -72,7 +72,7 @@ func (m *machine) launch() error {
 		deadline := time.Now().Add(o.policy.Timeout)
 		ctx, cancel := context.WithDeadlineCause(m.ctx, deadline, fleet.ErrTimeout)
 		m.executing[o.Entry] = execution{cancel, deadline}
-		go execute(ctx, o, m.keyPrefix+o.Name, m.outcomes)
+		go execute(ctx, o, m.keyPrefix+o.KeySuffix(), m.outcomes)
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
@@ -26,10 +27,10 @@ const (
 // workflow is a definition without its types.
 type workflow struct {
 	turn.Settings
+	build   string
 	policy  func([]fleet.Option) (attempt.Policy, error)
 	accepts func(input json.RawMessage) error
-	run     func(r *Run, input json.RawMessage) (json.RawMessage, error)
-	warm    warmRuns
+	run     func(r *Run, input *runlog.Entry) (json.RawMessage, error)
 }
 
 // Define adds a workflow to a fleet. Send of the returned method starts a run, and Call also gets its
@@ -43,8 +44,8 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 	if run == nil {
 		panic(fmt.Sprintf("flow: the workflow %q has no function", name))
 	}
-	w := &workflow{accepts: fits[In], run: func(r *Run, input json.RawMessage) (json.RawMessage, error) {
-		in, err := decode[In](input)
+	w := &workflow{build: newBuild(name), accepts: starts[In], run: func(r *Run, input *runlog.Entry) (json.RawMessage, error) {
+		in, err := read[In](r, input)
 		r.require("the input of", name, err)
 		out, err := run(r, in)
 		if err != nil {
@@ -109,4 +110,28 @@ func decode[T any](text json.RawMessage) (value T, err error) {
 func fits[T any](text json.RawMessage) error {
 	_, err := decode[T](text)
 	return err
+}
+
+// starts refuses an input that would start a run on zero values.
+func starts[T any](text json.RawMessage) error {
+	return cmp.Or(fits[T](text), statejson.CheckKnown(string(text), reflect.TypeFor[T]()))
+}
+
+// read decodes an entry's value, unless a field seems to have been renamed since it was stored. A value
+// from outside the run may never have had the type's fields, so its entry notes whether it did.
+func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
+	t, text := reflect.TypeFor[T](), string(e.Value)
+	if value, err = decode[T](e.Value); err != nil || !statejson.HasFields(t) {
+		return value, err
+	}
+	switch renamed := statejson.CheckRenamed(text, t); {
+	case e.Kind == runlog.Step || e.Fitted:
+		err = renamed
+	case renamed == nil && !r.dry:
+		e.Fitted = true
+		r.m.log.touch(e)
+	case e.Kind == runlog.Child:
+		err = statejson.CheckKnown(text, t)
+	}
+	return value, err
 }

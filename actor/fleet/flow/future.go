@@ -24,13 +24,13 @@ func (f *Future[T]) Await() (value T, err error) {
 
 func (f *Future[T]) await() (value T, err error) {
 	r := f.o.run
-	if r.search.skips(f.o, reflect.TypeFor[T]().Size() > 0) {
+	if r.search.skips(f.o, reflect.TypeFor[T]().Size() > 0) || r.scout.skips(f.o) {
 		return value, nil
 	}
 	if err := r.await(f.o); err != nil {
 		return value, err
 	}
-	value, err = decode[T](f.o.Value) // also the first time, so that replays see the same
+	value, err = read[T](r, f.o.Entry) // also the first time, so that replays see the same
 	r.require(string(f.o.Kind), f.o.Name, err)
 	return value, nil
 }

@@ -20,6 +20,7 @@ type journal struct {
 	children map[string]*runlog.Entry   // that run, by id
 	unread   map[string][]*runlog.Entry // messages, by name
 	arrived  map[[2]string]bool         // names and event ids of all messages
+	digests  map[string]*runlog.Entry   // children
 	markers  []*runlog.Entry
 	undos    int
 
@@ -30,7 +31,7 @@ type journal struct {
 func newJournal(entries []*runlog.Entry) *journal {
 	l := &journal{
 		named: make(map[string]*runlog.Entry, len(entries)), children: make(map[string]*runlog.Entry),
-		unread: make(map[string][]*runlog.Entry), arrived: make(map[[2]string]bool),
+		unread: make(map[string][]*runlog.Entry), arrived: make(map[[2]string]bool), digests: make(map[string]*runlog.Entry),
 	}
 	for _, e := range entries {
 		l.index(e)
@@ -54,7 +55,7 @@ func (l *journal) index(e *runlog.Entry) {
 	case runlog.Undo:
 		l.undos++
 	case runlog.Child:
-		if e.State == runlog.Running {
+		if l.digests[e.Digest] = e; e.State == runlog.Running {
 			l.children[e.Child] = e
 		}
 	}
@@ -67,6 +68,9 @@ func (l *journal) measure(e *runlog.Entry) int {
 		size += len(e.Error.Text)
 		for _, cause := range e.Error.Causes {
 			size += len(cause)
+		}
+		for _, typed := range e.Error.Typed {
+			size += len(typed.Value)
 		}
 	}
 	l.bytes += size - l.sizes[e.Place]
@@ -116,6 +120,9 @@ func (l *journal) takeChanged() []*runlog.Entry {
 	slices.SortFunc(changed, func(a, b *runlog.Entry) int { return a.Place - b.Place })
 	return slices.Compact(changed)
 }
+
+// touch has an entry stored with the next commit.
+func (l *journal) touch(e *runlog.Entry) { l.set(e, e.State) }
 
 // neighbour returns the nearest step of any kind before (-1) or after (1) a marker, or nil.
 func (l *journal) neighbour(marker *runlog.Entry, direction int) *runlog.Entry {

@@ -43,7 +43,7 @@ type turnState struct {
 
 // takeTurn handles one event of a run.
 func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) error {
-	m := w.warm.take(e.Header.Stamp)
+	m := warmRunsOf(t.Life()).take(runKey{w, e.ExecutionID}, e.Header.Stamp)
 	if m == nil {
 		var err error
 		if m, err = w.load(t, e); err != nil {
@@ -65,7 +65,7 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 		return err
 	}
 	m.turnState = turnState{}
-	kept = w.warm.keep(t.Life(), m)
+	kept = warmRunsOf(t.Life()).keep(t.Life(), m)
 	return nil
 }
 
@@ -83,6 +83,7 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 		m.header.Start = e.Event.ID
 		m.log.succeed(m.log.add(&runlog.Entry{Kind: runlog.Input}), input)
 	}
+	m.claim()
 	m.keyPrefix = runlog.KeyPrefix(e.DefinitionID, m.id, m.header.Start)
 	for _, entry := range entries {
 		if entry.State == runlog.Parked { // the run gets no turn until an operator says so

@@ -30,10 +30,11 @@ type Run struct {
 
 	uses      map[string]int
 	declared  map[string]*operation
-	trail     []string     // their names in order, if the workflow is verified
-	queue     []*operation // steps and children to start or finish
+	promised  map[string]string // by NextKey: the end of the key, by the name's first use
+	queue     []*operation      // steps and children to start or finish
 	undos     []*operation
 	sawCancel bool
+	path
 
 	// Why the function has paused: it waits, cannot go on, or else has returned.
 	awaited *operation
@@ -47,6 +48,7 @@ type Run struct {
 	dry     bool // it must not change the journal
 	unknown int  // operations of a dry run that the journal lacks
 	search  *undoSearch
+	scout   *scout
 }
 
 // operation is an entry of the journal together with what the code says about it.
@@ -56,6 +58,7 @@ type operation struct {
 	isDetached bool
 	raced      bool // it was given to First
 	seenAt     int  // how many were declared when the function first got its error
+	position
 
 	do     func(ctx context.Context, key string) (json.RawMessage, error) // of a step or compensation
 	policy attempt.Policy
@@ -65,6 +68,7 @@ type operation struct {
 
 	definition string // of a child
 	input      json.RawMessage
+	digest     string // of this replay's input
 
 	rivals []*operation // of First
 }
@@ -73,13 +77,25 @@ type operation struct {
 func (r *Run) ID() string { return r.m.id }
 
 // NextKey returns the idempotency key that the next step with this name will get: 32 hexadecimal digits that
-// identify the run, a slash and the step's name in the journal. Call it before [Run.Undo], not inside the
-// compensation.
+// identify the run, a slash and the name, numbered if it is repeated. Call it before [Run.Undo], not inside
+// the compensation.
 func (r *Run) NextKey(step string) string {
 	if !r.enter() {
 		return ""
 	}
-	return r.m.keyPrefix + runlog.Name(runlog.Step, step, r.uses[runlog.Name(runlog.Step, step, 1)]+1)
+	base := runlog.Name(runlog.Step, step, 1)
+	last := r.declared[runlog.Name(runlog.Step, step, r.uses[base])]
+	if r.promised[base] == "" || last != nil && !r.m.knowsOrder(last.Entry) { // as the release that added it has answered
+		r.promised[base] = runlog.Name(runlog.Step, step, r.uses[base]+1)
+	}
+	for nth := r.uses[base] + 1; ; nth++ { // waits and children share the numbering
+		switch e := r.m.log.named[runlog.Name(runlog.Step, step, nth)]; {
+		case e == nil:
+			return r.m.keyPrefix + r.promised[base]
+		case e.Kind == runlog.Step:
+			return r.m.keyPrefix + e.KeySuffix()
+		}
+	}
 }
 
 // replay calls the function from its first line, until it pauses.
@@ -95,6 +111,7 @@ func (m *machine) dryRun(search *undoSearch) *Run {
 func (m *machine) start(r *Run) *Run {
 	r.m, r.resume, r.paused = m, make(chan struct{}), make(chan struct{})
 	r.uses, r.declared = make(map[string]int), make(map[string]*operation, len(m.log.named))
+	r.promised, r.path = make(map[string]string), newPath(m.log)
 	go r.call()
 	<-r.paused
 	return r
@@ -112,7 +129,7 @@ func (r *Run) call() {
 	}()
 	r.executing.Store(true)
 	fault = turn.Call(attempt.Policy{}, func() (err error) {
-		if r.result, err = r.m.workflow.run(r, r.m.log.entries[0].Value); err != nil {
+		if r.result, err = r.m.workflow.run(r, r.m.log.entries[0]); err != nil {
 			r.failure = runlog.NewError(err)
 			if step, ok := errors.AsType[*StepError](err); ok {
 				r.culprit = step.Step
@@ -120,6 +137,7 @@ func (r *Run) call() {
 		}
 		r.exitIfStopped()
 		r.checkMarkers()
+		r.checkEnd()
 		return nil
 	}).Err
 }
@@ -165,22 +183,29 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	if kind != runlog.Change {
 		r.uses[base]++
 	}
-	name = runlog.Name(kind, name, r.uses[base])
+	u := use{kind, name, r.uses[base]}
+	name = u.entryName()
 	e, found := r.m.log.named[name]
-	if !found && r.dry {
+	if found && e.Kind != kind {
+		r.require(string(kind), name, fmt.Errorf("the journal has a %s of that name", e.Kind))
+	} else if !found && r.dry {
 		if r.unknown++; r.unknown > closingSteps {
 			r.abort(errors.New("the dry run has left the journal"))
 		}
 		return r.detached(kind, name), false
-	} else if !found {
-		e = r.add(kind, name)
-	} else if e.Kind != kind {
-		r.require(string(kind), name, fmt.Errorf("the journal has a %s of that name", e.Kind))
 	}
-	o = &operation{Entry: e, run: r}
-	if r.declared[name] = o; r.m.Verify {
-		r.trail = append(r.trail, name)
+	o = &operation{Entry: e, run: r, position: r.place(u, e)}
+	if !found {
+		o.Entry = r.add(kind, name)
 	}
+	if kind == runlog.Step {
+		if key := r.promised[base]; !found && key != name {
+			o.Key = key
+		}
+		delete(r.promised, base)
+	}
+	r.declared[name], r.trail = o, append(r.trail, o)
+	r.scout.note(r)
 	return o, !found
 }
 
@@ -191,31 +216,19 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 	m := r.m
 	if kind != runlog.Change {
 		r.checkMarkers()
+		r.missMarkers()
 	}
 	if over := len(m.log.named) - m.MaxSteps; over >= closingSteps || !m.isClosing() && (over >= 0 || m.log.bytes >= m.MaxBytes) {
+		m.header.Build = "" // whatever mends a runaway loop leaves its steps unreached
 		r.require(string(kind), name, m.log.errFull())
 	}
-	e := m.log.add(&runlog.Entry{Kind: kind, Name: name})
+	e := m.log.add(&runlog.Entry{Kind: kind, Name: name, Skips: r.lastUnreached()})
 	// A step that a deployment has added must not cut off the way to the compensations.
 	catchesUp := kind == runlog.Step && !r.sawCancel && len(r.undos) < m.log.undos
 	if m.isClosing() && kind != runlog.Undo && kind != runlog.Change && !catchesUp {
 		m.log.end(e, runlog.Cancelled)
 	}
 	return e
-}
-
-// checkMarkers stops code that is about to leave the journal at a marker which it does not have: it would
-// take the other branch as well.
-func (r *Run) checkMarkers() {
-	for _, marker := range r.m.log.markers {
-		if r.declared[marker.Name] != nil {
-			continue
-		}
-		before, after := r.m.log.neighbour(marker, -1), r.m.log.neighbour(marker, 1)
-		if after != nil && r.declared[after.Name] == nil && (before == nil || r.declared[before.Name] != nil) {
-			r.abort(fmt.Errorf("%w: it has %q and then %q; a new step directly before that marker needs a marker of its own", turn.ErrOtherCode, marker.Name, after.Name))
-		}
-	}
 }
 
 // await pauses the function until an operation has ended, and returns its error.
@@ -231,7 +244,7 @@ func (r *Run) await(o *operation) error {
 	switch o.State {
 	case runlog.Failed:
 		r.culprit, o.seenAt = o.Name, cmp.Or(o.seenAt, len(r.declared))
-		return &StepError{Step: o.Name, Attempts: o.Attempts, Err: o.Error}
+		return &StepError{Step: o.Name, Attempts: o.Attempts, Err: &storedError{o.Error, o}}
 	case runlog.Cancelled:
 		r.sawCancel, o.seenAt = true, cmp.Or(o.seenAt, len(r.declared))
 		return &StepError{Step: o.Name, Attempts: o.Attempts, Err: ErrCancelled}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"strconv"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -103,23 +102,14 @@ func Spawn[In, Out any](r *Run, name string, child *fleet.Method[In, Out], in In
 		r.require("child", name, errors.New("the method starts neither a workflow nor a job"))
 	}
 	o, _ := r.declare(runlog.Child, name)
+	input, err := encode(in)
+	if err == nil {
+		r.checkInput(o, name, input)
+	}
 	if o.State == runlog.Waiting {
-		input, err := encode(in)
 		r.require("the input of child", name, err)
 		o.definition, o.input = to.Definition, input
 		r.queue = append(r.queue, o)
 	}
 	return &Future[Out]{o}
-}
-
-// Changed marks a change of code. It reports false to runs that had gone past this place before the
-// marker was there, and true to the others. A run gets the same answer to a name for good.
-//
-// If the journal has steps that the code no longer reaches, the answer is false too.
-func (r *Run) Changed(name string) bool {
-	o, isNew := r.declare(runlog.Change, name)
-	if isNew {
-		r.m.log.succeed(o.Entry, strconv.AppendBool(nil, len(r.declared) == len(r.m.log.named)))
-	}
-	return string(o.Value) == "true"
 }

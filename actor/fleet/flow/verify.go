@@ -2,6 +2,7 @@ package flow
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -10,24 +11,37 @@ import (
 // verify replaces the paused function by a replay, and returns an error unless that took the same path.
 func (m *machine) verify() error {
 	first := m.run
-	pause := first.describePause()
+	pause, waited := first.describePause(), first.awaited != nil
 	first.unwind()
 	if m.run = m.replay(); m.run.fault != nil {
 		return m.run.fault
 	}
 	i := 0
-	for i < min(len(first.trail), len(m.run.trail)) && first.trail[i] == m.run.trail[i] {
+	for i < min(len(first.trail), len(m.run.trail)) && first.trail[i].Entry == m.run.trail[i].Entry {
 		i++
 	}
-	if was, is := first.describeStep(i, pause), m.run.describeStep(i, m.run.describePause()); was != is {
+	was, is := first.describeStep(i, pause), m.run.describeStep(i, m.run.describePause())
+	if i < min(len(first.trail), len(m.run.trail)) && m.reaches(slices.Concat(first.trail, m.run.trail)) {
+		// Only the order differs, as in a loop over a map whose keys are in the names.
+		if was, is = pause, m.run.describePause(); waited || m.run.awaited != nil {
+			return nil
+		}
+	}
+	if was != is {
 		return fleet.Permanent(fmt.Errorf("the workflow is not deterministic: after %d steps it %.300s, but its replay %.300s", i, was, is))
 	}
 	return nil
 }
 
+// reaches reports whether the code can come to all these operations.
+func (m *machine) reaches(trail []*operation) bool {
+	ahead := m.explore(nil).declared
+	return !slices.ContainsFunc(trail, func(o *operation) bool { return ahead[o.Name] == nil })
+}
+
 func (r *Run) describeStep(i int, otherwise string) string {
 	if i < len(r.trail) {
-		return "came to " + strconv.Quote(r.trail[i])
+		return "came to " + strconv.Quote(r.trail[i].Name)
 	}
 	return otherwise
 }

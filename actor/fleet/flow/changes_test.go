@@ -1,0 +1,315 @@
+package flow_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// script is a workflow in words:
+//
+//	a      a step; a=fee has the name a and the effect fee
+//	w      a wait for a message
+//	?m     a marker; +a and -a stand in its new and its old branch
+//	~a     an Undo; !a a step that fails; %a a sleep; @a=x a child with the input x
+//	$a     a step whose result has other fields in $a=renamed, $a=more and $a=fewer
+//	^a=x   a step that fails with the sentinel x, which the function expects
+//	*a,b   a loop of two rounds over a, b and a wait
+type script struct {
+	mu      sync.Mutex
+	effects []string
+}
+
+func (s *script) note(effect string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.effects = append(s.effects, effect)
+}
+
+// nested gives each word a place of its own in the code.
+func nested(depth int, f func() error) error {
+	if depth == 0 {
+		return f()
+	}
+	return nested(depth-1, f)
+}
+
+func yields[T any](r *flow.Run, name string, value T) error {
+	_, err := flow.Do(r, name, func(context.Context, string) (T, error) { return value, nil })
+	return err
+}
+
+func (s *script) say(r *flow.Run, child *textFlow, word string) (err error) {
+	name, effect, found := strings.Cut(strings.TrimLeft(word, "~!%@$*^"), "=")
+	if !found {
+		effect = name
+	}
+	switch word[0] {
+	case 'w':
+		_, err = flow.Expect(r, note).Await()
+	case '%':
+		err = flow.Sleep(r, name, map[string]time.Duration{"hour": time.Hour}[effect])
+	case '@':
+		_, err = flow.Spawn(r, name, child, effect).Await()
+	case '~':
+		r.Undo(name, func(context.Context, string) error { s.note(word); return nil })
+	case '!':
+		_, err = flow.Do(r, name, func(context.Context, string) (struct{}, error) { return struct{}{}, fleet.Permanent(errSoldOut) })
+	case '^':
+		_, err = flow.Do(r, name, func(context.Context, string) (int, error) { return 0, fleet.Permanent(errors.New(effect)) })
+		if errors.Is(err, errors.New(effect)) {
+			err = nil
+		}
+	case '*':
+		for range 2 {
+			for i, inner := range strings.Split(name+",w", ",") {
+				err = errors.Join(err, nested(i, func() error { return s.say(r, child, inner) }))
+			}
+		}
+	case '$':
+		switch effect {
+		case "renamed":
+			return yields(r, name, struct{ ID, Amount int }{1, 5})
+		case "more":
+			return yields(r, name, struct{ ID, Cents, Tax int }{1, 5, 1})
+		case "fewer":
+			return yields(r, name, struct{ Cents int }{5})
+		case "other":
+			return yields(r, name, struct{ Text string }{"5"})
+		}
+		return yields(r, name, struct{ ID, Cents int }{1, 5})
+	default:
+		_, err = flow.Do(r, name, func(context.Context, string) (string, error) { s.note(effect); return effect, nil })
+	}
+	return err
+}
+
+func (s *script) define(f *fleet.Fleet, words func() string) *textFlow {
+	child := fleet.Job(f, "child", func(_ context.Context, in string) (string, error) { s.note(in); return in, nil })
+	return flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
+		isNew := true
+		for i, word := range strings.Fields(words()) {
+			if word[0] == '?' {
+				isNew = r.Changed(word[1:])
+			} else if word[0] == '+' && !isNew || word[0] == '-' && isNew {
+				continue
+			} else if err := nested(i, func() error { return s.say(r, child, strings.TrimLeft(word, "+-")) }); err != nil {
+				return "", err
+			}
+		}
+		return "", nil
+	})
+}
+
+// standing returns done, failed, waits, or why the run is parked or left to other programs.
+func standing(t *testing.T, f *fleet.Fleet) string {
+	in, err := f.Inspect(t.Context(), "x")
+	must(t, err)
+	for _, e := range in.Waiting {
+		if e.Error != "" {
+			return map[bool]string{true: "parked: ", false: "left: "}[e.Parked] + e.Error
+		}
+	}
+	x, err := f.Store().Sync().Load(t.Context(), "x")
+	must(t, err)
+	if !x.Status.Finished() {
+		return "waits"
+	}
+	return strings.ToLower(string(x.Status))
+}
+
+// The first version starts a run, and each later one gets a message for it. "|" parts them.
+var codeChanges = map[string][][3]string{
+	"edit a step's body or options": {{"a w | a=new w", "a", "done"}},
+	"add or remove a field":         {{"$a w | $a=more w", "", "done"}, {"$a w | $a=fewer w", "", "done"}},
+	"remove or reorder steps":       {{"a b c w d | c a w d", "a b c d", "done"}, {"*a,b | *b,a", "a b b a", "waits"}},
+	"add a step":                    {{"a w | b a w", "a b", "done"}, {"*a | *b,a | *b,a", "a b b a", "done"}, {"~a a w | !b ~a a w", "a ~a", "failed"}},
+	"add a sleep, receive or child": {{"a w | %b @c a w", "a c", "done"}},
+	"rename a field":                {{"$a w | $a=renamed w", "", "parked: .Cents but no Amount"}, {"$a w | $a=other w", "", "parked: .none of its fields"}},
+	"change a name's kind":          {{"a w | %a w", "a", `parked: .sleep "a"`}},
+	"remove an `Undo`":              {{"~a a w !b | a w !b", "a", `parked: ."a#undo"`}},
+	"move a repeated name":          {{"c t=payout w | t=fee c t=payout w", "c payout", `parked: .step "t#2"`}, {"t=fee c t=payout w | c t=payout w", "fee c payout", `parked: .step "t"`}},
+	"reorder children of one name":  {{"@p=1 @p=2 w | @p=2 @p=1 w", "1 2", `parked: .input of "p#2"`}, {"@p=1 w | @p=2 w", "1", "done"}},
+	"rename or replace a step":      {{"card w | invoice w", "card invoice", "done"}, {"card w | ?m -card +invoice w", "card", "done"}},
+	"add or remove a use of a name": {{"t=payout w | t=fee t=payout w", "payout payout", "done"}, {"t=payout w | ?m +t=fee t=payout w", "payout", "done"}},
+	"change a duration":             {{"%a=hour b | %a b", "", "waits"}},
+	"change the text of a sentinel": {{"^a=x w | ^a=x w", "", "done"}, {"^a=x w | ^a=y w", "", "failed"}},
+	"add a marker": {
+		{"?m a -card +invoice w | a card w", "a invoice", `left: ."invoice"`},
+		{"?m a +invoice w -card | a w card", "a invoice", `left: ."invoice"`},
+		{"?m a w -card +invoice w | a w card w | ?m a w -card +invoice w", "a card", "done"},
+		{"a b w | b w ?m +check", "a b check", "done"},
+	},
+	"delete a marker": {
+		{"?m -card +invoice w | invoice w ?n +check", "invoice check", "done"},
+		{"?m a +invoice w | a b invoice w", "a invoice b", "done"},
+		{"?m a w -card +invoice w | a w invoice w | ?m a w -card +invoice w", "a invoice", "done"},
+		{"a card w w | a ?m -card +invoice w w | a invoice w w", "a card", `left: ."card"`},
+	},
+}
+
+func TestCodeChanges(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/workflows.md")
+	must(t, err)
+	_, tables, _ := strings.Cut(string(page), "## Changing the code")
+	tables, _, _ = strings.Cut(tables, "\n##")
+	if rows := strings.Count(tables, "\n| ") - strings.Count(tables, "\n| change |"); rows != len(codeChanges) {
+		t.Errorf("the tables have %d rows, and the test %d", rows, len(codeChanges))
+	}
+	for row, cases := range codeChanges {
+		if !strings.Contains(tables, "\n| "+row) {
+			t.Errorf("the table of changes has no row %q", row)
+		}
+		for _, c := range cases {
+			t.Run(row, func(t *testing.T) {
+				inMemory(t, func(t *testing.T, eng engine.Engine) {
+					var s script
+					var got string
+					for i, words := range strings.Split(c[0], "|") {
+						f := open(t, eng)
+						w := s.define(f, func() string { return words })
+						if i == 0 {
+							startRun(t, w, "x", "")
+						} else {
+							sendNote(t, w, "x", "")
+						}
+						stop := run(t, f)
+						time.Sleep(4 * time.Second)
+						got = standing(t, f)
+						stop()
+					}
+					state, detail, _ := strings.Cut(c[2], ".")
+					if effects := strings.Join(s.effects, " "); effects != c[1] || !strings.HasPrefix(got, state) || !strings.Contains(got, detail) {
+						t.Errorf("%s: effects %q, %s; want %q, %s", c[0], effects, got, c[1], c[2])
+					}
+				})
+			})
+		}
+	}
+}
+
+// One build takes another path after a wait, as with a flag or the order of a map.
+func TestReplayThatDiffersInOneBuild(t *testing.T) {
+	for _, c := range [][3]string{
+		{"stripe w", "adyen w", `parked: step "stripe"`},
+		{"@p=1 w", "@p=2 w", `parked: child "p"`},
+		{"a log b log w", "b log a log w", `parked: step "log#2"`},
+		{"a %nap b %nap w", "b %nap a %nap w", "done"},
+		{"%nap a w", "a w", "done"},
+	} {
+		inMemory(t, func(t *testing.T, eng engine.Engine) {
+			var switched atomic.Bool
+			f := open(t, eng)
+			w := new(script).define(f, func() string { return map[bool]string{false: c[0], true: c[1]}[switched.Load()] })
+			run(t, f)
+			startRun(t, w, "x", "")
+			time.Sleep(4 * time.Second)
+			switched.Store(true)
+			sendNote(t, w, "x", "")
+			if time.Sleep(time.Second); !strings.HasPrefix(standing(t, f), c[2]) {
+				t.Errorf("%q: %s", c, standing(t, f))
+			}
+		})
+	}
+}
+
+func TestLoopOverAMapWithTheKeysInTheNames(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		var s service
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
+			for range 3 {
+				for who := range map[string]bool{"a": true, "b": true, "c": true, "d": true, "e": true} {
+					_, _ = flow.Do(r, "pay/"+who, s.do)
+				}
+				_ = flow.Sleep(r, "nap", time.Second)
+			}
+			return "paid", nil
+		})
+		f.Wait()
+		startRun(t, w, "x", "")
+		if wantResult(t, w, "x", "paid"); len(s.calls()) != 15 || len(slices.Compact(slices.Sorted(slices.Values(s.calls())))) != 15 {
+			t.Error(s.calls())
+		}
+	})
+}
+
+func TestNextKeyAcrossAWaitOfTheSameName(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
+			promised := r.NextKey("book")
+			_ = flow.Sleep(r, "book", time.Second)
+			key, err := flow.Do(r, "book", func(_ context.Context, key string) (string, error) { return key, nil })
+			return fmt.Sprint(key == promised, " ", key[min(33, len(key)):]), err
+		})
+		f.Wait()
+		startRun(t, w, "x", "")
+		wantResult(t, w, "x", "true book")
+	})
+}
+
+type declined struct {
+	Code int
+	Err  error
+}
+
+func (d *declined) Error() string        { return fmt.Sprint("declined with ", d.Code) }
+func (d *declined) Is(target error) bool { return target == errSoldOut && d.Code == 51 }
+
+func TestErrorOfAStepKeepsItsTypeAndMatches(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		_, w, _ := deploy(t, eng, func(r *flow.Run, _ string) (string, error) {
+			_, err := flow.Do(r, "a", func(context.Context, string) (int, error) {
+				return 0, fleet.Permanent(errors.Join(&declined{51, fs.ErrClosed}, &fs.PathError{Op: "open", Path: "p", Err: syscall.ENOENT}))
+			})
+			d, _ := errors.AsType[*declined](err)
+			path, _ := errors.AsType[*fs.PathError](err)
+			if !errors.Is(err, errSoldOut) || errors.Is(err, fs.ErrExist) || d == nil || d.Code != 51 || !errors.Is(d.Err, fs.ErrClosed) || path == nil || path.Path != "p" {
+				t.Errorf("%v: %v, %v", err, d, path)
+			}
+			_ = flow.Sleep(r, "nap", time.Second)
+			return "", err
+		})
+		startRun(t, w, "x", "")
+		wantRunError(t, w, "x", fs.ErrNotExist, "")
+		if _, err := resultOfRun(t, w, "x"); !errors.As(err, new(*declined)) {
+			t.Errorf("the caller gets %#v", err)
+		}
+	})
+}
+
+func TestLongRunIsNotReplayedAtEachWait(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var rounds atomic.Int32
+		f := open(t, eng)
+		child := flow.Define(f, "child", func(r *flow.Run, i int) (int, error) { return i, flow.Sleep(r, "nap", time.Duration(i)*6*time.Second) })
+		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
+			var children []*flow.Future[int]
+			for i := range 70 {
+				rounds.Add(1)
+				children = append(children, flow.Spawn(r, "child", child, i))
+			}
+			_, err := flow.All(children...)
+			return "", err
+		})
+		run(t, f)
+		startRun(t, w, "x", "")
+		time.Sleep(7 * time.Minute)
+		if wantResult(t, w, "x", ""); rounds.Load() != 70 {
+			t.Errorf("70 children took %d rounds", rounds.Load())
+		}
+	})
+}

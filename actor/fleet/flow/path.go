@@ -1,0 +1,173 @@
+package flow
+
+import (
+	"fmt"
+	"runtime"
+	"slices"
+
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// The uses of a repeated name are matched by their numbers. If a change of code or the order of a map
+// shifts those, each gets another's result. This file notices that from the steps between them.
+
+// path is the way that a call of the function has taken through the journal.
+type path struct {
+	trail      []*operation // in the order of their declaration
+	unreached  int          // it has come to all entries beyond this place
+	furthest   int          // the highest place that it has come to
+	disordered bool         // it has come to an entry after a later one
+	sites      map[site]string
+	ahead      map[string]*operation // see lookAhead
+}
+
+func newPath(l *journal) path {
+	return path{unreached: len(l.entries) - 1, sites: make(map[site]string)}
+}
+
+// site identifies a place in the code, with the calls that lead to it.
+type site uint64
+
+// keyed is the name of a site that has used several. Its names come from data, and so tell the steps apart.
+const keyed = "\x00"
+
+func callSite() (s site) {
+	var stack [64]uintptr
+	for _, pc := range stack[:runtime.Callers(4, stack[:])] {
+		s = (s ^ site(pc)) * 0x100000001b3
+	}
+	return s
+}
+
+// position is where an operation stands on its path.
+type position struct {
+	index     int // in the trail
+	site      site
+	reordered bool // it is in a loop whose steps have changed their order
+}
+
+// use is the nth use of a name.
+type use struct {
+	kind runlog.Kind
+	name string
+	nth  int
+}
+
+func (u use) entryName() string { return runlog.Name(u.kind, u.name, u.nth) }
+
+func (u use) plus(n int) use { return use{u.kind, u.name, u.nth + n} }
+
+// isStep reports whether an entry is a step of any kind: one that code comes to, other than a marker.
+func isStep(e *runlog.Entry) bool {
+	return e.Kind != runlog.Input && e.Kind != runlog.Message && e.Kind != runlog.Change
+}
+
+// lastUnreached returns the place of the latest step that the function has not come to, or 0.
+func (r *Run) lastUnreached() int {
+	for ; r.unreached > 0; r.unreached-- {
+		if e := r.m.log.entries[r.unreached]; isStep(e) && r.declared[e.Name] == nil {
+			break
+		}
+	}
+	return r.unreached
+}
+
+func (m *machine) knowsOrder(e *runlog.Entry) bool { return e.Place >= m.header.OrderFrom }
+
+// preceded reports whether the code that added b had come to a before. Places alone do not tell, since a
+// step that a deployment has added at the top goes to the end of the journal. Either may be nil.
+func (m *machine) preceded(a, b *runlog.Entry) bool {
+	return a != nil && b != nil && m.knowsOrder(b) && b.Skips < a.Place && a.Place < b.Place
+}
+
+// isLandmark reports whether an operation shows where others stand. An Undo may stand on either side of its step.
+func isLandmark(o *operation) bool { return isStep(o.Entry) && o.Kind != runlog.Undo }
+
+// place returns the position of the next operation, or parks the run if its name has changed its place
+// among the others. e is nil if the operation is new.
+func (r *Run) place(u use, e *runlog.Entry) position {
+	p := position{index: len(r.trail)}
+	if r.dry || u.kind == runlog.Change {
+		return p
+	}
+	if e != nil {
+		r.disordered, r.furthest = r.disordered || e.Place < r.furthest, max(r.furthest, e.Place)
+	}
+	if u.kind != runlog.Step && u.kind != runlog.Child && u.kind != runlog.Receive { // the others can stand in for each other
+		return p
+	}
+	p.site = callSite()
+	if name, found := r.sites[p.site]; !found {
+		r.sites[p.site] = u.name
+	} else if name != u.name {
+		r.sites[p.site] = keyed
+	}
+	if r.disordered {
+		p.reordered = r.checkGap(u, e, p.site)
+		r.checkLastUse(u, e, p.site)
+	}
+	return p
+}
+
+// checkGap parks the run if a step now stands between this use of a name and the one before, and did not.
+// It reports whether that is so, but only because the steps of a loop have changed their order.
+func (r *Run) checkGap(u use, e *runlog.Entry, at site) (reordered bool) {
+	m, before := r.m, r.declared[u.plus(-1).entryName()]
+	if u.nth == 1 || before.Kind != u.kind {
+		return false
+	}
+	gap := r.trail[before.index+1:]
+	i := slices.IndexFunc(gap, func(x *operation) bool {
+		return isLandmark(x) && (m.preceded(x.Entry, before.Entry) || m.preceded(e, x.Entry))
+	})
+	if i < 0 {
+		return false
+	}
+	crossed := gap[i].Entry
+	// One build cannot have reordered its own loop.
+	ownDisorder := m.isOwn(crossed) && (m.preceded(crossed, before.Entry) && m.isOwn(before.Entry) || m.preceded(e, crossed) && m.isOwn(e))
+	switch {
+	case r.sites[at] == keyed || r.sites[before.site] == keyed:
+		if e != nil || r.mayBeginRound() {
+			return false
+		}
+	case ownDisorder:
+		r.require(string(u.kind), u.entryName(), fmt.Errorf("this repeated name has changed its place beside %q: %s", crossed.Name, outsideSteps))
+	case at == before.site || before.reordered:
+		return true
+	}
+	r.refuseMove(u, crossed)
+	return false
+}
+
+// mayBeginRound reports whether a new use of a name may belong to a later round of a loop: the function is
+// at the end of the journal, or another name has begun that round.
+func (r *Run) mayBeginRound() bool {
+	if r.lastUnreached() < r.furthest {
+		return true
+	}
+	for base, n := range r.uses {
+		if r.m.log.named[fmt.Sprint(base, "#", n+1)] != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// checkLastUse parks the run if a name now comes after a step that it preceded, and is used less often.
+// Then its first use was removed, and this one would get that result.
+func (r *Run) checkLastUse(u use, e *runlog.Entry, at site) {
+	next := r.m.log.named[u.plus(1).entryName()]
+	if e == nil || e.Place == r.furthest || next == nil || next.Kind != u.kind || r.sites[at] == keyed || r.lookAhead()[next.Name] != nil {
+		return
+	}
+	for _, x := range r.trail {
+		if isLandmark(x) && r.m.preceded(e, x.Entry) {
+			r.refuseMove(u, x.Entry)
+		}
+	}
+}
+
+func (r *Run) refuseMove(u use, crossed *runlog.Entry) {
+	r.require(string(u.kind), u.entryName(), fmt.Errorf("this repeated name has changed its place beside %q, so its uses would get each other's results; use distinct names or Run.Changed", crossed.Name))
+}

@@ -1,0 +1,50 @@
+package flow
+
+import (
+	"errors"
+
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// scout is the state of a dry run that finds out which entries the code can come to. Where a replay would
+// wait or execute a step, it goes on with a zero value. That may lead it astray, so it can miss entries.
+type scout struct {
+	denied *runlog.Entry // a marker that it takes for false, or nil
+	added  int           // operations that the journal lacks, before the last that it has
+}
+
+func (m *machine) explore(denied *runlog.Entry) *Run {
+	r := m.start(&Run{dry: true, scout: &scout{denied: denied}})
+	r.unwind()
+	return r
+}
+
+// lookAhead returns the operations that a scout comes to, by name.
+func (r *Run) lookAhead() map[string]*operation {
+	if r.ahead == nil {
+		r.ahead = r.m.explore(nil).declared
+	}
+	return r.ahead
+}
+
+// skips reports whether the function is kept from waiting for an operation, or from seeing the error of
+// one that was added behind the run. s may be nil.
+func (s *scout) skips(o *operation) bool {
+	if s == nil || o.State == runlog.Done {
+		return false
+	}
+	r := o.run
+	return o.Open() || o.isDetached || o.Skips > 0 && r.lastUnreached() >= o.Skips
+}
+
+var errExplored = errors.New("the scout has come to all entries")
+
+// note is called for each entry that the function comes to. s may be nil.
+func (s *scout) note(r *Run) {
+	if s == nil {
+		return
+	}
+	if s.added = r.unknown; len(r.declared) == len(r.m.log.named) {
+		r.abort(errExplored)
+	}
+}

@@ -1,0 +1,119 @@
+package runlog
+
+import (
+	"encoding/json"
+	"errors"
+	"reflect"
+	"slices"
+
+	"github.com/quorate/quorate/internal/statejson"
+	"github.com/quorate/quorate/internal/strictjson"
+)
+
+// Typed is an error whose exported fields hold all of its data.
+type Typed struct {
+	Type  string          `json:"type"`
+	Value json.RawMessage `json:"value"`
+	// Wrapped are its fields of the type error, by name.
+	Wrapped map[string]*Error `json:"wrapped,omitempty"`
+}
+
+const (
+	maxTyped      = 4
+	maxTypedValue = 2 << 10
+)
+
+func (e *Error) collectTyped(err error) {
+	if err == nil || len(e.Typed) >= maxTyped {
+		return
+	} else if stored, ok := err.(*Error); ok {
+		e.Typed = append(e.Typed, stored.Typed[:min(len(stored.Typed), maxTyped-len(e.Typed))]...)
+		return
+	}
+	if typed, ok := newTyped(err); ok {
+		e.Typed = append(e.Typed, typed)
+	}
+	e.collectTyped(errors.Unwrap(err))
+	if joined, ok := err.(interface{ Unwrap() []error }); ok {
+		for _, inner := range joined.Unwrap() {
+			e.collectTyped(inner)
+		}
+	}
+}
+
+func typeName(t reflect.Type) string {
+	if t.Kind() == reflect.Pointer {
+		return "*" + typeName(t.Elem())
+	}
+	return t.PkgPath() + "." + t.Name()
+}
+
+// errorFields returns the exported fields of the type error, if v is a struct.
+func errorFields(v reflect.Value) map[string]reflect.Value {
+	fields := make(map[string]reflect.Value)
+	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
+		if f := v.Type().Field(i); f.IsExported() && f.Type == reflect.TypeFor[error]() {
+			fields[f.Name] = v.Field(i)
+		}
+	}
+	return fields
+}
+
+func newTyped(err error) (t Typed, ok bool) {
+	defer func() { _ = recover() }() // of the application's methods for JSON
+	v := reflect.Indirect(reflect.ValueOf(err))
+	if !v.IsValid() || slices.ContainsFunc(outcomes, func(outcome error) bool { return errors.Is(err, outcome) }) {
+		return t, false
+	}
+	data := reflect.New(v.Type())
+	data.Elem().Set(v)
+	t = Typed{Type: typeName(reflect.TypeOf(err)), Wrapped: make(map[string]*Error)}
+	for name, field := range errorFields(data.Elem()) {
+		if inner, ok := field.Interface().(error); ok {
+			t.Wrapped[name] = &Error{Text: cut(inner.Error(), maxCause)}
+			t.Wrapped[name].collect(inner)
+			field.SetZero()
+		}
+	}
+	text, refused := statejson.New(v.Type()).Encode("{}", new(string), data.Interface())
+	t.Value = json.RawMessage(text)
+	return t, refused == nil && len(text) <= maxTypedValue
+}
+
+// rebuild returns the outermost cause of a type.
+func (e *Error) rebuild(of reflect.Type) (v reflect.Value, found bool) {
+	i := slices.IndexFunc(e.Typed, func(t Typed) bool { return t.Type == typeName(of) })
+	if i < 0 {
+		return v, false
+	}
+	t, p := e.Typed[i], reflect.New(of)
+	if len(t.Value) == 0 || strictjson.Unmarshal(string(t.Value), p.Interface()) != nil || statejson.CheckRenamed(string(t.Value), of) != nil {
+		return v, false
+	}
+	for name, field := range errorFields(reflect.Indirect(p.Elem())) {
+		if inner := t.Wrapped[name]; inner != nil {
+			field.Set(reflect.ValueOf(&Error{Text: inner.Text, Causes: inner.Causes, Typed: e.Typed[i+1:]}))
+		}
+	}
+	return p.Elem(), reflect.Indirect(p.Elem()).IsValid()
+}
+
+// As finds a cause that is among Typed.
+func (e *Error) As(target any) bool {
+	to := reflect.ValueOf(target).Elem()
+	v, found := e.rebuild(to.Type())
+	if found {
+		to.Set(v)
+	}
+	return found
+}
+
+// isByMethod asks a cause of the target's own type.
+func (e *Error) isByMethod(target error) bool {
+	v, found := e.rebuild(reflect.TypeOf(target))
+	if !found {
+		return false
+	}
+	cause, ok := v.Interface().(interface{ Is(error) bool })
+	return ok && cause.Is(target)
+}

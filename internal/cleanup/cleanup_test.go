@@ -414,5 +414,5 @@ func TestReportTellsOfALongReader(t *testing.T) {
 		t.Errorf("140 MiB later: %q", got)
 	}
 	check(t, reader.Exec("COMMIT"))
-	compat.Await(t, "", func() string { d.send(""); return d.look().Pinned })
+	compat.Await(t, "", func() string { return d.look().Pinned })
 }

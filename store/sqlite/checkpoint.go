@@ -23,6 +23,8 @@ const (
 	remainderPages = 250
 	// alarmPages is the length of the log that is worth a warning: 64 MiB.
 	alarmPages = 16 << 10
+	// alarmInterval is the pause between two attempts to cut such a log while it does not grow.
+	alarmInterval = time.Second
 	// journalSizeLimit is the length in bytes to which the log file is cut when it starts
 	// over.
 	journalSizeLimit = "16777216"
@@ -84,13 +86,18 @@ func (e *Engine) checkpointer() {
 	}()
 	alarmed := false
 	for {
+		var again <-chan time.Time
+		if alarmed {
+			again = time.After(alarmInterval)
+		}
 		select {
 		case <-e.done:
 			return
+		case <-again:
 		case <-k.wake:
-		}
-		if !k.due() {
-			continue // it has been done since
+			if !k.due() {
+				continue // it has been done since
+			}
 		}
 		if c == nil {
 			var err error
@@ -101,7 +108,7 @@ func (e *Engine) checkpointer() {
 				continue
 			}
 		}
-		length, err := e.checkpoint(c)
+		length, err := e.checkpoint(c, alarmed)
 		k.last.Store(length)
 		if err != nil && !isBusy(err) && codeOf(err) != sqlite3.INTERRUPT {
 			e.opts.logger.Warn("sqlite: checkpoint failed", "path", e.path, "error", err)
@@ -118,8 +125,8 @@ func (e *Engine) checkpointer() {
 }
 
 // checkpoint makes the log start over, if that keeps nobody waiting for long. It returns
-// the length that the log still has.
-func (e *Engine) checkpoint(c *conn) (length int64, err error) {
+// the length that the log still has. With cut, it also empties the file.
+func (e *Engine) checkpoint(c *conn, cut bool) (length int64, err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			err = &errPanic{v}
@@ -139,8 +146,15 @@ func (e *Engine) checkpoint(c *conn) (length int64, err error) {
 			break
 		}
 	}
+	mode, wait := sqlite3.CHECKPOINT_RESTART, min(restartWait*time.Duration(log)/restartPages, restartWaitMax)
+	if cut {
+		mode = sqlite3.CHECKPOINT_TRUNCATE
+	}
 	if log < k.nextRestart {
-		return int64(log), nil
+		if !cut || log-done > remainderPages {
+			return int64(log), nil
+		}
+		wait = restartWait // the reader that held the log has probably gone
 	}
 	// While the writer pauses, the rest is copied. Readers that begin then find everything
 	// in the database and do not use the log, so the wait ends when the older ones have
@@ -153,8 +167,8 @@ func (e *Engine) checkpoint(c *conn) (length int64, err error) {
 	}
 	defer func() { <-e.writer.slot }()
 	c.waitSince = time.Time{}
-	c.busyTimeout = min(restartWait*time.Duration(log)/restartPages, restartWaitMax)
-	if _, _, err = c.db.WALCheckpoint("main", sqlite3.CHECKPOINT_RESTART); err != nil {
+	c.busyTimeout = wait
+	if _, _, err = c.db.WALCheckpoint("main", mode); err != nil {
 		pages := k.pages.Load()
 		k.nextRestart = int(pages + pages/2)
 		return pages, err

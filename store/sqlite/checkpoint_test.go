@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store/engine"
@@ -111,12 +112,12 @@ func TestLogHeldByAnother(t *testing.T) {
 	}
 	c.undo()
 	other.giveReader(c, nil)
-	for i := 0; walSize(t, path) > 40<<20; i++ {
-		if i > 100 {
-			t.Fatalf("the log still has %d MiB", walSize(t, path)>>20)
+	for deadline := time.Now().Add(time.Minute); walSize(t, path) > 0; time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("without further commits, the log still has %d MiB", walSize(t, path)>>20)
 		}
-		update()
 	}
+	update()
 	if n := strings.Count(log.String(), "does not shrink"); n != 1 {
 		t.Errorf("%d warnings: %s", n, log.String())
 	}

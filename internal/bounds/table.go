@@ -105,7 +105,7 @@ func cleanUp() []bound {
 		is("backlog", 11_000, 0, "a page of 5,000"),
 		is("definition", few, 0, "its key"),
 		is("reusable executions", few, 0, "its keys").rare(),
-		is("expired executions", 2500, 0, "a page of 512"),
+		is("expired executions", 10_000, 0, "a page of 512, or up to 2,048 when behind"),
 		is("waiting children", 6000, 0, "a page of 5,000"),
 		is("expired rows", 6000, 0, "a page of up to 5,000"),
 		is("sample of keys", 20_000, 0, "about 64 pages").only(onPostgres),

@@ -27,6 +27,8 @@ type Purger struct {
 const (
 	minRemovals = 10
 	pageSize    = 512
+	// hurriedSize is for when removals fall behind: at the highest rates, the batches of others are as large.
+	hurriedSize = 4 * pageSize
 	// maxCommits bounds the commits that the executions of one transaction have had, and thereby their rows.
 	maxCommits = 5000
 
@@ -98,6 +100,13 @@ func (p *Purger) size(victims []*Victim) int {
 	return n
 }
 
+// appetite returns how many victims are worth reading at once.
+func (p *Purger) appetite() int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return max(p.atOnce, pageSize)
+}
+
 func (p *Purger) startSmall() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -113,9 +122,12 @@ func (p *Purger) observe(size int, took time.Duration, hurry bool) (work time.Du
 		p.each = each
 	}
 	work = p.each * time.Duration(size)
-	if (hurry || took > 4*work) && took < time.Second {
-		p.atOnce = min(2*max(p.atOnce, minRemovals), pageSize)
-	} else {
+	switch twice := 2 * max(p.atOnce, minRemovals); {
+	case hurry && took < time.Second:
+		p.atOnce = min(twice, hurriedSize)
+	case took > 4*work && took < time.Second:
+		p.atOnce = min(twice, pageSize)
+	default:
 		p.atOnce /= 2
 	}
 	return work

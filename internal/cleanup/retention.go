@@ -98,8 +98,8 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 	var refused time.Time
 	var refusal error
 	for more := true; more; {
-		asked := time.Now()
-		victims, err := r.page(ctx, db, at, upTo)
+		asked, size := time.Now(), r.purger.appetite()
+		victims, err := r.page(ctx, db, at, upTo, size)
 		if err != nil {
 			return looked, fmt.Errorf("list finished executions: %w", err)
 		}
@@ -107,7 +107,7 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 			break
 		}
 		last := victims[len(victims)-1]
-		at, more, r.notice.outdated = position{last.moved, last.ID}, len(victims) == pageSize, true
+		at, more, r.notice.outdated = position{last.moved, last.ID}, len(victims) == size, true
 		if first == 0 {
 			asked := time.Now()
 			if events, err = dueEvents(db, r.Definition).members(ctx, db); err == nil {
@@ -156,7 +156,7 @@ type position struct {
 }
 
 // page returns the next executions that finished before a time, the oldest first.
-func (r *Retention) page(ctx context.Context, db DB, after position, before time.Time) ([]*Victim, error) {
+func (r *Retention) page(ctx context.Context, db DB, after position, before time.Time, size int) ([]*Victim, error) {
 	id, behind := "id", "substr(?3,2)" // rqlite would take some ids for blobs
 	if db.isPostgres() {
 		id += ` COLLATE "C"` // another service may have made the table
@@ -167,7 +167,7 @@ func (r *Retention) page(ctx context.Context, db DB, after position, before time
 			`' AND (quorate_moved,`+id+`)>(?2,`+behind+`) AND quorate_moved<?4 ORDER BY quorate_moved,`+id+` LIMIT ?5) q`)
 	}
 	rows, err := db.rows(ctx, 4, "expired executions", strings.Join(parts, " UNION ALL ")+` ORDER BY moved,id LIMIT ?5`,
-		engine.Text(r.Definition), engine.Int(after.moved), engine.Text("-"+after.id), engine.Int(before.UnixMicro()), engine.Int(pageSize))
+		engine.Text(r.Definition), engine.Int(after.moved), engine.Text("-"+after.id), engine.Int(before.UnixMicro()), engine.Int(int64(size)))
 	victims := make([]*Victim, len(rows))
 	for i, row := range rows {
 		victims[i] = &Victim{ID: text(row[0]), Definition: r.Definition, Version: integer(row[1]), Token: new(text(row[2])), moved: integer(row[3])}

@@ -304,6 +304,7 @@ func (s *Store) waiting(ctx context.Context, executionID string, definitionIDs [
 		return inboxrow.Columns{
 			Seq: e.Seq, Kind: e.Event.Kind, Created: e.Event.CreatedTime, At: e.At, RetryAt: e.RetryAt,
 			Attempts: e.Attempts, Crashes: e.Crashes, Delegated: e.Passed, Replayed: e.Replayed,
+			Replaceable: e.Attempts > 0 && e.Event.Meta.Has(inboxrow.Replaceable),
 		}.Row()
 	})
 	return slices.Concat(waiting, parked), nil

@@ -114,7 +114,7 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 	case ActionResume:
 		return f.Resume(ctx, it.ID)
 	case ActionDelete:
-		return f.control.Delete(ctx, it)
+		return f.control.Delete(ctx, it, false)
 	case ActionRetryStep:
 		return f.retryStep(ctx, it.ID)
 	}
@@ -122,7 +122,8 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 }
 
 // DoAll does something to many executions, and returns how many were changed. Those that have
-// moved on meanwhile, so that it does not apply any more, are skipped. It blocks until all is
+// moved on meanwhile, so that it does not apply any more, are skipped; [ActionDelete] skips those that
+// have not finished, or whose next run waits, unless they are listed as queued. It blocks until all is
 // stored. After an error, which is the first one, others may have been changed.
 func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (int, error) {
 	waiting, err := f.queuedAmong(ctx, a, found)
@@ -134,7 +135,12 @@ func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (int
 	g.SetLimit(256) // they share transactions
 	for _, it := range found {
 		g.Go(func() error {
-			err := f.do(ctx, a, it, waiting[it.ID])
+			var err error
+			if a == ActionDelete && it.Status != StatusQueued {
+				err = f.control.Delete(ctx, it, true)
+			} else {
+				err = f.do(ctx, a, it, waiting[it.ID])
+			}
 			if errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrNotFound) {
 				return nil
 			}

@@ -38,7 +38,14 @@ var (
 	ErrNoReply = errors.New("there is neither the call nor its reply")
 )
 
-var errInHandler = &store.InvalidError{Field: "ctx", Reason: "is a handler's, where waiting for a call can deadlock; use Step.Send or Step.Spawn"}
+// errInHandler is permanent, since another attempt would do the same.
+func errInHandler(ctx context.Context) error {
+	reason := "is a handler's, where waiting for a call can deadlock; use Step.Send or Step.Spawn"
+	if invoke.CallOf(ctx).InRun {
+		reason = "is that of a workflow's step, where waiting for a call can deadlock; use flow.Spawn outside of the step, or Send"
+	}
+	return Permanent(&store.InvalidError{Field: "ctx", Reason: reason})
+}
 
 // Call sends the event, and returns a future that resolves with the handler's reply once that is durable.
 // Calls with the same [Once] key get the same reply, in any process, for 24 hours after the first.
@@ -52,9 +59,7 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	future := &CallFuture[Out]{hub: hub, kind: to.Kind, call: replies.Call{Definition: to.Definition, Execution: id}}
 	c := &future.call
 	var asked sending
-	for _, opt := range opts {
-		opt(&asked)
-	}
+	asked.apply(opts)
 	c.ID = store.NewID()
 	eventID, once := c.ID, asked.once != ""
 	if once {
@@ -67,7 +72,7 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	case !hub.Add(f.store.Sync(), c):
 		sent = f.store.RejectSend(ctx, &engine.Error{Op: "send", Outcome: engine.NotApplied, Reason: store.ErrClosed})
 	case invoke.InHandler(ctx):
-		sent = f.store.RejectSend(ctx, errInHandler)
+		sent = f.store.RejectSend(ctx, errInHandler(ctx))
 	default:
 		sent = m.Send(ctx, id, in, append(slices.Clip(opts), func(s *sending) {
 			s.Event.ID = eventID
@@ -138,7 +143,7 @@ func (f *CallFuture[T]) Await(ctx context.Context) (reply T, err error) {
 		err = decodeResult(f.call.Result(), &reply)
 	default:
 		if invoke.InHandler(ctx) {
-			err = unanswered(fmt.Errorf("%w: %v", actor.ErrPending, errInHandler), nil)
+			err = unanswered(fmt.Errorf("%w: %v", actor.ErrPending, errInHandler(ctx)), nil)
 		} else {
 			err = unanswered(fmt.Errorf("%w: %w", actor.ErrPending, retry.Ended(ctx)), f.hub.Trouble())
 		}

@@ -14,8 +14,9 @@ type Child struct {
 	// Outcome is what it gave to [Step.Finish], Result what to [Step.Result].
 	Outcome string
 	Result  store.Object
-	// Error is why it failed. Only the handler of its end gets it.
-	Error string `json:",omitempty"`
+	// Status is done, failed or cancelled, and Error why it failed. Only the handler of its end gets them.
+	Status store.Status `json:",omitempty"`
+	Error  string       `json:",omitempty"`
 }
 
 // Spawn starts a child: an execution of another definition, or of this one. It gets data with

@@ -80,7 +80,7 @@ func (f *Fleet) newDefinition(name string, o options) *definition {
 	}
 	d.handlers = handlers.Definition{
 		Rules:  lifecycle.Rules{Name: name, Reuse: o.reuse, CreatedBy: o.createdBy, Knows: d.worker.Knows},
-		Policy: o.policy(), Priority: o.priority, Job: o.job, Halt: o.halt, ParkStrays: o.parkStrays, Trace: o.trace, Payloads: o.payloads,
+		Policy: o.policy(), Priority: o.priority, Job: o.job, Periodic: o.periodic, Halt: o.halt, ParkStrays: o.parkStrays, Trace: o.trace, Payloads: o.payloads,
 		Handlers: make(map[string]*handlers.Handler),
 	}
 	return d
@@ -130,6 +130,12 @@ func (f *Fleet) mustNotRun(name string) {
 	}
 }
 
+func mustHaveFunction(definition string, has bool) {
+	if !has {
+		panic(fmt.Sprintf("fleet: define %s: a function is nil", definition))
+	}
+}
+
 func (f *Fleet) define(d *definition) *definition {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -144,13 +150,15 @@ func (f *Fleet) define(d *definition) *definition {
 // On sets the handler of a kind of event. It runs on a goroutine of its own, never beside
 // another one of the same execution, and may run several times for one event. Everything it
 // asks for happens if it returns nil, and nothing otherwise: then it runs again, after a
-// pause. See [Permanent] and [Again] for errors that say more. On panics if the kind has a
-// handler already, or [Fleet.Run] is under way.
+// pause. See [Permanent] and [Again] for errors that say more. On panics if handle is nil, the kind
+// has a handler already, or [Fleet.Run] is under way.
 func On[S, E any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], event E) error, opts ...Option) {
+	mustHaveFunction(d.d.name, handle != nil)
+	read := payloadReader[E](d, decode)
 	d.on(kind, opts, func(ctx context.Context, s *Step[S]) error {
 		var e E
-		if err := decode(s.to.Event.Data, &e); err != nil {
-			return Permanent(fmt.Errorf("the event's data: %w", err))
+		if err := read(&s.to.Event, &e); err != nil {
+			return err
 		}
 		return handle(ctx, s, e)
 	})
@@ -167,11 +175,13 @@ func OnTimer[S any](d *Definition[S], name string, handle func(ctx context.Conte
 
 // OnChild sets the handler for the end of a child of another definition: see [Step.Spawn].
 func OnChild[S any](d *Definition[S], definition string, handle func(ctx context.Context, s *Step[S], c Child) error, opts ...Option) {
-	On(d, record.ChildPrefix+definition, func(ctx context.Context, s *Step[S], c Child) error {
+	mustHaveFunction(d.d.name, handle != nil)
+	On(d, record.ChildPrefix+definition, func(ctx context.Context, s *Step[S], c record.Child) error {
 		if record.EndedChild(&s.to.Event) == "" {
 			return Permanent(errors.New("the event is not the end of a child"))
 		}
-		return handle(ctx, s, c)
+		c.Status = c.EndStatus()
+		return handle(ctx, s, Child(c))
 	}, opts...)
 }
 
@@ -188,6 +198,7 @@ func OnCancel[S any](d *Definition[S], handle func(ctx context.Context, s *Step[
 }
 
 func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.Context, s *Step[S]) error) {
+	mustHaveFunction(d.d.name, handle != nil)
 	o, err := d.d.options.with(ofHandler, opts)
 	must(fmt.Sprintf("handler of %s for %q", d.d.name, kind), errors.Join(err, process.ErrIfReserved(kind)))
 	d.f.mu.Lock()

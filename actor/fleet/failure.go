@@ -34,6 +34,7 @@ func (f Failure) Error() string { return f.Reason }
 // OnFailure panics if the definition has such a handler already, an option is wrong, or [Fleet.Run]
 // is under way.
 func OnFailure[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S], failure Failure) error, opts ...Option) {
+	mustHaveFunction(d.d.name, handle != nil)
 	inherited := d.d.options
 	inherited.maxAttempts = 1
 	o, err := inherited.with(ofHandler, opts)

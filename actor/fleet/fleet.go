@@ -127,6 +127,14 @@ type sending struct {
 	try  bool
 }
 
+func (s *sending) apply(opts []SendOption) {
+	for _, opt := range opts {
+		if opt != nil {
+			opt(s)
+		}
+	}
+}
+
 // At makes an event due later. Until then it holds up no others. A time that has passed means
 // now, and one beyond the year 9999 the end of that year.
 func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(t) } }
@@ -185,9 +193,7 @@ func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, dat
 	s := sending{Send: send}
 	if len(opts) > 0 {
 		changed := s // options move it to the heap
-		for _, opt := range opts {
-			opt(&changed)
-		}
+		changed.apply(opts)
 		s = changed
 	}
 	f.process.Trace(ctx, &s.Event)

@@ -8,7 +8,6 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -33,11 +32,12 @@ func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] 
 // OnCall is [On] for a handler that replies. The reply, 1 MiB of JSON at most, is stored with the step.
 // An error leads to another attempt while the caller waits, unless it comes from [Reject] or [Permanent].
 func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], in In) (Out, error), opts ...Option) *Method[In, Out] {
-	m := NewMethod[In, Out](d.f, d.d.name, kind)
+	mustHaveFunction(d.d.name, handle != nil)
+	m, read := NewMethod[In, Out](d.f, d.d.name, kind), payloadReader[In](d, unpack)
 	d.on(kind, opts, func(ctx context.Context, s *Step[S]) error {
 		var in In
-		if err := unpack(s.to.Event.Data, &in); err != nil {
-			return Permanent(fmt.Errorf("the event's data: %w", err))
+		if err := read(&s.to.Event, &in); err != nil {
+			return err
 		}
 		out, err := handle(ctx, s, in)
 		if err != nil {
@@ -51,8 +51,10 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 
 // Job defines executions that run one function and finish, with its result as their state and as what
 // a parent gets. An id may be used again, as with [WithReuse]: a job that is sent while its id runs, runs
-// afterwards. [Fleet.Cancel] cancels the function's context. The options and panics are those of [Define].
+// afterwards. [Fleet.Cancel] cancels the function's context. A job is parked if In is a struct that knows none
+// of its payload's fields. The options and panics are those of [Define].
 func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In) (Out, error), opts ...Option) *Method[In, Out] {
+	mustHaveFunction(name, run != nil)
 	d := Define[store.Object](f, name, append([]Option{WithReuse(), func(o *options) { o.job = true }}, opts...)...)
 	m := OnCall(d, Start, func(ctx context.Context, s *Step[store.Object], in In) (Out, error) {
 		out, err := run(ctx, in)
@@ -79,9 +81,10 @@ func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Con
 	if job.job == nil {
 		panic(fmt.Sprintf("fleet: OnJobFailure of %s: the method is not from Job", hidden.Of(job).Definition))
 	}
+	mustHaveFunction(job.job.d.name, handle != nil)
 	OnFailure(job.job, func(ctx context.Context, s *Step[store.Object], failure Failure) error {
 		var in In
-		if unpack(failure.Data, &in) != nil {
+		if unpackInput(failure.Data, &in) != nil {
 			return failure
 		}
 		s.Fail(failure)
@@ -97,19 +100,4 @@ func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...Se
 		return to.Fleet.store.RejectSend(ctx, err)
 	}
 	return to.Fleet.sendEvent(ctx, to.Definition, id, to.Kind, data, opts...)
-}
-
-func packPayload(in any) (store.Object, error) {
-	data, err := record.Pack(in)
-	if err != nil {
-		return data, &store.InvalidError{Field: "payload", Reason: "cannot be encoded: " + err.Error()}
-	}
-	return data, nil
-}
-
-func unpack(o store.Object, v any) error {
-	if text := record.Unpack(o); text != o.Raw() {
-		return strictjson.Unmarshal(text, v)
-	}
-	return decode(o, v)
 }

@@ -91,7 +91,7 @@ func (f *Fleet) standing(ctx context.Context) ([]Status, error) {
 	}
 	all := make([]Status, 0, len(backlogs))
 	add := func(b store.Backlog) {
-		share := shares[record.SlotsPrefix+b.DefinitionID]
+		share := shares[record.SlotsOf(b.DefinitionID)]
 		all = append(all, Status{Backlog: b, Processes: share.Processes, Slots: share.Taken, Paused: slices.Contains(paused, b.DefinitionID)})
 	}
 	known := make(map[string]bool)
@@ -101,7 +101,7 @@ func (f *Fleet) standing(ctx context.Context) ([]Status, error) {
 		}
 	}
 	for _, share := range shares {
-		if name := strings.TrimPrefix(share.Name, record.SlotsPrefix); !known[name] {
+		if name := record.DefinitionOf(share.Name); !known[name] {
 			known[name] = true
 			add(store.Backlog{DefinitionID: name})
 		}

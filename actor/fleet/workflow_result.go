@@ -22,7 +22,7 @@ import (
 // AwaitRun reads a run until it has ended or is parked, and decodes its result.
 func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) error {
 	if invoke.InHandler(ctx) {
-		return errInHandler
+		return errInHandler(ctx)
 	}
 	f, began, search := b.f, time.Now(), time.Time{}
 	_, hasDeadline := ctx.Deadline()

@@ -25,7 +25,7 @@ type Victim struct {
 	received       bool           // it has rows in quorate_received
 	due            bool           // an event waits that could be handled now
 	sent           bool           // an event waits that is neither a timer nor parked
-	restarts       bool           // an event waits that may start it again
+	restarts       bool           // an event waits that may start it again, or a cancelled one would once it is gone
 }
 
 func (v *Victim) at() string {

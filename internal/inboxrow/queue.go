@@ -38,6 +38,8 @@ func byRank(a, b Row) int {
 	return cmp.Or(cmp.Compare(a.Class, b.Class), bySeq(a, b))
 }
 
+func (r Row) precedes(plain Row) bool { return !r.Yields && (r.Class < Delayed || byAge(r, plain) < 0) }
+
 func search[T any](list []Item[T], r Row, order func(a, b Row) int) (int, bool) {
 	return sort.Find(len(list), func(i int) int { return order(r, list[i].Row) })
 }
@@ -139,7 +141,7 @@ func (q *Queue[T]) All(yield func(*Item[T]) bool) {
 	for ranked, plain, later := q.ranked, q.plain, q.later; ; {
 		var it *Item[T]
 		switch {
-		case len(ranked) > 0 && (len(plain) == 0 || ranked[0].Class < Delayed || byAge(ranked[0].Row, plain[0].Row) < 0):
+		case len(ranked) > 0 && (len(plain) == 0 || ranked[0].precedes(plain[0].Row)):
 			it, ranked = &ranked[0], ranked[1:]
 		case len(plain) > 0:
 			it, plain = &plain[0], plain[1:]

@@ -15,6 +15,13 @@ const (
 // Reusable is in the History of an execution that an event may start again after it has finished.
 const Reusable = "quorate_reusable"
 
+// Withdrawn is in the History of an execution whose waiting events were cancelled with it. Whether later
+// ones start it again, only its definition tells.
+const Withdrawn = "withdrawn_up_to"
+
+// Replaceable is in the Meta of a timer that each plain event of its execution replaces.
+const Replaceable = "quorate_replaceable"
+
 // The stored format reserves the two earliest due times.
 var (
 	// UrgentAt is the due time of rows that have priority.
@@ -45,6 +52,7 @@ type Columns struct {
 	Created, At, RetryAt time.Time
 	Attempts, Crashes    int
 	Delegated, Replayed  bool
+	Replaceable          bool // it matters only after an attempt
 }
 
 // Row is what the order needs of a row. Times are microseconds since 1970.
@@ -55,6 +63,8 @@ type Row struct {
 	// NotBefore is its due time or the end of its backoff.
 	NotBefore int64
 	Class     Class
+	// Yields tells that it has failed and is [Replaceable], so plain rows go before its next attempt.
+	Yields bool
 }
 
 // Row interprets the columns.
@@ -70,7 +80,7 @@ func (c Columns) Row() Row {
 	case urgent:
 		r.Class = Urgent
 	case started:
-		r.Class = Started
+		r.Class, r.Yields = Started, c.Replaceable && c.Attempts > 0 && c.Crashes == 0 && !c.Delegated
 	case c.At.IsZero():
 		r.Class = Plain
 	default:

@@ -53,11 +53,11 @@ func workers(ctx context.Context, s *store.Store, q Query) ([]Worker, error) {
 	}
 	found := make(map[Worker]Worker)
 	for _, row := range rows {
-		key, slots := Worker{DefinitionID: strings.TrimPrefix(text(row[0]), slotsPrefix)}, int(integer(row[3]))
+		key, slots := Worker{DefinitionID: strings.TrimPrefix(text(row[0]), "~")}, int(integer(row[3]))
 		if slots > 0 { // its name ends in its number
 			key.DefinitionID = key.DefinitionID[:max(0, strings.LastIndexByte(key.DefinitionID, '/'))]
 		}
-		if q.Definition != "" && key.DefinitionID != q.Definition {
+		if key.DefinitionID = record.DefinitionOf(key.DefinitionID); q.Definition != "" && key.DefinitionID != q.Definition {
 			continue
 		}
 		key.Name, key.Identity = lease.Worker(text(row[1]))

@@ -57,7 +57,21 @@ type Child struct {
 	Finished       bool
 	Outcome        string
 	Result         store.Object
-	Error          string `json:",omitempty"`
+	Status         store.Status `json:",omitempty"` // see [Child.EndStatus]
+	Error          string       `json:",omitempty"`
+}
+
+// EndStatus returns Status, or for an end that an earlier release has sent what its outcome suggests.
+func (c *Child) EndStatus() store.Status {
+	switch {
+	case c.Status != "":
+		return c.Status
+	case c.Outcome == Failed:
+		return store.StatusFailed
+	case c.Outcome == Cancelled, c.Outcome == Terminated, c.Outcome == Discarded, c.Outcome == Deleted:
+		return store.StatusCancelled
+	}
+	return store.StatusDone
 }
 
 // SetResult sets what the parent gets.
@@ -65,7 +79,7 @@ func SetResult(x *store.Execution, o store.Object) error { return x.History.Set(
 
 // EndOf returns what the parent of an execution that has finished is told.
 func EndOf(x *store.Execution) Child {
-	c := Child{ID: x.ID, Definition: x.DefinitionID, Finished: true, Outcome: x.Outcome, Error: x.Error}
+	c := Child{ID: x.ID, Definition: x.DefinitionID, Finished: true, Outcome: x.Outcome, Status: x.Status, Error: x.Error}
 	if _, err := x.History.Get(result, &c.Result); err != nil {
 		c.Error = strings.TrimSpace(c.Error + "\nthe result cannot be read: " + err.Error())
 	}

@@ -2,6 +2,7 @@ package record
 
 import (
 	"encoding/json"
+	"slices"
 
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -14,17 +15,19 @@ const (
 	unstartedAt  Number = UnstartedKey
 	UnstartedKey        = "unstarted_at_version" // for SQL
 
-	WithdrawnUpTo   Number = "withdrawn_up_to"    // the last event that was cancelled with the execution
+	WithdrawnUpTo   Number = inboxrow.Withdrawn   // the last event that was cancelled with the execution
 	RunningChildren Number = "running_children"   // how many have not ended
 	ChildRows       Number = "child_rows"         // how many children are in rows of their own
 	CancelledUpTo   Number = "children_cancelled" // the position of the last child that was asked to end
 	StateVersion    Number = "state_version"      // how many migrations the state has had
 
 	HaltedByKey      = "halted_by"         // the id of the parked event; for SQL
+	withdrawnParked  = "withdrawn_parked"  // the ids of cancelled events that a replay may give, or has given, a higher number
 	noState          = "quorate_no_state"  // it went on or ended without its first event, and no handler has had its state
 	reusable         = inboxrow.Reusable   // tells processes without the definition that it has WithReuse
 	parentDefinition = "parent_definition" // where its end is sent
 	awaits           = "awaits:"           // and a definition: a program that spawned such children handles their ends
+	lastFailure      = "last_failure"      // it was cancelled when OnFailure had its turn already
 	result           = "result"            // what its parent gets
 	schedulePrefix   = "cron:"             // and a timer's name
 	callers          = "quorate_callers"   // the calls that wait for the end of a run
@@ -61,9 +64,31 @@ func (n Number) Set(x *store.Execution, value int64) { _ = x.History.Set(string(
 // Withdraw notes that the events up to a number were cancelled with the execution.
 func Withdraw(x *store.Execution, upTo int64) { WithdrawnUpTo.Set(x, max(upTo, WithdrawnUpTo.Of(x))) }
 
-// IsWithdrawn reports whether an event was cancelled with the execution.
+// SetWithdrawnParked replaces the ids of the cancelled events that are parked or were replayed.
+func SetWithdrawnParked(x *store.Execution, ids []string) {
+	if x.History.Delete(withdrawnParked); len(ids) > 0 {
+		_ = x.History.Set(withdrawnParked, ids)
+	}
+}
+
+func withdrawnParkedOf(x *store.Execution) (ids []string) {
+	_, _ = x.History.Get(withdrawnParked, &ids)
+	return ids
+}
+
+// IsWithdrawn reports whether an event was cancelled with the execution. One that a request to cancel has
+// left to OnFailure is not, until its run has ended.
 func IsWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
-	return WithdrawnUpTo.In(x) && e.Seq <= WithdrawnUpTo.Of(x) && !IsOwn(e)
+	if !WithdrawnUpTo.In(x) || IsOwn(e) || e.ExhaustedAfter > 0 && !x.Status.Finished() && x.History.Has(lastFailure) {
+		return false
+	}
+	return e.Seq <= WithdrawnUpTo.Of(x) || e.Replayed && slices.Contains(withdrawnParkedOf(x), e.Event.ID)
+}
+
+// LeaveToOnFailure prepares a run for a commit that withdraws all its events but the one that was given up.
+func LeaveToOnFailure(x *store.Execution) {
+	KeepUnstarted(x)
+	_ = x.History.Set(lastFailure, true)
 }
 
 // KeepUnreadable stores the text of an execution that could not be read.

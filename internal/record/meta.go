@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -28,6 +29,9 @@ func TraceOf(e *store.Event) string {
 
 // SetTrace sets it.
 func SetTrace(e *store.Event, span string) error { return e.Meta.Set(traceparent, span) }
+
+// MarkReplaceable tells of a timer that each plain event of its execution replaces it.
+func MarkReplaceable(timer *store.Event) error { return timer.Meta.Set(inboxrow.Replaceable, true) }
 
 // Schedule is a repeating timer. It names one pending tick, and only the end of that tick sets the
 // next, in a commit of the execution. So nothing that is repeated or replayed can double it.

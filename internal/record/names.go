@@ -4,6 +4,7 @@
 package record
 
 import (
+	"encoding/base64"
 	"strings"
 	"time"
 
@@ -31,11 +32,33 @@ const (
 	SettingsID      = "quorate/fleet"  // the execution that holds the pauses; its trace is the audit log
 	PublisherPrefix = "publisher:"     // and a target: the definition of its messages
 	PeriodicPrefix  = "periodic/"      // and a job's name: its one execution
-	SlotsPrefix     = "fleet/"         // and a definition: its slots
+	SlotsPrefix     = "fleet/"         // see [SlotsOf]
 	PermitsPrefix   = "fleet/permits/" // and a number: the lock under which a process holds permits
 	ChangedPrefix   = ".changed:"      // and a definition: the label of an execution whose status another service has set
 	RunTimer        = "workflow"       // a run's only timer
 )
+
+const (
+	lockLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._:/-"
+	encodedMark = "::"
+)
+
+// SlotsOf returns the name of a definition's slots. It is encoded if it has other letters than a lock's may.
+func SlotsOf(definition string) string {
+	if strings.Trim(definition, lockLetters) != "" {
+		definition = encodedMark + base64.RawURLEncoding.EncodeToString([]byte(definition))
+	}
+	return SlotsPrefix + definition
+}
+
+// DefinitionOf is the inverse of [SlotsOf].
+func DefinitionOf(slots string) string {
+	name := strings.TrimPrefix(slots, SlotsPrefix)
+	if decoded, _ := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(name, encodedMark)); SlotsOf(string(decoded)) == slots {
+		return string(decoded)
+	}
+	return name
+}
 
 // ChangedOutside is what a wake event carries after another service has changed the status.
 type ChangedOutside struct {

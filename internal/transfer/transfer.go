@@ -11,7 +11,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -106,13 +105,12 @@ func (c *copier) run(ctx context.Context) error {
 }
 
 func (c *copier) checkStopped(ctx context.Context) error {
-	const prefix = record.SlotsPrefix
-	shares, err := coordination.LookAtSlots(ctx, c.from.Engine, prefix)
+	shares, err := coordination.LookAtSlots(ctx, c.from.Engine, record.SlotsPrefix)
 	if err != nil || len(shares) == 0 {
 		return err
 	}
 	return fmt.Errorf("%w: a worker runs %q. Stop all workers; one that was killed counts until its lease expires",
-		ErrLive, strings.TrimPrefix(slices.Min(slices.Collect(maps.Keys(shares))), prefix))
+		ErrLive, record.DefinitionOf(slices.Min(slices.Collect(maps.Keys(shares)))))
 }
 
 // survey decides what to copy, and reads all of it once, so that a value which the target cannot hold

@@ -33,6 +33,9 @@ func (m Message[T]) check() error {
 // Send sends a message to a run, as [fleet.Fleet.Send] does. A run keeps up to 1,000 that it has not
 // received yet. Further ones are parked, as are those for a run that has not started.
 func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string, message Message[T], value T, opts ...fleet.SendOption) *actor.DoneFuture {
+	if workflow == nil {
+		return actor.Failed[struct{}](errNoWorkflow)
+	}
 	to := hidden.Of(workflow)
 	if err := message.check(); err != nil {
 		return to.Fleet.Store().RejectSend(ctx, err)

@@ -151,7 +151,25 @@ func (o Operator) withdrawAll(ctx context.Context, x *store.Execution) error {
 		return nil
 	}
 	last, err := lookup.LastSeq(ctx, o.Store.Sync())
-	record.Withdraw(x, last)
+	if err != nil {
+		return err
+	}
+	return o.Withdraw(ctx, x, last)
+}
+
+// Withdraw cancels the events up to a number for good. A replay gives an event a higher one, so those
+// that are parked or were replayed are named. Where they are too many, [Operator.Replay] spares the rest.
+func (o Operator) Withdraw(ctx context.Context, x *store.Execution, upTo int64) error {
+	const maxNamed = 1000
+	var ids []string
+	_, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, func(e *store.InboxEntry) bool {
+		if !record.IsOwn(e) && (e.Replayed || e.Parked && e.Seq <= upTo) {
+			ids = append(ids, e.Event.ID)
+		}
+		return len(ids) == maxNamed
+	})
+	record.Withdraw(x, upTo)
+	record.SetWithdrawnParked(x, ids)
 	return err
 }
 
@@ -207,8 +225,8 @@ func (o Operator) needsWake(ctx context.Context, definition, id string) (bool, e
 	if o.Defines(definition) {
 		return true, nil
 	}
-	shares, err := coordination.LookAtSlots(ctx, o.Store.Sync().Engine(), record.SlotsPrefix+definition)
-	if _, runs := shares[record.SlotsPrefix+definition]; runs || err != nil {
+	shares, err := coordination.LookAtSlots(ctx, o.Store.Sync().Engine(), record.SlotsOf(definition))
+	if _, runs := shares[record.SlotsOf(definition)]; runs || err != nil {
 		return runs, err
 	}
 	return o.EventsOf(definition, id).MayBeDue(ctx)

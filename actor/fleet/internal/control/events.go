@@ -25,8 +25,42 @@ func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
 		if err := o.tellOwners(ctx, waiting, func([]int64) any { return nil }); err != nil {
 			return err
 		}
+		if err := o.dropWithdrawn(ctx, part); err != nil {
+			return err
+		}
 		return untilKnown(ctx, func() error { return o.Store.Sync().Replay(ctx, part...) })
 	})
+}
+
+// dropWithdrawn removes the parked events that were cancelled with their executions, while their numbers
+// still tell. Earlier releases have not named them.
+func (o Operator) dropWithdrawn(ctx context.Context, seqs []int64) error {
+	parked, err := o.Entries(ctx, seqs, true)
+	if err != nil {
+		return err
+	}
+	loads := make([]*actor.Future[*store.Execution], len(parked))
+	for i := range parked {
+		loads[i] = o.Store.Load(ctx, parked[i].ExecutionID)
+	}
+	var gone []*store.InboxEntry
+	var answers []store.Reply
+	for i, load := range loads {
+		switch x, err := load.Await(ctx); {
+		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
+		case err != nil:
+			return err
+		case x.DefinitionID == parked[i].DefinitionID && record.IsReusable(x) && record.IsWithdrawn(x, &parked[i]) && !record.StartsChild(&parked[i]):
+			if gone = append(gone, &parked[i]); record.IsCall(&parked[i].Event) {
+				answers = append(answers, replies.CallDiscarded.To(&parked[i].Event))
+			}
+		}
+	}
+	if len(gone) == 0 {
+		return nil
+	}
+	o.Log.Warn("fleet: parked events are dropped instead of replayed, since they were cancelled", "count", len(gone), "definition", gone[0].DefinitionID, "execution", gone[0].ExecutionID)
+	return o.Drop(ctx, gone, answers)
 }
 
 // Discard removes events.
@@ -119,7 +153,8 @@ func (o Operator) discardTick(ctx context.Context, e *store.InboxEntry) error {
 	return err
 }
 
-// SkipTick returns a step that lets a schedule go on without its tick e, or nil if none is needed.
+// SkipTick returns a step that lets a schedule go on without its tick e, or nil if none is needed. The
+// ticks that have passed since e was set become one.
 func (o Operator) SkipTick(ctx context.Context, e *store.InboxEntry) (*effects.Step, error) {
 	if !record.IsTick(&e.Event) {
 		return nil, nil
@@ -131,7 +166,7 @@ func (o Operator) SkipTick(ctx context.Context, e *store.InboxEntry) (*effects.S
 	if err != nil {
 		return nil, err
 	}
-	next, err := effects.SuccessorOf(x, e)
+	next, err := effects.SuccessorOf(x, e, e.Event.CreatedTime)
 	if next == nil {
 		return nil, err
 	}

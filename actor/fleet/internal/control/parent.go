@@ -1,6 +1,7 @@
 package control
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,9 +27,15 @@ func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
 	return err
 }
 
-// Delete removes an execution, and tells its parent if that has not been done.
-func (o Operator) Delete(ctx context.Context, it store.Summary) error {
+// Delete removes an execution, and tells its parent if that has not been done. With onlyOver it is a
+// conflict if the execution has not finished, or an event waits that begins its next run.
+func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) error {
 	x, err := o.Store.Load(ctx, it.ID).Await(ctx)
+	if err == nil && onlyOver {
+		if over, err := o.isOver(ctx, x); !over {
+			return cmp.Or[error](err, &store.ConflictError{ID: it.ID, Expected: it.Version, Found: x.Version})
+		}
+	}
 	if errors.Is(err, store.ErrInvalidData) {
 		x, _, err = o.salvage(ctx, it.ID, err)
 	}
@@ -57,6 +64,16 @@ func (o Operator) Delete(ctx context.Context, it store.Summary) error {
 	return nil
 }
 
+func (o Operator) isOver(ctx context.Context, x *store.Execution) (bool, error) {
+	if lifecycle.On(lifecycle.Delete, x) != lifecycle.Remove {
+		return false, nil
+	} else if !record.IsReusable(x) && !record.WithdrawnUpTo.In(x) { // before its first step, only that tells
+		return true, nil
+	}
+	next, err := o.nextRun(ctx, x)
+	return next == nil && err == nil, err
+}
+
 // Unreported returns the ends of those children for which a parent waits in vain, since they were
 // ended or deleted without the fleet.
 func (o Operator) Unreported(ctx context.Context, x *store.Execution, running []store.ChildRow) (ends []record.Child, err error) {
@@ -71,7 +88,7 @@ func (o Operator) Unreported(ctx context.Context, x *store.Execution, running []
 				child, err = o.Store.Load(ctx, row.ID).Await(ctx) // it may have started meanwhile
 			}
 		}
-		end := record.Child{ID: row.ID, Definition: definition, Finished: true, Outcome: record.Deleted}
+		end := record.Child{ID: row.ID, Definition: definition, Finished: true, Outcome: record.Deleted, Status: store.StatusCancelled}
 		switch {
 		case errors.Is(err, store.ErrInvalidData), err == nil && !child.Status.Finished():
 			continue

@@ -96,8 +96,8 @@ type Successor struct {
 	record.Schedule
 }
 
-// SuccessorOf returns nil unless e is the pending tick of a schedule.
-func SuccessorOf(x *store.Execution, e *store.InboxEntry) (*Successor, error) {
+// SuccessorOf returns nil unless e is the pending tick of a schedule. e stands for all ticks until a time.
+func SuccessorOf(x *store.Execution, e *store.InboxEntry, until time.Time) (*Successor, error) {
 	if !record.IsTick(&e.Event) || x.Status.Finished() {
 		return nil, nil
 	}
@@ -106,8 +106,11 @@ func SuccessorOf(x *store.Execution, e *store.InboxEntry) (*Successor, error) {
 	if !ok || c.Key != e.Event.ID {
 		return nil, nil
 	}
+	if c.Tick.After(until) { // as by a clock that is behind
+		until = c.Tick
+	}
 	var err error
-	if c.Tick, err = NextTick(c.Expr, c.Zone, notBeforeNow(c.Tick)); err != nil { // this host may lack the zone
+	if c.Tick, err = NextTick(c.Expr, c.Zone, until); err != nil { // this host may lack the zone
 		return nil, fault.Mismatch(fmt.Errorf("this program cannot find the next tick of the timer %q: %w", name, err))
 	}
 	return &Successor{name, c}, nil

@@ -98,6 +98,13 @@ func (s *Step) At(name string, t time.Time) {
 	s.send(cmp.Or(record.DueAt(t), time.Now()), name, s.Commit.Execution.DefinitionID, s.ID, record.TimerPrefix+name, nil)
 }
 
+// Postpone sets a timer that each further event sets again. Those do not wait for it if it fails.
+func (s *Step) Postpone(name string, d time.Duration) {
+	if s.At(name, time.Now().Add(d)); s.Err == nil {
+		s.Check(record.MarkReplaceable(&s.Commit.Sends[len(s.Commit.Sends)-1].Event))
+	}
+}
+
 // Stop stops a timer.
 func (s *Step) Stop(name string) {
 	record.Unschedule(s.Commit.Execution, name)
@@ -157,5 +164,5 @@ func (s *Step) Ended() {
 
 // HasOldMember reports whether a release before store schema 4 runs the execution's definition.
 func (s *Step) HasOldMember() (bool, error) {
-	return lookup.HasOldMember(s.Family.ctx, s.Family.store, record.SlotsPrefix+s.Commit.Execution.DefinitionID)
+	return lookup.HasOldMember(s.Family.ctx, s.Family.store, record.SlotsOf(s.Commit.Execution.DefinitionID))
 }

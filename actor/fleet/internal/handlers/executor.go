@@ -172,9 +172,16 @@ func (t *Executor) Interrupt() error {
 	return err
 }
 
-// interruptJob cancels a running job if a request to cancel was sent after it.
+var errNoCall = errors.New("the handler has not begun")
+
+// interruptJob cancels a running job if a request to cancel was sent after it. OnFailure may complete.
 func (t *Executor) interruptJob() error {
 	c := t.Call()
+	if c == nil && t.Def.OnFailure != nil {
+		return errNoCall // the scheduler asks again
+	} else if c != nil && lifecycle.IsExhausted(c.Event) {
+		return nil
+	}
 	cancel, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
 		return lifecycle.IsCancelRequest(e) && (c == nil || e.Seq > c.Event.Seq)
 	})

@@ -39,10 +39,30 @@ func (t *Executor) reachesHandler(e *store.InboxEntry, err error) bool {
 
 func (t *Executor) Parking(e *store.InboxEntry, f attempt.Failure) error {
 	t.traceParking(e, f.Text)
-	if err := t.parkTick(e); err != nil || !t.Def.Halt {
+	if err := t.parkTick(e); err != nil {
 		return err
 	}
-	return t.halt(e, f.Err)
+	if t.Def.Halt {
+		return t.halt(e, f.Err)
+	}
+	return t.keepParent(e)
+}
+
+// keepParent stores a child whose start is parked, so that it knows its parent if other events let it run.
+func (t *Executor) keepParent(e *store.InboxEntry) error {
+	x := t.State.Clone()
+	if !record.StartsChild(e) || x.ParentID != "" || x.DefinitionID != t.Def.Name || x.Status.Finished() {
+		return nil
+	}
+	record.Adopt(x, e)
+	record.KeepUnstarted(x)
+	done, err := t.Store.Commit(t.Ctx, &store.Commit{Execution: x}).Await(t.Ctx)
+	if err == nil {
+		t.State = done.Execution()
+	} else if !attempt.Refused(err) {
+		return err
+	}
+	return nil
 }
 
 // parkTick sets the next tick before e is parked. After a crash in between, e gets another attempt.

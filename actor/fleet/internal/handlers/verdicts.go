@@ -62,7 +62,7 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 			return err
 		}
 	}
-	nextTick, err := effects.SuccessorOf(x, e)
+	nextTick, err := effects.SuccessorOf(x, e, time.Now())
 	if err != nil {
 		return err
 	}
@@ -159,6 +159,10 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 	} else {
 		s.AnswerCallers()
 	}
+	if t.Def.Periodic && t.ID == record.PeriodicPrefix+t.Def.Name && s.Commit.Execution.Status == store.StatusCancelled {
+		t.Log.Warn("fleet: a periodic job was ended, and its schedule goes on; a pause would hold it", "definition", t.Def.Name)
+		s.SendAt(time.Time{}, t.Def.Name, t.ID, record.ScheduleKind, nil)
+	}
 	if len(s.Commit.Sends)+len(s.Commit.Replies) == 0 {
 		return s.Err
 	}
@@ -187,6 +191,20 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 	if err := t.Control.FindParent(t.Ctx, x); err != nil {
 		return fault.Unreachable(err)
 	}
+	if t.Def.Job && t.Def.OnFailure != nil {
+		// The job has failed before it was cancelled, and OnFailure may have undone half of its work.
+		failed, err := t.Events().Find(t.Ctx, func(other *store.InboxEntry) bool {
+			return lifecycle.IsExhausted(other) && !other.Parked && !record.IsWithdrawn(x, other)
+		})
+		if err != nil {
+			return fault.Unreachable(err)
+		}
+		if failed != nil && x.Status == store.StatusRunning {
+			record.LeaveToOnFailure(x)
+			s.Check(fault.Unreachable(t.Control.Withdraw(t.Ctx, x, e.Seq)))
+			return t.Add(s)
+		}
+	}
 	if err := t.Step(s, e, first, false); err != nil {
 		return err
 	}
@@ -202,7 +220,7 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 		s.Ended()
 	}
 	if t.Def.Reuse && x.Status.Finished() {
-		record.Withdraw(x, e.Seq)
+		s.Check(fault.Unreachable(t.Control.Withdraw(t.Ctx, x, e.Seq)))
 	}
 	if x.Status.Finished() && (t.Def.Reuse || t.Answers.Load()) {
 		s.SendUrgent(t.Def.Name, t.ID, record.WakeKind) // an event in backoff would hold up callers and the next run

@@ -22,7 +22,7 @@ const (
 )
 
 // Events selects the events that wait for one execution. The entries that it finds say nothing
-// about attempts.
+// about attempts, but for ExhaustedAfter.
 type Events struct {
 	Store *store.Store
 	// Definition is "" for all definitions.
@@ -64,7 +64,7 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 	if order == byDefinition {
 		behind = plan.BehindInDefinition(q.Store.Traits().Dialect, "?4", "?2")
 	}
-	sql := `SELECT seq,definition_id,due,name,parked,event,replayed FROM quorate_inbox WHERE execution_id=?1 AND ` + condition +
+	sql := `SELECT seq,definition_id,due,name,parked,event,replayed,exhausted_after FROM quorate_inbox WHERE execution_id=?1 AND ` + condition +
 		` AND ` + behind + ` ORDER BY ` + order + ` LIMIT ?3`
 	for after := int64(0); ; {
 		args := []engine.Value{engine.Text(q.ID), engine.Int(after), engine.Int(int64(limit))}
@@ -80,7 +80,7 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 			return nil, err
 		}
 		for i := range res.Len() {
-			e := q.entry(res.Fields(i, 7))
+			e := q.entry(res.Fields(i, 8))
 			if match(e) {
 				return e, nil
 			}
@@ -107,6 +107,8 @@ func (q Events) entry(row []engine.Value) *store.InboxEntry {
 	e.Parked = parked == 1
 	replayed, _ := row[6].Int()
 	e.Replayed = replayed == 1
+	exhausted, _ := row[7].Int()
+	e.ExhaustedAfter = int(exhausted)
 	text, _ := row[5].Bytes()
 	e.Err = e.Event.UnmarshalJSON([]byte(text))
 	return e

@@ -77,7 +77,7 @@ type upgradeLook struct {
 // start any more, but may still run; and a pause hides them until they have noticed its end. Where
 // the database does not tell, the answer is no.
 func (p *Process) IsUpgraded(ctx context.Context, definition string) bool {
-	old, err := lookup.HasOldMember(ctx, p.Store.Sync(), record.SlotsPrefix+definition)
+	old, err := lookup.HasOldMember(ctx, p.Store.Sync(), record.SlotsOf(definition))
 	if err != nil {
 		return false
 	}

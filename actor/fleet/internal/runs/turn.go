@@ -146,12 +146,12 @@ func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
 
 func childEnd(c record.Child) turn.ChildEnd {
 	end := turn.ChildEnd{ID: c.ID}
-	switch c.Outcome {
-	case record.Failed:
+	switch c.EndStatus() {
+	case store.StatusFailed:
 		if _, err := c.Result.Get(failureMember, &end.Error); err != nil || end.Error == nil {
 			end.Error = runlog.NewError(errors.New(cmp.Or(c.Error, c.Outcome)))
 		}
-	case record.Cancelled, record.Terminated, record.Discarded, record.Deleted:
+	case store.StatusCancelled:
 		end.Error = runlog.NewError(effects.CancelledAs(c.Outcome))
 	default:
 		end.Value = json.RawMessage(record.Unpack(c.Result))

@@ -242,7 +242,7 @@ func (c *Core) settle(m *mailbox, res *Result) {
 	if len(res.Stopped) > 0 {
 		var timers []int64 // those without a body are read before they run
 		for it := range m.events.Special {
-			if e := it.Value.entry; e != nil && slices.Contains(res.Stopped, e.Name) && !slices.Contains(res.Set, e.Event.ID) {
+			if e := it.Value.entry; it.Yields || e != nil && slices.Contains(res.Stopped, e.Name) && !slices.Contains(res.Set, e.Event.ID) {
 				timers = append(timers, it.Seq)
 			}
 		}

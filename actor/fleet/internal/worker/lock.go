@@ -63,7 +63,7 @@ func (t *task) Lock() (bool, error) {
 	if t.def.Publisher { // its messages do not wait for an execution's handlers
 		key = t.def.Name + "/" + t.ID
 		// A process of an earlier release would deliver them without the lock.
-		if old, err := lookup.HasOldMember(t.Ctx, t.Store.Sync(), record.SlotsPrefix+t.def.Name); old || err != nil {
+		if old, err := lookup.HasOldMember(t.Ctx, t.Store.Sync(), record.SlotsOf(t.def.Name)); old || err != nil {
 			return false, err
 		}
 	}

@@ -89,7 +89,7 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	}
 	var serving sync.WaitGroup
 	for name, d := range definitions {
-		slots, err := leases.Slots(record.SlotsPrefix+name, store.Slots, coordination.SlotsOptions{Lease: w.Lease, Split: true})
+		slots, err := leases.Slots(record.SlotsOf(name), store.Slots, coordination.SlotsOptions{Lease: w.Lease, Split: true})
 		if err != nil {
 			stop(err)
 			break

@@ -33,6 +33,9 @@ func SetTrace(e *store.Event, span string) error { return e.Meta.Set(traceparent
 // MarkReplaceable tells of a timer that each plain event of its execution replaces it.
 func MarkReplaceable(timer *store.Event) error { return timer.Meta.Set(inboxrow.Replaceable, true) }
 
+// IsReplaceable reports whether it was marked so.
+func IsReplaceable(timer *store.Event) bool { return timer.Meta.Has(inboxrow.Replaceable) }
+
 // Schedule is a repeating timer. It names one pending tick, and only the end of that tick sets the
 // next, in a commit of the execution. So nothing that is repeated or replayed can double it.
 type Schedule struct {

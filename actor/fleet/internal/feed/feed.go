@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -65,7 +66,7 @@ func RowOf(e *store.InboxEntry) inboxrow.Row {
 	return inboxrow.Columns{
 		Seq: e.Seq, Kind: e.Event.Kind, Created: e.Event.CreatedTime, At: e.At, RetryAt: e.RetryAt,
 		Attempts: e.Attempts, Crashes: e.Crashes, Delegated: e.Passed, Replayed: e.Replayed,
-		Replaceable: e.Attempts > 0 && e.Event.Meta.Has(inboxrow.Replaceable),
+		Replaceable: e.Attempts > 0 && record.IsReplaceable(&e.Event),
 	}.Row()
 }
 

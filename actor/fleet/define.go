@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/handlers"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
@@ -27,9 +28,14 @@ type Definition[S any] struct {
 
 // Load returns the state of an execution, and what else is stored of it, such as its status and
 // outcome. It blocks until ctx ends at most. The errors are those of [actor.Store.Load], above
-// all [store.ErrNotFound]. The state is migrated, see [Definition.Migrate]; x is as it is stored.
+// all [store.ErrNotFound]. The state is migrated, see [Definition.Migrate]; x is as it is stored, so a
+// queued execution is not found, or is the run before it: see [Fleet.Inspect].
 func (d *Definition[S]) Load(ctx context.Context, id string) (state S, x *store.Execution, err error) {
-	if x, err = d.f.store.Load(ctx, id).Await(ctx); err == nil && x.DefinitionID != d.d.name {
+	if queued.ShallTell(ctx, id) {
+		if x, err = d.f.queued.Latest(ctx, d.d.name, id); err == nil && x.Status == StatusQueued {
+			err = queued.ErrQueued
+		}
+	} else if x, err = d.f.store.Load(ctx, id).Await(ctx); err == nil && x.DefinitionID != d.d.name {
 		err = fmt.Errorf("the execution %q is of another definition, %q: %w", id, x.DefinitionID, store.ErrNotFound)
 	}
 	if err != nil {

@@ -101,3 +101,19 @@ func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...Se
 	}
 	return to.Fleet.sendEvent(ctx, to.Definition, id, to.Kind, data, opts...)
 }
+
+// Load tells how the job or the workflow's run stands that was last sent to an id, without waiting for it. The
+// Status of x is [StatusQueued] until its first step is stored, which for a job is its end. result is zero unless it
+// is done. Load may go through the due events of the definition. The errors are those of [Definition.Load],
+// and [store.ErrInvalid] unless the method's kind is [Start].
+func (m *Method[In, Out]) Load(ctx context.Context, id string) (result Out, x *store.Execution, err error) {
+	to := hidden.Of(m)
+	if to.Kind != Start {
+		return result, nil, &store.InvalidError{Field: "method", Reason: "is not that of a job or a workflow"}
+	}
+	x, err = to.Fleet.queued.Latest(ctx, to.Definition, id)
+	if _, none := any(result).(struct{}); err == nil && x.Status == store.StatusDone && !none {
+		err = unpack(x.Context, &result)
+	}
+	return result, x, err
+}

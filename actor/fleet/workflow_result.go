@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
@@ -93,10 +94,10 @@ func (f *Fleet) loadRun(ctx context.Context, definition, id string) (*store.Exec
 
 // unlessStarting returns the latest run of an id, or nil while an event waits that begins a new one.
 func (f *Fleet) unlessStarting(ctx context.Context, definition, id string) (*store.Execution, error) {
-	var parked []int64
+	var parked *store.InboxEntry
 	start, err := f.process.EventsOf(definition, id).Find(ctx, func(e *store.InboxEntry) bool {
 		if e.Event.Kind == Start && e.Parked {
-			parked = []int64{e.Seq}
+			parked = e
 		}
 		return e.Event.Kind == Start && !e.Parked
 	})
@@ -104,10 +105,10 @@ func (f *Fleet) unlessStarting(ctx context.Context, definition, id string) (*sto
 		return nil, err
 	}
 	switch x, err := f.loadRun(ctx, definition, id); { // the event may have been handled meanwhile
-	case x != nil || err != nil:
+	case err != nil, x != nil && (parked == nil || !f.queued.Begins(x, parked) || queued.IsSuperseded(x, parked)):
 		return x, err
 	case parked != nil:
-		rows, err := f.process.Entries(ctx, parked, true) // with its error
+		rows, err := f.process.Entries(ctx, []int64{parked.Seq}, true) // with its error
 		if len(rows) == 0 {
 			return nil, err
 		}

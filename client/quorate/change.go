@@ -38,7 +38,7 @@ func (c *call) each(a fleet.Action, done string) error {
 // eachNamed checks every id before it changes anything.
 func (c *call) eachNamed(a fleet.Action, done string) error {
 	var found []store.Summary
-	var ids, unreadable []string
+	var ids, unreadable, queued []string
 	var problems []error
 	for _, id := range c.args {
 		if slices.Contains(ids, id) {
@@ -60,6 +60,8 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 			problems = append(problems, cmp.Or(x.Unreadable, fmt.Errorf("execution %q is %s: nothing to %s", id, statusName(x.Status), a)))
 		case x.Unreadable != nil:
 			unreadable = append(unreadable, id)
+		case a == fleet.ActionDelete && x.Status == fleet.StatusQueued:
+			queued = append(queued, id)
 		}
 		ids, found = append(ids, id), append(found, x.Summary)
 	}
@@ -70,6 +72,11 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 	}
 	if len(unreadable) > 0 {
 		if err := c.confirm(fmt.Sprintf("The stored JSON of %s cannot be read. %s all the same?", strings.Join(unreadable, " "), capitalize(string(a)))); err != nil {
+			return err
+		}
+	}
+	if len(queued) > 0 {
+		if err := c.confirm(fmt.Sprintf("Work is queued for %s, and would never run. Delete all the same?", strings.Join(queued, " "))); err != nil {
 			return err
 		}
 	}
@@ -88,9 +95,7 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 
 // eachSelected asks first, and leaves out the executions to which the action does not apply.
 func (c *call) eachSelected(a fleet.Action, done string) error {
-	q := c.query()
-	q.ListQuery = a.Narrow(q.ListQuery)
-	found, _, err := q.Find(c, c.Fleet, many)
+	found, _, err := c.query().For(a).Find(c, c.Fleet, many)
 	if err != nil {
 		return err
 	}
@@ -136,6 +141,9 @@ func purge(c *call) error {
 	q := c.query()
 	if q.FinishedBefore.IsZero() {
 		return usageError("purge needs -finished TIME, as in -finished 30d")
+	}
+	if slices.Contains(q.Status, fleet.StatusQueued) {
+		return usageError("purge takes finished executions only. For queued ones, use delete -status queued")
 	}
 	if c.contains != "" {
 		return usagef("purge cannot search errors. Use: %s delete%s", c.self, c.sameFilters())

@@ -131,10 +131,11 @@ func list(c *call) error {
 	if c.by != "" {
 		return countErrors(c, q)
 	}
+	q = q.WithQueued()
 	t := newTable("", "ID", "DEFINITION", "STATUS", " MOVED", "OUTCOME OR ERROR")
 	shown, more := 0, true
 	for more && shown < c.limit {
-		if q.Limit = 1000; !q.Refined() {
+		if q.Limit = q.PageSize(); !q.Refined() {
 			q.Limit = min(q.Limit, c.limit-shown)
 		}
 		page, err := q.List(c, c.Fleet)
@@ -142,6 +143,10 @@ func list(c *call) error {
 			return err
 		}
 		items := page.Items[:min(len(page.Items), c.limit-shown)]
+		standings, err := selection.Standings(c, c.Fleet, items)
+		if err != nil {
+			return err
+		}
 		for _, it := range items {
 			if c.json {
 				if err := c.print(it); err != nil {
@@ -149,7 +154,7 @@ func list(c *call) error {
 				}
 				continue
 			}
-			t.add(line(it.ID, idWidth), line(it.DefinitionID, 30), statusName(it.Status), words.Ago(it.MovedAt), errorLine(cmp.Or(it.Error, it.Outcome), 80))
+			t.add(line(it.ID, idWidth), line(it.DefinitionID, 30), standings[it.ID].String(), words.Ago(it.MovedAt), errorLine(cmp.Or(it.Error, it.Outcome), 80))
 		}
 		shown += len(items)
 		q.Cursor, more = page.Next, page.Next != "" || len(items) < len(page.Items)
@@ -218,8 +223,14 @@ func show(c *call) error {
 			Changes  []oncall.Change   `json:",omitempty"`
 		}{in, entriesJSON(in.Waiting), h.labels, h.timeline.Rows, h.changes})
 	}
-	if x := in.Execution; x != nil {
-		fmt.Fprintf(c.out, "%s %s: %s", x.DefinitionID, line(id, idWidth), strings.ToLower(string(x.Status)))
+	standing := selection.StandingOf(in)
+	if x := in.Execution; standing.Status == fleet.StatusQueued {
+		fmt.Fprintf(c.out, "%s %s: %s\n", in.Definition.DefinitionID, line(id, idWidth), standing)
+		if x != nil && x.Status.Finished() {
+			fmt.Fprintf(c.out, "The run before it is %s; the state and history below are that run's.\n", statusName(x.Status))
+		}
+	} else if x != nil {
+		fmt.Fprintf(c.out, "%s %s: %s", x.DefinitionID, line(id, idWidth), standing)
 		if !x.CreatedAt.IsZero() {
 			fmt.Fprintf(c.out, ", created %s (%s)", stamp(x.CreatedAt), words.Ago(x.CreatedAt))
 		}
@@ -317,6 +328,9 @@ func tree(t *table, children []fleet.Relative, branch string) {
 		below = "  " + branch
 	}
 	for _, r := range children {
+		if r.Version == 0 && r.Status == store.StatusPending {
+			r.Status = fleet.StatusQueued
+		}
 		t.add(branch+line(r.ID, idWidth), line(r.DefinitionID, 30), statusName(r.Status), words.Ago(r.MovedAt), errorLine(cmp.Or(r.Error, r.Outcome), 80))
 		tree(t, r.Children, below)
 	}

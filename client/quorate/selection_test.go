@@ -81,11 +81,12 @@ func (o operator) save(definition, id string, status store.Status, failure strin
 	}
 }
 
-// fail stores a failed execution, and a parked event for "p-"+id, with the same error.
+// fail stores a failed execution, and a parked event for "p-"+id, with the same error. That has a name, as
+// timers do, so lists do not show "p-"+id as queued.
 func (o operator) fail(definition, id, failure string) {
 	o.Helper()
 	o.save(definition, id, store.StatusFailed, failure)
-	o.sql(`INSERT INTO quorate_inbox(definition_id,execution_id,event,parked,error) VALUES(?,?,?,1,?)`,
+	o.sql(`INSERT INTO quorate_inbox(definition_id,execution_id,name,event,parked,error) VALUES(?,?,'pay',?,1,?)`,
 		definition, "p-"+id, `{"id":"`+store.NewID()+`","kind":"pay"}`, failure)
 }
 

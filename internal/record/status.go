@@ -1,6 +1,10 @@
 package record
 
-import "github.com/quorate/quorate/store"
+import (
+	"strings"
+
+	"github.com/quorate/quorate/store"
+)
 
 // StatusQueued is what lists show of an execution in the phase [Queued]. It is never stored.
 const StatusQueued store.Status = "QUEUED"
@@ -12,3 +16,8 @@ var StoredStatuses = []store.Status{
 
 // Cancelling is what operators see in place of a phase while a request to cancel waits.
 const Cancelling = "cancelling"
+
+// IsHalted tells from a summary whether an execution is in the phase [Halted].
+func IsHalted(it *store.Summary) bool {
+	return it.Status == store.StatusSuspended && strings.HasPrefix(it.Error, haltPrefix)
+}

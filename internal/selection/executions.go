@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -32,6 +33,35 @@ func (q Executions) Containing(part string) Executions {
 	}
 	return q
 }
+
+// WithQueued lets q select queued executions too, unless it names statuses, or has a filter that they cannot meet.
+func (q Executions) WithQueued() Executions {
+	if q.Status == nil && q.Error == "" && len(q.Labels) == 0 && q.FinishedBefore.IsZero() {
+		q.Status = append(slices.Clone(record.StoredStatuses), fleet.StatusQueued)
+	}
+	return q
+}
+
+// For returns what q selects for an action. Work that has not begun is deleted only if its status is named.
+func (q Executions) For(a fleet.Action) Executions {
+	if a != fleet.ActionDelete {
+		q = q.WithQueued()
+	}
+	q.ListQuery = a.Narrow(q.ListQuery)
+	return q
+}
+
+func (q Executions) hasQueued() bool { return slices.Contains(q.Status, fleet.StatusQueued) }
+
+// PageSize returns how many to ask for at a time. Each page with queued executions goes through the backlog.
+func (q Executions) PageSize() int {
+	if q.hasQueued() {
+		return 50_000
+	}
+	return 1000
+}
+
+var errQueuedByError = &store.InvalidError{Field: "Error", Reason: "cannot select queued executions: look for their parked or retrying events"}
 
 // Refined reports whether q may select fewer executions than its ListQuery.
 func (q Executions) Refined() bool {
@@ -57,6 +87,9 @@ func (q Executions) List(ctx context.Context, f *fleet.Fleet) (store.Page, error
 }
 
 func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error) {
+	if q.contains != "" && q.hasQueued() {
+		return store.Page{}, errQueuedByError
+	}
 	page, err := f.List(ctx, q.ListQuery)
 	if err != nil || !q.Refined() {
 		return page, err
@@ -89,7 +122,7 @@ const summaryError = 200
 // Find is [fleet.Fleet.Find] for q.
 func (q Executions) Find(ctx context.Context, f *fleet.Fleet, limit int) (found []store.Summary, more bool, err error) {
 	seen := make(map[string]bool)
-	for q.Cursor, q.Limit = "", 1000; ; {
+	for q.Cursor, q.Limit = "", min(q.PageSize(), max(limit, 999)+1); ; {
 		page, err := q.page(ctx, f)
 		if err != nil {
 			return nil, false, err
@@ -119,6 +152,9 @@ func (q Executions) Count(ctx context.Context, f *fleet.Fleet, limit int) (store
 
 // Errors is [store.Store.Errors] for q.
 func (q Executions) Errors(ctx context.Context, f *fleet.Fleet) ([]store.ErrorCount, error) {
+	if q.hasQueued() {
+		return nil, errQueuedByError
+	}
 	q.NewestFirst = false
 	counts, err := f.Store().Sync().Errors(ctx, q.ListQuery)
 	if err != nil || !q.Refined() {

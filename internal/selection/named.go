@@ -3,7 +3,6 @@ package selection
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/record"
@@ -20,15 +19,15 @@ type Named struct {
 }
 
 // ByID finds an execution, also one whose JSON is broken. One whose first event is still waiting is
-// pending, also if its id has been used before.
+// queued, also if its id has been used before.
 func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 	n := Named{Summary: store.Summary{ID: id}}
 	x, err := f.Store().Load(ctx, id).Await(ctx)
-	if errors.Is(err, store.ErrNotFound) || err == nil && record.PhaseOf(x) == record.Reusable {
+	if errors.Is(err, store.ErrNotFound) || err == nil && (record.PhaseOf(x) == record.Reusable || record.PhaseOf(x) == record.Queued) {
 		var in *fleet.Inspection
 		if in, err = f.Inspect(ctx, id); err == nil {
-			if x = in.Execution; x == nil || in.Restarts() {
-				x = store.NewExecution(in.Definition.DefinitionID)
+			if x = in.Execution; x == nil || IsQueued(in) {
+				x = &store.Execution{DefinitionID: in.Definition.DefinitionID, Status: fleet.StatusQueued}
 			}
 		}
 	} else if errors.Is(err, store.ErrInvalidData) {
@@ -47,7 +46,7 @@ func (n Named) Allows(a fleet.Action) bool {
 	if n.Unreadable != nil {
 		return a == fleet.ActionTerminate || a == fleet.ActionDelete
 	}
-	return slices.Contains(a.Statuses(), n.Status)
+	return len(a.Narrow(store.ListQuery{Status: []store.Status{n.Status}}).Status) > 0
 }
 
 // loadColumns reads what is stored outside the execution's JSON.

@@ -9,12 +9,13 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
 
 // StatusNames are the statuses as operators write them.
-var StatusNames = []string{"pending", "running", "suspended", "cancelling", "done", "failed", "cancelled"}
+var StatusNames = []string{"queued", "pending", "running", "suspended", "cancelling", "done", "failed", "cancelled"}
 
 var britishSpelling = strings.NewReplacer("canceled", "cancelled", "canceling", "cancelling")
 
@@ -23,7 +24,7 @@ func ParseStatuses(text string) ([]store.Status, error) {
 	var statuses []store.Status
 	for name := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' || unicode.IsSpace(r) }) {
 		status := store.Status(strings.ToUpper(britishSpelling.Replace(strings.ToLower(name))))
-		if !status.Valid() {
+		if !status.Valid() && status != record.StatusQueued {
 			return nil, fmt.Errorf("there is no status %q%s: use one of %s", name, words.DidYouMean(name, StatusNames), strings.Join(StatusNames, ", "))
 		}
 		statuses = append(statuses, status)

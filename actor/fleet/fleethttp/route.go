@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/queued"
 	"github.com/quorate/quorate/store"
 )
 
@@ -45,17 +46,24 @@ func Call[In, Out any](path, id string, m *fleet.Method[In, Out]) Route {
 }
 
 // Read returns a route that answers a GET with an execution's id, status, outcome and state. load is
-// [fleet.Definition.Load], or a function around it that returns only what clients may see.
+// [fleet.Definition.Load], [fleet.Method.Load] for a job or a workflow, or a function around one that returns
+// only what clients may see.
+//
+// An execution that was accepted and has not begun has [fleet.StatusQueued] and the state null, also if its id was
+// used before. For that, a function around Load has to pass on its context and id, and return its error.
 func Read[S any](path, id string, load func(ctx context.Context, id string) (S, *store.Execution, error)) Route {
 	type view struct {
 		ID      string       `json:"id"`
 		Status  store.Status `json:"status,omitempty"`
 		Outcome string       `json:"outcome,omitempty"`
-		State   S            `json:"state"`
+		State   *S           `json:"state"`
 	}
 	return Route{http.MethodGet, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {
-		state, x, err := load(ctx, r.id)
-		v := view{ID: r.id, State: state}
+		state, x, err := load(queued.Tell(ctx, r.id), r.id)
+		if errors.Is(err, queued.ErrQueued) || err == nil && x != nil && x.Status == fleet.StatusQueued {
+			return view{ID: r.id, Status: fleet.StatusQueued}, nil
+		}
+		v := view{ID: r.id, State: &state}
 		if x != nil {
 			v.Status, v.Outcome = x.Status, x.Outcome
 		}

@@ -153,13 +153,20 @@ func (r *request) someExecutions(d *deed) (*target, error) {
 		if !x.Allows(a) {
 			return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s is %s by now: nothing to %s.", id, cmp.Or(strings.ToLower(string(x.Status)), "unreadable"), a)}
 		}
-		return &target{What: x.DefinitionID + " " + id, executions: []string{id}, do: func() (int, error) { return changed(1, f.Do(r.Context(), a, x.Summary)) }}, nil
+		if a == fleet.ActionDelete && x.Status == fleet.StatusQueued && r.Get("sure") != "" && r.Get("sure") != "queued" {
+			return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s is queued by now. Nothing was changed.", id)}
+		}
+		sure := ""
+		if x.Status == fleet.StatusQueued {
+			sure = "queued"
+		}
+		return &target{What: x.DefinitionID + " " + id, sure: sure, executions: []string{id}, do: func() (int, error) { return changed(1, f.Do(r.Context(), a, x.Summary)) }}, nil
 	}
 	q, err := r.query()
 	if err != nil {
 		return nil, err
 	}
-	q.ListQuery = a.Narrow(q.ListQuery)
+	q = q.For(a)
 	asked, err := strconv.ParseInt(r.Get("sure"), 10, 64)
 	if err != nil {
 		asked = time.Now().UnixMicro()

@@ -26,6 +26,7 @@ const (
 type one struct {
 	*fleet.Inspection
 	ID          string
+	Standing    selection.Standing
 	Parents     []*store.Execution // the outermost first
 	Children    []child
 	MoreWaiting int
@@ -90,13 +91,13 @@ func (r *request) execution(w http.ResponseWriter) error {
 	if err != nil {
 		return err
 	}
-	v := &one{Inspection: in, ID: id}
+	v := &one{Inspection: in, ID: id, Standing: selection.StandingOf(in)}
 	v.MoreWaiting = max(0, len(in.Waiting)-mostWaiting)
 	v.Waiting = in.Waiting[:len(in.Waiting)-v.MoreWaiting]
 	v.flatten(in.Children, 0)
 	if x := in.Execution; x != nil {
 		status, held := x.Status, x.Status == store.StatusSuspended
-		if in.Restarts() {
+		if selection.IsQueued(in) {
 			status = store.StatusPending
 		}
 		if v.canRetryStep() {
@@ -125,6 +126,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 			v.Actions = append(v.Actions, fleet.ActionResume)
 		}
 	}
+	if selection.IsQueued(in) {
+		v.Actions = append(v.Actions, fleet.ActionDelete)
+	}
 	if v.Changes, err = readTable(r, oncall.Audit, oncall.Query{Execution: id, Limit: 10}); err != nil {
 		return err
 	}
@@ -152,6 +156,9 @@ func (r *request) parents(x *store.Execution) (above []*store.Execution, err err
 
 func (v *one) flatten(children []fleet.Relative, depth int) {
 	for _, c := range children {
+		if c.Version == 0 && c.Status == store.StatusPending {
+			c.Status = fleet.StatusQueued
+		}
 		v.Children = append(v.Children, child{c.Summary, min(depth, 3)})
 		v.flatten(c.Children, depth+1)
 	}

@@ -22,6 +22,7 @@ const pageSize = 50
 // executionList is the view of many executions.
 type executionList struct {
 	Items       []store.Summary
+	Standings   map[string]selection.Standing
 	Total       store.Count
 	Definitions []string
 	Next        string
@@ -35,6 +36,7 @@ func (r *request) executions(w http.ResponseWriter) error {
 	}
 	l := executionList{Actions: []fleet.Action{fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionSuspend, fleet.ActionResume, fleet.ActionDelete}}
 	l.Actions = slices.DeleteFunc(l.Actions, func(a fleet.Action) bool { return len(a.Narrow(q.ListQuery).Status) == 0 })
+	q = q.WithQueued()
 	if l.Total, err = q.Count(r.Context(), r.h.fleet, lookedAt); err != nil {
 		return err
 	}
@@ -44,6 +46,9 @@ func (r *request) executions(w http.ResponseWriter) error {
 		return err
 	}
 	l.Items, l.Next = page.Items, page.Next
+	if l.Standings, err = selection.Standings(r.Context(), r.h.fleet, l.Items); err != nil {
+		return err
+	}
 	if l.Definitions, err = r.definitions(); err != nil {
 		return err
 	}
@@ -138,7 +143,8 @@ func (r *request) find(w http.ResponseWriter) error {
 		}
 	}
 	if _, err := selection.ByID(r.Context(), r.h.fleet, text); errors.Is(err, store.ErrNotFound) {
-		if n, err := r.h.fleet.Count(r.Context(), store.ListQuery{IDPrefix: text, Limit: 1}); err != nil {
+		q := selection.Executions{ListQuery: store.ListQuery{IDPrefix: text}}.WithQueued()
+		if n, err := q.Count(r.Context(), r.h.fleet, 1); err != nil {
 			return err
 		} else if n.N > 0 {
 			return r.goTo(w, url.Values{"view": {"executions"}, "prefix": {text}})

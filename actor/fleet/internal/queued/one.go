@@ -1,7 +1,11 @@
 package queued
 
 import (
+	"context"
+	"errors"
+	"fmt"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/internal/record"
@@ -31,3 +35,61 @@ func (r Reader) PhaseOf(x *store.Execution, waiting []store.InboxEntry) (definit
 	}
 	return definition, phase
 }
+
+// Latest returns the run of an id that was accepted last. If that is queued, it has [record.StatusQueued] and no
+// state. Unless the stored one rules that out, it goes through the definition's backlog.
+func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execution, error) {
+	x, err := r.loadOf(ctx, definition, id)
+	for err == nil && (x == nil || r.mayBegin(x)) {
+		var first *store.InboxEntry
+		if first, err = r.EventsOf(definition, id).Find(ctx, func(e *store.InboxEntry) bool { return r.Begins(x, e) && !IsSuperseded(x, e) }); err != nil {
+			break
+		}
+		before := x
+		if x, err = r.loadOf(ctx, definition, id); err != nil || first == nil { // the event may have been handled meanwhile
+			break
+		}
+		if x == nil && before == nil || x != nil && before != nil && x.Version == before.Version {
+			next := (&Execution{Stored: x, First: first}).Next()
+			next.Status, next.CreatedAt = record.StatusQueued, first.Event.CreatedTime
+			return next, nil
+		}
+	}
+	if err != nil {
+		return nil, err
+	} else if x == nil {
+		return nil, &store.NotFoundError{ID: id}
+	}
+	return x, nil
+}
+
+// IsSuperseded reports whether an event is parked, and a run has begun and finished under its id since it was sent.
+func IsSuperseded(x *store.Execution, e *store.InboxEntry) bool {
+	return e.Parked && x != nil && x.Status.Finished() && e.Event.CreatedTime.Truncate(time.Millisecond).Before(x.CreatedAt.Truncate(time.Millisecond))
+}
+
+// loadOf returns nil if nothing is stored.
+func (r Reader) loadOf(ctx context.Context, definition, id string) (*store.Execution, error) {
+	x, err := r.Store.Load(ctx, id).Await(ctx)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		return nil, nil
+	case err == nil && x.DefinitionID != definition:
+		return nil, fmt.Errorf("the execution %q is of another definition, %q: %w", id, x.DefinitionID, store.ErrNotFound)
+	}
+	return x, err
+}
+
+// ErrQueued is what a definition's Load returns for a queued execution, if it was asked to by [Tell].
+var ErrQueued = fmt.Errorf("the execution is queued: %w", store.ErrNotFound)
+
+type tellKey struct{}
+
+// Tell asks a definition's Load to tell whether an id is queued. That travels in the context, since the
+// application's own function may stand between the two.
+func Tell(ctx context.Context, id string) context.Context {
+	return context.WithValue(ctx, tellKey{}, id)
+}
+
+// ShallTell reports whether [Tell] has asked about an id.
+func ShallTell(ctx context.Context, id string) bool { return ctx.Value(tellKey{}) == id }

@@ -1,0 +1,85 @@
+package selection
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Standing is how an execution stands, for operators.
+type Standing struct {
+	// Status is what a filter finds it by.
+	Status store.Status
+	// Phase is halted or cancelling, which no status tells, or "".
+	Phase string
+}
+
+// String returns the status, as in "running" or "suspended (halted)".
+func (s Standing) String() string {
+	name := strings.ToLower(string(s.Status))
+	if name == "" {
+		return "unreadable"
+	} else if s.Phase == "" || s.Phase == name {
+		return name
+	}
+	return name + " (" + s.Phase + ")"
+}
+
+// IsQueued reports whether the latest run of an id has not begun.
+func IsQueued(in *fleet.Inspection) bool {
+	if x := in.Execution; in.Phase == record.Cancelling {
+		return x == nil || x.Status.Finished() || record.PhaseOf(x) == record.Queued
+	}
+	return in.Phase == record.Queued.String()
+}
+
+// StandingOf returns that of an execution. It is zero if only events wait that cannot begin one.
+func StandingOf(in *fleet.Inspection) (s Standing) {
+	if IsQueued(in) {
+		s.Status = fleet.StatusQueued
+	} else if in.Execution != nil {
+		s.Status = in.Execution.Status
+	}
+	if in.Phase == record.Cancelling || in.Phase == record.Halted.String() {
+		s.Phase = in.Phase
+	}
+	return s
+}
+
+// Standings returns those of a list, by id.
+func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string]Standing, error) {
+	all := make(map[string]Standing, len(list))
+	for some := range slices.Chunk(list, 500) {
+		open := []string{}
+		for _, it := range some {
+			s := Standing{Status: it.Status}
+			if record.IsHalted(&it) {
+				s.Phase = record.Halted.String()
+			}
+			if all[it.ID] = s; it.Status == fleet.StatusQueued || it.Status.Valid() && !it.Status.Finished() {
+				open = append(open, it.ID)
+			}
+		}
+		for q := (store.InboxQuery{Executions: open, Delayed: true, Until: inboxrow.DelegatedAt, Limit: 100}); ; {
+			urgent, err := f.Store().Sync().Inbox(ctx, q)
+			if err != nil {
+				return nil, err
+			}
+			for _, e := range urgent {
+				if e.Event.Kind == record.CancelKind {
+					all[e.ExecutionID] = Standing{all[e.ExecutionID].Status, record.Cancelling}
+				}
+			}
+			if len(urgent) < q.Limit {
+				break
+			}
+			q.Behind = &urgent[len(urgent)-1]
+		}
+	}
+	return all, nil
+}

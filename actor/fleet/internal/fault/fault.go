@@ -117,7 +117,10 @@ func Safely(f func() error) (err error) {
 }
 
 // unmatched is an error that no chain holds, so that looking for it walks all of one.
-type unmatched struct{ error }
+type unmatched struct{}
+
+// Error is for Is methods that compare texts.
+func (unmatched) Error() string { return "fault: no error has this text" }
 
 func usable(err error) (checked error) {
 	defer func() {

@@ -32,8 +32,13 @@ func byDue(a, b Row) int { return cmp.Or(cmp.Compare(a.NotBefore, b.NotBefore), 
 func byAge(a, b Row) int { return cmp.Or(cmp.Compare(a.Since, b.Since), bySeq(a, b)) }
 
 func byRank(a, b Row) int {
-	if a.Class == Delayed && b.Class == Delayed {
+	switch {
+	case a.Class == Delayed && b.Class == Delayed:
 		return byAge(a, b)
+	case a.Yields && !b.Yields:
+		return 1
+	case b.Yields && !a.Yields:
+		return -1
 	}
 	return cmp.Or(cmp.Compare(a.Class, b.Class), bySeq(a, b))
 }

@@ -63,7 +63,7 @@ type Row struct {
 	// NotBefore is its due time or the end of its backoff.
 	NotBefore int64
 	Class     Class
-	// Yields tells that it has failed and is [Replaceable], so plain rows go before its next attempt.
+	// Yields tells that it has failed and is [Replaceable], so all rows that are due go before its next attempt.
 	Yields bool
 }
 

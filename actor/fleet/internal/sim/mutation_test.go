@@ -52,13 +52,26 @@ var stormFaults = []fault{
 	{"a replayed tick sets another", "effects/schedule.go", "!ok || c.Key != e.Event.ID", "!ok"},
 }
 
+// lifecycleFaults are about what events mean. The fleet has had them, and package model has to find them.
+var lifecycleFaults = []fault{
+	{"retention takes a job that was sent after Terminate", "../../../internal/cleanup/retention.go", "v.due || v.restarts || v.sent && r.Reuse", "false"},
+	{"a replay revives a cancelled job", "../../../internal/record/history.go", "if !WithdrawnUpTo.In(x) ||", "if e.Parked || e.Replayed || !WithdrawnUpTo.In(x) ||"},
+	{"Cancel cuts OnJobFailure short", "handlers/executor.go", "c != nil && lifecycle.IsExhausted(c.Event)", "false && lifecycle.IsExhausted(c.Event)"},
+	{"DoAll deletes what runs", "control/parent.go", "err == nil && onlyOver", "false"},
+	{"a child whose start is parked has no parent", "handlers/failure.go", "return t.keepParent(e)", "return nil"},
+	{"Terminate ends a periodic job for good", "handlers/verdicts.go", "if t.Def.Periodic &&", "if false &&"},
+	{"ticks behind a parked one are lost", "effects/schedule.go", "NextTick(c.Expr, c.Zone, until)", "NextTick(c.Expr, c.Zone, notBeforeNow(until))"},
+	{"a debounced payload waits for a failing one", "../debounce.go", "s.to.Postpone(", "s.After("},
+}
+
 // Without -mutate this only checks that the faults still fit the code.
 func TestFaultsAreFound(t *testing.T) {
 	plant(t, faults, "-run", "TestSeeds", ".", "-seeds", "5000", "-failures", "1")
 	plant(t, stormFaults, "-run", "TestJobsInAStorm//rqlitetest", "-failfast", "../jobstest", "-seeds", "20")
+	plant(t, lifecycleFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
 }
 
-// plant expects go test with args to name a failing seed for each fault.
+// plant expects go test with args to name a failing seed or case for each fault.
 func plant(t *testing.T, faults []fault, args ...string) {
 	for _, f := range faults {
 		t.Run(f.name, func(t *testing.T) {
@@ -81,7 +94,7 @@ func plant(t *testing.T, faults []fault, args ...string) {
 			cmd := exec.Command("go", append([]string{"test", "-vet=off", "-overlay", overlay}, args...)...)
 			cmd.Env = append(os.Environ(), "TMPDIR="+dir)
 			out, _ := cmd.CombinedOutput()
-			found := regexp.MustCompile(`seed \d+: [^;\n]*`).Find(out)
+			found := regexp.MustCompile(`(seed \d+|case ".*?"): [^;\n]*`).Find(out)
 			if t.Logf("%s", found); found == nil {
 				t.Errorf("not found:\n%s", out)
 			}

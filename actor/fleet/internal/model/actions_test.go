@@ -1,0 +1,198 @@
+package model
+
+import (
+	"cmp"
+	"slices"
+)
+
+// An action is a step of a script, with what the real fleet has made of it.
+type action struct {
+	step
+	// event is the name of the one that is discarded.
+	event string
+}
+
+// after returns the worlds in which the fleet can come to rest after an action.
+func after(worlds []*world, a action) []*world {
+	for _, w := range worlds {
+		w.step++
+		for i := range w.executions {
+			w.executions[i].ran = nil
+		}
+		w.act(a)
+	}
+	if a.verb.takesTime() {
+		worlds = settle(worlds)
+		for _, w := range worlds {
+			w.frozen = false
+		}
+	}
+	return settle(worlds)
+}
+
+// act does what senders and operators do, by "Operations around the first event" in docs/lifecycle.md.
+func (w *world) act(a action) {
+	if a.verb.takesTime() {
+		w.epoch, w.frozen = w.epoch+1, true
+	}
+	switch a.verb {
+	case pause, unpause:
+		w.paused = a.verb == pause
+	case up, down, restart, stall:
+		w.up, w.stopped = a.verb != down, w.paused
+	}
+	for i := range w.executions {
+		switch x := &w.executions[i]; a.verb {
+		case down, stall:
+			x.interrupt()
+		case restart:
+			x.interrupt()
+			x.expired = w.live(x) && w.hasExpired(x) && x.endedIn < w.epoch && len(x.events) == 0
+		case release:
+			x.slow = false
+		case replay, mend:
+			x.replay(a.verb == mend)
+		case purge:
+			// Of a run that was terminated before it began, nothing tells whether its id may be reused.
+			mayRestart := w.rulesOf(x).reuse || !x.begun && x.outcome == "terminated"
+			if x.finished() && !(mayRestart && slices.ContainsFunc(x.events, func(e event) bool {
+				return e.kind == sent && !e.covered && !x.startsChild(e)
+			})) {
+				w.delete(x)
+			}
+		default:
+			if x.id == a.id {
+				w.actOn(x, a)
+			}
+		}
+	}
+}
+
+func (w *world) actOn(x *execution, a action) {
+	switch a.verb {
+	case send, call, begin:
+		w.accept(x, a.step)
+	case cancel:
+		w.add(x, event{kind: cancelRequest, name: "cancel"})
+	case terminate:
+		if w.reaches(x, w.step) {
+			x.interrupt()
+			w.abort(x, "terminated", w.step)
+		}
+	case suspend:
+		if w.reaches(x, w.step) {
+			x.status, x.haltedBy, x.void = suspended, "", true
+			x.hurry()
+		}
+	case resume:
+		if x.status != "" && !x.finished() {
+			x.begun = x.begun || x.haltedBy != "" // it goes on without that event, even its first
+			x.status, x.haltedBy, x.void = running, "", true
+		}
+		x.hurry()
+		if w.shape == workflow && !isChild(x.id) && !x.finished() {
+			for i := range x.events {
+				if e := &x.events[i]; e.kind == retryStep && e.place == later {
+					x.join(e)
+				}
+			}
+		}
+	case remove:
+		if x.status != "" {
+			w.delete(x)
+		}
+	case discard:
+		if i := slices.IndexFunc(x.events, func(e event) bool { return e.name == a.event }); i >= 0 {
+			w.discard(x, x.events[i])
+		}
+	}
+}
+
+// accept stores an event, unless its key was used.
+func (w *world) accept(x *execution, st step) {
+	c := caller{n: st.n, event: st.n, isCall: st.verb == call}
+	if first := x.key; st.once && first.n != 0 {
+		if c.event, c.answer = first.n, first.answer; !first.isCall {
+			c.answer = "no reply"
+		} else if slices.ContainsFunc(x.events, func(e event) bool { return e.name == name(first.n) && e.place == parked }) {
+			c.answer = "parked"
+		}
+	} else {
+		if st.once {
+			x.key = c
+		}
+		e := event{step: st, name: name(st.n)}
+		if st.in > 0 {
+			e.place, e.due = later, due{w.epoch + st.in, 100 + st.n}
+		}
+		w.add(x, e)
+	}
+	if c.isCall {
+		x.callers = append(x.callers, c)
+	}
+}
+
+// reaches reports whether there is a run for an operator to act on: one that is stored, or one that an
+// event would begin which was accepted before a step. It begins that one.
+func (w *world) reaches(x *execution, step int) bool {
+	if x.status != "" && !x.finished() {
+		return true
+	}
+	if x.finished() && !w.rulesOf(x).reuse {
+		return false
+	}
+	found := slices.ContainsFunc(x.events, func(e event) bool {
+		return e.kind == sent && !e.withdrawn && e.accepted <= step && !(x.finished() && x.startsChild(e))
+	})
+	if found {
+		x.run = run{status: running}
+	}
+	return found
+}
+
+func (x *execution) replay(mend bool) {
+	var again []event
+	for _, e := range x.events {
+		if e.place == parked && e.withdrawn && x.status != "" && !x.startsChild(e) {
+			x.answer(e.n, "discarded")
+		} else if e.place == parked {
+			if e.replayed, e.mended = true, e.mended || mend; !e.exhausted {
+				e.attempts = 0
+			}
+			x.join(&e)
+			again = append(again, e)
+		}
+	}
+	x.events = append(slices.DeleteFunc(x.events, func(e event) bool { return e.place == parked }), again...)
+}
+
+func (w *world) discard(x *execution, e event) {
+	x.take(e, "discarded")
+	x.void = x.void || e.handled
+	if e.place != parked {
+		x.hurry()
+	}
+	switch {
+	case x.startsChild(e) && !x.finished():
+		x.interrupt()
+		x.parent = cmp.Or(x.parent, e.end.id)
+		w.end(x, cancelled, "discarded")
+	case e.kind == tick:
+		w.nextTick(x, e, e.set)
+	}
+}
+
+// delete removes an execution with all that waits for it.
+func (w *world) delete(x *execution) {
+	if !x.finished() {
+		w.adopt(x)
+		x.status, x.outcome = cancelled, "deleted"
+		w.tellParent(x)
+	}
+	for i := range x.callers {
+		if c := &x.callers[i]; c.answer == "" {
+			c.answer = "no reply"
+		}
+	}
+	x.run, x.key, x.events, x.void = run{}, caller{}, nil, true
+}

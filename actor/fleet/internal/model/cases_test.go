@@ -1,0 +1,78 @@
+package model
+
+import "testing"
+
+// TestCases plays short scripts that have failed once.
+func TestCases(t *testing.T) {
+	onDatabase(t, func(t *testing.T, db *database) {
+		for about, s := range cases {
+			if err := db.play(s, func(step, string) {}); err != nil {
+				t.Errorf("case %q: %v", about, err)
+			}
+		}
+	})
+}
+
+var cases = map[string]script{
+	"retention goes by the last run of an id": {rules{shape: job, retention: true}, []step{
+		{verb: send, id: "a", n: 1},
+		{verb: send, id: "a", n: 2, do: flaky},
+		{verb: wait},
+	}},
+	"a job that went on without its first event is terminated for good": {rules{shape: job, halt: true}, []step{
+		{verb: send, id: "a", n: 1, do: fatal},
+		{verb: resume, id: "a"},
+		{verb: send, id: "a", n: 2, slow: true},
+		{verb: terminate, id: "a"},
+	}},
+	"a job that was sent after Terminate outlasts retention": {rules{shape: job, retention: true}, []step{
+		{verb: down},
+		{verb: send, id: "a", n: 1},
+		{verb: terminate, id: "a"},
+		{verb: send, id: "a", n: 2, in: 2},
+		{verb: wait},
+		{verb: up},
+		{verb: wait},
+	}},
+	"DoAll deletes only what has finished": {rules{shape: handlers}, []step{
+		{verb: send, id: "a", n: 1},
+		{verb: send, id: "b", n: 2, do: finish},
+		{verb: purge},
+	}},
+	"a parent hears of a child whose start is parked": {rules{shape: handlers, child: job}, []step{
+		{verb: send, id: "a", n: 1, do: spawn, then: fatal},
+		{verb: send, id: "c1", n: 2},
+	}},
+	"a schedule outlasts Terminate": {rules{shape: periodic}, []step{
+		{verb: wait, slow: true},
+		{verb: terminate, id: "a"},
+		{verb: wait},
+	}},
+	"a cancelled job stays so through retention and a replay": {rules{shape: job, retention: true}, []step{
+		{verb: send, id: "a", n: 1, do: fatal},
+		{verb: cancel, id: "a"},
+		{verb: wait},
+		{verb: mend},
+	}},
+	"Cancel lets OnJobFailure complete": {rules{shape: job, onFailure: takes}, []step{
+		{verb: send, id: "a", n: 1, do: fatal, slow: true},
+		{verb: release},
+		{verb: cancel, id: "a"},
+		{verb: release},
+	}},
+	"ticks behind one that is parked become one": {rules{shape: periodic}, []step{
+		{verb: wait, do: broken},
+		{verb: wait},
+	}},
+	"a payload that was sent for later does not wait for a failing one": {rules{shape: debounce}, []step{
+		{verb: send, id: "a", n: 1, do: broken},
+		{verb: send, id: "a", n: 2, in: 1},
+		{verb: wait},
+	}},
+	"a debounced payload does not wait for a failing one": {rules{shape: debounce}, []step{
+		{verb: send, id: "a", n: 1, do: broken},
+		{verb: wait},
+		{verb: send, id: "a", n: 2},
+		{verb: wait},
+	}},
+}

@@ -1,0 +1,5 @@
+// Package model has only tests. They judge what events and operators' actions mean: a seed makes a
+// script, a real fleet runs it in fake time through its public API, and after each step all that the API
+// shows has to be what a reference model allows. That model is written from the docs, and imports nothing
+// of the product. A script that fails is shrunk, and printed as a case for TestCases.
+package model

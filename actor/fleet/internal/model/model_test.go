@@ -1,0 +1,145 @@
+package model
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"go.uber.org/goleak"
+
+	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+const usualSeeds = 100
+
+var (
+	only   = flag.Uint64("seed", 0, "run this seed alone and print its trace")
+	from   = flag.Uint64("from", 1, "the first seed")
+	seeds  = flag.Uint64("seeds", usualSeeds, "how many seeds to run")
+	shrink = flag.Bool("shrink", true, "shrink the scripts that fail")
+	most   = flag.Int("failures", 3, "stop after so many failing seeds")
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+// TestSeeds plays the scripts of seeds. A seed does not fix the order of goroutines; the model allows each.
+func TestSeeds(t *testing.T) {
+	onDatabase(t, func(t *testing.T, db *database) {
+		first, n := *from, *seeds
+		if *only != 0 {
+			first, n = *only, 1
+		}
+		unseen := []string{"ran[", "handler[", "parked[", "!", suspended, done, failed, cancelled, "terminated", ":ok", "tick", "timer"}
+		failures, cut := 0, uint64(0)
+		for seed := first; seed < first+n && failures < *most; seed++ {
+			s := generate(seed)
+			err := db.play(s, func(st step, seen string) {
+				unseen = slices.DeleteFunc(unseen, func(sign string) bool { return strings.Contains(seen, sign) })
+				if *only != 0 {
+					t.Logf("%s\n%s", literal(st), seen)
+				}
+			})
+			if errors.Is(err, errTooSlow) {
+				cut++
+			} else if err != nil {
+				if failures++; *shrink {
+					s, err = db.shrink(s, err)
+				}
+				t.Errorf("seed %d: %v\n%v", seed, err, s)
+			}
+		}
+		if n >= usualSeeds && failures == 0 && (len(unseen) > 0 || cut > n/20) {
+			t.Errorf("too little was done: %q were never seen, and %d of %d scripts were cut short", unseen, cut, n)
+		}
+	})
+}
+
+// A database serves many scripts, since it takes longer to make one and to compile its statements than to play.
+type database struct{ *sqlite.Engine }
+
+func onDatabase(t *testing.T, test func(*testing.T, *database)) {
+	synctest.Test(t, func(t *testing.T) {
+		eng, err := sqlite.Open(":memory:", sqlite.WithReaders(1))
+		must(t, err)
+		defer func() { must(t, eng.Close()) }()
+		test(t, &database{Engine: eng})
+	})
+}
+
+func (db *database) play(s script, tell func(step, string)) error {
+	ctx := context.Background()
+	tables, err := db.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: "SELECT name FROM sqlite_schema WHERE type='table' AND name NOT LIKE '%schema%' AND name NOT LIKE '%migrations' AND name NOT LIKE 'sqlite%'"}})
+	if err != nil {
+		return err
+	}
+	var wipe []engine.Statement
+	for i := range tables[0].Len() {
+		table, _ := tables[0].Fields(i, 1)[0].Text()
+		wipe = append(wipe, engine.Statement{SQL: "DELETE FROM " + table})
+	}
+	if _, err := db.Exec(ctx, wipe); err != nil {
+		return fmt.Errorf("empty the database: %w", err)
+	}
+	return play(db.Engine, s, tell)
+}
+
+// shrink returns a script that still fails, and from which nothing can be left out.
+func (db *database) shrink(s script, why error) (script, error) {
+	for shrunk := true; shrunk; {
+		shrunk = false
+		for i := 0; i < len(simpler(s)); i++ {
+			c := simpler(s)[i]
+			if err := db.play(c, func(step, string) {}); err != nil && !errors.Is(err, errTooSlow) {
+				s, why, shrunk = c, err, true
+				i--
+			}
+		}
+	}
+	return s, why
+}
+
+// simpler returns the scripts that lack one step, option or detail of s.
+func simpler(s script) (all []script) {
+	try := func(change func(c *script)) {
+		c := script{s.rules, slices.Clone(s.steps)}
+		if change(&c); c.rules != s.rules || !slices.Equal(c.steps, s.steps) {
+			all = append(all, c)
+		}
+	}
+	for i := range slices.Backward(s.steps) {
+		try(func(c *script) { c.steps = slices.Delete(c.steps, i, i+1) })
+	}
+	try(func(c *script) { c.onFailure = "" })
+	for i := range 7 {
+		try(func(c *script) {
+			*[]*bool{&c.reuse, &c.halt, &c.straysParked, &c.limit, &c.retention, &c.onCancel, &c.remote}[i] = false
+		})
+	}
+	for i, st := range s.steps {
+		try(func(c *script) { c.steps[i].do, c.steps[i].then = "", "" })
+		try(func(c *script) { c.steps[i].then = "" })
+		try(func(c *script) { c.steps[i].slow = false })
+		try(func(c *script) { c.steps[i].note = false })
+		try(func(c *script) { c.steps[i].once = false })
+		try(func(c *script) { c.steps[i].in = 0 })
+		if st.verb == call {
+			try(func(c *script) { c.steps[i].verb = send })
+		} else if st.verb.takesTime() {
+			try(func(c *script) { c.steps[i].verb = wait })
+		}
+	}
+	return all
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

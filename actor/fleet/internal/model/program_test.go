@@ -1,0 +1,345 @@
+package model
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Time passes in epochs. Steps and handlers act in the first seconds of one, and what they set for later
+// falls due in the rest of it, each sort at a time of its own. So jitter changes no order.
+const (
+	window    = 5 * time.Second // for the steps
+	keep      = window + time.Second
+	lease     = 9 * time.Second
+	firstWait = 2 * window // between two attempts, less a jitter of up to half
+	timerWait = 11 * time.Second
+	sendDue   = 17 * time.Second
+	tickDue   = 19 * time.Second
+	epoch     = 20 * time.Second
+)
+
+// payload is the data of each event.
+type payload struct {
+	ID       string
+	N        int
+	Do, Then deed
+	Slow     bool
+}
+
+func payloadOf(st step) payload { return payload{st.id, st.n, st.do, st.then, st.slow} }
+
+func (p payload) step() step { return step{id: p.ID, n: p.N, do: p.Do, then: p.Then, slow: p.Slow} }
+
+// A stage is where the handlers of all processes report, and wait to be let go.
+type stage struct {
+	zero  time.Time // when epoch 0 began
+	ticks map[int]step
+	takes time.Duration // each handler at least
+
+	mu      sync.Mutex
+	frozen  bool
+	visits  []*visit
+	ran     map[string][]string
+	mended  map[string]bool   // by the id of the execution and the name of the event
+	realIDs map[string]string // of children
+	dropped int
+}
+
+// A visit is a handler that runs.
+type visit struct {
+	process  *process
+	id, name string
+	slow     bool
+	leave    chan struct{}
+}
+
+// letGo applies a change, and lets the handlers return that have no reason to wait any more.
+func (s *stage) letGo(change func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	change()
+	s.visits = slices.DeleteFunc(s.visits, func(v *visit) bool {
+		free := !v.slow && !s.frozen && !v.process.link.cut.Load()
+		if free {
+			close(v.leave)
+		}
+		return free
+	})
+}
+
+// A process has the script's definitions.
+type process struct {
+	fleet.NoObserver
+	*fleet.Fleet
+	stage *stage
+	link  *link
+	stop  func() // nil unless it runs
+}
+
+type handlingKey struct{}
+
+func (*process) Begin(ctx context.Context, h fleet.Handling) context.Context {
+	return context.WithValue(ctx, handlingKey{}, h)
+}
+
+func (*process) Status([]fleet.Status) {}
+
+// visit is the beginning of each handler. It fails if the handler is interrupted.
+func (p *process) visit(ctx context.Context, id, name string, slow bool) error {
+	s, v := p.stage, &visit{p, id, name, slow, make(chan struct{})}
+	s.letGo(func() {
+		if s.visits = append(s.visits, v); !p.link.cut.Load() && !slices.Contains(s.ran[id], name) {
+			s.ran[id] = append(s.ran[id], name)
+		}
+	})
+	time.Sleep(s.takes)
+	select {
+	case <-v.leave:
+	case <-ctx.Done():
+		if p.link.cut.Load() { // a process that stalls notices nothing
+			<-v.leave
+			return nil
+		}
+		s.letGo(func() { s.visits = slices.DeleteFunc(s.visits, func(o *visit) bool { return o == v }) })
+		return context.Cause(ctx)
+	}
+	return nil
+}
+
+var errBroken = errors.New("broken")
+
+// work is a handler without its effects.
+func (p *process) work(ctx context.Context, in payload, event, handler string, attempt int) error {
+	if err := p.visit(ctx, in.ID, handler, in.Slow && in.Do != spawn); err != nil {
+		return err
+	}
+	switch {
+	case p.stage.isMended(in.ID, event):
+	case in.Do == broken, in.Do == flaky && attempt == 1:
+		return errBroken
+	case in.Do == fatal:
+		return fleet.Permanent(errBroken)
+	case in.Do == reject:
+		return fleet.Reject("no", "not this one")
+	}
+	return nil
+}
+
+func (s *stage) isMended(id, event string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.mended[id+"/"+event]
+}
+
+// meet notes the real id of a child.
+func (p *process) meet(id, real string) {
+	p.stage.mu.Lock()
+	defer p.stage.mu.Unlock()
+	if isChild(id) && !p.link.cut.Load() {
+		p.stage.realIDs[id] = real
+	}
+}
+
+func handling(ctx context.Context) fleet.Handling { return ctx.Value(handlingKey{}).(fleet.Handling) }
+
+func (p *process) fallBack(ctx context.Context, how fallback, in payload, failure fleet.Failure) error {
+	switch err := p.visit(ctx, in.ID, "f"+name(in.N), in.Slow && in.Do != spawn); {
+	case err != nil:
+		return err
+	case how == declines:
+		return failure
+	case how == fails && !p.stage.isMended(in.ID, name(in.N)):
+		return errBroken
+	}
+	return nil
+}
+
+func (p *process) define(definition string, r rules) {
+	var opts []fleet.Option
+	add := func(wanted bool, o fleet.Option) {
+		if wanted {
+			opts = append(opts, o)
+		}
+	}
+	add(r.reuse, fleet.WithReuse())
+	add(r.halt, fleet.WithHalt())
+	add(r.straysParked, fleet.WithStraysParked())
+	add(r.limit, fleet.WithLimit(fleet.Limit{Running: 1}))
+	add(r.retention, fleet.WithRetention(keep, keep))
+	switch r.shape {
+	case handlers:
+		p.defineHandlers(fleet.Define[journal](p.Fleet, definition, append(opts, fleet.WithCreatedBy(fleet.Start))...), r)
+	case job:
+		m := fleet.Job(p.Fleet, definition, func(ctx context.Context, in payload) (string, error) {
+			p.meet(in.ID, handling(ctx).Execution)
+			return name(in.N), p.work(ctx, in, name(in.N), name(in.N), handling(ctx).Attempt)
+		}, opts...)
+		if r.onFailure != "" {
+			fleet.OnJobFailure(m, func(ctx context.Context, in payload, failure fleet.Failure) error {
+				return p.fallBack(ctx, r.onFailure, in, failure)
+			})
+		}
+	case debounce:
+		fleet.Debounce(p.Fleet, definition, timerWait, func(ctx context.Context, in payload) error {
+			return p.work(ctx, in, "timer"+name(in.N), name(in.N), handling(ctx).Attempt)
+		}, opts...)
+	case periodic:
+		fleet.Periodic(p.Fleet, definition, "@every "+epoch.String(), func(ctx context.Context, at time.Time) error {
+			n := p.stage.tickOf(at)
+			in := payload{ID: "a", Do: p.stage.ticks[n].do, Slow: p.stage.ticks[n].slow}
+			return p.work(ctx, in, "tick"+name(n), "tick"+name(n), handling(ctx).Attempt)
+		}, opts...)
+	case workflow:
+		flow.Define(p.Fleet, definition, p.workflow, opts...)
+	}
+}
+
+func (s *stage) tickOf(at time.Time) int { return int(at.Sub(s.zero)/epoch) + 1 }
+
+// journal is the state of an execution with handlers.
+type journal struct{ Log string }
+
+func (j *journal) note(text string) { j.Log = strings.TrimSpace(j.Log + " " + text) }
+
+func (p *process) defineHandlers(d *fleet.Definition[journal], r rules) {
+	handle := func(ctx context.Context, s *fleet.Step[journal], in payload) (string, error) {
+		p.meet(in.ID, s.ID)
+		if err := p.work(ctx, in, name(in.N), name(in.N), s.Attempt); err != nil {
+			return "", err
+		}
+		s.State.note(name(in.N))
+		switch in.Do {
+		case finish:
+			s.Finish("deleted")
+		case giveUp:
+			s.Fail(errBroken)
+		case abandon:
+			s.Cancel("out of stock")
+		case sleep:
+			s.After("timer", timerWait)
+		case spawn:
+			start := in.step().start()
+			p.meet(start.id, s.Spawn("child", payloadOf(start)))
+		}
+		return name(in.N), nil
+	}
+	fleet.OnCall(d, fleet.Start, handle)
+	fleet.OnCall(d, "note", handle)
+	fleet.OnTimer(d, "timer", func(ctx context.Context, s *fleet.Step[journal]) error {
+		s.State.note("timer")
+		return p.visit(ctx, p.stage.idOf(s.ID), "timer", false)
+	})
+	fleet.OnChild(d, "child", func(ctx context.Context, s *fleet.Step[journal], c fleet.Child) error {
+		s.State.note(c.Outcome)
+		return p.visit(ctx, s.ID, "end", false)
+	})
+	if r.onCancel {
+		fleet.OnCancel(d, func(ctx context.Context, s *fleet.Step[journal]) error {
+			s.State.note("cancel")
+			s.Cancel("undone")
+			return p.visit(ctx, s.ID, "cancel", false)
+		})
+	}
+	if r.onFailure != "" {
+		fleet.OnFailure(d, func(ctx context.Context, s *fleet.Step[journal], failure fleet.Failure) error {
+			var in payload
+			if err := failure.Data.Decode(&in); err != nil {
+				return err
+			}
+			s.State.note("f" + name(in.N))
+			return p.fallBack(ctx, r.onFailure, in, failure)
+		})
+	}
+}
+
+// idOf returns what scripts call an execution.
+func (s *stage) idOf(real string) string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for id, known := range s.realIDs {
+		if known == real {
+			return id
+		}
+	}
+	return real
+}
+
+func (p *process) workflow(r *flow.Run, in payload) (string, error) {
+	id := r.ID()
+	_, err := flow.Do(r, "work", func(ctx context.Context, _ string) (struct{}, error) {
+		attempt := 1
+		if in.Do == flaky {
+			j, err := p.Journal(ctx, id, 10)
+			if err != nil {
+				return struct{}{}, err
+			}
+			attempt += j.Entries[1].Attempts
+		}
+		return struct{}{}, p.work(ctx, in, name(in.N), name(in.N), attempt)
+	})
+	switch {
+	case err != nil:
+		return "", err
+	case in.Do == sleep:
+		return "slept", flow.Sleep(r, "sleep", timerWait)
+	case in.Do != spawn:
+		return "worked", nil
+	}
+	child := fleet.NewMethod[payload, any](p.Fleet, "child", fleet.Start)
+	switch _, err := flow.Spawn(r, "child", child, payloadOf(in.step().start())).Await(); {
+	case errors.Is(err, flow.ErrCancelled):
+		return "", err
+	case err != nil:
+		return failed, nil
+	}
+	return done, nil
+}
+
+// The stage is the log too, and counts the events that are reported as dropped.
+
+func (*stage) Enabled(_ context.Context, l slog.Level) bool { return l >= slog.LevelWarn }
+func (s *stage) WithAttrs([]slog.Attr) slog.Handler         { return s }
+func (s *stage) WithGroup(string) slog.Handler              { return s }
+
+func (s *stage) Handle(_ context.Context, r slog.Record) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for a := range r.Attrs {
+		if a.Key == "count" && strings.Contains(r.Message, "dropped") {
+			s.dropped += int(a.Value.Int64())
+		}
+	}
+	return nil
+}
+
+// A link is one process's way to the database.
+type link struct {
+	engine.Notifier
+	cut atomic.Bool
+}
+
+func (l *link) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	if l.cut.Load() {
+		return nil, &engine.Error{Op: "exec", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable}
+	}
+	return l.Notifier.Exec(ctx, stmts)
+}
+
+func (l *link) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+	if l.cut.Load() {
+		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable}
+	}
+	return l.Notifier.Query(ctx, level, stmts)
+}
+
+func (*link) Close() error { return nil }

@@ -1,0 +1,623 @@
+package model
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+const attempts = 2
+
+func (w *world) rulesOf(x *execution) rules {
+	r := w.rules
+	if isChild(x.id) {
+		r = rules{shape: w.child}
+	}
+	r.reuse = r.reuse || r.shape == job || r.shape == debounce || r.shape == periodic
+	return r
+}
+
+// live reports whether a worker takes the events of x.
+func (w *world) live(x *execution) bool { return w.up && (isChild(x.id) || !w.stopped) }
+
+// moves returns what can happen to an execution next.
+func (w *world) moves(x *execution) (moves []move) {
+	must := func(do func(w *world, x *execution)) { moves = append(moves, move{do: do}) }
+	r := w.rulesOf(x)
+	if x.id == "a" && w.up && w.stopped != w.paused {
+		must((*world).noticePause)
+	}
+	if x.nextDue(w.epoch) != nil {
+		must(func(w *world, x *execution) { x.join(x.nextDue(w.epoch)) })
+	}
+	if !w.live(x) {
+		return moves
+	}
+	if w.hasExpired(x) && !slices.ContainsFunc(x.events, func(e event) bool {
+		return e.place == ready || e.place == backoff || e.place == later && e.kind == sent && r.reuse
+	}) {
+		moves = append(moves, move{(*world).expire, !x.expired})
+	}
+	if x.handler != "" {
+		if !x.slow && !w.frozen {
+			must((*world).complete)
+		}
+		onFailure := x.handler[0] == 'f'
+		if (r.shape == job || r.shape == workflow) && !onFailure && slices.ContainsFunc(x.events, func(e event) bool { return e.kind == cancelRequest }) {
+			must(func(_ *world, x *execution) {
+				if e := x.current(); e != nil && r.shape == workflow {
+					x.take(*e, "")
+				}
+				x.interrupt()
+			})
+		}
+		return moves
+	}
+	switch e := x.next(); {
+	case e != nil:
+		held := r.limit && e.kind != cancelRequest && slices.ContainsFunc(w.executions, func(o execution) bool {
+			return !isChild(o.id) && o.handler != "" && o.handler != "cancel"
+		})
+		if !held {
+			must((*world).deliver)
+		} else if e.withdrawn {
+			moves = append(moves, move{(*world).deliver, true})
+		}
+	case r.shape == periodic && x.id == "a" && (x.status == "" || x.finished()):
+		must((*world).schedule)
+	case x.status == running && !x.begun && x.parent == "" && !slices.ContainsFunc(x.events, func(e event) bool { return e.creates() }):
+		must(func(w *world, x *execution) { x.run = run{} })
+		if r.reuse {
+			must(func(w *world, x *execution) { w.end(x, cancelled, "discarded") })
+		}
+	}
+	return moves
+}
+
+func (w *world) noticePause(*execution) {
+	w.stopped = w.paused
+	for i := range w.executions {
+		if x := &w.executions[i]; !w.live(x) {
+			x.interrupt()
+		}
+	}
+}
+
+func (w *world) hasExpired(x *execution) bool {
+	return w.rulesOf(x).retention && x.finished() && (x.endedIn < w.epoch || x.endedEarly)
+}
+
+func (w *world) expire(x *execution) {
+	x.run, x.expired = run{}, false
+	for _, e := range x.events {
+		x.answer(e.n, "no reply")
+	}
+	x.events = slices.DeleteFunc(x.events, func(e event) bool { return e.place != parked })
+}
+
+// The order of events: docs/scheduling.md.
+
+func (w *world) add(x *execution, e event) {
+	if e.accepted = w.step; e.place == ready {
+		x.join(&e)
+	}
+	x.events = append(x.events, e)
+}
+
+// join lets an event take its place.
+func (x *execution) join(e *event) {
+	if e.place != backoff {
+		x.turns++
+		e.turn = x.turns
+	}
+	e.place, e.due = ready, due{}
+}
+
+// hurry ends each backoff.
+func (x *execution) hurry() {
+	x.hurried = x.handler != ""
+	for i := range x.events {
+		if e := &x.events[i]; e.place == backoff {
+			x.join(e)
+		}
+	}
+}
+
+func (d due) compare(o due) int { return cmp.Or(d.epoch-o.epoch, d.rank-o.rank) }
+
+func (x *execution) nextDue(epoch int) (next *event) {
+	for i := range x.events {
+		e := &x.events[i]
+		if (e.place == later || e.place == backoff) && e.due.epoch <= epoch && (next == nil || e.due.compare(next.due) < 0) {
+			next = e
+		}
+	}
+	return next
+}
+
+// class is lower for events that go first.
+func (e event) class() int {
+	switch tried := e.attempts > 0 && e.kind != retryStep; {
+	case e.place == parked:
+		return 6
+	case e.place == later:
+		return 5
+	case e.kind == cancelRequest:
+		return 0
+	case e.replayed:
+		return 1
+	case tried && e.yields:
+		return 4
+	case tried:
+		return 2
+	}
+	return 3
+}
+
+func (x *execution) inOrder() (order []*event) {
+	for i := range x.events {
+		order = append(order, &x.events[i])
+	}
+	slices.SortStableFunc(order, func(a, b *event) int {
+		switch {
+		case a.class() != b.class() || a.place == parked:
+			return a.class() - b.class()
+		case a.place == later:
+			return a.due.compare(b.due)
+		}
+		return a.turn - b.turn
+	})
+	return order
+}
+
+// next returns the event whose turn it is.
+func (x *execution) next() *event {
+	if len(x.events) == 0 {
+		return nil
+	}
+	e := x.inOrder()[0]
+	if e.place != ready || x.status == suspended && e.kind != cancelRequest && !e.replayed {
+		return nil
+	}
+	return e
+}
+
+// current returns the event whose handler runs, unless it is gone.
+func (x *execution) current() *event {
+	if i := slices.IndexFunc(x.events, func(e event) bool { return e.handled }); i >= 0 {
+		return &x.events[i]
+	}
+	return nil
+}
+
+// take removes an event, and answers its callers.
+func (x *execution) take(e event, answer string) {
+	i := slices.IndexFunc(x.events, func(o event) bool { return o.name == e.name && o.turn == e.turn })
+	x.events = slices.Delete(x.events, i, i+1)
+	if e.kind == sent {
+		x.answer(e.n, answer)
+	}
+}
+
+func (x *execution) answer(event int, answer string) {
+	for i := range x.callers {
+		if c := &x.callers[i]; c.event == event && c.answer == "" {
+			c.answer = answer
+		}
+	}
+	if x.key.n == event && answer != "parked" {
+		x.key.answer = answer
+	}
+}
+
+// What an event does in each phase: docs/lifecycle.md.
+
+func (e event) creates() bool { return e.kind == sent && !e.note && !e.withdrawn }
+
+func (e event) isBeingUndone() bool { return e.exhausted && e.place != parked && !e.withdrawn }
+
+func (x *execution) startsChild(e event) bool { return e.kind == sent && x.id == "c"+e.name }
+
+// deliver decides about the next event.
+func (w *world) deliver(x *execution) {
+	r, e := w.rulesOf(x), x.next()
+	active := x.begun && !x.finished()
+	switch {
+	case e.kind == cancelRequest:
+		w.cancel(x, e)
+	case x.startsChild(*e) && x.finished():
+		x.take(*e, "")
+	case e.withdrawn:
+		x.take(*e, "discarded")
+	case e.kind == childEnd && !strings.Contains(x.children, e.end.id+" "), e.kind != sent && !active:
+		x.take(*e, "")
+	case r.shape == workflow && (active || x.finished() && !r.reuse && e.verb == call):
+		w.deliverToRun(x, e)
+	case active, e.creates() && (!x.finished() || r.reuse):
+		w.begin(x, e)
+	case r.straysParked, (!x.finished() || r.reuse) && slices.ContainsFunc(x.events, func(o event) bool {
+		return o.creates() && (o.place == parked || o.replayed)
+	}):
+		x.park(e)
+	default:
+		if w.dropped++; e.covered && !x.begun && x.outcome == "terminated" {
+			x.answer(e.n, "discarded")
+		}
+		x.take(*e, "stray")
+	}
+}
+
+func (x *execution) park(e *event) {
+	if e.place = parked; e.kind == sent {
+		x.answer(e.n, "parked")
+	}
+}
+
+// cancel handles a request to cancel. It covers what was accepted before it.
+func (w *world) cancel(x *execution, e *event) {
+	r := w.rulesOf(x)
+	switch stored := x.status != "" && !x.finished(); {
+	case !stored && (x.finished() && !r.reuse || !slices.ContainsFunc(x.events, func(o event) bool {
+		return o.creates() && o.accepted <= e.accepted && !(x.finished() && x.startsChild(o))
+	})):
+		x.take(*e, "")
+	case r.shape == job && x.status != suspended && slices.ContainsFunc(x.events, event.isBeingUndone):
+		for i := range x.events {
+			if o := &x.events[i]; o.kind == sent && o.accepted <= e.accepted && !o.isBeingUndone() {
+				o.covered, o.withdrawn = true, true
+			}
+		}
+		x.run = run{status: running}
+		x.take(*e, "")
+	case r.onCancel:
+		w.begin(x, e)
+	case r.shape == workflow && stored && x.children != "":
+		accepted := e.accepted
+		x.take(*e, "")
+		if x.cancelledIn == 0 {
+			x.cancelledIn, x.status = accepted, running
+			w.cancelChildren(x)
+		}
+	default:
+		request := *e
+		x.take(request, "")
+		if w.reaches(x, request.accepted); !x.begun {
+			x.stopTimer() // of an earlier run
+		}
+		w.abort(x, "cancelled", request.accepted)
+	}
+}
+
+// abort ends an execution as cancelled, with the events that were accepted up to a step.
+func (w *world) abort(x *execution, outcome string, upTo int) {
+	for i := range x.events {
+		if e := &x.events[i]; e.kind == sent && e.accepted <= upTo {
+			e.covered, e.withdrawn = true, w.rulesOf(x).reuse
+		}
+	}
+	x.hurry()
+	w.cancelChildren(x)
+	w.end(x, cancelled, outcome)
+}
+
+func (w *world) cancelChildren(x *execution) {
+	for id := range strings.FieldsSeq(x.children) {
+		w.add(w.of(id), event{kind: cancelRequest, name: "cancel"})
+	}
+}
+
+func (w *world) end(x *execution, status, outcome string) {
+	w.adopt(x)
+	x.status, x.outcome, x.endedIn, x.endedEarly, x.haltedBy = status, outcome, w.epoch, w.frozen, ""
+	w.tellParent(x)
+	if w.rulesOf(x).shape == workflow {
+		w.answerForRun(x)
+	}
+}
+
+// adopt lets a child know its parent, whatever has become of its start.
+func (w *world) adopt(x *execution) {
+	for i := range x.events {
+		if e := &x.events[i]; x.startsChild(*e) {
+			x.parent, e.end.id = cmp.Or(x.parent, e.end.id), ""
+		}
+	}
+}
+
+func (w *world) tellParent(x *execution) {
+	if x.parent != "" {
+		e := event{kind: childEnd, name: "end"}
+		e.end.id, e.end.status, e.end.outcome = x.id, x.status, x.outcome
+		w.add(w.of(x.parent), e)
+	}
+}
+
+// Handlers: docs/failures.md and docs/calls.md.
+
+// begin calls a handler.
+func (w *world) begin(x *execution, e *event) {
+	r := w.rulesOf(x)
+	x.handler, x.slow, x.void, e.handled = e.name, e.slow && e.do != spawn, false, true
+	e.began = w.lastTick()
+	switch {
+	case e.exhausted:
+		x.handler = "f" + e.name
+	case r.shape == debounce && e.kind == sent: // none of the application's code runs
+		x.handler, x.slow = "", false
+		w.succeed(x, *e)
+		return
+	case r.shape == debounce, e.kind == retryStep:
+		x.handler = name(e.n)
+	case r.shape == workflow:
+		x.beginRun(e.step)
+	}
+	if !slices.Contains(x.ran, x.handler) {
+		x.ran = append(x.ran, x.handler)
+	}
+}
+
+// interrupt ends the handler that runs, which counts as no attempt.
+func (x *execution) interrupt() {
+	if e := x.current(); e != nil {
+		e.handled = false
+	}
+	x.handler, x.slow, x.void, x.hurried = "", false, false, false
+}
+
+// complete lets a handler return.
+func (w *world) complete(x *execution) {
+	r, e, void := w.rulesOf(x), x.current(), x.void
+	if x.hurried {
+		defer x.hurry()
+	}
+	if x.interrupt(); e == nil {
+		return
+	} else if void {
+		e.kept = r.shape == workflow && e.do != broken && (e.do != flaky || e.attempts > 0)
+		return
+	}
+	do := e.do
+	if e.mended {
+		do = ""
+	}
+	switch {
+	case e.exhausted && (r.onFailure == declines || r.onFailure == fails && !e.mended):
+		e.exhausted = r.onFailure == fails
+		w.giveUp(x, e)
+	case e.exhausted:
+		w.succeed(x, *e)
+	case do == reject && e.verb == call:
+		if x.haltedBy == e.name {
+			x.status, x.haltedBy = running, ""
+		}
+		x.take(*e, "rejected")
+	case do == broken, do == fatal, do == reject, do == flaky && e.attempts == 0:
+		e.attempts++
+		switch last := e.attempts == attempts || do == fatal || do == reject; {
+		case r.shape == workflow:
+			w.failStep(x, *e, last)
+		case !last:
+			e.place, e.due = backoff, due{w.epoch + 1, 0}
+		case r.onFailure != "":
+			e.exhausted = true
+		default:
+			w.giveUp(x, e)
+		}
+	default:
+		w.succeed(x, *e)
+	}
+}
+
+// giveUp parks an event whose handler has failed.
+func (w *world) giveUp(x *execution, e *event) {
+	x.park(e)
+	if w.rulesOf(x).halt && x.status != suspended {
+		if x.finished() {
+			x.run = run{}
+		}
+		x.status, x.haltedBy = suspended, e.name
+		if !x.begun {
+			defer x.stopTimer() // of an earlier run
+		}
+	}
+	if x.startsChild(*e) && !x.finished() {
+		x.status = cmp.Or(x.status, running)
+		w.adopt(x)
+	}
+	if e.kind == tick {
+		w.nextTick(x, *e, e.set)
+	}
+}
+
+// succeed stores a step.
+func (w *world) succeed(x *execution, e event) {
+	r := w.rulesOf(x)
+	if r.shape == workflow {
+		w.passStep(x, e)
+		return
+	}
+	if x.finished() {
+		x.run = run{}
+	}
+	if !x.begun {
+		x.stopTimer()
+	}
+	if x.begun = true; x.status == "" || x.haltedBy == e.name {
+		x.status, x.haltedBy = running, ""
+	}
+	if x.startsChild(e) {
+		x.parent = cmp.Or(x.parent, e.end.id)
+	}
+	if e.exhausted {
+		x.take(e, "failed")
+	} else {
+		x.take(e, "ok")
+	}
+	note := func(text string) { x.state = strings.TrimSpace(x.state + " " + text) }
+	switch {
+	case e.kind == tick:
+		w.nextTick(x, e, e.began)
+	case r.shape == debounce && e.kind == sent:
+		x.state = e.name
+		w.setTimer(x, event{step: e.step, kind: timer, yields: true})
+	case r.shape == debounce:
+		w.end(x, done, "done")
+	case r.shape == job && e.exhausted:
+		w.end(x, failed, "failed")
+	case r.shape == job:
+		note(e.name)
+		w.end(x, done, "done")
+	case e.exhausted:
+		note("f" + e.name)
+	case e.kind == cancelRequest:
+		note(e.name)
+		w.abort(x, "undone", e.accepted)
+	case e.kind == childEnd:
+		note(e.end.outcome)
+		x.children = strings.Replace(x.children, e.end.id+" ", "", 1)
+	default:
+		note(e.name)
+		w.perform(x, e.step)
+	}
+}
+
+func (w *world) perform(x *execution, st step) {
+	switch st.do {
+	case finish:
+		w.end(x, done, "deleted")
+	case giveUp:
+		w.end(x, failed, "failed")
+	case abandon:
+		w.cancelChildren(x)
+		w.end(x, cancelled, "out of stock")
+	case sleep:
+		w.setTimer(x, event{kind: timer})
+	case spawn:
+		e := event{step: st.start(), name: name(st.n)}
+		e.end.id = x.id
+		w.add(w.of(e.id), e)
+		x.children += e.id + " "
+	}
+}
+
+// Timers: docs/timers.md and docs/schedules.md.
+
+func (x *execution) stopTimer() {
+	x.events = slices.DeleteFunc(x.events, func(e event) bool { return e.kind == timer || e.kind == retryStep || e.kind == tick })
+}
+
+func (w *world) setTimer(x *execution, e event) {
+	x.stopTimer()
+	e.name, e.place, e.due = "timer", later, due{w.epoch + 1, 1}
+	w.add(x, e)
+}
+
+func (w *world) schedule(x *execution) {
+	x.stopTimer()
+	x.run = run{status: running, begun: true}
+	w.nextTick(x, event{}, w.lastTick())
+}
+
+// lastTick returns the epoch of the last tick that has passed. Each falls at the end of a wait.
+func (w *world) lastTick() int {
+	if w.frozen {
+		return w.epoch - 1
+	}
+	return w.epoch
+}
+
+// nextTick sets the first tick after an epoch, unless e is an old tick that was replayed.
+func (w *world) nextTick(x *execution, e event, epoch int) {
+	if x.finished() || slices.ContainsFunc(x.events, func(o event) bool { return o.kind == tick && o.n > e.n }) {
+		return
+	}
+	n := max(epoch, e.n) + 1
+	st := w.ticks[n]
+	st.n = n
+	w.add(x, event{step: st, kind: tick, name: "tick" + name(n), set: w.lastTick(), place: later, due: due{n, 200}})
+}
+
+// Workflows: docs/workflows.md. A run has one step, and then sleeps or awaits a child if its input says so.
+
+func (x *execution) beginRun(input step) {
+	if x.finished() {
+		x.run = run{}
+	}
+	x.stopTimer()
+	x.status, x.begun, x.payload = cmp.Or(x.status, running), true, input
+}
+
+func (w *world) deliverToRun(x *execution, e *event) {
+	switch end := e.end; {
+	case x.finished():
+		n := e.n
+		x.take(*e, "")
+		x.answer(n, runAnswer(x))
+	case e.kept:
+		e.kept, e.handled, x.void = false, true, false
+		w.complete(x)
+	case e.kind == retryStep, e.kind == sent && e.n == x.payload.n:
+		x.handler, x.slow, x.void, e.handled = name(e.n), e.slow && e.do != spawn, false, true
+		if !slices.Contains(x.ran, x.handler) {
+			x.ran = append(x.ran, x.handler)
+		}
+	case e.kind == sent: // it joins the run
+		x.take(*e, "")
+	case e.kind == timer:
+		x.take(*e, "")
+		w.finishRun(x, "slept")
+	default:
+		x.take(*e, "")
+		if x.children = ""; end.status != cancelled {
+			w.finishRun(x, end.status)
+		} else if x.cancelledIn > 0 {
+			w.abort(x, "cancelled", x.cancelledIn)
+		} else {
+			w.end(x, failed, "failed")
+		}
+	}
+}
+
+func (w *world) failStep(x *execution, e event, last bool) {
+	if x.take(e, ""); last {
+		x.joinRun()
+		w.end(x, failed, "failed")
+		return
+	}
+	w.setTimer(x, event{step: e.step, kind: retryStep, attempts: e.attempts})
+}
+
+func (w *world) passStep(x *execution, e event) {
+	if x.take(e, ""); e.do == sleep || e.do == spawn {
+		w.perform(x, e.step)
+		return
+	}
+	x.joinRun()
+	w.finishRun(x, "worked")
+}
+
+// joinRun takes the starts that have come during a run's last step.
+func (x *execution) joinRun() {
+	x.events = slices.DeleteFunc(x.events, func(e event) bool { return e.creates() && e.place == ready })
+}
+
+func (w *world) finishRun(x *execution, result string) {
+	x.state = result
+	w.end(x, done, "done")
+}
+
+func runAnswer(x *execution) string {
+	if x.status == done {
+		return "ok"
+	}
+	return "failed"
+}
+
+// answerForRun tells the callers that have begun or joined a run.
+func (w *world) answerForRun(x *execution) {
+	for _, c := range x.callers {
+		if c.answer == "" && (x.begun && c.event == x.payload.n || !slices.ContainsFunc(x.events, func(e event) bool { return e.name == name(c.event) })) {
+			x.answer(c.event, runAnswer(x))
+		}
+	}
+}

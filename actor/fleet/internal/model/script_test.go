@@ -1,0 +1,239 @@
+package model
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// A script is a definition and what befalls its executions.
+type script struct {
+	rules
+	steps []step
+}
+
+// rules describe the definition "main". Those of "child" are fixed, but for its shape.
+type rules struct {
+	shape, child shape
+	onFailure    fallback
+	// The options of these names.
+	reuse, halt, straysParked, limit, retention, onCancel bool
+	// remote tells that senders and operators use another process than the worker.
+	remote bool
+}
+
+type shape string
+
+const (
+	handlers shape = "handlers"
+	job      shape = "job"
+	debounce shape = "debounce"
+	periodic shape = "periodic"
+	workflow shape = "workflow"
+)
+
+// A fallback is what OnFailure does, if there is one.
+type fallback string
+
+const (
+	takes    fallback = "takes"
+	declines fallback = "declines"
+	fails    fallback = "fails" // until the event is mended
+)
+
+type step struct {
+	verb verb
+	id   string // "a", "b", or "c3" for the child that event 3 has spawned
+	n    int    // names the event
+	// do is what its handler does, and then what that of its child does. For wait they are about the tick.
+	do, then deed
+	// slow handlers go on until the step release, or until their context ends. After spawn it is the child's.
+	slow bool
+	note bool // its kind creates no execution
+	once bool // it has the one key that there is
+	in   int  // it is due after so many waits
+}
+
+type verb string
+
+const (
+	send      verb = "send"
+	call      verb = "call"
+	begin     verb = "begin"  // a send in a transaction
+	commit    verb = "commit" // of the oldest open transaction
+	cancel    verb = "cancel"
+	terminate verb = "terminate"
+	suspend   verb = "suspend"
+	resume    verb = "resume"
+	remove    verb = "remove"  // Do with ActionDelete
+	purge     verb = "purge"   // DoAll with ActionDelete, of all that Find returns
+	replay    verb = "replay"  // of all that is parked
+	mend      verb = "mend"    // the same, and then they succeed
+	discard   verb = "discard" // of the first parked event, or else the first that waits
+	release   verb = "release"
+	down      verb = "down"
+	up        verb = "up"
+	restart   verb = "restart"
+	// With these four an epoch passes, and what was set for later in the last one falls due.
+	wait    verb = "wait"
+	pause   verb = "pause"
+	unpause verb = "unpause"
+	stall   verb = "stall" // the worker loses its leases to another, and its handlers return much later
+)
+
+func (v verb) takesTime() bool { return v == wait || v == pause || v == unpause || v == stall }
+
+// A deed is what a handler does. Without one it just succeeds.
+type deed string
+
+const (
+	flaky   deed = "flaky"   // fails in the first of its two attempts
+	broken  deed = "broken"  // fails until it is mended
+	fatal   deed = "fatal"   // likewise, with a permanent error
+	reject  deed = "reject"  // likewise, with a rejection
+	finish  deed = "finish"  // with the outcome "deleted", which must not be taken for a status
+	giveUp  deed = "giveUp"  // Step.Fail
+	abandon deed = "abandon" // Step.Cancel, with an outcome of its own
+	sleep   deed = "sleep"   // sets a timer
+	spawn   deed = "spawn"
+)
+
+// deeds are those that a shape can do, the more often the likelier.
+var deeds = map[shape][]deed{
+	handlers: {"", "", "", flaky, broken, fatal, fatal, reject, finish, finish, giveUp, abandon, sleep, spawn, spawn},
+	job:      {"", "", "", flaky, broken, fatal, fatal, reject},
+	debounce: {"", "", flaky, broken, fatal},
+	periodic: {"", "", flaky, broken, fatal},
+	workflow: {"", "", flaky, broken, fatal, sleep, sleep, spawn, spawn, spawn},
+}
+
+func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
+
+func generate(seed uint64) (s script) {
+	r := rand.New(rand.NewPCG(seed, 0))
+	oneIn := func(n int) bool { return r.IntN(n) == 0 }
+	s.shape = pick(r, handlers, handlers, handlers, job, job, job, workflow, workflow, debounce, periodic)
+	s.limit, s.remote = oneIn(5), oneIn(3)
+	if s.shape != periodic {
+		s.halt, s.straysParked, s.retention = oneIn(3) && s.shape != workflow, oneIn(5), oneIn(3)
+	}
+	if s.shape == handlers || s.shape == job {
+		s.onFailure = pick(r, "", "", "", takes, takes, declines, fails)
+	}
+	if s.shape == handlers || s.shape == workflow {
+		s.reuse, s.child, s.onCancel = oneIn(2), pick(r, handlers, job), s.shape == handlers && oneIn(3)
+	}
+
+	// Each seed leaves out half of the verbs, so that the others meet more often.
+	verbs := []verb{send, send, send, wait, release}
+	if s.shape == periodic {
+		verbs = []verb{wait, wait, wait, release}
+	}
+	for _, group := range [][]verb{
+		{call, call}, {begin, commit}, {cancel, cancel}, {terminate}, {suspend, resume}, {resume}, {pick(r, remove, purge)},
+		{replay, mend}, {mend}, {discard}, {down, up}, {pick(r, restart, stall)}, {pause, unpause},
+	} {
+		if s.shape == debounce && group[0] == pause { // its wait would begin at no known time
+			continue
+		}
+		if oneIn(2) && (s.shape != periodic || !slices.Contains([]verb{call, begin, remove, purge}, group[0])) {
+			verbs = append(verbs, group...)
+		}
+	}
+	ids, slowness := pick(r, []string{"a"}, []string{"a", "a", "b"}), pick(r, 2, 4, 100)
+	for n := range 6 + r.IntN(10) {
+		st := step{verb: pick(r, verbs...)}
+		if n == 0 && s.shape != periodic && st.verb != down {
+			st.verb = send
+		}
+		switch st.verb {
+		case send, call, begin:
+			st.id, st.n, st.slow, st.once = pick(r, ids...), n+1, oneIn(slowness), oneIn(5)
+			if oneIn(6) {
+				st.in = pick(r, 1, 1, 2)
+			}
+			to := s.shape
+			if isChild(st.id) {
+				to = s.child
+			}
+			st.note = to == handlers && !st.once && oneIn(4)
+			if st.do = pick(r, deeds[to]...); st.do == spawn && isChild(st.id) {
+				st.do = finish
+			} else if st.do == spawn {
+				if st.then = pick(r, deeds[s.child]...); st.then == spawn {
+					st.then = fatal
+				}
+				ids = append(ids, fmt.Sprint("c", st.n))
+			}
+		case cancel, terminate, suspend, resume, remove, discard:
+			st.id = pick(r, ids...)
+		case wait:
+			if s.shape == periodic {
+				st.do, st.slow = pick(r, deeds[periodic]...), oneIn(slowness)
+			}
+		}
+		s.steps = append(s.steps, st)
+	}
+	s.steps = append(s.steps, step{verb: up}, step{verb: release})
+	return s
+}
+
+// String returns the script as Go.
+func (s script) String() string {
+	text := "script{rules" + literal(s.rules) + ", []step{\n"
+	for _, st := range s.steps {
+		text += "\t" + literal(st) + ",\n"
+	}
+	return text + "}}"
+}
+
+// literal returns the fields of a struct that are set. Each constant above is named like its value.
+func literal[T any](of T) string {
+	var fields []string
+	for field, v := range reflect.ValueOf(of).Fields() {
+		if !v.IsZero() && v.Type() == reflect.TypeFor[string]() {
+			fields = append(fields, fmt.Sprintf("%s: %q", field.Name, v))
+		} else if !v.IsZero() {
+			fields = append(fields, fmt.Sprintf("%s: %v", field.Name, v))
+		}
+	}
+	return "{" + strings.Join(fields, ", ") + "}"
+}
+
+func name(n int) string { return strconv.Itoa(n) }
+
+func isChild(id string) bool { return id[0] == 'c' }
+
+// ids returns those of all executions that the script can make.
+func (s script) ids() []string {
+	ids := []string{"a"}
+	for _, st := range s.steps {
+		if st.id != "" {
+			ids = append(ids, st.id)
+		}
+		if st.do == spawn {
+			ids = append(ids, "c"+name(st.n))
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+// start returns the first event of the child that st spawns.
+func (st step) start() step {
+	return step{verb: send, id: "c" + name(st.n), n: st.n, do: st.then, slow: st.slow}
+}
+
+// ticks returns what the tick of each epoch does.
+func (s script) ticks() map[int]step {
+	ticks := make(map[int]step)
+	for _, st := range s.steps {
+		if st.verb.takesTime() {
+			ticks[len(ticks)+1] = st
+		}
+	}
+	return ticks
+}

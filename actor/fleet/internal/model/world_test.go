@@ -1,0 +1,223 @@
+package model
+
+import (
+	"hash/maphash"
+	"slices"
+	"strings"
+)
+
+// The reference model is this file, actions_test.go and reference_test.go. Where the docs leave the order
+// open, as between executions, it follows each possibility; what the real fleet shows then selects among them.
+
+// A world is one state in which the fleet may be.
+type world struct {
+	rules
+	clock
+	executions []execution // by id
+	ticks      map[int]step
+}
+
+type clock struct {
+	step, epoch int
+	up          bool
+	// paused is what is stored, and stopped what the worker has noticed of that.
+	paused, stopped bool
+	// frozen tells that an epoch is passing. No handler returns meanwhile.
+	frozen bool
+	// dropped counts strays, of which the log has to tell.
+	dropped int
+}
+
+type execution struct {
+	record
+	events  []event // in the order of their sends and replays
+	callers []caller
+	ran     []string
+}
+
+// record is an execution without its lists.
+type record struct {
+	id string
+	run
+	// handler is the name of the one that runs. Its step is void if the execution has changed meanwhile.
+	handler    string
+	slow, void bool
+	hurried    bool   // its next attempt follows at once
+	turns      int    // counts the events that have fallen due
+	key        caller // the send that has used the Once key
+	expired    bool   // retention has to remove it now
+}
+
+// run is what a reused id begins afresh.
+type run struct {
+	status, outcome, state string // no status if it is not stored
+	begun                  bool
+	haltedBy               string
+	endedIn                int  // the epoch
+	endedEarly             bool // during the wait for it
+	parent, children       string
+	payload                step // of a debounce or a workflow
+	cancelledIn            int  // the step, if a workflow was cancelled and waits for its child
+}
+
+const (
+	running   = "RUNNING"
+	suspended = "SUSPENDED"
+	done      = "DONE"
+	failed    = "FAILED"
+	cancelled = "CANCELLED"
+)
+
+func (x *execution) finished() bool {
+	return x.status == done || x.status == failed || x.status == cancelled
+}
+
+type event struct {
+	step
+	kind     kind
+	name     string
+	accepted int // in which step of the script
+	place    place
+	due      due
+	turn     int
+	began    int // the last tick before its handler did
+	set      int // likewise, before it was set
+	attempts int
+	// covered tells that a cancellation came after it, and withdrawn that it must not restart its id.
+	covered, withdrawn bool
+	// kept tells that its step has succeeded, or failed for good, while an operator changed the run.
+	kept bool
+	// yields tells that later events do not wait for it once it has failed.
+	yields bool
+	// exhausted tells that OnFailure has its turn.
+	replayed, mended, exhausted, handled bool
+	// end is how a child has ended.
+	end struct{ id, status, outcome string }
+}
+
+type kind int
+
+const (
+	sent kind = iota
+	timer
+	tick
+	childEnd
+	cancelRequest
+	retryStep // a workflow's next attempt
+)
+
+type place int
+
+const (
+	ready place = iota
+	later
+	backoff
+	parked
+)
+
+// due is an epoch, and the order within the wait that ends with it.
+type due struct{ epoch, rank int }
+
+// A caller waits for the reply to an event. It keeps the first answer that it hears.
+type caller struct {
+	n, event int
+	isCall   bool
+	answer   string
+}
+
+func (w *world) clone() *world {
+	c := *w
+	c.executions = slices.Clone(w.executions)
+	for i := range c.executions {
+		x := &c.executions[i]
+		x.events, x.callers, x.ran = slices.Clone(x.events), slices.Clone(x.callers), slices.Clone(x.ran)
+	}
+	return &c
+}
+
+var hashSeed = maphash.MakeSeed()
+
+func (w *world) hash() uint64 {
+	var h maphash.Hash
+	h.SetSeed(hashSeed)
+	maphash.WriteComparable(&h, w.clock)
+	for _, x := range w.executions {
+		maphash.WriteComparable(&h, x.record)
+		for _, e := range x.events {
+			maphash.WriteComparable(&h, e)
+		}
+		for _, c := range x.callers {
+			maphash.WriteComparable(&h, c)
+		}
+		h.WriteString(strings.Join(x.ran, " "))
+	}
+	return h.Sum64()
+}
+
+// newWorld has room for each execution that a script can make.
+func newWorld(s script) *world {
+	w := &world{rules: s.rules, ticks: s.ticks()}
+	for _, id := range s.ids() {
+		w.executions = append(w.executions, execution{record: record{id: id}})
+	}
+	return w
+}
+
+func (w *world) of(id string) *execution {
+	return &w.executions[slices.IndexFunc(w.executions, func(x execution) bool { return x.id == id })]
+}
+
+// A move is something that the fleet does by itself. It is at rest when only optional ones are left.
+type move struct {
+	do       func(w *world, x *execution)
+	optional bool
+}
+
+// settle returns each world in which the fleet can come to rest.
+func settle(from []*world) (rest []*world) {
+	seen := make(map[uint64]bool)
+	for len(from) > 0 {
+		w := from[len(from)-1]
+		from = from[:len(from)-1]
+		h := w.hash()
+		if seen[h] {
+			continue
+		}
+		seen[h] = true
+		resting := true
+		for i := range w.executions {
+			for _, m := range w.moves(&w.executions[i]) {
+				next := w.clone()
+				m.do(next, &next.executions[i])
+				from, resting = append(from, next), resting && m.optional
+			}
+		}
+		if resting {
+			rest = append(rest, w)
+		}
+	}
+	return rest
+}
+
+func (w *world) describe() (text string) {
+	for i := range w.executions {
+		x := &w.executions[i]
+		v := view{status: x.status, outcome: x.outcome, state: x.state, handler: x.handler, ran: x.ran}
+		for _, e := range x.inOrder() {
+			switch name := e.name + strings.Repeat("!", e.attempts); {
+			case w.rulesOf(x).shape == workflow && (e.kind == timer || e.kind == retryStep):
+			case e.place == parked:
+				v.parked = append(v.parked, e.name)
+			default:
+				v.waiting = append(v.waiting, name)
+			}
+		}
+		for _, c := range x.callers {
+			if c.answer != "" {
+				v.callers = append(v.callers, name(c.n)+":"+c.answer)
+			}
+		}
+		text += v.describe(x.id)
+	}
+	return text
+}

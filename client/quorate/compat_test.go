@@ -115,8 +115,13 @@ func TestCompatRoutes(t *testing.T) {
 		fact := strings.TrimSpace(fmt.Sprintf("%s: %d %s", route, answer.StatusCode, mediaType))
 		if strings.Contains(route, "view=") { // an unknown view or filter has the status 200 too
 			var shown []string
-			for _, m := range link.FindAllStringSubmatch(string(body), -1) {
-				shown = append(shown, m[1])
+			for row := range strings.SplitSeq(string(body), "<tr") {
+				if strings.Contains(route, "view=executions") && strings.Contains(row, "\">queued<") {
+					continue // releases up to 4af4767 left these out
+				}
+				for _, m := range link.FindAllStringSubmatch(row, -1) {
+					shown = append(shown, m[1])
+				}
 			}
 			slices.Sort(shown)
 			fact += fmt.Sprint(", shows ", slices.Compact(shown))

@@ -28,7 +28,7 @@ func TestQueuedExecutions(t *testing.T) {
 		{"cancel -yes -definition order -prefix acme/", 0, `Asked to end: 2 executions`},
 		{"show acme/1", 0, `^order acme/1: queued \(cancelling\)\n`},
 		{"cancel o-1", 0, `Asked to end`},
-		{"list", 0, `acme/2 +order +queued \(cancelling\) .*\no-1 +order +running \(cancelling\)(?s:.*)zeta/1 +order +queued  `},
+		{"list", 0, `acme/2 +order +queued \(cancelling\) (?s:.*)\no-1 +order +running \(cancelling\)(?s:.*)zeta/1 +order +queued  `},
 		{"delete -yes -status queued -prefix acme/", 0, `Deleted: 2 executions`},
 		{"list -status queued", 0, `^ID .*\nzeta/1 .*\n$`},
 	} {

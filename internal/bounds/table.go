@@ -63,7 +63,7 @@ func inbox() []bound {
 		is("survey", 0, 0, "the server's statistics").only(onPostgres),
 		is("members", few, 0, "the processes of one definition").rare(),
 		is("raw execution", few, 0, "its key").rare(),
-		is("inbox", 500, 0, "a page"),
+		is("inbox", 1500, 0, "a page, of up to 250 for queued executions"),
 		is("audit", 20_000, 0, "a span of 10,000 numbers"),
 		is("transactions", 0, 0, "those that are open, for a role that may not see locks").rare(),
 		is("find event", few, 0, "the timers and parked events of one execution").rare(),

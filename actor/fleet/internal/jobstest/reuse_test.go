@@ -82,7 +82,7 @@ func TestJobOutlivesTheRetentionOfItsLastRun(t *testing.T) {
 		if in, err := f.Inspect(ctx, "again"); err != nil || strings.Contains(in.Why, "is done") {
 			t.Fatalf("Inspect: %+v, %v", in, err)
 		}
-		if x, err := selection.ByID(ctx, f.Fleet, "again"); err != nil || !x.Allows(fleet.ActionCancel) || x.Allows(fleet.ActionDelete) {
+		if x, err := selection.ByID(ctx, f.Fleet, "again"); err != nil || !x.Allows(fleet.ActionCancel) || x.Status != fleet.StatusQueued {
 			t.Errorf("operators see %+v, %v", x, err)
 		}
 		f.Advance(time.Until(later) + time.Second)

@@ -37,8 +37,9 @@ func TestNinetyDays(t *testing.T) {
 			time.Sleep(time.Until(time.Now().Truncate(day).Add(day)))
 		}
 		for _, table := range tables {
-			// How sends share requests, and so their tokens, is left to chance.
-			if second, third := most[1][table], most[2][table]; third > second+second/10 {
+			// How sends share requests, and so their tokens, is left to chance, and a failing cluster may put a sweep
+			// off by days. What leaves one row a day grows by 30.
+			if second, third := most[1][table], most[2][table]; third > second+second/10+15 {
 				t.Errorf("%s grows: up to %d, %d and %d rows in the three months", table, most[0][table], second, third)
 			}
 		}

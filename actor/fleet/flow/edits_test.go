@@ -107,7 +107,9 @@ func TestEditedCodeSideBySide(t *testing.T) {
 						ok = ok && (strings.ContainsAny(word, "w~?+-") || times[strings.TrimPrefix(word, "@")] == 1)
 					}
 				} else {
-					ok = ok && strings.HasPrefix(state, "parked: ") && strings.Contains(state, `"`)
+					// A new step directly before a marker looks like old code, so such a run waits instead.
+					stopped := strings.HasPrefix(state, "parked: ") || strings.Contains(state, "directly before that marker")
+					ok = ok && stopped && strings.Contains(state, `"`)
 					t.Log(state)
 				}
 				if !ok {

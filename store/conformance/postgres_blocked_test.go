@@ -254,13 +254,13 @@ func TestPostgresBlockedWritesHoldUpNobodyElse(t *testing.T) {
 				if !testkit.Long() {
 					t.Parallel()
 				}
-				w.run(newJam(t, w.settings), n, gap)
+				w.run(newJam(t, w.settings), n, testkit.Size(1, 20), gap)
 			})
 		}
 	}
 }
 
-func (w way) run(j *jam, n int, gap time.Duration) {
+func (w way) run(j *jam, n, laterRounds int, gap time.Duration) {
 	if w.prepare != nil {
 		w.prepare(j, n)
 	}
@@ -300,7 +300,7 @@ func (w way) run(j *jam, n int, gap time.Duration) {
 			others()
 		}
 	}
-	for range testkit.Size(1, 20) {
+	for range laterRounds {
 		time.Sleep(100 * time.Millisecond)
 		others()
 	}

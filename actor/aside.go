@@ -55,7 +55,8 @@ func (f *flight[W]) take(at []int, next heldup.Stage) bool {
 			items, bytes = items+1, bytes+t.Size
 		}
 	}
-	if next.Waits() && !l.waiting.enter(items, bytes) {
+	needsRoom := next.Waits() && !next.Patient
+	if needsRoom && !l.waiting.enter(items, bytes) {
 		return false
 	}
 	asides := make(map[*batcher.Ticket[*sending[W]]]aside, len(part))
@@ -64,7 +65,7 @@ func (f *flight[W]) take(at []int, next heldup.Stage) bool {
 		if !left {
 			a.done = l.b.Detach(t)
 		}
-		a.waiting = a.waiting || next.Waits()
+		a.waiting = a.waiting || needsRoom
 		asides[t] = a
 		delete(f.asides, t)
 	}

@@ -23,9 +23,9 @@ func (a *applying) finish(batch []*Write) {
 	for {
 		a.run(batch)
 		for _, p := range a.parts() {
-			switch {
+			switch p.stage.Patient = p.writes[0].rows.Kind == plan.KindSend; {
 			case a.taker != nil && a.taker(positions(p.writes), p.stage):
-			case a.taker != nil, a.several && a.stage.Waits() && p.writes[0].rows.Kind != plan.KindSend:
+			case a.taker != nil, a.several && a.stage.Waits() && !p.stage.Patient:
 				a.giveUp(p.writes, p.stage.Cause)
 			default:
 				later = append(later, p)

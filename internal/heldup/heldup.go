@@ -36,17 +36,24 @@ type Stage struct {
 	// Batch tells that the request serves many callers, and that its sender has few such under way.
 	// It does not queue behind the requests of single callers.
 	Batch bool
+	// Patient tells that the writes wait however many others do. Their caller would have to send them
+	// again, and could not keep their order.
+	Patient bool
 }
 
 // Part returns the stage of a part of a request that has failed with err.
-func (s Stage) Part(err error) Stage { return Stage{Suspect, s.Tries + 1, err, s.Batch} }
+func (s Stage) Part(err error) Stage { return s.next(Suspect, err) }
 
 // Again returns the stage of a request that was held up by err and cannot be parted.
 func (s Stage) Again(err error) Stage {
 	if errors.Is(err, engine.ErrLocked) {
-		return Stage{Locked, s.Tries + 1, err, s.Batch}
+		return s.next(Locked, err)
 	}
-	return Stage{Slow, s.Tries + 1, err, s.Batch}
+	return s.next(Slow, err)
+}
+
+func (s Stage) next(state State, err error) Stage {
+	return Stage{State: state, Tries: s.Tries + 1, Cause: err, Batch: s.Batch}
 }
 
 // Waits reports whether the writes of the request are themselves what is held up.

@@ -436,6 +436,26 @@ func TestPostgresBlockedWritesLeaveRoom(t *testing.T) {
 	}
 }
 
+// A stalled disk holds up all sends in the same way, since they wait for the lock that extends the table.
+func TestPostgresBlockedSendsAllWait(t *testing.T) {
+	t.Parallel()
+	j := newJam(t, "", actor.WithMaxPending(64, 0))
+	j.hold("LOCK quorate_inbox IN SHARE MODE")
+	var ends []begun
+	for i := range 60 {
+		if id := fmt.Sprint(i); i%2 == 0 {
+			ends = append(ends, await(j, j.s.Send(j.ctx, eventFor(id, id))))
+		} else {
+			ends = append(ends, await(j, j.s.SendOnce(j.ctx, "key", eventFor(id, id))))
+		}
+	}
+	time.Sleep(2 * time.Second)
+	j.release()
+	for _, end := range ends {
+		must(0, end())(j)
+	}
+}
+
 // Steps that wait for a row leave the fleet's workers to others, and take effect once.
 func TestPostgresBlockedStepsHoldUpNoEvents(t *testing.T) {
 	t.Parallel()

@@ -86,7 +86,7 @@ const (
 var (
 	deleteExecutions = dialects{
 		engine.SQLite: plan.NewText("delete", `WITH w(id,at) AS (VALUES {(?,?)}) DELETE FROM executions`+
-			` WHERE id IN (SELECT w.id FROM w) AND EXISTS(SELECT 1 FROM w WHERE w.id=executions.id AND w.at IN (version||':'||commit_token,CAST(version AS TEXT)))`),
+			` WHERE id IN (SELECT w.id FROM w) AND EXISTS(SELECT 1 FROM w WHERE w.id=executions.id AND w.at IN (version||':'||commit_token,CAST(version AS TEXT)))`).Chunked(),
 		// The array is for the planner, as in the statements of commits.
 		engine.PostgreSQL: plan.NewText("delete", `WITH w(id,at) AS (VALUES {(?,?)}) DELETE FROM executions e USING w`+
 			` WHERE e.id=ANY(ARRAY[w.id]) AND w.at IN (e.version||':'||e.commit_token,e.version::text)`),
@@ -121,7 +121,7 @@ func deleteGoneIf(table, by, condition string) dialects {
 	begin := `WITH w(own,id) AS (VALUES {(?,?)}) DELETE FROM ` + table + ` WHERE ` + condition + ` AND ` + by
 	const gone = `(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL)`
 	return dialects{
-		engine.SQLite:     plan.NewText("delete", begin+` IN `+gone),
+		engine.SQLite:     plan.NewText("delete", begin+` IN `+gone).Chunked(),
 		engine.PostgreSQL: plan.NewText("delete", begin+`=ANY(ARRAY`+gone+`)`),
 	}
 }

@@ -129,8 +129,10 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 			return looked, fmt.Errorf("look for what waits: %w", err)
 		}
 		// A large backlog may take its time, so that nobody notices. But executions have to go well
-		// faster than they finished, whatever share that takes.
-		pace := pace{usualShare, began.Add(looked + Interval/2 + time.Duration(at.moved-first)*time.Microsecond/2)}
+		// faster than they finished, whatever share that takes. Those of one interval are spread over
+		// the next, or others would have to wait for them all at its end.
+		span := time.Duration(at.moved-first) * time.Microsecond
+		pace := pace{usualShare, began.Add(looked + Interval/10 + min(span, Interval)/3 + span/2)}
 		_, err = r.purger.removeAll(ctx, db, slices.DeleteFunc(victims, func(v *Victim) bool { return v.due || v.restarts || v.sent && r.Reuse }), pace, func(v *Victim, err error) {
 			refused, refusal = cmp.Or(refused, time.UnixMicro(v.moved)), cmp.Or(refusal, err)
 		})

@@ -37,9 +37,10 @@ var (
 
 const (
 	// sweepRate is how many rows a sweep removes in a second: three for each key at the highest rate of sends.
-	sweepRate = 50_000
-	// A transaction is as small as that rate allows, since on SQLite all other writes wait for it.
-	minSweep, maxSweep = 250, 5000
+	// With a single writer that rate is lower, and all other writes wait for the sweep.
+	sweepRate, singleWriterRate = 50_000, 30_000
+	// A transaction is as small as the rate allows if one begins every sweepBeat.
+	sweepBeat, maxSweep = 5 * time.Millisecond, 5000
 	// rewindInterval is how often a sweep on PostgreSQL begins at the start, for rows that a slow clock wrote
 	// behind it. Elsewhere no dead rows are in the way, so each does.
 	rewindInterval = time.Hour
@@ -71,7 +72,7 @@ func (e expiring) sweep(ctx context.Context, db DB, from, to engine.Value, most 
 	if db.isPostgres() {
 		remove = "DELETE FROM " + e.table + " WHERE ctid=ANY(ARRAY(" + e.first("ctid", "<=") + " FOR UPDATE SKIP LOCKED))"
 	}
-	removed, err = paced(ctx, most, func(size int) (int, bool, error) {
+	removed, err = paced(ctx, db, most, func(size int) (int, bool, error) {
 		found, err := db.Query(ctx, []engine.Statement{e.page(from, to, size)})
 		if err != nil {
 			return 0, false, err
@@ -95,18 +96,23 @@ func (e expiring) sweep(ctx context.Context, db DB, from, to engine.Value, most 
 
 // paced repeats a step that removes up to size rows, until it has no more or has removed most. It rests at
 // least as long as it works.
-func paced(ctx context.Context, most int, step func(size int) (removed int, more bool, err error)) (total int, err error) {
-	for size := minSweep; ; {
+func paced(ctx context.Context, db DB, most int, step func(size int) (removed int, more bool, err error)) (total int, err error) {
+	rate := float64(singleWriterRate)
+	if db.isPostgres() {
+		rate = sweepRate
+	}
+	least := int(sweepBeat.Seconds() * rate)
+	for size := least; ; {
 		began := time.Now()
 		n, more, err := step(size)
 		if total += n; err != nil || !more || total >= most {
 			return total, err
 		}
 		took := time.Since(began)
-		if !retry.Sleep(ctx, max(took, minSweep*time.Second/sweepRate-took)) {
+		if !retry.Sleep(ctx, max(took, sweepBeat-took)) {
 			return total, retry.Ended(ctx)
 		}
-		size = min(max(int(time.Since(began).Seconds()*sweepRate), minSweep), 2*size, maxSweep)
+		size = min(max(int(time.Since(began).Seconds()*rate), least), 2*size, maxSweep)
 	}
 }
 

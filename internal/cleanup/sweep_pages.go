@@ -35,7 +35,7 @@ func sweepKeyPages(ctx context.Context, db DB, from, to engine.Value, page int64
 		` WHERE ` + isExpiredKey + ` AND ctid>=CAST(?3 AS tid) AND ctid<CAST(?4 AS tid) FOR UPDATE SKIP LOCKED))`
 	start := func() engine.Value { return engine.Text(fmt.Sprintf("(%d,0)", page)) }
 	empty := 0
-	removed, err = paced(ctx, most, func(size int) (int, bool, error) {
+	removed, err = paced(ctx, db, most, func(size int) (int, bool, error) {
 		first, at := start(), page
 		page += int64(size / keysPerPage)
 		results, err := db.Exec(ctx, []engine.Statement{{Name: "sweep pages", SQL: remove, Args: []engine.Value{from, to, first, start()}}})

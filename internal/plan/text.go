@@ -53,9 +53,9 @@ func (t Text) replacing(condition, by string) *Text {
 // chunkRows is the size of the statements of a chunked text.
 const chunkRows = 32
 
-// chunked lets an engine that prefers single rows take many at a time where there are enough. On a
+// Chunked lets an engine that prefers single rows take many at a time where there are enough. On a
 // table with triggers, SQLite copies each page that a statement changes, to be able to undo it alone.
-func (t *Text) chunked() *Text { t.chunk = t.sql(chunkRows); return t }
+func (t *Text) Chunked() *Text { t.chunk = t.sql(chunkRows); return t }
 
 func (t *Text) number() *Text { t.numbered = true; return t }
 func (t *Text) id() *Text     { t.named = true; return t }

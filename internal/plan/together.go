@@ -44,11 +44,11 @@ var together = form{
 
 	// A database that lost rows hands out numbers again, so an event is known by its execution and its text too.
 	take: NewText("take", `WITH w(id,seq,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
-		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0)`).id().chunked().
+		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND i.execution_id=w.id AND instr(i.event,w.fingerprint)>0)`).id().Chunked().
 		alone(`DELETE FROM quorate_inbox WHERE seq=?2 AND execution_id=?1 AND instr(event,?3)>0`),
 	stop: NewText("stop", `WITH w(id,name) AS (VALUES {(?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
 		` FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w.id AND i.name=w.name)`).id(),
-	send:      NewText("send", insertEvents).chunked(),
+	send:      NewText("send", insertEvents).Chunked(),
 	fire:      NewText("fire", `DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES {(?,?,?)})`).id(),
 	emit:      NewText("emit", `INSERT INTO outbox(target_id,event) VALUES {(?,?)}`),
 	processed: NewText("processed", `INSERT INTO processed_events(execution_id,event_id,quorate_at) VALUES {(?,?,?)} ON CONFLICT(execution_id,event_id) DO NOTHING`).id(),
@@ -72,7 +72,7 @@ var together = form{
 		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry,w.token FROM w`+
 		` WHERE NOT EXISTS(SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token)`),
 	trimAppended: NewText("trim", trimTrace),
-	sendAlone:    NewText("send", insertEvents).chunked(),
+	sendAlone:    NewText("send", insertEvents).Chunked(),
 	sendOnce: NewText("send", `WITH w(n,token,definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w`+
 		` WHERE NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token) ORDER BY w.n`).number().token(),

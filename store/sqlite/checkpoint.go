@@ -117,7 +117,7 @@ func (e *Engine) checkpointer() {
 		}
 		if length > alarmPages != alarmed {
 			if alarmed = !alarmed; alarmed {
-				e.opts.logger.Warn("sqlite: the write-ahead log does not shrink; a read transaction of another program may be open",
+				e.opts.logger.Warn("sqlite: the write-ahead log does not shrink; a read transaction of another program may be open, or the disk is slow",
 					"path", e.path, "pages", length)
 			}
 		}

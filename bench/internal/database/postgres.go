@@ -10,6 +10,8 @@ import (
 	"os"
 	"strings"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/quorate/quorate/bench/internal/meter"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -81,4 +83,17 @@ func (d *Database) Analyze(ctx context.Context) (err error) {
 		return errors.New("there is no table to analyze")
 	}
 	return eng.Define(ctx, []string{"ANALYZE " + tables})
+}
+
+// Age leaves a table of PostgreSQL as it would be some hours after it was filled: vacuumed, and on the disk.
+// The server would otherwise do both during the measurement.
+func (d *Database) Age(ctx context.Context, table string) error {
+	conn, err := pgx.Connect(ctx, d.Where[0])
+	if err != nil {
+		return err
+	}
+	if _, err = conn.Exec(ctx, "VACUUM (ANALYZE) "+table); err == nil {
+		_, err = conn.Exec(ctx, "CHECKPOINT")
+	}
+	return errors.Join(err, conn.Close(ctx))
 }

@@ -165,11 +165,15 @@ func (t *trial) addExpiredKeys(ctx context.Context, keys int) error {
 	}
 	prefix, _ := plan.OnceTokens(time.Now().Add(-3*plan.OncePeriod), "")
 	if t.db.Engine == "postgres" {
-		return t.admin.Define(ctx, []string{
+		err := t.admin.Define(ctx, []string{
 			"ALTER TABLE quorate_sent DROP CONSTRAINT quorate_sent_pkey",
 			fmt.Sprintf("INSERT INTO quorate_sent(token) SELECT '%s'||md5(i::text) FROM generate_series(1,%d) i", prefix, 3*keys),
-			"ALTER TABLE quorate_sent ADD PRIMARY KEY(token)", "ANALYZE quorate_sent",
+			"ALTER TABLE quorate_sent ADD PRIMARY KEY(token)",
 		})
+		if err != nil {
+			return err
+		}
+		return t.db.Age(ctx, "quorate_sent")
 	}
 	const part = 100_000
 	for from := 0; from < 3*keys; from += part {

@@ -84,7 +84,7 @@ func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 
 // queuedAmong finds the first events of a list all at once, for the actions that would search for each.
 func (f *Fleet) queuedAmong(ctx context.Context, a Action, list []store.Summary) (map[string]*queued.Execution, error) {
-	if a == ActionCancel || a == ActionRetryStep {
+	if a == ActionRetryStep {
 		return nil, nil
 	}
 	return f.queued.Among(ctx, list)
@@ -96,6 +96,8 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 	case a == ActionDelete && it.Status == StatusQueued:
 		return f.control.DeleteQueued(ctx, q)
 	case q == nil:
+	case a == ActionCancel:
+		return f.control.CancelQueued(ctx, q)
 	case a == ActionTerminate:
 		return f.control.ChangeQueued(ctx, q, lifecycle.Terminate)
 	case a == ActionSuspend:

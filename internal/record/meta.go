@@ -12,6 +12,7 @@ import (
 // The keys of an event's Meta.
 const (
 	parentMeta  = "parent"
+	firstMeta   = "quorate_first"
 	traceparent = "traceparent"  // the span that sent it, as W3C Trace Context writes it
 	TickKey     = "cron_tick"    // the time of its tick; for SQL
 	callMeta    = "quorate_call" // asks for a reply: plainCall or onceCall
@@ -25,6 +26,15 @@ func TraceOf(e *store.Event) string {
 	var span string
 	_, _ = e.Meta.Get(traceparent, &span)
 	return span
+}
+
+// NameFirst lets a request to cancel name the event that begins its execution, which saves a search.
+func NameFirst(cancel *store.Event, seq int64) { _ = cancel.Meta.Set(firstMeta, seq) }
+
+// NamedFirst returns the number that [NameFirst] has set, or 0.
+func NamedFirst(cancel *store.Event) (seq int64) {
+	_, _ = cancel.Meta.Get(firstMeta, &seq)
+	return seq
 }
 
 // SetTrace sets it.

@@ -52,14 +52,26 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
 		return err
 	}
-	err = untilKnown(ctx, func() error { return o.Store.Sync().Delete(ctx, &store.Execution{ID: it.ID, Version: it.Version}) })
-	if err != nil || len(end) == 0 {
+	var waiting *store.InboxEntry // which its owner may hold in memory
+	if err == nil && !onlyOver {
+		if waiting, err = o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return !e.Parked && e.Event.Kind != record.WakeKind }); err != nil {
+			return err
+		}
+	}
+	if err := untilKnown(ctx, func() error { return o.Store.Sync().Delete(ctx, &store.Execution{ID: it.ID, Version: it.Version}) }); err != nil {
 		return err
 	}
+	// These errors are not wrapped: they must not read as "nothing has happened".
 	ctx = context.WithoutCancel(ctx)
-	if _, err := o.Store.Send(ctx, end...).Await(ctx); err != nil {
-		// Not wrapped: it must not read as "nothing has happened".
-		return fmt.Errorf("the execution %q is deleted, but its parent may not have heard of that; resume %q: %v", it.ID, x.ParentID, err)
+	if len(end) > 0 {
+		if _, err := o.Store.Send(ctx, end...).Await(ctx); err != nil {
+			return fmt.Errorf("the execution %q is deleted, but its parent may not have heard of that; resume %q: %v", it.ID, x.ParentID, err)
+		}
+	}
+	if waiting != nil {
+		if err := o.tellOwners(ctx, []store.InboxEntry{*waiting}, func([]int64) any { return nil }); err != nil {
+			return fmt.Errorf("the execution %q is deleted, but a worker may still try its events: %v", it.ID, err)
+		}
 	}
 	return nil
 }

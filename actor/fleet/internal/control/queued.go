@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/queued"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/inboxrow"
@@ -27,6 +28,19 @@ func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in life
 		return o.Suspend(ctx, q.First.ExecutionID)
 	}
 	return o.Terminate(ctx, q.First.ExecutionID)
+}
+
+// CancelQueued sends a request to cancel that spares the owner a search for the first event.
+func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
+	s, err := process.NewSend(q.First.DefinitionID, q.First.ExecutionID, record.CancelKind, nil)
+	if err != nil {
+		return err
+	}
+	s.At = inboxrow.UrgentAt
+	record.NameFirst(&s.Event, q.First.Seq)
+	o.Trace(ctx, &s.Event)
+	_, err = o.Store.Send(ctx, s).Await(ctx)
+	return err
 }
 
 // DeleteQueued removes a queued execution with its events, and the run before it. It ends it first, so that

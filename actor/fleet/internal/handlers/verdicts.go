@@ -169,6 +169,23 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 	return t.Add(s)
 }
 
+// creatorBefore returns an event that would create x and was sent before a request to cancel, or nil.
+func (t *Executor) creatorBefore(x *store.Execution, cancel *store.InboxEntry) (*store.InboxEntry, error) {
+	creates := func(e *store.InboxEntry) bool {
+		return (e.Seq < cancel.Seq || lifecycle.IsUrgent(e)) && t.Def.MayCreate(e) && !record.IsWithdrawn(x, e) // a replay gives a new number
+	}
+	if seq := record.NamedFirst(&cancel.Event); seq > 0 {
+		named, err := t.Entries(t.Ctx, []int64{seq}, false)
+		if err != nil {
+			return nil, err
+		}
+		if len(named) == 1 && named[0].ExecutionID == t.ID && named[0].DefinitionID == t.Def.Name && creates(&named[0]) {
+			return &named[0], nil
+		}
+	}
+	return t.Events().Find(t.Ctx, creates)
+}
+
 // cancelStep handles a request to cancel. Without an execution it does nothing, unless an event that
 // was sent before it would create one.
 func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
@@ -177,10 +194,7 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 	var creator *store.InboxEntry
 	if first && (x.Version == 0 || t.State.Status.Finished()) {
 		var err error
-		creator, err = t.Events().Find(t.Ctx, func(other *store.InboxEntry) bool {
-			return (other.Seq < e.Seq || lifecycle.IsUrgent(other)) && t.Def.MayCreate(other) && !record.IsWithdrawn(x, other) // a replay gives a new number
-		})
-		if err != nil {
+		if creator, err = t.creatorBefore(x, e); err != nil {
 			return fault.Unreachable(err)
 		}
 		if creator == nil {
@@ -193,7 +207,11 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 	}
 	if t.Def.Job && t.Def.OnFailure != nil {
 		// The job has failed before it was cancelled, and OnFailure may have undone half of its work.
-		failed, err := t.Events().Find(t.Ctx, func(other *store.InboxEntry) bool {
+		find := t.Events().Find
+		if creator != nil && !lifecycle.IsExhausted(creator) { // no due event has had a turn before that one
+			find = t.Events().FindLasting
+		}
+		failed, err := find(t.Ctx, func(other *store.InboxEntry) bool {
 			return lifecycle.IsExhausted(other) && !other.Parked && !record.IsWithdrawn(x, other)
 		})
 		if err != nil {

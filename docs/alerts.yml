@@ -25,7 +25,27 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: More than 100 events of {{ $labels.quorate_definition }} fail and are tried again.
+          summary: More than 100 events or steps of {{ $labels.quorate_definition }} fail and are tried again.
+      - alert: QuorateStepFailing
+        expr: max by (quorate_definition, quorate_step) (quorate_step_failing_seconds{quorate_state="retrying"}) > 600
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: Runs of {{ $labels.quorate_definition }} have been failing at step {{ $labels.quorate_step }} for {{ $value | humanizeDuration }}.
+      - alert: QuorateHung
+        expr: max by (quorate_definition, quorate_step) (quorate_step_runs{quorate_state="hung"}) > 0
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: Step {{ $labels.quorate_step }} of {{ $labels.quorate_definition }} ignores its timeout in {{ $value }} runs.
+      - alert: QuorateFailures
+        expr: |
+          max by (quorate_definition) (quorate_executions_ended{quorate_state="failed"})
+            > 3 + 0.2 * sum by (quorate_definition) (max by (quorate_definition, quorate_state) (quorate_executions_ended))
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: More than a fifth of the executions of {{ $labels.quorate_definition }} end as failed.
       - alert: QuoratePaused
         expr: max by (quorate_definition) (quorate_paused) == 1
         for: 4h

@@ -16,8 +16,8 @@ import (
 )
 
 // Backlog is what waits in the inbox for the executions of a definition. To cost little however
-// many there are, counts stop at a thousand: of due events and of executions for each definition,
-// of the others for all together.
+// many there are, counts stop at a thousand. Of delayed and of parked events, the first 10,000 of all
+// definitions together are looked at.
 type Backlog struct {
 	DefinitionID string
 	// Running, Suspended and Failed are the executions in these statuses.
@@ -27,8 +27,8 @@ type Backlog struct {
 	// handler. Parked ones wait for somebody to decide about them.
 	Due, Retrying, Delayed, Parked Count
 	// DueSince is since when the oldest due event could have been handled; zero if there is
-	// none. Events for suspended executions do not count here. Behind a thousand of these, or
-	// of retrying ones, it is an estimate, and rather too old. Of timers that are late, the
+	// none. Events for suspended executions do not count here, nor those whose handler runs within its
+	// timeout. Behind a thousand of these, or of retrying ones, it is an estimate, and rather too old. Of timers that are late, the
 	// thousand oldest of all definitions are looked at.
 	DueSince time.Time `json:",omitzero"`
 	// DueExecution is the execution that this event is for; empty if it is a timer, or there is
@@ -47,13 +47,13 @@ const (
 	delayedEvents = `SELECT definition_id AS definition,count(*) AS n FROM (SELECT definition_id FROM quorate_inbox WHERE due>0 AND parked=0 AND due>? ORDER BY due,seq LIMIT ?) q GROUP BY definition_id`
 	overdueEvents = `SELECT q.definition_id AS definition,count(*) AS n,` + heldEvents + `,` +
 		`min(CASE WHEN q.due>2 AND ` + isFree + ` THEN CASE WHEN q.retry_at>q.due THEN q.retry_at ELSE q.due END END) AS since,min(CASE WHEN q.due<=2 AND ` + isFree + ` THEN q.seq END) AS first` +
-		` FROM (SELECT definition_id,execution_id,seq,slot,attempts,retry_at,due FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?) q GROUP BY q.definition_id`
+		` FROM (SELECT definition_id,execution_id,seq,slot,attempts,retry_at,error,due FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?) q GROUP BY q.definition_id`
 	parkedEvents = `SELECT definition_id AS definition,count(*) AS n FROM (SELECT definition_id FROM quorate_inbox WHERE parked=1 ORDER BY seq LIMIT ?) q GROUP BY definition_id`
 
 	// firstDue takes the definition twice. With = the primary key would give that order too, and PostgreSQL
 	// may take it through all timers.
 	firstDue     = ` FROM quorate_inbox WHERE definition_id IN (?,?) AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?`
-	promptEvents = ` FROM (SELECT seq,definition_id,execution_id,slot,attempts,retry_at` + firstDue + `) q`
+	promptEvents = ` FROM (SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error` + firstDue + `) q`
 	// The first event that nothing holds back, or else the last one that was looked at. On
 	// rqlite its arrival may not be known, or only roughly, so also the first one of our own.
 	firstEvent = `SELECT retry_at AS retry_at,event AS event,execution_id AS id,error AS error,arrived AS arrived FROM quorate_inbox WHERE seq IN (?,coalesce(` +
@@ -66,16 +66,18 @@ const (
 	hasFailed = `(q.attempts>0 OR q.slot<0)`
 
 	// isFree selects events that could be handled now: they wait neither for another attempt nor
-	// for an execution that is suspended.
-	isFree = `q.retry_at<=? AND NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+'))`
+	// for an execution that is suspended, and no note vouches for a handler that runs.
+	isFree = `q.retry_at<=? AND (q.error IS NULL OR substr(q.error,length(q.error)-` + inboxrow.UntilOffset + `) NOT BETWEEN ? AND '` + inboxrow.UntilNever + `')` +
+		` AND NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+'))`
 )
 
 // Backlogs returns what waits for each definition that has executions or events, by name. It
-// blocks for three reads. On rqlite, which cannot stamp the arrival of other services' events,
+// blocks for three or four reads. On rqlite, which cannot stamp the arrival of other services' events,
 // it stamps those that it finds without a time, if it may write. The errors are those of [Store.List].
 func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	now := engine.Int(clock.Now(s.eng).UnixMilli())
-	others := engine.Int(maxCounted + 1)
+	until := engine.Text(inboxrow.Until(clock.Now(s.eng)))
+	others, lasting := engine.Int(maxCounted+1), engine.Int(maxLasting+1)
 	all := make(map[string]*Backlog)
 	urgent := make(map[string]engine.Value) // the first event of those that go before all others
 	of := func(v engine.Value) *Backlog {
@@ -88,9 +90,9 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	res, err := s.query(ctx, Linearizable, []engine.Statement{
 		{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "executions n WHERE true")},
 		{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "quorate_inbox n WHERE n.due=0 AND n.parked=0")},
-		{Name: "overdue events", SQL: overdueEvents, Args: []engine.Value{now, now, now, now, now, others}},
-		{Name: "delayed events", SQL: delayedEvents, Args: []engine.Value{now, others}},
-		{Name: "parked events", SQL: parkedEvents, Args: []engine.Value{others}},
+		{Name: "overdue events", SQL: overdueEvents, Args: []engine.Value{now, now, now, until, now, until, now, others}},
+		{Name: "delayed events", SQL: delayedEvents, Args: []engine.Value{now, lasting}},
+		{Name: "parked events", SQL: parkedEvents, Args: []engine.Value{lasting}},
 	})
 	if err != nil {
 		return nil, fmt.Errorf("look at the inbox: %w", err)
@@ -114,11 +116,11 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 			row := groups.Fields(k, 2)
 			n := intOf(row[1])
 			total += n
-			c := count(of(row[0]))
-			c.N = min(c.N+n, maxCounted)
+			count(of(row[0])).N += n
 		}
 		for _, b := range all {
-			count(b).More = total > maxCounted
+			c := count(b)
+			c.N, c.More = min(c.N, maxCounted), total > maxLasting || c.N > maxCounted
 		}
 	}
 	for _, b := range all {
@@ -133,7 +135,10 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	if len(out) == 0 {
 		return nil, nil
 	}
-	if err := s.prompt(ctx, out, urgent, now); err != nil {
+	if err := s.prompt(ctx, out, urgent, now, until); err != nil {
+		return nil, err
+	}
+	if err := s.countTimers(ctx, out); err != nil {
 		return nil, err
 	}
 	statuses := [...]Status{StatusRunning, StatusSuspended, StatusFailed}
@@ -154,15 +159,49 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	return out, nil
 }
 
+// maxLasting is how many delayed events of all definitions are looked at, and how many parked ones.
+const maxLasting = 10_000
+
+// countTimers looks for the delayed events of definitions whose count may have been crowded out by those of others.
+// No index has them by definition, so it asks for those of some running executions.
+func (s *Store) countTimers(ctx context.Context, all []Backlog) error {
+	const (
+		asked = 200
+		sql   = `SELECT sum((SELECT count(*) FROM (SELECT 1 FROM quorate_inbox i WHERE i.execution_id=e.id AND ` + isLasting +
+			` AND i.due+0>?1 AND i.parked+0=0 AND i.definition_id||''=?2 LIMIT 5) t)) AS n` +
+			` FROM (SELECT id FROM executions WHERE definition_id=?2 AND quorate_list IN ('RUNNING','RUNNING+') ORDER BY quorate_list,quorate_moved LIMIT ?3) e`
+	)
+	var stmts []engine.Statement
+	var counts []*Count
+	for i := range all {
+		if b := &all[i]; b.Delayed.More && b.Delayed.N < asked {
+			counts = append(counts, &b.Delayed)
+			stmts = append(stmts, engine.Statement{Name: "timers", SQL: `SELECT CAST(n AS BIGINT) AS n FROM (` + sql + `) c`,
+				Args: []engine.Value{engine.Int(clock.Now(s.eng).UnixMilli()), engine.Text(b.DefinitionID), engine.Int(asked)}})
+		}
+	}
+	if len(stmts) == 0 {
+		return nil
+	}
+	res, err := s.query(ctx, Linearizable, stmts)
+	if err != nil {
+		return fmt.Errorf("look at the inbox: %w", err)
+	}
+	for i, c := range counts {
+		c.N = max(c.N, intOf(res[i].Fields(0, 1)[0]))
+	}
+	return nil
+}
+
 // prompt adds the events that were sent to be handled at once.
-func (s *Store) prompt(ctx context.Context, all []Backlog, urgent map[string]engine.Value, now engine.Value) error {
+func (s *Store) prompt(ctx context.Context, all []Backlog, urgent map[string]engine.Value, now, until engine.Value) error {
 	var stmts []engine.Statement
 	for _, b := range all {
 		of := []engine.Value{engine.Text(b.DefinitionID), engine.Text(b.DefinitionID), engine.Int(maxCounted + 1)}
 		first, _ := urgent[b.DefinitionID].Int()
 		stmts = append(stmts,
 			engine.Statement{Name: "due events", SQL: `SELECT count(*) AS n,` + heldEvents + promptEvents, Args: append([]engine.Value{now, now}, of...)},
-			engine.Statement{Name: "oldest event", SQL: firstEvent, Args: slices.Concat([]engine.Value{engine.Int(first)}, of, []engine.Value{now, engine.Int(maxCounted)}, of, of, []engine.Value{now})})
+			engine.Statement{Name: "oldest event", SQL: firstEvent, Args: slices.Concat([]engine.Value{engine.Int(first)}, of, []engine.Value{now, until, engine.Int(maxCounted)}, of, of, []engine.Value{now, until})})
 	}
 	res, err := s.query(ctx, Linearizable, stmts)
 	if err != nil {

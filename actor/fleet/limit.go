@@ -2,14 +2,11 @@ package fleet
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
-	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
 	"github.com/quorate/quorate/store"
@@ -69,24 +66,4 @@ func (o *options) addLimit(by func(string) string, l permit.Limit) {
 		o.wrong = &store.InvalidError{Field: "WithLimit", Reason: fmt.Sprintf("sets more than %d bounds on one handler", sched.MaxLimits)}
 	}
 	o.limits = append(slices.Clip(o.limits), worker.Limit{Limit: l, By: by, OfHandler: o.level == ofHandler})
-}
-
-// reachedLimits says which limits hold events of a definition back, or returns "".
-func (f *Fleet) reachedLimits(ctx context.Context, definition string) (string, error) {
-	reached, err := permitdb.Reached(ctx, f.store.Sync(), definition)
-	if len(reached) == 0 {
-		return "", err
-	}
-	var names []string
-	for i, use := range reached {
-		if i == 5 {
-			names = append(names, "and more")
-			break
-		}
-		if use.Group != "" {
-			use.Name += fmt.Sprintf(" (%q)", use.Group)
-		}
-		names = append(names, use.Name)
-	}
-	return fmt.Sprintf("Limits of %s that are reached: %s.", definition, strings.Join(names, ", ")), err
 }

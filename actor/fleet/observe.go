@@ -60,6 +60,9 @@ type Handling struct {
 	Took time.Duration
 	// Err is why it failed, or nil; for End and Failed.
 	Err error
+	// Final tells End that the execution ends as failed, with Err: by [Step.Fail], or as a run whose function
+	// has returned an error. That is not committed yet, so after a crash it is told again.
+	Final bool
 }
 
 // IsTimer reports whether the event is a timer.

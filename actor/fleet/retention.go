@@ -48,11 +48,7 @@ func (f *Fleet) tables() cleanup.DB {
 }
 
 // lookAtCleanup fills in Cleanup.
-func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status) error {
-	names := make([]string, len(all))
-	for i := range all {
-		names[i] = all[i].DefinitionID
-	}
+func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status, names []string) error {
 	report, err := cleanup.Look(ctx, f.tables(), names)
 	if err != nil && !failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized) {
 		return fmt.Errorf("look at the clean-up: %w", err)

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/inboxrow"
@@ -31,11 +32,18 @@ type Status struct {
 	Processes, Slots int
 	// Paused tells that [Fleet.Pause] holds it.
 	Paused bool
-	// Cleanup is how the removal of old rows stands. Only [Fleet.Status] fills it in.
+	// Cleanup is how the removal of old rows stands. Only [Fleet.Status] fills it in, and what follows.
 	Cleanup Cleanup `json:",omitzero"`
+	// FailingSteps are up to 20, those that hang first. The runs of the others count among Retrying.
+	FailingSteps []FailingStep `json:",omitempty"`
+	// EndedLately counts the latest 200 executions that were done or failed within an hour, FailedLately the failed ones.
+	EndedLately, FailedLately int `json:",omitempty"`
+	// Limited names the limits that are reached while events are late, and how many wait in each group.
+	Limited string `json:",omitempty"`
 }
 
-// Late returns for how long the oldest due event has waited to be handled.
+// Late returns for how long the oldest due event has waited to be handled. One whose handler runs within its
+// timeout does not wait.
 func (s *Status) Late() time.Duration {
 	if s.DueSince.IsZero() {
 		return 0
@@ -46,17 +54,20 @@ func (s *Status) Late() time.Duration {
 // Stuck says why events of the definition have to wait; "" if they do not, or for less than late.
 // detail is what is known of the oldest of them, such as its error, or "".
 func (s *Status) Stuck(late time.Duration) (why, detail string) {
+	failure, note := inboxrow.SplitNote(s.DueError)
 	switch {
 	case s.Paused:
 		return "is paused", ""
 	case s.Processes == 0 && s.Due.N+s.Retrying.N > 0:
 		return "events are due, and no process runs it", ""
-	case s.Late() > late:
+	case s.Late() > late, inboxrow.IsHung(note):
 		why = "the oldest due event has waited for " + words.Short(s.Late())
-		if _, note := inboxrow.SplitNote(s.DueError); note != "" {
-			return why, "its handler is " + note
+		if s.Limited != "" && !inboxrow.IsHung(note) {
+			return why, "limits are reached: " + s.Limited
+		} else if note != "" {
+			return why, "its handler is " + inboxrow.Describe(note)
 		}
-		detail, _, _ = strings.Cut(s.DueError, "\n")
+		detail, _, _ = strings.Cut(failure, "\n")
 	}
 	return why, detail
 }
@@ -67,7 +78,7 @@ func (s *Status) Stuck(late time.Duration) (why, detail string) {
 func (f *Fleet) Status(ctx context.Context) ([]Status, error) {
 	all, err := f.standing(ctx)
 	if err == nil && len(all) > 0 {
-		err = f.lookAtCleanup(ctx, all)
+		err = f.lookAtTrouble(ctx, all)
 	}
 	if err != nil {
 		return nil, err
@@ -210,7 +221,7 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	}
 	var limits string
 	if len(in.Waiting) > 0 {
-		if limits, err = f.reachedLimits(ctx, name); err != nil {
+		if limits, err = permitdb.Describe(ctx, f.store.Sync(), name); err != nil {
 			return nil, err
 		}
 	}
@@ -385,11 +396,11 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 	case due && in.Definition.Processes == 0:
 		say("No process runs %s.", name)
 	case due && note != "":
-		say("The handler of the event %q is %s.", words.Kind(next), note)
+		say("The handler of the event %q is %s.", words.Kind(next), inboxrow.Describe(note))
 	case due:
 		say("The event %q is due, and waits for its turn.", words.Kind(next))
 		if limits != "" {
-			say("%s", limits)
+			say("Limits of %s that are reached: %s.", name, limits)
 		}
 	}
 	if next != nil && lifecycle.IsExhausted(next) {
@@ -417,6 +428,9 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 	}
 	if len(children.unreported) > 0 {
 		say("Its child %s has ended or was deleted without telling it; resume this execution to let it hear of that.", children.unreported[0].ID)
+	}
+	if it := heldUp(in.Children); it != nil {
+		say("%s", sentence("Its child "+it.ID+" is "+it.Error, ""))
 	}
 	if stuck != nil {
 		does := "has failed"

@@ -192,6 +192,8 @@ func (r *storedRun) describe(open *runlog.Entry) string {
 	switch e := r.entry(open); {
 	case open.State == runlog.Parked:
 		return sentence(fmt.Sprintf("It is parked at step %q, which has failed %s", e.Name, times(e.Attempts)), e.Error)
+	case open.State == runlog.Running && record.PositionIn(r.x).State == record.StepHung:
+		return sentence("It is "+r.x.Error, "")
 	case isInBackoff(open) && open.Due != 0:
 		return sentence(fmt.Sprintf("Step %q has failed %s, and is tried again at %s", e.Name, times(e.Attempts), clockTime(e.Due)), e.Error)
 	case open.Kind == runlog.Sleep:

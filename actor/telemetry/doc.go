@@ -15,6 +15,13 @@
 //	quorate.processes   {process}   processes that run the definition
 //	quorate.paused                  1 if it is paused, otherwise 0
 //
+// Runs whose step is tried again count among the retrying events. Those, and the ones whose step hangs, are also
+// reported by quorate.step and quorate.state, which is retrying or hung.
+//
+//	quorate.step.runs         {execution} runs that the step holds up
+//	quorate.step.failing      s           for how long the first of them has been there
+//	quorate.executions.ended  {execution} the latest 200 that ended within an hour, by quorate.state: done, failed
+//
 // These tell how clean-up stands. The last two are about the whole database, and have no attribute.
 //
 //	quorate.retention.late    s           for how long the oldest finished execution should have been gone
@@ -31,18 +38,20 @@
 //	quorate.handler.duration  s         how long handlers and publishers run, by quorate.handler; error.type if they fail
 //	quorate.event.retries     {event}   failures after which the event is tried again
 //	quorate.event.parked      {event}   events that were given up, and wait for somebody to decide
+//	quorate.execution.failures {execution} executions that a handler or a workflow has ended as failed
 //	quorate.lease.lost        {lease}   parts of a definition that others took over, since this process was too slow
 //	quorate.batch.size        {write}   commits and other writes that shared a transaction
 //	quorate.commit.conflicts  {commit}  commits that lost against others
 //	quorate.commit.unknown    {commit}  writes whose outcome could not be learned in time
 //
-// The first six have the attribute quorate.definition. Requests to the database follow the stable
+// The first seven have the attribute quorate.definition. Requests to the database follow the stable
 // semantic conventions: db.client.operation.duration in seconds, with db.system.name, error.type,
 // and db.operation.name, which is BATCH for a transaction that commits and SELECT for a read.
 //
 // # Traces
 //
-// Each run of a handler is a span, which links to the span that has sent the event. It is no
+// Each run of a handler is the root span of a trace, named by definition and handler. It has an error if the
+// handler fails, or ends its execution as failed. It links to the span that has sent the event, and is no
 // child of it, since a timer may come months later. Events carry their sender's span as
 // traceparent: that of the context given to Fleet.Send, or the handler's. Ids of executions and
 // events are attributes of spans only.

@@ -14,7 +14,7 @@ import (
 type metrics struct {
 	wait, timerLate, handling, request metric.Float64Histogram
 	batch                              metric.Int64Histogram
-	retries, parked, lost              metric.Int64Counter
+	retries, parked, failed, lost      metric.Int64Counter
 	conflicts, unknown                 metric.Int64Counter
 }
 
@@ -37,6 +37,7 @@ func (t *metrics) create(m metric.Meter) error {
 	t.request = seconds("db.client.operation.duration", "Duration of database client operations.", long[:9]...)
 	t.retries = counter("quorate.event.retries", "{event}", "Failures after which the event is tried again.")
 	t.parked = counter("quorate.event.parked", "{event}", "Events that were given up.")
+	t.failed = counter("quorate.execution.failures", "{execution}", "Executions that a handler or a workflow has ended as failed.")
 	t.lost = counter("quorate.lease.lost", "{lease}", "Parts of a definition that others took over, since this process was too slow.")
 	t.conflicts = counter("quorate.commit.conflicts", "{commit}", "Commits that lost against others.")
 	t.unknown = counter("quorate.commit.unknown", "{commit}", "Writes whose outcome could not be learned in time.")

@@ -4,18 +4,28 @@ import (
 	"context"
 	"errors"
 	"sync/atomic"
+	"time"
 
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/store"
 )
 
 // status is how the definitions stand, for the one process that reports that.
 type status struct {
-	latest atomic.Pointer[[]fleet.Status]
+	latest atomic.Pointer[look]
 }
+
+type look struct {
+	all []fleet.Status
+	at  time.Time
+}
+
+// lookLife is for how long a look is reported. If the next ones fail, silence is better than an old "all is well".
+const lookLife = 2 * time.Minute
 
 func (s *status) create(m metric.Meter) error {
 	late, err := m.Float64ObservableGauge("quorate.late", metric.WithUnit("s"), metric.WithDescription("How long the oldest due event has waited."))
@@ -25,8 +35,12 @@ func (s *status) create(m metric.Meter) error {
 		errs = append(errs, err)
 		return g
 	}
-	events := gauge("quorate.events", "{event}", "Events that wait, by state. 1000 stands for more too.")
+	events := gauge("quorate.events", "{event}", "Events that wait, and steps that are retried, by state. 1000 stands for more too.")
 	executions := gauge("quorate.executions", "{execution}", "Executions by state. 1000 stands for more too.")
+	ended := gauge("quorate.executions.ended", "{execution}", "The latest 200 executions that ended within an hour, by state.")
+	runs := gauge("quorate.step.runs", "{execution}", "Runs whose step is retrying or hung. Each error is counted to 1000.")
+	failing, err := m.Float64ObservableGauge("quorate.step.failing", metric.WithUnit("s"), metric.WithDescription("For how long the first of these runs has been at the step."))
+	errs = append(errs, err)
 	processes := gauge("quorate.processes", "{process}", "Processes that run the definition.")
 	paused := gauge("quorate.paused", "", "1 if the definition is paused, otherwise 0.")
 	retention, err := m.Float64ObservableGauge("quorate.retention.late", metric.WithUnit("s"), metric.WithDescription("For how long the oldest finished execution should have been gone."))
@@ -36,11 +50,11 @@ func (s *status) create(m metric.Meter) error {
 	pinned := gauge("quorate.database.pinned", "", "1 if an old snapshot or a long reader keeps the database from reusing space, otherwise 0.")
 	_, err = m.RegisterCallback(func(_ context.Context, o metric.Observer) error {
 		latest := s.latest.Load()
-		if latest == nil {
+		if latest == nil || time.Since(latest.at) > lookLife {
 			return nil
 		}
-		for i := range *latest {
-			d := &(*latest)[i]
+		for i := range latest.all {
+			d := &latest.all[i]
 			o.ObserveFloat64(late, d.Late().Seconds(), of(d.DefinitionID))
 			for _, c := range []struct {
 				of    metric.Int64Observable
@@ -49,8 +63,14 @@ func (s *status) create(m metric.Meter) error {
 			}{
 				{events, "due", d.Due}, {events, "retrying", d.Retrying}, {events, "delayed", d.Delayed}, {events, "parked", d.Parked},
 				{executions, "running", d.Running}, {executions, "suspended", d.Suspended}, {executions, "failed", d.Failed},
+				{ended, "done", store.Count{N: d.EndedLately - d.FailedLately}}, {ended, "failed", store.Count{N: d.FailedLately}},
 			} {
 				o.ObserveInt64(c.of, int64(c.n.N), of(d.DefinitionID, attribute.String("quorate.state", c.state)))
+			}
+			for _, g := range oncall.StepGauges(d) {
+				step := of(d.DefinitionID, text("quorate.step", g.Step), attribute.String("quorate.state", string(g.State)))
+				o.ObserveInt64(runs, int64(g.Runs), step)
+				o.ObserveFloat64(failing, g.Longest.Seconds(), step)
 			}
 			o.ObserveInt64(processes, int64(d.Processes), of(d.DefinitionID))
 			o.ObserveInt64(paused, oneIf(d.Paused), of(d.DefinitionID))
@@ -65,7 +85,7 @@ func (s *status) create(m metric.Meter) error {
 			}
 		}
 		return nil
-	}, late, events, executions, processes, paused, retention, kept, unswept, pinned)
+	}, late, events, executions, ended, runs, failing, processes, paused, retention, kept, unswept, pinned)
 	return errors.Join(append(errs, err)...)
 }
 

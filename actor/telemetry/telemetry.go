@@ -3,7 +3,9 @@ package telemetry
 import (
 	"context"
 	"errors"
+	"strings"
 	"sync"
+	"time"
 
 	"go.opentelemetry.io/otel"
 	"go.opentelemetry.io/otel/attribute"
@@ -66,6 +68,7 @@ func New(opts ...Option) *Observer {
 
 // Begin implements [fleet.Observer].
 func (t *Observer) Begin(ctx context.Context, e fleet.Handling) context.Context {
+	ctx = t.beginSpan(ctx, &e) // first, so that exemplars lead to it
 	if e.First {
 		wait := t.wait
 		if e.IsTimer() {
@@ -73,17 +76,20 @@ func (t *Observer) Begin(ctx context.Context, e fleet.Handling) context.Context 
 		}
 		wait.Record(ctx, e.Waited.Seconds(), t.about(e.Definition, ""))
 	}
-	return t.beginSpan(ctx, &e)
+	return ctx
 }
 
 // End implements [fleet.Observer].
 func (t *Observer) End(ctx context.Context, e fleet.Handling) {
 	about := t.about(e.Definition, e.Handler)
 	if e.Err != nil {
-		about = of(e.Definition, append(failure(e.Err), handler(e.Handler))...)
+		about = of(e.Definition, append(failureOf(&e), handler(e.Handler))...)
 	}
 	t.handling.Record(ctx, e.Took.Seconds(), about)
-	endSpan(ctx, e.Err)
+	if e.Final {
+		t.failed.Add(ctx, 1, t.about(e.Definition, ""))
+	}
+	endSpan(ctx, &e)
 }
 
 // Failed implements [fleet.Observer].
@@ -99,7 +105,20 @@ func (t *Observer) Failed(e fleet.Handling, parked bool) {
 func (t *Observer) Lost(definition string) { t.lost.Add(context.Background(), 1, of(definition)) }
 
 // Status implements [fleet.Observer].
-func (t *Observer) Status(all []fleet.Status) { t.status.latest.Store(&all) }
+func (t *Observer) Status(all []fleet.Status) { t.status.latest.Store(&look{all, time.Now()}) }
+
+// failureOf is failure for a handler.
+func failureOf(e *fleet.Handling) []attribute.KeyValue {
+	if e.Final {
+		return []attribute.KeyValue{attribute.String("error.type", "failed")}
+	}
+	return failure(e.Err)
+}
+
+// valid returns a text as OTLP takes it. One that is not UTF-8 would make the export of a whole batch fail.
+func valid(s string) string { return strings.ToValidUTF8(s, "\uFFFD") }
+
+func text(key, value string) attribute.KeyValue { return attribute.String(key, valid(value)) }
 
 // failure returns the attribute for an error: none for nil.
 func failure(err error) []attribute.KeyValue {
@@ -137,9 +156,9 @@ func (t *Observer) about(definition, kind string) metric.MeasurementOption {
 	return set
 }
 
-func handler(kind string) attribute.KeyValue { return attribute.String("quorate.handler", kind) }
+func handler(kind string) attribute.KeyValue { return text("quorate.handler", kind) }
 
 // of returns the attributes of a measurement that is about a definition.
 func of(definition string, more ...attribute.KeyValue) metric.MeasurementOption {
-	return metric.WithAttributes(append(more, attribute.String("quorate.definition", definition))...)
+	return metric.WithAttributes(append(more, text("quorate.definition", definition))...)
 }

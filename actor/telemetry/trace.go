@@ -1,7 +1,9 @@
 package telemetry
 
 import (
+	"cmp"
 	"context"
+	"errors"
 
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/codes"
@@ -9,6 +11,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/record"
 )
 
 const traceparent = "traceparent"
@@ -17,10 +20,10 @@ func (t *Observer) beginSpan(ctx context.Context, e *fleet.Handling) context.Con
 	opts := []trace.SpanStartOption{
 		trace.WithSpanKind(trace.SpanKindConsumer),
 		trace.WithAttributes(
-			attribute.String("quorate.definition", e.Definition),
-			attribute.String("quorate.execution.id", e.Execution),
-			attribute.String("quorate.event.kind", e.Kind),
-			attribute.String("quorate.event.id", e.Key),
+			text("quorate.definition", e.Definition),
+			text("quorate.execution.id", e.Execution),
+			text("quorate.event.kind", e.Kind),
+			text("quorate.event.id", e.Key),
 			attribute.Int("quorate.event.attempt", e.Attempt),
 		),
 	}
@@ -30,17 +33,22 @@ func (t *Observer) beginSpan(ctx context.Context, e *fleet.Handling) context.Con
 			opts = append(opts, trace.WithLinks(trace.Link{SpanContext: span}))
 		}
 	}
-	ctx, _ = t.tracer.Start(ctx, e.Definition+" "+e.Kind, opts...)
+	// Without the span of Run's context, each is a trace of its own. Names must be few, whatever kinds are sent.
+	ctx, _ = t.tracer.Start(trace.ContextWithSpanContext(ctx, trace.SpanContext{}), valid(e.Definition+" "+cmp.Or(e.Handler, e.Kind)), opts...)
 	return ctx
 }
 
 // endSpan ends the span of a handler.
-func endSpan(ctx context.Context, err error) {
+func endSpan(ctx context.Context, e *fleet.Handling) {
 	span := trace.SpanFromContext(ctx)
-	if err != nil {
-		span.SetAttributes(failure(err)...)
+	if err := e.Err; err != nil {
+		message := record.Storable(err.Error(), record.MaxText)
+		if message != err.Error() {
+			err = errors.New(message)
+		}
+		span.SetAttributes(failureOf(e)...)
 		span.RecordError(err)
-		span.SetStatus(codes.Error, err.Error())
+		span.SetStatus(codes.Error, message)
 	}
 	span.End()
 }

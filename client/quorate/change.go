@@ -145,6 +145,9 @@ func purge(c *call) error {
 	if slices.Contains(q.Status, fleet.StatusQueued) {
 		return usageError("purge takes finished executions only. For queued ones, use delete -status queued")
 	}
+	if c.step != "" || c.state != "" {
+		return usagef("purge cannot search steps. Use: %s delete%s", c.self, c.sameFilters())
+	}
 	if c.contains != "" {
 		return usagef("purge cannot search errors. Use: %s delete%s", c.self, c.sameFilters())
 	}

@@ -42,21 +42,23 @@ type command struct {
 }
 
 const (
-	filters      = "all definition status label parent roots error exact contains prefix idle finished since"
+	filters      = "all definition status label parent roots error exact contains prefix idle finished since step state"
 	eventFilters = "definition execution prefix error exact contains"
 	many         = 1 << 30
 )
 
 var commands = []command{
 	{name: "status", does: "backlog, failures and processes, by definition", flags: "late", run: status,
-		more: "LATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING ones wait for their backoff, PARKED ones for you, DELAYED ones for their time.\nCounting stops at a thousand: 1000+ is more than that, and ? is unknown."},
+		more: "LATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING events and steps wait for another attempt, PARKED ones for you, DELAYED ones for their time.\nCounting stops at a thousand: a plus says that there may be more."},
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
 	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit newest", run: list},
 	{name: "show", args: "ID", does: "one execution: what it waits for, its steps, mailbox, timeline, children and state", flags: "limit", min: 1, max: 1, run: show},
 	{name: "trace", args: "ID", does: "the stored steps of an execution's timeline, as JSON", min: 1, max: 1, run: trace},
 	{name: "parked", does: "parked (dead-lettered) events, with their errors", flags: eventFilters + " by limit", run: parked},
-	{name: "retrying", does: "failed events that wait for a retry, with their errors", flags: eventFilters + " by limit", run: retrying},
+	{name: "retrying", does: "events and steps that wait for a retry, with their errors", flags: eventFilters + " by limit", run: retrying},
+	{name: "steps", does: "at which steps the runs of workflows stand, and for how long", flags: "definition limit", run: showList(oncall.Steps),
+		more: "Runs that retry, hang or are parked are always found. Of many others it counts a sample:\nthose that have stood longest and those that have moved last. A plus says so.\nTo list some: quorate list -definition NAME -step NAME -state STATE"},
 	{name: "workers", does: "running processes and their slots", flags: "definition limit", run: showList(oncall.Workers)},
 	{name: "schedules", does: "periodic jobs and repeating timers, with their next ticks", flags: "definition limit", run: showList(oncall.Schedules)},
 	{name: "limits", does: "concurrency and rate limits, and which are reached", flags: "definition limit", run: showList(oncall.Limits)},

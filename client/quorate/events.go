@@ -21,15 +21,25 @@ const (
 	eventsPerRequest = 500
 )
 
-func parked(c *call) error { return c.showFailed() }
+func parked(c *call) error { return c.showFailed(true) }
 
 func retrying(c *call) error {
 	c.retrying = true
-	return c.showFailed()
+	runs, err := c.retryingRuns()
+	if err != nil {
+		return err
+	}
+	if len(runs) == 0 {
+		return c.showFailed(true)
+	}
+	if err := c.showRetrying(runs); err != nil {
+		return err
+	}
+	return c.showFailed(false)
 }
 
-// showFailed shows events that have failed, or counts them by error.
-func (c *call) showFailed() error {
+// showFailed shows events that have failed, or counts them by error. first tells that nothing was shown before.
+func (c *call) showFailed(first bool) error {
 	q := c.eventQuery()
 	q.Limit = max(searchedToShow, c.limit)
 	groups, more, err := c.Store().Sync().FailedEvents(c, q)
@@ -39,7 +49,12 @@ func (c *call) showFailed() error {
 	if more {
 		defer c.note("Only the latest %s events were searched; there are more. Add -limit all.", words.Thousands(q.Limit))
 	}
+	if !first && len(groups) > 0 && !c.json {
+		fmt.Fprintln(c.out)
+	}
 	switch {
+	case len(groups) == 0 && !first:
+		return nil
 	case len(groups) == 0:
 		return c.noneFound("There is no such event.")
 	case c.by != "":

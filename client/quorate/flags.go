@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -19,7 +20,8 @@ import (
 type flags struct {
 	json, yes, all, roots, change, retrying, exact bool
 	definition, parent, errorText, exec            string
-	prefix, contains                               string
+	prefix, contains, step                         string
+	state                                          record.StepState
 	newest, down                                   bool
 	db, by, listen                                 string
 	statuses                                       []store.Status
@@ -58,6 +60,15 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("since", "with a commit within this `TIME`, or since a date", timeFilter(&f.since))
 	s.Func("prefix", "whose id begins with this `TEXT`", textFilter(&f.prefix))
 	s.Func("contains", "with this `TEXT` in their error, ignoring case", textFilter(&f.contains))
+	s.Func("step", "runs that stand at the step `NAME`", textFilter(&f.step))
+	s.Func("state", "runs whose step is in this `STATE`: retrying, hung, parked, receiving, sleeping, …", func(text string) error {
+		state, err := selection.ParseState(text)
+		if err == nil && f.state != "" && f.state != state {
+			return errRepeatedFilter
+		}
+		f.state = state
+		return err
+	})
 	s.BoolVar(&f.newest, "newest", false, "list the newest first")
 	s.Func("late", "exit with 5 if an event has been due for longer than this `TIME`", func(text string) (err error) {
 		f.late, err = selection.ParseDuration(text)
@@ -189,7 +200,7 @@ func (f *flags) setLimit(text string) error {
 func (f *flags) query() selection.Executions {
 	return selection.Executions{Exact: f.exact, ListQuery: store.ListQuery{DefinitionID: f.definition, Status: f.statuses, ParentID: f.parent,
 		RootsOnly: f.roots, Error: f.errorText, Labels: f.labels, NotMovedSince: f.idle, FinishedBefore: f.finished,
-		MovedSince: f.since, IDPrefix: f.prefix, NewestFirst: f.newest}}.Containing(f.contains)
+		MovedSince: f.since, IDPrefix: f.prefix, NewestFirst: f.newest}}.At(f.step, f.state).Containing(f.contains)
 }
 
 // eventQuery returns the filters for events.
@@ -200,7 +211,7 @@ func (f *flags) eventQuery() store.FailedQuery {
 // filtered reports whether any flag selects executions or events.
 func (f *flags) filtered() bool {
 	return f.all || f.roots || len(f.labels)+len(f.statuses) > 0 || !f.idle.IsZero() || !f.finished.IsZero() || !f.since.IsZero() ||
-		f.definition+f.parent+f.errorText+f.exec+f.prefix+f.contains != ""
+		f.definition+f.parent+f.errorText+f.exec+f.prefix+f.contains+f.step != "" || f.state != ""
 }
 
 // sameFilters returns the filters as they were typed, for a suggested command.

@@ -48,6 +48,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, late time.Durat
 	}
 	t := newTable("", "DEFINITION", " LATE", " DUE", " RETRYING", " PARKED", " DELAYED", " RUNNING", " FAILED", "RUN BY")
 	var notes [4]table // the most urgent first
+	harmless := 0      // of them
 	for _, s := range all {
 		runBy := "nobody"
 		switch {
@@ -68,19 +69,32 @@ func printStatus(out io.Writer, self string, all []fleet.Status, late time.Durat
 		name := line(s.DefinitionID, 30)
 		t.add(name, lateness, words.Count(s.Due), words.Count(s.Retrying), words.Count(s.Parked), words.Count(s.Delayed), words.Count(s.Running), words.Count(s.Failed), runBy)
 
-		switch why, _ := s.Stuck(late); {
+		switch why, detail := s.Stuck(late); {
 		case why == "":
 		case s.Paused:
 			notes[1].add(name, why, self+" unpause "+argument(s.DefinitionID))
 		case s.Processes == 0:
 			notes[0].add(name, why, "start one that defines it")
+		case s.Limited != "":
+			notes[0].add(name, why, self+" limits -definition "+quote(s.DefinitionID))
+			notes[0].add("", line(detail, 300))
 		case s.DueExecution != "":
 			notes[0].add(name, why, self+" show "+argument(s.DueExecution))
 		default:
 			notes[0].add(name, why, self+" list -definition "+quote(s.DefinitionID)+" -idle 1m")
 		}
-		if s.Retrying.N > 0 {
-			notes[3].add(name, words.Number(s.Retrying, "event")+" retrying", self+" retrying -by error -definition "+quote(s.DefinitionID))
+		for i, step := range s.FailingSteps[:min(len(s.FailingSteps), 4)] {
+			if i == 3 {
+				notes[1].add(name, "more steps fail", self+" steps -definition "+quote(s.DefinitionID))
+				break
+			}
+			state := string(oncall.StateOf(step))
+			notes[1].add(name, fmt.Sprintf("%s %s at %s %s", words.Number(step.Runs, "run"), state, line(step.Step, 30), oncall.Outlook(step)),
+				self+" list -definition "+quote(s.DefinitionID)+" -step "+quote(step.Step)+" -state "+state)
+			notes[1].add("", errorLine(step.Error, 120))
+		}
+		if runs := oncall.RetryingRuns(&s); s.Retrying.N > runs {
+			notes[3].add(name, words.Number(store.Count{N: s.Retrying.N - runs, More: s.Retrying.More}, "event")+" retrying", self+" retrying -by error -definition "+quote(s.DefinitionID))
 		}
 		if s.Parked.N > 0 {
 			notes[1].add(name, words.Number(s.Parked, "event")+" parked", self+" parked -by error -definition "+quote(s.DefinitionID))
@@ -89,7 +103,13 @@ func printStatus(out io.Writer, self string, all []fleet.Status, late time.Durat
 			notes[2].add(name, words.Number(s.Suspended, "execution")+" suspended", self+" list -status suspended -definition "+quote(s.DefinitionID))
 		}
 		if s.Failed.N > 0 {
-			notes[2].add(name, words.Number(s.Failed, "execution")+" failed", self+" list -by error -status failed -definition "+quote(s.DefinitionID))
+			to, what := &notes[2], words.Number(s.Failed, "execution")+" failed"
+			if s.OftenFails() {
+				to, what = &notes[1], what+"; "+oncall.FailureShare(&s)
+			} else {
+				harmless++
+			}
+			to.add(name, what, self+" list -by error -status failed -definition "+quote(s.DefinitionID))
 		}
 	}
 	t.print(out)
@@ -118,6 +138,9 @@ func printStatus(out io.Writer, self string, all []fleet.Status, late time.Durat
 		fmt.Fprintln(out, verdict)
 		return
 	}
+	if n == harmless {
+		fmt.Fprint(out, "Nothing is stuck, and few executions have failed lately.\n\n")
+	}
 	first.rows = first.rows[:min(n, most)]
 	first.print(out)
 	if n > most {
@@ -132,8 +155,8 @@ func list(c *call) error {
 		return countErrors(c, q)
 	}
 	q = q.WithQueued()
-	t := newTable("", "ID", "DEFINITION", "STATUS", " MOVED", "OUTCOME OR ERROR")
-	shown, more := 0, true
+	t := newTable("", "ID", "DEFINITION", "STATUS", "STEP", " MOVED", "OUTCOME OR ERROR")
+	shown, more, steps := 0, true, false
 	for more && shown < c.limit {
 		if q.Limit = q.PageSize(); !q.Refined() {
 			q.Limit = min(q.Limit, c.limit-shown)
@@ -154,13 +177,18 @@ func list(c *call) error {
 				}
 				continue
 			}
-			t.add(line(it.ID, idWidth), line(it.DefinitionID, 30), standings[it.ID].String(), words.Ago(it.MovedAt), errorLine(cmp.Or(it.Error, it.Outcome), 80))
+			t.add(line(it.ID, idWidth), line(it.DefinitionID, 30), standings[it.ID].String(), line(standings[it.ID].Step(), 60), words.Ago(it.MovedAt),
+				errorLine(cmp.Or(standings[it.ID].At.Error, it.Error, it.Outcome), 80))
 		}
+		steps = steps || selection.HaveSteps(standings)
 		shown += len(items)
 		q.Cursor, more = page.Next, page.Next != "" || len(items) < len(page.Items)
 	}
 	if shown == 0 {
 		return c.noneFound("There is no such execution.")
+	}
+	if !steps {
+		t.dropColumn(3)
 	}
 	if !c.json {
 		t.print(c.out)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/store"
 )
 
@@ -85,12 +86,25 @@ func (m *metrics) text() []byte {
 		}
 	}
 	gauge("quorate_late_seconds", "How long the oldest due event has waited.", func(s *fleet.Status) float64 { return s.Late().Seconds() })
-	counts("quorate_events", "Events that wait,", []string{"due", "retrying", "delayed", "parked"}, func(s *fleet.Status) []store.Count {
+	counts("quorate_events", "Events that wait, and steps that are retried,", []string{"due", "retrying", "delayed", "parked"}, func(s *fleet.Status) []store.Count {
 		return []store.Count{s.Due, s.Retrying, s.Delayed, s.Parked}
 	})
 	counts("quorate_executions", "Executions", []string{"running", "suspended", "failed"}, func(s *fleet.Status) []store.Count {
 		return []store.Count{s.Running, s.Suspended, s.Failed}
 	})
+	counts("quorate_executions_ended", "The latest 200 executions that ended within an hour,", []string{"done", "failed"}, func(s *fleet.Status) []store.Count {
+		return []store.Count{{N: s.EndedLately - s.FailedLately}, {N: s.FailedLately}}
+	})
+	steps := func(name, help string, of func(oncall.StepGauge) float64) {
+		head(name, "gauge", help)
+		for i := range m.all {
+			for _, g := range oncall.StepGauges(&m.all[i]) {
+				fmt.Fprintf(&out, "%s{quorate_definition=\"%s\",quorate_step=\"%s\",quorate_state=\"%s\"} %v\n", name, label(m.all[i].DefinitionID), label(g.Step), g.State, of(g))
+			}
+		}
+	}
+	steps("quorate_step_runs", "Runs whose step is retrying or hung. Each error is counted to 1000.", func(g oncall.StepGauge) float64 { return float64(g.Runs) })
+	steps("quorate_step_failing_seconds", "For how long the first of these runs has been at the step.", func(g oncall.StepGauge) float64 { return g.Longest.Seconds() })
 	gauge("quorate_processes", "Processes that run the definition.", func(s *fleet.Status) float64 { return float64(s.Processes) })
 	gauge("quorate_paused", "1 if the definition is paused, otherwise 0.", func(s *fleet.Status) float64 { return oneIf(s.Paused) })
 	if len(m.all) == 0 || m.all[0].Cleanup.Error != "" {

@@ -29,7 +29,7 @@ func scrape(t *testing.T, m *metrics) string {
 
 var someStatus = []fleet.Status{{
 	Backlog:   store.Backlog{DefinitionID: "a \"b\"\\\n", Due: store.Count{N: 1000, More: true}, Parked: store.Count{N: 3}},
-	Processes: 2, Paused: true,
+	Processes: 2, Paused: true, FailingSteps: []fleet.FailingStep{{Step: "charge"}},
 }}
 
 // However many ask, the database is looked at once in five seconds, also while it fails.
@@ -93,7 +93,7 @@ func prometheusNames(t *testing.T) map[string]bool {
 	reader := metric.NewManualReader()
 	o := telemetry.New(telemetry.WithMeterProvider(metric.NewMeterProvider(metric.WithReader(reader))))
 	for _, kind := range []string{"paid", "timer:expire"} {
-		h := fleet.Handling{Definition: "order", Kind: kind, Handler: kind, Attempt: 1, First: true, Err: errors.New("no")}
+		h := fleet.Handling{Definition: "order", Kind: kind, Handler: kind, Attempt: 1, First: true, Err: errors.New("no"), Final: true}
 		o.End(o.Begin(t.Context(), h), h)
 		o.Failed(h, kind == "paid")
 	}

@@ -28,6 +28,12 @@ func newTable(indent string, headings ...string) *table { return &table{indent, 
 
 func (t *table) add(cells ...string) { t.rows = append(t.rows, cells) }
 
+func (t *table) dropColumn(i int) {
+	for k, row := range t.rows {
+		t.rows[k] = append(row[:i], row[i+1:]...)
+	}
+}
+
 func (t *table) print(out io.Writer) {
 	widths, right := make([]int, len(t.rows[0])), make([]bool, len(t.rows[0]))
 	for i, heading := range t.rows[0] {
@@ -36,13 +42,15 @@ func (t *table) print(out io.Writer) {
 	}
 	for _, row := range t.rows {
 		for i, cell := range row {
-			widths[i] = max(widths[i], utf8.RuneCountInString(cell))
+			if i < len(row)-1 || len(row) == len(widths) { // the last cell of a short row takes the room of the others
+				widths[i] = max(widths[i], utf8.RuneCountInString(cell))
+			}
 		}
 	}
 	for _, row := range t.rows {
 		line := t.indent
 		for i, cell := range row {
-			fill := strings.Repeat(" ", widths[i]-utf8.RuneCountInString(cell))
+			fill := strings.Repeat(" ", max(0, widths[i]-utf8.RuneCountInString(cell)))
 			if right[i] {
 				cell = fill + cell
 			} else {

@@ -72,6 +72,10 @@ func (w *world) fillFleet(now time.Time) {
 	const labels = `quorate_labels(execution_id,name,value)`
 	w.insert(w.n, labels, `'other/failed/'||i,'.error','parcel # was lost'`)
 	w.insert(w.n, labels, `'order/done/'||i,'customer','acme'`)
+	w.insert(w.n, `executions(id,definition_id,version,quorate_listed,commit_token,quorate_list,quorate_moved,quorate_summary,data)`,
+		`'saga/'||i,'saga',1,1,'0','RUNNING',%d+i,'["","/pay;is=retrying;since=1;left=9;v=1","","held up in saga at step \"pay\": no"]','{}'`, now.Add(-time.Minute).UnixMicro())
+	w.insert(w.n, labels, `'saga/'||i,'.error','held up in saga at step "pay": no'`)
+	w.executions(w.n, "saga/done/", "saga", store.StatusDone, now.Add(-time.Minute))
 	w.insert(w.n, labels, `'other/done/'||i,'.parent','other/running/'||i`)
 	w.insert(w.n, `quorate_children(parent_id,place,child_id,finished,bytes,data)`, `'other/running/'||i,1,'other/done/'||i,1,2,'{}'`)
 	w.insert(w.n, `quorate_journal(execution_id,place,data)`, `'other/done/'||i,0,'{}'`)

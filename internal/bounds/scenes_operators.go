@@ -34,6 +34,9 @@ func (w *world) playOperators(f *fleet.Fleet) {
 		"?view=executions", "?view=executions&definition=order&status=done", "?view=executions&order=newest", "?view=executions&label=customer=acme")
 	play("list by label and more", "list -label customer=acme -status running", "list -label customer=acme -newest", "list -by error -definition order")
 	play("list by prefix and time", "list -prefix order/done/1 -newest", "purge -yes -finished 30d -prefix order/done/100")
+	play("steps", "steps", "?view=steps", "list -state retrying", "list -contains lost", "?view=executions&definition=saga&step=pay&state=retrying",
+		"?view=executions&definition=trip&step=approval&state=receiving&order=oldest")
+	play("steps of one", "steps -definition saga", "?view=steps&definition=trip")
 	play("failed events", "parked", "parked -by error", "?view=events")
 	play("failed events of one", "parked -execution order/4")
 	play("retrying events", "retrying", "retrying -definition order", "?view=events&state=retrying")

@@ -69,8 +69,9 @@ func inbox() []bound {
 		is("find event", few, 0, "the timers and parked events of one execution").rare(),
 		is("definitions", 200, 0, "a look for each definition"),
 		is("overdue events", 3000, 0, "counts to 1,000"),
-		is("delayed events", 3000, 0, "counts to 1,000"),
-		is("parked events", 3000, 0, "counts to 1,000"),
+		is("delayed events", 30_000, 0, "counts to 10,000"),
+		is("parked events", 30_000, 0, "counts to 10,000"),
+		is("timers", 3000, 0, "those of 200 executions").rare(),
 		is("due events", 30_000, 0, "counts to 1,000, or a page of 20,000"),
 		is("queued events", 25_000, 0, "a page of 5,000, with a look for the execution of each"),
 		is("oldest event", 3000, 0, "the first 1,000"),
@@ -93,8 +94,14 @@ func inbox() []bound {
 func lists() []bound {
 	return []bound{
 		is("list", 3000, 0, "a page of up to 500 for each definition and status"),
+		is("list", 6000, 0, "a page of 1,000 of a search").in("steps"),
 		is("count", 3000, 0, "counts to 1,000"),
-		is("errors", 1100, 0, "counts to 1,000 for each of 1,000 kinds"),
+		is("held-up runs", 6000, 0, "counts to 1,000"),
+		is("held-up runs", 60_000, 0, "the first 10,000 with an error").in("retrying events"),
+		is("held-up runs", 30_000, 0, "the first 5,000 with an error").in("steps of one"),
+		is("next error", few, 0, "one look into an index"),
+		is("latest endings", 2500, 0, "200 for each status"),
+		is("errors", 2200, 0, "counts to 1,000 for each of 1,000 kinds"),
 	}
 }
 

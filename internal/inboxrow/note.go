@@ -16,6 +16,42 @@ func Note(since time.Time, pid int, host string) string {
 	return fmt.Sprintf("running since %s in process %d on %s", since.UTC().Format(time.RFC3339), pid, strings.Join(strings.Fields(host), "-"))
 }
 
+// What may follow a note. It has no space, so that release 4af4767 takes it for a part of the host's name.
+const (
+	untilMark = ",until="
+	hungMark  = ",hung"
+)
+
+const (
+	// NoteInterval is how often the note of a handler is renewed.
+	NoteInterval = time.Minute
+	// UntilOffset is how far the first letter of what [Until] returns is from its last, for SQL.
+	UntilOffset = "26"
+	// UntilNever is greater than all that Until returns.
+	UntilNever = untilMark + "9"
+)
+
+// Until returns the end of a note that holds up to a time. These texts are ordered as their times.
+func Until(t time.Time) string { return untilMark + t.UTC().Format(time.RFC3339) }
+
+// Vouched adds to a note that its handler keeps to its timeout. That lapses unless it is renewed, as after a crash.
+func Vouched(note string, now time.Time) string { return note + Until(now.Add(2*NoteInterval)) }
+
+// Hung adds to a note that its handler goes on after its timeout.
+func Hung(note string) string { return note + hungMark }
+
+// IsHung reports whether a note says so.
+func IsHung(note string) bool { return strings.HasSuffix(note, hungMark) }
+
+// Describe returns a note for a sentence.
+func Describe(note string) string {
+	if IsHung(note) {
+		return strings.TrimSuffix(note, hungMark) + ", and ignores its timeout"
+	}
+	note, _, _ = strings.Cut(note, untilMark)
+	return note
+}
+
 // SplitNote separates a row's error text from its note. Either may be empty.
 func SplitNote(stored string) (text, note string) {
 	i := strings.LastIndexByte(stored, '\n')

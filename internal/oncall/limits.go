@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -28,6 +29,8 @@ type Limit struct {
 	Interval time.Duration
 	// Reached tells that a further event would wait.
 	Reached bool
+	// Waiting is how many executions wait for it while it is reached, of those that workers have read.
+	Waiting int
 	// Err is why the row cannot be read.
 	Err string `json:",omitempty"`
 }
@@ -43,6 +46,9 @@ func (l Limit) Cells() []string {
 	} else if l.Running > 0 {
 		allows, state = fmt.Sprintf("%d at a time", l.Running), fmt.Sprintf("%s, %d held", state, l.Held)
 	}
+	if l.Waiting > 0 {
+		state += ", " + words.Thousands(l.Waiting) + " waiting"
+	}
 	return []string{l.DefinitionID, l.Name, l.Group, allows, state}
 }
 
@@ -51,6 +57,10 @@ type ledger struct {
 	Accounts []struct {
 		Lock, Fence int64
 		Held, Need  int
+	}
+	Queues []struct {
+		Lock, Fence int64
+		Waiting     int
 	}
 	Next     int64
 	Limit    int
@@ -97,6 +107,11 @@ func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
 		}
 		l.Running, l.Interval = stored.Limit, stored.Interval
 		l.Reached = stored.Next/1000 > integer(row[4]) || l.Running > 0 && needed >= l.Running
+		for _, q := range stored.Queues {
+			if l.Reached && fences[fmt.Sprint(permitLocks, q.Lock)] == q.Fence {
+				l.Waiting += q.Waiting
+			}
+		}
 	}
 	return found, nil
 }

@@ -52,7 +52,7 @@ func New(definition, id string) *store.Execution {
 func Restarted(x *store.Execution) *store.Execution {
 	next := x.Clone()
 	Reopen(next)
-	next.CreatedAt, next.ParentID, next.ChildID = time.Now(), "", ""
+	next.CreatedAt, next.ParentID, next.ChildID, next.ActivePath = time.Now(), "", "", ""
 	next.Context, next.History, next.Children = store.Object{}, store.Object{}, store.Object{}
 	unstartedAt.Set(next, x.Version)
 	if WithdrawnUpTo.In(x) {
@@ -92,6 +92,7 @@ func TakeNoState(x *store.Execution) bool { return HasNoState(x) && x.History.De
 func Suspend(x *store.Execution) {
 	x.Status = store.StatusSuspended
 	x.History.Delete(HaltedByKey)
+	forgetHoldUp(x)
 	KeepUnstarted(x)
 }
 

@@ -17,6 +17,7 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 	if err := record.SetRunHeader(c.Execution, h); err != nil {
 		return err
 	}
+	record.Stand(c.Execution, h.Position)
 	rows, err := addToBuffer(c.Execution, changed, bufferLimit(s))
 	hidden.Of(c).Set(rows, needs)
 	return err

@@ -42,6 +42,8 @@ type Header struct {
 	// OrderFrom is the place from which entries have [Entry.Skips] and [Entry.After]. Release 4af4767 drops those
 	// from the entries that it writes, and this from the header.
 	OrderFrom int `json:"order_from,omitempty"`
+	// Position is written beside the header, and not read back.
+	Position record.Position `json:"-"`
 }
 
 // HeaderOf returns the header of an execution, if that is a workflow's run.
@@ -195,6 +197,15 @@ func Name(kind Kind, name string, nth int) string {
 	}
 	if nth > 1 {
 		name += "#" + strconv.Itoa(nth)
+	}
+	return name
+}
+
+// BaseName returns an entry's name without the number of its use, so that the rounds of a loop are one step.
+func BaseName(name string) string {
+	marked := strings.TrimRight(name, "0123456789")
+	if marks := len(marked) - len(strings.TrimRight(marked, "#")); marked != name && marks%2 == 1 {
+		return marked[:len(marked)-1]
 	}
 	return name
 }

@@ -22,14 +22,20 @@ type Executions struct {
 	// Exact requires Error to be the execution's error to the letter.
 	Exact bool
 
-	contains string
+	// MaxRead ends a search for a step after about so many executions, however few have matched. 0 is no end.
+	MaxRead int
+
+	contains   string
+	step       string
+	state      record.StepState
+	onlyHeldUp bool // of those that are running
 }
 
 // Containing narrows q to errors that have part in them, ignoring case; "" changes nothing. No index
 // helps with that, so the statuses default to those in which a fleet's executions have errors.
 func (q Executions) Containing(part string) Executions {
 	if q.contains = part; part != "" && q.Status == nil {
-		q.Status = []store.Status{store.StatusFailed, store.StatusSuspended, store.StatusCancelled}
+		q.Status, q.onlyHeldUp = []store.Status{store.StatusRunning, store.StatusFailed, store.StatusSuspended, store.StatusCancelled}, true
 	}
 	return q
 }
@@ -65,39 +71,55 @@ var errQueuedByError = &store.InvalidError{Field: "Error", Reason: "cannot selec
 
 // Refined reports whether q may select fewer executions than its ListQuery.
 func (q Executions) Refined() bool {
-	return q.contains != "" || q.refinesError()
+	return q.contains != "" || q.refinesError() || q.hasPosition()
 }
 
 func (q Executions) refinesError() bool {
 	return q.Error != "" && (q.Exact || q.Error != store.ErrorGroup(q.Error))
 }
 
-// List is [fleet.Fleet.List] for q, whose Limit must be set. Only the last page can be empty, and
-// one of a search can have up to twice the Limit.
+// List is [fleet.Fleet.List] for q, whose Limit must be set. Only the last page can be empty, unless MaxRead
+// ends it, and one of a search can have up to twice the Limit.
 func (q Executions) List(ctx context.Context, f *fleet.Fleet) (store.Page, error) {
 	var found []store.Summary
-	for {
+	limit := q.Limit
+	if q.hasPosition() {
+		q.Limit = max(limit, searchPage)
+	}
+	for read := q.Limit; ; read += q.Limit {
 		page, err := q.page(ctx, f)
+		if len(page.Items) > limit && q.Limit > limit { // they are not rare
+			q.Limit = limit
+			continue
+		}
 		found = append(found, page.Items...)
-		if err != nil || page.Next == "" || len(found) >= q.Limit || len(found) > 0 && q.contains == "" {
+		if err != nil || page.Next == "" || len(found) >= limit || len(found) > 0 && q.contains == "" && !q.hasPosition() || q.hasRead(read) {
 			return store.Page{Items: found, Next: page.Next}, err
 		}
 		q.Cursor = page.Next
 	}
 }
 
+// searchPage is how many executions a search for a step reads at a time.
+const searchPage = 500
+
+func (q Executions) hasRead(n int) bool { return q.hasPosition() && q.MaxRead > 0 && n >= q.MaxRead }
+
 func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error) {
 	if q.contains != "" && q.hasQueued() {
 		return store.Page{}, errQueuedByError
 	}
-	page, err := f.List(ctx, q.ListQuery)
+	page, err := q.stored(ctx, f)
 	if err != nil || !q.Refined() {
 		return page, err
 	}
 	kept, kind := page.Items[:0], errortext.Kind(q.Error)
 	for _, it := range page.Items {
+		if !q.isAt(&it) {
+			continue
+		}
 		text := it.Error
-		if len(text) > summaryError-utf8.UTFMax {
+		if len(text) > summaryError-utf8.UTFMax && (q.contains != "" || q.refinesError()) {
 			x, err := f.Store().Load(ctx, it.ID).Await(ctx)
 			if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) {
 				continue // an unreadable value never matches
@@ -122,7 +144,8 @@ const summaryError = 200
 // Find is [fleet.Fleet.Find] for q.
 func (q Executions) Find(ctx context.Context, f *fleet.Fleet, limit int) (found []store.Summary, more bool, err error) {
 	seen := make(map[string]bool)
-	for q.Cursor, q.Limit = "", min(q.PageSize(), max(limit, 999)+1); ; {
+	q.Cursor, q.Limit = "", min(q.PageSize(), max(limit, 999)+1)
+	for read := q.Limit; ; read += q.Limit {
 		page, err := q.page(ctx, f)
 		if err != nil {
 			return nil, false, err
@@ -135,8 +158,8 @@ func (q Executions) Find(ctx context.Context, f *fleet.Fleet, limit int) (found 
 		if len(found) > limit {
 			return found[:limit], true, nil
 		}
-		if q.Cursor = page.Next; q.Cursor == "" {
-			return found, false, nil
+		if q.Cursor = page.Next; q.Cursor == "" || q.hasRead(read) {
+			return found, q.Cursor != "", nil
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
 
@@ -17,6 +18,8 @@ type Standing struct {
 	Status store.Status
 	// Phase is halted or cancelling, which no status tells, or "".
 	Phase string
+	// At is where a listed run stands, if that is known.
+	At record.Position
 }
 
 // String returns the status, as in "running" or "suspended (halted)".
@@ -28,6 +31,28 @@ func (s Standing) String() string {
 		return name
 	}
 	return name + " (" + s.Phase + ")"
+}
+
+// Step returns the step with its state, as in "charge (retrying, 22 attempts left)", or "".
+func (s Standing) Step() string {
+	switch at := s.At; {
+	case at.Step == "", at.State == record.StepFailed, at.State == record.StepSuspended:
+		return at.Step
+	case at.State == record.StepRetrying:
+		return at.Step + " (retrying, " + words.Number(store.Count{N: at.Left}, "attempt") + " left)"
+	default:
+		return at.Step + " (" + string(at.State) + ")"
+	}
+}
+
+// HaveSteps reports whether any execution of a list stands at a step.
+func HaveSteps(all map[string]Standing) bool {
+	for _, s := range all {
+		if s.At.Step != "" {
+			return true
+		}
+	}
+	return false
 }
 
 // IsQueued reports whether the latest run of an id has not begun.
@@ -57,7 +82,7 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 	for some := range slices.Chunk(list, 500) {
 		open := []string{}
 		for _, it := range some {
-			s := Standing{Status: it.Status}
+			s := Standing{Status: it.Status, At: record.PositionOf(&it)}
 			if record.IsHalted(&it) {
 				s.Phase = record.Halted.String()
 			}
@@ -72,7 +97,7 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 			}
 			for _, e := range urgent {
 				if e.Event.Kind == record.CancelKind {
-					all[e.ExecutionID] = Standing{all[e.ExecutionID].Status, record.Cancelling}
+					all[e.ExecutionID] = Standing{all[e.ExecutionID].Status, record.Cancelling, all[e.ExecutionID].At}
 				}
 			}
 			if len(urgent) < q.Limit {

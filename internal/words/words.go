@@ -22,13 +22,9 @@ func Thousands[N int | int64](n N) string {
 	return s
 }
 
-// Count returns a number. One that stands for more has a plus, and a question mark says that
-// there may be some.
+// Count returns a number. One that may stand for more has a plus.
 func Count(c store.Count) string {
-	switch {
-	case c.More && c.N == 0:
-		return "?"
-	case c.More:
+	if c.More {
 		return Thousands(c.N) + "+"
 	}
 	return Thousands(c.N)

@@ -47,7 +47,7 @@ func TestIndent(t *testing.T) {
 
 func TestNumber(t *testing.T) {
 	for want, n := range map[string]store.Count{
-		"0 events": {}, "1 event": {N: 1}, "999 events": {N: 999}, "1,000+ events": {N: 1000, More: true}, "1,234,567 events": {N: 1234567}, "? events": {More: true},
+		"0 events": {}, "1 event": {N: 1}, "999 events": {N: 999}, "1,000+ events": {N: 1000, More: true}, "1,234,567 events": {N: 1234567}, "0+ events": {More: true},
 	} {
 		if got := words.Number(n, "event"); got != want {
 			t.Errorf("%q, not %q", got, want)

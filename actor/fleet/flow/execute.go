@@ -22,6 +22,7 @@ import (
 type execution struct {
 	cancel   context.CancelFunc
 	deadline time.Time
+	hung     bool // it has ignored the deadline
 }
 
 // outcome is how an attempt has ended.
@@ -71,7 +72,7 @@ func (m *machine) launch() error {
 	for _, o := range due {
 		deadline := time.Now().Add(o.policy.Timeout)
 		ctx, cancel := context.WithDeadlineCause(m.ctx, deadline, fleet.ErrTimeout)
-		m.executing[o.Entry] = execution{cancel, deadline}
+		m.executing[o.Entry] = execution{cancel: cancel, deadline: deadline}
 		go execute(ctx, o, m.keyPrefix+o.KeySuffix(), m.outcomes)
 	}
 	return nil

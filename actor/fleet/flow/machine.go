@@ -233,7 +233,7 @@ func (m *machine) advance() error {
 func (m *machine) wait() error {
 	m.extendTimeout()
 	var alarm <-chan time.Time
-	if at := m.nextAlarm(); at != 0 {
+	if at := earlier(m.nextAlarm(), m.nextHang()); at != 0 {
 		alarm = time.After(time.Until(time.UnixMicro(at)))
 	}
 	var cancelled <-chan struct{}
@@ -246,13 +246,14 @@ func (m *machine) wait() error {
 	case <-cancelled:
 		return m.cancel()
 	case <-alarm:
+		m.markHung()
 	case <-m.ctx.Done():
 	}
 	return nil
 }
 
 func (m *machine) currentHeader() runlog.Header {
-	m.header.Entries = len(m.log.entries)
+	m.header.Entries, m.header.Position = len(m.log.entries), m.standsAt()
 	return m.header
 }
 

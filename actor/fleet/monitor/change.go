@@ -239,7 +239,7 @@ func (r *request) someEvents(d *deed) (*target, error) {
 // where returns the filters that are set.
 func (r *request) where() []choice {
 	where := []choice{}
-	for _, name := range []string{"definition", "execution", "status", "label", "parent", "prefix", "when", "error", "match"} {
+	for _, name := range []string{"definition", "execution", "status", "step", "state", "label", "parent", "prefix", "when", "error", "match"} {
 		if text := r.Get(name); text != "" && (name != "match" || r.Get("error") != "") {
 			where = append(where, choice{text, name})
 		}

@@ -10,13 +10,14 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/store"
 )
 
 // The names of the values that select executions, and of those that select events.
 var (
-	filters      = []string{"definition", "status", "label", "error", "match", "parent", "prefix", "when", "at", "order"}
+	filters      = []string{"definition", "status", "label", "error", "match", "parent", "prefix", "when", "at", "order", "step", "state"}
 	eventFilters = []string{"state", "definition", "execution", "error", "match"}
 )
 
@@ -103,8 +104,8 @@ func (r *request) query() (q selection.Executions, err error) {
 	if err := r.checkFilters(filters); err != nil {
 		return q, err
 	}
-	if order := r.Get("order"); order != "" && order != "newest" {
-		return q, badRequest("There is no order “%s”: use newest, or leave it out.", order)
+	if order := r.Get("order"); order != "" && order != "newest" && order != "oldest" {
+		return q, badRequest("There is no order “%s”: use newest or oldest, or leave it out.", order)
 	}
 	whole, part := r.errorFilter()
 	q.IDPrefix, q.NewestFirst = r.Get("prefix"), r.Get("order") == "newest"
@@ -131,7 +132,16 @@ func (r *request) query() (q selection.Executions, err error) {
 	default:
 		err = badRequest("A time is written as “since 1h”, “idle 12h” or “finished 30d”.")
 	}
-	return q.Containing(part), err
+	if r.Get("order") == "oldest" && r.Get("when") == "" {
+		q.MovedSince = time.Unix(1, 0) // each filter by time lists by time
+	}
+	var state record.StepState
+	if text := r.Get("state"); text != "" && err == nil {
+		if state, err = selection.ParseState(text); err != nil {
+			return q, badRequest("The state cannot be used: %v.", err)
+		}
+	}
+	return q.At(r.Get("step"), state).Containing(part), err
 }
 
 var spacedWord = regexp.MustCompile(`([\s\pZ]*)([^\s\pZ]+)`)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -18,6 +19,9 @@ import (
 
 // pageSize is how many rows a page has.
 const pageSize = 50
+
+// searched is how many executions a page reads in search of a step.
+const searched = 10_000
 
 // executionList is the view of many executions.
 type executionList struct {
@@ -37,6 +41,7 @@ func (r *request) executions(w http.ResponseWriter) error {
 	l := executionList{Actions: []fleet.Action{fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionSuspend, fleet.ActionResume, fleet.ActionDelete}}
 	l.Actions = slices.DeleteFunc(l.Actions, func(a fleet.Action) bool { return len(a.Narrow(q.ListQuery).Status) == 0 })
 	q = q.WithQueued()
+	q.MaxRead = searched
 	if l.Total, err = q.Count(r.Context(), r.h.fleet, lookedAt); err != nil {
 		return err
 	}
@@ -99,6 +104,7 @@ type eventList struct {
 	Definitions []string
 	Next        string
 	Retrying    bool
+	Runs        int // that retry a step, which is no event
 }
 
 func (r *request) events(w http.ResponseWriter) error {
@@ -126,6 +132,17 @@ func (r *request) events(w http.ResponseWriter) error {
 	}
 	if l.Definitions, err = r.definitions(); err != nil {
 		return err
+	}
+	if l.Retrying {
+		o, err := r.h.recent.get(r.Context(), keptFor, r.h.look)
+		if err != nil {
+			return err
+		}
+		for _, s := range o.Status {
+			if d := r.Get("definition"); d == "" || d == s.DefinitionID {
+				l.Runs += oncall.RetryingRuns(&s)
+			}
+		}
 	}
 	r.Title, r.Page, r.Body = "Failed events", "events", l
 	return r.show(w, http.StatusOK, "events.html")

@@ -193,6 +193,8 @@ func (r *request) answer(w http.ResponseWriter) error {
 		return r.executions(w)
 	case r.Get("view") == "events":
 		return r.events(w)
+	case r.Get("view") == "steps":
+		return r.steps(w)
 	case r.Get("view") == "workers":
 		return showTable(r, w, oncall.Workers, "definition")
 	case r.Get("view") == "schedules":
@@ -276,7 +278,7 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 var pages = sync.OnceValue(func() map[string]*template.Template {
 	all := make(map[string]*template.Template)
 	layout := template.Must(template.New("").Funcs(functions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html", "web/journal.html"))
-	for _, name := range []string{"overview.html", "executions.html", "events.html", "execution.html", "table.html", "unreadable.html", "confirm.html", "problem.html"} {
+	for _, name := range []string{"overview.html", "executions.html", "events.html", "execution.html", "steps.html", "table.html", "unreadable.html", "confirm.html", "problem.html"} {
 		all[name] = template.Must(template.Must(layout.Clone()).ParseFS(web, "web/"+name))
 	}
 	return all

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -24,6 +25,8 @@ const (
 	lookedAt = 1000
 	// mostErrors is how many different errors the first view lists.
 	mostErrors = 15
+	// mostFailingSteps is how many it lists of the steps and errors of one workflow.
+	mostFailingSteps = 5
 	// restAfter is how long an execution may stand still before the first view mentions it.
 	restAfter = 24 * time.Hour
 )
@@ -32,6 +35,7 @@ const (
 type overview struct {
 	at            time.Time
 	Status        []fleet.Status
+	Steps         []fleet.FailingStep
 	Failing       []failing
 	MoreFailing   int
 	Stuck         []stuck
@@ -41,6 +45,7 @@ type overview struct {
 	Traffic       chart
 	Headline      string
 	Calm          bool
+	Failed        store.Count // executions, however long ago
 }
 
 // failing is what fails with one error.
@@ -115,7 +120,9 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 	g.Go(func() error {
 		groups, err := st.Errors(beside, store.ListQuery{}) // without filters it is cheap
 		for _, g := range groups {
-			failed = append(failed, failing{Kind: "failed", Error: g.Error, Count: g.Count})
+			if !strings.HasPrefix(g.Error, record.HeldUp) {
+				failed = append(failed, failing{Kind: "failed", Error: g.Error, Count: g.Count})
+			}
 		}
 		return err
 	})
@@ -131,7 +138,7 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 		return nil, err
 	}
 	for _, s := range o.Status {
-		if s.Retrying.N > 0 {
+		if o.Steps = append(o.Steps, s.FailingSteps[:min(len(s.FailingSteps), mostFailingSteps)]...); s.Retrying.N > 0 {
 			more, err := h.failing(ctx, "retrying", store.FailedQuery{Retrying: true, DefinitionID: s.DefinitionID})
 			if err != nil {
 				return nil, err
@@ -183,17 +190,24 @@ func (o *overview) findStuck(suspended store.Page) {
 
 // sumUp writes the headline.
 func (o *overview) sumUp() {
-	var parked, failed, retrying store.Count
+	var parked, retrying, hung store.Count
+	often := false
 	for _, s := range o.Status {
 		plus(&parked, s.Parked)
-		plus(&failed, s.Failed)
 		plus(&retrying, s.Retrying)
+		plus(&o.Failed, s.Failed)
+		often = often || s.OftenFails()
+		for _, step := range s.FailingSteps {
+			if step.Hung {
+				plus(&hung, step.Runs)
+			}
+		}
 	}
 	var say []string
 	for _, part := range []struct {
 		n    store.Count
 		what string
-	}{{parked, " parked"}, {failed, " failed"}, {retrying, " being retried"}, {store.Count{N: len(o.Stuck), More: o.MoreSuspended}, " stuck"}} {
+	}{{parked, " parked"}, {o.Failed, " failed"}, {retrying, " being retried"}, {hung, " hung"}, {store.Count{N: len(o.Stuck), More: o.MoreSuspended}, " stuck"}} {
 		if part.n.N > 0 {
 			say = append(say, words.Count(part.n)+part.what)
 		}
@@ -201,7 +215,7 @@ func (o *overview) sumUp() {
 	if slices.ContainsFunc(o.Cleanup, func(f oncall.Finding) bool { return f.Alarm }) {
 		say = append(say, "Clean-up is behind")
 	}
-	o.Calm = len(say) == 0
+	o.Calm = len(say) == 0 || len(say) == 1 && o.Failed.N > 0 && !often
 	o.Headline = strings.Join(say, ", ")
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runview"
 	"github.com/quorate/quorate/internal/selection"
@@ -26,6 +27,11 @@ var functions = template.FuncMap{
 	"button":    func(name any) *deed { return deedOf(fmt.Sprint(name)) },
 	"publisher": func(definition string) bool { return strings.HasPrefix(definition, record.PublisherPrefix) }, // it has no executions
 	"slots":     func() int { return store.Slots },
+	"states":    selection.StateNames,
+	"haveSteps": selection.HaveSteps,
+	"stateOf":   oncall.StateOf,
+	"outlook":   oncall.Outlook,
+	"since":     func(t time.Time) string { return words.Short(time.Since(t)) },
 	"statuses":  statusChoices,
 	"steps":     runview.Rows,
 	"span":      spanOf,

@@ -140,6 +140,9 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 		return nil, nil, err
 	}
 	*t.State = *committed.Execution() // steps work on copies, so it is the task's alone
+	if t.failed && t.State.Status == store.StatusFailed {
+		t.Log.Warn("fleet: an execution has failed", "definition", t.Def.Name, "execution", t.ID, "error", t.State.Error)
+	}
 	if len(t.Next.Replies) > 0 {
 		t.Replies.Deliver(t.Next.Replies)
 	}

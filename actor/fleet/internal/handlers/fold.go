@@ -21,6 +21,7 @@ type fold struct {
 	events []*store.InboxEntry
 	first  bool // the execution has handled no event before the current one
 	ran    bool // a handler has; otherwise there is nothing to store
+	failed bool // a handler has ended the execution as failed
 	hasSQL bool // the next handler may want to read what it writes
 
 	family effects.Family

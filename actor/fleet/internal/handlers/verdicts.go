@@ -101,6 +101,10 @@ func (t *Executor) run(h *Handler, s *effects.Step, e *store.InboxEntry) error {
 		s.Check(record.SetTrace(&s.Event, span))
 	}
 	err := fault.Safely(func() error { return t.variant.Invoke(c, h, s) })
+	if x := s.Commit.Execution; err == nil && s.Err == nil && x.Status == store.StatusFailed {
+		c.Fails(x.Error)
+		t.failed = true
+	}
 	if c.HasCheckpoints() {
 		h.Alone.Store(true)
 	}

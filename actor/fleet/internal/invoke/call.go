@@ -2,6 +2,7 @@ package invoke
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -27,6 +28,7 @@ type Call struct {
 	cancel  context.CancelCauseFunc
 	shown   *process.Handling // to the observer, if there is one
 	scope   handlerContext
+	expired atomic.Bool             // it goes on well after its timeout
 	journal atomic.Pointer[Journal] // nil until the handler uses a checkpoint
 
 	mu    sync.Mutex // keeps a restart of the timer from undoing its end
@@ -105,10 +107,18 @@ func (c *Call) ExpireAfter(d time.Duration) {
 func (c *Call) expire() {
 	c.cancel(fault.ErrTimeout)
 	time.AfterFunc(sched.Patience, func() {
+		c.expired.Store(true)
 		if t := c.task; t.Host.Stuck(c) {
 			t.Log.Error("fleet: a handler goes on although its context has ended; its execution stands still", "definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
 		}
 	})
+}
+
+// Fails tells the observer, with the end of the call, that the handler has ended its execution as failed.
+func (c *Call) Fails(reason string) {
+	if c.shown != nil {
+		c.shown.Err, c.shown.Final = errors.New(reason), true
+	}
 }
 
 // End returns the handler's error, with the reason if its context has ended.
@@ -118,7 +128,7 @@ func (c *Call) End(err error) error {
 	c.timer.Stop()
 	c.mu.Unlock()
 	if err = fault.WithCause(c.Ctx, err); c.shown != nil {
-		if c.shown.Took = time.Since(c.Began); !fault.IsAgain(err) {
+		if c.shown.Took = time.Since(c.Began); !c.shown.Final && !fault.IsAgain(err) {
 			c.shown.Err = err
 		}
 		c.task.Observer.End(c.Ctx, *c.shown)

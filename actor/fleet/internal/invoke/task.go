@@ -6,6 +6,7 @@ import (
 	"context"
 	"os"
 	"sync/atomic"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/control"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
@@ -72,7 +73,11 @@ func (t *Task) Running() (*store.InboxEntry, string) {
 		return nil, ""
 	}
 	host, _ := os.Hostname()
-	return c.Event, inboxrow.Note(c.Began, os.Getpid(), host)
+	note := inboxrow.Note(c.Began, os.Getpid(), host)
+	if c.expired.Load() {
+		return c.Event, inboxrow.Hung(note)
+	}
+	return c.Event, inboxrow.Vouched(note, time.Now())
 }
 
 // Events selects the events that wait for the execution.

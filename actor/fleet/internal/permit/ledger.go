@@ -16,6 +16,34 @@ type Ledger struct {
 	Limit int `json:"limit,omitempty"`
 	// Interval is the time between two starts, also for operators.
 	Interval time.Duration `json:"interval,omitempty"`
+	// Queues are for operators too. Release 4af4767 drops them when it writes.
+	Queues []Queue `json:"queues,omitempty"`
+}
+
+// Queue is how many executions have waited in a process at a time.
+type Queue struct {
+	Holder
+	Waiting int   `json:"waiting"`
+	At      int64 `json:"at"`
+}
+
+// queueInterval is how old the length of a queue must be to be worth a write of its own.
+const queueInterval = 2 * time.Second
+
+// noteQueue updates the queue of a process if the ledger is written anyway, or seldom. It reports whether it is written.
+func (l *Ledger) noteQueue(ask Ask, me Holder, now time.Time, alive func(Holder) bool, written bool) bool {
+	var mine Queue
+	if at := slices.IndexFunc(l.Queues, func(q Queue) bool { return q.Holder == me }); at >= 0 {
+		mine = l.Queues[at]
+	}
+	if !written && (mine.Waiting == ask.Waiting || now.Sub(time.Unix(0, mine.At)).Abs() < queueInterval || mine.At == 0 && ask.Waiting < 2) {
+		return false
+	}
+	l.Queues = slices.DeleteFunc(slices.Clone(l.Queues), func(q Queue) bool { return q.Holder == me || !alive(q.Holder) })
+	if ask.Waiting > 0 {
+		l.Queues = append(l.Queues, Queue{me, ask.Waiting, now.UnixNano()})
+	}
+	return true
 }
 
 // Account is what a process holds and needs.

@@ -39,6 +39,8 @@ type Ask struct {
 	// Unused is how many starts of its last block it gives back, and Receipt that block's.
 	Unused  int
 	Receipt int64
+	// Waiting is how many executions wait for the limit in the process.
+	Waiting int
 }
 
 // Grant is the answer to an Ask.
@@ -117,7 +119,10 @@ func Exchange(t Table, me Holder, asks []Ask) ([]Grant, error) {
 		} else {
 			grants[i], changed = rows[i].reserve(ask, now)
 		}
-		if changed || rows[i].Aging && len(rows[i].Accounts) > 0 {
+		if g := grants[i]; g.Wait <= 0 { // these start now
+			ask.Waiting = max(0, ask.Waiting-(g.Permits-ask.Keep))
+		}
+		if rows[i].noteQueue(ask, me, now, t.Alive, changed) || rows[i].Aging && len(rows[i].Accounts) > 0 {
 			writes, written = append(writes, rows[i]), append(written, &grants[i])
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -137,6 +138,7 @@ func (t *table) Swap(rows []permit.Row) ([]bool, error) {
 type Use struct {
 	Name, Group string
 	IsRate      bool
+	Waiting     int // executions, as their processes last said
 }
 
 // Reached returns limits of a definition that hold events back, of the first thousand in use.
@@ -155,8 +157,33 @@ func Reached(ctx context.Context, s *store.Store, definition string) (reached []
 		if l.Next > now.UnixNano() || l.Limit > 0 && needed >= l.Limit {
 			name, _ := fields[0].Bytes()
 			group, _ := fields[1].Bytes()
-			reached = append(reached, Use{name, group, l.Limit == 0})
+			use := Use{Name: name, Group: group, IsRate: l.Limit == 0}
+			for _, q := range l.Queues {
+				use.Waiting += q.Waiting
+			}
+			reached = append(reached, use)
 		}
 	}
 	return reached, err
+}
+
+// Describe names the limits of a definition that are reached, those with the longest queues first, or returns "".
+func Describe(ctx context.Context, s *store.Store, definition string) (string, error) {
+	reached, err := Reached(ctx, s, definition)
+	slices.SortStableFunc(reached, func(a, b Use) int { return b.Waiting - a.Waiting })
+	var names []string
+	for i, use := range reached {
+		if i == 5 {
+			names = append(names, "and more")
+			break
+		}
+		if use.Group != "" {
+			use.Name += fmt.Sprintf(" (%q)", use.Group)
+		}
+		if use.Waiting > 0 {
+			use.Name += " with " + words.Thousands(use.Waiting) + " waiting"
+		}
+		names = append(names, use.Name)
+	}
+	return strings.Join(names, ", "), err
 }

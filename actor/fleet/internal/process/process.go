@@ -48,6 +48,7 @@ type Handling struct {
 	First                                     bool
 	Waited, Took                              time.Duration
 	Err                                       error
+	Final                                     bool
 }
 
 // Rejection converts to fleet.RejectedError.

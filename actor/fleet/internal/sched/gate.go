@@ -56,6 +56,7 @@ func (c *Core) leads(m *mailbox, needs *Needs) bool {
 			c.enter(m, closed)
 		}
 		m.gate = c.gateOf(needs)
+		m.gate.count(1)
 	}
 	g := m.gate
 	if g.head == nil && (g.queue.len == 0 || g.queue.first == m) {
@@ -82,9 +83,17 @@ func (c *Core) gateOf(needs *Needs) *gate {
 	return g
 }
 
+// count notes mailboxes that come to the gate, or leave it.
+func (g *gate) count(n int) {
+	for _, p := range g.pools {
+		p.waiting += n
+	}
+}
+
 func (c *Core) leaveGate(m *mailbox) {
 	delete(c.prefetches, m)
 	g := m.gate
+	g.count(-1)
 	if m.gate = nil; g.head == m {
 		g.head, g.passed = nil, 0
 	}

@@ -12,6 +12,7 @@ type pool struct {
 	permit.Key
 	alarm
 	gates    int  // that need it
+	waiting  int  // mailboxes at these, for operators
 	pins     int  // heads that wait for a later pool, and keep a permit of this one meanwhile
 	reserved int  // by heads that are asking another pool
 	waiters  list // heads that lack it
@@ -204,7 +205,7 @@ func (c *Core) sendAsks() {
 }
 
 func (c *Core) askOf(p *pool) permit.Ask {
-	ask := permit.Ask{Key: p.Key, Unsure: p.unsure, Refusals: p.refusals}
+	ask := permit.Ask{Key: p.Key, Unsure: p.unsure, Refusals: p.refusals, Waiting: p.waiting}
 	for m := p.waiters.first; m != nil; m = m.next {
 		ask.Need += c.demand(m.gate)
 	}

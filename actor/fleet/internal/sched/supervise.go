@@ -1,6 +1,10 @@
 package sched
 
-import "time"
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+)
 
 // right is what entitles a task to run.
 type right uint8
@@ -91,6 +95,8 @@ func (c *Core) ChoreDone(t *Task, chore Action, ok bool) {
 	switch {
 	case !ok:
 		*t.planned(chore) = c.now.Add(choreRetry)
+	case chore == Note && t.noteAt.IsZero():
+		t.noteAt = c.now.Add(inboxrow.NoteInterval)
 	case chore == HandOver:
 		c.setRight(t, byLock)
 	case chore == Acquit && c.defendant == t.mailbox:

@@ -207,6 +207,7 @@ func (c *Core) Stuck(t *Task) bool {
 	if c.enter(t.mailbox, stuck); c.defendant == t.mailbox {
 		t.acquitAt = c.now // its trial would never end
 	}
+	t.noteAt = c.now
 	c.supervise(t)
 	return true
 }

@@ -1,0 +1,88 @@
+package flow
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// standsAt returns the open step that best explains where the run stands.
+func (m *machine) standsAt() record.Position {
+	if m.run == nil {
+		return record.Position{}
+	}
+	var at *operation
+	rank := len(record.StepStates)
+	for _, open := range [...][]*operation{m.run.queue, m.run.awaited.choices()} {
+		for _, o := range open {
+			if !o.Open() {
+				continue
+			}
+			if r := slices.Index(record.StepStates, m.stateOf(o)); r < rank {
+				at, rank = o, r
+			}
+		}
+	}
+	if at == nil {
+		p := record.Position{Step: runlog.BaseName(m.run.culprit), State: record.StepRunning, Since: time.Now()}
+		if len(m.log.children) > 0 {
+			p.State = record.StepAwaiting
+		}
+		return p
+	}
+	p := record.Position{Step: runlog.BaseName(at.Name), State: record.StepStates[rank], Since: time.UnixMicro(at.Began)}
+	p.Failed, p.Left = at.Attempts-at.Forgiven, max(0, at.policy.MaxAttempts-at.Attempts+at.Forgiven)
+	if p.State == record.StepHung {
+		p.Error = ignoresTimeout(at)
+	} else if at.Error != nil {
+		p.Error = at.Error.Text
+	}
+	return p
+}
+
+func (m *machine) stateOf(o *operation) record.StepState {
+	switch {
+	case o.State == runlog.Parked:
+		return record.StepParked
+	case m.executing[o.Entry].hung:
+		return record.StepHung
+	case o.Kind == runlog.Receive:
+		return record.StepReceiving
+	case o.Kind == runlog.Child:
+		return record.StepAwaiting
+	case o.Attempts > o.Forgiven:
+		return record.StepRetrying
+	case o.Kind == runlog.Sleep, o.Due != 0:
+		return record.StepSleeping
+	}
+	return record.StepRunning
+}
+
+func ignoresTimeout(o *operation) string {
+	return fmt.Sprintf("it goes on after its timeout of %s", o.policy.Timeout)
+}
+
+// nextHang returns when the next executing step counts as hung, or 0.
+func (m *machine) nextHang() (at int64) {
+	for _, x := range m.executing {
+		if !x.hung {
+			at = earlier(at, x.deadline.Add(sched.Patience).UnixMicro())
+		}
+	}
+	return at
+}
+
+// markHung reports the steps that ignore their timeout. The next commit shows them.
+func (m *machine) markHung() {
+	for _, o := range m.run.queue {
+		if x, executes := m.executing[o.Entry]; executes && !x.hung && time.Now().UnixMicro() >= x.deadline.Add(sched.Patience).UnixMicro() {
+			x.hung = true
+			m.executing[o.Entry], m.unsaved = x, true
+			m.turn.Warn("a step hangs, so its run stands still", fmt.Errorf("step %q: %s", o.Name, ignoresTimeout(o)))
+		}
+	}
+}

@@ -1,0 +1,71 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/standing"
+	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/store"
+)
+
+// retryingRuns returns the runs with a step that is tried again, as far as the filters for events select them.
+func (c *call) retryingRuns() (runs []standing.Run, err error) {
+	s, names, limit := c.Store().Sync(), []string{c.definition}, max(searchedToShow, c.limit)
+	if c.definition == "" {
+		if names, err = standing.Definitions(c, s); err != nil {
+			return nil, err
+		}
+	}
+	runs, more, err := standing.HeldUp(c, s, names, limit)
+	if more {
+		c.note("Only %s runs with each error were searched; there are more. Add -limit all.", words.Thousands(limit))
+	}
+	return slices.DeleteFunc(runs, func(r standing.Run) bool {
+		hasError := c.errorText == "" || errortext.Equal(c.errorText, r.Error) || !c.exact && errortext.Kind(c.errorText) == errortext.Kind(r.Error)
+		return r.State != record.StepRetrying || !hasError || !errortext.Contains(r.Error, c.contains) ||
+			!strings.HasPrefix(r.ExecutionID, c.prefix) || c.exec != "" && c.exec != r.ExecutionID
+	}), err
+}
+
+// showRetrying shows such runs, or counts them by step and error.
+func (c *call) showRetrying(runs []standing.Run) error {
+	if c.by != "" {
+		return c.showRetryingGroups(firstGroups(c, standing.Groups(runs)))
+	}
+	shown := runs[:min(len(runs), c.limit)]
+	if c.json {
+		return printEach(c, shown)
+	}
+	t := newTable("", "EXECUTION", "DEFINITION", "STEP", " SINCE", " FAILED", " LEFT", "LAST ERROR")
+	for _, r := range shown {
+		t.add(line(r.ExecutionID, idWidth), line(r.DefinitionID, 30), line(r.Step, 30), words.Ago(r.Since), fmt.Sprint(r.Failed), fmt.Sprint(r.Left), errorLine(r.Error, 80))
+	}
+	if t.print(c.out); len(runs) > len(shown) {
+		more := slices.ContainsFunc(runs, func(r standing.Run) bool { return r.More })
+		c.footer("These are the first %d of %s: add -limit all. To group them: %s retrying -by error%s", len(shown), words.Count(store.Count{N: len(runs), More: more}), c.self, c.sameFilters())
+	}
+	return nil
+}
+
+func (c *call) showRetryingGroups(groups []standing.Group) error {
+	if c.json {
+		return printEach(c, groups)
+	}
+	t := newTable("", " RUNS", "DEFINITION", "STEP", " SINCE", " ATTEMPTS LEFT", "ERROR")
+	for _, g := range groups {
+		t.add(words.Count(g.Runs), line(g.DefinitionID, 30), line(g.Step, 30), words.Ago(g.Since), fmt.Sprint(g.AttemptsLeft), errorLine(g.Error, 120))
+	}
+	t.print(c.out)
+	scope := ""
+	if c.prefix != "" {
+		scope = " -prefix " + quote(c.prefix)
+	}
+	if c.exec == "" {
+		c.footer("To try the first step again now: %s retry-step -definition %s -step %s -state retrying%s", c.self, quote(groups[0].DefinitionID), quote(groups[0].Step), scope)
+	}
+	return nil
+}

@@ -1,0 +1,104 @@
+package selection
+
+import (
+	"context"
+	"encoding/base64"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/standing"
+	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/store"
+)
+
+// StateNames are the states of steps as operators write them.
+func StateNames() (names []string) {
+	for _, s := range record.StepStates {
+		names = append(names, string(s))
+	}
+	return names
+}
+
+// ParseState reads the state of a step.
+func ParseState(text string) (record.StepState, error) {
+	if state := record.StepState(strings.ToLower(text)); slices.Contains(record.StepStates, state) {
+		return state, nil
+	}
+	return "", fmt.Errorf("there is no state %q%s: use one of %s", text, words.DidYouMean(text, StateNames()), strings.Join(StateNames(), ", "))
+}
+
+// At narrows q to the runs of workflows that stand at a step, in a state, or both; "" keeps all. An index finds
+// those that retry or hang. For the others it goes through the executions in their status.
+func (q Executions) At(step string, state record.StepState) Executions {
+	if q.step, q.state = step, state; step == "" && state == "" {
+		return q
+	}
+	statuses := []store.Status{store.StatusRunning}
+	switch state {
+	case "":
+		statuses = append(statuses, store.StatusSuspended, store.StatusFailed)
+	case record.StepParked, record.StepSuspended:
+		statuses[0] = store.StatusSuspended
+	case record.StepFailed:
+		statuses[0] = store.StatusFailed
+	}
+	if q.Status != nil {
+		statuses = slices.DeleteFunc(statuses, func(s store.Status) bool { return !slices.Contains(q.Status, s) })
+	}
+	q.Status, q.onlyHeldUp = statuses, state.HoldsUp()
+	return q
+}
+
+func (q Executions) hasPosition() bool { return q.step != "" || q.state != "" }
+
+func (q Executions) isAt(it *store.Summary) bool {
+	if !q.hasPosition() {
+		return true
+	}
+	p := record.PositionOf(it)
+	return (q.step == "" || q.step == p.Step) && (q.state == "" || q.state == p.State)
+}
+
+// stored returns a page of what the store's indexes find for q. If only running executions that are held up can
+// match, those come first, one error after the other, so that the others are not read. The cursor then is that error,
+// or nothing after the last, a dot, and the store's cursor.
+func (q Executions) stored(ctx context.Context, f *fleet.Fleet) (page store.Page, err error) {
+	if !q.onlyHeldUp || q.Error != "" || !slices.Contains(q.Status, store.StatusRunning) {
+		return f.List(ctx, q.ListQuery)
+	}
+	encoded, cursor, continues := strings.Cut(q.Cursor, ".")
+	decoded, err := base64.RawURLEncoding.DecodeString(encoded)
+	if err != nil || !continues && q.Cursor != "" {
+		return page, &store.InvalidError{Field: "Cursor", Reason: "is not one that a list with these filters returned"}
+	}
+	group := string(decoded)
+	if !continues {
+		if group, err = standing.NextError(ctx, f.Store().Sync(), q.DefinitionID, ""); err != nil {
+			return page, err
+		}
+	}
+	list, others := q.ListQuery, slices.DeleteFunc(slices.Clone(q.Status), func(s store.Status) bool { return s == store.StatusRunning })
+	if list.Cursor, list.Status = cursor, others; group == "" {
+		if page, err = f.List(ctx, list); page.Next != "" {
+			page.Next = "." + page.Next
+		}
+		return page, err
+	}
+	list.Error, list.Status, list.DefinitionID = group, nil, "" // with those, PostgreSQL may go through all that run
+	if page, err = f.List(ctx, list); err != nil {
+		return page, err
+	}
+	page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool {
+		return !record.PositionOf(&it).State.HoldsUp() || q.DefinitionID != "" && it.DefinitionID != q.DefinitionID
+	})
+	if page.Next == "" {
+		if group, err = standing.NextError(ctx, f.Store().Sync(), q.DefinitionID, group); group == "" && len(others) == 0 {
+			return page, err
+		}
+	}
+	page.Next = base64.RawURLEncoding.EncodeToString([]byte(group)) + "." + page.Next
+	return page, err
+}

@@ -1,0 +1,168 @@
+// Package standing reads how runs stand: which are held up by a step, and how many executions end as failed.
+// The work grows neither with the executions that are well nor with the past.
+package standing
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Run is one that a step holds up.
+type Run struct {
+	ExecutionID, DefinitionID string
+	record.Position
+	// More tells that others like it may have been left out.
+	More bool `json:"-"`
+
+	group string // of its error in the store's index
+}
+
+// heldPages is how many pages [HeldUp] reads of a definition. One error takes at most one.
+const heldPages = 5
+
+// heldSQL passes over runs that an earlier release has moved on without removing their error.
+func heldSQL(d engine.Dialect) string {
+	join := `executions e WHERE e.id=l.execution_id AND`
+	if d == engine.PostgreSQL {
+		join = `LATERAL (SELECT * FROM executions x WHERE x.id=l.execution_id OFFSET 0) e WHERE`
+	}
+	return `SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary FROM quorate_labels l CROSS JOIN ` + join +
+		` l.name='.error' AND l.value>? AND l.value<? AND e.definition_id||''=? AND e.quorate_list IN ('RUNNING','RUNNING+')` +
+		` AND e.quorate_summary LIKE '%` + record.VersionMark + `'||e.version||'"%' ORDER BY l.value LIMIT ?`
+}
+
+// errorRange returns two texts between which the store's index has the errors of runs that are held up, of one
+// definition or of all.
+func errorRange(definition string) (after, before string) {
+	after = record.HeldUp
+	if definition != "" {
+		after = store.ErrorGroup(record.HeldUpIn(definition))
+	}
+	return after, after + string(utf8.MaxRune)
+}
+
+// HeldUp returns the runs of some definitions that are held up: up to limit with each error, and whether there may be
+// more. If there are none, that takes one request.
+func HeldUp(ctx context.Context, s *store.Store, definitions []string, limit int) (runs []Run, more bool, err error) {
+	after, sql := make(map[string]string), heldSQL(s.Traits().Dialect)
+	for page := 1; len(definitions) > 0; page++ {
+		stmts := make([]engine.Statement, len(definitions))
+		for i, name := range definitions {
+			first, end := errorRange(name)
+			stmts[i] = engine.Statement{Name: "held-up runs", SQL: sql,
+				Args: []engine.Value{engine.Text(cmp.Or(after[name], first)), engine.Text(end), engine.Text(name), engine.Int(int64(limit) + 1)}}
+		}
+		results, err := query(ctx, s, stmts)
+		if err != nil {
+			return nil, false, fmt.Errorf("look for runs that are held up: %w", err)
+		}
+		var longer []string
+		for i, name := range definitions {
+			found := runsIn(&results[i], name)
+			if len(found) > limit {
+				last := found[limit].group
+				whole := slices.IndexFunc(found, func(r Run) bool { return r.group == last })
+				if whole > 0 && page < heldPages { // the next page begins with the last error
+					found = found[:whole]
+				} else {
+					found, more = found[:limit], true
+					for k := min(whole, limit-1); k < limit; k++ {
+						found[k].More = true
+					}
+				}
+				if after[name] = found[len(found)-1].group; page < heldPages {
+					longer = append(longer, name)
+				}
+			}
+			runs = append(runs, found...)
+		}
+		definitions = longer
+	}
+	return slices.DeleteFunc(runs, func(r Run) bool { return !r.State.HoldsUp() }), more, nil
+}
+
+func runsIn(res *engine.Result, definition string) []Run {
+	runs := make([]Run, res.Len())
+	for i := range runs {
+		row, it := res.Fields(i, 4), store.Summary{DefinitionID: definition, Status: store.StatusRunning}
+		group, _ := row[0].Bytes()
+		it.ID, _ = row[1].Bytes()
+		it.Version, _ = row[2].Int()
+		summary, _ := row[3].Bytes()
+		var fields [4]string // as the store writes them; a row of another shape has no position
+		_ = json.Unmarshal([]byte(summary), &fields)
+		it.ActivePath, it.Error = fields[1], fields[3]
+		runs[i] = Run{ExecutionID: it.ID, DefinitionID: definition, Position: record.PositionOf(&it), group: group}
+	}
+	return runs
+}
+
+// NextError returns the next error after one, or the first, by which a [store.ListQuery] finds runs that are held
+// up. It is empty after the last. definition may be empty.
+func NextError(ctx context.Context, s *store.Store, definition, after string) (string, error) {
+	first, end := errorRange(definition)
+	results, err := query(ctx, s, []engine.Statement{{Name: "next error", Args: []engine.Value{engine.Text(max(first, after)), engine.Text(end)},
+		SQL: `SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1`}})
+	if err != nil || results[0].Len() == 0 {
+		return "", err
+	}
+	next, _ := results[0].Fields(0, 1)[0].Bytes()
+	return next, nil
+}
+
+// Group converts to fleet.FailingStep.
+type Group struct {
+	DefinitionID, Step, Error string
+	Hung                      bool
+	Runs                      store.Count
+	Since                     time.Time
+	AttemptsLeft              int
+	Example                   string
+}
+
+// Groups counts runs by step and error: those that hang first, then the most frequent.
+func Groups(runs []Run) (groups []Group) {
+	at := make(map[[4]string]int)
+	for _, r := range runs {
+		key := [4]string{r.DefinitionID, r.Step, string(r.State), errortext.Kind(r.Error)}
+		i, known := at[key]
+		if !known {
+			i, at[key] = len(groups), len(groups)
+			groups = append(groups, Group{DefinitionID: r.DefinitionID, Step: r.Step, Hung: r.State == record.StepHung, AttemptsLeft: r.Left})
+		}
+		g := &groups[i]
+		g.Runs, g.AttemptsLeft = store.Count{N: g.Runs.N + 1, More: g.Runs.More || r.More}, min(g.AttemptsLeft, r.Left)
+		if !known || r.Since.Before(g.Since) {
+			g.Since, g.Error, g.Example = r.Since, r.Error, r.ExecutionID
+		}
+	}
+	slices.SortStableFunc(groups, func(a, b Group) int {
+		if a.Hung == b.Hung {
+			return b.Runs.N - a.Runs.N
+		} else if a.Hung {
+			return -1
+		}
+		return 1
+	})
+	return groups
+}
+
+func query(ctx context.Context, s *store.Store, stmts []engine.Statement) ([]engine.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
+	defer cancel()
+	results, err := s.Engine().Query(ctx, engine.Linearizable, stmts)
+	if err == nil && len(results) != len(stmts) {
+		return nil, engine.ErrProtocol
+	}
+	return results, err
+}

@@ -1,0 +1,90 @@
+package standing
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+const (
+	counted   = 1000 // runs with one error
+	mostSteps = 20   // groups of a definition
+	// The sample of endings is the latest of a definition, within a time.
+	endings, endedWithin = 200, time.Hour
+)
+
+// Report is how the executions of a definition stand.
+type Report struct {
+	Steps    []Group
+	Retrying store.Count
+	// Ended is the size of the sample of those that were done or have failed. Failed counts the latter.
+	Ended, Failed int
+}
+
+// Definitions returns those that have executions, by one look into an index for each.
+func Definitions(ctx context.Context, s *store.Store) (names []string, _ error) {
+	results, err := query(ctx, s, []engine.Statement{{Name: "definitions", SQL: `WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM executions UNION ALL` +
+		` SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x<>''`}})
+	for i := 0; err == nil && i < results[0].Len(); i++ {
+		name, _ := results[0].Fields(i, 1)[0].Bytes()
+		names = append(names, name)
+	}
+	return names, err
+}
+
+// Look returns a report for each definition.
+func Look(ctx context.Context, s *store.Store, definitions []string) (map[string]*Report, error) {
+	reports, err := lookAtEndings(ctx, s, definitions)
+	if err != nil {
+		return nil, fmt.Errorf("look at the latest endings: %w", err)
+	}
+	runs, _, err := HeldUp(ctx, s, definitions, counted)
+	for _, g := range Groups(runs) {
+		r := reports[g.DefinitionID]
+		if len(r.Steps) < mostSteps {
+			r.Steps = append(r.Steps, g)
+		}
+		if !g.Hung {
+			r.Retrying = store.Count{N: r.Retrying.N + g.Runs.N, More: r.Retrying.More || g.Runs.More}
+		}
+	}
+	return reports, err
+}
+
+// AddTo counts the runs that retry as retrying. Their timers have counted as delayed.
+func (r *Report) AddTo(b *store.Backlog) {
+	n := b.Retrying.N + r.Retrying.N
+	b.Retrying = store.Count{N: min(n, counted), More: b.Retrying.More || r.Retrying.More || n > counted}
+	if !b.Delayed.More {
+		b.Delayed.N = max(0, b.Delayed.N-r.Retrying.N)
+	}
+}
+
+func lookAtEndings(ctx context.Context, s *store.Store, definitions []string) (map[string]*Report, error) {
+	var latest []string
+	for _, list := range []string{"DONE", "DONE+", "FAILED", "FAILED+"} {
+		latest = append(latest, `SELECT * FROM (SELECT quorate_list,quorate_moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
+			`' AND quorate_moved>?2 ORDER BY quorate_moved DESC LIMIT ?3) p`)
+	}
+	sql := `SELECT count(*) AS n,count(CASE WHEN quorate_list LIKE 'F%' THEN 1 END) AS failed FROM (` + strings.Join(latest, ` UNION ALL `) + ` ORDER BY quorate_moved DESC LIMIT ?3) q`
+	stmts := make([]engine.Statement, len(definitions))
+	for i, name := range definitions {
+		stmts[i] = engine.Statement{Name: "latest endings", SQL: sql, Args: []engine.Value{engine.Text(name), engine.Now(-endedWithin), engine.Int(endings)}}
+	}
+	results, err := query(ctx, s, stmts)
+	if err != nil {
+		return nil, err
+	}
+	reports := make(map[string]*Report)
+	for i, name := range definitions {
+		row := results[i].Fields(0, 2)
+		ended, _ := row[0].Int()
+		failed, _ := row[1].Int()
+		reports[name] = &Report{Ended: int(ended), Failed: int(failed)}
+	}
+	return reports, nil
+}

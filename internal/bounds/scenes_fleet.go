@@ -78,6 +78,10 @@ func (w *world) openApplication() *application {
 		if _, err := flow.Receive(r, approval, day); err != nil {
 			return 0, err
 		}
+		pack := flow.Go(r, "pack", func(context.Context, string) (bool, error) { return true, nil })
+		if _, err := flow.First(r, "race", pack, flow.Expect(r, approval)); err != nil {
+			return 0, err
+		}
 		return steps, flow.Sleep(r, "rest", time.Second)
 	})
 	fleet.Periodic(f, "tidy", "@every 20s", func(context.Context, time.Time) error { return nil })

@@ -29,6 +29,10 @@ type Header struct {
 	Wake int64 `json:"wake,omitempty"`
 	// Stamp identifies the commit after which a process kept the run in memory.
 	Stamp string `json:"stamp,omitempty"`
+	// Mail tells how it stands with messages.
+	Mail Mail `json:"mail,omitempty"`
+	// JoinedUpTo is the highest number in the inbox when it ended. Starts up to there begin no other run.
+	JoinedUpTo int64 `json:"joined_up_to,omitempty"`
 	// Cancelled tells that it has got a request to cancel.
 	Cancelled bool `json:"cancelled,omitempty"`
 	// Failure is what its function returned. From then on the run only compensates.
@@ -45,6 +49,16 @@ type Header struct {
 	// Position is written beside the header, and not read back.
 	Position record.Position `json:"-"`
 }
+
+// Mail is a state of [Header.Mail].
+type Mail string
+
+// The states.
+const (
+	MailUnknown Mail = ""     // messages may be parked that came before its start
+	MailNone    Mail = "none" // it has none to receive or to report
+	MailKept    Mail = "kept" // its journal has some
+)
 
 // HeaderOf returns the header of an execution, if that is a workflow's run.
 func HeaderOf(x *store.Execution) (h Header, found bool, err error) {
@@ -101,6 +115,8 @@ type Entry struct {
 	Ended int64  `json:"ended,omitempty"`
 	// Due is the end of a sleep, a timeout or a backoff, or 0.
 	Due int64 `json:"due,omitempty"`
+	// Order numbers messages and the ends of children as they were stored, from 1. Release 4af4767 leaves it out.
+	Order int `json:"order,omitempty"`
 	// Attempts counts those that have ended, and Forgiven those before an operator's last retry.
 	Attempts int `json:"attempts,omitempty"`
 	Forgiven int `json:"forgiven,omitempty"`
@@ -148,6 +164,7 @@ func (e *Entry) encode() string {
 	number(`,"began":`, e.Began)
 	number(`,"ended":`, e.Ended)
 	number(`,"due":`, e.Due)
+	number(`,"order":`, int64(e.Order))
 	number(`,"attempts":`, int64(e.Attempts))
 	number(`,"forgiven":`, int64(e.Forgiven))
 	text(`,"child":`, e.Child)

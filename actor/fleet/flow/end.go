@@ -79,6 +79,13 @@ func (m *machine) conclude() (finished bool, err error) {
 	return true, nil
 }
 
+func (m *machine) finish() error {
+	if err := m.strayUnread(); err != nil {
+		return err
+	}
+	return m.turn.Finish(m.currentHeader(), m.log.takeChanged(), m.run.result)
+}
+
 // mayRepeat reports whether a step has not succeeded, and the function has begun nothing since it saw that.
 func (r *Run) mayRepeat(name string) bool {
 	o := r.declared[name]

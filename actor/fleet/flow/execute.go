@@ -147,7 +147,7 @@ func (m *machine) record(o outcome) {
 	e := o.step.Entry
 	m.executing[e].cancel()
 	delete(m.executing, e)
-	m.unsaved = true
+	m.unsaved, m.heard = true, min(m.heard, time.Now().UnixMicro()-1) // it may have sent a message this very moment
 	switch {
 	case o.failure.Err == nil:
 		e.Attempts++

@@ -20,8 +20,7 @@ import (
 const (
 	maxName     = 200
 	maxValue    = 1 << 20
-	maxUnread   = 1000 // messages of a run
-	maxParallel = 100  // steps of a run
+	maxParallel = 100 // steps of a run
 )
 
 // workflow is a definition without its types.

@@ -441,7 +441,7 @@ func TestFlowKeepsMessagesThatItCannotTake(t *testing.T) {
 		}, flow.WithJournalLimit(0, 200))
 		sendNote(t, w, "x", "before the start")
 		startRun(t, w, "x", "")
-		replayOnlyParked(t, f)
+		f.Wait()
 		long := strings.Repeat("n", 300)
 		sendNote(t, w, "x", long)
 		f.Send("w", "x", "go", map[string]string{"not": "a number"})
@@ -449,7 +449,8 @@ func TestFlowKeepsMessagesThatItCannotTake(t *testing.T) {
 			t.Errorf("%+v", e)
 		}
 		f.Send("w", "x", "go", map[string]int{"$value": 1})
-		replayOnlyParked(t, f)
+		_, parked := parkedValues(t, f.Fleet)
+		must(t, errors.Join(f.Discard(t.Context(), parked[1]), f.Replay(t.Context(), parked[0])))
 		wantResult(t, w, "x", "before the start "+long)
 
 		if _, err := flow.Send(t.Context(), w, "x", "start", 1).Await(t.Context()); !errors.Is(err, store.ErrInvalid) {

@@ -16,13 +16,14 @@ type journal struct {
 	sizes   []int // of their values and errors
 	bytes   int   // the sum
 
-	named    map[string]*runlog.Entry   // all but the input and messages
-	children map[string]*runlog.Entry   // that run, by id
-	unread   map[string][]*runlog.Entry // messages, by name
-	arrived  map[[2]string]bool         // names and event ids of all messages
-	digests  map[string]*runlog.Entry   // children
+	named    map[string]*runlog.Entry    // all but the input and messages
+	children map[string]*runlog.Entry    // that run, by id
+	unread   map[string][]*runlog.Entry  // messages, by name
+	arrived  map[[2]string]*runlog.Entry // all messages, by name and event id
+	digests  map[string]*runlog.Entry    // children
 	markers  []*runlog.Entry
 	undos    int
+	order    int // the highest
 
 	changed      []*runlog.Entry // since the last commit
 	changedBytes int
@@ -31,7 +32,7 @@ type journal struct {
 func newJournal(entries []*runlog.Entry) *journal {
 	l := &journal{
 		named: make(map[string]*runlog.Entry, len(entries)), children: make(map[string]*runlog.Entry),
-		unread: make(map[string][]*runlog.Entry), arrived: make(map[[2]string]bool), digests: make(map[string]*runlog.Entry),
+		unread: make(map[string][]*runlog.Entry), arrived: make(map[[2]string]*runlog.Entry), digests: make(map[string]*runlog.Entry),
 	}
 	for _, e := range entries {
 		l.index(e)
@@ -42,11 +43,12 @@ func newJournal(entries []*runlog.Entry) *journal {
 func (l *journal) index(e *runlog.Entry) {
 	l.entries, l.sizes = append(l.entries, e), append(l.sizes, 0)
 	l.measure(e)
+	l.order = max(l.order, e.Order)
 	switch e.Kind {
 	case runlog.Input:
 		return
 	case runlog.Message:
-		if l.arrived[[2]string{e.Name, e.Event}] = true; e.Open() {
+		if l.arrived[[2]string{e.Name, e.Event}] = e; e.Open() {
 			l.unread[e.Name] = append(l.unread[e.Name], e)
 		}
 		return
@@ -105,6 +107,11 @@ func (l *journal) succeed(e *runlog.Entry, value json.RawMessage) {
 func (l *journal) fail(e *runlog.Entry, err *runlog.Error) {
 	e.Error = err
 	l.end(e, runlog.Failed)
+}
+
+func (l *journal) nextOrder() int {
+	l.order++
+	return l.order
 }
 
 // forgive gives a step all its attempts again.

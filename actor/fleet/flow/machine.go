@@ -5,12 +5,12 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
-	"github.com/quorate/quorate/internal/names"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 )
@@ -37,8 +37,9 @@ type turnState struct {
 	since time.Time // when its first step started
 	// heard is the time up to which all events of the run are known to have been delivered, or 0.
 	heard   int64
-	unsaved bool  // the outcome of an attempt, the start of a child or a cancellation is not stored yet
-	parking error // why the run is parked when its executing steps have ended
+	unsaved bool            // the outcome of an attempt, the start of a child, a cancellation or a taken event is not stored yet
+	crowded map[string]bool // the names of messages that it has refused for lack of room
+	parking error           // why the run is parked when its executing steps have ended
 }
 
 // takeTurn handles one event of a run.
@@ -101,18 +102,12 @@ func (m *machine) deliver(e turn.Event) error {
 	if err != nil {
 		return err
 	}
-	for _, end := range ends {
-		if child := m.log.children[end.ID]; child != nil {
-			delete(m.log.children, end.ID)
-			if end.Error != nil {
-				m.log.fail(child, end.Error)
-			} else {
-				m.log.succeed(child, end.Value)
-			}
-			child.Ended = arrival(e)
-		}
-	}
+	m.endChildren(ends, e)
 	switch e.Cause {
+	case turn.Started:
+		if e.Preceded {
+			return m.takeEarly()
+		}
 	case turn.Messaged:
 		return m.keepMessage(e)
 	case turn.Woken:
@@ -145,23 +140,6 @@ func arrival(e turn.Event) int64 {
 	return min(now, max(e.Event.CreatedTime.UnixMicro(), e.At.UnixMicro()))
 }
 
-func (m *machine) keepMessage(e turn.Event) error {
-	name, value := e.Event.Kind, json.RawMessage(record.Unpack(e.Event.Data))
-	switch err := cmp.Or(names.Check("kind", name, maxName), checkSize(len(value))); {
-	case m.log.arrived[[2]string{name, e.Event.ID}]:
-		return nil
-	case err != nil:
-		return refuse(err)
-	}
-	// A message that the function takes at once is not held up by others that it never asks for.
-	full := m.log.bytes+len(value) > m.MaxBytes || len(m.log.arrived)-maxUnread >= m.MaxSteps
-	if unread := m.log.countUnread(); (full || unread >= maxUnread) && !m.awaits(name, value) {
-		return refuse(fmt.Errorf("the journal has no room for it, with %d messages that were not received and %d bytes", unread, m.log.bytes))
-	}
-	m.log.add(&runlog.Entry{Kind: runlog.Message, Name: name, Event: e.Event.ID, Value: value, Began: arrival(e)})
-	return nil
-}
-
 // drive takes the run as far as it can go without another event.
 func (m *machine) drive() error {
 	for {
@@ -176,11 +154,16 @@ func (m *machine) drive() error {
 				return err
 			}
 		}
+		if news, err := m.listen(); err != nil {
+			return err
+		} else if news {
+			continue
+		}
 		if m.parking == nil && m.run.awaited == nil {
 			if finished, err := m.conclude(); err != nil {
 				return err
 			} else if finished {
-				return m.turn.Finish(m.currentHeader(), m.log.takeChanged(), m.run.result)
+				return m.finish()
 			} else if m.run == nil {
 				continue
 			}
@@ -222,6 +205,11 @@ func (m *machine) advance() error {
 		if m.parking = m.run.fault; m.parking == nil && m.Verify {
 			m.parking = m.verify()
 		}
+		if m.parking == nil && slices.ContainsFunc(m.run.awaited.choices(), func(o *operation) bool { return o.Kind == runlog.Receive }) {
+			if err := m.takeEarly(); err != nil {
+				return err
+			}
+		}
 		if err := m.saveIfLarge(); err != nil {
 			return err
 		}
@@ -232,8 +220,16 @@ func (m *machine) advance() error {
 // wait blocks, while steps execute, until there is something to do.
 func (m *machine) wait() error {
 	m.extendTimeout()
+	at := earlier(m.nextAlarm(), m.nextHang())
+	var arrived <-chan struct{}
+	if m.parking == nil && m.run.awaited.awaitsEvents() {
+		var next time.Time
+		if arrived, next = m.turn.Arrived(); !next.IsZero() {
+			at = earlier(at, next.UnixMicro())
+		}
+	}
 	var alarm <-chan time.Time
-	if at := earlier(m.nextAlarm(), m.nextHang()); at != 0 {
+	if at != 0 {
 		alarm = time.After(time.Until(time.UnixMicro(at)))
 	}
 	var cancelled <-chan struct{}
@@ -247,6 +243,7 @@ func (m *machine) wait() error {
 		return m.cancel()
 	case <-alarm:
 		m.markHung()
+	case <-arrived:
 	case <-m.ctx.Done():
 	}
 	return nil

@@ -1,9 +1,6 @@
 package flow
 
 import (
-	"encoding/json"
-	"fmt"
-	"slices"
 	"time"
 
 	"github.com/quorate/quorate/internal/jsontext"
@@ -23,29 +20,77 @@ func (o *operation) choices() []*operation {
 	return []*operation{o}
 }
 
+// moment is when and how an operation has ended, or will unless something comes before.
+type moment struct {
+	at    int64
+	by    ending
+	order int // of an event, or 0
+}
+
+type ending uint8
+
+const (
+	byNothing ending = iota
+	byEvent          // a message, or the end of a child
+	byEnd            // of a step or sleep
+	byDeadline
+)
+
+// before goes by the inbox between events, since senders' clocks differ. At the same time an event comes
+// first: a step may have sent it.
+func (a moment) before(b moment) bool {
+	switch {
+	case a.order > 0 && b.order > 0:
+		return a.order < b.order
+	case a.at != b.at:
+		return a.at < b.at
+	}
+	return a.by == byEvent && b.by != byEvent
+}
+
+func (m *machine) momentOf(o *operation) moment {
+	switch message := m.messageFor(o); {
+	case message != nil:
+		return moment{message.Began, byEvent, message.Order}
+	case o.Open() && (isCall(o.Entry) || o.Due == 0):
+		return moment{}
+	case o.Open():
+		return moment{at: o.Due, by: byDeadline}
+	case isEvent(o.Entry):
+		return moment{o.Ended, byEvent, o.Order}
+	case o.Kind == runlog.Sleep:
+		return moment{at: min(o.Due, o.Ended), by: byEnd}
+	}
+	return moment{at: o.Ended, by: byEnd}
+}
+
+// firstChoice returns the choice of o that ends first as far as the run knows, or nil, and whether that is
+// certain. It is not while an earlier event may be in the inbox.
+func (m *machine) firstChoice(o *operation) (winner *operation, first moment, certain bool) {
+	known, listens := time.Now().UnixMicro(), o.awaitsEvents()
+	if listens {
+		known = m.heard
+	}
+	for _, choice := range o.choices() {
+		end := m.momentOf(choice)
+		if end.by == byEvent || end.by == byEnd && !listens { // it shows that time has come this far
+			known = max(known, end.at)
+		}
+		if end.by != byNothing && (winner == nil || end.before(first)) {
+			winner, first = choice, end
+		}
+	}
+	return winner, first, winner != nil && first.at <= known
+}
+
 // settle ends an operation if that takes no more waiting, and reports whether it has ended.
 func (m *machine) settle(o *operation) bool {
 	if !o.Open() {
 		return true
 	}
-	now := time.Now().UnixMicro()
-	if m.racesEvents(o) {
-		now = m.heard
-	}
-	var winner *operation
-	var earliest int64
-	for _, choice := range o.choices() {
-		if at, ready := m.readyAt(choice, now); ready && (winner == nil || at < earliest) {
-			winner, earliest = choice, at
-		}
-	}
-	if winner == nil {
+	winner, _, certain := m.firstChoice(o)
+	if !certain {
 		return false
-	}
-	for _, choice := range o.choices() { // the winner's event shows that time has come this far
-		if choice.Kind == runlog.Sleep && choice.Due < earliest {
-			winner, earliest = choice, choice.Due
-		}
 	}
 	if winner.Open() {
 		m.complete(winner)
@@ -54,26 +99,6 @@ func (m *machine) settle(o *operation) bool {
 		m.log.succeed(o.Entry, jsontext.AppendQuoted(nil, winner.Name))
 	}
 	return true
-}
-
-// racesEvents reports whether an event may be in the inbox that ends a wait before its deadline. Then the
-// clock does not decide, but the run's timer, which is delivered behind such events. A deadline for an
-// executing step cannot wait for that.
-func (m *machine) racesEvents(o *operation) bool {
-	choices := o.choices()
-	return slices.ContainsFunc(choices, func(c *operation) bool { return c.Kind == runlog.Receive || c.Kind == runlog.Child }) &&
-		!slices.ContainsFunc(choices, m.isExecuting)
-}
-
-// readyAt returns since when an operation has an outcome.
-func (m *machine) readyAt(o *operation, now int64) (at int64, ready bool) {
-	if !o.Open() {
-		return o.Ended, true
-	}
-	if message := m.messageFor(o); message != nil {
-		return message.Began, true
-	}
-	return o.Due, !isCall(o.Entry) && o.Due != 0 && o.Due <= now
 }
 
 // complete ends a sleep or receive that is ready.
@@ -85,38 +110,10 @@ func (m *machine) complete(o *operation) {
 		m.log.fail(o.Entry, runlog.NewError(ErrTimeout))
 	default:
 		m.log.unread[o.message] = m.log.unread[o.message][1:]
+		o.Order = message.Order
 		m.log.succeed(o.Entry, message.Value)
 		m.log.succeed(message, nil)
 	}
-}
-
-// messageFor returns the message that a receive would take, or nil.
-func (m *machine) messageFor(o *operation) *runlog.Entry {
-	if o.Kind != runlog.Receive {
-		return nil
-	}
-	for _, message := range m.log.unread[o.message] {
-		if o.Due != 0 && message.Began > o.Due {
-			break
-		}
-		err := o.accepts(message.Value)
-		if err == nil {
-			return message
-		}
-		m.log.unread[o.message] = m.log.unread[o.message][1:]
-		m.log.fail(message, runlog.NewError(err))
-		m.turn.Warn("a message is skipped", fmt.Errorf("message %q: %w", message.Name, err))
-	}
-	return nil
-}
-
-// awaits reports whether the function waits for such a message.
-func (m *machine) awaits(name string, value json.RawMessage) bool {
-	if m.run == nil {
-		m.run = m.replay()
-		m.parking = m.run.fault
-	}
-	return slices.ContainsFunc(m.run.awaited.choices(), func(o *operation) bool { return o.message == name && o.accepts(value) == nil })
 }
 
 // nextWake returns when a run without executing steps has something to do, or 0.
@@ -124,7 +121,7 @@ func (m *machine) nextWake() int64 { return earlier(m.nextDeadline(), m.nextAtte
 
 // nextAlarm is nextWake while steps execute.
 func (m *machine) nextAlarm() (at int64) {
-	if m.parking == nil && !m.racesEvents(m.run.awaited) {
+	if m.parking == nil {
 		at = m.nextDeadline()
 	}
 	if m.mayStart() && len(m.executing) < maxParallel {
@@ -133,13 +130,11 @@ func (m *machine) nextAlarm() (at int64) {
 	return at
 }
 
-func (m *machine) nextDeadline() (at int64) {
-	for _, o := range m.run.awaited.choices() {
-		if !isCall(o.Entry) {
-			at = earlier(at, o.Due)
-		}
-	}
-	return at
+// nextDeadline returns when the function's wait ends unless an event comes before, or 0. That may have passed:
+// the run's timer is delivered behind such events.
+func (m *machine) nextDeadline() int64 {
+	_, first, _ := m.firstChoice(m.run.awaited)
+	return first.at
 }
 
 func (m *machine) nextAttempt() (at int64) {

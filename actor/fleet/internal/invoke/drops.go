@@ -18,9 +18,15 @@ type DropLog struct {
 type dropWindow struct {
 	log      *slog.Logger
 	timer    *time.Timer
-	seen     map[int64]bool // an event comes again if its removal fails
-	count    int            // not logged yet
-	kind, id string         // of the last one
+	seen     map[dropped]bool // an event comes again if its removal fails
+	count    int              // not logged yet
+	kind, id string           // of the last one
+}
+
+// dropped identifies an event. A message that a run has not received has no number any more.
+type dropped struct {
+	seq              int64
+	execution, event string
 }
 
 // Add counts an event.
@@ -30,7 +36,7 @@ func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry) {
 	definition := e.DefinitionID
 	w, open := d.windows[definition]
 	if !open {
-		w = &dropWindow{log: log, seen: make(map[int64]bool)}
+		w = &dropWindow{log: log, seen: make(map[dropped]bool)}
 		w.timer = time.AfterFunc(time.Minute, func() {
 			d.mu.Lock()
 			defer d.mu.Unlock()
@@ -41,8 +47,8 @@ func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry) {
 		}
 		d.windows[definition] = w
 	}
-	if !w.seen[e.Seq] {
-		w.seen[e.Seq] = true
+	if key := (dropped{e.Seq, e.ExecutionID, e.Event.ID}); !w.seen[key] {
+		w.seen[key] = true
 		w.count, w.kind, w.id = w.count+1, e.Event.Kind, e.ExecutionID
 	}
 	if !open {

@@ -38,6 +38,9 @@ type Host interface {
 	Stuck(*Call) bool
 	// Unreachable tells operators that the database does not answer.
 	Unreachable(error)
+	// Watch is [sched.Core.Watch], whose Ring calls a function that must not block. Taken is [sched.Core.Taken].
+	Watch(ring func()) sched.Outlook
+	Taken(seqs []int64)
 }
 
 // Task is the work on some events of one execution.

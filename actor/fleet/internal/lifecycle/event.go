@@ -2,6 +2,7 @@ package lifecycle
 
 import (
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/internal/inboxrow"
@@ -93,7 +94,7 @@ func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
 		return ChildStart
 	case r.Reuse && record.IsWithdrawn(x, e):
 		return Withdrawn
-	case r.MayCreate(e) && !(finished && beganRun(x, e)):
+	case r.MayCreate(e) && !(finished && (beganRun(x, e) || joins(x, e))):
 		return Creating
 	}
 	return Ordinary
@@ -111,8 +112,10 @@ func (r *Rules) forRun(x *store.Execution, e *store.InboxEntry) Verdict {
 		return Retry
 	case kind == record.ResumeKind && (finished || !begun):
 		return Ignore
-	case kind == record.StartKind && finished && record.IsCall(&e.Event) && !r.Reuse:
+	case kind == record.StartKind && finished && record.IsCall(&e.Event) && (!r.Reuse || joins(x, e)):
 		return Join
+	case kind == record.StartKind && finished && !record.StartsChild(e) && (joins(x, e) || !r.Reuse && begun && !e.Replayed && sentBefore(x, e)):
+		return Ignore
 	case kind != record.StartKind && !begun && !finished && !record.IsOwn(e) && x.Status != store.StatusSuspended:
 		return Early
 	}
@@ -129,13 +132,24 @@ func (r *Rules) MayCreate(e *store.InboxEntry) bool {
 // MayRestart reports whether an event is for the next run of a finished execution, as far as that can
 // be told without the definition.
 func MayRestart(x *store.Execution, e *store.InboxEntry) bool {
-	return e.DefinitionID == x.DefinitionID && !record.IsOwn(e) && !record.IsWithdrawn(x, e) && !record.StartsChild(e) && !beganRun(x, e)
+	return e.DefinitionID == x.DefinitionID && !record.IsOwn(e) && !record.IsWithdrawn(x, e) && !record.StartsChild(e) && !beganRun(x, e) && !joins(x, e)
 }
 
 // beganRun reports whether an event is the one that began an execution's run.
 func beganRun(x *store.Execution, e *store.InboxEntry) bool {
 	h, begun, _ := runlog.HeaderOf(x)
 	return begun && h.Start == e.Event.ID
+}
+
+// joins reports whether an event was stored, and due, before a run with WithReuse ended.
+func joins(x *store.Execution, e *store.InboxEntry) bool {
+	h, _, _ := runlog.HeaderOf(x)
+	return e.Seq <= h.JoinedUpTo && h.JoinedUpTo > 0 && !e.At.After(x.FinishedAt)
+}
+
+// sentBefore is joins by the sender's clock. That will do where it only decides whether an event is reported.
+func sentBefore(x *store.Execution, e *store.InboxEntry) bool {
+	return x.Status != store.StatusCancelled && x.FinishedAt.Sub(e.Event.CreatedTime) > time.Millisecond && !e.At.After(x.FinishedAt)
 }
 
 // reportsHandled reports whether a wake event only tells of a turn in another process. It needs no turn

@@ -27,8 +27,9 @@ func Define(d *handlers.Definition, takeTurn turn.Handler) func(*invoke.Task) at
 	h.Alone.Store(true) // a turn commits by itself
 	d.Handlers = map[string]*handlers.Handler{record.StartKind: h, record.CancelKind: h, lifecycle.AnyKind: h}
 	d.Workflow, d.Halt, d.CreatedBy = true, true, []string{record.StartKind}
+	sawEarly := new(atomic.Bool)
 	return func(task *invoke.Task) attempt.Executor {
-		t := &executor{takeTurn: takeTurn}
+		t := &executor{takeTurn: takeTurn, sawEarly: sawEarly}
 		t.Init(d, task, t)
 		return t
 	}
@@ -37,6 +38,7 @@ func Define(d *handlers.Definition, takeTurn turn.Handler) func(*invoke.Task) at
 type executor struct {
 	handlers.Executor
 	takeTurn turn.Handler
+	sawEarly *atomic.Bool            // this process has parked a message before the start of a run of the workflow
 	turn     atomic.Pointer[runTurn] // the one under way
 	unsaved  []*runlog.Entry         // what a turn has put into its latest commit, until that is stored
 }

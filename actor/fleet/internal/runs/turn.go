@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
@@ -30,6 +31,7 @@ type runTurn struct {
 
 	cancelled chan struct{}
 	cancel    sync.Once
+	listener
 }
 
 func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
@@ -58,6 +60,10 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 		return err
 	} else if err != nil {
 		return fault.Unreachable(err) // also for a conflict: the next attempt reads again
+	}
+	if len(s.Commit.Takes) > 0 {
+		task.Host.Taken(s.Commit.Takes)
+		task.Replies.Deliver(s.Commit.Replies)
 	}
 	t.begun, task.State, task.unsaved = true, committed.Execution(), nil
 	*x = *task.State.Clone() // in place, since the fold holds it
@@ -100,8 +106,19 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 			h.RetryFrom = "" // the parent acts on the failure
 		}
 	}
+	if t.task.Def.Reuse && !h.Cancelled { // a start that follows a request to cancel is meant for a new run
+		if err = cmp.Or(err, t.joinStarts(&h)); fault.IsUnreachable(err) {
+			return err
+		}
+	}
 	h.Wake = 0
 	return cmp.Or(fault.Permanent(err), t.Suspend(h, changed))
+}
+
+// joinStarts lets the starts that were stored so far join the run, although they are handled after its end.
+func (t *runTurn) joinStarts(h *runlog.Header) (err error) {
+	h.JoinedUpTo, err = lookup.LastSeq(t.task.Ctx, t.task.Store.Sync())
+	return fault.Unreachable(err)
 }
 
 func (t *runTurn) Spawn(key, definition string, input json.RawMessage) string {
@@ -125,12 +142,9 @@ func (t *runTurn) CancelChildren() {
 func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
 	s := t.step
 	if len(s.Changed) > 0 { // the event is the end of a running child
-		var c record.Child
-		if err := s.Event.Data.Decode(&c); err != nil {
-			return nil, fault.Permanent(err)
+		if ends, err = t.endOfFirstChanged(&s.Event); err != nil {
+			return nil, err
 		}
-		ends = append(ends, childEnd(c))
-		s.Changed[0].Child.Result = store.Object{} // the journal has it
 	}
 	if open-len(ends) <= s.Running() {
 		return ends, nil
@@ -142,6 +156,16 @@ func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
 		}
 	}
 	return ends, err
+}
+
+// endOfFirstChanged returns the end that an event has reported, of the first child that the step has changed.
+func (t *runTurn) endOfFirstChanged(e *store.Event) ([]turn.ChildEnd, error) {
+	var c record.Child
+	if err := e.Data.Decode(&c); err != nil {
+		return nil, fault.Permanent(err)
+	}
+	t.step.Changed[0].Child.Result = store.Object{} // the journal has it
+	return []turn.ChildEnd{childEnd(c)}, nil
 }
 
 func childEnd(c record.Child) turn.ChildEnd {

@@ -18,8 +18,6 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-var errNotBegun = fmt.Errorf("%w: the run has not started; send %q, then replay this event", turn.ErrRefused, record.StartKind)
-
 func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 	switch v {
 	case lifecycle.Poke: // not by a commit, which would defeat a turn that the last owner is finishing
@@ -33,7 +31,12 @@ func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 			t.Next.Replies = append(t.Next.Replies, store.Reply{CallID: record.CallID(&e.Event), Expires: record.ReplyExpiry(&e.Event), Data: data})
 		}
 		return err
+	case lifecycle.Complete:
+		if err := t.strayUnread(e); err != nil {
+			return err
+		}
 	case lifecycle.Early:
+		t.sawEarly.Store(true)
 		return fault.Permanent(errNotBegun)
 	case lifecycle.Cancel, lifecycle.Ignore:
 		if e.Event.Kind == record.CancelKind && t.State.Status == store.StatusFailed {
@@ -115,6 +118,9 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 	if t.Def.Reuse {
 		record.MarkReusable(x)
 	}
+	if !begun && t.State.Status.Finished() { // what is parked was sent to an earlier run
+		header.Mail = runlog.MailNone
+	}
 	now := &runTurn{task: t, call: c, step: s, begun: begun, hadTimer: header.Wake != 0, version: x.Version, cancelled: make(chan struct{})}
 	if (cause == turn.Messaged || cause == turn.ChildEnded) && !c.Event.Replayed {
 		now.timer = header.Wake
@@ -122,7 +128,7 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 	c.InRun = true
 	t.turn.Store(now)
 	defer t.turn.Store(nil)
-	switch err = t.takeTurn(c.Scope(), now, turn.Event{Cause: cause, InboxEntry: c.Event, Header: header}); {
+	switch err = t.takeTurn(c.Scope(), now, turn.Event{Cause: cause, InboxEntry: c.Event, Header: header, Preceded: !begun && t.sawEarly.Load()}); {
 	case errors.Is(err, turn.ErrOtherCode):
 		return fault.Mismatch(err)
 	case err == nil && cause != turn.Started && record.IsCall(&s.Event):
@@ -153,13 +159,7 @@ func causeOf(e *store.InboxEntry) turn.Cause {
 
 // replayChildEnds replays the parked ends of children, for which a cancelled run would wait in vain.
 func (t *executor) replayChildEnds() error {
-	var seqs []int64
-	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		if e.Parked && record.EndedChild(&e.Event) != "" {
-			seqs = append(seqs, e.Seq)
-		}
-		return false
-	})
+	seqs, err := t.parked(func(e *store.InboxEntry) bool { return record.EndedChild(&e.Event) != "" })
 	if err != nil {
 		return err
 	}

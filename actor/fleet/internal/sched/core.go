@@ -87,6 +87,7 @@ const (
 	HandOver               // take the execution's lock and delegate the event
 	Acquit                 // take back the recorded start
 	Check                  // cancel the handler's context if the execution has ended
+	Ring                   // tell a task that watches of a change: see [Core.Watch]
 	Cancel                 // cancel the handler's context
 	Abandon                // wait no longer for the task, and release its lock
 	Release                // release the slot

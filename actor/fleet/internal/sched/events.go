@@ -66,6 +66,7 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	if class <= inboxrow.Cancel && m.task != nil {
 		m.task.checkAt = c.now
 	}
+	c.ring(m.task)
 	c.review(m)
 	if d := s.def; !d.full && c.room(d) == feed.Full {
 		d.full, c.full = true, append(c.full, d)

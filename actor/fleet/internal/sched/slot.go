@@ -100,6 +100,7 @@ func (c *Core) vacate(s *Slot) {
 		} else {
 			c.empty(m)
 			m.task.outdated = true
+			c.ring(m.task)
 		}
 	}
 }

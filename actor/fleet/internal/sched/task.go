@@ -33,6 +33,7 @@ type Task struct {
 
 	mailbox  *mailbox
 	outdated bool // the mailbox was emptied meanwhile
+	watching bool // it waits for a Ring
 	loans    []loan
 	supervision
 	one [1]Event // spares most tasks an allocation

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
@@ -36,7 +37,19 @@ type Event struct {
 	*store.InboxEntry
 	// Header counts no entries if the run is new.
 	Header runlog.Header
+	// Preceded tells that messages may well have been parked before this start.
+	Preceded bool
 }
+
+// Look is how far [Turn.Later] goes.
+type Look uint8
+
+// The looks.
+const (
+	Glance Look = iota // to what the process knows, which costs no request unless there are events
+	Ask                // to the database, unless a backlog is in the way
+	Search             // also through a backlog
+)
 
 // Turn is a run's access to the fleet. It is for the handler's goroutine.
 type Turn interface {
@@ -55,6 +68,25 @@ type Turn interface {
 	// EndedChildren returns the end that the event reports, and any whose events were discarded.
 	// open is how many children the journal takes for running.
 	EndedChildren(open int) ([]ChildEnd, error)
+
+	// Later returns the next messages and ends of children that wait behind the turn's event, each once and in
+	// order. all tells that no other was stored before the call. With Search it is set unless there are events.
+	Later(Look) (events []Event, all bool, err error)
+	// Arrived tells when to call Later again: after a value on the channel, or at the time unless that is zero.
+	Arrived() (<-chan struct{}, time.Time)
+	// Early is Later for the messages that were parked before the run's start.
+	Early() ([]Event, error)
+	// EndedChild returns the end that such an event reports, unless it is known.
+	EndedChild(Event) ([]ChildEnd, error)
+	// Take lets the next Save remove such an event.
+	Take(Event)
+
+	// Overtakes reports whether an earlier message of the same name is parked with ErrNoRoom.
+	Overtakes(Event) (bool, error)
+	// Return lets the next commit put a message back into the inbox.
+	Return(message *runlog.Entry)
+	// Stray reports a message as dropped, or else returns it so that it is parked after the run's end.
+	Stray(message *runlog.Entry) (returned bool)
 
 	// Cancelled is closed when a request to cancel waits behind this turn.
 	Cancelled() <-chan struct{}
@@ -83,6 +115,8 @@ type Handler func(ctx context.Context, t Turn, e Event) error
 var (
 	// ErrRefused parks the event, and lets the run go on.
 	ErrRefused = errors.New("the workflow does not accept the event")
+	// ErrNoRoom is such a refusal. Parked events are recognized by its text.
+	ErrNoRoom = fmt.Errorf("%w: the journal has no room for it", ErrRefused)
 	// ErrOtherCode leaves the event to another program.
 	ErrOtherCode = errors.New("waits for a program whose code matches the journal")
 )

@@ -149,6 +149,10 @@ func (w *worker) perform(e sched.Effect) {
 			ok := t.attempt.Chore(e.Action)
 			w.input(func(c *sched.Core) { c.ChoreDone(e.Task, e.Action, ok) })
 		})
+	case sched.Ring:
+		if t != nil { // the same input may have finished it
+			t.ring()
+		}
 	case sched.Cancel:
 		t.Cancel()
 	case sched.Abandon:

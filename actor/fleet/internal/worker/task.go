@@ -31,6 +31,7 @@ type task struct {
 	chores    sync.WaitGroup
 	lock      atomic.Pointer[heldLock]
 	abandoned atomic.Bool
+	ring      func() // see Watch; under the core's lock
 }
 
 func newTask(w *worker, st *sched.Task, lease *coordination.Slot) *task {
@@ -72,6 +73,13 @@ func (t *task) Stuck(c *invoke.Call) (stuck bool) {
 	t.w.input(func(core *sched.Core) { stuck = t.Call() == c && core.Stuck(t.Scheduled) })
 	return stuck
 }
+
+func (t *task) Watch(ring func()) (o sched.Outlook) {
+	t.w.input(func(c *sched.Core) { t.ring, o = ring, c.Watch(t.Scheduled) })
+	return o
+}
+
+func (t *task) Taken(seqs []int64) { t.w.input(func(c *sched.Core) { c.Taken(t.Scheduled, seqs) }) }
 
 func (t *task) abandon() {
 	t.abandoned.Store(true)

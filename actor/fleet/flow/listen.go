@@ -1,0 +1,87 @@
+package flow
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// Events wait in the inbox until the turn before theirs has ended, which takes as long as steps execute. This
+// file lets a function that waits for one get it meanwhile.
+
+// awaitsEvents reports whether a message or the end of a child could end the wait for o. o may be nil.
+func (o *operation) awaitsEvents() bool {
+	return slices.ContainsFunc(o.choices(), func(c *operation) bool { return c.Open() && isEvent(c.Entry) })
+}
+
+func isEvent(e *runlog.Entry) bool { return e.Kind == runlog.Receive || e.Kind == runlog.Child }
+
+// listen takes the events that wait behind the turn's own, and reports whether the function's wait may be
+// over. A step or a deadline wins against an event only when none can have been stored before it.
+func (m *machine) listen() (news bool, err error) {
+	if m.parking != nil || !m.run.awaited.awaitsEvents() {
+		return false, nil
+	}
+	now, busy, look := time.Now().UnixMicro(), len(m.executing) > 0, turn.Glance
+	switch _, first, _ := m.firstChoice(m.run.awaited); {
+	case busy && (first.by == byEnd || first.by == byDeadline && first.at <= now):
+		look, now = turn.Search, max(now, first.at)
+	case first.by == byEnd: // behind a backlog the run's timer does that, as for deadlines
+		look, now = turn.Ask, max(now, first.at)
+	case !busy && len(m.run.queue) == 0:
+		return false, nil
+	}
+	events, all, err := m.turn.Later(look)
+	if err != nil {
+		return false, err
+	}
+	if all {
+		m.heard = now
+	}
+	return all || len(events) > 0, m.take(events)
+}
+
+// take stores events that are not the turn's own. One that the run refuses stays for a turn of its own.
+func (m *machine) take(events []turn.Event) error {
+	for _, e := range events {
+		var err error
+		if e.Cause == turn.Messaged {
+			err = m.keepMessage(e)
+		} else if ends, failure := m.turn.EndedChild(e); failure != nil {
+			return failure
+		} else {
+			m.endChildren(ends, e)
+		}
+		if errors.Is(err, turn.ErrRefused) {
+			continue
+		} else if err != nil {
+			return err
+		}
+		m.turn.Take(e)
+		m.unsaved = true
+		if err := m.saveIfLarge(); err != nil {
+			return err
+		}
+	}
+	if len(events) == 0 {
+		return nil
+	}
+	return m.saveOutcomes()
+}
+
+func (m *machine) endChildren(ends []turn.ChildEnd, e turn.Event) {
+	for _, end := range ends {
+		if child := m.log.children[end.ID]; child != nil {
+			delete(m.log.children, end.ID)
+			if end.Error != nil {
+				m.log.fail(child, end.Error)
+			} else {
+				m.log.succeed(child, end.Value)
+			}
+			child.Ended, child.Order = arrival(e), m.log.nextOrder()
+		}
+	}
+}

@@ -1,0 +1,132 @@
+package flow
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// This file sees to it that each message is received in order, parked, or reported as a stray.
+
+// spareMessages is how many more messages than steps a journal may have.
+const spareMessages = 1000
+
+// keepMessage puts a message into the journal, unless it is there.
+func (m *machine) keepMessage(e turn.Event) error {
+	name, value := e.Event.Kind, json.RawMessage(record.Unpack(e.Event.Data))
+	switch known, err := m.log.arrived[[2]string{name, e.Event.ID}], cmp.Or(names.Check("kind", name, maxName), checkSize(len(value))); {
+	case known != nil && known.State != runlog.Failed:
+		return nil
+	case known != nil && !e.Replayed: // messageFor has returned it
+		return refuse(errors.New(known.Error.Text))
+	case err != nil:
+		return refuse(err)
+	}
+	if !e.Replayed {
+		if err := m.takeEarly(); err != nil {
+			return err
+		}
+	}
+	if err := m.checkRoom(e, value); err != nil {
+		return err
+	}
+	m.log.add(&runlog.Entry{Kind: runlog.Message, Name: name, Event: e.Event.ID, Value: value, Began: arrival(e), Order: m.log.nextOrder()})
+	m.header.Mail = runlog.MailKept
+	return nil
+}
+
+// checkRoom refuses a message for which the journal has no room, and those of its name that follow.
+func (m *machine) checkRoom(e turn.Event, value json.RawMessage) error {
+	name, tooMany := e.Event.Kind, len(m.log.arrived)-spareMessages >= m.MaxSteps
+	if !tooMany && m.log.bytes+maxValue <= m.MaxBytes { // then there has always been room
+		return nil
+	}
+	// A message that the function takes at once is not held up by others that it never asks for.
+	refused := m.crowded[name] || (tooMany || m.log.bytes+len(value) > m.MaxBytes) && !m.awaits(name, value)
+	if !refused {
+		var err error
+		if refused, err = m.turn.Overtakes(e); !refused || err != nil {
+			return err
+		}
+	}
+	if m.crowded == nil {
+		m.crowded = make(map[string]bool)
+	}
+	m.crowded[name] = true
+	return fleet.Permanent(fmt.Errorf("%w or for an earlier one of its name, with %d messages that were not received and %d bytes", turn.ErrNoRoom, m.log.countUnread(), m.log.bytes))
+}
+
+// awaits reports whether the function waits for such a message.
+func (m *machine) awaits(name string, value json.RawMessage) bool {
+	if m.run == nil {
+		m.run = m.replay()
+		m.parking = m.run.fault
+	}
+	return slices.ContainsFunc(m.run.awaited.choices(), func(o *operation) bool { return o.message == name && o.accepts(value) == nil })
+}
+
+// takeEarly takes the messages that were parked before the run's start. That costs a read, so it waits until
+// the run has to do with messages.
+func (m *machine) takeEarly() error {
+	if m.header.Mail != runlog.MailUnknown {
+		return nil
+	}
+	if len(m.log.arrived) > 0 { // by an earlier release, so the early ones would be out of order
+		m.header.Mail = runlog.MailKept
+		return nil
+	}
+	for m.header.Mail = runlog.MailNone; ; {
+		events, err := m.turn.Early()
+		if len(events) == 0 {
+			return err
+		}
+		if err := m.take(events); err != nil {
+			return err
+		}
+	}
+}
+
+// messageFor returns the message that a receive would take, or nil. It has those parked that do not decode.
+func (m *machine) messageFor(o *operation) *runlog.Entry {
+	if o.Kind != runlog.Receive || !o.Open() {
+		return nil
+	}
+	for _, message := range m.log.unread[o.message] {
+		if o.Due != 0 && message.Began > o.Due {
+			break
+		}
+		err := o.accepts(message.Value)
+		if err == nil {
+			return message
+		}
+		m.log.unread[o.message] = m.log.unread[o.message][1:]
+		m.log.fail(message, runlog.NewError(err))
+		m.turn.Return(message)
+	}
+	return nil
+}
+
+// strayUnread gives up the messages that a run has not received by its end. They stay in the journal, where a
+// retry of the run finds them.
+func (m *machine) strayUnread() error {
+	if m.log.countUnread() == 0 {
+		return nil
+	}
+	for _, e := range m.log.entries {
+		if e.Kind == runlog.Message && e.Open() && m.turn.Stray(e) {
+			m.log.changedBytes += len(e.Value)
+			if err := m.saveIfLarge(); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

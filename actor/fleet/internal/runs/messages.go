@@ -1,0 +1,105 @@
+package runs
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// This file has the messages that a run cannot take at once, or never.
+
+// errNotStarted begins the error of a message that is parked before the start, also by earlier releases.
+var errNotStarted = fmt.Errorf("%w: the run has not started", turn.ErrRefused)
+
+var errNotBegun = fmt.Errorf("%w; it gets the message after %q was sent", errNotStarted, record.StartKind)
+
+func (t *runTurn) Early() ([]turn.Event, error) {
+	seqs, err := t.task.parked(func(*store.InboxEntry) bool { return true })
+	for more := true; more && err == nil; {
+		var rows []store.InboxEntry
+		rows, more, err = t.readUnseen(slices.Clone(seqs), true)
+		rows = slices.DeleteFunc(rows, func(e store.InboxEntry) bool { return !strings.HasPrefix(e.Error, errNotStarted.Error()) })
+		if events := t.forRun(rows); len(events) > 0 {
+			return events, nil
+		}
+	}
+	return nil, fault.Unreachable(err)
+}
+
+// parked returns the numbers of the parked events that match.
+func (t *executor) parked(match func(*store.InboxEntry) bool) (seqs []int64, err error) {
+	_, err = t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+		if e.Parked && match(e) {
+			seqs = append(seqs, e.Seq)
+		}
+		return false
+	})
+	return seqs, err
+}
+
+func (t *runTurn) Overtakes(e turn.Event) (bool, error) {
+	var failure error
+	earlier, err := t.task.Events().FindLasting(t.task.Ctx, func(other *store.InboxEntry) bool {
+		// A replay gives a new number, so only the times tell then.
+		if !other.Parked || other.Event.Kind != e.Event.Kind || e.Replayed && !other.Event.CreatedTime.Before(e.Event.CreatedTime) {
+			return false
+		}
+		var rows []store.InboxEntry
+		rows, failure = t.task.Entries(t.task.Ctx, []int64{other.Seq}, true) // with its error
+		return failure != nil || len(rows) > 0 && strings.HasPrefix(rows[0].Error, turn.ErrNoRoom.Error())
+	})
+	return earlier != nil, fault.Unreachable(cmp.Or(err, failure))
+}
+
+func (t *runTurn) Return(message *runlog.Entry) {
+	data, err := record.Pack(message.Value)
+	t.step.Check(fault.Permanent(err))
+	// Urgent, so that it does not come after the start of another run with this id.
+	send := store.Send{DefinitionID: t.task.Def.Name, ExecutionID: t.task.ID, At: inboxrow.UrgentAt}
+	send.Event = store.Event{ID: message.Event, Kind: message.Name, Data: data, CreatedTime: time.UnixMicro(message.Began).UTC()}
+	t.step.Commit.Sends = append(t.step.Commit.Sends, send)
+}
+
+func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
+	task := t.task
+	if task.Def.ParkStrays {
+		t.Return(message)
+	} else {
+		event := store.Event{ID: message.Event, Kind: message.Name}
+		task.Drops.Add(task.Log, &store.InboxEntry{Send: store.Send{DefinitionID: task.Def.Name, ExecutionID: task.ID, Event: event}})
+	}
+	return task.Def.ParkStrays
+}
+
+// strayUnread reports the messages that a run had not received when it was terminated, which takes no turn.
+func (t *executor) strayUnread(wake *store.InboxEntry) error {
+	h, begun, _ := runlog.HeaderOf(t.Next.Execution)
+	if !begun || h.Mail == runlog.MailNone || t.Next.Execution.Outcome != record.Terminated {
+		return nil
+	}
+	s := t.StepFor(wake)
+	now := &runTurn{task: t, step: s}
+	entries, err := now.Read(h.Entries)
+	if fault.IsUnreachable(err) { // a broken journal must not keep callers and children from hearing of the end
+		return err
+	}
+	entries = slices.DeleteFunc(entries, func(e *runlog.Entry) bool { return e.Kind != runlog.Message || !e.Open() })
+	if len(entries) == 0 {
+		return nil
+	}
+	for _, e := range entries {
+		now.Stray(e)
+	}
+	h.Mail = runlog.MailNone // so that another wake event does not report them again
+	s.Check(record.SetRunHeader(s.Commit.Execution, h))
+	return t.Add(s)
+}

@@ -1,0 +1,64 @@
+package sched
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+)
+
+// A task that runs for long may take events that wait behind its own.
+
+// Outlook is what a process knows of the events of a task's execution.
+type Outlook struct {
+	// Watched tells that it learns of new ones. Otherwise the rest is zero.
+	Watched bool
+	// Due are in handling order, without wake events and most timers. Next is when another falls due, or zero.
+	Due  []int64
+	Next time.Time
+	// UpTo is a number up to which no plain event is missing.
+	UpTo int64
+}
+
+// Watch returns the outlook of a task. One Ring follows when that may have changed.
+func (c *Core) Watch(t *Task) Outlook {
+	if !t.hasMailbox() {
+		return Outlook{}
+	}
+	t.watching = true
+	o, q := Outlook{Watched: true, UpTo: c.feed.Delivered(t.Slot.id)}, &t.mailbox.events
+	q.Advance(c.now)
+	q.unpack(q.Len())
+	for it := range q.All {
+		switch e := it.Value.entry; {
+		case it.Class == inboxrow.Wake, e != nil && e.Name != "":
+		case it.Class == inboxrow.Delayed && !it.Due(c.now):
+			o.Next = time.UnixMicro(it.NotBefore)
+			return o
+		default:
+			o.Due = append(o.Due, it.Seq)
+		}
+	}
+	return o
+}
+
+// Taken tells that a task has removed events that waited behind its own.
+func (c *Core) Taken(t *Task, seqs []int64) {
+	if !t.hasMailbox() {
+		return // whoever has it reads the rows again, under the execution's lock
+	}
+	for _, seq := range seqs {
+		c.feed.Gone(seq)
+		c.remove(t.mailbox, seq)
+	}
+}
+
+// hasMailbox reports whether the events of the task's execution come to its mailbox.
+func (t *Task) hasMailbox() bool { return !t.Guest && !t.outdated && t.right != revoked }
+
+// ring tells a task that watches that its outlook has changed. t may be nil.
+func (c *Core) ring(t *Task) {
+	if t != nil && t.watching {
+		t.watching = false
+		c.emit(Effect{Action: Ring, Task: t})
+	}
+}

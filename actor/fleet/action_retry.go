@@ -26,6 +26,8 @@ func (f *Fleet) retryStep(ctx context.Context, id string) error {
 	run, err := f.readRun(ctx, x)
 	if err != nil {
 		return err
+	} else if run == nil && record.PhaseOf(x) == record.Halted && record.RunParkedBy(x) != "" { // before its first step
+		return f.retryParked(ctx, x)
 	} else if run == nil {
 		return retryRefusal{id, "it has no workflow steps"}
 	}

@@ -25,7 +25,7 @@ import (
 
 // Errors of [Method.Call], for errors.Is.
 var (
-	// ErrParked means that the call's event is parked. It matches [store.ErrOutcomeUnknown] too, since
+	// ErrParked means that the call's event is parked, or a child that its run waits for. It matches [store.ErrOutcomeUnknown] too, since
 	// [Fleet.Replay] may still let it take effect.
 	ErrParked = errors.New("the call is parked")
 	// ErrDiscarded means that the call's event was discarded, or its job cancelled. No step was stored.
@@ -56,7 +56,7 @@ func errInHandler(ctx context.Context) error {
 func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...SendOption) *CallFuture[Out] {
 	to := hidden.Of(m)
 	f, hub := to.Fleet, &to.Fleet.process.Replies
-	future := &CallFuture[Out]{hub: hub, kind: to.Kind, call: replies.Call{Definition: to.Definition, Execution: id}}
+	future := &CallFuture[Out]{hub: hub, kind: to.Kind, call: replies.Call{Definition: to.Definition, Execution: id, Starts: to.Kind == Start}}
 	c := &future.call
 	var asked sending
 	asked.apply(opts)

@@ -30,7 +30,7 @@ func (f *Fleet) Terminate(ctx context.Context, id string) error { return f.contr
 func (f *Fleet) Suspend(ctx context.Context, id string) error { return f.control.Suspend(ctx, id) }
 
 // Resume lets a suspended execution go on, and one that waits for another attempt try now, even if
-// it is its first event that has failed. A parent hears of children that were ended or deleted
+// it is its first event that has failed. A workflow's run that is parked has its event replayed. A parent hears of children that were ended or deleted
 // without the fleet. It blocks until that is stored. The errors are those of [actor.Store.Update].
 func (f *Fleet) Resume(ctx context.Context, id string) error { return f.control.Resume(ctx, id) }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/hidden"
@@ -25,7 +26,7 @@ func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) er
 	if invoke.InHandler(ctx) {
 		return errInHandler(ctx)
 	}
-	f, began, search := b.f, time.Now(), time.Time{}
+	f, began, search, children := b.f, time.Now(), time.Time{}, time.Time{}
 	_, hasDeadline := ctx.Deadline()
 	for {
 		x, err := f.loadRun(ctx, definition, id)
@@ -45,6 +46,10 @@ func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) er
 		reason, halted := "", false
 		if x != nil {
 			reason, halted = record.HaltReason(x)
+		}
+		if x != nil && !halted && !time.Now().Before(children) { // rarely, since that takes several reads
+			reason = lookup.ParkedChild(ctx, f.store.Sync(), x)
+			halted, children = reason != "", time.Now().Add(min(time.Since(began), 5*time.Second))
 		}
 		switch {
 		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalid), errors.Is(err, ErrParked):

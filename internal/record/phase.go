@@ -125,6 +125,7 @@ func IsHaltedBy(x *store.Execution, e *store.InboxEntry) bool {
 func GoOn(x *store.Execution) {
 	x.Status, x.Error = store.StatusRunning, ""
 	x.History.Delete(HaltedByKey)
+	x.History.Delete(runParkedBy)
 }
 
 // Resume is GoOn for an operator, whose commit handles no event.

@@ -29,6 +29,8 @@ type Header struct {
 	Wake int64 `json:"wake,omitempty"`
 	// Stamp identifies the commit after which a process kept the run in memory.
 	Stamp string `json:"stamp,omitempty"`
+	// Awaits are the ids of children, if its function cannot go on before one of them has ended.
+	Awaits []string `json:"awaits,omitempty"`
 	// Mail tells how it stands with messages.
 	Mail Mail `json:"mail,omitempty"`
 	// JoinedUpTo is the highest number in the inbox when it ended. Starts up to there begin no other run.

@@ -48,7 +48,13 @@ func (m *machine) conclude() (finished bool, err error) {
 		if err := m.spawnChildren(); err != nil || slices.ContainsFunc(r.queue, func(o *operation) bool { return !o.raced }) {
 			return false, err
 		}
-		return true, m.cancelOpen()
+		if !r.concluded {
+			if err := m.cancelOpen(); err != nil {
+				return false, err
+			}
+			r.concluded = true
+		}
+		return !r.queueUndo(func(o *operation) bool { return o.final }), nil
 	}
 	if !m.recoverUndos() {
 		return false, nil
@@ -67,16 +73,36 @@ func (m *machine) conclude() (finished bool, err error) {
 	if len(m.log.children) > 0 {
 		return false, nil
 	}
-	for _, undo := range slices.Backward(r.undos) {
-		if undo.Open() {
-			r.queue = append(r.queue[:0], undo)
-			return false, nil
-		}
+	if r.queueUndo(func(*operation) bool { return true }) {
+		return false, nil
 	}
 	if m.canRetry(r.culprit) {
 		m.header.RetryFrom = r.culprit
+		m.reopenCancelled()
 	}
 	return true, nil
+}
+
+// queueUndo lets the last open compensation that is wanted run next, and reports whether there is one.
+func (r *Run) queueUndo(wanted func(*operation) bool) bool {
+	for _, undo := range slices.Backward(r.undos) {
+		if undo.Open() && wanted(undo) {
+			r.queue = append(r.queue[:0], undo)
+			return true
+		}
+	}
+	return false
+}
+
+// reopenCancelled leaves a retry what the run's failure has cancelled, with the deadlines of waits. A step or
+// child that has lost in First stays cancelled: it may be what the winner was to prevent.
+func (m *machine) reopenCancelled() {
+	for _, o := range m.run.declared {
+		if o.State == runlog.Cancelled && (!o.raced || o.Kind == runlog.Sleep || o.Kind == runlog.Receive) {
+			o.Ended = 0
+			m.log.set(o.Entry, runlog.Waiting)
+		}
+	}
 }
 
 func (m *machine) finish() error {
@@ -113,7 +139,7 @@ func (m *machine) canRetry(name string) bool {
 		return false
 	}
 	for _, e := range m.log.named {
-		if e.State == runlog.Cancelled || e.Kind == runlog.Child && e.State == runlog.Failed {
+		if e.Kind == runlog.Child && e.State == runlog.Failed {
 			return false
 		}
 	}

@@ -200,6 +200,27 @@ func (m *machine) stopSteps() error {
 	return nil
 }
 
+// windDown keeps the outcomes of steps after somebody else has changed the run. While it is suspended, those
+// that execute may finish.
+func (m *machine) windDown() {
+	suspended, cancelled := m.turn.Rescue(m.log.takeChanged()), m.turn.Cancelled()
+	for len(m.executing) > 0 {
+		if !suspended {
+			for _, x := range m.executing {
+				x.cancel()
+			}
+		}
+		m.extendTimeout()
+		select {
+		case o := <-m.outcomes:
+			m.record(o)
+			suspended = m.turn.Rescue(m.log.takeChanged()) && suspended
+		case <-cancelled:
+			suspended, cancelled = false, nil
+		}
+	}
+}
+
 // abandonSteps is stopSteps for a turn that can store nothing more.
 func (m *machine) abandonSteps() {
 	for _, x := range m.executing {

@@ -19,6 +19,18 @@ func (o *operation) awaitsEvents() bool {
 
 func isEvent(e *runlog.Entry) bool { return e.Kind == runlog.Receive || e.Kind == runlog.Child }
 
+// awaitedChildren returns [runlog.Header.Awaits].
+func (m *machine) awaitedChildren() (ids []string) {
+	const most = 16
+	for _, o := range m.run.awaited.choices() {
+		if o.Child == "" || !o.Open() || len(ids) == most || m.isClosing() {
+			return nil
+		}
+		ids = append(ids, o.Child)
+	}
+	return ids
+}
+
 // listen takes the events that wait behind the turn's own, and reports whether the function's wait may be
 // over. A step or a deadline wins against an event only when none can have been stored before it.
 func (m *machine) listen() (news bool, err error) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"sync/atomic"
@@ -13,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
 )
 
 // machine drives one run. It belongs to the handler's goroutine, and is lent to the function's while
@@ -51,7 +53,7 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 			return err
 		}
 	}
-	m.header.Stamp, m.turnState = "", turnState{turn: t, ctx: ctx}
+	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx}
 	kept := false
 	defer func() {
 		if !kept {
@@ -63,6 +65,9 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 		return err
 	}
 	if err := m.drive(); err != nil {
+		if errors.Is(err, store.ErrConflict) {
+			m.windDown()
+		}
 		return err
 	}
 	m.turnState = turnState{}
@@ -184,7 +189,7 @@ func (m *machine) drive() error {
 		case m.parking != nil:
 			return cmp.Or(m.saveOutcomes(), m.parking)
 		default:
-			m.header.Wake = m.nextWake()
+			m.header.Wake, m.header.Awaits = m.nextWake(), m.awaitedChildren()
 			m.header.Stamp = m.stampIfWorthKeeping()
 			return m.turn.Suspend(m.currentHeader(), m.log.takeChanged())
 		}

@@ -34,6 +34,7 @@ type Run struct {
 	queue     []*operation      // steps and children to start or finish
 	undos     []*operation
 	sawCancel bool
+	refusals  int // how often the function has got ErrCancelled
 	path
 
 	// Why the function has paused: it waits, cannot go on, or else has returned.
@@ -56,6 +57,7 @@ type operation struct {
 	*runlog.Entry
 	run        *Run
 	isDetached bool
+	final      bool // a compensation that also follows success
 	raced      bool // it was given to First
 	seenAt     int  // how many were declared when the function first got its error
 	position
@@ -188,7 +190,13 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	e, found := r.m.log.named[name]
 	if found && e.Kind != kind {
 		r.require(string(kind), name, fmt.Errorf("the journal has a %s of that name", e.Kind))
-	} else if !found && r.dry {
+	}
+	if !found && !r.dry {
+		if r.stopIfDoomed(); r.refuses(kind, name) {
+			return r.detached(kind, name), false
+		}
+	}
+	if !found && r.dry {
 		if r.unknown++; r.unknown > closingSteps {
 			r.abort(errors.New("the dry run has left the journal"))
 		}
@@ -246,6 +254,7 @@ func (r *Run) await(o *operation) error {
 		r.culprit, o.seenAt = o.Name, cmp.Or(o.seenAt, len(r.declared))
 		return &StepError{Step: o.Name, Attempts: o.Attempts, Err: &storedError{o.Error, o}}
 	case runlog.Cancelled:
+		r.countRefusal()
 		r.sawCancel, o.seenAt = true, cmp.Or(o.seenAt, len(r.declared))
 		return &StepError{Step: o.Name, Attempts: o.Attempts, Err: ErrCancelled}
 	}

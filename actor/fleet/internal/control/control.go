@@ -56,6 +56,9 @@ func (o Operator) Resume(ctx context.Context, id string) error {
 			if err := o.reportEnds(ctx, x); err != nil {
 				return err
 			}
+			if replayed, err := o.replayRun(ctx, x); replayed || err != nil {
+				return err
+			}
 		case lifecycle.Hurry: // the next run is not stored, since its first event may yet come to nothing
 			if next, err := o.nextRun(ctx, x); next == nil {
 				return err

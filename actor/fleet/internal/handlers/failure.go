@@ -95,6 +95,9 @@ func (t *Executor) halt(e *store.InboxEntry, why error) error {
 		return nil
 	}
 	record.Halt(x, e, fault.Text(why))
+	if t.Def.Workflow {
+		record.ParkRun(x, e)
+	}
 	if t.Def.Reuse { // after Resume it counts as begun, and Terminate goes by this mark
 		record.MarkReusable(x)
 	}

@@ -37,13 +37,16 @@ type Call struct {
 	Definition, Execution, ID string
 	// Since hides replies that had expired by then: they answer an earlier use of the call's key.
 	Since time.Time
+	// Starts tells that it may start the run of a workflow.
+	Starts bool
 
-	done   chan struct{}
-	result Result
-	early  Result      // a reply from memory, which may come before the send has ended
-	sent   time.Time   // zero until the event is stored
-	next   time.Time   // of its next read
-	stop   func() bool // stops watching its context
+	done     chan struct{}
+	result   Result
+	early    Result      // a reply from memory, which may come before the send has ended
+	sent     time.Time   // zero until the event is stored
+	next     time.Time   // of its next read
+	examined time.Time   // for a parked child, last; only polls use it
+	stop     func() bool // stops watching its context
 }
 
 // Done is closed when the call has its result.
@@ -220,9 +223,13 @@ func (h *Hub) poll() {
 	h.alarm, h.interrupt = time.Time{}, cancel
 	began := time.Now()
 	due, audit := h.due(began)
+	budget := maxExamined
 	for calls := range slices.Chunk(due, page) {
 		h.mu.Unlock()
 		results, err := read(ctx, h.store, calls, audit)
+		if audit && err == nil {
+			budget -= findParkedChildren(ctx, h.store, calls, results, budget)
+		}
 		h.mu.Lock()
 		h.trouble = err
 		for i, c := range calls {

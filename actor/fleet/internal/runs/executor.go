@@ -5,7 +5,6 @@ package runs
 import (
 	"cmp"
 	"errors"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -40,6 +39,7 @@ type executor struct {
 	takeTurn turn.Handler
 	sawEarly *atomic.Bool            // this process has parked a message before the start of a run of the workflow
 	turn     atomic.Pointer[runTurn] // the one under way
+	start    string                  // of the run that the last turn has written
 	unsaved  []*runlog.Entry         // what a turn has put into its latest commit, until that is stored
 }
 
@@ -54,6 +54,8 @@ func (t *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 func (t *executor) Commit() (stopped, set []string, err error) {
 	if stopped, set, err = t.Executor.Commit(); attempt.Refused(err) {
 		err = t.keepOutcomes(err)
+	} else if errors.Is(err, store.ErrConflict) {
+		t.rescue(nil)
 	}
 	return stopped, set, err
 }
@@ -61,9 +63,7 @@ func (t *executor) Commit() (stopped, set []string, err error) {
 // keepOutcomes stores only the outcomes of steps from a commit that cannot be stored, so that those steps
 // do not run again. It returns the refusal, unless the database fails.
 func (t *executor) keepOutcomes(refusal error) error {
-	outcomes := slices.DeleteFunc(t.unsaved, func(e *runlog.Entry) bool {
-		return e.Kind != runlog.Step && e.Kind != runlog.Undo || e.State != runlog.Done && e.State != runlog.Failed
-	})
+	outcomes := outcomesAmong(t.unsaved)
 	if t.unsaved = nil; len(outcomes) == 0 {
 		return refusal
 	}
@@ -110,7 +110,7 @@ func (t *executor) Interrupt() error {
 	request, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
 		return lifecycle.IsCancelRequest(e) && e.Seq > now.call.Event.Seq
 	})
-	if request != nil {
+	if request != nil || now.held.Load() && x != nil && x.Status != store.StatusSuspended {
 		now.cancel.Do(func() { close(now.cancelled) })
 	}
 	return err

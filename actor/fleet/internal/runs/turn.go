@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
@@ -31,6 +32,7 @@ type runTurn struct {
 
 	cancelled chan struct{}
 	cancel    sync.Once
+	held      atomic.Bool // it has found its run suspended
 	listener
 }
 
@@ -83,7 +85,7 @@ func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 }
 
 func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.InboxEntry) error {
-	t.task.unsaved = changed
+	t.task.start, t.task.unsaved = h.Start, changed
 	return fault.Permanent(runlog.Write(t.task.Store.Sync(), &t.step.Commit, h, changed, needs))
 }
 

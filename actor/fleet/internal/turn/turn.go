@@ -62,6 +62,10 @@ type Turn interface {
 	Suspend(h runlog.Header, changed []*runlog.Entry) error
 	Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) error
 
+	// Rescue stores only the outcomes of steps, after a Save has met a conflict: those of that commit, and those
+	// among changed. It reports whether the run is suspended. Then Cancelled is also closed when that ends.
+	Rescue(changed []*runlog.Entry) (suspended bool)
+
 	// Spawn starts a child, whose id follows from key.
 	Spawn(key, definition string, input json.RawMessage) (id string)
 	CancelChildren()

@@ -1,0 +1,87 @@
+package flow
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"runtime"
+	"strings"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// Finally registers a step that runs at the end, whether the run succeeds, fails or is cancelled. It is for what
+// defer does in other functions, such as releasing a lock. [fleet.Fleet.Terminate] skips it.
+//
+// In all else it is a compensation, and takes its turn among them: see [Run.Undo].
+func (r *Run) Finally(name string, do func(ctx context.Context, key string) error, opts ...fleet.Option) {
+	if r.Undo(name, do, opts...); r.enter() && !r.dry {
+		r.undos[len(r.undos)-1].final = true
+	}
+}
+
+// keptRefusals is after how many errors of cancellation the journal no longer lists what is refused.
+const keptRefusals = 100
+
+// refuses reports whether a new operation gets ErrCancelled without an entry, because the function has
+// ignored many such errors. Otherwise it tells operators of a step that is about to get it.
+func (r *Run) refuses(kind runlog.Kind, name string) bool {
+	if !r.sawCancel || !r.m.isClosing() || kind == runlog.Change {
+		return false
+	}
+	if kind == runlog.Undo { // it may be owed, so it is never left out
+		if r.refusals > keptRefusals && len(r.m.log.named) >= r.m.MaxSteps+closingSteps {
+			r.endCancelled()
+		}
+		return false
+	}
+	if kind == runlog.Step {
+		r.m.turn.Warn("a cancelled run skips a step", fmt.Errorf("step %q: to clean up, use Run.Finally or Run.Undo", name))
+	}
+	return r.refusals > keptRefusals
+}
+
+// countRefusal ends a function that ignores ErrCancelled for ever, as if it had returned that.
+func (r *Run) countRefusal() {
+	if r.refusals++; r.m.isClosing() && r.refusals > r.m.MaxSteps+closingSteps {
+		r.endCancelled()
+	}
+}
+
+func (r *Run) endCancelled() {
+	r.failure, r.unwinding = runlog.NewError(ErrCancelled), true
+	runtime.Goexit()
+}
+
+// stopIfDoomed keeps a deferred call from adding a step while a panic or runtime.Goexit is about to park the run.
+func (r *Run) stopIfDoomed() {
+	switch cause, site := unwoundBy(); cause {
+	case "runtime.Goexit":
+		r.abort(fleet.Permanent(errors.New("the workflow has ended its goroutine")))
+	case "runtime.gopanic": // the stack does not tell whether it is recovered, but a dry run does
+		fault := r.m.dryRun(nil).fault
+		if panicked, ok := errors.AsType[*actor.PanicError](fault); ok && bytes.Contains(panicked.Stack, []byte(site)) {
+			r.abort(fault)
+		}
+	}
+}
+
+// unwoundBy returns the function of the runtime that runs the caller as a deferred call, if any, and the
+// application's line that led to it, as a stack trace has it.
+func unwoundBy() (cause, site string) {
+	var stack [64]uintptr
+	for _, pc := range stack[:runtime.Callers(3, stack[:])] {
+		switch f := runtime.FuncForPC(pc - 1); {
+		case f == nil:
+		case f.Name() == "runtime.Goexit", f.Name() == "runtime.gopanic":
+			cause = f.Name()
+		case cause != "" && !strings.HasPrefix(f.Name(), "runtime.") && !strings.HasPrefix(f.Name(), "internal/"):
+			file, line := f.FileLine(pc - 1)
+			return cause, fmt.Sprint(file, ":", line)
+		}
+	}
+	return "", ""
+}

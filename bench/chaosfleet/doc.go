@@ -17,6 +17,7 @@
 //   - a stored checkpoint never ran again, reached OnFailure unchanged, and went with its event;
 //   - workflows with retries, sleeps, messages, parallel steps and children returned what their steps
 //     did, ran no stored step again, and were compensated in reverse if they failed or were cancelled;
+//   - no step of a workflow won a race against a message that was stored before it ended;
 //   - no event waits, and none was given up but those that kill their process.
 //
 // Some handlers misbehave (-handlers). Long ones outlast the lease, and must not run in two

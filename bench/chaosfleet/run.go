@@ -25,6 +25,7 @@ type run struct {
 	workers *trouble.Workers
 	opened  atomic.Bool // a worker of this build has opened the database
 	trips   int         // how many were started
+	halted  sync.Map    // by when the message for a relay was stored, by id
 
 	mu      sync.Mutex
 	sent    map[string]*sending

@@ -91,6 +91,7 @@ func (r *replay) book(names ...string) error {
 }
 
 func (w *worker) defineWorkflows() {
+	w.defineRelay()
 	opts := []fleet.Option{fleet.WithRetryPause(time.Millisecond), fleet.WithMaxAttempts(100)}
 	legs := flow.Define(w.f, leg, func(run *flow.Run, _ int) (state, error) {
 		r := &replay{Run: run, w: w, seen: make(map[string]int)}
@@ -140,6 +141,9 @@ func (r *run) startTrips(ctx context.Context, f *fleet.Fleet) error {
 	rng := rand.New(rand.NewPCG(r.workers.Seed, 0))
 	for ; r.trips < 3 || retry.Sleep(ctx, 150*time.Millisecond); r.trips++ {
 		n, id, delay := r.trips, tripID(r.trips), time.Duration(rng.Int64N(int64(2*r.workers.Lease)))
+		if n%2 == 0 {
+			g.Go(func() error { return r.raceRelay(ctx, f, n, delay/4) })
+		}
 		g.Go(func() error {
 			trips := fleet.NewMethod[int, state](f, trip, fleet.Start)
 			if err := deliver(ctx, id, func(ctx context.Context) *actor.DoneFuture { return trips.Send(ctx, id, n, fleet.Once("start")) }); err != nil {

@@ -48,6 +48,7 @@ func (r *run) checkWorkflows(ctx context.Context, rows []row) error {
 		}
 	}
 	judgeWorkflows(r.trips, runs, r.report)
+	r.judgeRelays(rows, r.report)
 	r.report.Require(1, stepsStored, compensations)
 	if r.trips >= 10 {
 		r.report.Require(1, stepsRetried)

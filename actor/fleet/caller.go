@@ -25,8 +25,8 @@ import (
 
 // Errors of [Method.Call], for errors.Is.
 var (
-	// ErrParked means that the call's event is parked, or a child that its run waits for. It matches [store.ErrOutcomeUnknown] too, since
-	// [Fleet.Replay] may still let it take effect.
+	// ErrParked means that the call's event is parked, or a child that its run waits for. It matches
+	// [store.ErrOutcomeUnknown] too, since [Fleet.Replay] may still let it take effect.
 	ErrParked = errors.New("the call is parked")
 	// ErrDiscarded means that the call's event was discarded, or its job cancelled. No step was stored.
 	ErrDiscarded = errors.New("the call was discarded or cancelled")

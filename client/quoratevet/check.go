@@ -69,7 +69,7 @@ func (c *checker) checkWorkflow(fn cursor) {
 		switch n := at.Node().(type) {
 		case *ast.DeferStmt:
 			if len(c.namesIn(at)) > 0 {
-				c.report(n, "a deferred step does not run when the workflow waits or is cancelled: register it with r.Undo, or call it before returning")
+				c.report(n, "a deferred step does not run when the workflow waits or is cancelled: register it with r.Finally, or call it before returning")
 			}
 		case *ast.RangeStmt, *ast.ForStmt:
 			c.checkLoop(at)

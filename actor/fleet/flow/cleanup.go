@@ -18,9 +18,7 @@ import (
 //
 // In all else it is a compensation, and takes its turn among them: see [Run.Undo].
 func (r *Run) Finally(name string, do func(ctx context.Context, key string) error, opts ...fleet.Option) {
-	if r.Undo(name, do, opts...); r.enter() && !r.dry {
-		r.undos[len(r.undos)-1].final = true
-	}
+	r.register(name, do, opts).final = true
 }
 
 // keptRefusals is after how many errors of cancellation the journal no longer lists what is refused.

@@ -46,7 +46,8 @@
 // and the run fails. After [fleet.Fleet.Cancel], steps and waits return [ErrCancelled]: return that error, and
 // the run compensates and ends as cancelled.
 //
-// Deferred calls are no substitute: they run each time the function is unwound, and end at their first step then.
+// [Run.Finally] registers a step that also runs after success. Deferred calls are no substitute: they run each time
+// the function is unwound, and end at their first step then.
 //
 // # Changing the code
 //

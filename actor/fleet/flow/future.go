@@ -56,8 +56,8 @@ func All[T any](futures ...*Future[T]) (results []T, first error) {
 // stored under name. The others go on until the run ends, and may still be awaited. The only error matches
 // [ErrCancelled].
 //
-// Messages and the ends of children reach a run while none of its steps is executing. To let them race with
-// long work, make that work a child.
+// The first is the one whose end was stored first, also if steps were executing meanwhile. Between a message
+// and the end of a step, the clocks of the sender and the worker decide.
 func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	if len(futures) == 0 {
 		r.require("first", name, errors.New("there are no futures"))

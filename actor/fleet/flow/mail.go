@@ -3,7 +3,6 @@ package flow
 import (
 	"cmp"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -26,7 +25,7 @@ func (m *machine) keepMessage(e turn.Event) error {
 	case known != nil && known.State != runlog.Failed:
 		return nil
 	case known != nil && !e.Replayed: // messageFor has returned it
-		return refuse(errors.New(known.Error.Text))
+		return refuse(known.Error)
 	case err != nil:
 		return refuse(err)
 	}

@@ -132,7 +132,7 @@ func TestParentNamesItsParkedChild(t *testing.T) {
 				t.Fatalf("%s: %v", id, err)
 			}
 			wantRunError(t, w, id, fleet.ErrParked, "sold out")
-			if in, err := f.Inspect(t.Context(), id); err != nil || id == "direct" && !strings.Contains(in.Why, "was parked") {
+			if in, err := f.Inspect(t.Context(), id); err != nil || !strings.Contains(in.Why, "was parked") {
 				t.Errorf("%s: %+v, %v", id, in, err)
 			}
 			mended.Store(true)

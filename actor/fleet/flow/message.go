@@ -30,8 +30,9 @@ func (m Message[T]) check() error {
 	return names.Check("message", string(m), maxName)
 }
 
-// Send sends a message to a run, as [fleet.Fleet.Send] does. A run keeps up to 1,000 that it has not
-// received yet. Further ones are parked, as are those for a run that has not started.
+// Send sends a message to a run, as [fleet.Fleet.Send] does. The run keeps it for its [Receive], within
+// the limits of [WithJournalLimit]; beyond them it is parked. One that comes before the start is parked until the
+// run takes it. One that the run has not received by its end is a stray: see [fleet.WithStraysParked].
 func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string, message Message[T], value T, opts ...fleet.SendOption) *actor.DoneFuture {
 	if workflow == nil {
 		return actor.Failed[struct{}](errNoWorkflow)
@@ -47,7 +48,7 @@ func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], 
 // [ErrTimeout] if none arrives within timeout, or [ErrCancelled]. With a timeout of 0 it takes only a
 // message that was sent already. To wait without a timeout, use [Expect].
 //
-// A message that does not decode into T is skipped: it is logged, and stays in the journal with the error.
+// A message that does not decode into T is parked with the error, and the next one is taken.
 func Receive[T any](r *Run, message Message[T], timeout time.Duration) (T, error) {
 	f, isNew := expect(r, message)
 	if isNew {

@@ -54,12 +54,17 @@ func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 //
 // A step that fails may have taken effect. To cover that, call Undo before it, and undo by [Run.NextKey].
 func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error, opts ...fleet.Option) {
+	r.register(name, undo, opts)
+}
+
+func (r *Run) register(name string, undo func(ctx context.Context, key string) error, opts []fleet.Option) *operation {
 	o := r.declareCall(runlog.Undo, name, undo != nil, opts)
 	o.do = func(ctx context.Context, key string) (json.RawMessage, error) { return nil, undo(ctx, key) }
 	if !o.isDetached {
 		r.undos = append(r.undos, o)
 		r.search.found(o)
 	}
+	return o
 }
 
 func (r *Run) declareCall(kind runlog.Kind, name string, hasFunction bool, opts []fleet.Option) *operation {

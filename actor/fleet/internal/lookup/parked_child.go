@@ -38,23 +38,20 @@ func parkedAt(ctx context.Context, s *store.Store, id string, generations int) s
 	x, err := s.Load(ctx, id)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		x = nil
+		x = record.New("", id)
 	case err != nil:
 		return ""
-	case record.PhaseOf(x) != record.Halted:
+	case record.PhaseOf(x) != record.Halted && record.PhaseOf(x) != record.Queued:
 		return parkedBelow(ctx, s, x, generations-1)
 	}
 	e, _ := Events{Store: s, ID: id}.FindLasting(ctx, func(e *store.InboxEntry) bool {
-		return e.Parked && (x == nil && record.StartsChild(e) || x != nil && record.IsHaltedBy(x, e))
+		return e.Parked && (record.IsHaltedBy(x, e) || record.StartsChild(e) && !record.HasStarted(x))
 	})
 	if e == nil {
 		return ""
 	}
 	rows, _ := s.Inbox(ctx, store.InboxQuery{Seqs: []int64{e.Seq}, Parked: true}) // with its error
-	if x == nil {
-		x = record.New(e.DefinitionID, id)
-	}
-	if len(rows) == 0 || !standsStill(ctx, s, x) {
+	if x.DefinitionID = e.DefinitionID; len(rows) == 0 || !standsStill(ctx, s, x) {
 		return ""
 	}
 	return fmt.Sprintf("the run waits for the child %s %s, whose event %d is parked: %s", e.DefinitionID, id, e.Seq, rows[0].Error)

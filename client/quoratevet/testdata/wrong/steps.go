@@ -15,7 +15,7 @@ func lock(r *flow.Run) (unlock func(), err error) {
 }
 
 func deferred(r *flow.Run) {
-	defer flow.Do(r, "unlock", pay("lock")) // want `a deferred step does not run .*r\.(Undo|Finally)`
+	defer flow.Do(r, "unlock", pay("lock")) // want `a deferred step does not run .*r\.Finally`
 	defer func() {                          // want `a deferred step`
 		flow.Do(r, "unlock", pay("lock"))
 	}()

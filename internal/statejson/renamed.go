@@ -89,5 +89,5 @@ func (c fields) checkKnown(root reflect.Type) error {
 	for _, lost := range c.lost {
 		names = append(names, c.prefix+lost.name)
 	}
-	return fmt.Errorf("the value does not fit %s, which has none of its fields: %.300s", root, strings.Join(names, ", "))
+	return fmt.Errorf("the value does not fit %s, which has none of its fields: %.300s; declare one of them in the type", root, strings.Join(names, ", "))
 }

@@ -91,26 +91,42 @@ func (r *Run) checkEnd() {
 	}
 }
 
-// checkInput parks a run that would take a child for another one.
+// checkInput parks a run that would take a child for another one. An input that merely differs from the stored
+// one is no reason: it may hold a time or a random number, and the child has got the first.
 func (r *Run) checkInput(o *operation, name string, input []byte) {
-	if r.dry || o.isDetached {
+	collected := r.scout.collects() && r.enter()
+	if !collected && (r.dry || o.isDetached) {
 		return
 	}
-	if o.digest = strconv.FormatUint(digest(name+"\x00", string(input), 8), 36); o.Digest == o.digest {
+	if o.digest = strconv.FormatUint(digest(name+"\x00", string(input), 8), 36); collected {
+		r.scout.inputs[o.digest] = true
+		return
+	} else if o.Digest == o.digest {
 		return
 	}
-	log := r.m.log
-	if o.Digest != "" && r.m.isOwn(o.Entry) {
-		r.require("child", o.Name, fmt.Errorf("the build that started it now gives it another input: %s", outsideSteps))
-	}
-	if twin := log.digests[o.digest]; twin != nil && (o.Digest != "" || o.State == runlog.Waiting) {
-		if now := r.declared[twin.Name]; now == nil || now.digest != o.digest {
-			r.require("child", o.Name, fmt.Errorf("it now has the input of %q; put what tells them apart into the names, or use Run.Changed", twin.Name))
-		}
+	const cure = "put what tells them apart into the names, make what is random in a step, or use Run.Changed"
+	switch twin := r.m.log.digests[o.digest]; {
+	case o.Digest == "" && o.State != runlog.Waiting: // release 4af4767 has started it
+	case twin != nil && !r.sharesInput(o, twin):
+		r.require("child", o.Name, fmt.Errorf("it now has the input of %q; %s", twin.Name, cure))
+	case o.Digest == "":
+	case r.lookAtInputs().scout.inputs[o.Digest] && r.lookAtInputs().scout.inputs[o.digest]:
+		r.require("child", o.Name, fmt.Errorf("its input now goes to another child of that name; %s", cure))
+	case r.m.isOwn(o.Entry):
+		r.m.turn.Warn("a replay gives a child another input than it was started with", fmt.Errorf("child %q: %s", o.Name, outsideSteps))
 	}
 	if o.State == runlog.Waiting {
-		o.Digest, log.digests[o.digest] = o.digest, o.Entry
+		o.Digest, r.m.log.digests[o.digest] = o.digest, o.Entry
 	}
+}
+
+// sharesInput reports whether the code gives two children the same input, such as today's date.
+func (r *Run) sharesInput(o *operation, twin *runlog.Entry) bool {
+	if now := r.declared[twin.Name]; now != nil {
+		return now.digest == o.digest
+	}
+	ahead := r.lookAtInputs().declared
+	return ahead[o.Name] != nil && ahead[twin.Name] != nil && ahead[o.Name].digest == ahead[twin.Name].digest
 }
 
 // digest hashes a JSON text. Down to a depth it ignores the order of lists, which may have been made from sets.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"os"
 	"slices"
 	"strings"
@@ -142,8 +143,19 @@ var codeChanges = map[string][][3]string{
 	"rename a field":                {{"$a w | $a=renamed w", "", "parked: .Cents but no Amount"}, {"$a w | $a=other w", "", "parked: .none of its fields"}},
 	"change a name's kind":          {{"a w | %a w", "a", `parked: .sleep "a"`}},
 	"remove an `Undo`":              {{"~a a w !b | a w !b", "a", `parked: ."a#undo"`}},
-	"move a repeated name":          {{"c t=payout w | t=fee c t=payout w", "c payout", `parked: .step "t#2"`}, {"t=fee c t=payout w | c t=payout w", "fee c payout", `parked: .step "t"`}},
-	"reorder children of one name":  {{"@p=1 @p=2 w | @p=2 @p=1 w", "1 2", `parked: .input of "p#2"`}, {"@p=1 w | @p=2 w", "1", "done"}},
+	"move a repeated name": {
+		{"c t=payout w | t=fee c t=payout w", "c payout", `parked: .step "t#2"`},
+		{"t=fee c t=payout w | c t=payout w", "fee c payout", `parked: .step "t"`},
+		{"a w b w | a w b w | b w a w", "a b", `parked: .receive "note#2"`},
+		{"a w b w | b w a w", "a b", `parked: .receive "note#2"`},
+		{"c w %a=hour | c w %a=hour | w c w %a=hour", "c", `parked: .receive "note#2"`},
+	},
+	"move a step between two receives": {
+		{"a w w | w a w | w a w", "a", "done"},
+		{"a w w | a w w | w a w", "a", "done"},
+		{"w w a w | w w a w | w w a w | w a w w", "a", "done"},
+	},
+	"reorder children of one name":  {{"@p=1 @p=2 w | @p=2 @p=1 w", "1 2", `parked: .input of "p#2"`}, {"@p=1 @p=2 w | @p=2 w", "1 2", `parked: .input of "p#2"`}, {"@p=1 w | @p=2 w", "1", "done"}},
 	"rename or replace a step":      {{"card w | invoice w", "card invoice", "done"}, {"card w | ?m -card +invoice w", "card", "done"}},
 	"add or remove a use of a name": {{"t=payout w | t=fee t=payout w", "payout payout", "done"}, {"t=payout w | ?m +t=fee t=payout w", "payout", "done"}},
 	"change a duration":             {{"%a=hour b | %a b", "", "waits"}},
@@ -153,6 +165,9 @@ var codeChanges = map[string][][3]string{
 		{"?m a +invoice w -card | a w card", "a invoice", `left: ."invoice"`},
 		{"?m a w -card +invoice w | a w card w | ?m a w -card +invoice w", "a card", "done"},
 		{"a b w | b w ?m +check", "a b check", "done"},
+		{"a ?m -card +invoice w | a b ?m -card +invoice w", "a invoice b", "done"},
+		{"?m -card w | card w", "", `left: ."m#change"`},
+		{"?m -card +invoice w | card w ?m", "invoice", `left: ."invoice"`},
 	},
 	"delete a marker": {
 		{"?m -card +invoice w | invoice w ?n +check", "invoice check", "done"},
@@ -206,7 +221,11 @@ func TestCodeChanges(t *testing.T) {
 func TestReplayThatDiffersInOneBuild(t *testing.T) {
 	for _, c := range [][3]string{
 		{"stripe w", "adyen w", `parked: step "stripe"`},
-		{"@p=1 w", "@p=2 w", `parked: child "p"`},
+		{"@p=1 @p=2 w", "@p=2 @p=1 w", `parked: child "p"`},
+		{"@p=1 w @p=2", "@p=2 w @p=1", `parked: child "p"`},
+		{"@p=1 @p=2 w", "@p=3 @p=4 w", "done"},
+		{"@p=1 @p=2 w", "@p=2 @p=2 w", "done"},
+		{"a w w", "w a w", `parked: receive "note#2"`},
 		{"a log b log w", "b log a log w", `parked: step "log#2"`},
 		{"a %nap b %nap w", "b %nap a %nap w", "done"},
 		{"%nap a w", "a w", "done"},
@@ -245,6 +264,31 @@ func TestLoopOverAMapWithTheKeysInTheNames(t *testing.T) {
 			t.Error(s.calls())
 		}
 	})
+}
+
+func TestInputOfAChildMayHoldTheTime(t *testing.T) {
+	var log strings.Builder
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		var s script
+		child := fleet.Job(f.Fleet, "child", func(_ context.Context, in string) (string, error) { s.note(in); return in, nil })
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
+			var got []string
+			for range 3 {
+				in, _ := flow.Spawn(r, "report", child, time.Now().Format("15")).Await() //quoratevet:ignore the subject of the test
+				got = append(got, in)
+				_ = flow.Sleep(r, "nap", time.Hour)
+			}
+			return strings.Join(got, " "), nil
+		})
+		startRun(t, w, "x", "")
+		f.Advance(4 * time.Hour)
+		if wantResult(t, w, "x", strings.Join(s.effects, " ")); len(slices.Compact(s.effects)) != 3 {
+			t.Error(s.effects)
+		}
+	}, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+	if !strings.Contains(log.String(), "another input") {
+		t.Errorf("the log:\n%s", &log)
+	}
 }
 
 func TestNextKeyAcrossAWaitOfTheSameName(t *testing.T) {

@@ -107,7 +107,7 @@ func TestEditedCodeSideBySide(t *testing.T) {
 						ok = ok && (strings.ContainsAny(word, "w~?+-") || times[strings.TrimPrefix(word, "@")] == 1)
 					}
 				} else {
-					// A new step directly before a marker looks like old code, so such a run waits instead.
+					// A marker whose next step was removed or moved can look like old code, so such a run waits instead.
 					stopped := strings.HasPrefix(state, "parked: ") || strings.Contains(state, "directly before that marker")
 					ok = ok && stopped && strings.Contains(state, `"`)
 					t.Log(state)

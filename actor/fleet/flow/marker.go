@@ -76,7 +76,9 @@ func (r *Run) checkMarkers() {
 		}
 		before, after := log.neighbour(marker, -1), log.neighbour(marker, 1)
 		if after != nil && r.declared[after.Name] == nil && (before == nil || r.declared[before.Name] != nil) {
-			r.abort(fmt.Errorf("%w: it has %q and then %q; a new step directly before that marker needs a marker of its own", turn.ErrOtherCode, marker.Name, after.Name))
+			if ahead := r.lookAhead(); ahead[marker.Name] == nil || ahead[after.Name] == nil {
+				r.abort(fmt.Errorf("%w: it has %q and then %q; a new step directly before that marker needs a marker of its own", turn.ErrOtherCode, marker.Name, after.Name))
+			}
 		}
 		from := marker.Place
 		if !isTrue(marker) { // it was added after the steps of the old branch

@@ -19,6 +19,7 @@ type path struct {
 	disordered bool         // it has come to an entry after a later one
 	sites      map[site]string
 	ahead      map[string]*operation // see lookAhead
+	collector  *Run                  // see lookAtInputs
 }
 
 func newPath(l *journal) path {
@@ -135,9 +136,24 @@ func (r *Run) checkGap(u use, e *runlog.Entry, at site) (reordered bool) {
 		r.require(string(u.kind), u.entryName(), fmt.Errorf("this repeated name has changed its place beside %q: %s", crossed.Name, outsideSteps))
 	case at == before.site || before.reordered:
 		return true
+	case u.kind == runlog.Receive && r.keepsGap(before, e): // each takes the next message, wherever it stands
+		return false
 	}
 	r.refuseMove(u, crossed)
 	return false
+}
+
+// keepsGap reports whether all that the journal has between two uses of a name still stands between them.
+// Otherwise the uses may have moved together with their steps, as a question does with its answer. e may be nil.
+func (r *Run) keepsGap(before *operation, e *runlog.Entry) bool {
+	gap := r.m.log.entries[before.Place+1:]
+	if e != nil {
+		gap = r.m.log.entries[before.Place+1 : max(before.Place+1, e.Place)]
+	}
+	return !slices.ContainsFunc(gap, func(x *runlog.Entry) bool {
+		now := r.declared[x.Name]
+		return isStep(x) && x.Kind != runlog.Undo && (now == nil || now.index < before.index)
+	})
 }
 
 // mayBeginRound reports whether a new use of a name may belong to a later round of a loop: the function is

@@ -9,9 +9,13 @@ import (
 // scout is the state of a dry run that finds out which entries the code can come to. Where a replay would
 // wait or execute a step, it goes on with a zero value. That may lead it astray, so it can miss entries.
 type scout struct {
-	denied *runlog.Entry // a marker that it takes for false, or nil
-	added  int           // operations that the journal lacks, before the last that it has
+	denied *runlog.Entry   // a marker that it takes for false, or nil
+	added  int             // operations that the journal lacks, before the last that it has
+	inputs map[string]bool // the digests of children, if it collects those
 }
+
+// collects reports whether it goes on beyond the journal, to see the inputs of children. s may be nil.
+func (s *scout) collects() bool { return s != nil && s.inputs != nil }
 
 func (m *machine) explore(denied *runlog.Entry) *Run {
 	r := m.start(&Run{dry: true, scout: &scout{denied: denied}})
@@ -25,6 +29,15 @@ func (r *Run) lookAhead() map[string]*operation {
 		r.ahead = r.m.explore(nil).declared
 	}
 	return r.ahead
+}
+
+// lookAtInputs returns the dry run of a scout that collects.
+func (r *Run) lookAtInputs() *Run {
+	if r.collector == nil {
+		r.collector = r.m.start(&Run{dry: true, scout: &scout{inputs: make(map[string]bool)}})
+		r.collector.unwind()
+	}
+	return r.collector
 }
 
 // skips reports whether the function is kept from waiting for an operation, or from seeing the error of
@@ -41,7 +54,7 @@ var errExplored = errors.New("the scout has come to all entries")
 
 // note is called for each entry that the function comes to. s may be nil.
 func (s *scout) note(r *Run) {
-	if s == nil {
+	if s == nil || s.collects() {
 		return
 	}
 	if s.added = r.unknown; len(r.declared) == len(r.m.log.named) {

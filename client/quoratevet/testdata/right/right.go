@@ -181,6 +181,7 @@ func (b *bank) insideSteps(r *flow.Run, f *fleet.Fleet, other *bank, in payee, d
 	named := func(context.Context, string) (time.Time, error) { return time.Now(), nil }
 	flow.Do(r, "named", named)
 	r.Undo("file", func(context.Context, string) error { return os.Remove("file") })
+	r.Finally("lock", func(context.Context, string) error { return os.Remove("lock") })
 	helpers.Step(r, "wrapped", func() error { return os.Remove("file") })
 	flow.Do(r, "adapted", adapt(func() error { return os.Remove("file") }))
 	remove := func() error { return os.Remove("file") }

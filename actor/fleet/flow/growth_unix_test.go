@@ -1,0 +1,58 @@
+//go:build unix
+
+package flow_test
+
+import (
+	"flag"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/store/engine"
+)
+
+var manyChildren = flag.Int("flow.children", 0, "compare the CPU of so many children with that of a tenth")
+
+// It is no benchmark only because fake time needs a test.
+func TestCPUOfChildrenThatEndAMinuteApart(t *testing.T) {
+	if *manyChildren == 0 {
+		t.Skip("a measurement: set -flow.children")
+	}
+	few, many := cpuOfChildren(t, *manyChildren/10), cpuOfChildren(t, *manyChildren)
+	if t.Logf("ratio %.1f", float64(many)/float64(few)); many > 15*few {
+		t.Error("ten times the children cost more than 15 times the CPU")
+	}
+}
+
+func cpuOfChildren(t *testing.T, n int) time.Duration {
+	before := processCPU(t)
+	var replays atomic.Int32
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		child := flow.Define(f, "child", func(r *flow.Run, i int) (int, error) { return i, flow.Sleep(r, "nap", time.Duration(i)*time.Minute) })
+		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
+			replays.Add(1)
+			var children []*flow.Future[int]
+			for i := range n {
+				children = append(children, flow.Spawn(r, "child", child, i))
+			}
+			_, err := flow.All(children...)
+			return "done", err
+		})
+		run(t, f)
+		startRun(t, w, "x", "")
+		time.Sleep(time.Duration(n) * time.Minute)
+		wantResult(t, w, "x", "done")
+	})
+	used := processCPU(t) - before
+	t.Logf("%d children: %v of CPU, %d calls of the parent's function", n, used.Round(time.Millisecond), replays.Load())
+	return used
+}
+
+func processCPU(t *testing.T) time.Duration {
+	var u syscall.Rusage
+	must(t, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
+	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+}

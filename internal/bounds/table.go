@@ -108,7 +108,7 @@ func lists() []bound {
 
 func cleanUp() []bound {
 	return slices.Concat(byKey(0, "waiting events", "received events", "keys of events"), []bound{
-		is("delete", few, 10, "what belongs to one execution"),
+		is("delete", few, 20, "what belongs to one execution"),
 		is("forget", few, 6, "the losers of the last batch").rare(),
 		is("backlog", 11_000, 0, "a page of 5,000"),
 		is("definition", few, 0, "its key"),

@@ -30,6 +30,11 @@ func (w *world) moves(x *execution) (moves []move) {
 	if x.nextDue(w.epoch) != nil {
 		must(func(w *world, x *execution) { x.join(x.nextDue(w.epoch)) })
 	}
+	if r.shape == workflow && w.waitsForParkedChild(x) {
+		for _, n := range x.unanswered() { // each hears of it after a while
+			moves = append(moves, move{func(_ *world, x *execution) { x.callers[n].answer = "parked" }, true})
+		}
+	}
 	if !w.live(x) {
 		return moves
 	}
@@ -620,4 +625,22 @@ func (w *world) answerForRun(x *execution) {
 			x.answer(c.event, runAnswer(x))
 		}
 	}
+}
+
+// unanswered returns the places of the callers that have no answer yet.
+func (x *execution) unanswered() (places []int) {
+	for i, c := range x.callers {
+		if c.answer == "" {
+			places = append(places, i)
+		}
+	}
+	return places
+}
+
+func (w *world) waitsForParkedChild(x *execution) bool {
+	if x.status != running || x.children == "" || x.cancelledIn > 0 {
+		return false
+	}
+	child := w.of(strings.TrimSpace(x.children))
+	return !child.begun && !child.finished() && slices.ContainsFunc(child.events, func(e event) bool { return e.place == parked && child.startsChild(e) })
 }

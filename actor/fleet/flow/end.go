@@ -97,6 +97,7 @@ func (r *Run) queueUndo(wanted func(*operation) bool) bool {
 // reopenCancelled leaves a retry what the run's failure has cancelled, with the deadlines of waits. A step or
 // child that has lost in First stays cancelled: it may be what the winner was to prevent.
 func (m *machine) reopenCancelled() {
+	m.run.queue = nil // the run stands at the step that has failed, not at these
 	for _, o := range m.run.declared {
 		if o.State == runlog.Cancelled && (!o.raced || o.Kind == runlog.Sleep || o.Kind == runlog.Receive) {
 			o.Ended = 0

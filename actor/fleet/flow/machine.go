@@ -230,7 +230,7 @@ func (m *machine) wait() error {
 	if m.parking == nil && m.run.awaited.awaitsEvents() {
 		var next time.Time
 		if arrived, next = m.turn.Arrived(); !next.IsZero() {
-			at = earlier(at, next.UnixMicro())
+			at = earlier(at, next.Add(time.Microsecond-1).UnixMicro()) // not before it, or this would spin
 		}
 	}
 	var alarm <-chan time.Time

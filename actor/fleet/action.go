@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/mending"
 	"github.com/quorate/quorate/actor/fleet/internal/queued"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -42,28 +43,45 @@ const (
 	// another attempt, has parked the run or has failed it. Steps that have succeeded do not run again.
 	// Where that cannot be done, the error matches [store.ErrConflict] and says why.
 	ActionRetryStep Action = "retry-step"
+	// ActionMend retries whatever holds an execution up: its parked events, those that wait for another attempt,
+	// and the step that [ActionRetryStep] would retry. Nothing that has succeeded runs again, and idempotency keys stay.
+	// With the definition of a publisher (see [Fleet.Pause]) it retries the execution's messages. If nothing can be
+	// retried, or an operator has suspended the execution, the error matches [store.ErrConflict] and says why.
+	ActionMend Action = "mend"
+	// ActionRestart begins a workflow's run that has failed anew, compensated or not: under its id, with its input and
+	// an empty journal. All steps run again, with new idempotency keys. For anything else, for a child, and if the Version
+	// is not the stored one, the error matches [store.ErrConflict] and says why.
+	ActionRestart Action = "restart"
 )
+
+var unfinished = []store.Status{store.StatusPending, store.StatusRunning, store.StatusSuspended, store.StatusCancelling}
+
+// actions says what each applies to. With a plan, the status does not tell all.
+var actions = map[Action]struct {
+	statuses []store.Status
+	queued   bool
+	plan     mending.Action
+}{
+	ActionCancel:    {unfinished, true, nil},
+	ActionTerminate: {unfinished, true, nil},
+	ActionSuspend:   {unfinished, true, nil},
+	ActionResume:    {unfinished, true, nil},
+	ActionDelete:    {[]store.Status{store.StatusDone, store.StatusFailed, store.StatusCancelled}, true, nil},
+	ActionRetryStep: {[]store.Status{store.StatusRunning, store.StatusSuspended, store.StatusFailed}, false, mending.RetryStep},
+	ActionMend:      {[]store.Status{store.StatusRunning, store.StatusSuspended, store.StatusFailed}, true, mending.Mend},
+	ActionRestart:   {[]store.Status{store.StatusFailed}, false, mending.Restart},
+}
 
 // Statuses returns in which stored statuses executions are that the action can change. It is empty for
 // an action that does not exist.
-func (a Action) Statuses() []store.Status {
-	switch a {
-	case ActionCancel, ActionTerminate, ActionSuspend, ActionResume:
-		return []store.Status{store.StatusPending, store.StatusRunning, store.StatusSuspended, store.StatusCancelling}
-	case ActionRetryStep:
-		return []store.Status{store.StatusRunning, store.StatusSuspended, store.StatusFailed}
-	case ActionDelete:
-		return []store.Status{store.StatusDone, store.StatusFailed, store.StatusCancelled}
-	}
-	return nil
-}
+func (a Action) Statuses() []store.Status { return slices.Clone(actions[a].statuses) }
 
 // Narrow returns q without the statuses in which the action can change nothing. If q names [StatusQueued],
-// that stays for all actions but [ActionRetryStep].
+// that stays for all actions but [ActionRetryStep] and [ActionRestart].
 func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 	fitting := a.Statuses()
 	if q.Status != nil {
-		if fitting != nil && a != ActionRetryStep {
+		if actions[a].queued {
 			fitting = append(fitting, StatusQueued)
 		}
 		fitting = slices.DeleteFunc(fitting, func(s store.Status) bool { return !slices.Contains(q.Status, s) })
@@ -75,19 +93,14 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // Do does something to one execution, of which it needs the ID, the DefinitionID and the Version, and the Status if
 // that is [StatusQueued]. It blocks until that is stored. The errors are those of the action's method.
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
-	waiting, err := f.queuedAmong(ctx, a, []store.Summary{it})
+	if plan := actions[a].plan; plan != nil {
+		return f.mender().Do(ctx, plan, it)
+	}
+	waiting, err := f.queued.Among(ctx, []store.Summary{it})
 	if err != nil {
 		return err
 	}
 	return f.do(ctx, a, it, waiting[it.ID])
-}
-
-// queuedAmong finds the first events of a list all at once, for the actions that would search for each.
-func (f *Fleet) queuedAmong(ctx context.Context, a Action, list []store.Summary) (map[string]*queued.Execution, error) {
-	if a == ActionRetryStep {
-		return nil, nil
-	}
-	return f.queued.Among(ctx, list)
 }
 
 // do is Do. q is nil unless the execution was listed as queued, and still is.
@@ -117,8 +130,6 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 		return f.Resume(ctx, it.ID)
 	case ActionDelete:
 		return f.control.Delete(ctx, it, false)
-	case ActionRetryStep:
-		return f.retryStep(ctx, it.ID)
 	}
 	return &store.InvalidError{Field: "Action", Reason: "is not one of the actions"}
 }
@@ -127,10 +138,22 @@ func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Ex
 // moved on meanwhile, so that it does not apply any more, are skipped; [ActionDelete] skips those that
 // have not finished, or whose next run waits, unless they are listed as queued. It blocks until all is
 // stored. After an error, which is the first one, others may have been changed.
-func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (int, error) {
-	waiting, err := f.queuedAmong(ctx, a, found)
+func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (n int, err error) {
+	if plan := actions[a].plan; plan != nil {
+		n, err = f.mender().DoAll(ctx, plan, found)
+	} else {
+		n, err = f.doAll(ctx, a, found)
+	}
 	if err != nil {
-		return 0, fmt.Errorf("no execution was changed: %w", err)
+		err = fmt.Errorf("%d of %d executions were not changed: %w", len(found)-n, len(found), err)
+	}
+	return n, err
+}
+
+func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary) (int, error) {
+	waiting, err := f.queued.Among(ctx, found)
+	if err != nil {
+		return 0, err
 	}
 	var n atomic.Int64
 	var g errgroup.Group
@@ -152,9 +175,7 @@ func (f *Fleet) DoAll(ctx context.Context, a Action, found []store.Summary) (int
 			return err
 		})
 	}
-	if err = g.Wait(); err != nil {
-		err = fmt.Errorf("%d of %d executions were not changed: %w", len(found)-int(n.Load()), len(found), err)
-	}
+	err = g.Wait()
 	return int(n.Load()), err
 }
 

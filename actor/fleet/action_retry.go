@@ -5,68 +5,28 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/mending"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
-// retryRefusal is why [ActionRetryStep] does not apply to an execution.
-type retryRefusal struct{ id, why string }
-
-func (e retryRefusal) Error() string { return fmt.Sprintf("%q cannot be retried: %s", e.id, e.why) }
-func (retryRefusal) Unwrap() []error { return []error{store.ErrConflict, engine.ErrNotApplied} }
-
-func (f *Fleet) retryStep(ctx context.Context, id string) error {
-	x, err := f.store.Load(ctx, id).Await(ctx)
-	if err != nil {
-		return err
-	}
-	run, err := f.readRun(ctx, x)
-	if err != nil {
-		return err
-	} else if run == nil && record.PhaseOf(x) == record.Halted && record.RunParkedBy(x) != "" { // before its first step
-		return f.retryParked(ctx, x)
-	} else if run == nil {
-		return retryRefusal{id, "it has no workflow steps"}
-	}
-	switch _, refusal := run.retryFrom(); {
-	case refusal != "":
-		return retryRefusal{id, refusal}
-	case x.Status == store.StatusFailed:
-		return f.retryFailed(ctx, x)
-	case run.isParked():
-		return f.retryParked(ctx, x)
-	}
-	// Resume would commit, and so cost a step that is running beside this one its result.
-	return f.process.Wake(ctx, x.DefinitionID, id)
+func (f *Fleet) mender() mending.Mender {
+	return mending.Mender{Operator: f.control, Queued: f.queued, ReadRun: func(ctx context.Context, x *store.Execution) (*mending.Run, error) {
+		r, err := f.readRun(ctx, x)
+		if r == nil {
+			return nil, err
+		}
+		from, refusal := r.retryFrom()
+		return &mending.Run{Entries: r.entries, RetryFrom: from, NoRetry: refusal}, nil
+	}}
 }
 
-func (f *Fleet) retryFailed(ctx context.Context, x *store.Execution) error {
-	earlier, err := f.process.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
-		return lifecycle.IsRetryRequest(e) || record.IsReusable(x) && e.Event.Kind == Start && !e.Parked
-	})
-	switch {
-	case err != nil:
-	case earlier == nil:
-		// Urgent like a replayed event, so that an index finds it.
-		_, err = f.process.SendUrgent(ctx, x.DefinitionID, x.ID, record.RetryKind, nil).Await(ctx)
-	case !lifecycle.IsRetryRequest(earlier):
-		return retryRefusal{x.ID, "a new run is about to reuse its id"}
+// Plans tells what an action would do to each of a list. It returns nil if the action goes by the status alone.
+func (b bridge) Plans(ctx context.Context, a Action, list []store.Summary) ([]mending.Plan, error) {
+	if plan := actions[a].plan; plan != nil {
+		return b.f.mender().Plans(ctx, plan, list)
 	}
-	return err
-}
-
-func (f *Fleet) retryParked(ctx context.Context, x *store.Execution) error {
-	e, err := f.process.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return record.IsHaltedBy(x, e) })
-	switch {
-	case err != nil:
-		return err
-	case e == nil: // it was discarded, and any other turn also runs the step
-		return f.Resume(ctx, x.ID)
-	}
-	return f.Replay(ctx, e.Seq)
+	return nil, nil
 }
 
 // retryFrom returns the step that a retry runs again, or why there can be none.

@@ -18,6 +18,9 @@ func (c *call) beginChange(args, executions []string) {
 	if c.retrying {
 		target += " -retrying"
 	}
+	if c.rate > 0 {
+		target += " -rate " + c.rate.String()
+	}
 	for _, arg := range args {
 		target += " " + quote(arg)
 	}

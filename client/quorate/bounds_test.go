@@ -22,6 +22,10 @@ func TestBounds(t *testing.T) {
 func runOn(ctx context.Context, db engine.Source, args ...string) error {
 	c := &call{Context: ctx, in: strings.NewReader(""), out: io.Discard, stdout: io.Discard, stderr: io.Discard, progress: newProgress(io.Discard)}
 	defer c.progress.hide()
+	return c.runOn(db, args)
+}
+
+func (c *call) runOn(db engine.Source, args []string) error {
 	words, err := c.parse(args)
 	if err != nil {
 		return err

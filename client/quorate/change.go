@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -10,7 +9,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/runview"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -21,6 +19,8 @@ func terminate(c *call) error { return c.each(fleet.ActionTerminate, "Terminated
 func suspend(c *call) error   { return c.each(fleet.ActionSuspend, "Suspended") }
 func resume(c *call) error    { return c.each(fleet.ActionResume, "Resumed") }
 func remove(c *call) error    { return c.each(fleet.ActionDelete, "Deleted") }
+func mend(c *call) error      { return c.each(fleet.ActionMend, "To be retried") }
+func restart(c *call) error   { return c.each(fleet.ActionRestart, "Restarted") }
 
 // each applies an action to the executions that were named, or to those that the filters select.
 func (c *call) each(a fleet.Action, done string) error {
@@ -45,19 +45,17 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 			continue
 		}
 		x, err := selection.ByID(c, c.Fleet, id)
+		var refusal error
+		if err == nil {
+			refusal, err = x.Refusal(c, c.Fleet, a)
+		}
 		switch {
 		case errors.Is(err, store.ErrNotFound):
 			problems = append(problems, err)
 		case err != nil:
 			return err
-		case a == fleet.ActionRetryStep:
-			if why, err := runview.NoRetry(c, c.Fleet, id); err != nil {
-				return err
-			} else if why != "" {
-				problems = append(problems, fmt.Errorf("%q cannot be retried: %s", id, why))
-			}
-		case !x.Allows(a):
-			problems = append(problems, cmp.Or(x.Unreadable, fmt.Errorf("execution %q is %s: nothing to %s", id, statusName(x.Status), a)))
+		case refusal != nil:
+			problems = append(problems, refusal)
 		case x.Unreadable != nil:
 			unreadable = append(unreadable, id)
 		case a == fleet.ActionDelete && x.Status == fleet.StatusQueued:
@@ -80,11 +78,19 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 			return err
 		}
 	}
+	if warning := selection.Warning(a); warning != "" {
+		if err := c.confirm(fmt.Sprintf("%s\n%s %s?", warning, capitalize(string(a)), strings.Join(ids, " "))); err != nil {
+			return err
+		}
+	}
 	c.beginChange(ids, oncall.IDs(found))
-	for i, it := range found {
-		c.progress.show("%s: %d of %d", a, i, len(found))
-		if err := c.Do(c, a, it); err != nil && len(ids) > 1 {
-			return fmt.Errorf("%s %s: %w\n  changed: %q\n  not tried: %q", a, it.ID, err, ids[:i], ids[i+1:])
+	for one, err := range selection.Parts(c, found, 1, c.rate) {
+		i := c.audit.Changed
+		if c.progress.show("%s: %d of %d", a, i, len(found)); err == nil {
+			err = c.Do(c, a, one[0])
+		}
+		if err != nil && len(ids) > 1 {
+			return fmt.Errorf("%s %s: %w\n  changed: %q\n  not tried: %q", a, ids[i], err, ids[:i], ids[i+1:])
 		} else if err != nil {
 			return err
 		}
@@ -95,36 +101,50 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 
 // eachSelected asks first, and leaves out the executions to which the action does not apply.
 func (c *call) eachSelected(a fleet.Action, done string) error {
-	found, _, err := c.query().For(a).Find(c, c.Fleet, many)
+	targets, err := c.query().Targets(c, c.Fleet, a, many)
 	if err != nil {
 		return err
 	}
-	verb, skipped := string(a), "they changed meanwhile"
+	verb := string(a)
 	if a == fleet.ActionRetryStep {
-		verb, skipped = "retry", "they have no step to retry from"
+		verb = "retry"
+	}
+	return c.changeAll(targets, verb, selection.Warning(a), done, selection.Acting(c.Fleet, a))
+}
+
+// changeAll asks about the executions that the filters have selected, and changes them.
+func (c *call) changeAll(targets *selection.Targets, verb, warning, done string, change selection.Change[store.Summary]) error {
+	found := targets.Found
+	if targets.More {
+		c.note("Only the latest %s failed events were searched; there are more.", words.Thousands(searchedToChange))
 	}
 	if len(found) == 0 {
 		return c.noneChanged(fmt.Sprintf("There is no such execution to %s.", verb))
 	}
-	c.nameErrors(selection.ExecutionTexts(found))
-	if err := c.confirm(fmt.Sprintf("%s %s?", capitalize(verb), number(len(found), "execution"))); err != nil {
+	if lines := targets.Troubles.Frequent(); len(lines) > 0 {
+		c.note("  %s", strings.Join(lines, "\n  "))
+	} else {
+		c.nameErrors(selection.ExecutionTexts(found))
+	}
+	question := fmt.Sprintf("%s\n%s %s%s?", warning, capitalize(verb), number(len(found), "execution"), c.rate.For(len(found)))
+	if err := c.confirm(strings.TrimSpace(question)); err != nil {
 		return err
 	}
-	c.beginChange(nil, oncall.IDs(found))
-	changed := 0
-	var first error
-	for part := range slices.Chunk(found, 2000) {
-		c.progress.show("%s: %s of %s", a, words.Thousands(changed), words.Thousands(len(found)))
-		n, err := c.DoAll(c, a, part)
-		changed, first = changed+n, cmp.Or(first, errors.Unwrap(err), err) // DoAll's own count is of the part
-	}
-	if c.audit.Changed = changed; first != nil {
-		return fmt.Errorf("%d of %d executions were changed: %w", changed, len(found), first)
+	c.beginChange(c.args[:min(len(c.args), 1)], oncall.IDs(found)) // an event's kind, and never its data
+	changed, err := change.All(c, found, c.rate, c.progressOf(len(found)))
+	if c.audit.Changed = changed; err != nil {
+		return fmt.Errorf("%d of %d executions were changed: %w", changed, len(found), err)
 	}
 	if changed < len(found) {
-		c.note("Skipped, because %s: %s", skipped, number(len(found)-changed, "execution"))
+		c.note("Skipped, because they changed meanwhile: %s", number(len(found)-changed, "execution"))
 	}
 	return c.done("%s: %s", done, number(changed, "execution"))
+}
+
+func (c *call) progressOf(total int) func(int) {
+	show := func(n int) { c.progress.show("%s: %s of %s", c.name, words.Thousands(n), words.Thousands(total)) }
+	show(0)
+	return show
 }
 
 // nameErrors lists the texts that -error has matched, if there are others than its own.

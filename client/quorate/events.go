@@ -61,7 +61,7 @@ func (c *call) showFailed(first bool) error {
 		return c.showGroups(firstGroups(c, groups))
 	}
 	seqs := seqsOf(groups)
-	t := newTable("", " SEQ", "DEFINITION", "EXECUTION", "KIND", " FAILED", "LAST ERROR")
+	t := newTable("", " SEQ", "DEFINITION", "EXECUTION", "KIND", " WAITS SINCE", " FAILED", "LAST ERROR")
 	for part := range slices.Chunk(seqs[:min(c.limit, len(seqs))], eventsPerRequest) {
 		entries, err := c.Store().Inbox(c, store.InboxQuery{Parked: !c.retrying, Seqs: part, Limit: len(part)}).Await(c)
 		if err != nil {
@@ -74,7 +74,7 @@ func (c *call) showFailed(first bool) error {
 			continue
 		}
 		for _, e := range entries {
-			t.add(fmt.Sprint(e.Seq), line(e.DefinitionID, 30), line(e.ExecutionID, idWidth), line(words.Kind(&e), 30), fmt.Sprint(e.Attempts), errorLine(e.Error, 80))
+			t.add(fmt.Sprint(e.Seq), line(e.DefinitionID, 30), line(e.ExecutionID, idWidth), line(words.Kind(&e), 30), words.Ago(words.WaitsSince(&e)), fmt.Sprint(e.Attempts), errorLine(e.Error, 80))
 		}
 	}
 	if !c.json {
@@ -179,14 +179,9 @@ func (c *call) eachFailed(done string, do func(context.Context, ...int64) error)
 		return err
 	}
 	c.beginChange(c.args, ids)
-	n := 0
-	for part := range slices.Chunk(seqs, eventsPerRequest) {
-		c.progress.show("%s: %s of %s", c.name, words.Thousands(n), words.Thousands(len(seqs)))
-		if err := do(c, part...); err != nil {
-			return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
-		}
-		n += len(part)
-		c.audit.Changed = n
+	n, err := selection.OnEvents(do).All(c, seqs, c.rate, c.progressOf(len(seqs)))
+	if c.audit.Changed = n; err != nil {
+		return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
 	}
 	return c.done("%s: %s", done, number(n, "event"))
 }
@@ -199,7 +194,7 @@ func (c *call) namedEvents() ([]int64, error) {
 		seq, err := strconv.ParseInt(strings.TrimSuffix(strings.TrimSpace(arg), ","), 10, 64)
 		if err != nil {
 			if j, _ := c.Journal(c, arg, 0); j != nil && c.name != "discard" { // only for a better hint
-				return nil, usagef("%q is the run of a workflow, not a sequence number. Use: %s retry-step %s", arg, c.self, argument(arg))
+				return nil, usagef("%q is the run of a workflow, not a sequence number. Use: %s mend %s", arg, c.self, argument(arg))
 			}
 			return nil, usagef(`%q is not a sequence number: "quorate parked" shows them; to select by id, use -execution`, withoutPassword(arg))
 		}
@@ -241,5 +236,5 @@ func (c *call) selectedEvents() ([]int64, error) {
 	}
 	c.nameErrors(selection.EventTexts(groups))
 	seqs := seqsOf(groups)
-	return seqs, c.confirm(fmt.Sprintf("%s %s?", capitalize(c.name), number(len(seqs), "event")))
+	return seqs, c.confirm(fmt.Sprintf("%s %s%s?", capitalize(c.name), number(len(seqs), "event"), c.rate.For(len(seqs))))
 }

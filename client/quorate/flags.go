@@ -29,6 +29,7 @@ type flags struct {
 	idle, finished, since                          time.Time
 	late                                           time.Duration
 	limit                                          int
+	rate                                           selection.Rate
 
 	given []givenFlag
 }
@@ -72,6 +73,10 @@ func (f *flags) set() *flag.FlagSet {
 	s.BoolVar(&f.newest, "newest", false, "list the newest first")
 	s.Func("late", "exit with 5 if an event has been due for longer than this `TIME`", func(text string) (err error) {
 		f.late, err = selection.ParseDuration(text)
+		return err
+	})
+	s.Func("rate", "change no faster than this `RATE`: 10/s, 100/m, 500/h", func(text string) (err error) {
+		f.rate, err = selection.ParseRate(text)
 		return err
 	})
 	s.BoolVar(&f.down, "down", false, "return the tables to the format of the previous release")

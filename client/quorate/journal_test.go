@@ -37,14 +37,14 @@ func TestWorkflowStepsAndRetry(t *testing.T) {
 		code int
 		want string
 	}{
-		{"show t", 0, `(?s)→ quorate retry-step t.*hotel +step +done.*= 4711.*pay +step +failed.*×.*last error: declined�`},
+		{"show t", 0, `(?s)→ quorate mend t.*hotel +step +done.*= 4711.*pay +step +failed.*×.*last error: declined�\n +0 ─+ 1ms\n`},
 		{"show t -limit 1", 0, `2 steps left out.*\n.*\n.* pay `},
 		{"show t -json -limit 2", 0, `(?s)steps are left out.*"Attempts":1,"Value":4711.*"Omitted":1,"RetryFrom":"pay"`},
-		{"retry t", exitUsage, `quorate retry-step t`},
+		{"retry t", exitUsage, `quorate mend t`},
 		{"retry-step nobody", exitMissing, `nobody`},
 		{"retry-step t undone", exitFailed, `nothing was changed:\n"undone" cannot be retried: it was compensated`},
 		{"retry-step t", 0, `To be retried: t`},
-		{"retry-step -status failed -yes", 0, `no step to retry from: 1 execution\nTo be retried: 1 execution`},
+		{"retry-step -status failed -yes", 0, `1 × trip, failed: .*\nTo be retried: 1 execution`},
 		{"show t", 0, `A retry from step "pay" waits(?s:.*)LAST ERROR\n.*request to retry.*\n\n`}, // one for both commands
 		{"audit", 0, `^.*\n.*retry-step -status failed.*\n.*retry-step t .*\n$`},
 	} {

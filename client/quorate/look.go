@@ -270,21 +270,8 @@ func show(c *call) error {
 		fmt.Fprintf(c.out, "%s %s: not there yet\n", in.Waiting[0].DefinitionID, line(id, idWidth))
 	}
 	fmt.Fprintln(c.out, line(in.Why, 500))
-	switch {
-	case in.Journal != nil && in.Journal.NoRetry == "" && !in.Restarts() && !in.Definition.Paused:
-		fmt.Fprintf(c.out, "  → %s retry-step %s\n", c.self, argument(id))
-	case in.Execution != nil && in.Execution.Status.Finished() && !in.Restarts():
-	case in.Definition.Paused:
-		fmt.Fprintf(c.out, "  → %s unpause %s\n", c.self, argument(in.Definition.DefinitionID))
-	case in.Execution != nil && in.Execution.Status == store.StatusSuspended:
-		do := " resume " + argument(id)
-		for _, e := range in.Waiting {
-			if e.Parked && e.DefinitionID == in.Execution.DefinitionID && in.Execution.Error != "" { // it was suspended for this one
-				do = " replay " + fmt.Sprint(e.Seq)
-				break
-			}
-		}
-		fmt.Fprintf(c.out, "  → %s%s\n", c.self, do)
+	if err := c.suggest(id, in); err != nil {
+		return err
 	}
 	c.printJournal(in.Journal)
 	if len(in.Waiting) > 0 {

@@ -184,6 +184,7 @@ State
 		{"show o-2", "", 0, `
 order o-2: running, created 2026-12-17 12:00:00 UTC (0s ago), 1 commit
 The event "paid" was parked after it had failed once: bank: payment o-2-77 refused.
+  → quorate mend o-2
 
 Waiting
 …`},
@@ -193,9 +194,9 @@ quorate: execution "o-7": not found
 `},
 		{"trace o-1", "", 0, `It has no trace…`},
 		{"parked", "", 0, `
-SEQ  DEFINITION  EXECUTION  KIND  FAILED  LAST ERROR
-  3  order       o-2        paid       1  bank: payment o-2-77 refused
-  5  order       o-3        paid       1  bank: payment o-3-77 refused
+SEQ  DEFINITION  EXECUTION  KIND  WAITS SINCE  FAILED  LAST ERROR
+  3  order       o-2        paid       0s ago       1  bank: payment o-2-77 refused
+  5  order       o-3        paid       0s ago       1  bank: payment o-3-77 refused
 `},
 		{"parked -by error", "", 0, `
 EVENTS  DEFINITION  LATEST ERROR
@@ -251,7 +252,7 @@ ok               0  the file is whole
 `},
 		{"list -status lost", "", 2, `quorate: there is no status "lost"…`},
 		{"list -yes", "", 2, "quorate: -yes means nothing for list: see \"quorate help list\"\n"},
-		{"mend", "", 2, "quorate: there is no command \"mend\" (did you mean \"send\"?): see \"quorate help\"\n"},
+		{"sent", "", 2, "quorate: there is no command \"sent\" (did you mean \"send\"?): see \"quorate help\"\n"},
 		{"help", "", 0, `…
   cancel [ID...]        ask executions to end, and their children
 …`},

@@ -11,11 +11,18 @@ import (
 	"golang.org/x/text/transform"
 
 	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/store"
 )
 
 // send sends an event.
 func send(c *call) error {
+	switch {
+	case c.filtered():
+		return sendToSelected(c)
+	case len(c.args) < 3:
+		return usageError(`send needs DEFINITION ID KIND [JSON], or filters and KIND [JSON]: see "quorate help send"`)
+	}
 	definition, id, kind := c.args[0], c.args[1], c.args[2]
 	var data store.Object
 	if len(c.args) == 4 {
@@ -34,6 +41,31 @@ func send(c *call) error {
 	}
 	c.audit.Changed++
 	return c.done("Sent %s to %s %s.", kind, definition, id)
+}
+
+func sendToSelected(c *call) error {
+	switch {
+	case len(c.args) == 0 || len(c.args) > 2:
+		return usageError("with filters, send takes KIND [JSON]")
+	case c.definition == "":
+		return usageError("with filters, send needs -definition, since a kind of event belongs to one")
+	}
+	var data store.Object
+	if len(c.args) == 2 {
+		if c.args[1] == "-" && !c.yes {
+			return usageError("standard input cannot bring both the data and your answer: add -yes")
+		}
+		var err error
+		if data, err = c.eventData(c.args[1]); err != nil {
+			return err
+		}
+	}
+	targets, err := c.query().Receivers(c, c.Fleet, many)
+	if err != nil {
+		return err
+	}
+	kind := c.args[0]
+	return c.changeAll(targets, "send "+kind+" to", "", "Sent "+kind, selection.Sending(c.Fleet, kind, data))
 }
 
 // maxInput bounds what is read from standard input. It is above the store's limit for an event, to
@@ -56,9 +88,9 @@ func (c *call) eventData(text string) (store.Object, error) {
 			return store.Object{}, usageError("standard input is empty: leave out the - to send an event without data")
 		}
 	}
-	object, err := store.ParseObject(strings.TrimPrefix(text, "\uFEFF"))
+	object, err := selection.ParseData(text)
 	if err != nil {
-		return object, usagef(`the event's data is not a JSON object: %v; a workflow or method takes other values as {"$value":...}`, err)
+		return object, usageError(err.Error())
 	}
 	return object, nil
 }

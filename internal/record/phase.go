@@ -63,6 +63,15 @@ func Restarted(x *store.Execution) *store.Execution {
 	return next
 }
 
+// Requeued is [Restarted] for an operator, whose commit handles no event.
+func Requeued(x *store.Execution) *store.Execution {
+	next := Restarted(x)
+	if KeepUnstarted(next); !IsReusable(x) {
+		next.History.Delete(reusable)
+	}
+	return next
+}
+
 // HasStarted reports whether a stored execution has handled an event.
 func HasStarted(x *store.Execution) bool { return x.Version > 0 && unstartedAt.Of(x) < x.Version }
 

@@ -3,8 +3,6 @@ package runview
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"slices"
 	"strconv"
 	"time"
@@ -13,7 +11,6 @@ import (
 	"github.com/quorate/quorate/internal/errortext"
 	"github.com/quorate/quorate/internal/timeline"
 	"github.com/quorate/quorate/internal/words"
-	"github.com/quorate/quorate/store"
 )
 
 // Row is an entry of a journal, laid out.
@@ -25,29 +22,38 @@ type Row struct {
 	From, To float64
 }
 
-// Rows lays out a journal in order of time. Waits count as idle time, so that a long sleep does not shrink the other bars.
-func Rows(j *fleet.Journal) []Row {
-	rows, now := make([]Row, len(j.Entries)), time.Now()
-	marks := make([]timeline.Row, 0, 2*len(rows)) // the start and the end of each
+// Chart is a journal, laid out.
+type Chart struct {
+	// Rows are in order of time.
+	Rows []Row
+	// Axis names the start, the middle and the end of the time that the bars divide.
+	Axis [3]string
+}
+
+// New lays out a journal.
+func New(j *fleet.Journal) (c Chart) {
+	if len(j.Entries) == 0 {
+		return c
+	}
 	// A compensation has its place in the journal long before it runs.
-	for i, e := range slices.SortedStableFunc(slices.Values(j.Entries), func(a, b fleet.JournalEntry) int { return a.Began.Compare(b.Began) }) {
-		rows[i] = Row{JournalEntry: e, Took: "-"}
+	entries := slices.SortedStableFunc(slices.Values(j.Entries), func(a, b fleet.JournalEntry) int { return a.Began.Compare(b.Began) })
+	now, length := time.Now(), time.Millisecond
+	for _, e := range entries {
+		r, from := Row{JournalEntry: e, Took: "-"}, e.Began.Sub(entries[0].Began)
 		var took time.Duration
 		if e.State != "registered" && e.State != "abandoned" {
 			took = max(0, cmp.Or(e.Ended, now).Sub(e.Began))
-			rows[i].Took = timeline.Duration(took)
+			r.Took = timeline.Duration(took)
 		}
-		start := timeline.Row{At: e.Began}
-		if !rows[i].IsWait() {
-			start.Took = took
-		}
-		marks = append(marks, start, timeline.Row{At: e.Began.Add(took)})
+		r.From, r.To = from.Seconds(), (from + took).Seconds()
+		c.Rows, length = append(c.Rows, r), max(length, from+took)
 	}
-	timeline.PlaceBars(marks)
-	for i := range rows {
-		rows[i].From, rows[i].To = marks[2*i].Bar.Began, marks[2*i+1].Bar.Began
+	for i := range c.Rows {
+		c.Rows[i].From /= length.Seconds()
+		c.Rows[i].To /= length.Seconds()
 	}
-	return rows
+	c.Axis = [3]string{"0", timeline.Duration(length / 2), timeline.Duration(length)}
+	return c
 }
 
 // Title is its name; the input has none of its own.
@@ -86,15 +92,4 @@ func (r Row) Notes() (notes []timeline.Note) {
 		notes = append(notes, timeline.Note{Text: "execution", Execution: r.Child})
 	}
 	return notes
-}
-
-// NoRetry says why [fleet.ActionRetryStep] would be refused, or returns "".
-func NoRetry(ctx context.Context, f *fleet.Fleet, id string) (string, error) {
-	switch j, err := f.Journal(ctx, id, 0); {
-	case j != nil:
-		return j.NoRetry, nil
-	case err != nil && !errors.Is(err, store.ErrNotFound):
-		return "", err
-	}
-	return "it has no workflow steps; if one of its events has failed, retry that event", nil
 }

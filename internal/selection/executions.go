@@ -29,6 +29,8 @@ type Executions struct {
 	step       string
 	state      record.StepState
 	onlyHeldUp bool // of those that are running
+
+	impliedStatus bool // nobody has named the statuses
 }
 
 // Containing narrows q to errors that have part in them, ignoring case; "" changes nothing. No index
@@ -36,6 +38,7 @@ type Executions struct {
 func (q Executions) Containing(part string) Executions {
 	if q.contains = part; part != "" && q.Status == nil {
 		q.Status, q.onlyHeldUp = []store.Status{store.StatusRunning, store.StatusFailed, store.StatusSuspended, store.StatusCancelled}, true
+		q.impliedStatus = true
 	}
 	return q
 }

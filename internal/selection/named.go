@@ -28,6 +28,9 @@ func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 		if in, err = f.Inspect(ctx, id); err == nil {
 			if x = in.Execution; x == nil || IsQueued(in) {
 				x = &store.Execution{DefinitionID: in.Definition.DefinitionID, Status: fleet.StatusQueued}
+				if in.Execution != nil {
+					x.Version = in.Execution.Version
+				}
 			}
 		}
 	} else if errors.Is(err, store.ErrInvalidData) {

@@ -37,6 +37,11 @@ func (t Texts) Lines(filter string) []string {
 	if filter == "" || len(t) == 1 && t[errortext.FirstLine(filter)] > 0 {
 		return nil
 	}
+	return t.Frequent()
+}
+
+// Frequent describes the most frequent texts and counts the rest.
+func (t Texts) Frequent() []string {
 	const most = 10
 	var lines []string
 	for i, text := range slices.SortedFunc(maps.Keys(t), func(a, b string) int { return cmp.Or(t[b]-t[a], cmp.Compare(a, b)) }) {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -133,4 +134,12 @@ func Kind(e *store.InboxEntry) string {
 	default:
 		return kind
 	}
+}
+
+// WaitsSince returns when an event was sent or fell due, whichever is later. When it failed is not stored.
+func WaitsSince(e *store.InboxEntry) time.Time {
+	if e.At.After(e.Event.CreatedTime) && e.At.After(inboxrow.DelegatedAt) && e.At.Before(time.Now()) {
+		return e.At
+	}
+	return e.Event.CreatedTime
 }

@@ -2,6 +2,7 @@ package monitor
 
 import (
 	"cmp"
+	"context"
 	"net"
 	"net/http"
 	"strconv"
@@ -26,24 +27,23 @@ func (r *request) operator() string {
 	return cmp.Or(host, r.RemoteAddr, "unknown")
 }
 
-// record adds a change to the audit log, and reports whether that has worked.
-func (r *request) record(d *deed, t *target, changed int, outcome error) bool {
+// entry returns what the audit log says of a change.
+func (r *request) entry(d *deed, t *target) oncall.Change {
 	what := []string{t.What}
+	if kind := r.Get("kind"); kind != "" {
+		what[0] = strconv.Quote(kind) + " to " + t.What
+	}
 	for _, filter := range t.Where {
 		what = append(what, filter.Text+" "+strconv.Quote(filter.Value))
 	}
-	c := oncall.Change{Who: r.operator(), Via: "web UI", Action: d.Do, Target: strings.Join(what, ", "), Executions: t.executions, Changed: changed}
-	err := oncall.Record(r.Context(), r.h.fleet.Store().Sync(), c, outcome)
-	if err != nil {
-		r.h.log.Error("monitor: a change may be missing from the audit log", "who", c.Who, "action", c.Action, "target", c.Target, "error", err)
-	}
-	return err == nil
+	return oncall.Change{Who: r.operator(), Via: "web UI", Action: d.Do, Target: strings.Join(what, ", "), Executions: t.executions}
 }
 
-// changed counts n only if all have surely changed.
-func changed(n int, err error) (int, error) {
+// record adds a change to the audit log, and reports whether that has worked.
+func (h *Handler) record(ctx context.Context, c oncall.Change, outcome error) bool {
+	err := oncall.Record(ctx, h.fleet.Store().Sync(), c, outcome)
 	if err != nil {
-		return 0, err
+		h.log.Error("monitor: a change may be missing from the audit log", "who", c.Who, "action", c.Action, "target", c.Target, "error", err)
 	}
-	return n, nil
+	return err == nil
 }

@@ -2,7 +2,9 @@ package monitor
 
 import (
 	"cmp"
+	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -12,7 +14,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
-	"github.com/quorate/quorate/internal/runview"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -32,11 +33,14 @@ type deed struct {
 }
 
 var deeds = []deed{
+	{"mend", "Mend", "What is parked, waits for another attempt or has failed at a step is tried now. What has succeeded does not run again, and idempotency keys stay.", "To be retried", "execution", false},
+	{"restart", "Restart", selection.Warning(fleet.ActionRestart), "Restarted", "execution", true},
+	{"send", "Send to", "A run takes the message at a Receive of that name. Other definitions need a handler for its kind.", "Sent", "execution", true},
 	{"cancel", "Cancel", "They are asked to end, and their children too. That can take as long as a handler runs.", "Asked to end", "execution", true},
 	{"terminate", "Terminate", "They end at once, without being asked. What a handler does at this moment is not stored.", "Terminated", "execution", true},
 	{"suspend", "Suspend", "Their events and timers wait until somebody resumes them.", "Suspended", "execution", false},
 	{"resume", "Resume", "Suspended executions continue, and failed events are retried now.", "Resumed", "execution", false},
-	{"retry-step", "Retry step", "Runs of workflows continue from the step that failed. Those that cannot are skipped.", "To be retried", "execution", false},
+	{"retry-step", "Retry step", "Runs of workflows continue from the step that failed.", "To be retried", "execution", false},
 	{"delete", "Delete", "They are deleted permanently, with their events, timers and history.", "Deleted", "execution", true},
 	{"replay", "Retry", "They are handled again, with priority over the other events of their executions.", "To be handled again", "event", false},
 	{"discard", "Discard", "They are deleted permanently, and never handled.", "Discarded", "event", true},
@@ -52,7 +56,9 @@ func deedOf(name string) *deed {
 }
 
 // Final reports whether nobody can undo it.
-func (d deed) Final() bool { return d.Do == "terminate" || d.Do == "delete" || d.Do == "discard" }
+func (d deed) Final() bool {
+	return d.Do == "terminate" || d.Do == "delete" || d.Do == "discard" || d.Do == "restart"
+}
 
 // target is what a button changes: what was named, or all that the filters select.
 type target struct {
@@ -61,9 +67,28 @@ type target struct {
 	Where []choice // what selects them; nil if it was named
 	Texts []string // the errors that the filter has matched
 	sure  string   // tells the second click what the first one has asked about
-	do    func() (int, error)
+	do    doing
 
+	None       bool     // is selected
 	executions []string // for the audit log
+}
+
+// doing makes a change at a rate, tells its progress, and returns how many have surely changed.
+type doing func(context.Context, selection.Rate, func(int)) (int, error)
+
+func toAll[T any](change selection.Change[T], list []T) doing {
+	return func(ctx context.Context, rate selection.Rate, progress func(int)) (int, error) {
+		return change.All(ctx, list, rate, progress)
+	}
+}
+
+func toOne(do func(context.Context) error) doing {
+	return func(ctx context.Context, _ selection.Rate, _ func(int)) (int, error) {
+		if err := do(ctx); err != nil {
+			return 0, err
+		}
+		return 1, nil
+	}
 }
 
 // question is what is asked before many are changed, or one for good.
@@ -74,19 +99,35 @@ type question struct {
 	Back   string
 }
 
+// Paceable reports whether it is about all that filters select.
+func (q question) Paceable() bool { return q.Where != nil }
+
 // change does what a button says.
 func (r *request) change(w http.ResponseWriter) error {
 	if err := r.ParseForm(); err != nil {
 		return &refusal{http.StatusBadRequest, "The form could not be read."}
 	}
 	r.values = r.PostForm
+	if r.Get("do") == "stop" {
+		return r.stopPaced(w)
+	}
 	d := deedOf(r.Get("do"))
 	find := map[string]func(*deed) (*target, error){"definition": r.definition, "event": r.someEvents, "execution": r.someExecutions}[d.thing]
 	if find == nil {
 		return &refusal{http.StatusBadRequest, "There is no such button."}
 	}
-	if err := r.checkForm(d); err != nil {
+	if d.Do == "send" {
+		find = r.receivers
+	}
+	err := r.checkForm(d)
+	if err != nil {
 		return err
+	}
+	var rate selection.Rate
+	if text := strings.TrimSpace(r.Get("rate")); text != "" {
+		if rate, err = selection.ParseRate(text); err != nil {
+			return badRequest("The rate “%s” cannot be used: %v. Nothing was changed.", text, err)
+		}
 	}
 	t, err := find(d)
 	if err != nil {
@@ -94,13 +135,20 @@ func (r *request) change(w http.ResponseWriter) error {
 	}
 	if r.Get("sure") == "" && (d.asks || t.Where != nil) {
 		r.values.Set("sure", cmp.Or(t.sure, "yes"))
-		r.Title, r.Body = d.Verb, question{*d, t, r.values, "?" + r.back(d).Encode()}
+		r.Title, r.Body = d.Verb, question{*d, t, r.withoutInputs(), "?" + r.back(d).Encode()}
 		return r.show(w, http.StatusOK, "confirm.html")
 	}
-	n, err := t.do()
+	if rate > 0 {
+		return r.beginPaced(w, d, t, rate)
+	}
+	n, err := t.do(r.Context(), 0, func(int) {})
 	r.h.recent.forget()
-	recorded := r.record(d, t, n, err)
-	if err != nil {
+	entry := r.entry(d, t)
+	entry.Changed = n
+	recorded := r.h.record(r.Context(), entry, err)
+	if err != nil && n > 0 {
+		return fmt.Errorf("%s: after %s: %w", d.Do, words.Number(store.Count{N: n}, d.thing), err)
+	} else if err != nil {
 		return fmt.Errorf("%s: %w", d.Do, err)
 	}
 	back := r.back(d)
@@ -113,6 +161,15 @@ func (r *request) change(w http.ResponseWriter) error {
 	back.Set("did", d.Do)
 	back.Set("n", strconv.Itoa(n))
 	return r.goTo(w, back)
+}
+
+// inputs are the fields of a question that an operator fills in.
+var inputs = []string{"rate", "kind", "data"}
+
+func (r *request) withoutInputs() url.Values {
+	fields := maps.Clone(r.values)
+	maps.DeleteFunc(fields, func(name string, _ []string) bool { return slices.Contains(inputs, name) })
+	return fields
 }
 
 // back returns the view that a button belongs to.
@@ -133,7 +190,7 @@ func (r *request) definition(d *deed) (*target, error) {
 	if d.Do == "pause" {
 		do = r.h.fleet.Pause
 	}
-	return &target{What: name, do: func() (int, error) { return changed(1, do(r.Context(), name)) }}, nil
+	return &target{What: name, do: toOne(func(ctx context.Context) error { return do(ctx, name) })}, nil
 }
 
 func (r *request) someExecutions(d *deed) (*target, error) {
@@ -143,15 +200,10 @@ func (r *request) someExecutions(d *deed) (*target, error) {
 		if err != nil {
 			return nil, err
 		}
-		if a == fleet.ActionRetryStep {
-			if why, err := runview.NoRetry(r.Context(), f, id); err != nil {
-				return nil, err
-			} else if why != "" {
-				return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s cannot be retried: %s.", id, why)}
-			}
-		}
-		if !x.Allows(a) {
-			return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s is %s by now: nothing to %s.", id, cmp.Or(strings.ToLower(string(x.Status)), "unreadable"), a)}
+		if why, err := x.Refusal(r.Context(), f, a); err != nil {
+			return nil, err
+		} else if why != nil {
+			return nil, &refusal{http.StatusConflict, fmt.Sprintf("Nothing was changed: %v.", why)}
 		}
 		if a == fleet.ActionDelete && x.Status == fleet.StatusQueued && r.Get("sure") != "" && r.Get("sure") != "queued" {
 			return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s is queued by now. Nothing was changed.", id)}
@@ -160,27 +212,40 @@ func (r *request) someExecutions(d *deed) (*target, error) {
 		if x.Status == fleet.StatusQueued {
 			sure = "queued"
 		}
-		return &target{What: x.DefinitionID + " " + id, sure: sure, executions: []string{id}, do: func() (int, error) { return changed(1, f.Do(r.Context(), a, x.Summary)) }}, nil
+		return &target{What: x.DefinitionID + " " + id, sure: sure, executions: []string{id}, do: toOne(func(ctx context.Context) error { return f.Do(ctx, a, x.Summary) })}, nil
 	}
+	return r.selected(d, selection.Acting(f, a), func(q selection.Executions) (*selection.Targets, error) {
+		return q.Targets(r.Context(), f, a, mostAtOnce)
+	})
+}
+
+// selected returns the executions that find returns for the filters, as far as the question was about them.
+func (r *request) selected(d *deed, change selection.Change[store.Summary], find func(selection.Executions) (*selection.Targets, error)) (*target, error) {
 	q, err := r.query()
 	if err != nil {
 		return nil, err
 	}
-	q = q.For(a)
 	asked, err := strconv.ParseInt(r.Get("sure"), 10, 64)
 	if err != nil {
 		asked = time.Now().UnixMicro()
 	}
-	found, more, err := q.Find(r.Context(), f, mostAtOnce)
+	targets, err := find(q)
+	if err != nil {
+		return nil, err
+	}
+	found, more := targets.Found, targets.More
 	if r.Get("sure") != "" {
 		found = slices.DeleteFunc(found, func(it store.Summary) bool {
 			// Any commit brings an execution into "since".
 			return isNewSince(time.UnixMicro(asked), it) || !q.MovedSince.IsZero() && it.MovedAt.UnixMicro() > asked
 		})
 	}
-	texts := selection.ExecutionTexts(found).Lines(r.Get("error"))
+	texts := targets.Troubles.Frequent()
+	if texts == nil {
+		texts = selection.ExecutionTexts(found).Lines(r.Get("error"))
+	}
 	return &target{What: many(store.Count{N: len(found), More: more}, d.thing), More: more, Where: r.where(), Texts: texts, sure: strconv.FormatInt(asked, 10),
-		executions: oncall.IDs(found), do: func() (int, error) { return f.DoAll(r.Context(), a, found) }}, err
+		None: len(found) == 0, executions: oncall.IDs(found), do: toAll(change, found)}, nil
 }
 
 // isNewSince reports whether an execution was not yet among those that somebody was asked about:
@@ -209,7 +274,7 @@ func (r *request) someEvents(d *deed) (*target, error) {
 			}
 			if len(found) > 0 {
 				return &target{What: "“" + words.Kind(&found[0]) + "” for " + found[0].ExecutionID, executions: []string{found[0].ExecutionID},
-					do: func() (int, error) { return changed(1, do(r.Context(), seq)) }}, nil
+					do: toOne(func(ctx context.Context) error { return do(ctx, seq) })}, nil
 			}
 		}
 		return nil, &refusal{http.StatusConflict, "This event is no longer waiting."}
@@ -233,7 +298,7 @@ func (r *request) someEvents(d *deed) (*target, error) {
 	}
 	ids, err := oncall.Receivers(r.Context(), r.h.fleet.Store().Sync(), seqs)
 	return &target{What: many(store.Count{N: len(seqs), More: more}, d.thing), More: more, Where: r.where(), Texts: texts.Lines(r.Get("error")), sure: strings.Trim(fmt.Sprint(seqs), "[]"),
-		executions: ids, do: func() (int, error) { return changed(len(seqs), do(r.Context(), seqs...)) }}, err
+		None: len(seqs) == 0, executions: ids, do: toAll(selection.OnEvents(do), seqs)}, err
 }
 
 // where returns the filters that are set.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"html/template"
 	"net/http"
-	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
@@ -41,18 +41,22 @@ type one struct {
 }
 
 // Trouble reports whether somebody should do something about it.
-func (v *one) Trouble() bool {
-	return v.Execution != nil && v.Execution.Status == store.StatusFailed || v.canRetryStep() ||
-		slices.ContainsFunc(v.Waiting, func(e store.InboxEntry) bool { return e.Parked || e.Error != "" })
-}
+func (v *one) Trouble() bool { return selection.IsTroubled(v.Inspection) }
 
-func (v *one) canRetryStep() bool {
-	return v.Journal != nil && v.Journal.NoRetry == "" && !v.Restarts()
-}
+// CanSend reports whether it takes messages.
+func (v *one) CanSend() bool { return v.Standing.Status != "" && !v.Standing.Status.Finished() }
 
-// retries reports whether an event waits for another attempt.
-func (v *one) retries() bool {
-	return slices.ContainsFunc(v.Waiting, func(e store.InboxEntry) bool { return !e.RetryAt.IsZero() })
+// Awaited returns the message for which a run waits, or "".
+func (v *one) Awaited() string {
+	if v.Journal != nil {
+		for _, e := range v.Journal.Entries {
+			if e.Kind == "receive" && e.State == "waiting" && !strings.Contains(e.Name, "##") {
+				name, _, _ := strings.Cut(e.Name, "#") // the number of its use
+				return name
+			}
+		}
+	}
+	return ""
 }
 
 // child is a child or a child's child, at a depth of up to 3.
@@ -96,18 +100,6 @@ func (r *request) execution(w http.ResponseWriter) error {
 	v.Waiting = in.Waiting[:len(in.Waiting)-v.MoreWaiting]
 	v.flatten(in.Children, 0)
 	if x := in.Execution; x != nil {
-		status, held := x.Status, x.Status == store.StatusSuspended
-		if selection.IsQueued(in) {
-			status = store.StatusPending
-		}
-		if v.canRetryStep() {
-			v.Actions = append(v.Actions, fleet.ActionRetryStep)
-		}
-		for _, a := range []fleet.Action{fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionSuspend, fleet.ActionResume, fleet.ActionDelete} {
-			if slices.Contains(a.Statuses(), status) && (a != fleet.ActionSuspend || !held) && (a != fleet.ActionResume || held || v.retries()) {
-				v.Actions = append(v.Actions, a)
-			}
-		}
 		data := r.h.data(r.Request, x.DefinitionID, x.Context.Raw())
 		v.Hidden = data == ""
 		v.State, v.Cut = pretty(data, longData)
@@ -120,14 +112,11 @@ func (r *request) execution(w http.ResponseWriter) error {
 		if err := r.readTimeline(v); err != nil {
 			return err
 		}
-	} else {
-		v.Actions = append(v.Actions, fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionSuspend)
-		if v.retries() {
-			v.Actions = append(v.Actions, fleet.ActionResume)
-		}
 	}
-	if selection.IsQueued(in) {
-		v.Actions = append(v.Actions, fleet.ActionDelete)
+	if r.CanChange() {
+		if v.Actions, err = selection.Offered(r.Context(), r.h.fleet, id, in); err != nil {
+			return err
+		}
 	}
 	if v.Changes, err = readTable(r, oncall.Audit, oncall.Query{Execution: id, Limit: 10}); err != nil {
 		return err

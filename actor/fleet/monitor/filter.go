@@ -18,7 +18,7 @@ import (
 // The names of the values that select executions, and of those that select events.
 var (
 	filters      = []string{"definition", "status", "label", "error", "match", "parent", "prefix", "when", "at", "order", "step", "state"}
-	eventFilters = []string{"state", "definition", "execution", "error", "match"}
+	eventFilters = []string{"state", "definition", "execution", "prefix", "error", "match"}
 )
 
 func badRequest(format string, args ...any) error {
@@ -46,6 +46,7 @@ func (r *request) checkForm(d *deed) error {
 	for _, name := range slices.Sorted(maps.Keys(r.values)) {
 		switch {
 		case name == "do" || name == "sure":
+		case slices.Contains(inputs, name) && (name == "rate" || d.Do == "send") && len(r.values[name]) == 1:
 		case !slices.Contains(known, name):
 			return badRequest("The field “%s” does not apply here. Nothing was changed.", name)
 		case slices.Contains(r.values[name], ""):
@@ -95,7 +96,7 @@ func (r *request) eventQuery() (store.FailedQuery, error) {
 		return store.FailedQuery{}, badRequest("There is no state “%s”: use parked or retrying.", state)
 	}
 	whole, part := r.errorFilter()
-	return store.FailedQuery{Retrying: state == "retrying", DefinitionID: r.Get("definition"), ExecutionID: r.Get("execution"),
+	return store.FailedQuery{Retrying: state == "retrying", DefinitionID: r.Get("definition"), ExecutionID: r.Get("execution"), IDPrefix: r.Get("prefix"),
 		Error: whole, Contains: part, Exact: r.Get("match") == "exact"}, r.checkFilters(eventFilters)
 }
 

@@ -32,7 +32,7 @@ func TestWorkflowStepsAndRetry(t *testing.T) {
 			}, fleet.WithMaxAttempts(1), fleet.WithHalt())
 		})
 		f.Send("trip", "t", fleet.Start, nil)
-		wants(t, v.get("?id=t"), "last error: &lt;declined&gt;", `<rect class="gave-up"`, `value="retry-step"`, "Steps left out: 3.")
+		wants(t, v.get("?id=t"), "last error: &lt;declined&gt;", `<rect class="gave-up"`, `value="mend"`, "Steps left out: 3.")
 		broken.Store(false)
 		v.post("do=retry-step&id=t")
 		f.Wait()

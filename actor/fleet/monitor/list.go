@@ -31,6 +31,7 @@ type executionList struct {
 	Definitions []string
 	Next        string
 	Actions     []fleet.Action
+	CanSend     bool
 }
 
 func (r *request) executions(w http.ResponseWriter) error {
@@ -38,8 +39,8 @@ func (r *request) executions(w http.ResponseWriter) error {
 	if err != nil {
 		return err
 	}
-	l := executionList{Actions: []fleet.Action{fleet.ActionCancel, fleet.ActionTerminate, fleet.ActionSuspend, fleet.ActionResume, fleet.ActionDelete}}
-	l.Actions = slices.DeleteFunc(l.Actions, func(a fleet.Action) bool { return len(a.Narrow(q.ListQuery).Status) == 0 })
+	l := executionList{Actions: q.Offered()}
+	l.CanSend = q.DefinitionID != "" && slices.Contains(l.Actions, fleet.ActionSuspend)
 	q = q.WithQueued()
 	q.MaxRead = searched
 	if l.Total, err = q.Count(r.Context(), r.h.fleet, lookedAt); err != nil {

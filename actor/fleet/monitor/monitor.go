@@ -30,6 +30,7 @@ type Handler struct {
 	fleet   *fleet.Fleet
 	recent  recent
 	traffic traffic
+	pacer   pacer
 }
 
 // Option sets up a [Handler]. A nil Option is skipped.
@@ -88,8 +89,9 @@ func New(f *fleet.Fleet, opts ...Option) (*Handler, error) {
 	return h, nil
 }
 
-// Close ends the counting of events, and waits for that. The page still answers.
+// Close ends the counting of events and a change with a rate, and waits for that. The page still answers.
 func (h *Handler) Close() error {
+	h.pacer.close()
 	h.traffic.stop()
 	return nil
 }

@@ -393,7 +393,7 @@ func TestButtons(t *testing.T) {
 		v.post("do=cancel&id=q-0&sure=yes")
 		status("q-0", store.StatusCancelled)
 		f.Waiting("q-0")
-		v.ask(form("/", "do=mend&id=p-2"), http.StatusBadRequest)
+		v.ask(form("/", "do=polish&id=p-2"), http.StatusBadRequest)
 		v.ask(form("/", "do=cancel&label=ann"), http.StatusBadRequest)
 	})
 }

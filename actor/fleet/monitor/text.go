@@ -22,6 +22,7 @@ var functions = template.FuncMap{
 	"link": link, "stamp": stamp, "version": func() string { return version },
 	"kind":      func(e store.InboxEntry) string { return words.Kind(&e) },
 	"lower":     func(s any) string { return strings.ToLower(fmt.Sprint(s)) },
+	"since":     func(e store.InboxEntry) time.Time { return words.WaitsSince(&e) },
 	"first":     errortext.FirstLine,
 	"future":    func(t time.Time) bool { return t.After(time.Now()) },
 	"button":    func(name any) *deed { return deedOf(fmt.Sprint(name)) },
@@ -33,7 +34,7 @@ var functions = template.FuncMap{
 	"outlook":   oncall.Outlook,
 	"since":     func(t time.Time) string { return words.Short(time.Since(t)) },
 	"statuses":  statusChoices,
-	"steps":     runview.Rows,
+	"steps":     runview.New,
 	"span":      spanOf,
 	"times":     timeChoices,
 }

@@ -1,0 +1,153 @@
+package mending
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// The values of [Plan.Trouble] for what can go on.
+const (
+	retrying = "retrying"
+	parked   = "parked"
+	failed   = "failed"
+)
+
+// Mend retries whatever holds an execution up.
+func Mend(m Mender, ctx context.Context, s *Subject) Plan {
+	refuse := func(why string) Plan { return Plan{Err: refusal{s.ID, "mended", why}} }
+	phase := record.Queued
+	if s.x != nil {
+		phase = record.PhaseOf(s.x)
+	}
+	stuck := slices.DeleteFunc(slices.Clone(s.events), func(e *store.InboxEntry) bool { return !e.Parked && e.RetryAt.IsZero() })
+	switch phase {
+	case record.Suspended: // a replayed event would not wait
+		return refuse("an operator has suspended it; resume it instead")
+	case record.Halted:
+		return m.unhalt(s)
+	case record.Running:
+	default:
+		stuck = m.beginning(s.x, stuck)
+	}
+	switch {
+	case len(stuck) > 0:
+		p := replay(stuck)
+		if phase == record.Running && s.run != nil && s.run.NoRetry == "" {
+			p.do = m.retry(s).do
+		}
+		return p
+	case s.run != nil && s.run.NoRetry == "":
+		return m.retry(s)
+	case s.run != nil && phase != record.Running:
+		return refuse(s.run.NoRetry)
+	case s.x == nil && len(s.events) > 0:
+		return refuse("its parked events have no execution to go to")
+	case s.x != nil && s.x.Status.Finished():
+		return refuse("it has ended")
+	case s.run != nil:
+		if why := lookup.ParkedChild(ctx, m.Store.Sync(), s.x); why != "" {
+			return refuse("mend its child instead: " + why)
+		}
+	}
+	return refuse("nothing of it is parked or waits for another attempt")
+}
+
+// beginning keeps the events that begin an execution, and those that were parked behind them. Any other would
+// be parked again, or dropped as a stray. x may be nil.
+func (m Mender) beginning(x *store.Execution, events []*store.InboxEntry) (kept []*store.InboxEntry) {
+	for _, e := range events {
+		refused := e.Event.Kind != record.StartKind && strings.HasPrefix(e.Error, turn.ErrRefused.Error())
+		if strings.HasPrefix(e.DefinitionID, record.PublisherPrefix) || m.Queued.Begins(x, e) && !refused ||
+			len(kept) > 0 && strings.HasPrefix(e.Error, fault.ErrFirstParked.Error()) {
+			kept = append(kept, e)
+		}
+	}
+	return kept
+}
+
+func replay(events []*store.InboxEntry) Plan {
+	p := Plan{Trouble: retrying}
+	if p.Cause, _ = inboxrow.SplitNote(events[0].Error); events[0].Parked {
+		p.Trouble = parked
+	}
+	for _, e := range events {
+		p.replay = append(p.replay, e.Seq)
+	}
+	return p
+}
+
+// RetryStep lets the run of a workflow go on from the step that failed.
+func RetryStep(m Mender, _ context.Context, s *Subject) Plan {
+	switch {
+	case s.x == nil:
+		return Plan{Err: &store.NotFoundError{ID: s.ID}}
+	case s.run == nil && record.PhaseOf(s.x) == record.Halted && record.RunParkedBy(s.x) != "": // before its first step
+		return m.unhalt(s)
+	case s.run == nil:
+		return Plan{Err: refusal{s.ID, "retried", "it has no workflow steps; if one of its events has failed, mend it"}}
+	case s.run.NoRetry != "":
+		return Plan{Err: refusal{s.ID, "retried", s.run.NoRetry}}
+	case record.PhaseOf(s.x) == record.Halted:
+		return m.unhalt(s)
+	}
+	return m.retry(s)
+}
+
+// retry is for a run that has failed at a step, or has one in backoff.
+func (m Mender) retry(s *Subject) Plan {
+	x := s.x
+	if !s.hasFailed() {
+		// Resume would commit, and so interrupt a step that is running beside this one.
+		p := Plan{Trouble: retrying, do: func(ctx context.Context) error { return m.Wake(ctx, x.DefinitionID, x.ID) }}
+		if i := slices.IndexFunc(s.run.Entries, func(e *runlog.Entry) bool { return e.Name == s.run.RetryFrom && e.Error != nil }); i >= 0 {
+			p.Cause = `step "` + s.run.RetryFrom + `": ` + s.run.Entries[i].Error.Text
+		}
+		return p
+	}
+	p := Plan{Trouble: failed, Cause: x.Error}
+	switch request := s.find(func(e *store.InboxEntry) bool { return e.Event.Kind == record.RetryKind }); {
+	case record.IsReusable(x) && s.awaits(record.StartKind):
+		p.Err = refusal{x.ID, "retried", "a new run is about to reuse its id"}
+	case request == nil:
+		p.do = func(ctx context.Context) error {
+			// Urgent like a replayed event, so that an index finds it.
+			_, err := m.SendUrgent(ctx, x.DefinitionID, x.ID, record.RetryKind, nil).Await(ctx)
+			return err
+		}
+	case request.Parked || !request.RetryAt.IsZero():
+		p.replay = []int64{request.Seq}
+	}
+	return p
+}
+
+// unhalt replays the event that has halted an execution.
+func (m Mender) unhalt(s *Subject) Plan {
+	x := s.x
+	halts := func(e *store.InboxEntry) bool { return record.IsHaltedBy(x, e) }
+	if e := s.find(halts); e != nil && (s.run != nil || e.Event.Kind == record.StartKind) {
+		return replay([]*store.InboxEntry{e}) // a run's other events must not overtake it
+	} else if e != nil {
+		return replay(s.events)
+	}
+	reason, _ := record.HaltReason(x)
+	return Plan{Trouble: parked, Cause: reason, do: func(ctx context.Context) error {
+		if e, err := m.EventsOf(x.DefinitionID, x.ID).Find(ctx, halts); err != nil {
+			return err
+		} else if e != nil { // it was replayed already
+			return m.Replay(ctx, e.Seq)
+		}
+		if now, err := m.Store.Load(ctx, x.ID).Await(ctx); err != nil || now.Version != x.Version { // and handled
+			return err
+		}
+		return m.Resume(ctx, x.ID) // it was discarded, and any other turn also runs the step
+	}}
+}

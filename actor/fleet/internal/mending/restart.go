@@ -1,0 +1,50 @@
+package mending
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// Restart begins a failed run anew with its input. One commit makes it queued and sends its start. That event's
+// id is new, and so are the idempotency keys, which follow from it.
+func Restart(m Mender, _ context.Context, s *Subject) Plan {
+	refuse := func(why string) Plan { return Plan{Err: refusal{s.ID, "restarted", why}} }
+	switch x := s.x; {
+	case x == nil && s.Status != record.StatusQueued:
+		return Plan{Err: &store.NotFoundError{ID: s.ID}}
+	case !s.hasFailed():
+		return refuse("it has not failed")
+	case s.run == nil:
+		return refuse("only the runs of workflows keep their input")
+	case x.ParentID != "":
+		return refuse("its parent was told of its end, and would not get its result; restart " + x.ParentID)
+	case len(s.run.Entries) == 0:
+		return refuse("its input is unreadable")
+	case s.awaits(record.StartKind), s.awaits(record.RetryKind), s.awaits(record.CancelKind):
+		return refuse("a request to start, retry or cancel it waits for a process to take it")
+	case x.Version != s.Version: // it may have been restarted, and have failed again
+		return refuse("it has changed since it was listed")
+	}
+	p := Plan{Trouble: "not compensated", Cause: s.x.Error, do: func(ctx context.Context) error {
+		input, err := record.Pack(s.run.Entries[0].Value)
+		if err != nil {
+			return err
+		}
+		step := effects.New(ctx, m.Store.Sync(), record.Requeued(s.x))
+		if step.SendAt(time.Time{}, s.DefinitionID, s.ID, record.StartKind, input); step.Err != nil {
+			return step.Err
+		}
+		_, err = m.Store.Commit(ctx, &step.Commit).Await(ctx)
+		return err
+	}}
+	if slices.ContainsFunc(s.run.Entries, func(e *runlog.Entry) bool { return e.Kind == runlog.Undo && e.State == runlog.Done }) {
+		p.Trouble = "compensated"
+	}
+	return p
+}

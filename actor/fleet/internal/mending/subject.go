@@ -1,0 +1,114 @@
+package mending
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Subject is what an action knows of an execution.
+type Subject struct {
+	store.Summary // as it was listed
+	unreadable    error
+	x             *store.Execution // nil if only events wait, and for a publisher's messages
+	run           *Run
+	// events are those that have failed, in order. For an execution that has failed, they are all.
+	events []*store.InboxEntry
+}
+
+func (s *Subject) hasFailed() bool { return s.x != nil && s.x.Status == store.StatusFailed }
+
+// find returns the first event that matches, or nil.
+func (s *Subject) find(match func(*store.InboxEntry) bool) *store.InboxEntry {
+	if i := slices.IndexFunc(s.events, match); i >= 0 {
+		return s.events[i]
+	}
+	return nil
+}
+
+// awaits reports whether an event of a kind is on its way to an execution that has failed.
+func (s *Subject) awaits(kind string) bool {
+	return s.find(func(e *store.InboxEntry) bool { return e.Event.Kind == kind && !e.Parked }) != nil
+}
+
+func (m Mender) read(ctx context.Context, list []store.Summary) ([]*Subject, error) {
+	loads := make([]*actor.Future[*store.Execution], len(list))
+	for i, it := range list {
+		loads[i] = m.Store.Load(ctx, it.ID)
+	}
+	subjects := make([]*Subject, len(list))
+	var journals errgroup.Group
+	journals.SetLimit(8)
+	for i, it := range list {
+		s := &Subject{Summary: it}
+		subjects[i] = s
+		journals.Go(func() error {
+			switch x, err := loads[i].Await(ctx); {
+			case errors.Is(err, store.ErrNotFound), strings.HasPrefix(it.DefinitionID, record.PublisherPrefix):
+			case errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
+				s.unreadable = err
+			case err != nil:
+				return err
+			default:
+				s.x, s.DefinitionID = x, x.DefinitionID
+				s.run, err = m.ReadRun(ctx, x)
+				return err
+			}
+			return nil
+		})
+	}
+	if err := journals.Wait(); err != nil {
+		return nil, err
+	}
+	return subjects, m.readEvents(ctx, subjects)
+}
+
+func (m Mender) readEvents(ctx context.Context, subjects []*Subject) error {
+	type group struct {
+		definition string
+		failed     bool
+	}
+	ids := make(map[group][]string)
+	for _, s := range subjects {
+		if g := (group{s.DefinitionID, !s.hasFailed()}); s.unreadable == nil {
+			ids[g] = append(ids[g], s.ID)
+		}
+	}
+	seqs := make(map[bool][]int64) // by whether they are parked
+	for g, ids := range ids {
+		refs, err := lookup.OfMany{Store: m.Store.Sync(), Definition: g.definition, IDs: ids, Failed: g.failed}.Find(ctx)
+		if err != nil {
+			return err
+		}
+		for _, ref := range refs {
+			seqs[ref.Parked] = append(seqs[ref.Parked], ref.Seq)
+		}
+	}
+	events := make(map[[2]string][]*store.InboxEntry)
+	for parked, seqs := range seqs {
+		for part := range slices.Chunk(seqs, batch) {
+			entries, err := m.Entries(ctx, part, parked)
+			if err != nil {
+				return err
+			}
+			for _, e := range entries {
+				of := [2]string{e.DefinitionID, e.ExecutionID}
+				events[of] = append(events[of], &e)
+			}
+		}
+	}
+	for _, s := range subjects {
+		s.events = events[[2]string{s.DefinitionID, s.ID}]
+		slices.SortFunc(s.events, func(a, b *store.InboxEntry) int { return cmp.Compare(a.Seq, b.Seq) })
+	}
+	return nil
+}

@@ -1,0 +1,137 @@
+package monitor
+
+import (
+	"context"
+	"net/http"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/internal/selection"
+)
+
+// pacer carries out a change with a rate, which may take longer than a request can. It takes one at a
+// time, so that a second click does not double the rate.
+type pacer struct {
+	mu     sync.Mutex
+	latest *paced // nil before the first
+	closed bool
+}
+
+// paced is such a change.
+type paced struct {
+	ID    string
+	What  string
+	Rate  selection.Rate
+	stop  context.CancelCauseFunc
+	ended chan struct{}
+
+	changed atomic.Int64
+	err     error     // set when it has ended
+	endedAt time.Time // likewise
+}
+
+// Changed returns how many it has changed so far.
+func (p *paced) Changed() int64 { return p.changed.Load() }
+
+// Ended reports whether it is over.
+func (p *paced) Ended() bool {
+	select {
+	case <-p.ended:
+		return true
+	default:
+		return false
+	}
+}
+
+// Failure returns why it has ended early, or nil.
+func (p *paced) Failure() error {
+	if p.Ended() {
+		return p.err
+	}
+	return nil
+}
+
+// Paced returns the change with a rate that is under way or has ended lately, or nil.
+func (r *request) Paced() *paced {
+	p := r.h.pacer.last()
+	if p == nil || p.Ended() && time.Since(p.endedAt) > time.Minute && (p.err == nil || time.Since(p.endedAt) > time.Hour) {
+		return nil
+	}
+	return p
+}
+
+func (p *pacer) last() *paced {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.latest
+}
+
+// begin calls do in a goroutine, with a function for its progress.
+func (p *pacer) begin(what string, rate selection.Rate, do func(context.Context, func(int)) error) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch {
+	case p.closed:
+		return &refusal{http.StatusServiceUnavailable, "This page is shutting down. Nothing was changed."}
+	case p.latest != nil && !p.latest.Ended():
+		return &refusal{http.StatusConflict, "Another change with a rate is under way. Wait for it, or stop it. Nothing was changed."}
+	}
+	ctx, stop := context.WithCancelCause(context.Background())
+	now := &paced{ID: strconv.FormatInt(time.Now().UnixNano(), 36), What: what, Rate: rate, stop: stop, ended: make(chan struct{})}
+	p.latest = now
+	go func() {
+		defer close(now.ended)
+		defer stop(nil)
+		now.err = do(ctx, func(n int) { now.changed.Store(int64(n)) })
+		now.endedAt = time.Now()
+	}()
+	return nil
+}
+
+// stopped is why a change was ended early.
+type stopped string
+
+func (s stopped) Error() string { return string(s) }
+
+func (p *paced) end(why stopped) {
+	if p != nil {
+		p.stop(why)
+		<-p.ended
+	}
+}
+
+func (p *pacer) close() {
+	p.mu.Lock()
+	p.closed = true
+	p.mu.Unlock()
+	p.last().end("the web UI was shut down")
+}
+
+// beginPaced begins a change with a rate. It is logged at both ends, since its process may die in between.
+func (r *request) beginPaced(w http.ResponseWriter, d *deed, t *target, rate selection.Rate) error {
+	h, entry := r.h, r.entry(d, t)
+	entry.Target += ", at " + rate.String()
+	err := h.pacer.begin(d.Verb+" "+t.What, rate, func(ctx context.Context, progress func(int)) (err error) {
+		begun := entry
+		begun.Target += ", begun"
+		h.record(ctx, begun, nil)
+		entry.Changed, err = t.do(ctx, rate, progress)
+		h.recent.forget()
+		h.record(ctx, entry, err)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return r.goTo(w, nil) // the overview refreshes itself
+}
+
+// stopPaced ends the change that the form names, unless it has ended.
+func (r *request) stopPaced(w http.ResponseWriter) error {
+	if p := r.h.pacer.last(); p != nil && p.ID == r.Get("change") {
+		p.end(stopped("stopped by " + r.operator()))
+	}
+	return r.goTo(w, nil)
+}

@@ -1,0 +1,126 @@
+package selection
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store"
+)
+
+// Change changes some executions or events, and returns how many have surely changed.
+type Change[T any] func(context.Context, []T) (int, error)
+
+// All changes a list at a rate, and tells progress how many have changed so far.
+func (do Change[T]) All(ctx context.Context, list []T, r Rate, progress func(int)) (changed int, first error) {
+	const most = 2000
+	for part, err := range Parts(ctx, list, most, r) {
+		if err == nil {
+			var n int
+			n, err = do(ctx, part)
+			changed += n
+			progress(changed)
+		}
+		// One broken execution must not hold up the others.
+		if first = cmp.Or(first, err); err != nil && !errors.Is(err, store.ErrInvalidData) && !errors.Is(err, store.ErrInvalid) {
+			if first != err {
+				first = errors.Join(err, first)
+			}
+			break
+		}
+	}
+	return changed, first
+}
+
+// Acting applies an action.
+func Acting(f *fleet.Fleet, a fleet.Action) Change[store.Summary] {
+	return func(ctx context.Context, part []store.Summary) (n int, err error) {
+		if !slices.ContainsFunc(a.Statuses(), store.Status.Finished) {
+			if part, err = stillOpen(ctx, f, part); err != nil {
+				return 0, err
+			}
+		}
+		n, err = f.DoAll(ctx, a, part)
+		return n, cmp.Or(errors.Unwrap(err), err) // DoAll's own count is of the part
+	}
+}
+
+// OnEvents calls a method such as [fleet.Fleet.Replay].
+func OnEvents(do func(context.Context, ...int64) error) Change[int64] {
+	return func(ctx context.Context, seqs []int64) (n int, _ error) {
+		for part := range slices.Chunk(seqs, 500) { // each is a transaction
+			if err := do(ctx, part...); err != nil {
+				return n, err
+			}
+			n += len(part)
+		}
+		return n, nil
+	}
+}
+
+// Receivers returns up to limit of the executions that q selects and that have not ended.
+func (q Executions) Receivers(ctx context.Context, f *fleet.Fleet, limit int) (*Targets, error) {
+	return q.Targets(ctx, f, fleet.ActionSuspend, limit)
+}
+
+// stillOpen leaves out the executions that have ended since they were listed, which at a low rate was long ago.
+// Their ids may belong to other runs by now, and an event might begin one.
+func stillOpen(ctx context.Context, f *fleet.Fleet, list []store.Summary) (open []store.Summary, _ error) {
+	loads := make([]*actor.Future[*store.Execution], len(list))
+	for i, it := range list {
+		loads[i] = f.Store().Load(ctx, it.ID)
+	}
+	for i, it := range list {
+		keep, queued := true, it.Status == fleet.StatusQueued
+		switch x, err := loads[i].Await(ctx); {
+		case errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid): // the action decides
+		case errors.Is(err, store.ErrNotFound):
+			keep = queued && it.Version == 0
+		case err != nil:
+			return nil, err
+		case x.Status.Finished():
+			keep = queued && x.Version == it.Version
+		case !queued && !it.CreatedAt.IsZero():
+			keep = x.CreatedAt.Sub(it.CreatedAt) < time.Millisecond
+		}
+		if keep {
+			open = append(open, it)
+		}
+	}
+	return open, nil
+}
+
+// Sending sends an event.
+func Sending(f *fleet.Fleet, kind string, data store.Object) Change[store.Summary] {
+	return func(ctx context.Context, part []store.Summary) (n int, first error) {
+		part, first = stillOpen(ctx, f, part)
+		sends := make([]*actor.DoneFuture, len(part))
+		for i, it := range part {
+			sends[i] = f.Send(ctx, it.DefinitionID, it.ID, kind, data)
+		}
+		for _, sent := range sends {
+			// Also after Ctrl-C, so that the count is right: a second command would send them again.
+			if _, err := sent.Await(context.WithoutCancel(ctx)); err != nil {
+				first = cmp.Or(first, err)
+			} else {
+				n++
+			}
+		}
+		return n, first
+	}
+}
+
+// ParseData reads the data of an event.
+func ParseData(text string) (store.Object, error) {
+	object, err := store.ParseObject(strings.TrimPrefix(text, "\uFEFF"))
+	if err != nil {
+		return object, fmt.Errorf(`the event's data is not a JSON object: %v; a workflow or method takes other values as {"$value":...}`, err)
+	}
+	return object, nil
+}

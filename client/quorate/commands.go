@@ -64,7 +64,7 @@ var commands = []command{
 	{name: "limits", does: "concurrency and rate limits, and which are reached", flags: "definition limit", run: showList(oncall.Limits)},
 	{name: "audit", does: "who changed what with the CLI or the web UI, and when", flags: "execution limit", run: showList(oncall.Audit),
 		more: "The CLI records you as $QUORATE_OPERATOR, or as user@host."},
-	{name: "mend", args: "[ID...]", does: "retry whatever is stuck: parked, in backoff, or failed at a step", flags: filters + " rate yes", max: many, writes: true, run: mend,
+	{name: "mend", args: "[ID...]", does: "retry whatever is stuck: parked, in backoff, hung, or failed at a step", flags: filters + " rate yes", max: many, writes: true, run: mend,
 		more: "What has succeeded does not run again, and idempotency keys stay. With filters it\ncounts only what can be mended; -error and -contains also match events and steps."},
 	{name: "restart", args: "[ID...]", does: "begin failed runs of workflows anew, with their input", flags: filters + " rate yes", max: many, writes: true, run: restart,
 		more: "They may have been compensated. All steps run again, with new idempotency keys."},

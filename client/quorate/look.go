@@ -34,6 +34,12 @@ func status(c *call) error {
 		}
 	} else {
 		printStatus(c.out, c.self, all, cmp.Or(c.late, time.Minute))
+		resting, err := c.Count(c, store.ListQuery{NotMovedSince: time.Now().Add(-24 * time.Hour)})
+		if err != nil {
+			return err
+		} else if resting.N > 0 { // they may wait for a message that never comes
+			c.footer("Not moved for a day: %s. See: %s steps, or %s list -idle 1d", words.Number(resting, "execution"), c.self, c.self)
+		}
 	}
 	if late {
 		return errAlarm

@@ -65,7 +65,7 @@ func (c *call) showRetryingGroups(groups []standing.Group) error {
 		scope = " -prefix " + quote(c.prefix)
 	}
 	if c.exec == "" {
-		c.footer("To try the first step again now: %s retry-step -definition %s -step %s -state retrying%s", c.self, quote(groups[0].DefinitionID), quote(groups[0].Step), scope)
+		c.footer("To try the first step again now: %s mend -definition %s -step %s -state retrying%s", c.self, quote(groups[0].DefinitionID), quote(groups[0].Step), scope)
 	}
 	return nil
 }

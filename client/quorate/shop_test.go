@@ -39,18 +39,13 @@ type shop struct {
 	charged []time.Time
 }
 
-// keptOpen outlasts the fleets that use it.
-type keptOpen struct{ engine.Engine }
-
-func (keptOpen) Close() error { return nil }
-
 func inShop(t *testing.T, test func(s *shop)) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &shop{T: t, access: monitor.Change}
 		eng, err := sqlite.File(":memory:")(t.Context())
 		s.must(err)
 		t.Cleanup(func() { s.must(eng.Close()) })
-		s.db = func(context.Context) (engine.Engine, error) { return keptOpen{eng}, nil }
+		s.db = func(context.Context) (engine.Engine, error) { return leftOpen{eng}, nil }
 		s.fleet = s.open()
 		s.page, err = monitor.New(s.fleet, monitor.WithAccess(func(*http.Request) monitor.Access { return s.access }))
 		s.must(err)
@@ -139,7 +134,9 @@ func (s *shop) cli(command string, want ...string) string {
 	for i := range args {
 		args[i] = strings.ReplaceAll(args[i], "_", " ")
 	}
-	complain(&out, c.self, c.runOn(s.db, args))
+	if complain(&out, c.self, c.runOn(s.db, args)) == exitAlarm {
+		out.WriteString("alarm")
+	}
 	return s.matches("quorate "+command, out.String(), want)
 }
 
@@ -148,16 +145,13 @@ func (s *shop) matches(what, text string, want []string) string {
 	s.Helper()
 	for _, pattern := range want {
 		if expr, not := strings.CutPrefix(pattern, "!"); regexp.MustCompile(expr).MatchString(text) == not {
-			s.Errorf("%s: want %s in\n%s", what, pattern, text)
+			s.Errorf("%s: want %s in\n%.3000s", what, pattern, text)
 		}
 	}
 	return text
 }
 
-var (
-	tags   = regexp.MustCompile(`(<[^>]*>|\s)+`)
-	hidden = regexp.MustCompile(`<input type="hidden" name="(\w+)" value="([^"]*)">`)
-)
+var hiddenField = regexp.MustCompile(`<input type="hidden" name="(\w+)" value="([^"]*)">`)
 
 // browse gets a view, or posts a form and follows where that leads. The patterns are for the page's text.
 func (s *shop) browse(query string, want ...string) (page string) {
@@ -171,7 +165,7 @@ func (s *shop) browse(query string, want ...string) (page string) {
 	if s.page.ServeHTTP(w, r); w.Code == http.StatusSeeOther {
 		return s.browse(w.Header().Get("Location"), want...)
 	}
-	s.matches(query, html.UnescapeString(tags.ReplaceAllString(w.Body.String(), " ")), want)
+	s.matches(query, html.UnescapeString(tagsAndSpace.ReplaceAllString(w.Body.String(), " ")), want)
 	return w.Body.String()
 }
 
@@ -179,7 +173,7 @@ func (s *shop) browse(query string, want ...string) (page string) {
 func (s *shop) submit(page, others string, want ...string) string {
 	s.Helper()
 	fields := make(url.Values)
-	for _, m := range hidden.FindAllStringSubmatch(page, -1) {
+	for _, m := range hiddenField.FindAllStringSubmatch(page, -1) {
 		fields.Add(m[1], html.UnescapeString(m[2]))
 	}
 	return s.browse(fields.Encode()+"&"+others, want...)

@@ -40,7 +40,7 @@ func (w *world) playOperators(f *fleet.Fleet) {
 	play("failed events", "parked", "parked -by error", "?view=events")
 	play("failed events of one", "parked -execution order/4")
 	play("retrying events", "retrying", "retrying -definition order", "?view=events&state=retrying")
-	play("failed events of a kind", "parked -definition export")
+	play("failed events of a kind", "parked -definition export", "mend -yes -definition mail")
 	play("schedules", "schedules", "schedules -definition tidy", "?view=schedules")
 	play("limits", "limits", "?view=limits")
 	play("limits of one", "limits -definition slow")

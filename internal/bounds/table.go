@@ -169,7 +169,7 @@ func proportional(n int) []bound {
 		is("inbox", 8*n, 0, "the same").in("second process"),
 		is("find event", n+few, 0, "the due events of its definition").in("result behind a backlog"),
 		is("find event", 2*n+few, 0, "all due events, since an id without an execution has no definition").in("change what has not begun"),
-		is("events of many", n+few, 0, "the due events of their definition"),
+		is("events of many", 2*n+few, 0, "the due events of their definition"),
 		is("waiting calls", 2*n, 0, "the due events of the calls' definitions"),
 		is("failed events", 2*n+few, 0, "all parked events").in("failed events of a kind"),
 		is("on call", 4*n, 0, "all timers and delayed events").in("schedules"),

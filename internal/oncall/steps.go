@@ -134,7 +134,7 @@ func areRuns(ctx context.Context, s *store.Store, q store.ListQuery) (bool, erro
 	q.Limit = 3
 	page, err := s.List(ctx, q)
 	for _, it := range page.Items {
-		if x, err := s.Load(ctx, it.ID); err == nil && record.IsRun(x) {
+		if x, err := s.Load(ctx, it.ID); err == nil && (record.IsRun(x) || record.RunParkedBy(x) != "") {
 			return true, nil
 		} else if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
 			return false, err

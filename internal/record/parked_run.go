@@ -7,7 +7,12 @@ import "github.com/quorate/quorate/store"
 const runParkedBy = "run_parked_by"
 
 // ParkRun follows [Halt] for the run of a workflow.
-func ParkRun(x *store.Execution, e *store.InboxEntry) { _ = x.History.Set(runParkedBy, e.Event.ID) }
+func ParkRun(x *store.Execution, e *store.InboxEntry) {
+	_ = x.History.Set(runParkedBy, e.Event.ID)
+	if x.ActivePath == "" { // before its first step, so that a filter by state finds it
+		x.ActivePath = "/;is=" + string(StepParked)
+	}
+}
 
 // RunParkedBy returns the id of the event that has parked a run which is suspended, or "".
 func RunParkedBy(x *store.Execution) (id string) {

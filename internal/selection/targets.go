@@ -48,6 +48,7 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 		if t.More = t.More || more; err != nil {
 			return nil, err
 		}
+		listed.onlyHeldUp = true
 		listed.Status = slices.DeleteFunc(listed.Status, func(s store.Status) bool { return s == fleet.StatusQueued }) // only their events can fail
 	}
 	for listed.Cursor, listed.Limit = "", min(listed.PageSize(), max(limit, 999)+1); len(t.Found) < limit || !t.More; {
@@ -91,7 +92,7 @@ func (t *Targets) add(ctx context.Context, f *fleet.Fleet, a fleet.Action, list 
 }
 
 // withFailedEvents returns the executions that q selects and that have a parked or retrying event. A filter by
-// error is for that event. more tells that not all events were searched.
+// error is for that event, or for a step. more tells that not all events were searched.
 func (q Executions) withFailedEvents(ctx context.Context, f *fleet.Fleet) (found []store.Summary, more bool, _ error) {
 	for _, retrying := range []bool{false, true} {
 		groups, cut, err := f.Store().Sync().FailedEvents(ctx, store.FailedQuery{Retrying: retrying, DefinitionID: q.DefinitionID,
@@ -114,20 +115,38 @@ func (q Executions) withFailedEvents(ctx context.Context, f *fleet.Fleet) (found
 			}
 		}
 	}
+	if q.Error != "" { // the error of a run that is held up names the step too
+		runs, err := q.heldUpBy(ctx, f)
+		if found = append(found, runs...); err != nil {
+			return nil, false, err
+		}
+	}
 	found, err := q.among(ctx, f, found)
 	return found, more, err
 }
 
+// heldUpBy returns the runs whose step has failed with q's error.
+func (q Executions) heldUpBy(ctx context.Context, f *fleet.Fleet) ([]store.Summary, error) {
+	held := Executions{onlyHeldUp: true, ListQuery: store.ListQuery{DefinitionID: q.DefinitionID, IDPrefix: q.IDPrefix, Status: []store.Status{store.StatusRunning}}}
+	runs, _, err := held.Find(ctx, f, everything)
+	return slices.DeleteFunc(runs, func(it store.Summary) bool {
+		text := record.PositionOf(&it).Error
+		return !errortext.Contains(text, q.contains) || !errortext.Equal(q.Error, text) && (q.Exact || errortext.Kind(q.Error) != errortext.Kind(text))
+	}), err
+}
+
+const everything = 1 << 30
+
 // among keeps those of a list that meet the filters which events do not have.
 func (q Executions) among(ctx context.Context, f *fleet.Fleet, list []store.Summary) ([]store.Summary, error) {
 	if q.Error, q.contains = "", ""; q.impliedStatus {
-		q.Status = nil
+		q.Status, q.onlyHeldUp = nil, false
 	}
 	if len(list) == 0 || q.Status == nil && len(q.Labels) == 0 && q.ParentID == "" && !q.RootsOnly &&
 		q.MovedSince.IsZero() && q.NotMovedSince.IsZero() && q.FinishedBefore.IsZero() {
 		return list, nil
 	}
-	all, _, err := q.For(fleet.ActionMend).Find(ctx, f, 1<<30)
+	all, _, err := q.For(fleet.ActionMend).Find(ctx, f, everything)
 	selected := make(map[[2]string]bool, len(all))
 	for _, it := range all {
 		selected[[2]string{it.DefinitionID, it.ID}] = true
@@ -182,6 +201,7 @@ func Offered(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspectio
 // IsTroubled reports whether an execution has failed, or one of its events or steps has.
 func IsTroubled(in *fleet.Inspection) bool {
 	return in.Execution != nil && in.Execution.Status == store.StatusFailed || in.Journal != nil && in.Journal.NoRetry == "" && !in.Restarts() ||
+		in.Execution != nil && record.PositionIn(in.Execution).State.HoldsUp() ||
 		slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Parked || e.Error != "" })
 }
 

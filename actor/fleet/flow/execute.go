@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor"
@@ -22,7 +23,8 @@ import (
 type execution struct {
 	cancel   context.CancelFunc
 	deadline time.Time
-	hung     bool // it has ignored the deadline
+	hung     bool         // it has ignored the deadline
+	ended    *atomic.Bool // whoever sets it sends the outcome: the step, or an operator who gives it up
 }
 
 // outcome is how an attempt has ended.
@@ -72,8 +74,9 @@ func (m *machine) launch() error {
 	for _, o := range due {
 		deadline := time.Now().Add(o.policy.Timeout)
 		ctx, cancel := context.WithDeadlineCause(m.ctx, deadline, fleet.ErrTimeout)
-		m.executing[o.Entry] = execution{cancel: cancel, deadline: deadline}
-		go execute(ctx, o, m.keyPrefix+o.KeySuffix(), m.outcomes)
+		x := execution{cancel: cancel, deadline: deadline, ended: new(atomic.Bool)}
+		m.executing[o.Entry] = x
+		go execute(ctx, o, m.keyPrefix+o.KeySuffix(), x.ended, m.outcomes)
 	}
 	return nil
 }
@@ -103,9 +106,13 @@ func (m *machine) isExecuting(o *operation) bool {
 var errExited = errors.New("the step has ended its goroutine")
 
 //go:noinline
-func execute(ctx context.Context, o *operation, key string, outcomes chan<- outcome) {
+func execute(ctx context.Context, o *operation, key string, ended *atomic.Bool, outcomes chan<- outcome) {
 	out := outcome{step: o, failure: attempt.Failure{Err: mistake{errExited}}}
-	defer func() { outcomes <- out }()
+	defer func() {
+		if !ended.Swap(true) {
+			outcomes <- out
+		}
+	}()
 	out.failure = turn.Call(o.policy, func() (err error) {
 		out.value, err = o.do(ctx, key)
 		return err

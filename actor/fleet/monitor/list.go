@@ -110,7 +110,7 @@ type eventList struct {
 
 func (r *request) events(w http.ResponseWriter) error {
 	most := lookedAt
-	if r.Get("error") != "" {
+	if r.Get("error")+r.Get("prefix") != "" {
 		most *= 10 // others stand between them
 	}
 	seqs, _, more, err := r.failedEvents(most)

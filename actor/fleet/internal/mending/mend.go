@@ -19,6 +19,7 @@ const (
 	retrying = "retrying"
 	parked   = "parked"
 	failed   = "failed"
+	hung     = "hung"
 )
 
 // Mend retries whatever holds an execution up.
@@ -35,6 +36,9 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	case record.Halted:
 		return m.unhalt(s)
 	case record.Running:
+		if at := record.PositionIn(s.x); at.State == record.StepHung {
+			return m.giveUp(s.x, at)
+		}
 	default:
 		stuck = m.beginning(s.x, stuck)
 	}
@@ -59,6 +63,14 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 		}
 	}
 	return refuse("nothing of it is parked or waits for another attempt")
+}
+
+// giveUp lets the turn of a run stop waiting for its hung steps, and try them again.
+func (m Mender) giveUp(x *store.Execution, at record.Position) Plan {
+	return Plan{Trouble: hung, Cause: `step "` + at.Step + `": ` + at.Error, do: func(ctx context.Context) error {
+		_, err := m.SendUrgent(ctx, x.DefinitionID, x.ID, record.WakeKind, record.GiveUp{Hung: true}).Await(ctx)
+		return err
+	}}
 }
 
 // beginning keeps the events that begin an execution, and those that were parked behind them. Any other would

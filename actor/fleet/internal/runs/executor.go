@@ -94,7 +94,7 @@ func (t *executor) Cache() sched.Cache {
 
 var errNoTurn = errors.New("the turn has not begun")
 
-// Interrupt tells a turn of a request to cancel, and stops it if its execution was terminated.
+// Interrupt tells a turn of a request to cancel or to give up hung steps, and stops it if its execution was terminated.
 func (t *executor) Interrupt() error {
 	now := t.turn.Load()
 	if now == nil {
@@ -107,10 +107,13 @@ func (t *executor) Interrupt() error {
 	} else if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return err
 	}
-	request, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		return lifecycle.IsCancelRequest(e) && e.Seq > now.call.Event.Seq
+	asked := false
+	_, err = t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+		now.hangs.see(e)
+		asked = asked || lifecycle.IsCancelRequest(e) && e.Seq > now.call.Event.Seq
+		return false
 	})
-	if request != nil || now.held.Load() && x != nil && x.Status != store.StatusSuspended {
+	if asked || now.held.Load() && x != nil && x.Status != store.StatusSuspended {
 		now.cancel.Do(func() { close(now.cancelled) })
 	}
 	return err

@@ -33,6 +33,7 @@ type runTurn struct {
 	cancelled chan struct{}
 	cancel    sync.Once
 	held      atomic.Bool // it has found its run suspended
+	hangs     hangs
 	listener
 }
 

@@ -94,6 +94,8 @@ type Turn interface {
 
 	// Cancelled is closed when a request to cancel waits behind this turn.
 	Cancelled() <-chan struct{}
+	// Hangs has a function called, in a goroutine of its own, if an operator gives up the hung steps.
+	Hangs(giveUp func())
 	// Leaving reports whether this process should start no further step.
 	Leaving() bool
 	// Extend restarts the handler's timeout, from a time on.

@@ -39,6 +39,7 @@ func TestFiltersCountAndMendOnlyWhatIsStuck(t *testing.T) {
 		s.browse("?view=events&prefix=other/", `Waits since`, `other/1 start 3s ago`, "!acme")
 		s.browse("do=replay&prefix=other/", `Retry 2 events\?`, "Rate")
 		s.cli("retry-step -prefix gift/", "no such execution to retry")
+		s.cli("retry-step other/1", "no workflow steps; .*mend it")
 		s.cli("mend gift/1 acme/1", `nothing was changed:\n"gift/1" cannot be mended`)
 		s.browse("do=mend&prefix=gift/", "applies to none")
 		s.browse("?view=executions", "All of them: Mend Restart Cancel", "!Send a message")
@@ -92,7 +93,8 @@ func TestRestartAtARate(t *testing.T) {
 		time.Sleep(19 * time.Second)
 		running := s.browse("?", "10 changed so far")
 		s.browse("do=stop&change=another", "so far")
-		s.submit(running[:strings.Index(running, ">Stop<")], "do=stop", "10 changed, then it ended early: stopped by 192.0.2.1")
+		running, _, _ = strings.Cut(running, ">Stop<")
+		s.submit(running, "do=stop", "10 changed, then it ended early: stopped by 192.0.2.1")
 		s.has(21, store.StatusDone)
 		s.paced(10, 18*time.Second)
 
@@ -117,8 +119,8 @@ func TestSendByFilterAndFromThePage(t *testing.T) {
 			s.cli("send "+args, want)
 		}
 		page := s.browse("?id=gift/a0")
-		question := s.submit(page[strings.Index(page, `</form>
-<form method="post"`):], "do=send", `Send to order gift/a0\?`)
+		_, page, _ = strings.Cut(page, `value="suspend"`) // the form after that button's
+		question := s.submit(page, "do=send", `Send to order gift/a0\?`)
 		s.matches("the question", question, []string{`name="kind" value="approval"`})
 		s.submit(question, "kind=approval&data=17", "Nothing was sent: .*not a JSON object")
 		s.submit(question, "kind=&data=", "needs a kind")
@@ -177,5 +179,18 @@ func TestASlowChangeSparesTheNextRunOfAnID(t *testing.T) {
 		}()
 		s.cli("terminate -all -rate 1/m", "changed meanwhile: 1", "Terminated: 1 execution")
 		s.has(2, store.StatusRunning)
+	})
+}
+
+func TestMendByFilterOnEachEngine(t *testing.T) {
+	operateEverywhere(t, func(o operator) {
+		for id, failure := range map[string]string{"acme/1": "bank 1 is down", "acme/2": "bank 2 is down", "acme/3": "declined", "bolt/1": "bank 1 is down"} {
+			o.save("order", id, store.StatusRunning, "")
+			o.sql(`INSERT INTO quorate_inbox(definition_id,execution_id,event,parked,attempts,error) VALUES('order',?,?,1,1,?)`, id, `{"id":"e","kind":"pay"}`, failure)
+		}
+		o.expect(0, "retried: 2 executions", "mend", "-yes", "-prefix", "acme/", "-error", "bank 7 is down")
+		o.expect(0, "retried: 1 execution", "mend", "-yes", "-status", "running", "-contains", "BANK")
+		o.objects(1, "acme/3", "parked")
+		o.expect(0, "Sent note: 4 executions", "send", "-yes", "-definition", "order", "note")
 	})
 }

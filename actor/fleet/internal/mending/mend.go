@@ -100,9 +100,9 @@ func replay(events []*store.InboxEntry) Plan {
 // RetryStep lets the run of a workflow go on from the step that failed.
 func RetryStep(m Mender, _ context.Context, s *Subject) Plan {
 	switch {
-	case s.x == nil:
+	case s.x == nil && s.Status != record.StatusQueued:
 		return Plan{Err: &store.NotFoundError{ID: s.ID}}
-	case s.run == nil && record.PhaseOf(s.x) == record.Halted && record.RunParkedBy(s.x) != "": // before its first step
+	case s.x != nil && s.run == nil && record.PhaseOf(s.x) == record.Halted && record.RunParkedBy(s.x) != "": // before its first step
 		return m.unhalt(s)
 	case s.run == nil:
 		return Plan{Err: refusal{s.ID, "retried", "it has no workflow steps; if one of its events has failed, mend it"}}

@@ -194,7 +194,7 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	} else if !errors.Is(missing, store.ErrNotFound) {
 		return nil, missing
 	}
-	if in.Execution == nil && len(in.Waiting) == 0 {
+	if in.Execution == nil && !slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Event.Kind != record.WakeKind }) {
 		return nil, missing
 	}
 	if err := f.inspectCheckpoints(ctx, in); err != nil {

@@ -228,9 +228,14 @@ func (o Operator) needsWake(ctx context.Context, definition, id string) (bool, e
 	if o.Defines(definition) {
 		return true, nil
 	}
-	shares, err := coordination.LookAtSlots(ctx, o.Store.Sync().Engine(), record.SlotsOf(definition))
-	if _, runs := shares[record.SlotsOf(definition)]; runs || err != nil {
+	if runs, err := o.hasWorkers(ctx, definition); runs || err != nil {
 		return runs, err
 	}
 	return o.EventsOf(definition, id).MayBeDue(ctx)
+}
+
+func (o Operator) hasWorkers(ctx context.Context, definition string) (bool, error) {
+	shares, err := coordination.LookAtSlots(ctx, o.Store.Sync().Engine(), record.SlotsOf(definition))
+	_, runs := shares[record.SlotsOf(definition)]
+	return runs, err
 }

@@ -52,9 +52,9 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
 		return err
 	}
-	var waiting *store.InboxEntry // which its owner may hold in memory
+	var remembered bool
 	if err == nil && !onlyOver {
-		if waiting, err = o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return !e.Parked && e.Event.Kind != record.WakeKind }); err != nil {
+		if remembered, err = o.mayBeRemembered(ctx, x); err != nil {
 			return err
 		}
 	}
@@ -68,12 +68,21 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 			return fmt.Errorf("the execution %q is deleted, but its parent may not have heard of that; resume %q: %v", it.ID, x.ParentID, err)
 		}
 	}
-	if waiting != nil {
-		if err := o.tellOwners(ctx, []store.InboxEntry{*waiting}, func([]int64) any { return nil }); err != nil {
-			return fmt.Errorf("the execution %q is deleted, but a worker may still try its events: %v", it.ID, err)
+	if remembered {
+		if err := o.Wake(ctx, x.DefinitionID, x.ID); err != nil {
+			return fmt.Errorf("the execution %q is deleted, but a worker may still call a handler for it: %v", it.ID, err)
 		}
 	}
 	return nil
+}
+
+// mayBeRemembered reports whether a worker may have the state or the events of an execution in memory.
+func (o Operator) mayBeRemembered(ctx context.Context, x *store.Execution) (bool, error) {
+	if runs, err := o.hasWorkers(ctx, x.DefinitionID); !runs || !x.Status.Finished() {
+		return runs, err
+	}
+	e, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return !e.Parked })
+	return e != nil, err
 }
 
 func (o Operator) isOver(ctx context.Context, x *store.Execution) (bool, error) {

@@ -153,7 +153,7 @@ func (w *world) reaches(x *execution, step int) bool {
 func (x *execution) replay(mend bool) {
 	var again []event
 	for _, e := range x.events {
-		if e.place == parked && e.withdrawn && x.status != "" && !x.startsChild(e) {
+		if e.place == parked && e.withdrawn && x.status != "" && !x.startsChild(e) && (x.begun || x.outcome != "terminated") {
 			x.answer(e.n, "discarded")
 		} else if e.place == parked {
 			if e.replayed, e.mended = true, e.mended || mend; !e.exhausted {

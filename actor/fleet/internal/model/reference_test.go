@@ -35,6 +35,10 @@ func (w *world) moves(x *execution) (moves []move) {
 			moves = append(moves, move{func(_ *world, x *execution) { x.callers[n].answer = "parked" }, true})
 		}
 	}
+	// A replay drops what was cancelled, if a worker has marked the execution as reusable by then.
+	if i := slices.IndexFunc(x.events, func(e event) bool { return e.replayed && e.withdrawn && e.place == ready && !x.startsChild(e) }); i >= 0 {
+		moves = append(moves, move{func(_ *world, x *execution) { x.take(x.events[i], "discarded") }, true})
+	}
 	if !w.live(x) {
 		return moves
 	}

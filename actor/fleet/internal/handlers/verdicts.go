@@ -36,7 +36,12 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		return t.Add(s)
 	case lifecycle.Stray:
 		return t.stray(x, e)
-	case lifecycle.Ignore, lifecycle.Wait:
+	case lifecycle.Ignore:
+		if record.IsWithdrawn(x, e) {
+			t.Drops.AddCancelled(t.Log, e)
+		}
+		return nil
+	case lifecycle.Wait:
 		return nil
 	case lifecycle.Unreadable:
 		return fault.Permanent(e.Err)

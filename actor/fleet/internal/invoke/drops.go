@@ -1,6 +1,7 @@
 package invoke
 
 import (
+	"context"
 	"log/slog"
 	"sync"
 	"time"
@@ -12,7 +13,12 @@ import (
 // those of the following minute in one line.
 type DropLog struct {
 	mu      sync.Mutex
-	windows map[string]*dropWindow // by definition
+	windows map[dropKey]*dropWindow
+}
+
+type dropKey struct {
+	definition string
+	cancelled  bool // otherwise they are strays
 }
 
 type dropWindow struct {
@@ -29,30 +35,38 @@ type dropped struct {
 	execution, event string
 }
 
-// Add counts an event.
+// Add counts a stray.
 func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry) {
+	d.add(log, dropKey{e.DefinitionID, false}, e)
+}
+
+// AddCancelled counts an event that was cancelled with its execution.
+func (d *DropLog) AddCancelled(log *slog.Logger, e *store.InboxEntry) {
+	d.add(log, dropKey{e.DefinitionID, true}, e)
+}
+
+func (d *DropLog) add(log *slog.Logger, of dropKey, e *store.InboxEntry) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	definition := e.DefinitionID
-	w, open := d.windows[definition]
+	w, open := d.windows[of]
 	if !open {
 		w = &dropWindow{log: log, seen: make(map[dropped]bool)}
 		w.timer = time.AfterFunc(time.Minute, func() {
 			d.mu.Lock()
 			defer d.mu.Unlock()
-			d.end(definition)
+			d.end(of)
 		})
 		if d.windows == nil {
-			d.windows = make(map[string]*dropWindow)
+			d.windows = make(map[dropKey]*dropWindow)
 		}
-		d.windows[definition] = w
+		d.windows[of] = w
 	}
 	if key := (dropped{e.Seq, e.ExecutionID, e.Event.ID}); !w.seen[key] {
 		w.seen[key] = true
 		w.count, w.kind, w.id = w.count+1, e.Event.Kind, e.ExecutionID
 	}
 	if !open {
-		w.report(definition)
+		w.report(of)
 	}
 }
 
@@ -60,24 +74,27 @@ func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry) {
 func (d *DropLog) Flush() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	for definition := range d.windows {
-		d.end(definition)
+	for of := range d.windows {
+		d.end(of)
 	}
 }
 
 // end is called with the lock held.
-func (d *DropLog) end(definition string) {
-	if w := d.windows[definition]; w != nil {
+func (d *DropLog) end(of dropKey) {
+	if w := d.windows[of]; w != nil {
 		w.timer.Stop()
-		w.report(definition)
-		delete(d.windows, definition)
+		w.report(of)
+		delete(d.windows, of)
 	}
 }
 
-func (w *dropWindow) report(definition string) {
+func (w *dropWindow) report(of dropKey) {
+	level, text := slog.LevelWarn, "fleet: events are dropped whose executions have finished or were never there; WithStraysParked keeps them"
+	if of.cancelled {
+		level, text = slog.LevelInfo, "fleet: events are removed that were sent before their executions were cancelled"
+	}
 	if w.count > 0 {
-		w.log.Warn("fleet: events are dropped whose executions have finished or were never there; WithStraysParked keeps them",
-			"definition", definition, "count", w.count, "kind", w.kind, "execution", w.id)
+		w.log.Log(context.Background(), level, text, "definition", of.definition, "count", w.count, "kind", w.kind, "execution", w.id)
 	}
 	w.count = 0
 }

@@ -3,15 +3,21 @@ package queued_test
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"strings"
 	"sync/atomic"
 	"testing"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/harness"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/postgres"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
 // searches counts the statements that go through a backlog for one execution.
@@ -55,4 +61,32 @@ func TestCancellingManyJobsSearchesNoBacklog(t *testing.T) {
 			t.Errorf("%d of %d are cancelled, %d ran, and the backlog was searched %d times", cancelled.N, n, len(r.runs()), counted.n.Load())
 		}
 	})
+}
+
+// The send got its place in the order before the request to cancel, though it commits after it.
+func TestCancelledSendOfALateTransactionIsLogged(t *testing.T) {
+	ctx, url := t.Context(), postgrestest.Schema(t)
+	eng, err := postgres.Open(ctx, url)
+	must(t, err)
+	t.Cleanup(func() { must(t, eng.Close()) })
+	conn, err := pgx.Connect(ctx, url)
+	must(t, err)
+	defer conn.Close(ctx)
+	var log testkit.Buffer
+	f := harness.Open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+	r := defineReports(f)
+	r.send(t, "1", "first")
+	tx, err := conn.Begin(ctx)
+	must(t, err)
+	must(t, r.SendTx(ctx, postgres.Pgx(tx), "1", "late"))
+	_, err = f.Cancel(ctx, "report", "1").Await(ctx)
+	must(t, err)
+	must(t, tx.Commit(ctx))
+
+	stop := harness.Run(t, f)
+	untilNone(t, f, "quorate_inbox")
+	stop()
+	if n := strings.Count(log.String(), `were cancelled" definition=report count=1`); n != 2 || len(r.runs()) > 0 {
+		t.Errorf("%q ran, and the log has: %s", r.runs(), log.String())
+	}
 }

@@ -39,6 +39,12 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	if errors.Is(err, store.ErrInvalidData) {
 		x, _, err = o.salvage(ctx, it.ID, err)
 	}
+	var remembered bool
+	if err == nil && !onlyOver {
+		if remembered, err = o.mayBeRemembered(ctx, x); err != nil {
+			return err
+		}
+	}
 	var end []store.Send
 	if abandon := err == nil && lifecycle.On(lifecycle.Delete, x) == lifecycle.Abandon; abandon || err == nil && x.ParentID == "" {
 		err = o.FindParent(ctx, x)
@@ -51,12 +57,6 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	}
 	if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
 		return err
-	}
-	var remembered bool
-	if err == nil && !onlyOver {
-		if remembered, err = o.mayBeRemembered(ctx, x); err != nil {
-			return err
-		}
 	}
 	if err := untilKnown(ctx, func() error { return o.Store.Sync().Delete(ctx, &store.Execution{ID: it.ID, Version: it.Version}) }); err != nil {
 		return err

@@ -14,6 +14,11 @@ func TestCases(t *testing.T) {
 }
 
 var cases = map[string]script{
+	"no handler runs on the state of a deleted execution": {rules{shape: handlers}, []step{
+		{verb: send, id: "a", n: 1},
+		{verb: remove, id: "a"},
+		{verb: send, id: "a", n: 2, note: true},
+	}},
 	"retention goes by the last run of an id": {rules{shape: job, retention: true}, []step{
 		{verb: send, id: "a", n: 1},
 		{verb: send, id: "a", n: 2, do: flaky},

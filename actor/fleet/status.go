@@ -35,7 +35,7 @@ type Status struct {
 	// Cleanup is how the removal of old rows stands. Only [Fleet.Status] fills it in, and what follows.
 	Cleanup Cleanup `json:",omitzero"`
 	// FailingSteps are up to 20, those that hang first. The runs of the others count among Retrying.
-	FailingSteps []FailingStep `json:",omitempty"`
+	FailingSteps *FailingSteps `json:",omitempty"`
 	// EndedLately counts the latest 200 executions that were done or failed within an hour, FailedLately the failed ones.
 	EndedLately, FailedLately int `json:",omitempty"`
 	// Limited names the limits that are reached while events are late, and how many wait in each group.

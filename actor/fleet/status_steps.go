@@ -24,6 +24,17 @@ type FailingStep struct {
 	Example string
 }
 
+// FailingSteps is a list that [Status] has behind a pointer, so that it can be compared.
+type FailingSteps []FailingStep
+
+// All returns the steps; none if l is nil.
+func (l *FailingSteps) All() FailingSteps {
+	if l == nil {
+		return nil
+	}
+	return *l
+}
+
 // OftenFails reports whether more executions have failed lately than declined cards and the like explain: over
 // a fifth of those that ended, and three more.
 func (s *Status) OftenFails() bool { return 5*(s.FailedLately-3) > s.EndedLately }
@@ -42,7 +53,7 @@ func (f *Fleet) lookAtTrouble(ctx context.Context, all []Status) error {
 		s, r := &all[i], reports[names[i]]
 		r.AddTo(&s.Backlog)
 		for _, g := range r.Steps {
-			s.FailingSteps = append(s.FailingSteps, FailingStep(g))
+			s.FailingSteps = new(append(s.FailingSteps.All(), FailingStep(g)))
 		}
 		if s.EndedLately, s.FailedLately = r.Ended, r.Failed; s.Late() >= time.Second {
 			s.Limited, err = permitdb.Describe(ctx, f.store.Sync(), s.DefinitionID)

@@ -47,7 +47,7 @@ func TestAnOldStatusIsNotReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := watch()
 		w.Lost("order") // so that there is always something to collect
-		w.Status([]fleet.Status{{Backlog: store.Backlog{DefinitionID: "order"}, FailingSteps: []fleet.FailingStep{{Step: "charge", Since: time.Now()}}}})
+		w.Status([]fleet.Status{{Backlog: store.Backlog{DefinitionID: "order"}, FailingSteps: &fleet.FailingSteps{{Step: "charge", Since: time.Now()}}}})
 		for _, want := range []bool{true, false} {
 			time.Sleep(90 * time.Second)
 			if got := fmt.Sprint(w.metrics(t)); strings.Contains(got, "quorate.step.failing") != want {

@@ -89,7 +89,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, late time.Durat
 		default:
 			notes[0].add(name, why, self+" list -definition "+quote(s.DefinitionID)+" -idle 1m")
 		}
-		for i, step := range s.FailingSteps[:min(len(s.FailingSteps), 4)] {
+		for i, step := range s.FailingSteps.All()[:min(len(s.FailingSteps.All()), 4)] {
 			if i == 3 {
 				notes[1].add(name, "more steps fail", self+" steps -definition "+quote(s.DefinitionID))
 				break

@@ -29,7 +29,7 @@ func scrape(t *testing.T, m *metrics) string {
 
 var someStatus = []fleet.Status{{
 	Backlog:   store.Backlog{DefinitionID: "a \"b\"\\\n", Due: store.Count{N: 1000, More: true}, Parked: store.Count{N: 3}},
-	Processes: 2, Paused: true, FailingSteps: []fleet.FailingStep{{Step: "charge"}},
+	Processes: 2, Paused: true, FailingSteps: &fleet.FailingSteps{{Step: "charge"}},
 }}
 
 // However many ask, the database is looked at once in five seconds, also while it fails.

@@ -29,7 +29,7 @@ func Outlook(s fleet.FailingStep) string {
 
 // RetryingRuns counts the runs among a definition's Retrying.
 func RetryingRuns(s *fleet.Status) (n int) {
-	for _, step := range s.FailingSteps {
+	for _, step := range s.FailingSteps.All() {
 		if !step.Hung {
 			n += step.Runs.N
 		}
@@ -53,7 +53,7 @@ type StepGauge struct {
 // StepGauges returns the failing steps of a definition for metrics, which have no label for the error.
 func StepGauges(s *fleet.Status) (gauges []StepGauge) {
 	at := make(map[[2]string]int)
-	for _, step := range s.FailingSteps {
+	for _, step := range s.FailingSteps.All() {
 		key := [2]string{step.Step, string(StateOf(step))}
 		if _, known := at[key]; !known {
 			at[key], gauges = len(gauges), append(gauges, StepGauge{Step: step.Step, State: StateOf(step)})

@@ -138,7 +138,7 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 		return nil, err
 	}
 	for _, s := range o.Status {
-		if o.Steps = append(o.Steps, s.FailingSteps[:min(len(s.FailingSteps), mostFailingSteps)]...); s.Retrying.N > 0 {
+		if o.Steps = append(o.Steps, s.FailingSteps.All()[:min(len(s.FailingSteps.All()), mostFailingSteps)]...); s.Retrying.N > 0 {
 			more, err := h.failing(ctx, "retrying", store.FailedQuery{Retrying: true, DefinitionID: s.DefinitionID})
 			if err != nil {
 				return nil, err
@@ -197,7 +197,7 @@ func (o *overview) sumUp() {
 		plus(&retrying, s.Retrying)
 		plus(&o.Failed, s.Failed)
 		often = often || s.OftenFails()
-		for _, step := range s.FailingSteps {
+		for _, step := range s.FailingSteps.All() {
 			if step.Hung {
 				plus(&hung, step.Runs)
 			}

@@ -61,7 +61,7 @@ func TestRunsThatAreHeldUpAreFound(t *testing.T) {
 		})
 
 		got := statusNamed(t, f.Fleet, "trip 1")
-		if steps := got.FailingSteps; got.Retrying.N != 6 || len(steps) != 4 || steps[0].Step != strings.ReplaceAll(step, "#", "##") || steps[0].Error != "b" || steps[0].Runs.N != 3 {
+		if steps := got.FailingSteps.All(); got.Retrying.N != 6 || len(steps) != 4 || steps[0].Step != strings.ReplaceAll(step, "#", "##") || steps[0].Error != "b" || steps[0].Runs.N != 3 {
 			t.Errorf("%+v", got)
 		}
 		harness.Surely(t, func() error { // a frequent error hides no other

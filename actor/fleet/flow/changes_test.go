@@ -291,6 +291,22 @@ func TestInputOfAChildMayHoldTheTime(t *testing.T) {
 	}
 }
 
+func TestStartWithNoneOfTheInputsFields(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		flow.Define(f.Fleet, "w", func(_ *flow.Run, in struct{ Amount int }) (string, error) { return fmt.Sprint(in.Amount), nil })
+		w := fleet.NewMethod[string, string](f.Fleet, "w", fleet.Start)
+		for id, in := range map[string]map[string]int{"renamed": {"Cents": 5}, "more": {"Amount": 5, "Tax": 1}, "empty": {}} {
+			_, err := f.Fleet.Send(t.Context(), "w", id, fleet.Start, in).Await(t.Context())
+			must(t, err)
+		}
+		f.Wait()
+		f.Waiting("renamed")
+		wantRunError(t, w, "renamed", fleet.ErrParked, "Cents; declare one of them")
+		wantResult(t, w, "more", "5")
+		wantResult(t, w, "empty", "0")
+	})
+}
+
 func TestNextKeyAcrossAWaitOfTheSameName(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -30,7 +31,7 @@ func cpuOfChildren(t *testing.T, n int) time.Duration {
 	before := processCPU(t)
 	var replays atomic.Int32
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
-		f := open(t, eng)
+		f := open(t, eng, fleet.WithLease(time.Hour)) // or renewals would be most of the cost
 		child := flow.Define(f, "child", func(r *flow.Run, i int) (int, error) { return i, flow.Sleep(r, "nap", time.Duration(i)*time.Minute) })
 		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
 			replays.Add(1)

@@ -54,7 +54,7 @@ func (w *worker) sendLimited(ctx context.Context) {
 // awaitPermits reports permits that a live process keeps although nothing runs.
 func (r *run) awaitPermits(ctx context.Context) error {
 	const held = `SELECT p.ledger AS ledger FROM quorate_permits p JOIN quorate_locks l ON l.name LIKE 'fleet/permits/%'` +
-		` AND p.ledger LIKE '%"lock":'||substr(l.name,15)||',"fence":'||l.fence||',%' WHERE l.deadline_us>`
+		` AND p.ledger LIKE '%"lock":'||substr(l.name,15)||',"fence":'||l.fence||',"held":%' WHERE l.deadline_us>`
 	for began := time.Now(); len(r.report.Violations()) == 0; retry.Sleep(ctx, 200*time.Millisecond) {
 		left, err := r.ask(ctx, held+fmt.Sprint(time.Now().UnixMicro()))
 		if err != nil || left.Len() == 0 {

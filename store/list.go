@@ -435,16 +435,19 @@ func (l *listing) from(limit engine.Value) {
 		l.add(" FROM executions e WHERE true")
 		l.behind("e")
 	default:
-		end := ") e"
+		end, definition, order := ") e", "d.x", l.order("p")
 		if l.dialect == engine.PostgreSQL {
+			if !l.timed() { // or the primary key gives that order too, and may be taken through all rows for a rare status
+				definition, order = "ANY(ARRAY[d.x])", "p.definition_id,"+order
+			}
 			l.add(" FROM d CROSS JOIN k CROSS JOIN LATERAL (SELECT p.id,p.quorate_moved")
 		} else {
 			end = ")"
 			l.add(" FROM d CROSS JOIN k CROSS JOIN executions e WHERE e.id IN (SELECT p.id")
 		}
-		l.add(" FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y")
+		l.add(" FROM executions p WHERE p.definition_id=" + definition + " AND p.quorate_list=k.y")
 		l.behind("p")
-		l.add(" ORDER BY "+l.order("p")+" LIMIT ?"+end, limit)
+		l.add(" ORDER BY "+order+" LIMIT ?"+end, limit)
 	}
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/standing"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -280,6 +281,7 @@ func (f *Fleet) relatives(ctx context.Context, id string, room *int) (out []Rela
 type childWaits struct {
 	running    int
 	stuck      *store.InboxEntry // an event that holds up a child, or nil
+	heldUp     *store.Summary    // a child that a step holds up, or nil
 	unreported []record.Child    // ends that the parent has missed
 }
 
@@ -304,6 +306,11 @@ func (f *Fleet) inspectChildren(ctx context.Context, in *Inspection, room int) (
 	}
 	if w.stuck, err = f.stuck(ctx, all); err != nil {
 		return w, err
+	}
+	if w.heldUp = heldUp(in.Children); w.heldUp == nil && in.MoreChildren {
+		if w.heldUp, err = standing.HeldUpChild(ctx, f.store.Sync(), x.ID); err != nil {
+			return w, err
+		}
 	}
 	if w.running = s.Running(); w.running == 0 { // another service may have spawned some
 		w.running = len(slices.DeleteFunc(all, func(c Relative) bool { return c.Status.Finished() }))
@@ -429,7 +436,7 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 	if len(children.unreported) > 0 {
 		say("Its child %s has ended or was deleted without telling it; resume this execution to let it hear of that.", children.unreported[0].ID)
 	}
-	if it := heldUp(in.Children); it != nil {
+	if it := children.heldUp; it != nil {
 		say("%s", sentence("Its child "+it.ID+" is "+it.Error, ""))
 	}
 	if stuck != nil {

@@ -117,7 +117,8 @@ func PositionOf(it *store.Summary) (p Position) {
 	}
 	switch {
 	case IsHalted(it): // by a commit that is no turn's, as a suspension is
-		return Position{Step: step, State: StepParked, Since: it.MovedAt, Error: strings.TrimPrefix(it.Error, haltPrefix)}
+		reason := strings.TrimPrefix(strings.TrimPrefix(it.Error, haltPrefix), "step "+strconv.Quote(step)+": ")
+		return Position{Step: step, State: StepParked, Since: it.MovedAt, Error: reason}
 	case it.Status == store.StatusSuspended:
 		return Position{Step: step, State: StepSuspended, Since: it.MovedAt}
 	case it.Status == store.StatusFailed && p.State == StepFailed:

@@ -120,6 +120,19 @@ func NextError(ctx context.Context, s *store.Store, definition, after string) (s
 	return next, nil
 }
 
+// HeldUpChild returns a child that a step holds up, of the first thousand that run; nil if there is none.
+func HeldUpChild(ctx context.Context, s *store.Store, parent string) (*store.Summary, error) {
+	if first, err := NextError(ctx, s, "", ""); first == "" { // as most of the time
+		return nil, err
+	}
+	q := store.ListQuery{ParentID: parent, Status: []store.Status{store.StatusRunning}, Limit: counted}
+	page, err := s.List(ctx, q)
+	if i := slices.IndexFunc(page.Items, func(it store.Summary) bool { return record.PositionOf(&it).State.HoldsUp() }); i >= 0 {
+		return &page.Items[i], nil
+	}
+	return nil, err
+}
+
 // Group converts to fleet.FailingStep.
 type Group struct {
 	DefinitionID, Step, Error string

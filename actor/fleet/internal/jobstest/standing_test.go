@@ -181,3 +181,30 @@ func TestEachFailureIsReportedAndLogged(t *testing.T) {
 		}
 	}
 }
+
+func TestAParentNamesOneFailingChildAmongMany(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		parcel := flow.Define(f.Fleet, "parcel", func(r *flow.Run, _ int) (int, error) {
+			if _, err := flow.Receive(r, flow.Message[bool]("go"), 100*time.Hour); err != nil {
+				return 0, err
+			}
+			return flow.Do(r, "ship", func(context.Context, string) (int, error) { return 0, errors.New("no van") })
+		})
+		flow.Define(f.Fleet, "batch", func(r *flow.Run, _ struct{}) (int, error) {
+			for i := range 110 {
+				flow.Spawn(r, fmt.Sprint("parcel ", i), parcel, i)
+			}
+			return 0, flow.Sleep(r, "rest", 100*time.Hour)
+		})
+		f.Send("batch", "b", fleet.Start, nil)
+		page, err := f.List(t.Context(), store.ListQuery{ParentID: "b", Limit: 110})
+		harness.Must(t, err)
+		last := page.Items[109].ID
+		f.Send("parcel", last, "go", map[string]bool{"$value": true})
+		in, err := f.Inspect(t.Context(), "b")
+		harness.Must(t, err)
+		if want := "Its child " + last + ` is held up in parcel at step "ship": no van.`; !strings.Contains(in.Why, want) {
+			t.Errorf("want %s in %s", want, in.Why)
+		}
+	})
+}

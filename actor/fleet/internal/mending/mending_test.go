@@ -113,6 +113,8 @@ func do(t *testing.T, f *fleettest.Fleet, a fleet.Action, it store.Summary) (ref
 		err := f.Do(t.Context(), a, it)
 		if errors.Is(err, store.ErrConflict) {
 			refusal, err = err.Error(), nil
+		} else if errors.Is(err, store.ErrOutcomeUnknown) { // the answer was lost, and the run has moved on since
+			err = nil
 		}
 		return err
 	})

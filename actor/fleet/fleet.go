@@ -82,6 +82,7 @@ func newFleet(s *actor.Store, o options, owned bool) *Fleet {
 	f.process = process.Process{
 		Store: s, Log: o.log, Observer: handlingObserver{o.observer}, Observed: o.isObserved(),
 		Defines: func(name string) bool { return f.definition(name) != nil }, Reject: Reject, Rejected: rejection,
+		Reuses: func(name string) bool { r := f.rulesOf(name); return r != nil && r.Reuse },
 	}
 	f.control.Process, hidden.Of(&f.inside).f = &f.process, f
 	f.queued = queued.Reader{Process: &f.process, Rules: f.rulesOf}

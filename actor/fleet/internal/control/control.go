@@ -51,7 +51,7 @@ func (o Operator) Suspend(ctx context.Context, id string) error {
 // Resume lets an execution go on.
 func (o Operator) Resume(ctx context.Context, id string) error {
 	if x, err := o.Store.Load(ctx, id).Await(ctx); err == nil {
-		switch lifecycle.On(lifecycle.Resume, x) {
+		switch o.verdict(lifecycle.Resume, x) {
 		case lifecycle.GoOn:
 			if err := o.reportEnds(ctx, x); err != nil {
 				return err
@@ -79,6 +79,14 @@ func (o Operator) Resume(ctx context.Context, id string) error {
 	return o.Wake(ctx, first.DefinitionID, id)
 }
 
+// verdict goes by the definition too, since no worker may have marked a finished execution yet. It may change x.
+func (o Operator) verdict(in lifecycle.Input, x *store.Execution) lifecycle.Verdict {
+	if x.Status.Finished() && o.Reuses(x.DefinitionID) {
+		record.MarkReusable(x)
+	}
+	return lifecycle.On(in, x)
+}
+
 // change applies an input to an execution that is stored.
 func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) error {
 	if err := process.ErrIfOwn(id); err != nil {
@@ -86,8 +94,13 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 	}
 	_, err := o.Store.Update(ctx, id, func(c *store.Commit) (err error) {
 		x := c.Execution
-		switch lifecycle.On(in, x) {
+		switch o.verdict(in, x) {
 		case lifecycle.Ignore:
+			if in == lifecycle.Terminate && record.WithdrawnUpTo.In(x) { // before its first step, so it may be reusable
+				if next, err := o.nextRun(ctx, x); next != nil || err != nil {
+					return cmp.Or(err, o.withdrawAll(ctx, x))
+				}
+			}
 			return store.ErrSkip
 		case lifecycle.Restart, lifecycle.Hurry:
 			if x, err = o.nextRun(ctx, x); x == nil {
@@ -150,7 +163,7 @@ func (o Operator) nextRun(ctx context.Context, x *store.Execution) (*store.Execu
 
 // withdrawAll keeps the events that wait from restarting an execution that is terminated.
 func (o Operator) withdrawAll(ctx context.Context, x *store.Execution) error {
-	if record.HasStarted(x) && !record.IsReusable(x) { // before its first step, nothing tells
+	if record.HasStarted(x) && !record.IsReusable(x) && !record.WithdrawnUpTo.In(x) { // before its first step, nothing tells
 		return nil
 	}
 	last, err := lookup.LastSeq(ctx, o.Store.Sync())

@@ -39,18 +39,14 @@ func (o Operator) dropWithdrawn(ctx context.Context, seqs []int64) error {
 	if err != nil {
 		return err
 	}
-	loads := make([]*actor.Future[*store.Execution], len(parked))
-	for i := range parked {
-		loads[i] = o.Store.Load(ctx, parked[i].ExecutionID)
-	}
 	var gone []*store.InboxEntry
 	var answers []store.Reply
-	for i, load := range loads {
+	for i, load := range o.loadAll(ctx, parked) {
 		switch x, err := load.Await(ctx); {
 		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
 		case err != nil:
 			return err
-		case x.DefinitionID == parked[i].DefinitionID && record.IsReusable(x) && record.IsWithdrawn(x, &parked[i]) && !record.StartsChild(&parked[i]):
+		case x.DefinitionID == parked[i].DefinitionID && record.IsReusable(x) && isObsolete(x, &parked[i]):
 			if gone = append(gone, &parked[i]); record.IsCall(&parked[i].Event) {
 				answers = append(answers, replies.CallDiscarded.To(&parked[i].Event))
 			}
@@ -59,8 +55,14 @@ func (o Operator) dropWithdrawn(ctx context.Context, seqs []int64) error {
 	if len(gone) == 0 {
 		return nil
 	}
-	o.Log.Warn("fleet: parked events are dropped instead of replayed, since they were cancelled", "count", len(gone), "definition", gone[0].DefinitionID, "execution", gone[0].ExecutionID)
+	o.Log.Warn("fleet: parked events are dropped instead of replayed, since they were cancelled or their runs have ended", "count", len(gone), "definition", gone[0].DefinitionID, "execution", gone[0].ExecutionID)
 	return o.Drop(ctx, gone, answers)
+}
+
+// isObsolete reports whether a parked event belongs to a run that is over. A replay takes a timer's name, so
+// that it would count as an event that begins the next run.
+func isObsolete(x *store.Execution, e *store.InboxEntry) bool {
+	return record.IsWithdrawn(x, e) && !record.StartsChild(e) || x.Status.Finished() && e.Name != "" && !record.IsTick(&e.Event)
 }
 
 // Discard removes events.
@@ -93,8 +95,28 @@ func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
 		if err := o.Drop(ctx, all, answers); err != nil {
 			return err
 		}
-		return o.tellOwners(ctx, waiting, func(seqs []int64) any { return inboxrow.Discarded{Seqs: seqs} })
+		return o.tellOwners(ctx, append(waiting, o.ofPlaceholders(ctx, parked)...), func(seqs []int64) any { return inboxrow.Discarded{Seqs: seqs} })
 	})
+}
+
+// ofPlaceholders returns the events whose executions are stored, run and have not begun. Without those events,
+// their owners may have to remove them.
+func (o Operator) ofPlaceholders(ctx context.Context, events []store.InboxEntry) (some []store.InboxEntry) {
+	for i, load := range o.loadAll(ctx, events) {
+		if x, err := load.Await(ctx); err == nil && record.PhaseOf(x) == record.Queued {
+			some = append(some, events[i])
+		}
+	}
+	return some
+}
+
+// loadAll loads the execution of each event.
+func (o Operator) loadAll(ctx context.Context, events []store.InboxEntry) []*actor.Future[*store.Execution] {
+	loads := make([]*actor.Future[*store.Execution], len(events))
+	for i := range events {
+		loads[i] = o.Store.Load(ctx, events[i].ExecutionID)
+	}
+	return loads
 }
 
 // discardForChild removes the start or the end of a child with a commit that keeps the parent from

@@ -181,7 +181,8 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 // creatorBefore returns an event that would create x and was sent before a request to cancel, or nil.
 func (t *Executor) creatorBefore(x *store.Execution, cancel *store.InboxEntry) (*store.InboxEntry, error) {
 	creates := func(e *store.InboxEntry) bool {
-		return (e.Seq < cancel.Seq || lifecycle.IsUrgent(e)) && t.Def.MayCreate(e) && !record.IsWithdrawn(x, e) // a replay gives a new number
+		return (e.Seq < cancel.Seq || lifecycle.IsUrgent(e)) && // a replay gives a new number
+			t.Def.MayCreate(e) && !record.IsWithdrawn(x, e) && (!t.State.Status.Finished() || lifecycle.MayRestart(t.State, e))
 	}
 	if seq := record.NamedFirst(&cancel.Event); seq > 0 {
 		named, err := t.Entries(t.Ctx, []int64{seq}, false)

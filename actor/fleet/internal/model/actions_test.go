@@ -51,12 +51,12 @@ func (w *world) act(a action) {
 		case release:
 			x.slow = false
 		case replay, mend:
-			x.replay(a.verb == mend)
+			x.replay(a.verb == mend, w.rulesOf(x).reuse)
 		case purge:
 			// Of a run that was terminated before it began, nothing tells whether its id may be reused.
 			mayRestart := w.rulesOf(x).reuse || !x.begun && x.outcome == "terminated"
 			if x.finished() && !(mayRestart && slices.ContainsFunc(x.events, func(e event) bool {
-				return e.kind == sent && !e.covered && !x.startsChild(e)
+				return e.kind == sent && !e.covered && !e.joined && !x.startsChild(e)
 			})) {
 				w.delete(x)
 			}
@@ -91,6 +91,7 @@ func (w *world) actOn(x *execution, a action) {
 		}
 		x.hurry()
 		if w.shape == workflow && !isChild(x.id) && !x.finished() {
+			x.poked = slices.ContainsFunc(x.events, func(e event) bool { return e.place == ready })
 			for i := range x.events {
 				if e := &x.events[i]; e.kind == retryStep && e.place == later {
 					x.join(e)
@@ -142,7 +143,7 @@ func (w *world) reaches(x *execution, step int) bool {
 		return false
 	}
 	found := slices.ContainsFunc(x.events, func(e event) bool {
-		return e.kind == sent && !e.withdrawn && e.accepted <= step && !(x.finished() && x.startsChild(e))
+		return e.kind == sent && !e.withdrawn && !e.joined && e.accepted <= step && !(x.finished() && x.startsChild(e))
 	})
 	if found {
 		x.run = run{status: running}
@@ -150,12 +151,12 @@ func (w *world) reaches(x *execution, step int) bool {
 	return found
 }
 
-func (x *execution) replay(mend bool) {
+func (x *execution) replay(mend, reuse bool) {
 	var again []event
 	for _, e := range x.events {
 		if e.place == parked && e.withdrawn && x.status != "" && !x.startsChild(e) && (x.begun || x.outcome != "terminated") {
 			x.answer(e.n, "discarded")
-		} else if e.place == parked {
+		} else if e.place == parked && !(reuse && x.finished() && e.kind == timer && !e.replayed) {
 			if e.replayed, e.mended = true, e.mended || mend; !e.exhausted {
 				e.attempts = 0
 			}
@@ -188,6 +189,8 @@ func (w *world) delete(x *execution) {
 		w.adopt(x)
 		x.status, x.outcome = cancelled, "deleted"
 		w.tellParent(x)
+	} else {
+		w.tellUnknownParent(x)
 	}
 	for i := range x.callers {
 		if c := &x.callers[i]; c.answer == "" {

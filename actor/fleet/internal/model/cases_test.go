@@ -14,6 +14,38 @@ func TestCases(t *testing.T) {
 }
 
 var cases = map[string]script{
+	"nothing is left of a job that was resumed and then discarded": {rules{shape: job}, []step{
+		{verb: send, id: "a", n: 1, do: reject},
+		{verb: suspend, id: "a"},
+		{verb: resume, id: "a"},
+		{verb: discard, id: "a"},
+	}},
+	"a cancelled event does not run once retention has removed it": {rules{shape: handlers, retention: true}, []step{
+		{verb: send, id: "a", n: 1, in: 2},
+		{verb: cancel, id: "a"},
+		{verb: pause},
+		{verb: send, id: "a", n: 2},
+		{verb: unpause},
+	}},
+	"a job is terminated twice while no worker runs": {rules{shape: job}, []step{
+		{verb: down},
+		{verb: send, id: "a", n: 1},
+		{verb: terminate, id: "a"},
+		{verb: send, id: "a", n: 2},
+		{verb: terminate, id: "a"},
+		{verb: up},
+	}},
+	"a replayed timer does not restart a cancelled debounce": {rules{shape: debounce}, []step{
+		{verb: send, id: "a", n: 1, do: fatal},
+		{verb: wait},
+		{verb: cancel, id: "a"},
+		{verb: mend},
+	}},
+	"a child that is done stays so though its start is parked": {rules{shape: workflow, child: job}, []step{
+		{verb: send, id: "a", n: 1, do: spawn, then: fatal},
+		{verb: send, id: "c1", n: 2},
+		{verb: cancel, id: "c1"},
+	}},
 	"no handler runs on the state of a deleted execution": {rules{shape: handlers}, []step{
 		{verb: send, id: "a", n: 1},
 		{verb: remove, id: "a"},

@@ -139,7 +139,9 @@ func (d *driver) compareQueued() {
 	for _, id := range d.ids() {
 		_, real := d.address(id)
 		in, listed := d.seen[id], slices.ContainsFunc(items, func(it store.Summary) bool { return it.ID == real })
-		starts := in != nil && slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Event.Kind == fleet.Start })
+		starts := in != nil && slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool {
+			return e.Event.Kind == fleet.Start && !strings.HasPrefix(e.Error, fleet.ErrStray.Error())
+		})
 		if in == nil && listed || starts && in.Execution == nil && !listed {
 			check(fmt.Errorf("%s is listed as queued: %v; a start waits: %v", id, listed, starts))
 		}

@@ -42,6 +42,9 @@ func (w *world) moves(x *execution) (moves []move) {
 	if !w.live(x) {
 		return moves
 	}
+	if i := slices.IndexFunc(x.events, func(e event) bool { return e.kind == retryStep && e.place == later }); i >= 0 && x.poked {
+		moves = append(moves, move{func(_ *world, x *execution) { x.poked = false; x.join(&x.events[i]); x.events[i].turn = 0 }, true})
+	}
 	if w.hasExpired(x) && !slices.ContainsFunc(x.events, func(e event) bool {
 		return e.place == ready || e.place == backoff || e.place == later && e.kind == sent && r.reuse
 	}) {
@@ -50,6 +53,9 @@ func (w *world) moves(x *execution) (moves []move) {
 	if x.handler != "" {
 		if !x.slow && !w.frozen {
 			must((*world).complete)
+			if e := x.current(); x.void && e != nil && e.do == reject && e.verb == call && !e.exhausted { // that needs no commit
+				must(func(w *world, x *execution) { x.void = false; w.complete(x) })
+			}
 		}
 		onFailure := x.handler[0] == 'f'
 		if (r.shape == job || r.shape == workflow) && !onFailure && slices.ContainsFunc(x.events, func(e event) bool { return e.kind == cancelRequest }) {
@@ -71,6 +77,9 @@ func (w *world) moves(x *execution) (moves []move) {
 			must((*world).deliver)
 		} else if e.withdrawn {
 			moves = append(moves, move{(*world).deliver, true})
+		}
+		if r.shape == workflow && !r.reuse && x.finished() && e.verb == begin { // it joins if its transaction began before the end
+			must(func(_ *world, x *execution) { x.take(*x.next(), "") })
 		}
 	case r.shape == periodic && x.id == "a" && (x.status == "" || x.finished()):
 		must((*world).schedule)
@@ -221,7 +230,7 @@ func (x *execution) answer(event int, answer string) {
 
 // What an event does in each phase: docs/lifecycle.md.
 
-func (e event) creates() bool { return e.kind == sent && !e.note && !e.withdrawn }
+func (e event) creates() bool { return e.kind == sent && !e.note && !e.withdrawn && !e.joined }
 
 func (e event) isBeingUndone() bool { return e.exhausted && e.place != parked && !e.withdrawn }
 
@@ -235,12 +244,13 @@ func (w *world) deliver(x *execution) {
 	case e.kind == cancelRequest:
 		w.cancel(x, e)
 	case x.startsChild(*e) && x.finished():
+		w.tellUnknownParent(x)
 		x.take(*e, "")
 	case e.withdrawn:
 		x.take(*e, "discarded")
 	case e.kind == childEnd && !strings.Contains(x.children, e.end.id+" "), e.kind != sent && !active:
 		x.take(*e, "")
-	case r.shape == workflow && (active || x.finished() && !r.reuse && e.verb == call):
+	case r.shape == workflow && (active || x.finished() && (e.joined || !r.reuse && e.verb == call)):
 		w.deliverToRun(x, e)
 	case active, e.creates() && (!x.finished() || r.reuse):
 		w.begin(x, e)
@@ -306,6 +316,7 @@ func (w *world) abort(x *execution, outcome string, upTo int) {
 	}
 	x.hurry()
 	w.cancelChildren(x)
+	w.adopt(x)
 	w.end(x, cancelled, outcome)
 }
 
@@ -316,10 +327,12 @@ func (w *world) cancelChildren(x *execution) {
 }
 
 func (w *world) end(x *execution, status, outcome string) {
-	w.adopt(x)
 	x.status, x.outcome, x.endedIn, x.endedEarly, x.haltedBy = status, outcome, w.epoch, w.frozen, ""
 	w.tellParent(x)
 	if w.rulesOf(x).shape == workflow {
+		if status != cancelled {
+			x.joinRun()
+		}
 		w.answerForRun(x)
 	}
 }
@@ -328,8 +341,16 @@ func (w *world) end(x *execution, status, outcome string) {
 func (w *world) adopt(x *execution) {
 	for i := range x.events {
 		if e := &x.events[i]; x.startsChild(*e) {
-			x.parent, e.end.id = cmp.Or(x.parent, e.end.id), ""
+			x.parent = cmp.Or(x.parent, e.end.id)
 		}
+	}
+}
+
+// tellUnknownParent tells of a run that has ended without its start. The parent may have heard of an earlier one.
+func (w *world) tellUnknownParent(x *execution) {
+	if x.parent == "" {
+		w.adopt(x)
+		w.tellParent(x)
 	}
 }
 
@@ -382,7 +403,7 @@ func (w *world) complete(x *execution) {
 	if x.interrupt(); e == nil {
 		return
 	} else if void {
-		e.kept = r.shape == workflow && e.do != broken && (e.do != flaky || e.attempts > 0)
+		e.kept = r.shape == workflow && (e.do != broken && e.do != flaky || e.attempts > 0)
 		return
 	}
 	do := e.do
@@ -512,7 +533,9 @@ func (w *world) perform(x *execution, st step) {
 // Timers: docs/timers.md and docs/schedules.md.
 
 func (x *execution) stopTimer() {
-	x.events = slices.DeleteFunc(x.events, func(e event) bool { return e.kind == timer || e.kind == retryStep || e.kind == tick })
+	x.events = slices.DeleteFunc(x.events, func(e event) bool {
+		return (e.kind == timer || e.kind == retryStep || e.kind == tick) && !e.replayed
+	})
 }
 
 func (w *world) setTimer(x *execution, e event) {
@@ -537,7 +560,7 @@ func (w *world) lastTick() int {
 
 // nextTick sets the first tick after an epoch, unless e is an old tick that was replayed.
 func (w *world) nextTick(x *execution, e event, epoch int) {
-	if x.finished() || slices.ContainsFunc(x.events, func(o event) bool { return o.kind == tick && o.n > e.n }) {
+	if x.finished() || slices.ContainsFunc(x.events, func(o event) bool { return o.kind == tick && o.n > e.n && !o.replayed }) {
 		return
 	}
 	n := max(epoch, e.n) + 1
@@ -589,7 +612,6 @@ func (w *world) deliverToRun(x *execution, e *event) {
 
 func (w *world) failStep(x *execution, e event, last bool) {
 	if x.take(e, ""); last {
-		x.joinRun()
 		w.end(x, failed, "failed")
 		return
 	}
@@ -601,13 +623,15 @@ func (w *world) passStep(x *execution, e event) {
 		w.perform(x, e.step)
 		return
 	}
-	x.joinRun()
 	w.finishRun(x, "worked")
 }
 
-// joinRun takes the starts that have come during a run's last step.
+// joinRun marks the starts that have come before a run's end.
 func (x *execution) joinRun() {
-	x.events = slices.DeleteFunc(x.events, func(e event) bool { return e.creates() && e.place == ready })
+	for i := range x.events {
+		e := &x.events[i]
+		e.joined = e.joined || e.creates() && e.place == ready
+	}
 }
 
 func (w *world) finishRun(x *execution, result string) {

@@ -43,6 +43,7 @@ type record struct {
 	handler    string
 	slow, void bool
 	hurried    bool   // its next attempt follows at once
+	poked      bool   // a Resume may reach its run only after the next attempt
 	turns      int    // counts the events that have fallen due
 	key        caller // the send that has used the Once key
 	expired    bool   // retention has to remove it now
@@ -85,6 +86,8 @@ type event struct {
 	attempts int
 	// covered tells that a cancellation came after it, and withdrawn that it must not restart its id.
 	covered, withdrawn bool
+	// joined tells that it waited when its workflow's run ended, and so belongs to that run.
+	joined bool
 	// kept tells that its step has succeeded, or failed for good, while an operator changed the run.
 	kept bool
 	// yields tells that later events do not wait for it once it has failed.

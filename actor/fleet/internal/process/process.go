@@ -20,8 +20,8 @@ type Process struct {
 	Observer Observer
 	Observed bool // the Observer is the application's
 
-	// Defines reports whether the fleet has a definition.
-	Defines func(definition string) bool
+	// Defines reports whether the fleet has a definition, and Reuses whether it has one with WithReuse.
+	Defines, Reuses func(definition string) bool
 	// Reject is fleet.Reject, and Rejected finds what it made in an error, or returns nil.
 	Reject   func(code, message string) error
 	Rejected func(error) *Rejection

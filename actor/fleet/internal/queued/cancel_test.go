@@ -63,6 +63,23 @@ func TestCancellingManyJobsSearchesNoBacklog(t *testing.T) {
 	})
 }
 
+// Nothing that is stored tells the operator's process that the id may be reused.
+func TestTerminatingTwiceWithoutTheDefinition(t *testing.T) {
+	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
+		f, operator := harness.Open(t, eng), harness.Open(t, eng)
+		r := defineReports(f)
+		for range 2 {
+			r.send(t, "1", "unwanted")
+			must(t, operator.Terminate(t.Context(), "1"))
+		}
+		r.send(t, "1", "wanted")
+		harness.Run(t, f)
+		if untilNone(t, f, "quorate_inbox"); fmt.Sprint(r.runs()) != "[wanted]" {
+			t.Errorf("these ran: %q", r.runs())
+		}
+	})
+}
+
 // The send got its place in the order before the request to cancel, though it commits after it.
 func TestCancelledSendOfALateTransactionIsLogged(t *testing.T) {
 	ctx, url := t.Context(), postgrestest.Schema(t)

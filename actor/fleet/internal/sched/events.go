@@ -86,7 +86,9 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	row := feed.RowOf(e)
 	b := body{generation: m.generation, digest: digestOf(e), crashes: uint8(min(e.Crashes, math.MaxUint8))}
 	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
-	if !stale && c.bytes < c.cfg.Bytes && row.Class != inboxrow.Started && row.Class != inboxrow.Urgent {
+	// One that was sent for later may go with a cancelled execution, and would then seem to create a new one.
+	early := e.Name == "" && e.At.After(c.now)
+	if !stale && !early && c.bytes < c.cfg.Bytes && row.Class != inboxrow.Started && row.Class != inboxrow.Urgent {
 		b.entry = e
 	}
 	if needs := m.slot.def.Needs; needs != nil && row.Class != inboxrow.Wake {

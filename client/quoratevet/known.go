@@ -59,7 +59,7 @@ var (
 	goroutines     = names(`sync\.WaitGroup\.Go|.*/errgroup\.Group\.(Try)?Go`)
 	// Functions that return the contents of a map, and those that keep the order of their first argument.
 	mapReaders   = names(`(golang.org/x/exp/)?maps\.(All|Keys|Values)|github.com/samber/lo\.(Keys|Values|Entries|MapToSlice)|reflect\.Value\.MapKeys`)
-	orderKeepers = names(`slices\.(All|Values|Backward|Collect|Clone|Chunk|Concat|Compact\w*|Delete\w*|AppendSeq)`)
+	orderKeepers = names(`slices\.(All|Values|Backward|Collect|Clone|Chunk|Concat|Compact\w*|Delete\w*|AppendSeq)|` + flowPath + `\.All`)
 	sorters      = names(`sort\..*|.*\.\w*[sS]ort\w*`)
 	// Functions that write through their pointer arguments, and methods that change their receiver.
 	decoders = names(`.*\.(Unmarshal\w*|Decode\w*|[FS]?[sS]can(f|ln)?)|fmt\.Fprint\w*|errors\.As|sync/atomic\.(Store|Add|Swap|CompareAndSwap)\w+`)

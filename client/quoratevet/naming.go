@@ -71,6 +71,9 @@ func (c *checker) namesOfCall(at cursor, call *ast.CallExpr) (all []naming) {
 		for _, p := range step.Parameters {
 			if p < len(args) && args[p] != nil {
 				n.from = append(n.from, c.origins(args[p])...)
+				if callee.object != nil && p > 0 && p <= callee.object.Signature().Params().Len() && callee.object.Signature().Params().At(p-1).Name() == step.Name {
+					n.name = types.ExprString(args[p]) // a wrapper passes it on
+				}
 			}
 		}
 		all = append(all, n)

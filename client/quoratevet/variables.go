@@ -2,8 +2,11 @@ package main
 
 import (
 	"go/ast"
+	"go/token"
 	"go/types"
 	"slices"
+
+	"golang.org/x/tools/go/ast/edge"
 )
 
 // This file finds steps that set variables of their workflow.
@@ -122,8 +125,46 @@ func (c *checker) writesOfCall(at ast.Node, fun ast.Expr, args []ast.Expr) (writ
 		}
 	case is[*types.Builtin](c.object(fun)) && slices.Contains([]string{"delete", "clear", "copy"}, c.object(fun).Name()):
 		through(args[1])
+	case is[*ast.CallExpr](at) && callee.object != nil:
+		for _, arg := range args[1:] {
+			if c.isOutParameter(arg) {
+				through(arg)
+			}
+		}
 	}
 	return writes
+}
+
+// isOutParameter reports whether an argument points to a variable that is empty until then, and whose fields its
+// function reads afterwards. A function that cannot be looked into will have set it.
+func (c *checker) isOutParameter(arg ast.Expr) bool {
+	v := c.variable(withoutAddress(arg))
+	owner := c.owner(v)
+	if !owner.Valid() || !is[*types.Pointer](c.underlying(arg)) || slices.Contains(parameters(c.signature(owner)), v) {
+		return false
+	}
+	if first := c.firstValue(v); first != nil {
+		if literal, ok := withoutAddress(first).(*ast.CompositeLit); !ok || len(literal.Elts) > 0 {
+			return false
+		}
+	}
+	for at := range owner.Preorder((*ast.Ident)(nil)) {
+		switch n := at.Node().(*ast.Ident); {
+		case c.info.Uses[n] != v:
+		case n.Pos() < arg.Pos():
+			return false
+		case at.ParentEdgeKind() == edge.SelectorExpr_X && enclosingFunction(at) == owner:
+			return true
+		}
+	}
+	return false
+}
+
+func withoutAddress(e ast.Expr) ast.Expr {
+	if address, ok := e.(*ast.UnaryExpr); ok && address.Op == token.AND {
+		return address.X
+	}
+	return e
 }
 
 // isPartOf reports whether an argument is the memory of a variable, or something that was made for it.

@@ -77,7 +77,14 @@ func (e *Error) Error() string { return e.Text }
 // Is matches by text, which is all that another process can know of an error. What became of a write
 // inside a run says nothing about the call that awaits the run, so outcomes never match.
 func (e *Error) Is(target error) bool {
-	return !slices.Contains(outcomes, target) && (e.has(target.Error()) || e.isByMethod(target))
+	text, ok := textOf(target)
+	return !slices.Contains(outcomes, target) && (ok && e.has(text) || e.isByMethod(target))
+}
+
+// textOf reports false for a target without a text, such as &MyError{} for an Is method that goes by the type.
+func textOf(target error) (text string, ok bool) {
+	defer func() { _ = recover() }()
+	return target.Error(), true
 }
 
 var outcomes = []error{engine.ErrApplied, engine.ErrNotApplied, engine.ErrOutcomeUnknown}
@@ -87,11 +94,12 @@ var commonSentinels = []error{fs.ErrNotExist, fs.ErrExist, fs.ErrPermission, err
 
 // Learn returns a copy of e that matches target, if only the error that e was made from does. Otherwise it returns nil.
 func (e *Error) Learn(target error) *Error {
-	if e.original == nil || slices.Contains(outcomes, target) || e.Is(target) || !errors.Is(e.original, target) {
+	text, ok := textOf(target)
+	if !ok || e.original == nil || slices.Contains(outcomes, target) || e.Is(target) || !errors.Is(e.original, target) {
 		return nil
 	}
 	wiser := *e
-	wiser.Causes = append(slices.Clip(e.Causes), cut(target.Error(), maxCause))
+	wiser.Causes = append(slices.Clip(e.Causes), cut(text, maxCause))
 	return &wiser
 }
 

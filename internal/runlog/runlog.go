@@ -137,6 +137,8 @@ type Entry struct {
 	Digest string `json:"digest,omitempty"`
 	// Fitted tells that a value from outside the run had the fields of the type that first read it.
 	Fitted bool `json:"fitted,omitempty"`
+	// Final tells that an Undo also follows success.
+	Final bool `json:"final,omitempty"`
 	// Error is the last one, even if a later attempt has succeeded.
 	Error *Error          `json:"error,omitempty"`
 	Value json.RawMessage `json:"value,omitempty"`
@@ -180,6 +182,9 @@ func (e *Entry) encode() string {
 	}
 	if e.Fitted {
 		b = append(b, `,"fitted":true`...)
+	}
+	if e.Final {
+		b = append(b, `,"final":true`...)
 	}
 	if e.Error != nil {
 		encoded, _ := json.Marshal(e.Error) // texts always encode

@@ -19,25 +19,40 @@ type Typed struct {
 }
 
 const (
-	maxTyped      = 4
-	maxTypedValue = 2 << 10
+	maxTyped      = 16
+	maxRepeated   = 4        // from then on, only the first of each type is kept
+	maxTypedBytes = 16 << 10 // of all values
 )
 
 func (e *Error) collectTyped(err error) {
 	if err == nil || len(e.Typed) >= maxTyped {
 		return
 	} else if stored, ok := err.(*Error); ok {
-		e.Typed = append(e.Typed, stored.Typed[:min(len(stored.Typed), maxTyped-len(e.Typed))]...)
+		for _, typed := range stored.Typed {
+			e.addTyped(typed)
+		}
 		return
 	}
 	if typed, ok := newTyped(err); ok {
-		e.Typed = append(e.Typed, typed)
+		e.addTyped(typed)
 	}
 	e.collectTyped(errors.Unwrap(err))
 	if joined, ok := err.(interface{ Unwrap() []error }); ok {
 		for _, inner := range joined.Unwrap() {
 			e.collectTyped(inner)
 		}
+	}
+}
+
+func (e *Error) addTyped(t Typed) {
+	bytes, most := len(t.Value), maxTyped
+	for _, kept := range e.Typed {
+		if bytes += len(kept.Value); kept.Type == t.Type {
+			most = maxRepeated
+		}
+	}
+	if len(e.Typed) < most && bytes <= maxTypedBytes {
+		e.Typed = append(e.Typed, t)
 	}
 }
 
@@ -77,7 +92,7 @@ func newTyped(err error) (t Typed, ok bool) {
 	}
 	text, refused := statejson.New(v.Type()).Encode("{}", new(string), data.Interface())
 	t.Value = json.RawMessage(text)
-	return t, refused == nil && len(text) <= maxTypedValue
+	return t, refused == nil
 }
 
 // rebuild returns the outermost cause of a type.
@@ -106,6 +121,11 @@ func (e *Error) As(target any) bool {
 		to.Set(v)
 	}
 	return found
+}
+
+// HasLost reports whether [errors.As] finds a type only in the error that e was made from.
+func (e *Error) HasLost(of reflect.Type) bool {
+	return e.original != nil && !e.As(reflect.New(of).Interface()) && errors.As(e.original, reflect.New(of).Interface())
 }
 
 // isByMethod asks a cause of the target's own type.

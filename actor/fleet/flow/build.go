@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/ids"
 	"github.com/quorate/quorate/internal/jsontext"
 	"github.com/quorate/quorate/internal/runlog"
@@ -68,13 +69,16 @@ func hasEffect(e *runlog.Entry) bool {
 
 const outsideSteps = "the function depends on something that is not in its journal, such as the order of a map, a clock or a flag"
 
-// checkEnd keeps a run from succeeding on another path than its own build has stored.
+// checkEnd keeps a run from succeeding on another path than its own build has stored, or without a step of Finally.
 func (r *Run) checkEnd() {
 	if r.dry || r.failure != nil || r.m.header.Failure != nil {
 		return
 	}
 	var dropped *runlog.Entry // by a deployment
 	for _, e := range r.m.log.entries[:r.lastUnreached()+1] {
+		if e.Final && e.Open() && e.Forgiven == 0 && r.declared[e.Name] == nil {
+			r.abort(fmt.Errorf("%w: it has %q from Run.Finally, which this code does not come to; to drop that step, give it an empty function", turn.ErrOtherCode, e.Name))
+		}
 		if !hasEffect(e) || r.declared[e.Name] != nil {
 			continue
 		} else if r.m.isOwn(e) {

@@ -16,9 +16,10 @@ import (
 // Finally registers a step that runs at the end, whether the run succeeds, fails or is cancelled. It is for what
 // defer does in other functions, such as releasing a lock. [fleet.Fleet.Terminate] skips it.
 //
-// In all else it is a compensation, and takes its turn among them: see [Run.Undo].
+// In all else it is a compensation, and takes its turn among them: see [Run.Undo]. Code that lacks it leaves
+// a run that has registered it to other processes, so empty its function before you delete it.
 func (r *Run) Finally(name string, do func(ctx context.Context, key string) error, opts ...fleet.Option) {
-	r.register(name, do, opts).final = true
+	r.register(name, do, true, opts)
 }
 
 // keptRefusals is after how many errors of cancellation the journal no longer lists what is refused.

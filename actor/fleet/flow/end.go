@@ -9,6 +9,13 @@ import (
 // isClosing reports whether the run was cancelled or has failed, and so begins no new work.
 func (m *machine) isClosing() bool { return m.header.Cancelled || m.header.Failure != nil }
 
+// hasReturned reports whether the journal shows that the function has returned.
+func (m *machine) hasReturned() bool {
+	return m.header.Failure != nil || m.log.undos > 0 && slices.ContainsFunc(m.log.entries, func(e *runlog.Entry) bool {
+		return e.Kind == runlog.Undo && (e.State != runlog.Waiting || e.Attempts > 0 || e.Due != 0)
+	})
+}
+
 // cancel ends all that the function could wait for. The journal has that, so each replay meets the
 // cancellation at the same steps.
 func (m *machine) cancel() error {
@@ -54,7 +61,7 @@ func (m *machine) conclude() (finished bool, err error) {
 			}
 			r.concluded = true
 		}
-		return !r.queueUndo(func(o *operation) bool { return o.final }), nil
+		return !r.queueUndo(func(o *operation) bool { return o.Final }) && !m.returned, nil
 	}
 	if !m.recoverUndos() {
 		return false, nil
@@ -73,7 +80,7 @@ func (m *machine) conclude() (finished bool, err error) {
 	if len(m.log.children) > 0 {
 		return false, nil
 	}
-	if r.queueUndo(func(*operation) bool { return true }) {
+	if r.queueUndo(func(*operation) bool { return true }) || m.returned {
 		return false, nil
 	}
 	if m.canRetry(r.culprit) {
@@ -102,6 +109,19 @@ func (m *machine) reopenCancelled() {
 		if o.State == runlog.Cancelled && (!o.raced || o.Kind == runlog.Sleep || o.Kind == runlog.Receive) {
 			o.Ended = 0
 			m.log.set(o.Entry, runlog.Waiting)
+		}
+	}
+}
+
+// reopenLosers starts those steps and children after all when the retried function waits for them again.
+func (r *Run) reopenLosers(awaited *operation) {
+	if r.dry || r.m.isClosing() || awaited.Kind == runlog.First && !awaited.Open() {
+		return
+	}
+	for _, o := range awaited.choices() {
+		if o.State == runlog.Cancelled && !o.isDetached && (o.do != nil || len(o.input) > 0) {
+			o.Due, o.Ended, r.queue = 0, 0, append(r.queue, o)
+			r.m.log.set(o.Entry, runlog.Waiting)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package flow
 import (
 	"errors"
 	"fmt"
+	"reflect"
 
 	"github.com/quorate/quorate/internal/runlog"
 )
@@ -19,7 +20,7 @@ var (
 // StepError is the error of every step that has not succeeded. It is made from the journal, even the first
 // time, so that all replays see the same. errors.Is finds a wrapped sentinel by its text, and
 // what an Is method matches if the function asks as soon as the step has failed. errors.As finds the types
-// whose data is in exported fields that JSON can hold, but no interfaces.
+// whose data is in exported fields that JSON can hold, but no interfaces; the log warns of what it misses.
 type StepError struct {
 	// Step is the step's name in the journal.
 	Step string
@@ -46,6 +47,14 @@ type storedError struct {
 
 func (e *storedError) Error() string { return e.seen.Text }
 func (e *storedError) Unwrap() error { return e.seen }
+
+// As only warns of a type that the journal lacks. The error that it wraps finds the others.
+func (e *storedError) As(target any) bool {
+	if t, r := reflect.TypeOf(target).Elem(), e.of.run; e.seen.HasLost(t) && isCalledBy((*Run).call) && r.executing.Load() && !r.dry && !r.unwinding {
+		r.m.turn.Warn("errors.As misses a type that the journal cannot hold", fmt.Errorf("step %q has failed with a %s; look for it inside the step", e.of.Name, t))
+	}
+	return false
+}
 
 func (e *storedError) Is(target error) bool {
 	wiser, r := e.seen.Learn(target), e.of.run

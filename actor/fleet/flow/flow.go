@@ -123,7 +123,8 @@ func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	if value, err = decode[T](e.Value); err != nil || !statejson.HasFields(t) {
 		return value, err
 	}
-	switch renamed := statejson.CheckRenamed(text, t); {
+	renamed := statejson.CheckRenamed(text, t)
+	switch {
 	case e.Kind == runlog.Step || e.Fitted:
 		err = renamed
 	case renamed == nil && !r.dry:
@@ -131,6 +132,9 @@ func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 		r.m.log.touch(e)
 	case e.Kind == runlog.Child:
 		err = statejson.CheckKnown(text, t)
+	}
+	if err == nil && renamed != nil && !r.dry {
+		r.m.turn.Warn("a run takes a value whose sender may have other names for its fields", fmt.Errorf("%s %q: %w", e.Kind, e.Name, renamed))
 	}
 	return value, err
 }

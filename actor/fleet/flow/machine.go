@@ -38,10 +38,11 @@ type turnState struct {
 	ctx   context.Context
 	since time.Time // when its first step started
 	// heard is the time up to which all events of the run are known to have been delivered, or 0.
-	heard   int64
-	unsaved bool            // the outcome of an attempt, the start of a child, a cancellation or a taken event is not stored yet
-	crowded map[string]bool // the names of messages that it has refused for lack of room
-	parking error           // why the run is parked when its executing steps have ended
+	heard    int64
+	unsaved  bool            // the outcome of an attempt, the start of a child, a cancellation or a taken event is not stored yet
+	crowded  map[string]bool // the names of messages that it has refused for lack of room
+	returned bool            // it has sent a message back, which is parked only if the run has not ended by then
+	parking  error           // why the run is parked when its executing steps have ended
 }
 
 // takeTurn handles one event of a run.

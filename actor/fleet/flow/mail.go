@@ -109,6 +109,7 @@ func (m *machine) messageFor(o *operation) *runlog.Entry {
 		m.log.unread[o.message] = m.log.unread[o.message][1:]
 		m.log.fail(message, runlog.NewError(err))
 		m.turn.Return(message)
+		m.returned = true
 	}
 	return nil
 }

@@ -36,10 +36,12 @@ func (r *Run) Changed(name string) bool {
 
 func isTrue(marker *runlog.Entry) bool { return string(marker.Value) == "true" }
 
-// hasPassed reports whether the run may have gone past the place of a new marker: it has steps that the
-// function has not come to, and that are not known to have been removed from the code.
+// hasPassed reports whether the run may have gone past the place of a new marker: it is at its end, or has
+// steps that the function has not come to, and that are not known to have been removed from the code.
 func (r *Run) hasPassed(marker *runlog.Entry) bool {
-	if r.lastUnreached() == 0 {
+	if r.m.hasReturned() {
+		return true
+	} else if r.lastUnreached() == 0 {
 		return false
 	}
 	ahead := r.m.explore(marker).declared

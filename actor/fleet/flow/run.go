@@ -57,7 +57,6 @@ type operation struct {
 	*runlog.Entry
 	run        *Run
 	isDetached bool
-	final      bool // a compensation that also follows success
 	raced      bool // it was given to First
 	seenAt     int  // how many were declared when the function first got its error
 	position
@@ -241,7 +240,7 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 
 // await pauses the function until an operation has ended, and returns its error.
 func (r *Run) await(o *operation) error {
-	if o.Open() {
+	if r.reopenLosers(o); o.Open() {
 		r.awaited = o
 		r.executing.Store(false)
 		r.paused <- struct{}{}

@@ -117,7 +117,12 @@ func (m *machine) complete(o *operation) {
 }
 
 // nextWake returns when a run without executing steps has something to do, or 0.
-func (m *machine) nextWake() int64 { return earlier(m.nextDeadline(), m.nextAttempt()) }
+func (m *machine) nextWake() int64 {
+	if m.returned && m.run.awaited == nil {
+		return time.Now().UnixMicro()
+	}
+	return earlier(m.nextDeadline(), m.nextAttempt())
+}
 
 // nextAlarm is nextWake while steps execute.
 func (m *machine) nextAlarm() (at int64) {

@@ -31,7 +31,7 @@ func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 // step that is never awaited is only logged.
 func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) *Future[T] {
 	o := r.declareCall(runlog.Step, name, do != nil, opts)
-	if o.Open() {
+	if o.Open() || o.State == runlog.Cancelled { // see reopenLosers
 		o.do = func(ctx context.Context, key string) (json.RawMessage, error) {
 			result, err := do(ctx, key)
 			if err != nil {
@@ -43,6 +43,8 @@ func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 			}
 			return value, nil
 		}
+	}
+	if o.Open() {
 		r.queue = append(r.queue, o)
 	}
 	return &Future[T]{o}
@@ -54,17 +56,20 @@ func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 //
 // A step that fails may have taken effect. To cover that, call Undo before it, and undo by [Run.NextKey].
 func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error, opts ...fleet.Option) {
-	r.register(name, undo, opts)
+	r.register(name, undo, false, opts)
 }
 
-func (r *Run) register(name string, undo func(ctx context.Context, key string) error, opts []fleet.Option) *operation {
+func (r *Run) register(name string, undo func(ctx context.Context, key string) error, final bool, opts []fleet.Option) {
 	o := r.declareCall(runlog.Undo, name, undo != nil, opts)
+	if o.Final != final && !r.dry && !o.isDetached {
+		o.Final = final
+		r.m.log.touch(o.Entry)
+	}
 	o.do = func(ctx context.Context, key string) (json.RawMessage, error) { return nil, undo(ctx, key) }
 	if !o.isDetached {
 		r.undos = append(r.undos, o)
 		r.search.found(o)
 	}
-	return o
 }
 
 func (r *Run) declareCall(kind runlog.Kind, name string, hasFunction bool, opts []fleet.Option) *operation {
@@ -111,9 +116,11 @@ func Spawn[In, Out any](r *Run, name string, child *fleet.Method[In, Out], in In
 	if err == nil {
 		r.checkInput(o, name, input)
 	}
+	if o.State == runlog.Waiting || o.State == runlog.Cancelled { // see reopenLosers
+		o.definition, o.input = to.Definition, input
+	}
 	if o.State == runlog.Waiting {
 		r.require("the input of child", name, err)
-		o.definition, o.input = to.Definition, input
 		r.queue = append(r.queue, o)
 	}
 	return &Future[Out]{o}

@@ -18,11 +18,11 @@ func TestEachActionMendsAParkedRun(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var mended atomic.Bool
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, where string) (string, error) {
-			if where == "start" && !mended.Load() {
+			if where == "start" && !mended.Load() { //quoratevet:ignore stands for a deployment
 				panic("a bug")
 			}
 			text, err := flow.Receive(r, note, time.Hour)
-			if !mended.Load() {
+			if !mended.Load() { //quoratevet:ignore stands for a deployment
 				panic("a bug")
 			}
 			return text, err
@@ -156,7 +156,7 @@ func TestFinally(t *testing.T) {
 				r.Undo("a", s.undo)
 				r.Finally("b", s.undo)
 				r.Undo("c", s.undo)
-				defer func() { _, _ = flow.Do(r, "unlock", func(context.Context, string) (bool, error) { return true, nil }) }()
+				defer func() { _, _ = flow.Do(r, "unlock", func(context.Context, string) (bool, error) { return true, nil }) }() //quoratevet:ignore the mistake under test
 				if err := flow.Sleep(r, "nap", time.Minute); err != nil || end == "done" {
 					return "", err
 				}
@@ -181,7 +181,7 @@ func TestPanicStartsNoDeferredStep(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		var s service
 		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
-			defer func() {
+			defer func() { //quoratevet:ignore the mistake under test
 				if r.ID() == "recovered" {
 					_ = recover()
 				}

@@ -96,7 +96,7 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 		x := c.Execution
 		switch o.verdict(in, x) {
 		case lifecycle.Ignore:
-			if in == lifecycle.Terminate && record.WithdrawnUpTo.In(x) { // before its first step, so it may be reusable
+			if in == lifecycle.Terminate && record.WithdrawnUpTo.In(x) && !o.Defines(x.DefinitionID) { // before its first step, so it may be reusable
 				if next, err := o.nextRun(ctx, x); next != nil || err != nil {
 					return cmp.Or(err, o.withdrawAll(ctx, x))
 				}

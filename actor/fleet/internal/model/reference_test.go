@@ -60,7 +60,7 @@ func (w *world) moves(x *execution) (moves []move) {
 		onFailure := x.handler[0] == 'f'
 		if (r.shape == job || r.shape == workflow) && !onFailure && slices.ContainsFunc(x.events, func(e event) bool { return e.kind == cancelRequest }) {
 			must(func(_ *world, x *execution) {
-				if e := x.current(); e != nil && r.shape == workflow {
+				if e := x.current(); e != nil && r.shape == workflow && !x.void {
 					x.take(*e, "")
 				}
 				x.interrupt()
@@ -75,7 +75,7 @@ func (w *world) moves(x *execution) (moves []move) {
 		})
 		if !held {
 			must((*world).deliver)
-		} else if e.withdrawn {
+		} else if e.withdrawn || e.kind != sent && x.finished() {
 			moves = append(moves, move{(*world).deliver, true})
 		}
 		if r.shape == workflow && !r.reuse && x.finished() && e.verb == begin { // it joins if its transaction began before the end

@@ -109,7 +109,7 @@ func (c *call) eachSelected(a fleet.Action, done string) error {
 	if a == fleet.ActionRetryStep {
 		verb = "retry"
 	}
-	return c.changeAll(targets, verb, selection.Warning(a), done, selection.Acting(c.Fleet, a))
+	return c.changeAll(targets, verb, selection.Warning(a), done, c.query().Acting(c.Fleet, a))
 }
 
 // changeAll asks about the executions that the filters have selected, and changes them.

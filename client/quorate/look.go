@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -33,13 +34,11 @@ func status(c *call) error {
 			return err
 		}
 	} else {
-		printStatus(c.out, c.self, all, cmp.Or(c.late, time.Minute))
-		resting, err := c.Count(c, store.ListQuery{NotMovedSince: time.Now().Add(-24 * time.Hour)})
+		resting, err := c.countResting(c)
 		if err != nil {
 			return err
-		} else if resting.N > 0 { // they may wait for a message that never comes
-			c.footer("Not moved for a day: %s. See: %s steps, or %s list -idle 1d", words.Number(resting, "execution"), c.self, c.self)
 		}
+		printStatus(c.out, c.self, all, resting, cmp.Or(c.late, time.Minute))
 	}
 	if late {
 		return errAlarm
@@ -47,10 +46,18 @@ func status(c *call) error {
 	return nil
 }
 
-func printStatus(out io.Writer, self string, all []fleet.Status, late time.Duration) {
+// countResting counts the executions that may wait for a message that never comes.
+func (c *call) countResting(ctx context.Context) (store.Count, error) {
+	return c.Count(ctx, store.ListQuery{NotMovedSince: time.Now().Add(-24 * time.Hour)})
+}
+
+func printStatus(out io.Writer, self string, all []fleet.Status, resting store.Count, late time.Duration) {
 	if len(all) == 0 {
 		fmt.Fprintln(out, "There is nothing yet: no execution, no event, and no process that runs a fleet.")
 		return
+	}
+	if resting.N > 0 {
+		defer fmt.Fprintf(out, "\nNot moved for a day: %s. See: %s steps, or %s list -idle 1d\n", words.Number(resting, "execution"), self, self)
 	}
 	t := newTable("", "DEFINITION", " LATE", " DUE", " RETRYING", " PARKED", " DELAYED", " RUNNING", " FAILED", "RUN BY")
 	var notes [4]table // the most urgent first
@@ -140,6 +147,8 @@ func printStatus(out io.Writer, self string, all []fleet.Status, late time.Durat
 		verdict := "All is well: nothing is late or has failed."
 		if slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Late() >= time.Second }) {
 			verdict = fmt.Sprintf("Nothing has failed, and nothing is late by more than %s.", words.Short(late))
+		} else if resting.N > 0 {
+			verdict = "Nothing is late or has failed."
 		}
 		fmt.Fprintln(out, verdict)
 		return

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/errortext"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/standing"
 	"github.com/quorate/quorate/internal/words"
@@ -24,11 +23,21 @@ func (c *call) retryingRuns() (runs []standing.Run, err error) {
 	if more {
 		c.note("Only %s runs with each error were searched; there are more. Add -limit all.", words.Thousands(limit))
 	}
-	return slices.DeleteFunc(runs, func(r standing.Run) bool {
-		hasError := c.errorText == "" || errortext.Equal(c.errorText, r.Error) || !c.exact && errortext.Kind(c.errorText) == errortext.Kind(r.Error)
-		return r.State != record.StepRetrying || !hasError || !errortext.Contains(r.Error, c.contains) ||
-			!strings.HasPrefix(r.ExecutionID, c.prefix) || c.exec != "" && c.exec != r.ExecutionID
-	}), err
+	if err != nil {
+		return nil, err
+	}
+	selected, q := runs[:0], c.query()
+	for _, r := range runs {
+		if r.State != record.StepRetrying || !strings.HasPrefix(r.ExecutionID, c.prefix) || c.exec != "" && c.exec != r.ExecutionID {
+			continue
+		}
+		if is, err := q.SelectsStepError(c, c.Fleet, r.DefinitionID, r.ExecutionID, r.Position); err != nil {
+			return nil, err
+		} else if is {
+			selected = append(selected, r)
+		}
+	}
+	return selected, nil
 }
 
 // showRetrying shows such runs, or counts them by step and error.

@@ -65,7 +65,7 @@ func sendToSelected(c *call) error {
 		return err
 	}
 	kind := c.args[0]
-	return c.changeAll(targets, "send "+kind+" to", "", "Sent "+kind, selection.Sending(c.Fleet, kind, data))
+	return c.changeAll(targets, "send "+kind+" to", "", "Sent "+kind, c.query().Sending(c.Fleet, kind, data))
 }
 
 // maxInput bounds what is read from standard input. It is above the store's limit for an event, to

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store"
 )
 
 // topInterval is the pause between two looks.
@@ -73,12 +74,17 @@ type look struct {
 	at   time.Time
 	all  []fleet.Status
 	sent int64 // events that were ever accepted
+
+	resting store.Count
 }
 
 func (c *call) look(ctx context.Context) (l look, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 5*topInterval)
 	defer cancel()
 	if l.all, err = c.Status(ctx); err != nil {
+		return l, err
+	}
+	if l.resting, err = c.countResting(ctx); err != nil {
 		return l, err
 	}
 	l.sent, err = c.Store().Sync().Accepted(ctx)
@@ -117,7 +123,7 @@ func printTop(w io.Writer, self string, last, now look, err error) {
 		fmt.Fprintln(w, "The database is unreachable, so this is old:", line(err.Error(), 200))
 	}
 	fmt.Fprintln(w)
-	printStatus(w, self, now.all, time.Minute)
+	printStatus(w, self, now.all, now.resting, time.Minute)
 }
 
 // screen is a terminal on which each picture takes the place of the one before.

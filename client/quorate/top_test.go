@@ -16,7 +16,7 @@ import (
 func TestRates(t *testing.T) {
 	began := time.Date(2026, 12, 17, 12, 0, 0, 0, time.UTC)
 	at := func(seconds int, sent int64, due store.Count) look {
-		return look{began.Add(time.Duration(seconds) * time.Second), []fleet.Status{{Backlog: store.Backlog{DefinitionID: "order", Due: due}}}, sent}
+		return look{at: began.Add(time.Duration(seconds) * time.Second), all: []fleet.Status{{Backlog: store.Backlog{DefinitionID: "order", Due: due}}}, sent: sent}
 	}
 	for _, c := range []struct {
 		last, now look

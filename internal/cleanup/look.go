@@ -26,6 +26,8 @@ type Definition struct {
 	Late time.Duration
 	// Kept counts those that no retention will remove, and that finished over a day ago. It stops above Many.
 	Kept int
+	// KeepDone is the retention of those that were done; 0 if they stay.
+	KeepDone time.Duration
 }
 
 // Many is the number of rows from which on they are worth an operator's attention.
@@ -47,6 +49,7 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 	}
 	for i, name := range definitions {
 		d := &report.Definitions[i]
+		d.KeepDone = time.Duration(posted[noticeKey(name, Done)].keep) * time.Microsecond
 		for _, ending := range []Ending{Done, Failed} {
 			if p, ok := posted[noticeKey(name, ending)]; ok {
 				expiry := now.UnixMicro() - p.keep

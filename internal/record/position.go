@@ -53,10 +53,24 @@ const (
 	VersionMark = ";v="
 )
 
+// stepLength is how much of a step's name a position keeps.
+const stepLength = 100
+
+// IsAt reports whether a name is that of the step, whole or as it is shown.
+func (p Position) IsAt(step string) bool {
+	return step == p.Step || Storable(step, stepLength) == p.Step
+}
+
+// IsHoldUp tells the error of a run that is held up from one of the application's that begins alike.
+func IsHoldUp(text string) bool {
+	return strings.HasPrefix(text, HeldUp) && strings.Contains(text, ` at step "`)
+}
+
 // HeldUpIn returns how the errors of a workflow's runs begin while they are held up.
 func HeldUpIn(definition string) string { return HeldUp + Storable(definition, 60) + " at step " }
 
-func heldUpAt(definition, step string) string {
+// HeldUpAt returns what goes before the error of a step in that of its run.
+func HeldUpAt(definition, step string) string {
 	return HeldUpIn(definition) + strconv.Quote(step) + ": "
 }
 
@@ -71,7 +85,7 @@ func Stand(x *store.Execution, p Position) {
 	case p.State == "", x.Status != store.StatusRunning:
 		return
 	}
-	p.Step = Storable(p.Step, 100)
+	p.Step = Storable(p.Step, stepLength)
 	path := append(append(make([]byte, 0, 96), '/'), url.PathEscape(p.Step)...)
 	number := func(name string, n int64) { path = strconv.AppendInt(append(path, name...), n, 10) }
 	path = append(append(path, ";is="...), p.State...)
@@ -79,7 +93,7 @@ func Stand(x *store.Execution, p Position) {
 	if forgetHoldUp(x); p.State.HoldsUp() {
 		number(";failed=", int64(p.Failed))
 		number(";left=", int64(p.Left))
-		x.Error = heldUpAt(x.DefinitionID, p.Step) + Storable(errortext.FirstLine(p.Error), 1000)
+		x.Error = HeldUpAt(x.DefinitionID, p.Step) + Storable(errortext.FirstLine(p.Error), 1000)
 	}
 	number(VersionMark, x.Version+1)
 	x.ActivePath = string(path)
@@ -125,7 +139,7 @@ func PositionOf(it *store.Summary) (p Position) {
 	case it.Status != store.StatusRunning || !current:
 		return Position{}
 	case p.State.HoldsUp():
-		p.Error = strings.TrimPrefix(it.Error, heldUpAt(it.DefinitionID, step))
+		p.Error = strings.TrimPrefix(it.Error, HeldUpAt(it.DefinitionID, step))
 	}
 	return p
 }

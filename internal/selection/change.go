@@ -38,11 +38,11 @@ func (do Change[T]) All(ctx context.Context, list []T, r Rate, progress func(int
 	return changed, first
 }
 
-// Acting applies an action.
-func Acting(f *fleet.Fleet, a fleet.Action) Change[store.Summary] {
+// Acting applies an action to what q has selected.
+func (q Executions) Acting(f *fleet.Fleet, a fleet.Action) Change[store.Summary] {
 	return func(ctx context.Context, part []store.Summary) (n int, err error) {
 		if !slices.ContainsFunc(a.Statuses(), store.Status.Finished) {
-			if part, err = stillOpen(ctx, f, part); err != nil {
+			if part, err = q.stillOpen(ctx, f, part); err != nil {
 				return 0, err
 			}
 		}
@@ -66,12 +66,13 @@ func OnEvents(do func(context.Context, ...int64) error) Change[int64] {
 
 // Receivers returns up to limit of the executions that q selects and that have not ended.
 func (q Executions) Receivers(ctx context.Context, f *fleet.Fleet, limit int) (*Targets, error) {
-	return q.Targets(ctx, f, fleet.ActionSuspend, limit)
+	return q.Targets(ctx, f, fleet.ActionCancel, limit)
 }
 
 // stillOpen leaves out the executions that have ended since they were listed, which at a low rate was long ago.
-// Their ids may belong to other runs by now, and an event might begin one.
-func stillOpen(ctx context.Context, f *fleet.Fleet, list []store.Summary) (open []store.Summary, _ error) {
+// Their ids may belong to other runs by now, and an event might begin one. It also leaves out those that have
+// moved out of q, such as a run that has recovered, or has got its message from somebody else.
+func (q Executions) stillOpen(ctx context.Context, f *fleet.Fleet, list []store.Summary) (open []store.Summary, _ error) {
 	loads := make([]*actor.Future[*store.Execution], len(list))
 	for i, it := range list {
 		loads[i] = f.Store().Load(ctx, it.ID)
@@ -86,8 +87,8 @@ func stillOpen(ctx context.Context, f *fleet.Fleet, list []store.Summary) (open 
 			return nil, err
 		case x.Status.Finished():
 			keep = queued && x.Version == it.Version
-		case !queued && !it.CreatedAt.IsZero():
-			keep = x.CreatedAt.Sub(it.CreatedAt) < time.Millisecond
+		case !queued:
+			keep = (it.CreatedAt.IsZero() || x.CreatedAt.Sub(it.CreatedAt) < time.Millisecond) && (x.Version == it.Version || q.stillSelects(x))
 		}
 		if keep {
 			open = append(open, it)
@@ -96,13 +97,13 @@ func stillOpen(ctx context.Context, f *fleet.Fleet, list []store.Summary) (open 
 	return open, nil
 }
 
-// Sending sends an event.
-func Sending(f *fleet.Fleet, kind string, data store.Object) Change[store.Summary] {
+// Sending sends an event to what q has selected.
+func (q Executions) Sending(f *fleet.Fleet, kind string, data store.Object, opts ...fleet.SendOption) Change[store.Summary] {
 	return func(ctx context.Context, part []store.Summary) (n int, first error) {
-		part, first = stillOpen(ctx, f, part)
+		part, first = q.stillOpen(ctx, f, part)
 		sends := make([]*actor.DoneFuture, len(part))
 		for i, it := range part {
-			sends[i] = f.Send(ctx, it.DefinitionID, it.ID, kind, data)
+			sends[i] = f.Send(ctx, it.DefinitionID, it.ID, kind, data, opts...)
 		}
 		for _, sent := range sends {
 			// Also after Ctrl-C, so that the count is right: a second command would send them again.

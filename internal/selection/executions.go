@@ -116,7 +116,7 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 	if err != nil || !q.Refined() {
 		return page, err
 	}
-	kept, kind := page.Items[:0], errortext.Kind(q.Error)
+	kept := page.Items[:0]
 	for _, it := range page.Items {
 		if !q.isAt(&it) {
 			continue
@@ -132,13 +132,24 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 			}
 			text = x.Error
 		}
-		matches := !q.refinesError() || errortext.Equal(q.Error, text) || !q.Exact && errortext.Kind(text) == kind
-		if matches && errortext.Contains(text, q.contains) {
+		if q.keepsError(text) {
 			kept = append(kept, it)
 		}
 	}
 	page.Items = kept
 	return page, nil
+}
+
+// keepsError reports whether an error that the store's index has found matches.
+func (q Executions) keepsError(text string) bool {
+	matches := !q.refinesError() || errortext.Equal(q.Error, text) || !q.Exact && errortext.Kind(text) == errortext.Kind(q.Error)
+	return matches && errortext.Contains(text, q.contains)
+}
+
+// stillSelects reports whether q selects an execution that has moved since it was listed, leaving labels aside.
+func (q Executions) stillSelects(x *store.Execution) bool {
+	return q.NotMovedSince.IsZero() && (q.Status == nil || slices.Contains(q.Status, x.Status)) && q.selectsPosition(record.PositionIn(x)) &&
+		(q.Error == "" || store.ErrorGroup(q.Error) == store.ErrorGroup(x.Error)) && q.keepsError(x.Error)
 }
 
 // summaryError is the length at which a [store.Summary] cuts an error.

@@ -40,7 +40,7 @@ func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 	if err != nil {
 		return n, err
 	}
-	n.DefinitionID, n.Version, n.Status = x.DefinitionID, x.Version, x.Status
+	n.DefinitionID, n.Version, n.Status, n.CreatedAt = x.DefinitionID, x.Version, x.Status, x.CreatedAt
 	return n, nil
 }
 

@@ -3,11 +3,15 @@ package selection
 import (
 	"context"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
+	"unicode/utf8"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/errortext"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/standing"
 	"github.com/quorate/quorate/internal/words"
@@ -58,8 +62,33 @@ func (q Executions) isAt(it *store.Summary) bool {
 	if !q.hasPosition() {
 		return true
 	}
-	p := record.PositionOf(it)
-	return (q.step == "" || q.step == p.Step) && (q.state == "" || q.state == p.State)
+	return q.selectsPosition(record.PositionOf(it))
+}
+
+func (q Executions) selectsPosition(p record.Position) bool {
+	return (q.step == "" || p.IsAt(q.step)) && (q.state == "" || q.state == p.State)
+}
+
+// ArrivedAfter reports whether q selects by position, and a run has come to its own after a time.
+func (q Executions) ArrivedAfter(t time.Time, it *store.Summary) bool {
+	return q.hasPosition() && record.PositionOf(it).Since.After(t)
+}
+
+// SelectsStepError reports whether q's filters by error match that of a run's step. listed is the error as an index
+// has it, which may be only its beginning.
+func (q Executions) SelectsStepError(ctx context.Context, f *fleet.Fleet, definition, id string, listed record.Position) (bool, error) {
+	matches := func(text string) bool {
+		return errortext.Contains(text, q.contains) &&
+			(q.Error == "" || errortext.Equal(q.Error, text) || !q.Exact && errortext.Kind(q.Error) == errortext.Kind(text))
+	}
+	if is := matches(listed.Error); is || len(record.HeldUpAt(definition, listed.Step))+len(listed.Error) <= summaryError-utf8.UTFMax {
+		return is, nil
+	}
+	x, err := f.Store().Load(ctx, id).Await(ctx)
+	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) {
+		return false, nil
+	}
+	return err == nil && matches(record.PositionIn(x).Error), err
 }
 
 // stored returns a page of what the store's indexes find for q. If only running executions that are held up can

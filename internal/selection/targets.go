@@ -38,6 +38,18 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 		return t.add(ctx, f, a, list, limit)
 	}
 	listed := q.For(a)
+	if a == fleet.ActionRetryStep && q.Error != "" {
+		runs, err := q.heldUpBy(ctx, f)
+		if err == nil {
+			runs, err = q.among(ctx, f, runs)
+		}
+		if err == nil {
+			err = add(runs)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
 	if a == fleet.ActionMend {
 		stuck, more, err := q.withFailedEvents(ctx, f)
 		for part := range slices.Chunk(stuck, 1000) {
@@ -72,7 +84,7 @@ func (t *Targets) add(ctx context.Context, f *fleet.Fleet, a fleet.Action, list 
 		return err
 	}
 	for i, it := range list {
-		if plans != nil && plans[i].Err != nil {
+		if plans != nil && plans[i].Err != nil || a == fleet.ActionSuspend && it.Status == store.StatusSuspended && !record.IsHalted(&it) {
 			continue
 		}
 		if len(t.Found) == limit {
@@ -129,10 +141,18 @@ func (q Executions) withFailedEvents(ctx context.Context, f *fleet.Fleet) (found
 func (q Executions) heldUpBy(ctx context.Context, f *fleet.Fleet) ([]store.Summary, error) {
 	held := Executions{onlyHeldUp: true, ListQuery: store.ListQuery{DefinitionID: q.DefinitionID, IDPrefix: q.IDPrefix, Status: []store.Status{store.StatusRunning}}}
 	runs, _, err := held.Find(ctx, f, everything)
-	return slices.DeleteFunc(runs, func(it store.Summary) bool {
-		text := record.PositionOf(&it).Error
-		return !errortext.Contains(text, q.contains) || !errortext.Equal(q.Error, text) && (q.Exact || errortext.Kind(q.Error) != errortext.Kind(text))
-	}), err
+	if err != nil {
+		return nil, err
+	}
+	selected := runs[:0]
+	for _, it := range runs {
+		if is, err := q.SelectsStepError(ctx, f, it.DefinitionID, it.ID, record.PositionOf(&it)); err != nil {
+			return nil, err
+		} else if is {
+			selected = append(selected, it)
+		}
+	}
+	return selected, nil
 }
 
 const everything = 1 << 30

@@ -36,9 +36,9 @@ func Definitions(ctx context.Context, s *store.Store) (names []string, _ error) 
 	return names, err
 }
 
-// Look returns a report for each definition.
-func Look(ctx context.Context, s *store.Store, definitions []string) (map[string]*Report, error) {
-	reports, err := lookAtEndings(ctx, s, definitions)
+// Look returns a report for each definition. keepDone has their retentions of what is done.
+func Look(ctx context.Context, s *store.Store, definitions []string, keepDone map[string]time.Duration) (map[string]*Report, error) {
+	reports, err := lookAtEndings(ctx, s, definitions, keepDone)
 	if err != nil {
 		return nil, fmt.Errorf("look at the latest endings: %w", err)
 	}
@@ -64,27 +64,38 @@ func (r *Report) AddTo(b *store.Backlog) {
 	}
 }
 
-func lookAtEndings(ctx context.Context, s *store.Store, definitions []string) (map[string]*Report, error) {
+func lookAtEndings(ctx context.Context, s *store.Store, definitions []string, keepDone map[string]time.Duration) (map[string]*Report, error) {
 	var latest []string
 	for _, list := range []string{"DONE", "DONE+", "FAILED", "FAILED+"} {
 		latest = append(latest, `SELECT * FROM (SELECT quorate_list,quorate_moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
 			`' AND quorate_moved>?2 ORDER BY quorate_moved DESC LIMIT ?3) p`)
 	}
 	sql := `SELECT count(*) AS n,count(CASE WHEN quorate_list LIKE 'F%' THEN 1 END) AS failed FROM (` + strings.Join(latest, ` UNION ALL `) + ` ORDER BY quorate_moved DESC LIMIT ?3) q`
-	stmts := make([]engine.Statement, len(definitions))
-	for i, name := range definitions {
-		stmts[i] = engine.Statement{Name: "latest endings", SQL: sql, Args: []engine.Value{engine.Text(name), engine.Now(-endedWithin), engine.Int(endings)}}
+	var stmts []engine.Statement
+	var asked []string
+	ask := func(name string, within time.Duration) {
+		asked = append(asked, name)
+		stmts = append(stmts, engine.Statement{Name: "latest endings", SQL: sql, Args: []engine.Value{engine.Text(name), engine.Now(-within), engine.Int(endings)}})
+	}
+	for _, name := range definitions {
+		ask(name, endedWithin)
+		// Beyond a short retention only failures are left. Those count only while nothing succeeds.
+		if keep := keepDone[name]; keep > 0 && keep < endedWithin {
+			ask(name, keep)
+		}
 	}
 	results, err := query(ctx, s, stmts)
 	if err != nil {
 		return nil, err
 	}
 	reports := make(map[string]*Report)
-	for i, name := range definitions {
+	for i, name := range asked {
 		row := results[i].Fields(0, 2)
 		ended, _ := row[0].Int()
 		failed, _ := row[1].Int()
-		reports[name] = &Report{Ended: int(ended), Failed: int(failed)}
+		if reports[name] == nil || ended > failed {
+			reports[name] = &Report{Ended: int(ended), Failed: int(failed)}
+		}
 	}
 	return reports, nil
 }

@@ -208,37 +208,58 @@ func (r *request) someExecutions(d *deed) (*target, error) {
 		if a == fleet.ActionDelete && x.Status == fleet.StatusQueued && r.Get("sure") != "" && r.Get("sure") != "queued" {
 			return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s is queued by now. Nothing was changed.", id)}
 		}
-		sure := ""
-		if x.Status == fleet.StatusQueued {
-			sure = "queued"
+		sure, err := r.sameRun(x)
+		if err != nil {
+			return nil, err
 		}
 		return &target{What: x.DefinitionID + " " + id, sure: sure, executions: []string{id}, do: toOne(func(ctx context.Context) error { return f.Do(ctx, a, x.Summary) })}, nil
 	}
-	return r.selected(d, selection.Acting(f, a), func(q selection.Executions) (*selection.Targets, error) {
-		return q.Targets(r.Context(), f, a, mostAtOnce)
-	})
-}
-
-// selected returns the executions that find returns for the filters, as far as the question was about them.
-func (r *request) selected(d *deed, change selection.Change[store.Summary], find func(selection.Executions) (*selection.Targets, error)) (*target, error) {
 	q, err := r.query()
 	if err != nil {
 		return nil, err
 	}
+	targets, err := q.Targets(r.Context(), f, a, mostAtOnce)
+	if err != nil {
+		return nil, err
+	}
+	return r.selected(d, q, targets, q.Acting(f, a))
+}
+
+// sameRun returns what a question notes of an execution's run, and refuses an answer that was for another one.
+func (r *request) sameRun(x selection.Named) (sure string, _ error) {
+	switch {
+	case x.Status == fleet.StatusQueued:
+		sure = "queued"
+	case x.Status.Finished():
+		sure = fmt.Sprint("run-ended-", x.Version)
+	default:
+		sure = fmt.Sprint("run-begun-", x.CreatedAt.UnixMilli())
+	}
+	if asked, _, _ := strings.Cut(r.Get("sure"), "@"); strings.HasPrefix(asked, "run-") && asked != sure {
+		return "", &refusal{http.StatusConflict, fmt.Sprintf("%s has run again since you were asked. Nothing was changed.", x.ID)}
+	}
+	return sure, nil
+}
+
+// selected returns the targets of the filters, as far as the question was about them.
+func (r *request) selected(d *deed, q selection.Executions, targets *selection.Targets, change selection.Change[store.Summary]) (*target, error) {
 	asked, err := strconv.ParseInt(r.Get("sure"), 10, 64)
 	if err != nil {
 		asked = time.Now().UnixMicro()
-	}
-	targets, err := find(q)
-	if err != nil {
-		return nil, err
 	}
 	found, more := targets.Found, targets.More
 	if r.Get("sure") != "" {
 		found = slices.DeleteFunc(found, func(it store.Summary) bool {
 			// Any commit brings an execution into "since".
-			return isNewSince(time.UnixMicro(asked), it) || !q.MovedSince.IsZero() && it.MovedAt.UnixMicro() > asked
+			return isNewSince(time.UnixMicro(asked), it) || !q.MovedSince.IsZero() && it.MovedAt.UnixMicro() > asked ||
+				q.ArrivedAfter(time.UnixMicro(asked), &it)
 		})
+		// No time tells when an execution got a label, or an error.
+		if most, err := strconv.Atoi(r.Get("most")); err == nil && len(found) > most {
+			return nil, &refusal{http.StatusConflict, fmt.Sprintf("You were asked about %d, and %d match by now. Nothing was changed.", most, len(found))}
+		}
+	} else if d.asks { // retrying one more does no harm, and an outage must not keep anybody from it
+		r.values.Set("most", strconv.Itoa(len(found)))
 	}
 	texts := targets.Troubles.Frequent()
 	if texts == nil {

@@ -45,7 +45,7 @@ func (r *request) checkForm(d *deed) error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.values)) {
 		switch {
-		case name == "do" || name == "sure":
+		case name == "do" || name == "sure" || name == "most":
 		case slices.Contains(inputs, name) && (name == "rate" || d.Do == "send") && len(r.values[name]) == 1:
 		case !slices.Contains(known, name):
 			return badRequest("The field “%s” does not apply here. Nothing was changed.", name)

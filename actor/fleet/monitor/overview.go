@@ -120,7 +120,7 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 	g.Go(func() error {
 		groups, err := st.Errors(beside, store.ListQuery{}) // without filters it is cheap
 		for _, g := range groups {
-			if !strings.HasPrefix(g.Error, record.HeldUp) {
+			if !record.IsHoldUp(g.Error) {
 				failed = append(failed, failing{Kind: "failed", Error: g.Error, Count: g.Count})
 			}
 		}

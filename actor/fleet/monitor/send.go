@@ -1,9 +1,13 @@
 package monitor
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"net/http"
 	"strings"
+	"time"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/store"
 )
@@ -21,15 +25,24 @@ func (r *request) receivers(d *deed) (*target, error) {
 	if kind == "" && r.Get("sure") != "" {
 		return nil, badRequest("Nothing was sent: the message needs a kind.")
 	}
-	send := selection.Sending(f, kind, data)
+	var opts []fleet.SendOption
+	if sure := r.Get("sure"); strings.ContainsAny(sure, "0123456789") { // it has the question's time: a second click sends nothing
+		opts = append(opts, fleet.Once(fmt.Sprintf("operator-%x", sha256.Sum256(fmt.Appendf(nil, "%q %q %s", sure, kind, data.Raw())))))
+	}
 	id := r.Get("id")
 	if id == "" {
 		if r.Get("definition") == "" {
 			return nil, badRequest("Choose a definition first, since a kind of message belongs to one.")
 		}
-		return r.selected(d, send, func(q selection.Executions) (*selection.Targets, error) {
-			return q.Receivers(r.Context(), f, mostAtOnce)
-		})
+		q, err := r.query()
+		if err != nil {
+			return nil, err
+		}
+		targets, err := q.Receivers(r.Context(), f, mostAtOnce)
+		if err != nil {
+			return nil, err
+		}
+		return r.selected(d, q, targets, q.Sending(f, kind, data, opts...))
 	}
 	x, err := selection.ByID(r.Context(), f, id)
 	if err != nil {
@@ -38,5 +51,10 @@ func (r *request) receivers(d *deed) (*target, error) {
 	if x.Unreadable != nil || x.Status.Finished() {
 		return nil, &refusal{http.StatusConflict, "Nothing was sent: " + id + " has ended, or cannot be read."}
 	}
-	return &target{What: x.DefinitionID + " " + id, executions: []string{id}, do: toAll(send, []store.Summary{x.Summary})}, nil
+	sure, err := r.sameRun(x)
+	if err != nil {
+		return nil, err
+	}
+	return &target{What: x.DefinitionID + " " + id, sure: fmt.Sprint(sure, "@", time.Now().UnixMicro()), executions: []string{id},
+		do: toAll(selection.Executions{}.Sending(f, kind, data, opts...), []store.Summary{x.Summary})}, nil
 }

@@ -2,7 +2,7 @@ package mending
 
 import (
 	"context"
-	"slices"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
@@ -43,8 +43,15 @@ func Restart(m Mender, _ context.Context, s *Subject) Plan {
 		_, err = m.Store.Commit(ctx, &step.Commit).Await(ctx)
 		return err
 	}}
-	if slices.ContainsFunc(s.run.Entries, func(e *runlog.Entry) bool { return e.Kind == runlog.Undo && e.State == runlog.Done }) {
-		p.Trouble = "compensated"
+	// They are named, since they may cover only some steps, and the journal does not tell them from Finally.
+	var undone []string
+	for _, e := range s.run.Entries {
+		if e.Kind == runlog.Undo && e.State == runlog.Done {
+			undone = append(undone, strings.TrimSuffix(e.Name, "#undo"))
+		}
+	}
+	if len(undone) > 0 {
+		p.Trouble = "compensated only by " + record.Storable(strings.Join(undone, ", "), 100)
 	}
 	return p
 }

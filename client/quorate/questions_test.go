@@ -111,15 +111,17 @@ func TestASecondClickSendsNothing(t *testing.T) {
 }
 
 func TestASlowChangeSparesWhatHasLeftItsFilter(t *testing.T) {
-	inShop(t, func(s *shop) {
-		s.instalments()
-		s.start("order", "a", 2)
-		const message = ` approval {"$value":"ann"}`
-		time.AfterFunc(2*time.Second, func() { s.cli("send order a1" + message) })
-		s.cli("send -definition order -step approval -rate 6/m"+message, "changed meanwhile: 1", "Sent approval: 1 ")
-		time.Sleep(20 * time.Second)
-		s.hasCharged(2)
-	})
+	for _, rate := range []string{"6/m", "2/m"} { // at the second, the run is back at the step for its next approval
+		inShop(t, func(s *shop) {
+			s.instalments()
+			s.start("order", "a", 2)
+			const message = ` approval {"$value":"ann"}`
+			time.AfterFunc(2*time.Second, func() { s.cli("send order a1" + message) })
+			s.cli("send -definition order -step approval -rate "+rate+message, "changed meanwhile: 1", "Sent approval: 1 ")
+			time.Sleep(20 * time.Second)
+			s.hasCharged(2)
+		})
+	}
 	for _, filter := range []string{"-state retrying", "-contains refused", "-idle 1s"} {
 		inShop(t, func(s *shop) {
 			s.down.Store(true)

@@ -88,7 +88,7 @@ func (q Executions) stillOpen(ctx context.Context, f *fleet.Fleet, list []store.
 		case x.Status.Finished():
 			keep = queued && x.Version == it.Version
 		case !queued:
-			keep = (it.CreatedAt.IsZero() || x.CreatedAt.Sub(it.CreatedAt) < time.Millisecond) && (x.Version == it.Version || q.stillSelects(x))
+			keep = (it.CreatedAt.IsZero() || x.CreatedAt.Sub(it.CreatedAt) < time.Millisecond) && (x.Version == it.Version || q.stillSelects(&it, x))
 		}
 		if keep {
 			open = append(open, it)

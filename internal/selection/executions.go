@@ -147,8 +147,12 @@ func (q Executions) keepsError(text string) bool {
 }
 
 // stillSelects reports whether q selects an execution that has moved since it was listed, leaving labels aside.
-func (q Executions) stillSelects(x *store.Execution) bool {
-	return q.NotMovedSince.IsZero() && (q.Status == nil || slices.Contains(q.Status, x.Status)) && q.selectsPosition(record.PositionIn(x)) &&
+func (q Executions) stillSelects(listed *store.Summary, x *store.Execution) bool {
+	at := record.PositionIn(x)
+	if q.hasPosition() && at.Since.After(record.PositionOf(listed).Since) { // it has left, and come back in a loop
+		return false
+	}
+	return q.NotMovedSince.IsZero() && (q.Status == nil || slices.Contains(q.Status, x.Status)) && q.selectsPosition(at) &&
 		(q.Error == "" || store.ErrorGroup(q.Error) == store.ErrorGroup(x.Error)) && q.keepsError(x.Error)
 }
 

@@ -108,7 +108,7 @@ func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 func (f *Fleet) do(ctx context.Context, a Action, it store.Summary, q *queued.Execution) error {
 	switch {
 	case a == ActionDelete && it.Status == StatusQueued:
-		return f.control.DeleteQueued(ctx, q)
+		return f.control.DeleteQueued(ctx, it, q)
 	case q == nil:
 	case a == ActionCancel:
 		return f.control.CancelQueued(ctx, q)
@@ -162,15 +162,19 @@ func (f *Fleet) doAll(ctx context.Context, a Action, found []store.Summary) (int
 	for _, it := range found {
 		g.Go(func() error {
 			var err error
+			applies := it.Status != StatusQueued || waiting[it.ID] != nil
+			if !applies { // it has begun, or is gone
+				applies, err = f.control.IsOpen(ctx, it.ID)
+			}
 			if a == ActionDelete && it.Status != StatusQueued {
 				err = f.control.Delete(ctx, it, true)
-			} else {
+			} else if applies {
 				err = f.do(ctx, a, it, waiting[it.ID])
 			}
 			if errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrNotFound) {
 				return nil
 			}
-			if err == nil {
+			if err == nil && applies {
 				n.Add(1)
 			}
 			return err

@@ -115,6 +115,8 @@ func (c *call) checkReceiver(definition, id string) error {
 		return c.isKnown(definition, "Send")
 	case x.DefinitionID != definition:
 		return fmt.Errorf("nothing was sent: execution %q has the definition %q, not %q", id, x.DefinitionID, definition)
+	case record.IsReuseUnknown(x):
+		return c.confirm(fmt.Sprintf("%q was terminated before it began. Unless it is a job or can be reused, it handles no more events. Send all the same?", id))
 	case record.PhaseOf(x) == record.Finished:
 		return fmt.Errorf("nothing was sent: execution %q is %s and handles no more events", id, strings.ToLower(string(x.Status)))
 	}

@@ -98,4 +98,6 @@ type Discarded struct {
 	Seqs []int64 `json:"discarded"`
 	// Handled tells that another process has handled or parked them, so that nothing is missed.
 	Handled bool `json:"handled,omitempty"`
+	// Deleted tells that their execution went with them, so that a handler which runs for one is interrupted.
+	Deleted bool `json:"deleted,omitempty"`
 }

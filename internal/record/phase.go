@@ -173,6 +173,12 @@ func Reopen(x *store.Execution) {
 // IsReusable reports whether an event may start an execution afresh once it has finished.
 func IsReusable(x *store.Execution) bool { return x.History.Has(reusable) }
 
+// IsReuseUnknown reports whether only its definition can tell that: it was terminated before its first step, and
+// no worker has marked it since.
+func IsReuseUnknown(x *store.Execution) bool {
+	return x.Status == store.StatusCancelled && x.Outcome == Terminated && WithdrawnUpTo.In(x) && !IsReusable(x)
+}
+
 // MarkReusable notes that it may.
 func MarkReusable(x *store.Execution) {
 	if !IsReusable(x) {

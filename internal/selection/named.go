@@ -23,7 +23,7 @@ type Named struct {
 func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 	n := Named{Summary: store.Summary{ID: id}}
 	x, err := f.Store().Load(ctx, id).Await(ctx)
-	if errors.Is(err, store.ErrNotFound) || err == nil && (record.PhaseOf(x) == record.Reusable || record.PhaseOf(x) == record.Queued) {
+	if errors.Is(err, store.ErrNotFound) || err == nil && (record.PhaseOf(x) == record.Reusable || record.PhaseOf(x) == record.Queued || record.IsReuseUnknown(x)) {
 		var in *fleet.Inspection
 		if in, err = f.Inspect(ctx, id); err == nil {
 			if x = in.Execution; x == nil || IsQueued(in) {

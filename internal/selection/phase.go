@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/inboxrow"
@@ -80,7 +81,7 @@ func StandingOf(in *fleet.Inspection) (s Standing) {
 func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string]Standing, error) {
 	all := make(map[string]Standing, len(list))
 	for some := range slices.Chunk(list, 500) {
-		open := []string{}
+		open, sent := []string{}, make(map[string]time.Time)
 		for _, it := range some {
 			s := Standing{Status: it.Status, At: record.PositionOf(&it)}
 			if record.IsHalted(&it) {
@@ -89,6 +90,9 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 			if all[it.ID] = s; it.Status == fleet.StatusQueued || it.Status.Valid() && !it.Status.Finished() {
 				open = append(open, it.ID)
 			}
+			if it.Status == fleet.StatusQueued {
+				sent[it.ID] = it.CreatedAt
+			}
 		}
 		for q := (store.InboxQuery{Executions: open, Delayed: true, Until: inboxrow.DelegatedAt, Limit: 100}); ; {
 			urgent, err := f.Store().Sync().Inbox(ctx, q)
@@ -96,7 +100,7 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 				return nil, err
 			}
 			for _, e := range urgent {
-				if e.Event.Kind == record.CancelKind {
+				if e.Event.Kind == record.CancelKind && !e.Event.CreatedTime.Before(sent[e.ExecutionID]) { // it does not cover what was sent after it
 					all[e.ExecutionID] = Standing{all[e.ExecutionID].Status, record.Cancelling, all[e.ExecutionID].At}
 				}
 			}

@@ -40,7 +40,7 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 		x, _, err = o.salvage(ctx, it.ID, err)
 	}
 	var remembered bool
-	if err == nil && !onlyOver {
+	if err == nil {
 		if remembered, err = o.mayBeRemembered(ctx, x); err != nil {
 			return err
 		}

@@ -18,8 +18,22 @@ import (
 
 var errNotQueued = fmt.Errorf("it is not queued any more: %w: %w", store.ErrConflict, engine.ErrNotApplied)
 
+var errReuseUnknown = fmt.Errorf("it was terminated, and no worker has told yet whether its id can be reused: %w: %w", store.ErrConflict, engine.ErrNotApplied)
+
+// IsOpen reports whether an execution is stored, and has not finished.
+func (o Operator) IsOpen(ctx context.Context, id string) (bool, error) {
+	x, err := o.Store.Load(ctx, id).Await(ctx)
+	return err == nil && !x.Status.Finished(), err
+}
+
 // ChangeQueued is Terminate or Suspend without a search for the first event.
 func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in lifecycle.Input) error {
+	if x := q.Stored; x != nil && record.IsReuseUnknown(x) && !o.Defines(x.DefinitionID) {
+		if in == lifecycle.Suspend { // that would take back an end which may be for good
+			return errReuseUnknown
+		}
+		return o.Terminate(ctx, x.ID)
+	}
 	err := o.commitStep(ctx, o.apply(ctx, q.Next(), in))
 	switch {
 	case !errors.Is(err, store.ErrConflict):
@@ -45,9 +59,9 @@ func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
 
 // DeleteQueued removes a queued execution with its events, and the run before it. It ends it first, so that
 // either that commit or the one of the first event loses. After a crash in between it is cancelled. q is nil
-// for one that is not queued any more.
-func (o Operator) DeleteQueued(ctx context.Context, q *queued.Execution) error {
-	if q == nil {
+// for one that is not queued any more, and may be a later run than the one that was listed.
+func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *queued.Execution) error {
+	if q == nil || !listed.CreatedAt.IsZero() && !listed.CreatedAt.Equal(q.First.Event.CreatedTime) {
 		return errNotQueued
 	}
 	x := q.Next()
@@ -59,6 +73,7 @@ func (o Operator) DeleteQueued(ctx context.Context, q *queued.Execution) error {
 	record.Withdraw(x, last)
 	s.Abort(record.Deleted, true)
 	s.Ended()
+	s.Commit.Take(q.First) // else it would not notice that another has deleted it
 	if err := o.commitStep(ctx, s); err != nil {
 		return err
 	}
@@ -78,7 +93,7 @@ func (o Operator) DeleteQueued(ctx context.Context, q *queued.Execution) error {
 		for i, seq := range seqs {
 			events[i] = store.InboxEntry{Seq: seq, Send: store.Send{DefinitionID: x.DefinitionID, ExecutionID: x.ID}}
 		}
-		err = o.tellOwners(ctx, events, func(seqs []int64) any { return inboxrow.Discarded{Seqs: seqs} })
+		err = o.tellOwners(ctx, events, func(seqs []int64) any { return inboxrow.Discarded{Seqs: seqs, Deleted: true} })
 	}
 	if err != nil {
 		// Not wrapped: it must not read as "nothing has happened".

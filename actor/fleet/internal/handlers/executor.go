@@ -3,6 +3,7 @@ package handlers
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -170,7 +172,20 @@ func (t *Executor) Interrupt() error {
 		t.Cancel()
 	}
 	if errors.Is(err, store.ErrNotFound) {
-		return nil
+		return t.interruptDeleted()
+	}
+	return err
+}
+
+// interruptDeleted cancels a handler whose event was deleted with its queued execution.
+func (t *Executor) interruptDeleted() error {
+	c := t.Call()
+	wake, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+		var d inboxrow.Discarded
+		return e.Event.Kind == record.WakeKind && e.Event.Data.Decode(&d) == nil && d.Deleted && (c == nil || slices.Contains(d.Seqs, c.Event.Seq))
+	})
+	if wake != nil {
+		t.Cancel()
 	}
 	return err
 }

@@ -247,7 +247,13 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 		record.CancelledUpTo.Set(x, s.Spawned()) // children of the cleanup go on
 		s.Ended()
 	}
-	if t.Def.Reuse && x.Status.Finished() {
+	withdraws := t.Def.Reuse
+	if first && !withdraws { // retention would leave a parked event, whose replay would begin the execution after all
+		parked, err := t.Events().FindLasting(t.Ctx, func(other *store.InboxEntry) bool { return other.Parked && t.Def.MayCreate(other) })
+		s.Check(fault.Unreachable(err))
+		withdraws = parked != nil
+	}
+	if withdraws && x.Status.Finished() {
 		s.Check(fault.Unreachable(t.Control.Withdraw(t.Ctx, x, e.Seq)))
 	}
 	if x.Status.Finished() && (t.Def.Reuse || t.Answers.Load()) {

@@ -78,7 +78,7 @@ func (r Reader) Begins(x *store.Execution, e *store.InboxEntry) bool {
 // mayRestart asks the definition too, since an execution may have finished before it was marked as reusable.
 func (r Reader) mayRestart(x *store.Execution) bool {
 	rules := r.Rules(x.DefinitionID)
-	return record.IsReusable(x) || rules != nil && rules.Reuse
+	return record.IsReusable(x) || rules != nil && rules.Reuse || rules == nil && record.IsReuseUnknown(x)
 }
 
 // Among returns those executions of a list that it shows as queued, and that still are, by id. It goes through the

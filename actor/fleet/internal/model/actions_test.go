@@ -54,7 +54,7 @@ func (w *world) act(a action) {
 			x.replay(a.verb == mend, w.rulesOf(x).reuse)
 		case purge:
 			// Of a run that was terminated before it began, nothing tells whether its id may be reused.
-			mayRestart := w.rulesOf(x).reuse || !x.begun && x.outcome == "terminated"
+			mayRestart := w.rulesOf(x).reuse || x.withdrew || !x.begun && x.outcome == "terminated"
 			if x.finished() && !(mayRestart && slices.ContainsFunc(x.events, func(e event) bool {
 				return e.kind == sent && !e.covered && !e.joined && !x.startsChild(e)
 			})) {
@@ -197,5 +197,5 @@ func (w *world) delete(x *execution) {
 			c.answer = "no reply"
 		}
 	}
-	x.run, x.key, x.events, x.void = run{}, caller{}, nil, true
+	x.run, x.key, x.events, x.void, x.withdrew = run{}, caller{}, nil, true, false
 }

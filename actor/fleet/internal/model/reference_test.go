@@ -106,7 +106,7 @@ func (w *world) hasExpired(x *execution) bool {
 }
 
 func (w *world) expire(x *execution) {
-	x.run, x.expired = run{}, false
+	x.run, x.expired, x.withdrew = run{}, false, false
 	for _, e := range x.events {
 		x.answer(e.n, "no reply")
 	}
@@ -259,7 +259,7 @@ func (w *world) deliver(x *execution) {
 	}):
 		x.park(e)
 	default:
-		if w.dropped++; e.covered && !x.begun && x.outcome == "terminated" {
+		if w.dropped++; e.covered && (x.withdrew || !x.begun && x.outcome == "terminated") {
 			x.answer(e.n, "discarded")
 		}
 		x.take(*e, "stray")
@@ -275,6 +275,9 @@ func (x *execution) park(e *event) {
 // cancel handles a request to cancel. It covers what was accepted before it.
 func (w *world) cancel(x *execution, e *event) {
 	r := w.rulesOf(x)
+	if !r.reuse && !x.finished() {
+		x.withdrew = !x.begun && slices.ContainsFunc(x.events, func(o event) bool { return o.creates() && o.place == parked })
+	}
 	switch stored := x.status != "" && !x.finished(); {
 	case !stored && (x.finished() && !r.reuse || !slices.ContainsFunc(x.events, func(o event) bool {
 		return o.creates() && o.accepted <= e.accepted && !(x.finished() && x.startsChild(o))

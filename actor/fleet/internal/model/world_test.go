@@ -43,6 +43,7 @@ type record struct {
 	handler    string
 	slow, void bool
 	hurried    bool   // its next attempt follows at once
+	withdrew   bool   // it was cancelled with a parked first event, so it remembers which events that covers
 	poked      bool   // a Resume may reach its run only after the next attempt
 	turns      int    // counts the events that have fallen due
 	key        caller // the send that has used the Once key

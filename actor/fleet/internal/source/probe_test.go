@@ -14,6 +14,7 @@ const past = 6 * auditRows
 
 // age lets events pass under an old snapshot, and returns the pages of the table.
 func age(r *rig, url, due string) (pages int) {
+	connect(r.T, url).exec(`ALTER TABLE quorate_inbox SET (autovacuum_enabled=false)`) // it would recount the dead rows at any moment
 	connect(r.T, url).exec(`BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1`)
 	s := connect(r.T, url)
 	s.fill("other", past, due)

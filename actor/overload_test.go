@@ -62,7 +62,11 @@ func TestTryNeverBlocks(t *testing.T) {
 func TestRejectedWorkDoesNotPileUp(t *testing.T) {
 	n := testkit.Size(10_000, 1_000_000)
 	f, g := held(t)
-	s := newStore(t, f, WithMaxPending(1000, 64<<20))
+	st := openSync(t, f, store.WithTimeLimit(time.Hour)) // or the held writes would make room
+	s, err := New(st, quiet, WithMaxPending(1000, 64<<20))
+	if err != nil {
+		t.Fatal(err)
+	}
 	e := execution("e")
 	try := s.Try()
 	for _, id := range ids("e", 1000) {

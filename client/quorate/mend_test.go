@@ -18,7 +18,7 @@ func stuckShop(s *shop) {
 	s.deploy(func(f *fleet.Fleet) {
 		s.checkout(fleet.WithRetryPause(time.Hour))(f)
 		flow.Define(f, "refund", func(*flow.Run, struct{}) (int, error) {
-			if s.down.Load() {
+			if s.down.Load() { //quoratevet:ignore stands for a deployment
 				panic("no rate for CHF")
 			}
 			return 0, nil

@@ -34,7 +34,7 @@ func TestAllIsNotWellBesideRunsThatRest(t *testing.T) {
 func TestAShortRetentionDoesNotRaiseTheShareOfFailures(t *testing.T) {
 	inShop(t, func(s *shop) {
 		s.workflow(func(r *flow.Run) error {
-			if strings.HasSuffix(r.ID(), "7") || s.down.Load() {
+			if strings.HasSuffix(r.ID(), "7") || s.down.Load() { //quoratevet:ignore stands for a deployment
 				return errors.New("card declined")
 			}
 			return nil

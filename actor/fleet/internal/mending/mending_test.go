@@ -61,7 +61,7 @@ func define(f *fleettest.Fleet) (*bank, *fleet.Method[string, string]) {
 	b, slow := &bank{calls: make(map[string][]string)}, fleet.WithRetryPause(time.Hour)
 	trip := func(r *flow.Run, in string) (string, error) {
 		id := r.ID()
-		if in == "panics" && !b.up.Load() {
+		if in == "panics" && !b.up.Load() { //quoratevet:ignore stands for a deployment
 			panic("a bug")
 		}
 		step := func(name string) func(context.Context, string) (string, error) {

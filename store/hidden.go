@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/hidden"
@@ -18,6 +19,17 @@ type bridge struct{ s *Store }
 
 // MaxState returns that limit.
 func (b bridge) MaxState() int { return b.s.limits.MaxState }
+
+// Check returns the error with which a commit would be refused for one of these labels or events.
+func (b bridge) Check(labels []Label, sends []Send) error {
+	for _, l := range labels {
+		if err := b.s.limits.label(l); err != nil {
+			return fmt.Errorf("the label %.100q: %w", l.Name, err)
+		}
+	}
+	_, _, err := b.s.limits.encodeSends(nil, sends)
+	return err
+}
 
 // Uncreate removes an execution as Delete does, but leaves the events that wait for it, their keys and
 // their replies. It reports false if the row has changed or is gone.

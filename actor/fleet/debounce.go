@@ -32,5 +32,5 @@ func Debounce[In any](f *Fleet, name string, quiet time.Duration, run func(ctx c
 		s.State = s.to.Event.Data
 		s.to.Postpone("quiet", quiet)
 		return struct{}{}, nil
-	})
+	}, unwrapped)
 }

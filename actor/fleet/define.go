@@ -87,7 +87,7 @@ func (f *Fleet) newDefinition(name string, o options) *definition {
 	d.handlers = handlers.Definition{
 		Rules:  lifecycle.Rules{Name: name, Reuse: o.reuse, CreatedBy: o.createdBy, Knows: d.worker.Knows},
 		Policy: o.policy(), Priority: o.priority, Job: o.job, Periodic: o.periodic, Halt: o.halt, ParkStrays: o.parkStrays, Trace: o.trace, Payloads: o.payloads,
-		Handlers: make(map[string]*handlers.Handler),
+		Handlers: make(map[string]*handlers.Handler), AroundSteps: o.aroundSteps(),
 	}
 	return d
 }
@@ -217,7 +217,7 @@ func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.C
 }
 
 func (d *Definition[S]) newHandler(o options, handle func(ctx context.Context, s *Step[S]) error) *handlers.Handler {
-	return &handlers.Handler{Policy: o.policy(), Call: func(ctx context.Context, raw *effects.Step) error {
+	return &handlers.Handler{Policy: o.policy(), Middleware: o.middleware, Call: func(ctx context.Context, raw *effects.Step) error {
 		s := &Step[S]{ID: raw.ID, Kind: raw.Event.Kind, Attempt: raw.Attempt, step: step{raw}}
 		stored, err := d.readState(raw, &s.State)
 		if err != nil {

@@ -197,8 +197,8 @@ func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, dat
 		changed.apply(opts)
 		s = changed
 	}
-	f.process.Trace(ctx, &s.Event)
-	return s, nil
+	err = f.process.Complete(ctx, &s.Send)
+	return s, err
 }
 
 // Run handles events, publishes what handlers published, and goes on until ctx ends. Then it

@@ -6,7 +6,9 @@ import (
 	"log/slog"
 	"runtime/debug"
 
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -42,6 +44,16 @@ func (g *guardedObserver) Failed(e Handling, parked bool)      { defer g.survive
 func (g *guardedObserver) Request(r store.Request)             { defer g.survive(); g.to.Request(r) }
 func (g *guardedObserver) Status(all []Status)                 { defer g.survive(); g.to.Status(all) }
 func (g *guardedObserver) Lost(definition string)              { defer g.survive(); g.to.Lost(definition) }
+
+// aroundSteps returns the middleware of a workflow's steps, within that by which package telemetry makes their spans.
+func (o *options) aroundSteps() []invoke.Middleware {
+	if g, ok := o.observer.(*guardedObserver); ok {
+		if tracer, ok := g.to.(hidden.Holder[invoke.Middleware]); ok {
+			return append([]invoke.Middleware{*hidden.Of(tracer)}, o.middleware...)
+		}
+	}
+	return o.middleware
+}
 
 // handlingObserver is an Observer as the worker calls it.
 type handlingObserver struct{ Observer }

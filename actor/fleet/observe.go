@@ -63,6 +63,8 @@ type Handling struct {
 	// Final tells End that the execution ends as failed, with Err: by [Step.Fail], or as a run whose function
 	// has returned an error. That is not committed yet, so after a crash it is told again.
 	Final bool
+	// Within is the span of the first turn of a workflow's run, for Begin of its later ones. Otherwise it is "".
+	Within string
 }
 
 // IsTimer reports whether the event is a timer.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
 	"github.com/quorate/quorate/internal/hidden"
@@ -41,7 +42,8 @@ type options struct {
 
 	keepDone, keepFailed time.Duration
 
-	limits []worker.Limit
+	limits     []worker.Limit
+	middleware []invoke.Middleware
 	flowOptions
 
 	maxAttempts int
@@ -185,6 +187,9 @@ func WithRetryPause(d time.Duration) Option {
 func WithTimeout(d time.Duration) Option {
 	return func(o *options) { o.at(anywhere, "WithTimeout", d >= 0); o.timeout = d }
 }
+
+// unwrapped is for a handler that runs none of the application's code.
+func unwrapped(o *options) { o.middleware = nil }
 
 const anywhere = ofFleet | ofDefinition | ofHandler | ofPublisher | ofStep
 

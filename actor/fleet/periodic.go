@@ -26,7 +26,7 @@ func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick ti
 		must("define "+name, &store.InvalidError{Field: "job", Reason: "is nil"})
 	}
 	d := Define[struct{}](f, name, WithReuse(), func(o *options) { o.periodic = true })
-	d.on(record.ScheduleKind, nil, func(_ context.Context, s *Step[struct{}]) error {
+	d.on(record.ScheduleKind, []Option{unwrapped}, func(_ context.Context, s *Step[struct{}]) error {
 		if off {
 			s.Stop(periodicTimer)
 			s.Finish("off")

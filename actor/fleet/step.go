@@ -61,9 +61,7 @@ func (s step) Publish(target string, data any) { s.to.Publish(target, data) }
 
 // Label gives the execution a label by which [store.ListQuery] finds it, such as its customer, in
 // place of one of the same name. An empty value removes it.
-func (s step) Label(name, value string) {
-	s.to.Commit.Labels = append(s.to.Commit.Labels, store.Label{Name: name, Value: value})
-}
+func (s step) Label(name, value string) { s.to.Label(name, value) }
 
 // Finish ends the execution. Its children go on. Later events for it are strays: see
 // [WithStraysParked]. Its timers do not fire any more, but are listed until they are due.

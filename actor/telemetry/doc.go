@@ -55,4 +55,7 @@
 // child of it, since a timer may come months later. Events carry their sender's span as
 // traceparent: that of the context given to Fleet.Send, or the handler's. Ids of executions and
 // events are attributes of spans only.
+//
+// The run of a workflow is one trace: its later turns are children of its first. Each attempt of a step is a child of
+// its turn, named by the definition and "step", with quorate.step.name and quorate.step.attempt.
 package telemetry

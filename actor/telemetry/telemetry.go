@@ -14,12 +14,14 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/store"
 )
 
 // Observer is a [fleet.Observer] that makes metrics and spans. Make one with [New] for each fleet.
 type Observer struct {
 	metrics
+	aroundSteps
 	tracer trace.Tracer
 	status status
 	sets   sync.Map // of attributes, by definition and handler, since making one for each event takes time
@@ -59,6 +61,7 @@ func New(opts ...Option) *Observer {
 		o.tracers = otel.GetTracerProvider()
 	}
 	t := &Observer{tracer: o.tracers.Tracer(scope)}
+	*hidden.Of(&t.aroundSteps) = t.traceStep
 	m := o.meters.Meter(scope)
 	if err := errors.Join(t.metrics.create(m), t.status.create(m)); err != nil {
 		otel.Handle(err)

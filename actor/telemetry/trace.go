@@ -11,6 +11,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
 )
 
@@ -27,15 +28,37 @@ func (t *Observer) beginSpan(ctx context.Context, e *fleet.Handling) context.Con
 			attribute.Int("quorate.event.attempt", e.Attempt),
 		),
 	}
-	if e.Traceparent != "" {
-		sender := propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{traceparent: e.Traceparent})
-		if span := trace.SpanContextFromContext(sender); span.IsValid() {
-			opts = append(opts, trace.WithLinks(trace.Link{SpanContext: span}))
-		}
+	if sender := parse(e.Traceparent); sender.IsValid() {
+		opts = append(opts, trace.WithLinks(trace.Link{SpanContext: sender}))
 	}
-	// Without the span of Run's context, each is a trace of its own. Names must be few, whatever kinds are sent.
-	ctx, _ = t.tracer.Start(trace.ContextWithSpanContext(ctx, trace.SpanContext{}), valid(e.Definition+" "+cmp.Or(e.Handler, e.Kind)), opts...)
+	// Without the span of Run's context, each is a trace of its own, or a part of its run's. Names must be few, whatever kinds are sent.
+	ctx, _ = t.tracer.Start(trace.ContextWithSpanContext(ctx, parse(e.Within)), valid(e.Definition+" "+cmp.Or(e.Handler, e.Kind)), opts...)
 	return ctx
+}
+
+// parse returns the span of a traceparent, or the zero value.
+func parse(span string) trace.SpanContext {
+	if span == "" {
+		return trace.SpanContext{}
+	}
+	return trace.SpanContextFromContext(propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{traceparent: span}))
+}
+
+// aroundSteps is where a fleet finds traceStep. Begin and End would not do: observers count turns by them.
+type aroundSteps = hidden.Field[func(context.Context, func(context.Context) error) error]
+
+// traceStep gives an attempt of a workflow's step a span within that of its turn. Steps may have any number of names,
+// so that is an attribute.
+func (t *Observer) traceStep(ctx context.Context, next func(context.Context) error) (err error) {
+	w := fleet.Current(ctx)
+	ctx, _ = t.tracer.Start(ctx, valid(w.Definition+" step"), trace.WithAttributes(
+		text("quorate.definition", w.Definition),
+		text("quorate.execution.id", w.ID),
+		text("quorate.step.name", w.Step),
+		attribute.Int("quorate.step.attempt", w.Attempt),
+	))
+	defer func() { endSpan(ctx, &fleet.Handling{Err: err}) }()
+	return next(ctx)
 }
 
 // endSpan ends the span of a handler.

@@ -86,10 +86,15 @@ func (s *Step) newEvent(kind string, data any) (store.Event, error) {
 	if trace := record.TraceOf(&s.Event); trace != "" {
 		s.Check(record.SetTrace(&e, trace))
 	}
+	record.SetValues(&e, record.ValuesOf(&s.Event))
+	e.ID = s.nextID()
+	return e, s.Err
+}
+
+func (s *Step) nextID() string {
 	s.events++
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d", s.Event.ID, s.events))
-	e.ID = hex.EncodeToString(sum[:16])
-	return e, s.Err
+	return hex.EncodeToString(sum[:16])
 }
 
 // At sets a timer.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/store"
 )
@@ -24,12 +25,14 @@ type Definition struct {
 	Trace, Payloads       bool
 	Handlers              map[string]*Handler // by the kind of event
 	OnFailure             *Handler            // or nil
+	AroundSteps           []invoke.Middleware // of a workflow
 }
 
 // Handler handles an event: it changes the step's execution and says what else shall happen.
 type Handler struct {
 	attempt.Policy
-	Call func(ctx context.Context, s *effects.Step) error
+	Call       invoke.Func
+	Middleware []invoke.Middleware
 	// Alone tells that it writes while it runs, which should not rest on a state that is not stored.
 	Alone atomic.Bool
 	took  atomic.Int64 // how long it ran the last time, in nanoseconds; 0 before

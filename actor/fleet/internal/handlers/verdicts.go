@@ -101,10 +101,7 @@ func (t *Executor) run(h *Handler, s *effects.Step, e *store.InboxEntry) error {
 	} else if t.Observed && t.Def.Handlers[name] == nil {
 		name = lifecycle.AnyKind
 	}
-	c := t.Start(name, h.Timeout, e)
-	if span := t.Observer.Traceparent(c.Ctx); span != "" {
-		s.Check(record.SetTrace(&s.Event, span))
-	}
+	c := t.startCall(name, h, s, e)
 	err := fault.Safely(func() error { return t.variant.Invoke(c, h, s) })
 	if x := s.Commit.Execution; err == nil && s.Err == nil && x.Status == store.StatusFailed {
 		c.Fails(x.Error)
@@ -118,7 +115,26 @@ func (t *Executor) run(h *Handler, s *effects.Step, e *store.InboxEntry) error {
 }
 
 func (*Executor) Invoke(c *invoke.Call, h *Handler, s *effects.Step) error {
-	return h.Call(c.Scope(), s)
+	return c.RunHandler(h.Middleware, s, h.Call)
+}
+
+// startCall begins a call, whose values and span go with the events of its step. A run keeps those of its first turn.
+func (t *Executor) startCall(name string, h *Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
+	x, under := s.Commit.Execution, record.Carried{Values: record.ValuesOf(&s.Event)}
+	begun := t.Def.Workflow && record.IsRun(x)
+	if begun {
+		under = record.CarriedBy(x)
+		record.SetValues(&s.Event, under.Values)
+	}
+	c := t.Start(name, h.Timeout, e, under)
+	span := t.Observer.Traceparent(c.Ctx)
+	if span != "" {
+		s.Check(record.SetTrace(&s.Event, span))
+	}
+	if t.Def.Workflow && (!begun || under.Span == "" && span != "") {
+		record.Carried{Values: under.Values, Span: span}.Keep(x)
+	}
+	return c
 }
 
 // stopOldTimers keeps the timers of an earlier run from firing in the one that a step begins.

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -28,6 +29,7 @@ type Call struct {
 	cancel  context.CancelCauseFunc
 	shown   *process.Handling // to the observer, if there is one
 	scope   handlerContext
+	code    Code
 	expired atomic.Bool             // it goes on well after its timeout
 	journal atomic.Pointer[Journal] // nil until the handler uses a checkpoint
 
@@ -65,7 +67,7 @@ func InHandler(ctx context.Context) bool {
 
 // Start makes the context for a handler that is about to run, whose name is for the observer. Call
 // [Call.End] with its error.
-func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry) *Call {
+func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry, under record.Carried) *Call {
 	t.Calls++
 	c := &Call{task: t, Event: e, Began: time.Now(), Timeout: timeout}
 	c.Ctx, c.cancel = context.WithCancelCause(t.Ctx)
@@ -73,9 +75,12 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry)
 		c.cancel(fault.ErrStopped)
 	}
 	c.timer = time.AfterFunc(timeout, c.expire)
+	if under.Values != (store.Object{}) {
+		c.Ctx = process.WithValues(c.Ctx, under.Values)
+	}
 	if t.Observed {
 		c.shown = new(t.Handling(&e.Event, e.Attempts+1, nil))
-		c.shown.Handler = handler
+		c.shown.Handler, c.shown.Within = handler, under.Span
 		c.shown.First = e.Attempts == 0 && (e.RetryAt.IsZero() || e.Passed) // or it waited for a process that knows its kind
 		if since := time.UnixMicro(feed.RowOf(e).Since); c.shown.First && since.After(inboxrow.DelegatedAt) {
 			c.shown.Waited = max(0, c.Began.Sub(since))

@@ -37,6 +37,7 @@ func Restart(m Mender, _ context.Context, s *Subject) Plan {
 			return err
 		}
 		step := effects.New(ctx, m.Store.Sync(), record.Requeued(s.x))
+		record.SetValues(&step.Event, record.CarriedBy(s.x).Values)
 		if step.SendAt(time.Time{}, s.DefinitionID, s.ID, record.StartKind, input); step.Err != nil {
 			return step.Err
 		}

@@ -49,7 +49,10 @@ func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, 
 	if err != nil {
 		return p.Store.RejectSend(ctx, err)
 	}
-	s.At = at
+	if s.At = at; kind == record.CancelKind { // the only one that reaches the application's code
+		values, _ := ValuesIn(ctx) // a value that was refused must not keep anybody from cancelling
+		record.SetValues(&s.Event, values)
+	}
 	if p.Trace(ctx, &s.Event); once != "" {
 		return p.Store.SendOnce(ctx, once, s)
 	}

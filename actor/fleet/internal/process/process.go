@@ -49,6 +49,7 @@ type Handling struct {
 	Waited, Took                              time.Duration
 	Err                                       error
 	Final                                     bool
+	Within                                    string
 }
 
 // Rejection converts to fleet.RejectedError.

@@ -70,7 +70,7 @@ type worker struct {
 
 func newWorker(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) *worker {
 	w := &worker{Config: cfg, definitions: definitions, locks: executionLocks{provider: leases, lease: cfg.Lease}}
-	w.Process, w.Control, w.Ctx = p, control.Operator{Process: p}, context.WithoutCancel(ctx)
+	w.Process, w.Control, w.Ctx = p, control.Operator{Process: p}, process.WithValues(context.WithoutCancel(ctx), store.Object{})
 	return w
 }
 

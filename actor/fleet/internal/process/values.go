@@ -1,0 +1,79 @@
+package process
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// maxValues is the size of the values of one event, as a JSON object.
+const maxValues = 4 << 10
+
+// valuesContext holds the values that events carry which are sent under it.
+type valuesContext struct {
+	context.Context
+	values store.Object
+	err    error // why a value was refused
+}
+
+type valuesKey struct{}
+
+func (c *valuesContext) Value(key any) any {
+	if key == (valuesKey{}) {
+		return c
+	}
+	return c.Context.Value(key)
+}
+
+// WithValues returns a context with these values in place of all others.
+func WithValues(ctx context.Context, values store.Object) context.Context {
+	return &valuesContext{Context: ctx, values: values}
+}
+
+// ValuesIn returns the values of a context. With an error, it has refused one.
+func ValuesIn(ctx context.Context) (store.Object, error) {
+	if c, ok := ctx.Value(valuesKey{}).(*valuesContext); ok {
+		return c.values, c.err
+	}
+	return store.Object{}, nil
+}
+
+// Carry is fleet.Carry.
+func Carry(ctx context.Context, name, value string) context.Context {
+	values, err := ValuesIn(ctx)
+	if err != nil {
+		return ctx
+	}
+	next, field := values, func() string { return fmt.Sprintf("the carried value %.100q", name) }
+	switch {
+	case name == "":
+		err = &store.InvalidError{Field: field(), Reason: "has no name"}
+	case value == "":
+		next.Delete(name)
+	case next.Set(name, value) != nil:
+		err = &store.InvalidError{Field: field(), Reason: "is not UTF-8"}
+	case len(next.Raw()) > maxValues:
+		err = &store.InvalidError{Field: field(), Reason: fmt.Sprintf("makes all values %d bytes, above the limit of %d", len(next.Raw()), maxValues), TooLarge: true}
+	}
+	if err != nil {
+		return &valuesContext{ctx, values, err}
+	}
+	return WithValues(ctx, next)
+}
+
+// Carried is fleet.Carried.
+func Carried(ctx context.Context, name string) (value string) {
+	values, _ := ValuesIn(ctx)
+	_, _ = values.Get(name, &value)
+	return value
+}
+
+// Complete gives an event of the application what its context carries.
+func (p *Process) Complete(ctx context.Context, s *store.Send) error {
+	p.Trace(ctx, &s.Event)
+	values, err := ValuesIn(ctx)
+	record.SetValues(&s.Event, values)
+	return err
+}

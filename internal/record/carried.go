@@ -1,0 +1,57 @@
+package record
+
+import "github.com/quorate/quorate/store"
+
+const (
+	valuesMeta = "quorate_values"  // in Meta: the application's texts by their names
+	runCarries = "quorate_carried" // in History: the Meta that all turns of a run go by
+)
+
+// ValuesOf returns the application's values that an event carries.
+func ValuesOf(e *store.Event) store.Object {
+	if !e.Meta.Has(valuesMeta) {
+		return store.Object{}
+	}
+	var values store.Object
+	_, _ = e.Meta.Get(valuesMeta, &values)
+	return values
+}
+
+// SetValues replaces them.
+func SetValues(e *store.Event, values store.Object) {
+	if values == (store.Object{}) {
+		e.Meta.Delete(valuesMeta)
+	} else {
+		_ = e.Meta.Set(valuesMeta, values)
+	}
+}
+
+// Carried is what code runs under.
+type Carried struct {
+	Values store.Object
+	// Span is that of a run's first turn, within which the later ones are. It is "" for other code.
+	Span string
+}
+
+// CarriedBy returns what a run has kept from its start.
+func CarriedBy(run *store.Execution) Carried {
+	if !run.History.Has(runCarries) {
+		return Carried{}
+	}
+	var e store.Event
+	_, _ = run.History.Get(runCarries, &e.Meta)
+	return Carried{Values: ValuesOf(&e), Span: TraceOf(&e)}
+}
+
+// Keep lets a run keep it.
+func (c Carried) Keep(run *store.Execution) {
+	if c == (Carried{}) {
+		run.History.Delete(runCarries)
+		return
+	}
+	var e store.Event
+	if SetValues(&e, c.Values); c.Span != "" {
+		_ = SetTrace(&e, c.Span)
+	}
+	_ = run.History.Set(runCarries, e.Meta)
+}

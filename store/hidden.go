@@ -85,3 +85,6 @@ func (j *journalWrite) Set(rows []plan.JournalRow, needs *InboxEntry) {
 		j.needs = []plan.InboxRow{needs.row()}
 	}
 }
+
+// CanSearch reports whether the inbox has the indexes with the conditions of package inboxrow.
+func (b bridge) CanSearch() bool { return b.s.canSearch }

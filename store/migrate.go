@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"strings"
 
 	"github.com/quorate/quorate/internal/migration"
@@ -11,17 +12,25 @@ import (
 
 // Migrate creates or upgrades all of Quorate's tables: those of executions and fleets, and of
 // packages coordination, workspace and rules. Each package does that for its own tables when it
-// opens, so Migrate is needed only where the application may not change the schema.
+// opens, so Migrate is needed only where the application may not change the schema, or where an upgrade
+// has found too many waiting events and timers to build the indexes for lists. On PostgreSQL it builds those
+// beside running processes, and waits for the database's older transactions.
 //
 // It writes nothing if the tables are up to date. Several processes may call it at once, and one
 // call finishes what an interrupted one began. The engine stays open. The errors are those of [New].
 func Migrate(ctx context.Context, eng engine.Engine) error {
-	if _, err := New(ctx, eng); err != nil {
+	s, err := New(ctx, eng, WithLogger(slog.New(slog.DiscardHandler))) // it would ask for this very call
+	if err != nil {
 		return err
 	}
 	for _, c := range migration.All {
 		if err := c.Run(ctx, eng); err != nil {
 			return err
+		}
+	}
+	if !s.canSearch {
+		if err := s.buildSearchIndexes(ctx); err != nil {
+			return fmt.Errorf("build the indexes for lists: %w", err)
 		}
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/quorate/quorate/internal/retry"
@@ -12,7 +13,7 @@ import (
 
 // schemaVersion grows when this library changes what it adds to the tables in a
 // way that older versions of it must not write to.
-const schemaVersion = 5
+const schemaVersion = 6
 
 // object is a table, column or index that the store needs, and how to make it.
 // Tables that others made are adopted as they are; what they lack is added.
@@ -195,9 +196,9 @@ var schemaPostgres = []object{
 
 func schemaOf(d engine.Dialect) []object {
 	if d == engine.PostgreSQL {
-		return schemaPostgres
+		return slices.Concat(schemaPostgres, searchIndexes(d))
 	}
-	return schema
+	return slices.Concat(schema, searchIndexes(d))
 }
 
 const (
@@ -210,6 +211,7 @@ const (
 		// the default path, where ours would hide it from the application too.
 		` UNION ALL SELECT 'elsewhere:'||c.relname FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace WHERE c.relname IN ` + ownTables +
 		` AND pg_table_is_visible(c.oid) AND n.nspname<>current_schema() AND current_setting('search_path') NOT LIKE '"$user"%'` +
+		` UNION ALL SELECT 'invalid:'||c.relname FROM pg_index i JOIN pg_class c ON c.oid=i.indexrelid WHERE i.indrelid=to_regclass('quorate_inbox') AND NOT i.indisvalid` +
 		// The primary key orders by bytes, if its column does.
 		` UNION ALL SELECT 'executions.quorate_executions_id' FROM pg_attribute a JOIN pg_collation l ON l.oid=a.attcollation` +
 		` WHERE a.attrelid=to_regclass('executions') AND a.attname='id' AND l.collname='C'` +
@@ -238,6 +240,7 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 			return fmt.Errorf("read schema: %w", err)
 		}
 		older := found.version < schemaVersion
+		s.canSearch = found.canSearch()
 		repair = repair || found.needsRepair()
 		ddl := s.changes(found, older && !defined)
 		switch {
@@ -278,12 +281,14 @@ type catalog struct {
 	has     map[string]bool // by the names of objects
 	missing []object
 	version int64 // on record, 0 if none
+	// searchLater tells that the search indexes do not count as missing.
+	searchLater bool
 }
 
 // lacks reports whether an object has to be made. A new table comes with its columns.
 func (c catalog) lacks(o object) bool {
 	table, _, isColumn := strings.Cut(o.name, ".")
-	return !c.has[o.name] && (!isColumn || c.has[table])
+	return !c.has[o.name] && (!isColumn || c.has[table]) && !(c.searchLater && isSearchIndex(o))
 }
 
 // readCatalog fails if another application's table is in the way.
@@ -315,22 +320,31 @@ func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
 		}
 	}
 	found := catalog{has: there}
+	if there["quorate_schema"] {
+		if found.version, err = s.readVersion(ctx); err != nil {
+			return catalog{}, err
+		}
+	}
+	if found.searchLater, err = s.leavesSearchIndexes(ctx, found); err != nil {
+		return catalog{}, err
+	}
 	for _, o := range schemaOf(s.traits.Dialect) {
 		if found.lacks(o) {
 			found.missing = append(found.missing, o)
 		}
 	}
-	if !there["quorate_schema"] {
-		return found, nil
-	}
-	results, err = s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: sqlSchemaVersion}})
+	return found, nil
+}
+
+// readVersion returns the one on record, or 0.
+func (s *Store) readVersion(ctx context.Context) (int64, error) {
+	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: sqlSchemaVersion}})
 	if err != nil || results[0].Len() == 0 {
-		return found, err
+		return 0, err
 	}
 	version, ok := results[0].Row(0)[0].Int()
 	if !ok {
-		return catalog{}, fmt.Errorf("%w: version is not a number", ErrSchema)
+		return 0, fmt.Errorf("%w: version is not a number", ErrSchema)
 	}
-	found.version = version
-	return found, nil
+	return version, nil
 }

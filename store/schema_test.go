@@ -26,7 +26,7 @@ func allThere(_ int, stmts []engine.Statement) ([]engine.Result, error) {
 	for _, column := range required {
 		names = append(names, engine.Text(column))
 	}
-	for _, o := range schema {
+	for _, o := range schemaOf(engine.SQLite) {
 		names = append(names, engine.Text(o.name))
 	}
 	return rowsOf([]string{"name"}, names...), nil

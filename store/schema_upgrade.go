@@ -14,8 +14,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// stepDown is needed as soon as schemaVersion is above that of the release [migration.Previous].
-var stepDown *migration.Step
+// stepDown leads to the version of the release [migration.Previous].
+var stepDown = &migration.Step{To: 5, SQL: func(engine.Traits) []string {
+	return []string{
+		`DROP INDEX IF EXISTS ` + indexAside,
+		`DROP INDEX IF EXISTS ` + indexTicks,
+	}
+}}
 
 // repairedVersion is the first whose rows need no repair, which reads whole tables.
 const repairedVersion = 5

@@ -86,7 +86,7 @@ func TestUpgradeOfTheLastReleaseReadsNoLargeTable(t *testing.T) {
 		log := &statementLog{ddlLog{Engine: restore(t, previousFixture(t, name)).Open(t)}}
 		check(t, store.Migrate(t.Context(), log))
 		for _, sql := range log.lines {
-			if scan.MatchString(sql) {
+			if scan.MatchString(sql) && !strings.Contains(sql, " LIMIT 1 OFFSET ") { // that asks whether one is large
 				t.Errorf("the upgrade sends %s", sql)
 			}
 		}

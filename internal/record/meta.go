@@ -14,8 +14,9 @@ const (
 	parentMeta  = "parent"
 	firstMeta   = "quorate_first"
 	traceparent = "traceparent"  // the span that sent it, as W3C Trace Context writes it
-	TickKey     = "cron_tick"    // the time of its tick; for SQL
 	callMeta    = "quorate_call" // asks for a reply: plainCall or onceCall
+
+	TickKey = inboxrow.TickKey // the time of its tick
 )
 
 // TraceOf returns the span that has sent an event, or "".

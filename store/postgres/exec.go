@@ -204,9 +204,14 @@ var lockSchema = engine.Statement{SQL: "SELECT pg_advisory_xact_lock(57918372640
 // It waits as Exec does. For a lock it waits 400 ms at most, so that it holds up nobody for
 // longer. After that, and after an unknown outcome, it tries again until ctx ends.
 // Errors: as for Exec, and [ErrForeignOwner].
+//
+// A lone statement that begins with CREATE INDEX CONCURRENTLY or DROP INDEX CONCURRENTLY runs outside of a
+// transaction, and only once. It waits for locks without limit, and its failure may leave an invalid index.
 func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
 		return e.usable(ctx, "define")
+	} else if isConcurrent(ddl) {
+		return e.defineConcurrently(ctx, ddl[0])
 	}
 	stmts := append(e.writeSettings("0"), lockSchema, engine.Statement{})
 	first := len(stmts)

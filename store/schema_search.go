@@ -1,0 +1,106 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// The search indexes serve operators' lists only, which are slower without them but right. An event that is handled at
+// once is in neither, nor is a timer that does not repeat. Building one reads the whole inbox, so an upgrade does that
+// only if the inbox is small, and otherwise leaves it to [Migrate].
+const (
+	indexAside = "quorate_inbox_aside"
+	indexTicks = "quorate_inbox_ticks"
+
+	searchVersion = 6 // the first that has them
+)
+
+func searchIndexes(d engine.Dialect) []object {
+	return []object{
+		{indexAside, `CREATE INDEX IF NOT EXISTS ` + indexAside + ` ON quorate_inbox(definition_id,seq) WHERE ` + inboxrow.SQLAside},
+		{indexTicks, `CREATE INDEX IF NOT EXISTS ` + indexTicks + ` ON quorate_inbox(due,seq) WHERE ` + inboxrow.SQLTick(d)},
+	}
+}
+
+func isSearchIndex(o object) bool { return o.name == indexAside || o.name == indexTicks }
+
+// sqlLargeInbox returns a row if the indexes would keep writers waiting for more than some 50 ms.
+var sqlLargeInbox = [...]string{
+	engine.SQLite:     `SELECT 1 AS large FROM quorate_inbox LIMIT 1 OFFSET 50000`,
+	engine.PostgreSQL: `SELECT 1 AS large WHERE pg_relation_size('quorate_inbox')>16000000`,
+}
+
+// hasValid reports whether an index can be used. On PostgreSQL one is invalid until its build has finished.
+func (c catalog) hasValid(index string) bool { return c.has[index] && !c.has["invalid:"+index] }
+
+func (c catalog) canSearch() bool { return c.hasValid(indexAside) && c.hasValid(indexTicks) }
+
+// leavesSearchIndexes reports whether those that are missing are left to [Migrate].
+func (s *Store) leavesSearchIndexes(ctx context.Context, c catalog) (bool, error) {
+	if !c.has["quorate_inbox"] || c.canSearch() {
+		return false, nil
+	} else if c.version >= searchVersion {
+		return true, nil
+	}
+	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: sqlLargeInbox[s.traits.Dialect]}})
+	return err == nil && results[0].Len() > 0, err
+}
+
+// buildSearchIndexes makes those that are missing or invalid.
+func (s *Store) buildSearchIndexes(ctx context.Context) error {
+	const attempts = 8
+	for tried := 0; ; {
+		found, err := s.readCatalog(ctx)
+		if err != nil || found.canSearch() {
+			return err
+		}
+		all := searchIndexes(s.traits.Dialect)
+		ddl, err := s.planBuild(ctx, all[slices.IndexFunc(all, func(o object) bool { return !found.hasValid(o.name) })])
+		if err != nil {
+			return err
+		}
+		if ddl != "" {
+			if tried++; tried > attempts {
+				return fmt.Errorf("%w: this had no effect: %.80s", ErrSchema, ddl)
+			}
+			// Two builds that begin together wait for each other, until the server ends one.
+			if err = s.eng.Define(ctx, []string{ddl}); err == nil {
+				continue
+			} else if tried == attempts || !errors.Is(err, engine.ErrLocked) {
+				return needsMigration(err)
+			}
+		}
+		if !retry.Sleep(ctx, 200*time.Millisecond+rand.N(time.Second)) {
+			return retry.Ended(ctx)
+		}
+	}
+}
+
+// planBuild returns the next statement on the way to an index, or "" while another process builds one.
+func (s *Store) planBuild(ctx context.Context, index object) (string, error) {
+	if s.traits.Dialect != engine.PostgreSQL {
+		return index.ddl, nil
+	}
+	// The statement names the schema, since behind a pooler the search_path holds only within a transaction.
+	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: `SELECT relnamespace::regnamespace::text AS schema,` +
+		`(SELECT count(*) FROM pg_index WHERE indexrelid=to_regclass('` + index.name + `') AND NOT indisvalid) AS invalid FROM pg_class c` +
+		` WHERE oid='quorate_inbox'::regclass AND NOT EXISTS(SELECT 1 FROM pg_stat_progress_create_index WHERE relid=c.oid AND datname=current_database())`}})
+	if err != nil || results[0].Len() == 0 {
+		return "", err
+	}
+	row := results[0].Fields(0, 2)
+	schema, _ := row[0].Bytes()
+	if intOf(row[1]) > 0 { // left by a build that was interrupted
+		return `DROP INDEX CONCURRENTLY IF EXISTS ` + schema + `.` + index.name, nil
+	}
+	return strings.NewReplacer("CREATE INDEX ", "CREATE INDEX CONCURRENTLY ", " ON ", " ON "+schema+".").Replace(index.ddl), nil
+}

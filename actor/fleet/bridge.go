@@ -1,6 +1,8 @@
 package fleet
 
 import (
+	"context"
+
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/runs"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
@@ -57,4 +59,9 @@ func (b bridge) MigratedState(x *store.Execution) (_ store.Object, err error) {
 		x, err = d.migrations.view(x)
 	}
 	return x.Context, err
+}
+
+// Glance is [Fleet.List] that may miss queued executions: see package queued.
+func (b bridge) Glance(ctx context.Context, q store.ListQuery, events int) (page store.Page, missed bool, err error) {
+	return b.f.queued.Glance(ctx, q, events)
 }

@@ -40,3 +40,7 @@ func (c *call) runOn(db engine.Source, args []string) error {
 	}
 	return errors.Join(c.record(k.run(c)), c.close())
 }
+
+// What status and each page cost beside a million executions and a million timers, relative to 10,000. It takes
+// a few minutes, and 2 GB of disk for each engine.
+func BenchmarkLooks(b *testing.B) { bounds.Compare(b, 10_000, 1_000_000, runOn) }

@@ -171,15 +171,16 @@ func list(c *call) error {
 	}
 	q = q.WithQueued()
 	t := newTable("", "ID", "DEFINITION", "STATUS", "STEP", " MOVED", "OUTCOME OR ERROR")
-	shown, more, steps := 0, true, false
+	shown, more, steps, missing := 0, true, false, ""
 	for more && shown < c.limit {
 		if q.Limit = q.PageSize(); !q.Refined() {
 			q.Limit = min(q.Limit, c.limit-shown)
 		}
-		page, err := q.List(c, c.Fleet)
+		page, remark, err := q.Glance(c, c.Fleet, max(1000, c.limit))
 		if err != nil {
 			return err
 		}
+		missing = cmp.Or(missing, remark)
 		items := page.Items[:min(len(page.Items), c.limit-shown)]
 		standings, err := selection.Standings(c, c.Fleet, items)
 		if err != nil {
@@ -198,6 +199,9 @@ func list(c *call) error {
 		steps = steps || selection.HaveSteps(standings)
 		shown += len(items)
 		q.Cursor, more = page.Next, page.Next != "" || len(items) < len(page.Items)
+	}
+	if missing != "" {
+		defer c.note("%s Add -limit all.", missing)
 	}
 	if shown == 0 {
 		return c.noneFound("There is no such execution.")

@@ -42,7 +42,7 @@ func TestMigrateCommand(t *testing.T) {
 		expectOutput(t, db.Address, "migrate", 0, "up to date")
 		expectOutput(t, db.Address, "check", 0, "ok")
 		expectOutput(t, db.Address, "migrate -down", 0, "can open the tables")
-		expectOutput(t, db.Address, "check", 0, "ok")
+		expectOutput(t, db.Address, "check", 3, "an earlier version")
 		db.Script(t, "INSERT INTO quorate_migrations VALUES('rules',99)")
 		expectOutput(t, db.Address, "migrate", 3, "newer release")
 		expectOutput(t, db.Address, "migrate -down", 3, "newer release")

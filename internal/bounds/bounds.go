@@ -19,7 +19,7 @@ type CLI func(ctx context.Context, db engine.Source, args ...string) error
 
 // Run tests the bounds on each engine, with n rows of each kind that piles up.
 func Run(t *testing.T, n int, cli CLI) {
-	for name, open := range map[string]func(*testing.T, *record) engine.Engine{
+	for name, open := range map[string]func(testing.TB, *record) engine.Engine{
 		onSQLite: openSQLite, onRqlite: openRqlite, onPostgres: openPostgres,
 	} {
 		t.Run(name, func(t *testing.T) {

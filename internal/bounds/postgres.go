@@ -25,7 +25,7 @@ const (
 		` (SELECT sum(pg_stat_get_xact_tuples_fetched(o))::bigint AS live,sum(pg_stat_get_xact_blocks_fetched(o))::bigint AS pages FROM unnest(?2::text::oid[]) o) i`
 )
 
-func openPostgres(t *testing.T, r *record) engine.Engine {
+func openPostgres(t testing.TB, r *record) engine.Engine {
 	eng := open(t, postgres.Server(postgrestest.Schema(t)))
 	var oids atomic.Pointer[[]engine.Value]
 	findRelations := func(ctx context.Context) error {

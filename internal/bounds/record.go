@@ -30,6 +30,7 @@ type record struct {
 	mu    sync.Mutex
 	scene string // empty while the test prepares
 	peaks map[use]peak
+	read  int // rows, by all
 }
 
 func newRecord() *record { return &record{peaks: make(map[use]peak)} }
@@ -46,6 +47,7 @@ func (r *record) add(st engine.Statement, w work) {
 	if r.scene == "" || st.Name == ownStatement {
 		return
 	}
+	r.read += w.read
 	u, rows := use{identify(st), r.scene}, max(1, st.Rows)
 	p := r.peaks[u]
 	if read := (w.read + rows - 1) / rows; read >= p.read {
@@ -54,6 +56,12 @@ func (r *record) add(st engine.Statement, w work) {
 	p.written = max(p.written, (w.written+rows-1)/rows)
 	p.times++
 	r.peaks[u] = p
+}
+
+func (r *record) total() int {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.read
 }
 
 // all must not be called while statements run.

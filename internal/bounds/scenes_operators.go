@@ -32,6 +32,7 @@ func (w *world) playOperators(f *fleet.Fleet) {
 	play("list", "list", "list -definition order", "list -status failed", "list -newest", "list -prefix order/done/2", "list -finished 30d",
 		"list -idle 30d", "list -since 1h", "list -roots", "list -label customer=acme", "list -parent order/1", "list -error lost", "list -by error",
 		"?view=executions", "?view=executions&definition=order&status=done", "?view=executions&order=newest", "?view=executions&label=customer=acme")
+	play("list beside timers", "list -definition saga -newest", "?view=executions&definition=saga&status=queued")
 	play("list by label and more", "list -label customer=acme -status running", "list -label customer=acme -newest", "list -by error -definition order")
 	play("list by prefix and time", "list -prefix order/done/1 -newest", "purge -yes -finished 30d -prefix order/done/100")
 	play("steps", "steps", "?view=steps", "list -state retrying", "list -contains lost", "?view=executions&definition=saga&step=pay&state=retrying",

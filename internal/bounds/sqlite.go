@@ -40,7 +40,7 @@ var traceConnections = sync.OnceFunc(func() {
 	})
 })
 
-func openSQLite(t *testing.T, r *record) engine.Engine {
+func openSQLite(t testing.TB, r *record) engine.Engine {
 	var sent sync.Map // the latest statement of each text
 	name := rand.Text() + ".db"
 	meters.Store(name, func(sql string, w work) {
@@ -60,7 +60,7 @@ func openSQLite(t *testing.T, r *record) engine.Engine {
 }
 
 // openRqlite has SQLite run the statements that rqlite gets, which count nothing on a real cluster.
-func openRqlite(t *testing.T, r *record) engine.Engine {
+func openRqlite(t testing.TB, r *record) engine.Engine {
 	return likeRqlite{openSQLite(t, r).(engine.Transactor)}
 }
 
@@ -70,7 +70,7 @@ func (likeRqlite) Traits() engine.Traits {
 	return engine.Traits{Name: onRqlite, MaxParams: 32766, RowsPerStatement: 500, MaxBatchBytes: 1 << 20, Writers: 4, Readers: 4, OwnClock: true}
 }
 
-func open(t *testing.T, source engine.Source) engine.Transactor {
+func open(t testing.TB, source engine.Source) engine.Transactor {
 	eng, err := source(t.Context())
 	if err != nil {
 		t.Fatal(err)

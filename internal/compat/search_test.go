@@ -74,7 +74,7 @@ func TestIndexesAreBuiltBesideWriters(t *testing.T) {
 	asksForMigration(t, eng)
 	send := []engine.Statement{{SQL: `INSERT INTO quorate_inbox(definition_id,execution_id,slot,event) VALUES('d','x',0,'{}')`}}
 	open := must(eng.(engine.Transactor).Begin(t.Context()))(t)
-	defer open.Rollback(context.Background())
+	defer open.Rollback()
 	must(open.Exec(t.Context(), send))(t)
 
 	// A build waits for that transaction, longer than the engine waits for locks, and is interrupted.

@@ -7,14 +7,14 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Schedules lists repeating timers by their pending ticks. No index has these alone, so the database
-// goes through the other timers too.
+// Schedules lists repeating timers by their pending ticks.
 var Schedules = List[Schedule]{
 	Title: "Schedules", Empty: "There is no schedule.",
 	About:    "Periodic jobs and repeating timers, the next tick first.",
@@ -37,8 +37,8 @@ func (s Schedule) Cells() []string {
 
 func schedules(ctx context.Context, s *store.Store, q Query) (found []Schedule, err error) {
 	const page = 64
-	sql := `SELECT due,seq,execution_id,definition_id,name,event FROM quorate_inbox WHERE due>0 AND parked=0 AND (due,seq)>(?,?)` +
-		` AND name<>'' AND ? IN ('',definition_id) AND ` + contains("event", `'"`+record.TickKey+`"'`) + ` ORDER BY due,seq LIMIT ?`
+	sql := `SELECT due,seq,execution_id,definition_id,name,event FROM quorate_inbox WHERE ` + inboxrow.SQLTick(s.Traits().Dialect) +
+		` AND (due,seq)>(?,?) AND due+0>0 AND parked+0=0 AND ? IN ('',definition_id) ORDER BY due,seq LIMIT ?`
 	for due, seq := engine.Int(0), engine.Int(0); len(found) < q.Limit; {
 		rows, err := query(ctx, s, 6, sql, due, seq, engine.Text(q.Definition), engine.Int(page))
 		if err != nil || len(rows) == 0 {

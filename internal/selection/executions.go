@@ -11,7 +11,9 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
 
@@ -100,6 +102,24 @@ func (q Executions) List(ctx context.Context, f *fleet.Fleet) (store.Page, error
 			return store.Page{Items: found, Next: page.Next}, err
 		}
 		q.Cursor = page.Next
+	}
+}
+
+// Glance is List for people who wait. A list by time looks at about so many events of each definition for queued
+// executions. The remark says so if there are more, and is empty otherwise.
+func (q Executions) Glance(ctx context.Context, f *fleet.Fleet, events int) (page store.Page, remark string, err error) {
+	if !q.hasQueued() || q.Refined() {
+		page, err = q.List(ctx, f)
+		return page, "", err
+	}
+	for {
+		page, missed, err := hidden.Of(f).Glance(ctx, q.ListQuery, events)
+		if missed {
+			remark = "Queued executions may be missing: only " + words.Thousands(events) + " waiting events of each definition were read."
+		}
+		if q.Cursor = page.Next; err != nil || len(page.Items) > 0 || q.Cursor == "" {
+			return page, remark, err
+		}
 	}
 }
 

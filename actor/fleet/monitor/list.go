@@ -32,6 +32,7 @@ type executionList struct {
 	Next        string
 	Actions     []fleet.Action
 	CanSend     bool
+	Missing     string // what the list may lack
 }
 
 func (r *request) executions(w http.ResponseWriter) error {
@@ -43,15 +44,19 @@ func (r *request) executions(w http.ResponseWriter) error {
 	l.CanSend = q.DefinitionID != "" && slices.Contains(l.Actions, fleet.ActionSuspend)
 	q = q.WithQueued()
 	q.MaxRead = searched
-	if l.Total, err = q.Count(r.Context(), r.h.fleet, lookedAt); err != nil {
+	counted := q
+	if r.Get("when") == "" {
+		counted.MovedSince = time.Time{} // it only orders them, which would read every queued event
+	}
+	if l.Total, err = counted.Count(r.Context(), r.h.fleet, lookedAt); err != nil {
 		return err
 	}
 	q.Limit, q.Cursor = pageSize, r.Get("after")
-	page, err := q.List(r.Context(), r.h.fleet)
+	page, missing, err := q.Glance(r.Context(), r.h.fleet, lookedAt)
 	if err != nil {
 		return err
 	}
-	l.Items, l.Next = page.Items, page.Next
+	l.Items, l.Next, l.Missing = page.Items, page.Next, missing
 	if l.Standings, err = selection.Standings(r.Context(), r.h.fleet, l.Items); err != nil {
 		return err
 	}

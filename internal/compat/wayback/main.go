@@ -36,7 +36,11 @@ func main() {
 	source := map[string]engine.Source{
 		"sqlite": sqlite.File(os.Args[2]), "rqlite": client.Cluster([]string{os.Args[2]}), "postgres": postgres.Server(os.Args[2]),
 	}[os.Args[1]]
-	f := must(fleet.Open(ctx, source, fleet.WithLease(lease)))
+	f, err := fleet.Open(ctx, source, fleet.WithLease(lease))
+	if err != nil {
+		fmt.Println(err)
+		return
+	}
 	eng := f.Store().Sync().Engine()
 	if err := store.Migrate(ctx, eng); err != nil {
 		fmt.Println(err)

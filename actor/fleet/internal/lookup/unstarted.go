@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -19,6 +21,8 @@ type Unstarted struct {
 	Definition string
 	// Only ids behind After count, that are within First and Last. Empty ones set no bound.
 	After, First, Last string
+	// Whole tells that the bounds leave out few.
+	Whole bool
 }
 
 // Ref names an event without its content.
@@ -40,46 +44,90 @@ const (
 // Scan visits them, a page of the inbox at a time, in no order. visit may lower Last, which saves work. An event
 // that waits all the while is visited at least once, also if it is parked or replayed meanwhile.
 func (q *Unstarted) Scan(ctx context.Context, visit func([]Ref)) error {
-	for name := q.Definition; ; {
-		if q.Definition == "" {
-			res, err := query(ctx, q.Store, "definitions", `SELECT min(definition_id) AS next FROM quorate_inbox WHERE `+plain+` AND definition_id>substr(?,2)`, text(name))
-			if err != nil {
-				return err
-			}
-			if name, _ = res.Fields(0, 1)[0].Bytes(); name == "" {
-				break
-			}
-		}
-		if err := q.scanPlain(ctx, name, visit); err != nil {
-			return err
-		}
-		if q.Definition != "" {
-			break
-		}
+	if err := q.scanIndex(ctx, plain, visit); err != nil {
+		return err
 	}
-	return q.scanLasting(ctx, visit) // last, since events move only in this direction
+	// The others come last, since events move only in this direction.
+	switch passesTimers, err := q.prefersAside(ctx); {
+	case err != nil:
+		return err
+	case passesTimers:
+		return q.scanIndex(ctx, inboxrow.SQLAside, visit)
+	}
+	return q.scanLasting(ctx, visit)
 }
 
-// scanPlain goes through all plain events of a definition, which have no index by execution.
-func (q *Unstarted) scanPlain(ctx context.Context, definition string, visit func([]Ref)) error {
-	page := `(SELECT seq,definition_id,execution_id,name,parked FROM quorate_inbox WHERE ` + plan.BehindInDefinition(q.Store.Traits().Dialect, "?1", "?2") +
-		` AND ` + plain + ` ORDER BY definition_id,seq LIMIT ` + strconv.Itoa(scanPage) + `) q`
-	for after := int64(0); ; {
-		args := []engine.Value{engine.Text(definition), engine.Int(after)}
-		within, all := q.within(args)
-		results, err := queryAll(ctx, q.Store,
-			engine.Statement{Name: "queued events", SQL: `SELECT count(*) AS n,max(q.seq) AS last FROM ` + page, Args: args},
-			engine.Statement{Name: "queued events", SQL: selectRefs + page + ` WHERE CASE WHEN ` + within + ` THEN ` + isUnstarted + ` END`, Args: all})
+// manyAside is how many events of that index a search for some ids goes through.
+const manyAside = 20_000
+
+// prefersAside reports whether the index without timers is the quicker way to the events that are not plain. It does
+// not have them by id.
+func (q *Unstarted) prefersAside(ctx context.Context) (bool, error) {
+	if can := hidden.Of(q.Store).CanSearch(); !can || q.Whole {
+		return can, nil
+	}
+	condition, args := inboxrow.SQLAside, []engine.Value(nil)
+	if q.Definition != "" {
+		condition, args = condition+` AND `+plan.BehindInDefinition(q.Store.Traits().Dialect, "?1", "0"), []engine.Value{engine.Text(q.Definition)}
+	}
+	res, err := query(ctx, q.Store, "queued events", `SELECT seq AS seq FROM quorate_inbox WHERE `+condition+` ORDER BY definition_id,seq LIMIT 1 OFFSET `+strconv.Itoa(manyAside), args...)
+	return err == nil && res.Len() == 0, err
+}
+
+// scanIndex goes through all events of an index by definition, which is named by its condition.
+func (q *Unstarted) scanIndex(ctx context.Context, index string, visit func([]Ref)) error {
+	return q.eachDefinition(ctx, index, func(definition string) error {
+		for after := int64(0); ; {
+			refs, last, err := q.page(ctx, index, definition, after, scanPage, false)
+			if visit(refs); last == 0 {
+				return err
+			}
+			after = last
+		}
+	})
+}
+
+// eachDefinition visits the one that is asked for, or else those that have events in an index.
+func (q *Unstarted) eachDefinition(ctx context.Context, index string, visit func(definition string) error) error {
+	if q.Definition != "" {
+		return visit(q.Definition)
+	}
+	for name := ""; ; {
+		res, err := query(ctx, q.Store, "definitions", `SELECT min(definition_id) AS next FROM quorate_inbox WHERE `+index+` AND definition_id>substr(?,2)`, text(name))
 		if err != nil {
 			return err
 		}
-		visit(refsIn(&results[1]))
-		read := results[0].Fields(0, 2)
-		if n, _ := read[0].Int(); n < scanPage {
+		if name, _ = res.Fields(0, 1)[0].Bytes(); name == "" {
 			return nil
 		}
-		after, _ = read[1].Int()
+		if err := visit(name); err != nil {
+			return err
+		}
 	}
+}
+
+// page selects among the first or the latest n events of a definition behind a number. last is the highest number of
+// those, or 0 if they are fewer.
+func (q *Unstarted) page(ctx context.Context, index, definition string, after int64, n int, latest bool) (refs []Ref, last int64, _ error) {
+	order := byDefinition
+	if latest {
+		order = "definition_id DESC,seq DESC"
+	}
+	page := `(SELECT seq,definition_id,execution_id,name,parked FROM quorate_inbox WHERE ` + plan.BehindInDefinition(q.Store.Traits().Dialect, "?1", "?2") +
+		` AND ` + index + ` ORDER BY ` + order + ` LIMIT ` + strconv.Itoa(n) + `) q`
+	args := []engine.Value{engine.Text(definition), engine.Int(after)}
+	within, all := q.within(args)
+	results, err := queryAll(ctx, q.Store,
+		engine.Statement{Name: "queued events", SQL: `SELECT count(*) AS n,max(q.seq) AS last FROM ` + page, Args: args},
+		engine.Statement{Name: "queued events", SQL: selectRefs + page + ` WHERE CASE WHEN ` + within + ` THEN ` + isUnstarted + ` END`, Args: all})
+	if err != nil {
+		return nil, 0, err
+	}
+	read := results[0].Fields(0, 2)
+	if count, _ := read[0].Int(); count == int64(n) {
+		last, _ = read[1].Int()
+	}
+	return refsIn(&results[1]), last, nil
 }
 
 // scanLasting goes through the index by execution, in which timers lie between the others.

@@ -54,6 +54,9 @@ type listing struct {
 	timed bool
 	limit int
 	after *place // nil on the first page
+
+	glance int  // see [Reader.Glance]; 0 reads all events
+	missed bool // events, for that reason
 }
 
 // storedPage is the most that is asked of the store at a time.
@@ -62,11 +65,26 @@ const storedPage = 1000
 // List returns a page of the queued executions that q selects, and of the stored ones in its other statuses. An id that is
 // both appears as queued. The page may be short, even if it is not the last.
 func (r Reader) List(ctx context.Context, q store.ListQuery) (store.Page, error) {
+	return (&listing{Reader: r}).page(ctx, q)
+}
+
+// Glance is List for people who wait. No index has events by time, so a list by time reads them all. Here it reads about n
+// of each definition, at the end where the list begins, and tells whether it has missed others.
+func (r Reader) Glance(ctx context.Context, q store.ListQuery, n int) (page store.Page, missed bool, err error) {
+	l := &listing{Reader: r}
+	if q.IDPrefix == "" && q.ParentID == "" && n <= lookup.MaxGlance && hidden.Of(r.Store.Sync()).CanSearch() { // those filters could match none of them
+		l.glance = n
+	}
+	page, err = l.page(ctx, q)
+	return page, l.missed, err
+}
+
+func (l *listing) page(ctx context.Context, q store.ListQuery) (store.Page, error) {
 	if err := check(q); err != nil {
 		return store.Page{}, err
 	}
-	st := hidden.Of(r.Store.Sync())
-	l := listing{Reader: r, q: ofStored(q), limit: min(cmp.Or(q.Limit, 100), math.MaxInt32)}
+	st := hidden.Of(l.Store.Sync())
+	l.q, l.limit = ofStored(q), min(cmp.Or(q.Limit, 100), math.MaxInt32)
 	var after place
 	var err error
 	if l.timed, after.moved, after.id, err = st.Place(l.q); err != nil {
@@ -203,12 +221,12 @@ func (l *listing) queued(ctx context.Context, end *place) (items []item, reused 
 	}
 	most := max(2*int64(l.limit), 1000) // events; some will turn out to begin nothing
 	if l.timed {
-		most = math.MaxInt64
+		most, ids.Whole = math.MaxInt64, ids.First == ""
 	} else if l.after != nil {
 		ids.After = l.after.id
 	}
 	for ; ; most *= 16 {
-		refs, last, err := lowest(ctx, ids, most)
+		refs, last, err := l.events(ctx, ids, most)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -243,6 +261,16 @@ func (l *listing) matches(it *store.Summary) bool {
 	return strings.HasPrefix(it.ID, q.IDPrefix) && (!q.RootsOnly || it.ParentID == "") && (q.ParentID == "" || it.ParentID == q.ParentID) &&
 		(q.NotMovedSince.IsZero() || !it.MovedAt.IsZero() && it.MovedAt.Before(q.NotMovedSince)) &&
 		(q.MovedSince.IsZero() || !it.MovedAt.IsZero() && !it.MovedAt.Before(q.MovedSince))
+}
+
+// events is [lowest], unless a glance will do.
+func (l *listing) events(ctx context.Context, ids lookup.Unstarted, most int64) (refs []lookup.Ref, last string, err error) {
+	if !l.timed || l.glance == 0 {
+		return lowest(ctx, ids, most)
+	}
+	latest := l.q.NotMovedSince.IsZero() && (l.q.NewestFirst || l.q.MovedSince.Unix() > 1) // 1970 stands for all, the oldest first
+	l.missed, err = ids.Glance(ctx, l.glance, latest, func(page []lookup.Ref) { refs = append(refs, page...) })
+	return refs, ids.Last, err
 }
 
 // lowest returns about so many events, those with the lowest ids, and the id up to which these are all.

@@ -311,14 +311,14 @@ func TestLongBacklog(t *testing.T) {
 		}
 		fill(20_001, "due/", fleet.Start, 0)
 		fill(1100, "a/", record.CancelKind, 0)
-		fill(5002, "later/", fleet.Start, time.Now().Add(time.Hour).UnixMilli())
+		fill(20_002, "later/", fleet.Start, time.Now().Add(time.Hour).UnixMilli())
 
 		wantPhase(t, f, "due/00000", "queued")
 		page, err := f.List(ctx, store.ListQuery{Status: onlyQueued, Limit: 2})
 		if must(t, err); len(page.Items) != 2 || page.Items[0].ID != "due/00000" || page.Items[1].ID != "due/00001" || page.Next == "" {
 			t.Errorf("the first page is %v", page)
 		}
-		if n, err := f.Count(ctx, store.ListQuery{Status: onlyQueued, IDPrefix: "later/", Limit: 6000}); err != nil || n != (store.Count{N: 5002}) {
+		if n, err := f.Count(ctx, store.ListQuery{Status: onlyQueued, IDPrefix: "later/0", Limit: 11_000}); err != nil || n != (store.Count{N: 10_000}) {
 			t.Errorf("%v are delayed: %v", n, err)
 		}
 	})

@@ -4,6 +4,8 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/runs"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/hidden"
@@ -21,6 +23,7 @@ type (
 type address struct {
 	Fleet            *Fleet
 	Definition, Kind string
+	Workflow         any // what package flow has defined, if the method is from there
 }
 
 type bridge struct{ f *Fleet }
@@ -52,6 +55,12 @@ func (o *options) stepPolicy(opts []Option) (attempt.Policy, error) {
 	}
 	return o.policy(), nil
 }
+
+// Process returns what the parts of the fleet share.
+func (b bridge) Process() *process.Process { return &b.f.process }
+
+// DecodeReply sets reply, or returns the error of a call.
+func (bridge) DecodeReply(r replies.Result, reply any) error { return decodeResult(r, reply) }
 
 // MigratedState returns an execution's state as its definition sees it.
 func (b bridge) MigratedState(x *store.Execution) (_ store.Object, err error) {

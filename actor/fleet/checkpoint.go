@@ -54,8 +54,10 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 // the handler's timeout. The next attempt reads it with [Recall], and operators see it in
 // [Fleet.Inspect]. If ctx has ended, Progress still tries to store the cursor, and returns the
 // context's cause. Limits and other errors are as for [Memo].
+//
+// In a workflow's step it commits the run. The step's cursors may have 1 MiB in all, and its timeout stays as it is.
 func Progress[T any](ctx context.Context, name string, cursor T) error {
-	j, err := invoke.JournalOf(ctx, name)
+	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
 		return checkpointError(name, err)
 	}
@@ -73,7 +75,7 @@ func Progress[T any](ctx context.Context, name string, cursor T) error {
 // Recall returns what [Progress] or [Memo] has stored under a name for the event that is handled, in
 // this attempt or an earlier one. The errors are as for Memo.
 func Recall[T any](ctx context.Context, name string) (value T, found bool, err error) {
-	j, err := invoke.JournalOf(ctx, name)
+	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
 		return value, false, checkpointError(name, err)
 	}

@@ -1,6 +1,10 @@
 package fleet
 
-import "github.com/quorate/quorate/store"
+import (
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/store"
+)
 
 // Start is the kind of the event that a child begins with: see [Step.Spawn].
 const Start = "start"
@@ -24,6 +28,14 @@ type Child struct {
 // event: see [OnChild]. A child goes on when its parent has finished, unless that was
 // cancelled.
 func (s step) Spawn(definition string, data any) (id string) { return s.to.Spawn(definition, data) }
+
+// SpawnAs is [Step.Spawn] for a job or workflow, or a method of the kind [Start], with an id of one's own. If that is in use, no child starts,
+// and [OnChild] gets a failed one with the outcome "taken". A finished execution frees its id if it is of the same definition, and that is a job
+// or has [WithReuse]. The id of a child that still runs is a [Permanent] error.
+func SpawnAs[S, In, Out any](s *Step[S], child *Method[In, Out], id string, in In) {
+	to := hidden.Of(child)
+	s.to.SpawnTyped(&to.Fleet.process, effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}, in)
+}
 
 // Running returns how many children have not ended yet. To wait for all of them, go on in the
 // handler of [OnChild] when it is 0.

@@ -25,7 +25,7 @@ func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] 
 		panic(fmt.Sprintf("fleet: method %q of %q: a name is empty or reserved", kind, definition))
 	}
 	m := new(Method[In, Out])
-	*hidden.Of(&m.addressed) = address{f, definition, kind}
+	*hidden.Of(&m.addressed) = address{Fleet: f, Definition: definition, Kind: kind}
 	return m
 }
 

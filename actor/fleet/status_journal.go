@@ -34,7 +34,7 @@ type JournalEntry struct {
 	// Index counts from 0, which is the input.
 	Index int
 	Name  string
-	// Kind is input, step, undo, sleep, message, receive, child, first or change.
+	// Kind is input, step, undo, sleep, message, receive, answer, child, call, exec, publish, first or change.
 	Kind string
 	// State is waiting, running, retrying, parked, done, failed or cancelled. An undo that has not begun
 	// is registered. Anything else that was open when the run ended is abandoned.
@@ -45,9 +45,9 @@ type JournalEntry struct {
 	// Attempts counts those that have ended. Error is the last one, even if a later attempt succeeded.
 	Attempts int    `json:",omitempty"`
 	Error    string `json:",omitempty"`
-	// Child is the id of a child's execution.
+	// Child is the id of a child's execution, or of the one that is called.
 	Child string `json:",omitempty"`
-	// Value is the result, the input or the message.
+	// Value is the result, the input or the message. A step that has not succeeded has its cursors.
 	Value json.RawMessage `json:",omitempty"`
 }
 
@@ -120,9 +120,14 @@ func (r *storedRun) entry(e *runlog.Entry) JournalEntry {
 	if e.Error != nil {
 		out.Error = e.Error.Text
 	}
+	if len(e.Cursors) > 0 {
+		out.Value, _ = json.Marshal(e.Cursors) // they were read from JSON
+	}
 	switch {
 	case isUnusedUndo(e):
 		out.State = "registered"
+	case e.Withdrawn && e.State == runlog.Failed:
+		out.State = "cancelled"
 	case e.Open() && r.x.Status.Finished():
 		out.State = "abandoned"
 	case isInBackoff(e):
@@ -157,7 +162,7 @@ func (r *storedRun) byRelevance() []*runlog.Entry {
 // the run did. It is nil if there is none.
 func (r *storedRun) failedStep() (last *runlog.Entry) {
 	for _, e := range r.entries {
-		if r.header.Failure != nil && e.State == runlog.Failed && e.Kind != runlog.Message {
+		if r.header.Failure != nil && e.State == runlog.Failed && e.Kind != runlog.Message && !e.Withdrawn {
 			if last = e; e.Name == r.header.RetryFrom {
 				break
 			}
@@ -202,6 +207,10 @@ func (r *storedRun) describe(open *runlog.Entry) string {
 		return fmt.Sprintf("It waits at step %q for a message until %s.", e.Name, clockTime(e.Due))
 	case open.Kind == runlog.Receive:
 		return fmt.Sprintf("It waits at step %q for a message.", e.Name)
+	case open.Kind == runlog.Answer:
+		return fmt.Sprintf("It waits at step %q for a call until %s.", e.Name, clockTime(e.Due))
+	case open.Kind == runlog.Call:
+		return fmt.Sprintf("It waits at step %q for the reply of %s.", e.Name, e.Child)
 	case open.Child != "":
 		return fmt.Sprintf("It waits at step %q for its child %s.", e.Name, e.Child)
 	case open.Due != 0:

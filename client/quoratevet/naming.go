@@ -49,12 +49,12 @@ func (c *checker) namesOfCall(at cursor, call *ast.CallExpr) (all []naming) {
 	s, isKnown := c.summaryOf(callee)
 	switch {
 	case callee.isOfFlow():
-		// The name follows the Run. A marker has one answer for each name, and NextKey adds nothing.
+		// The name follows the Run. A marker has one answer for each name, and the others in the list add nothing.
 		i := 1
 		if callee.object.Signature().Recv() == nil {
 			i = 2
 		}
-		if i >= len(args) || callee.object.Name() == "Changed" || callee.object.Name() == "NextKey" {
+		if i >= len(args) || slices.Contains([]string{"Changed", "NextKey", "Show", "Label", "ContinueAsNew"}, callee.object.Name()) {
 			return nil
 		}
 		return []naming{{at, types.ExprString(args[i]), c.origins(args[i])}}

@@ -73,8 +73,9 @@ func equated(condition ast.Expr) []ast.Expr {
 
 func (c *checker) checkChildInput(at cursor) {
 	call := at.Node().(*ast.CallExpr)
-	if fullName(c.resolve(call.Fun).object) == flowPath+".Spawn" && len(call.Args) == 4 && c.isUnsorted(call.Args[3], at) {
-		c.report(call, "the input of the child %s is in the order of a map, which differs in a replay: sort it", types.ExprString(call.Args[1]))
+	what := map[string]string{flowPath + ".Spawn": "child", flowPath + ".SpawnAs": "child", flowPath + ".Call": "call"}[fullName(c.resolve(call.Fun).object)]
+	if what != "" && len(call.Args) >= 4 && c.isUnsorted(call.Args[len(call.Args)-1], at) {
+		c.report(call, "the input of the %s %s is in the order of a map, which differs in a replay: sort it", what, types.ExprString(call.Args[1]))
 	}
 }
 

@@ -48,7 +48,7 @@ func (c *checker) isStep(at cursor, e ast.Expr) bool {
 	}
 	if !c.usesRun(call) {
 		return false
-	} else if has(s.Params(), isContext) {
+	} else if has(s.Params(), isContext) || fullName(c.resolve(call.Fun).object) == flowPath+".Answer" {
 		return true
 	}
 	// A wrapper of flow.Do may leave the context out.

@@ -7,7 +7,10 @@ import (
 )
 
 // Parent is the execution that is to hear of a child's end. The child learns of it from its first event.
-type Parent struct{ Definition, ID string }
+type Parent struct {
+	Definition, ID string
+	Mark           string `json:",omitempty"` // if it has chosen the child's id: see [MarkParent]
+}
 
 // NameParent makes an event the start of a child.
 func NameParent(start *store.Event, p Parent) error { return start.Meta.Set(parentMeta, p) }
@@ -33,20 +36,25 @@ func Adopt(x *store.Execution, e *store.InboxEntry) {
 	if e == nil || x.ParentID != "" {
 		return
 	}
-	if p, ok := ParentIn(&e.Event); ok {
+	if p, ok := ParentIn(&e.Event); ok && p.Mark == "" {
 		SetParent(x, p)
+	} else if ok && !HasStarted(x) && !x.Status.Finished() { // otherwise the id is taken
+		SetParent(x, p)
+		_ = x.History.Set(parentStart, e.Event.ID)
 	}
 }
 
 // SetParent makes an execution a child.
 func SetParent(x *store.Execution, p Parent) {
 	x.ParentID, x.ChildID = p.ID, x.ID
-	_ = x.History.Set(parentDefinition, p.Definition)
+	if _ = x.History.Set(parentDefinition, p.Definition); p.Mark != "" {
+		_ = x.History.Set(parentMark, p.Mark)
+	}
 }
 
 // ParentOf returns the parent of an execution, if it has one in a fleet.
 func ParentOf(x *store.Execution) (Parent, bool) {
-	p := Parent{ID: x.ParentID}
+	p := Parent{ID: x.ParentID, Mark: textOf(x.History, parentMark)}
 	_, _ = x.History.Get(parentDefinition, &p.Definition)
 	return p, p.Definition != "" && p.ID != ""
 }

@@ -144,6 +144,13 @@ func AddCaller(x *store.Execution, call *store.Event) (int, error) {
 		all = make(Callers)
 	}
 	all[CallerPrefix+CallID(call)] = ReplyExpiry(call).UnixMilli()
+	if run, ok := CallingRunOf(call); ok {
+		runs := CallingRuns(x)
+		runs[CallID(call)] = run
+		if err := SetCallingRuns(x, runs); err != nil {
+			return 0, err
+		}
+	}
 	return len(all), SetCallers(x, all)
 }
 

@@ -69,7 +69,7 @@ type ChangedOutside struct {
 // application may have kinds such as "child:added".
 func IsOwn(e *store.InboxEntry) bool {
 	switch kind := e.Event.Kind; {
-	case kind == CancelKind, kind == WakeKind:
+	case kind == CancelKind, kind == WakeKind, RepliedCall(&e.Event) != "":
 		return true
 	case strings.HasPrefix(kind, TimerPrefix):
 		return e.Name != "" || IsTick(&e.Event) // a replay drops the name

@@ -48,6 +48,10 @@ type Header struct {
 	// OrderFrom is the place from which entries have [Entry.Skips] and [Entry.After]. Release 4af4767 drops those
 	// from the entries that it writes, and this from the header.
 	OrderFrom int `json:"order_from,omitempty"`
+	// Labels stand for those that its function has set, by name, so that a replay does not write them again.
+	Labels map[string]string `json:"labels,omitempty"`
+	// Looked is when it last looked for the replies to its calls.
+	Looked int64 `json:"looked,omitempty"`
 	// Position is written beside the header, and not read back.
 	Position record.Position `json:"-"`
 }
@@ -90,6 +94,12 @@ const (
 	Child   Kind = "child"
 	First   Kind = "first"  // its value is the winner's name
 	Change  Kind = "change" // its value is true for the new code
+
+	// Release 4af4767 parks a run that has one of these.
+	Call    Kind = "call"   // its value is the reply
+	Answer  Kind = "answer" // its value is the input of the call that was accepted
+	Exec    Kind = "exec"
+	Publish Kind = "publish"
 )
 
 // State is how an entry stands.
@@ -122,8 +132,10 @@ type Entry struct {
 	// Attempts counts those that have ended, and Forgiven those before an operator's last retry.
 	Attempts int `json:"attempts,omitempty"`
 	Forgiven int `json:"forgiven,omitempty"`
-	// Child is the id of a child that has started, and Event that of a message's event.
-	Child string `json:"child,omitempty"`
+	// Child is the id of a child that has started, or of what was called, and Definition that of the latter.
+	Child      string `json:"child,omitempty"`
+	Definition string `json:"definition,omitempty"`
+	// Event is the id of the event of a message, a call or an answer.
 	Event string `json:"event,omitempty"`
 	// Skips is the place of the latest entry that the function had not come to when it added this one, or 0.
 	Skips int `json:"skips,omitempty"`
@@ -139,6 +151,10 @@ type Entry struct {
 	Fitted bool `json:"fitted,omitempty"`
 	// Final tells that an Undo also follows success.
 	Final bool `json:"final,omitempty"`
+	// Withdrawn tells that the function has cancelled it.
+	Withdrawn bool `json:"withdrawn,omitempty"`
+	// Cursors are those of a step that has not succeeded, by name.
+	Cursors map[string]json.RawMessage `json:"cursors,omitempty"`
 	// Error is the last one, even if a later attempt has succeeded.
 	Error *Error          `json:"error,omitempty"`
 	Value json.RawMessage `json:"value,omitempty"`
@@ -172,6 +188,7 @@ func (e *Entry) encode() string {
 	number(`,"attempts":`, int64(e.Attempts))
 	number(`,"forgiven":`, int64(e.Forgiven))
 	text(`,"child":`, e.Child)
+	text(`,"definition":`, e.Definition)
 	text(`,"event":`, e.Event)
 	number(`,"skips":`, int64(e.Skips))
 	number(`,"after":`, int64(e.After))
@@ -185,6 +202,13 @@ func (e *Entry) encode() string {
 	}
 	if e.Final {
 		b = append(b, `,"final":true`...)
+	}
+	if e.Withdrawn {
+		b = append(b, `,"withdrawn":true`...)
+	}
+	if len(e.Cursors) > 0 {
+		encoded, _ := json.Marshal(e.Cursors) // they are valid
+		b = append(append(b, `,"cursors":`...), encoded...)
 	}
 	if e.Error != nil {
 		encoded, _ := json.Marshal(e.Error) // texts always encode
@@ -202,7 +226,7 @@ func Decode(place int, data string) (*Entry, error) {
 	switch err := json.Unmarshal([]byte(data), e); {
 	case err != nil:
 		return nil, err
-	case !slices.Contains([]Kind{Input, Message, Step, Undo, Sleep, Receive, Child, First, Change}, e.Kind), (e.Kind == Input) != (place == 0):
+	case !slices.Contains([]Kind{Input, Message, Step, Undo, Sleep, Receive, Child, First, Change, Call, Answer, Exec, Publish}, e.Kind), (e.Kind == Input) != (place == 0):
 		return nil, fmt.Errorf("unexpected kind %.50q", e.Kind)
 	case !e.Open() && e.State != Done && e.State != Failed && e.State != Cancelled:
 		return nil, fmt.Errorf("unknown state %.50q", e.State)

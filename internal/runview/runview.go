@@ -85,7 +85,7 @@ func (r Row) Notes() (notes []timeline.Note) {
 		notes = append(notes, timeline.Note{Text: "last error: " + errortext.FirstLine(r.Error), IsError: true})
 	}
 	if !r.Due.IsZero() {
-		what := cmp.Or(map[string]string{"sleep": "wake-up", "receive": "timeout"}[r.Kind], "next attempt")
+		what := cmp.Or(map[string]string{"sleep": "wake-up", "receive": "timeout", "answer": "timeout"}[r.Kind], "next attempt")
 		notes = append(notes, timeline.Note{Text: what + " due " + words.Ago(r.Due)})
 	}
 	if r.Child != "" {

@@ -48,7 +48,11 @@ func problemOf(err error) problem {
 		return p
 	}
 	if r, ok := errors.AsType[*fleet.RejectedError](err); ok {
-		return problem{Status: http.StatusUnprocessableEntity, Detail: r.Message, Code: r.Code, Outcome: notApplied}
+		p := problem{Status: http.StatusUnprocessableEntity, Detail: r.Message, Code: r.Code, Outcome: notApplied}
+		if errors.Is(err, fleet.ErrFailed) { // a run has failed with the rejection of one of its calls
+			p.Outcome = outcomes[engine.Applied]
+		}
+		return p
 	}
 	if invalid, ok := errors.AsType[*store.InvalidError](err); ok {
 		if invalid.TooLarge {

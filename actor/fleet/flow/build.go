@@ -64,7 +64,11 @@ func (m *machine) isOwn(e *runlog.Entry) bool { return e.Place >= m.header.Build
 // hasEffect reports whether an entry stands for something that was done or taken. A step that an operator
 // has retried does not: the fix may be to go without it.
 func hasEffect(e *runlog.Entry) bool {
-	return e.Kind == runlog.Child || e.Kind == runlog.Step && !(e.Open() && e.Forgiven > 0) || e.Kind == runlog.Receive && e.State == runlog.Done
+	switch e.Kind {
+	case runlog.Receive, runlog.Answer, runlog.Exec, runlog.Publish:
+		return e.State == runlog.Done
+	}
+	return isRequest(e) || e.Kind == runlog.Step && !(e.Open() && e.Forgiven > 0)
 }
 
 const outsideSteps = "the function depends on something that is not in its journal, such as the order of a map, a clock or a flag"
@@ -112,10 +116,10 @@ func (r *Run) checkInput(o *operation, name string, input []byte) {
 	switch twin := r.m.log.digests[o.digest]; {
 	case o.Digest == "" && o.State != runlog.Waiting: // release 4af4767 has started it
 	case twin != nil && !r.sharesInput(o, twin):
-		r.require("child", o.Name, fmt.Errorf("it now has the input of %q; %s", twin.Name, cure))
+		r.require(string(o.Kind), o.Name, fmt.Errorf("it now has the input of %q; %s", twin.Name, cure))
 	case o.Digest == "":
 	case r.lookAtInputs().scout.inputs[o.Digest] && r.lookAtInputs().scout.inputs[o.digest]:
-		r.require("child", o.Name, fmt.Errorf("its input now goes to another child of that name; %s", cure))
+		r.require(string(o.Kind), o.Name, fmt.Errorf("its input now goes to another %s of that name; %s", o.Kind, cure))
 	case r.m.isOwn(o.Entry):
 		r.m.turn.Warn("a replay gives a child another input than it was started with", fmt.Errorf("child %q: %s", o.Name, outsideSteps))
 	}

@@ -31,7 +31,7 @@ func (r *Run) refuses(kind runlog.Kind, name string) bool {
 	if !r.sawCancel || !r.m.isClosing() || kind == runlog.Change {
 		return false
 	}
-	if kind == runlog.Undo { // it may be owed, so it is never left out
+	if isOwed(kind) { // it is never left out
 		if r.refusals > keptRefusals && len(r.m.log.named) >= r.m.MaxSteps+closingSteps {
 			r.endCancelled()
 		}

@@ -38,7 +38,12 @@
 //
 // Use futures instead of goroutines. [Go] starts a step, [After] a timer, and [Spawn] another workflow or a job
 // as a child; [Expect] stands for a message. [Future.Await] waits for one future, [All] for all, and [First]
-// for the earliest.
+// for the earliest. [SpawnAs] chooses the child's id, and [Call] awaits the reply of any method.
+//
+// # Showing and answering
+//
+// [Run.Show] stores a status for [Load], and [Answer] replies to the callers of a [Question]. [Run.Label], [Run.Exec]
+// and [Run.Publish] write with the run's next commit. A loop without end uses [Run.ContinueAsNew].
 //
 // # Compensation and cancellation
 //
@@ -57,5 +62,5 @@
 // not match its journal parks the run, which goes on after [fleet.Fleet.Replay].
 //
 // [Run.Changed] keeps runs in flight on an old branch. In the repository, docs/workflows.md says which changes
-// need it. Test workflows with [github.com/quorate/quorate/actor/fleet/fleettest], which replays them at each step.
+// need it, and [Check] tries them on stored runs. Test workflows with [github.com/quorate/quorate/actor/fleet/fleettest], which replays them at each step.
 package flow

@@ -41,7 +41,7 @@ func (m *machine) cancelOpen() error {
 	}
 	m.parking = nil // a step that is cancelled needs no operator
 	for _, e := range m.log.named {
-		if e.Open() && e.Kind != runlog.Undo && m.log.children[e.Child] == nil {
+		if e.Open() && e.Kind != runlog.Undo && m.log.children[e.Child] != e {
 			m.log.end(e, runlog.Cancelled)
 		}
 	}
@@ -51,8 +51,11 @@ func (m *machine) cancelOpen() error {
 // conclude takes a run towards its end after its function has returned.
 func (m *machine) conclude() (finished bool, err error) {
 	r := m.run
+	if r.next != nil && m.isClosing() {
+		r.next, r.failure = nil, runlog.NewError(ErrCancelled)
+	}
 	if r.failure == nil && m.header.Failure == nil {
-		if err := m.spawnChildren(); err != nil || slices.ContainsFunc(r.queue, func(o *operation) bool { return !o.raced }) {
+		if err := m.spawnChildren(); err != nil || m.parking != nil || slices.ContainsFunc(r.queue, func(o *operation) bool { return !o.raced }) {
 			return false, err
 		}
 		if !r.concluded {
@@ -127,6 +130,9 @@ func (r *Run) reopenLosers(awaited *operation) {
 }
 
 func (m *machine) finish() error {
+	if m.run.next != nil {
+		return m.continueAsNew()
+	}
 	if err := m.strayUnread(); err != nil {
 		return err
 	}
@@ -160,7 +166,7 @@ func (m *machine) canRetry(name string) bool {
 		return false
 	}
 	for _, e := range m.log.named {
-		if e.Kind == runlog.Child && e.State == runlog.Failed {
+		if e.Kind == runlog.Child && e.State == runlog.Failed || e.Kind == runlog.Call && e.State == runlog.Cancelled && e.Event != "" {
 			return false
 		}
 	}

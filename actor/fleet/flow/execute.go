@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
@@ -21,6 +22,7 @@ import (
 
 // execution is an attempt of a step that is under way.
 type execution struct {
+	ctx      *stepContext
 	cancel   context.CancelFunc
 	deadline time.Time
 	hung     bool         // it has ignored the deadline
@@ -31,8 +33,10 @@ type execution struct {
 type outcome struct {
 	step        *operation
 	value       json.RawMessage
+	asked       *store.Commit // through its context, or nil
 	failure     attempt.Failure
-	interrupted bool // its failure does not count
+	interrupted bool    // its failure does not count
+	report      *report // in place of all that, from an attempt that goes on
 }
 
 // longTurn is when a run makes way, between two steps, for its other events and for other runs.
@@ -75,26 +79,31 @@ func (m *machine) launch() error {
 		deadline := time.Now().Add(o.policy.Timeout)
 		ctx, cancel := context.WithDeadlineCause(m.ctx, deadline, fleet.ErrTimeout)
 		x := execution{cancel: cancel, deadline: deadline, ended: new(atomic.Bool)}
+		x.ctx = &stepContext{Context: ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
 		m.executing[o.Entry] = x
-		go execute(ctx, o, m.keyPrefix+o.KeySuffix(), x.ended, m.outcomes)
+		key := m.keyPrefix + o.KeySuffix()
+		go execute(x.ctx, m.turn.Attempt(runlog.BaseName(o.Name), key, o.Attempts-o.Forgiven+1), o, key, x.ended, m.outcomes)
 	}
 	return nil
 }
 
-// spawnChildren leaves only open steps in the queue.
+// spawnChildren starts children and sends calls. It leaves only open steps in the queue, unless the run has to wait for that.
 func (m *machine) spawnChildren() error {
 	for _, o := range m.run.queue {
-		if o.Kind == runlog.Child && o.State == runlog.Waiting {
-			o.Child = m.turn.Spawn(m.keyPrefix+o.Name, o.definition, o.input)
-			m.log.children[o.Child], m.unsaved = o.Entry, true
-			m.log.set(o.Entry, runlog.Running)
-			m.log.changedBytes, o.input = m.log.changedBytes+len(o.input), nil
+		if isRequest(o.Entry) && o.State == runlog.Waiting {
+			if err := m.sendRequest(o); fault.IsAgain(err) {
+				m.turn.Warn("a run waits for the end of an upgrade", err)
+				m.parking = err
+				return nil
+			} else if err != nil {
+				return err
+			}
 			if err := m.saveIfLarge(); err != nil {
 				return err
 			}
 		}
 	}
-	m.run.queue = slices.DeleteFunc(m.run.queue, func(o *operation) bool { return o.Kind == runlog.Child || !o.Open() })
+	m.run.queue = slices.DeleteFunc(m.run.queue, func(o *operation) bool { return isRequest(o.Entry) || !o.Open() })
 	return nil
 }
 
@@ -106,7 +115,7 @@ func (m *machine) isExecuting(o *operation) bool {
 var errExited = errors.New("the step has ended its goroutine")
 
 //go:noinline
-func execute(ctx context.Context, o *operation, key string, ended *atomic.Bool, outcomes chan<- outcome) {
+func execute(ctx context.Context, within turn.Attempt, o *operation, key string, ended *atomic.Bool, outcomes chan<- outcome) {
 	out := outcome{step: o, failure: attempt.Failure{Err: mistake{errExited}}}
 	defer func() {
 		if !ended.Swap(true) {
@@ -114,7 +123,10 @@ func execute(ctx context.Context, o *operation, key string, ended *atomic.Bool, 
 		}
 	}()
 	out.failure = turn.Call(o.policy, func() (err error) {
-		out.value, err = o.do(ctx, key)
+		out.asked, err = within(ctx, func(ctx context.Context) (err error) {
+			out.value, err = o.do(ctx, key)
+			return err
+		})
 		return err
 	})
 	if err := out.failure.Err; err != nil && errors.Is(context.Cause(ctx), fleet.ErrTimeout) {
@@ -138,7 +150,11 @@ func (m *machine) extendTimeout() {
 // collect records an outcome and all others that are ready, so that they share a commit.
 func (m *machine) collect(o outcome) error {
 	for {
-		m.record(o)
+		if o.report == nil {
+			m.record(o)
+		} else if err := m.saveCursor(o.report); err != nil {
+			return err
+		}
 		if err := m.saveIfLarge(); err != nil {
 			return err
 		}
@@ -150,15 +166,26 @@ func (m *machine) collect(o outcome) error {
 	}
 }
 
+// release forgets an attempt that has ended.
+func (m *machine) release(e *runlog.Entry) {
+	m.executing[e].cancel()
+	close(m.executing[e].ctx.over)
+	delete(m.executing, e)
+}
+
 func (m *machine) record(o outcome) {
 	e := o.step.Entry
-	m.executing[e].cancel()
-	delete(m.executing, e)
+	m.release(e)
 	m.unsaved, m.heard = true, min(m.heard, time.Now().UnixMicro()-1) // it may have sent a message this very moment
 	switch {
 	case o.failure.Err == nil:
+		if o.asked != nil {
+			m.turn.Attach(e, turn.Effects{Commit: o.asked, Refused: ifRefused(*e, o.step.policy)})
+		}
 		e.Attempts++
 		m.log.succeed(e, o.value)
+	case e.Withdrawn:
+		m.log.fail(e, errWithdrawn())
 	case o.interrupted:
 		m.log.set(e, runlog.Waiting)
 	default:
@@ -172,24 +199,53 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 		_, mistaken = panicked.Value.(mistake)
 		m.turn.Warn("a step panics", fmt.Errorf("step %q: %w\n%s", o.Name, f.Err, panicked.Stack))
 	}
-	next := f.Next(store.InboxEntry{Attempts: o.Attempts - o.Forgiven}, time.Now(), rand.Float64())
-	if o.Attempts = o.Forgiven + next.Attempts; f.Kind != attempt.Snooze {
-		o.Error = runlog.NewError(f.Err)
-	}
-	switch last := next.Parked; {
-	case mistaken, last && o.Kind == runlog.Undo, last && o.policy.Halt && f.Kind != attempt.Permanent:
+	switch state := countFailure(o.Entry, o.policy, f); {
+	case mistaken, state == runlog.Parked:
+		o.Due = 0
 		m.log.set(o.Entry, runlog.Parked)
-		// Only the text, since the step's error says nothing about the turn's event.
-		m.parking = cmp.Or(m.parking, fleet.Permanent(fmt.Errorf("step %q: %s", o.Name, f.Err.Error())))
-	case last:
+		m.parking = cmp.Or(m.parking, parkedAt(o.Name, f.Err))
+	case state == runlog.Failed:
 		m.log.end(o.Entry, runlog.Failed)
 		m.turn.Warn("a step has failed for good", fmt.Errorf("step %q: %w", o.Name, f.Err))
 	default:
 		if f.Kind != attempt.Snooze {
 			m.turn.Retrying(o.Attempts, fmt.Errorf("step %q: %w", o.Name, f.Err))
 		}
-		o.Due = next.RetryAt.UnixMicro()
 		m.log.set(o.Entry, runlog.Waiting)
+	}
+}
+
+// countFailure notes a failed attempt in its entry, and returns the state that follows.
+func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.State {
+	next := f.Next(store.InboxEntry{Attempts: e.Attempts - e.Forgiven}, time.Now(), rand.Float64())
+	if e.Attempts = e.Forgiven + next.Attempts; f.Kind != attempt.Snooze {
+		e.Error = runlog.NewError(f.Err)
+	}
+	switch {
+	case !next.Parked:
+		e.Due = next.RetryAt.UnixMicro()
+		return runlog.Waiting
+	case e.Kind == runlog.Undo, p.Halt && f.Kind != attempt.Permanent:
+		return runlog.Parked
+	}
+	return runlog.Failed
+}
+
+// parkedAt has only the text, since the step's error says nothing about the turn's event.
+func parkedAt(step string, err error) error {
+	return fleet.Permanent(fmt.Errorf("step %q: %s", step, err.Error()))
+}
+
+// ifRefused returns [turn.Effects.Refused] for a step as it was before its success.
+func ifRefused(e runlog.Entry, p attempt.Policy) func(error) (*runlog.Entry, error) {
+	return func(refusal error) (*runlog.Entry, error) {
+		switch e.State = countFailure(&e, p, fault.Classify(refusal, p)); e.State {
+		case runlog.Parked:
+			return &e, parkedAt(e.Name, refusal)
+		case runlog.Failed:
+			e.Ended = time.Now().UnixMicro()
+		}
+		return &e, nil
 	}
 }
 
@@ -220,6 +276,10 @@ func (m *machine) windDown() {
 		m.extendTimeout()
 		select {
 		case o := <-m.outcomes:
+			if o.report != nil {
+				m.refuseCursor(o.report)
+				continue
+			}
 			m.record(o)
 			suspended = m.turn.Rescue(m.log.takeChanged()) && suspended
 		case <-cancelled:
@@ -233,7 +293,11 @@ func (m *machine) abandonSteps() {
 	for _, x := range m.executing {
 		x.cancel()
 	}
-	for range m.executing {
-		<-m.outcomes
+	for len(m.executing) > 0 {
+		if o := <-m.outcomes; o.report != nil {
+			m.refuseCursor(o.report)
+		} else {
+			m.release(o.step.Entry)
+		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/runlog"
@@ -26,6 +27,9 @@ const (
 // workflow is a definition without its types.
 type workflow struct {
 	turn.Settings
+	name    string
+	fleet   *fleet.Fleet
+	process *process.Process
 	build   string
 	policy  func([]fleet.Option) (attempt.Policy, error)
 	accepts func(input json.RawMessage) error
@@ -43,7 +47,7 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 	if run == nil {
 		panic(fmt.Sprintf("flow: the workflow %q has no function", name))
 	}
-	w := &workflow{build: newBuild(name), accepts: starts[In], run: func(r *Run, input *runlog.Entry) (json.RawMessage, error) {
+	w := &workflow{name: name, fleet: f, process: hidden.Of(f).Process(), build: newBuild(name), accepts: starts[In], run: func(r *Run, input *runlog.Entry) (json.RawMessage, error) {
 		in, err := read[In](r, input)
 		r.require("the input of", name, err)
 		out, err := run(r, in)
@@ -56,7 +60,9 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 	}}
 	w.Settings, w.policy = hidden.Of(f).DefineWorkflow(name, opts, w.takeTurn)
 	w.MaxSteps, w.MaxBytes = cmp.Or(w.MaxSteps, 10_000), cmp.Or(w.MaxBytes, 16<<20)
-	return fleet.NewMethod[In, Out](f, name, fleet.Start)
+	start := fleet.NewMethod[In, Out](f, name, fleet.Start)
+	hidden.Of(start).Workflow = w
+	return start
 }
 
 // WithJournalLimit bounds a run's journal: its steps of all kinds, 10,000 by default, and the bytes of
@@ -89,6 +95,17 @@ var errNoWorkflow = &store.InvalidError{Field: "workflow", Reason: "is nil"}
 
 func encode[T any](value T) (json.RawMessage, error) {
 	text, err := statejson.New(reflect.TypeFor[T]()).Encode("{}", new(string), &value)
+	return json.RawMessage(text), cmp.Or(err, checkSize(len(text)))
+}
+
+// encodeAny is encode by the type of what value holds.
+func encodeAny(value any) (json.RawMessage, error) {
+	if value == nil {
+		return json.RawMessage("null"), nil
+	}
+	typed := reflect.New(reflect.TypeOf(value))
+	typed.Elem().Set(reflect.ValueOf(value))
+	text, err := statejson.New(typed.Type().Elem()).Encode("{}", new(string), typed.Interface())
 	return json.RawMessage(text), cmp.Or(err, checkSize(len(text)))
 }
 
@@ -130,7 +147,7 @@ func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	case renamed == nil && !r.dry:
 		e.Fitted = true
 		r.m.log.touch(e)
-	case e.Kind == runlog.Child:
+	case isRequest(e):
 		err = statejson.CheckKnown(text, t)
 	}
 	if err == nil && renamed != nil && !r.dry {

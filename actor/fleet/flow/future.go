@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/internal/runlog"
 )
 
-// Future is a step, timer, message or child that a run can wait for. Like its [Run], it is for the
+// Future is a step, timer, message, child or call that a run can wait for. Like its [Run], it is for the
 // goroutine of the workflow's function.
 type Future[T any] struct{ o *operation }
 
@@ -30,8 +30,11 @@ func (f *Future[T]) await() (value T, err error) {
 	if err := r.await(f.o); err != nil {
 		return value, err
 	}
+	if _, empty := any(value).(struct{}); f.o.Kind == runlog.Call && len(f.o.Value) == 0 && !empty {
+		return value, &StepError{Step: f.o.Name, Err: errNoValue}
+	}
 	value, err = read[T](r, f.o.Entry) // also the first time, so that replays see the same
-	r.require(string(f.o.Kind), f.o.Name, err)
+	r.requireFit(f.o.Kind, f.o.Name, err)
 	return value, nil
 }
 

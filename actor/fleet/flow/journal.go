@@ -18,6 +18,8 @@ type journal struct {
 
 	named    map[string]*runlog.Entry    // all but the input and messages
 	children map[string]*runlog.Entry    // that run, by id
+	calls    map[string]*runlog.Entry    // that wait for their replies, by the ids of their events
+	answered map[string]bool             // the events of questions
 	unread   map[string][]*runlog.Entry  // messages, by name
 	arrived  map[[2]string]*runlog.Entry // all messages, by name and event id
 	digests  map[string]*runlog.Entry    // children
@@ -33,6 +35,7 @@ func newJournal(entries []*runlog.Entry) *journal {
 	l := &journal{
 		named: make(map[string]*runlog.Entry, len(entries)), children: make(map[string]*runlog.Entry),
 		unread: make(map[string][]*runlog.Entry), arrived: make(map[[2]string]*runlog.Entry), digests: make(map[string]*runlog.Entry),
+		calls: make(map[string]*runlog.Entry), answered: make(map[string]bool),
 	}
 	for _, e := range entries {
 		l.index(e)
@@ -60,12 +63,20 @@ func (l *journal) index(e *runlog.Entry) {
 		if l.digests[e.Digest] = e; e.State == runlog.Running {
 			l.children[e.Child] = e
 		}
+	case runlog.Call:
+		if l.digests[e.Digest] = e; e.State == runlog.Running {
+			l.calls[e.Event] = e
+		}
+	case runlog.Answer:
+		if e.Event != "" {
+			l.answered[e.Event] = true
+		}
 	}
 	l.named[e.Name] = e
 }
 
 func (l *journal) measure(e *runlog.Entry) int {
-	size := len(e.Value)
+	size := len(e.Value) + sizeOfCursors(e.Cursors)
 	if e.Error != nil {
 		size += len(e.Error.Text)
 		for _, cause := range e.Error.Causes {
@@ -95,12 +106,14 @@ func (l *journal) set(e *runlog.Entry, state runlog.State) {
 }
 
 func (l *journal) end(e *runlog.Entry, state runlog.State) {
-	e.Ended = time.Now().UnixMicro()
+	if e.Ended = time.Now().UnixMicro(); e.Kind == runlog.Call {
+		delete(l.calls, e.Event)
+	}
 	l.set(e, state)
 }
 
 func (l *journal) succeed(e *runlog.Entry, value json.RawMessage) {
-	e.Value = value
+	e.Value, e.Cursors = value, nil
 	l.end(e, runlog.Done)
 }
 

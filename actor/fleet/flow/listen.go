@@ -12,18 +12,20 @@ import (
 // Events wait in the inbox until the turn before theirs has ended, which takes as long as steps execute. This
 // file lets a function that waits for one get it meanwhile.
 
-// awaitsEvents reports whether a message or the end of a child could end the wait for o. o may be nil.
+// awaitsEvents reports whether a message, a question, a reply or the end of a child could end the wait for o. o may be nil.
 func (o *operation) awaitsEvents() bool {
 	return slices.ContainsFunc(o.choices(), func(c *operation) bool { return c.Open() && isEvent(c.Entry) })
 }
 
-func isEvent(e *runlog.Entry) bool { return e.Kind == runlog.Receive || e.Kind == runlog.Child }
+func isEvent(e *runlog.Entry) bool {
+	return e.Kind == runlog.Receive || e.Kind == runlog.Answer || isRequest(e)
+}
 
 // awaitedChildren returns [runlog.Header.Awaits].
 func (m *machine) awaitedChildren() (ids []string) {
 	const most = 16
 	for _, o := range m.run.awaited.choices() {
-		if o.Child == "" || !o.Open() || len(ids) == most || m.isClosing() {
+		if o.Child == "" || o.Kind != runlog.Child || !o.Open() || len(ids) == most || m.isClosing() {
 			return nil
 		}
 		ids = append(ids, o.Child)
@@ -50,21 +52,28 @@ func (m *machine) listen() (news bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	if all {
-		m.heard = now
+	if err = m.take(events); all {
+		m.heard = max(m.heard, now)
 	}
-	return all || len(events) > 0, m.take(events)
+	return all || len(events) > 0, err
 }
 
 // take stores events that are not the turn's own. One that the run refuses stays for a turn of its own.
 func (m *machine) take(events []turn.Event) error {
 	for _, e := range events {
 		var err error
-		if e.Cause == turn.Messaged {
+		switch e.Cause {
+		case turn.Messaged:
 			err = m.keepMessage(e)
-		} else if ends, failure := m.turn.EndedChild(e); failure != nil {
-			return failure
-		} else {
+		case turn.Asked:
+			err = m.answer(e)
+		case turn.Replied:
+			m.takeReply(e)
+		default:
+			ends, failure := m.turn.EndedChild(e)
+			if failure != nil {
+				return failure
+			}
 			m.endChildren(ends, e)
 		}
 		if errors.Is(err, turn.ErrRefused) {

@@ -116,8 +116,15 @@ func (m *machine) deliver(e turn.Event) error {
 		}
 	case turn.Messaged:
 		return m.keepMessage(e)
+	case turn.Asked:
+		if err := m.answer(e); err != errParking { // then it is the event that parks the run
+			return err
+		}
+	case turn.Replied:
+		m.takeReply(e)
 	case turn.Woken:
 		m.heard = e.At.UnixMicro()
+		return m.lookForReplies(false)
 	case turn.Cancelled:
 		return m.cancel()
 	case turn.Resumed:
@@ -127,6 +134,7 @@ func (m *machine) deliver(e turn.Event) error {
 				m.log.set(entry, runlog.Waiting)
 			}
 		}
+		return m.lookForReplies(true)
 	case turn.Retried:
 		if step := m.log.named[m.header.RetryFrom]; step != nil {
 			m.retry(step)
@@ -206,8 +214,12 @@ func (m *machine) advance() error {
 		case m.run.awaited != nil && m.settle(m.run.awaited):
 			m.run.proceed()
 		default:
+			if !m.run.presented {
+				m.parking, m.run.presented = m.present(), true
+			}
 			return nil
 		}
+		m.run.presented = false
 		if m.parking = m.run.fault; m.parking == nil && m.Verify {
 			m.parking = m.verify()
 		}

@@ -94,7 +94,7 @@ func (r *Run) place(u use, e *runlog.Entry) position {
 	if e != nil {
 		r.disordered, r.furthest = r.disordered || e.Place < r.furthest, max(r.furthest, e.Place)
 	}
-	if u.kind != runlog.Step && u.kind != runlog.Child && u.kind != runlog.Receive { // the others can stand in for each other
+	if u.kind == runlog.Sleep || u.kind == runlog.First || u.kind == runlog.Undo { // they can stand in for each other
 		return p
 	}
 	p.site = callSite()
@@ -136,7 +136,7 @@ func (r *Run) checkGap(u use, e *runlog.Entry, at site) (reordered bool) {
 		r.require(string(u.kind), u.entryName(), fmt.Errorf("this repeated name has changed its place beside %q: %s", crossed.Name, outsideSteps))
 	case at == before.site || before.reordered:
 		return true
-	case u.kind == runlog.Receive && r.keepsGap(before, e): // each takes the next message, wherever it stands
+	case (u.kind == runlog.Receive || u.kind == runlog.Answer) && r.keepsGap(before, e): // each takes the next message, wherever it stands
 		return false
 	}
 	r.refuseMove(u, crossed)

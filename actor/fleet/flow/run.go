@@ -36,11 +36,13 @@ type Run struct {
 	sawCancel bool
 	refusals  int // how often the function has got ErrCancelled
 	path
+	display
 
 	// Why the function has paused: it waits, cannot go on, or else has returned.
 	awaited *operation
 	fault   error
 	result  json.RawMessage
+	next    json.RawMessage // the input, if it continues as new
 	failure *runlog.Error
 	culprit string // the step whose error it returned, or else the last whose failure it saw
 
@@ -67,9 +69,11 @@ type operation struct {
 	message string // of a receive
 	accepts func(json.RawMessage) error
 
-	definition string // of a child
-	input      json.RawMessage
-	digest     string // of this replay's input
+	to     turn.Address // of a child or call; of an answer, the kind
+	input  json.RawMessage
+	digest string // of this replay's input
+
+	decide func(input json.RawMessage) (reply json.RawMessage, err error) // of an answer
 
 	rivals []*operation // of First
 }
@@ -130,7 +134,10 @@ func (r *Run) call() {
 	}()
 	r.executing.Store(true)
 	fault = turn.Call(attempt.Policy{}, func() (err error) {
-		if r.result, err = r.m.workflow.run(r, r.m.log.entries[0]); err != nil {
+		r.result, err = r.m.workflow.run(r, r.m.log.entries[0])
+		if c, ok := errors.AsType[continuation](err); ok {
+			r.next = c.input
+		} else if err != nil {
 			r.failure = runlog.NewError(err)
 			if step, ok := errors.AsType[*StepError](err); ok {
 				r.culprit = step.Step
@@ -188,7 +195,7 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	name = u.entryName()
 	e, found := r.m.log.named[name]
 	if found && e.Kind != kind {
-		r.require(string(kind), name, fmt.Errorf("the journal has a %s of that name", e.Kind))
+		r.requireFit(kind, name, fmt.Errorf("the journal has a %s of that name", e.Kind))
 	}
 	if !found && !r.dry {
 		if r.stopIfDoomed(); r.refuses(kind, name) {
@@ -196,6 +203,7 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 		}
 	}
 	if !found && r.dry {
+		r.scout.pass(kind, name)
 		if r.unknown++; r.unknown > closingSteps {
 			r.abort(errors.New("the dry run has left the journal"))
 		}
@@ -232,7 +240,7 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 	e := m.log.add(&runlog.Entry{Kind: kind, Name: name, Skips: r.lastUnreached()})
 	// A step that a deployment has added must not cut off the way to the compensations.
 	catchesUp := kind == runlog.Step && !r.sawCancel && len(r.undos) < m.log.undos
-	if m.isClosing() && kind != runlog.Undo && kind != runlog.Change && !catchesUp {
+	if m.isClosing() && !isOwed(kind) && kind != runlog.Change && !catchesUp {
 		m.log.end(e, runlog.Cancelled)
 	}
 	return e

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"errors"
+	"fmt"
 
 	"github.com/quorate/quorate/internal/runlog"
 )
@@ -12,6 +13,11 @@ type scout struct {
 	denied *runlog.Entry   // a marker that it takes for false, or nil
 	added  int             // operations that the journal lacks, before the last that it has
 	inputs map[string]bool // the digests of children, if it collects those
+
+	// For Check.
+	passed []string // the steps that the journal lacks
+	behind int      // how many of those came before the last entry that it has
+	misfit error    // a stored entry that the code cannot read, whatever has led to it
 }
 
 // collects reports whether it goes on beyond the journal, to see the inputs of children. s may be nil.
@@ -50,6 +56,21 @@ func (s *scout) skips(o *operation) bool {
 	return o.Open() || o.isDetached || o.Skips > 0 && r.lastUnreached() >= o.Skips
 }
 
+// pass is called for each operation that the journal lacks. s may be nil.
+func (s *scout) pass(kind runlog.Kind, name string) {
+	if s != nil && kind != runlog.Undo && kind != runlog.Change {
+		s.passed = append(s.passed, name)
+	}
+}
+
+// requireFit is [Run.require] for an entry that does not fit the code.
+func (r *Run) requireFit(kind runlog.Kind, name string, err error) {
+	if err != nil && r.scout != nil {
+		r.scout.misfit = fmt.Errorf("%s %.250q: %w", kind, name, err)
+	}
+	r.require(string(kind), name, err)
+}
+
 var errExplored = errors.New("the scout has come to all entries")
 
 // note is called for each entry that the function comes to. s may be nil.
@@ -57,7 +78,7 @@ func (s *scout) note(r *Run) {
 	if s == nil || s.collects() {
 		return
 	}
-	if s.added = r.unknown; len(r.declared) == len(r.m.log.named) {
+	if s.added, s.behind = r.unknown, len(s.passed); len(r.declared) == len(r.m.log.named) {
 		r.abort(errExplored)
 	}
 }

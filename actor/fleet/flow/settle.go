@@ -121,7 +121,7 @@ func (m *machine) nextWake() int64 {
 	if m.returned && m.run.awaited == nil {
 		return time.Now().UnixMicro()
 	}
-	return earlier(m.nextDeadline(), m.nextAttempt())
+	return earlier(earlier(m.nextDeadline(), m.nextAttempt()), m.nextLook())
 }
 
 // nextAlarm is nextWake while steps execute.

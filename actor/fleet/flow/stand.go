@@ -52,9 +52,9 @@ func (m *machine) stateOf(o *operation) record.StepState {
 		return record.StepParked
 	case m.executing[o.Entry].hung:
 		return record.StepHung
-	case o.Kind == runlog.Receive:
+	case o.Kind == runlog.Receive, o.Kind == runlog.Answer:
 		return record.StepReceiving
-	case o.Kind == runlog.Child:
+	case isRequest(o.Entry):
 		return record.StepAwaiting
 	case o.Attempts > o.Forgiven:
 		return record.StepRetrying

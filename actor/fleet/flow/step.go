@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/runlog"
 )
 
@@ -103,25 +102,5 @@ func dueAfter(d time.Duration) int64 { return time.Now().Add(max(d, 0)).UnixMicr
 // Spawn starts a workflow or a [fleet.Job] as a child, which any process may run. A run that fails or is
 // cancelled cancels its children, and waits for them before it compensates. They outlive one that succeeds.
 func Spawn[In, Out any](r *Run, name string, child *fleet.Method[In, Out], in In) *Future[Out] {
-	if child == nil {
-		r.require("child", name, errNoWorkflow)
-		return &Future[Out]{r.detached(runlog.Child, name)}
-	}
-	to := hidden.Of(child)
-	if to.Kind != fleet.Start {
-		r.require("child", name, errors.New("the method starts neither a workflow nor a job"))
-	}
-	o, _ := r.declare(runlog.Child, name)
-	input, err := encode(in)
-	if err == nil {
-		r.checkInput(o, name, input)
-	}
-	if o.State == runlog.Waiting || o.State == runlog.Cancelled { // see reopenLosers
-		o.definition, o.input = to.Definition, input
-	}
-	if o.State == runlog.Waiting {
-		r.require("the input of child", name, err)
-		r.queue = append(r.queue, o)
-	}
-	return &Future[Out]{o}
+	return request(r, runlog.Child, name, child, "", in)
 }

@@ -158,7 +158,9 @@ func (o Operator) nextRun(ctx context.Context, x *store.Execution) (*store.Execu
 	if e == nil {
 		return nil, err
 	}
-	return record.Restarted(x), nil
+	next := record.Restarted(x)
+	record.Adopt(next, e)
+	return next, nil
 }
 
 // withdrawAll keeps the events that wait from restarting an execution that is terminated.

@@ -144,6 +144,8 @@ func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry) erro
 		s.Changed[0].Child.Result = store.Object{} // which may be why the event was parked
 		s.Family.Apply(s.Changed)
 		s.Family.Save(&s.Commit, func() bool { return false }) // that is for its owner to decide
+	case record.ClaimsID(x, e):
+		s.Decline(e, record.Discarded)
 	case !x.Status.Finished():
 		s.Abort(record.Discarded, !record.HasStarted(x))
 		s.Ended()

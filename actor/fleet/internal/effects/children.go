@@ -14,22 +14,26 @@ func (s *Step) Spawn(definition string, data any) (id string) {
 	if err != nil {
 		return ""
 	}
+	s.startChild(definition, e.ID, record.Parent{Definition: s.Commit.Execution.DefinitionID, ID: s.ID}, e)
+	return e.ID
+}
+
+func (s *Step) startChild(definition, id string, p record.Parent, e store.Event) {
 	x := s.Commit.Execution
-	s.Check(record.NameParent(&e, record.Parent{Definition: x.DefinitionID, ID: s.ID}))
+	s.Check(record.NameParent(&e, p))
 	record.RunningChildren.Set(x, int64(s.Running()+1))
 	if s.Rules != nil && s.Rules.Knows(record.ChildPrefix+definition) {
 		s.Check(record.Await(x, definition))
 	}
-	s.Changed = append(s.Changed, store.ChildRow{Position: s.Spawned() + 1, ID: e.ID, Child: store.Child{RootPath: definition, Submachine: true}})
-	s.Commit.Sends = append(s.Commit.Sends, store.Send{DefinitionID: definition, ExecutionID: e.ID, Event: e})
-	return e.ID
+	s.Changed = append(s.Changed, store.ChildRow{Position: s.Spawned() + 1, ID: id, Child: store.Child{RootPath: definition, Submachine: true}})
+	s.Commit.Sends = append(s.Commit.Sends, store.Send{DefinitionID: definition, ExecutionID: id, Event: e})
 }
 
-// SpawnKeyed is Spawn for a child whose id follows from key, and not from the event that is handled.
-func (s *Step) SpawnKeyed(key, definition string, data any) string {
-	defer func(id string, events int) { s.Event.ID, s.events = id, events }(s.Event.ID, s.events)
+// Keyed lets the ids of events follow from key, and not from the event that is handled, until restore is called.
+func (s *Step) Keyed(key string) (restore func()) {
+	id, events := s.Event.ID, s.events
 	s.Event.ID, s.events = key, 0
-	return s.Spawn(definition, data)
+	return func() { s.Event.ID, s.events = id, events }
 }
 
 // Running returns how many children have not ended.
@@ -52,7 +56,7 @@ func (s *Step) ChildEnded(e *store.Event) (bool, error) {
 		return false, fault.Permanent(err)
 	}
 	row, found, err := s.Family.FindRunning(c.ID)
-	if !found {
+	if !found || !record.IsEndFor(s.Commit.Execution, e) {
 		return false, err
 	}
 	row.Child.Finished, row.Child.Outcome, row.Child.Result = true, c.Outcome, c.Result
@@ -65,7 +69,20 @@ func (s *Step) ChildEnded(e *store.Event) (bool, error) {
 func (s *Step) TellParent() {
 	x := s.Commit.Execution
 	if p, ok := record.ParentOf(x); ok {
-		s.send(time.Time{}, "", p.Definition, p.ID, record.ChildPrefix+x.DefinitionID, record.EndOf(x))
+		s.tell(p, record.EndOf(x))
+	}
+}
+
+func (s *Step) tell(p record.Parent, end record.Child) {
+	if s.send(time.Time{}, "", p.Definition, p.ID, record.ChildPrefix+end.Definition, end); s.Err == nil {
+		record.AddressEnd(&s.Commit.Sends[len(s.Commit.Sends)-1].Event, p)
+	}
+}
+
+// CancelChild asks a child to end.
+func (s *Step) CancelChild(row store.ChildRow) {
+	if s.SendUrgent(row.Child.RootPath, row.ID, record.CancelKind); s.Err == nil {
+		record.SignCancel(&s.Commit.Sends[len(s.Commit.Sends)-1].Event, record.AsParent(s.Commit.Execution))
 	}
 }
 
@@ -82,7 +99,7 @@ func (s *Step) CancelChildren() {
 	running, err := s.Family.FirstRunning(record.CancelledUpTo.Of(x), limit, s.Changed)
 	s.Check(err)
 	for _, row := range running {
-		s.SendUrgent(row.Child.RootPath, row.ID, record.CancelKind)
+		s.CancelChild(row)
 	}
 	if len(running) == limit {
 		upTo = running[limit-1].Position

@@ -29,6 +29,7 @@ type Family struct {
 	stored  int64                     // rows in the table; any beyond are left from an earlier parent with this id
 	count   int64                     // of all children
 	inline  map[string]store.ChildRow // those of the JSON, and those that have changed; nil before open
+	earlier []store.ChildRow          // were among those, until a later child got their id
 	other   store.Object              // entries of the JSON that are no children
 	running map[string]store.ChildRow // rows that were looked up; zero if there is no such running child
 	rows    []store.ChildRow          // all rows, if they were read
@@ -70,6 +71,9 @@ func (f *Family) size() int64 {
 func (f *Family) Apply(changes []store.ChildRow) {
 	for _, row := range changes {
 		f.count = max(f.size(), row.Position)
+		if before, found := f.inline[row.ID]; found && before.Position != row.Position {
+			f.earlier = append(f.earlier, before)
+		}
 		f.inline[row.ID], f.changed = row, true
 	}
 }
@@ -152,7 +156,7 @@ func (f *Family) FirstRunning(after int64, limit int, changes []store.ChildRow) 
 		if err != nil {
 			return nil, err
 		}
-		if rows = append(rows, row); len(rows) >= limit+len(f.inline)+len(changes) { // so many may have ended since
+		if rows = append(rows, row); len(rows) >= limit+len(f.inline)+len(f.earlier)+len(changes) { // so many may have ended since
 			break
 		}
 	}
@@ -164,7 +168,7 @@ func (f *Family) FirstRunning(after int64, limit int, changes []store.ChildRow) 
 func (f *Family) overlay(rows, changes []store.ChildRow) []store.ChildRow {
 	byPosition := func(a, b store.ChildRow) int { return cmp.Compare(a.Position, b.Position) }
 	rows = slices.Clone(rows)
-	for _, row := range append(slices.SortedFunc(maps.Values(f.inline), byPosition), changes...) {
+	for _, row := range slices.Concat(f.earlier, slices.SortedFunc(maps.Values(f.inline), byPosition), changes) {
 		if i, found := slices.BinarySearchFunc(rows, row, byPosition); found {
 			rows[i] = row
 		} else {
@@ -180,7 +184,7 @@ func (f *Family) Save(c *store.Commit, mayMove func() bool) {
 		return
 	}
 	x, rows := c.Execution, f.overlay(nil, nil)
-	if f.stored == 0 {
+	if f.stored == 0 && len(f.earlier) == 0 { // an object holds an id only once
 		if object, err := f.object(rows); err == nil && (len(object.Raw()) <= maxInline || !mayMove()) {
 			x.Children = object
 			return

@@ -34,16 +34,25 @@ func (s *Step) AnswerCallers() {
 	s.Check(err)
 	// A large result for many calls would be too much for the commit. A wake event brings on the rest.
 	const maxBytes = 8 << 20
+	runs, bytes := record.CallingRuns(x), 0
 	for key, expires := range all {
-		if len(s.Commit.Replies)*len(data.Raw()) > maxBytes {
+		if bytes > maxBytes {
 			s.Check(record.SetCallers(x, all))
 			s.SendUrgent(x.DefinitionID, x.ID, record.WakeKind)
-			return
+			break
 		}
+		bytes += len(data.Raw())
 		delete(all, key)
 		expires = max(expires, time.Now().Add(record.ReplyLife).UnixMilli())
-		s.Commit.Replies = append(s.Commit.Replies, store.Reply{CallID: strings.TrimPrefix(key, record.CallerPrefix), Expires: time.UnixMilli(expires), Data: data})
+		r := store.Reply{CallID: strings.TrimPrefix(key, record.CallerPrefix), Expires: time.UnixMilli(expires), Data: data}
+		if run, found := runs[r.CallID]; found {
+			s.Commit.Sends = append(s.Commit.Sends, replies.ToRun(run, r))
+			delete(runs, r.CallID)
+		} else {
+			s.Commit.Replies = append(s.Commit.Replies, r)
+		}
 	}
+	s.Check(record.SetCallingRuns(x, runs))
 }
 
 // OutcomeOfRun returns the reply that stands for a finished run.

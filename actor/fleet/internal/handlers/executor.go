@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
@@ -137,6 +138,7 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 			return nil, nil, err
 		}
 	}
+	replies.Forward(&t.Next, t.events)
 	committed, err := t.Store.Commit(t.Ctx, &t.Next).Await(t.Ctx)
 	if err != nil {
 		return nil, nil, err
@@ -201,7 +203,11 @@ func (t *Executor) interruptJob() error {
 		return nil
 	}
 	cancel, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		return lifecycle.IsCancelRequest(e) && (c == nil || e.Seq > c.Event.Seq)
+		if c == nil {
+			return lifecycle.IsCancelRequest(e)
+		}
+		parent, _ := record.ParentIn(&c.Event.Event)
+		return lifecycle.IsCancelRequest(e) && e.Seq > c.Event.Seq && record.Cancels(&e.Event, parent)
 	})
 	if cancel != nil {
 		t.Cancel()

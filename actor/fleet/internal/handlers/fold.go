@@ -8,7 +8,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
-	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
@@ -61,7 +60,7 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		verdict, replied := t.Def.Decide(x, t.first, t.Next.Stops, e), len(t.Next.Replies)
 		out.Err, out.Suspended = t.variant.Apply(verdict, e), verdict == lifecycle.Wait
 		if record.IsCall(&e.Event) {
-			out.Err = t.answer(e, verdict, replied, out.Err)
+			out.Err = t.answer(e, verdict, replied, t.failCalledJob(e, verdict, out.Err))
 		}
 		if out.Err != nil || out.Suspended {
 			break
@@ -127,7 +126,7 @@ func (t *Executor) answer(e *store.InboxEntry, verdict lifecycle.Verdict, before
 	switch rejected, stepped := t.Rejected(err), verdict == lifecycle.Handle || verdict == lifecycle.Collect; {
 	case rejected != nil:
 		t.tracer.rejected(rejected)
-		r, err = replies.CallRejected.Encode(&e.Event, process.Rejection{Code: record.Storable(rejected.Code, record.MaxText), Message: record.Storable(rejected.Message, record.MaxText)})
+		r, err = replies.CallRejected.Encode(&e.Event, rejected.Storable())
 		// Only a commit finds out whether the handler saw the newest state.
 		t.ran = t.ran || isRemembered(t.State) && record.HasStarted(t.State)
 		if err == nil && record.IsHaltedBy(t.Next.Execution, e) {

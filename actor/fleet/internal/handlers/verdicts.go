@@ -34,6 +34,8 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		s := t.StepFor(e)
 		s.TellParent()
 		return t.Add(s)
+	case lifecycle.Decline:
+		return t.decline(e)
 	case lifecycle.Stray:
 		return t.stray(x, e)
 	case lifecycle.Ignore:
@@ -230,6 +232,9 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 	}
 	if err := t.Control.FindParent(t.Ctx, x); err != nil {
 		return fault.Unreachable(err)
+	}
+	if parent, _ := record.ParentOf(x); !record.Cancels(&e.Event, parent) {
+		return nil
 	}
 	if t.Def.Job && t.Def.OnFailure != nil {
 		// The job has failed before it was cancelled, and OnFailure may have undone half of its work.

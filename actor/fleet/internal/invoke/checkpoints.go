@@ -49,7 +49,7 @@ func JournalOf(ctx context.Context, name string) (*Journal, error) {
 		return nil, fault.Permanent(errNoHandler)
 	}
 	if c.InRun {
-		return nil, fault.Permanent(&store.InvalidError{Field: "ctx", Reason: "belongs to a workflow's step, which has no checkpoints; use several steps, or spawn a job"})
+		return nil, fault.Permanent(&store.InvalidError{Field: "ctx", Reason: "belongs to a workflow's step, which has only cursors; use several steps, or spawn a job"})
 	}
 	if err := names.Check("name", name, maxCheckpointName); err != nil {
 		return nil, fault.Permanent(err)

@@ -53,6 +53,8 @@ func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *stor
 	switch {
 	case wake && !ours, !wake && e.Name != "" && slices.Contains(stopped, e.Name):
 		return Ignore
+	case record.ClaimsID(x, e) && (!ours || x.ParentID != "" || record.IsWithdrawn(x, e)): // even if it is queued
+		return Decline
 	case !ours:
 		return Foreign
 	}
@@ -77,7 +79,8 @@ func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *stor
 // Restarts reports whether an event is handled as if its finished execution did not exist. That goes by
 // the definition, since an execution may have finished before it was marked as reusable.
 func (r *Rules) Restarts(x *store.Execution, e *store.InboxEntry) bool {
-	return r.Reuse && x.Status.Finished() && x.DefinitionID == r.Name && table[r.input(x, e)][record.Reusable] == Restart
+	return r.Reuse && x.Status.Finished() && x.DefinitionID == r.Name && table[r.input(x, e)][record.Reusable] == Restart &&
+		!(record.ClaimsID(x, e) && record.IsWithdrawn(x, e))
 }
 
 func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
@@ -90,6 +93,8 @@ func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
 		return ChildEnd
 	case record.IsOwn(e):
 		return Timer
+	case record.ClaimsID(x, e):
+		return Claim
 	case finished && record.StartsChild(e): // before the end it is like any other start
 		return ChildStart
 	case r.Reuse && record.IsWithdrawn(x, e):
@@ -132,7 +137,8 @@ func (r *Rules) MayCreate(e *store.InboxEntry) bool {
 // MayRestart reports whether an event is for the next run of a finished execution, as far as that can
 // be told without the definition.
 func MayRestart(x *store.Execution, e *store.InboxEntry) bool {
-	return e.DefinitionID == x.DefinitionID && !record.IsOwn(e) && !record.IsWithdrawn(x, e) && !record.StartsChild(e) && !beganRun(x, e) && !joins(x, e)
+	return e.DefinitionID == x.DefinitionID && !record.IsOwn(e) && !record.IsWithdrawn(x, e) &&
+		(record.ClaimsID(x, e) || !record.StartsChild(e) && !beganRun(x, e) && !joins(x, e))
 }
 
 // beganRun reports whether an event is the one that began an execution's run.

@@ -17,6 +17,7 @@ const (
 	Ordinary                // any other of the application's
 	Withdrawn               // one that was cancelled with an earlier run
 	ChildStart              // one that names a parent
+	Claim                   // such a one at an id that the parent has chosen, unless it has made the execution its child
 	Timer
 	ChildEnd
 	CancelRequest
@@ -42,6 +43,7 @@ const (
 	Restart    Verdict = "restart"     // the next run takes the input, as a queued one
 	Cancel     Verdict = "cancel"      // OnCancel runs, or the execution ends
 	TellParent Verdict = "tell parent" // unless it knew one when it ended
+	Decline    Verdict = "decline"     // the parent hears that the id is taken
 	Complete   Verdict = "complete"    // parent, children and callers hear of the end, if they have not
 	Halt       Verdict = "halt"
 	End        Verdict = "end"
@@ -58,6 +60,7 @@ var table = [inputs][record.Phases]Verdict{
 	Ordinary:      {Stray, Handle, Wait, Wait, Stray, Stray},
 	Withdrawn:     {Ignore, Ignore, Wait, Wait, Ignore, Ignore},
 	ChildStart:    {Handle, Handle, Wait, Wait, TellParent, TellParent},
+	Claim:         {Handle, Decline, Decline, Decline, Decline, Restart},
 	Timer:         {Ignore, Handle, Wait, Wait, Ignore, Ignore},
 	ChildEnd:      {Ignore, Collect, Wait, Wait, Ignore, Ignore},
 	CancelRequest: {Cancel, Cancel, Wait, Wait, Ignore, Restart},

@@ -92,6 +92,7 @@ func (p *Process) Entries(ctx context.Context, seqs []int64, parked bool) ([]sto
 func (p *Process) Drop(ctx context.Context, events []*store.InboxEntry, answers []store.Reply) error {
 	var writes []*actor.DoneFuture
 	if len(answers) > 0 {
+		defer p.forwardReplies(ctx, events)
 		for _, e := range events {
 			if record.IsCall(&e.Event) {
 				writes = append(writes, p.Store.Reply(ctx, e, answers[len(writes)]))

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/record"
 )
 
 // Process is one fleet's share of the world. Its fields are set before it is used.
@@ -25,6 +26,9 @@ type Process struct {
 	// Reject is fleet.Reject, and Rejected finds what it made in an error, or returns nil.
 	Reject   func(code, message string) error
 	Rejected func(error) *Rejection
+
+	Questions       Questions
+	withoutPrevious sync.Map // by definition, when HasPreviousRelease last found none
 
 	Replies replies.Hub
 	Answers atomic.Bool // it has handlers for calls, or has answered one
@@ -56,6 +60,11 @@ type Handling struct {
 type Rejection struct {
 	Code    string `json:"code"`
 	Message string `json:"message"`
+}
+
+// Storable returns it as a reply holds it.
+func (r Rejection) Storable() Rejection {
+	return Rejection{Code: record.Storable(r.Code, record.MaxText), Message: record.Storable(r.Message, record.MaxText)}
 }
 
 // News limits log lines about what may hold for many events to one a minute.

@@ -3,7 +3,6 @@
 package runs
 
 import (
-	"cmp"
 	"errors"
 	"sync/atomic"
 	"time"
@@ -37,10 +36,11 @@ func Define(d *handlers.Definition, takeTurn turn.Handler) func(*invoke.Task) at
 type executor struct {
 	handlers.Executor
 	takeTurn turn.Handler
-	sawEarly *atomic.Bool            // this process has parked a message before the start of a run of the workflow
-	turn     atomic.Pointer[runTurn] // the one under way
-	start    string                  // of the run that the last turn has written
-	unsaved  []*runlog.Entry         // what a turn has put into its latest commit, until that is stored
+	sawEarly *atomic.Bool                   // this process has parked a message before the start of a run of the workflow
+	turn     atomic.Pointer[runTurn]        // the one under way
+	start    string                         // of the run that the last turn has written
+	unsaved  []*runlog.Entry                // what a turn has put into its latest commit, until that is stored
+	asked    map[*runlog.Entry]turn.Effects // by steps, with their outcomes
 }
 
 func (t *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
@@ -58,27 +58,6 @@ func (t *executor) Commit() (stopped, set []string, err error) {
 		t.rescue(nil)
 	}
 	return stopped, set, err
-}
-
-// keepOutcomes stores only the outcomes of steps from a commit that cannot be stored, so that those steps
-// do not run again. It returns the refusal, unless the database fails.
-func (t *executor) keepOutcomes(refusal error) error {
-	outcomes := outcomesAmong(t.unsaved)
-	if t.unsaved = nil; len(outcomes) == 0 {
-		return refusal
-	}
-	c := &store.Commit{Execution: t.State.Clone()}
-	h, _, err := runlog.HeaderOf(t.State) // it counts them, since a commit goes before each step
-	if err := cmp.Or(err, runlog.Write(t.Store.Sync(), c, h, outcomes, nil)); err != nil {
-		return errors.Join(refusal, err)
-	}
-	switch committed, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx); {
-	case err == nil:
-		t.State = committed.Execution()
-	case !attempt.Refused(err):
-		return fault.Unreachable(err)
-	}
-	return refusal
 }
 
 // Cache leaves out a run that sleeps for long.
@@ -110,7 +89,7 @@ func (t *executor) Interrupt() error {
 	asked := false
 	_, err = t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
 		now.hangs.see(e)
-		asked = asked || lifecycle.IsCancelRequest(e) && e.Seq > now.call.Event.Seq
+		asked = asked || lifecycle.IsCancelRequest(e) && e.Seq > now.call.Event.Seq && record.Cancels(&e.Event, now.parent)
 		return false
 	})
 	if asked || now.held.Load() && x != nil && x.Status != store.StatusSuspended {

@@ -97,12 +97,17 @@ func (t *runTurn) readUnseen(seqs []int64, parked bool) (rows []store.InboxEntry
 	return rows, len(seqs) > chunk, nil
 }
 
-// forRun returns the messages and ends of children among rows. The other events keep their own turns.
+// isNews reports whether the events of a cause are those that a function waits for.
+func isNews(c turn.Cause) bool {
+	return c == turn.Messaged || c == turn.ChildEnded || c == turn.Asked || c == turn.Replied
+}
+
+// forRun returns such events among rows. The other events keep their own turns.
 func (t *runTurn) forRun(rows []store.InboxEntry) (events []turn.Event) {
 	task := t.task
 	for i := range rows {
 		e := &rows[i]
-		if cause := causeOf(e); e.DefinitionID == task.Def.Name && e.ExecutionID == task.ID && (cause == turn.Messaged || cause == turn.ChildEnded) {
+		if cause := task.causeOf(e); e.DefinitionID == task.Def.Name && e.ExecutionID == task.ID && isNews(cause) {
 			switch task.Def.Decide(t.step.Commit.Execution, false, nil, e) {
 			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // early only until the turn's first commit
 				events = append(events, turn.Event{Cause: cause, InboxEntry: e})
@@ -114,9 +119,9 @@ func (t *runTurn) forRun(rows []store.InboxEntry) (events []turn.Event) {
 
 func (t *runTurn) Take(e turn.Event) {
 	c := &t.step.Commit
-	if c.Take(e.InboxEntry); record.IsCall(&e.Event) {
+	if c.Take(e.InboxEntry); record.IsCall(&e.Event) && e.Cause != turn.Asked {
 		t.task.Answers.Store(true)
-		c.Replies = append(c.Replies, replies.CallHandled.To(&e.Event))
+		replies.Add(c, &e.Event, replies.CallHandled.To(&e.Event))
 	}
 }
 

@@ -27,7 +27,9 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 	for more := true; more && err == nil; {
 		var rows []store.InboxEntry
 		rows, more, err = t.readUnseen(slices.Clone(seqs), true)
-		rows = slices.DeleteFunc(rows, func(e store.InboxEntry) bool { return !strings.HasPrefix(e.Error, errNotStarted.Error()) })
+		rows = slices.DeleteFunc(rows, func(e store.InboxEntry) bool {
+			return !strings.HasPrefix(e.Error, errNotStarted.Error()) || t.task.causeOf(&e) != turn.Messaged
+		})
 		if events := t.forRun(rows); len(events) > 0 {
 			return events, nil
 		}

@@ -15,7 +15,7 @@ import (
 
 func outcomesAmong(entries []*runlog.Entry) []*runlog.Entry {
 	return slices.DeleteFunc(entries, func(e *runlog.Entry) bool {
-		return e.Kind != runlog.Step && e.Kind != runlog.Undo || e.State != runlog.Done && e.State != runlog.Failed
+		return e.Kind != runlog.Step && e.Kind != runlog.Undo || e.State != runlog.Done && (e.State != runlog.Failed || e.Withdrawn)
 	})
 }
 
@@ -59,9 +59,8 @@ func (t *executor) addOutcomes(x *store.Execution, outcomes []*runlog.Entry) err
 	if len(outcomes) == 0 || err != nil {
 		return err
 	}
-	c := &store.Commit{Execution: x.Clone()}
-	h.Stamp = ""
-	if err := runlog.Write(t.Store.Sync(), c, h, outcomes, nil); err != nil {
+	c, err := t.outcomesOn(x, outcomes...)
+	if err != nil {
 		return err
 	}
 	_, err = t.Store.Commit(t.Ctx, c).Await(t.Ctx)

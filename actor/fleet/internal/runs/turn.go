@@ -29,6 +29,8 @@ type runTurn struct {
 	begun    bool  // the run's header is stored
 	hadTimer bool
 	timer    int64 // when it is due, if it is surely still set
+	parent   record.Parent
+	last     []store.Reply // for the commit that takes the event, since another attempt might answer differently
 
 	cancelled chan struct{}
 	cancel    sync.Once
@@ -66,7 +68,12 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	}
 	if len(s.Commit.Takes) > 0 {
 		task.Host.Taken(s.Commit.Takes)
+	}
+	if len(s.Commit.Replies) > 0 {
 		task.Replies.Deliver(s.Commit.Replies)
+	}
+	for _, e := range changed {
+		delete(task.asked, e)
 	}
 	t.begun, task.State, task.unsaved = true, committed.Execution(), nil
 	*x = *task.State.Clone() // in place, since the fold holds it
@@ -97,6 +104,7 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 	s, x := t.step, t.step.Commit.Execution
 	switch {
 	case h.Failure == nil:
+		s.Check(fault.Permanent(record.KeepShown(x)))
 		if x.Context, err = record.Pack(result); x.ParentID != "" {
 			s.Result(x.Context)
 		}
@@ -124,12 +132,6 @@ func (t *runTurn) joinStarts(h *runlog.Header) (err error) {
 	return fault.Unreachable(err)
 }
 
-func (t *runTurn) Spawn(key, definition string, input json.RawMessage) string {
-	data, err := record.Pack(input)
-	t.step.Check(fault.Permanent(err))
-	return t.step.SpawnKeyed(key, definition, data) // the same event may spawn others when it is handled again after a Save
-}
-
 func (t *runTurn) CancelChildren() {
 	s := t.step
 	if s.Running() == 0 {
@@ -138,7 +140,7 @@ func (t *runTurn) CancelChildren() {
 	running, err := s.Family.FirstRunning(0, s.Running(), s.Changed)
 	s.Check(err)
 	for _, row := range running {
-		s.SendUrgent(row.Child.RootPath, row.ID, record.CancelKind)
+		s.CancelChild(row)
 	}
 }
 
@@ -153,8 +155,12 @@ func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
 		return ends, nil
 	}
 	rows, err := s.Family.All(s.Changed)
+	latest := make(map[string]int64, len(rows)) // children may have had the same id
 	for _, row := range rows {
-		if row.Child.Finished {
+		latest[row.ID] = row.Position
+	}
+	for _, row := range rows {
+		if row.Child.Finished && row.Position == latest[row.ID] {
 			ends = append(ends, turn.ChildEnd{ID: row.ID, Error: &runlog.Error{Text: "the event with the child's result was discarded"}})
 		}
 	}
@@ -191,9 +197,11 @@ func (t *runTurn) Life() context.Context      { return t.task.Stopping }
 func (t *runTurn) Leaving() bool              { return t.Life().Err() != nil || !t.task.Host.Owned() }
 func (t *runTurn) Extend(from time.Time)      { t.call.ExpireAfter(time.Until(from.Add(t.call.Timeout))) }
 
-func (t *runTurn) Warn(text string, err error) {
-	if task := t.task; task.IsNews(text + "/" + task.Def.Name) {
-		task.Log.Warn("flow: "+text, "definition", task.Def.Name, "execution", task.ID, "error", err)
+func (t *runTurn) Warn(text string, err error) { t.task.warn(text, err) }
+
+func (t *executor) warn(text string, err error) {
+	if t.IsNews(text + "/" + t.Def.Name) {
+		t.Log.Warn("flow: "+text, "definition", t.Def.Name, "execution", t.ID, "error", err)
 	}
 }
 

@@ -35,11 +35,18 @@ func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		if err := t.strayUnread(e); err != nil {
 			return err
 		}
+	case lifecycle.Stray:
+		if t.causeOf(e) == turn.Asked && record.IsCall(&e.Event) {
+			return t.Reject(turn.TooLate, "the run has ended")
+		}
 	case lifecycle.Early:
+		if t.causeOf(e) == turn.Asked {
+			return t.rejectUnasked(e, turn.TooEarly, "the run has not started")
+		}
 		t.sawEarly.Store(true)
 		return fault.Permanent(errNotBegun)
 	case lifecycle.Cancel, lifecycle.Ignore:
-		if e.Event.Kind == record.CancelKind && t.State.Status == store.StatusFailed {
+		if parent, _ := record.ParentOf(t.State); e.Event.Kind == record.CancelKind && t.State.Status == store.StatusFailed && record.Cancels(&e.Event, parent) {
 			if err := t.withdrawRetry(e); err != nil {
 				return err
 			}
@@ -87,7 +94,7 @@ const maxCallers = 1000
 
 // Invoke gives the run a turn.
 func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) error {
-	x, cause := s.Commit.Execution, causeOf(c.Event)
+	x, cause := s.Commit.Execution, t.causeOf(c.Event)
 	header, begun, err := runlog.HeaderOf(x)
 	switch {
 	case err != nil:
@@ -122,7 +129,7 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 		header.Mail = runlog.MailNone
 	}
 	now := &runTurn{task: t, call: c, step: s, begun: begun, hadTimer: header.Wake != 0, version: x.Version, cancelled: make(chan struct{})}
-	if (cause == turn.Messaged || cause == turn.ChildEnded) && !c.Event.Replayed {
+	if now.parent, _ = record.ParentOf(x); isNews(cause) && !c.Event.Replayed {
 		now.timer = header.Wake
 	}
 	c.InRun = true
@@ -131,13 +138,15 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 	switch err = t.takeTurn(c.Scope(), now, turn.Event{Cause: cause, InboxEntry: c.Event, Header: header, Preceded: !begun && t.sawEarly.Load()}); {
 	case errors.Is(err, turn.ErrOtherCode):
 		return fault.Mismatch(err)
+	case cause == turn.Asked:
+		s.Commit.Replies = append(s.Commit.Replies, now.last...)
 	case err == nil && cause != turn.Started && record.IsCall(&s.Event):
 		s.Commit.Replies = append(s.Commit.Replies, replies.CallHandled.To(&s.Event))
 	}
 	return err
 }
 
-func causeOf(e *store.InboxEntry) turn.Cause {
+func (t *executor) causeOf(e *store.InboxEntry) turn.Cause {
 	switch kind := e.Event.Kind; {
 	case kind == record.StartKind:
 		return turn.Started
@@ -153,6 +162,10 @@ func causeOf(e *store.InboxEntry) turn.Cause {
 		return turn.Disturbed
 	case record.EndedChild(&e.Event) != "":
 		return turn.ChildEnded
+	case record.RepliedCall(&e.Event) != "":
+		return turn.Replied
+	case t.Questions.Has(t.Def.Name, kind):
+		return turn.Asked
 	}
 	return turn.Messaged
 }

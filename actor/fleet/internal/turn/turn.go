@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
@@ -29,6 +31,8 @@ const (
 	Resumed   // by an operator, which ends backoffs
 	Disturbed // some of its events were removed
 	Retried   // after it had failed
+	Asked     // a question, also again
+	Replied   // to one of its calls, also again
 )
 
 // Event is the event of a turn, and the run as it is stored.
@@ -66,15 +70,39 @@ type Turn interface {
 	// among changed. It reports whether the run is suspended. Then Cancelled is also closed when that ends.
 	Rescue(changed []*runlog.Entry) (suspended bool)
 
-	// Spawn starts a child, whose id follows from key.
-	Spawn(key, definition string, input json.RawMessage) (id string)
+	// Continue is Suspend with a new journal.
+	Continue(h runlog.Header, entries []*runlog.Entry) error
+
+	// Show sets the state that the next commit stores.
+	Show(value json.RawMessage) error
+	// Ask adds labels, statements and events to the next commit, unless it returns an error. The ids of events follow from key.
+	Ask(key string, add func(*effects.Step)) error
+	// Attempt prepares the nth attempt of a step. Attach lets what it has asked for be stored with its outcome.
+	Attempt(name, key string, nth int) Attempt
+	Attach(step *runlog.Entry, asked Effects)
+
+	// Answer replies to a question with the next commit.
+	Answer(e Event, value json.RawMessage) error
+	// Reject lets the commit that takes a question reply with a rejection. If why is none, or nobody waits for
+	// a reply, it returns an error that matches ErrRefused.
+	Reject(e Event, why error) error
+
+	// CheckID returns why an id cannot be called or spawned.
+	CheckID(id string) error
+	// Call sends a call, whose id follows from key. LookUp reads how calls stand: see [replies.Find].
+	Call(key string, to Address, input json.RawMessage) (id string)
+	LookUp(calls []*runlog.Entry, audit bool) ([]replies.Result, error)
+
+	// Spawn starts a child. If it has no id, that follows from key. The errors are those of [effects.Step.SpawnAs].
+	Spawn(key string, to Address, input json.RawMessage) (id string, err error)
+	CancelChild(id string)
 	CancelChildren()
 	// EndedChildren returns the end that the event reports, and any whose events were discarded.
 	// open is how many children the journal takes for running.
 	EndedChildren(open int) ([]ChildEnd, error)
 
-	// Later returns the next messages and ends of children that wait behind the turn's event, each once and in
-	// order. all tells that no other was stored before the call. With Search it is set unless there are events.
+	// Later returns the next messages, questions, replies and ends of children that wait behind the turn's event, each
+	// once and in order. all tells that no other was stored before the call. With Search it is set unless there are events.
 	Later(Look) (events []Event, all bool, err error)
 	// Arrived tells when to call Later again: after a value on the channel, or at the time unless that is zero.
 	Arrived() (<-chan struct{}, time.Time)
@@ -106,6 +134,27 @@ type Turn interface {
 	// Retrying tells operators of a step's failed attempt that is not its last.
 	Retrying(attempt int, err error)
 }
+
+// Address is where a method sends to.
+type Address = effects.Address
+
+// Attempt calls a step's function within its middleware, on any goroutine. It returns what that has asked for
+// through its context, or nil.
+type Attempt func(ctx context.Context, do func(context.Context) error) (*store.Commit, error)
+
+// Effects is what a step that has succeeded has asked for.
+type Effects struct {
+	Commit *store.Commit
+	// Refused returns the step's entry after the database has refused that, and why the run is parked, if it is.
+	// It may be called after the turn.
+	Refused func(refusal error) (failed *runlog.Entry, parking error)
+}
+
+// The codes of the rejections of a question that the run does not wait for.
+const (
+	TooEarly = "too_early"
+	TooLate  = "too_late"
+)
 
 // ChildEnd is a child's result or error.
 type ChildEnd struct {

@@ -1,0 +1,166 @@
+package flow
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// Call calls a method of another execution: a record's, a job, a workflow or a [Question]. The call is sent once, with the
+// run's next commit, and the run holds no worker while it waits. The error is a [*StepError] around those of
+// [fleet.Method.Call], such as a [*fleet.RejectedError]. A job that fails for good is not parked: it ends as failed, and the run
+// gets its error. While any other call is parked, the run waits.
+//
+// A call that was sent is never withdrawn. A run that ends or is cancelled only stops waiting for its reply. One that
+// fails before its next wait sends nothing.
+func Call[In, Out any](r *Run, name string, method *fleet.Method[In, Out], id string, in In) *Future[Out] {
+	r.requireID(runlog.Call, name, id)
+	return request(r, runlog.Call, name, method, id, in)
+}
+
+// ErrTaken is the error of [SpawnAs] for an id that is in use.
+var ErrTaken = record.ErrTaken
+
+// SpawnAs is [Spawn] for a child with an id of one's own, by which others can address it and [fleet.Limit.By] can group it.
+// If the id is in use, no child starts, that execution stays as it is, and the error matches [ErrTaken]. A finished execution
+// frees its id if it is of the same definition, and that is a job or has [fleet.WithReuse].
+func SpawnAs[In, Out any](r *Run, name string, child *fleet.Method[In, Out], id string, in In) *Future[Out] {
+	r.requireID(runlog.Child, name, id)
+	return request(r, runlog.Child, name, child, id, in)
+}
+
+func (r *Run) requireID(kind runlog.Kind, name, id string) {
+	if r.enter() && !r.dry { // a scout may have made it from a zero value
+		r.require(string(kind), name, r.m.turn.CheckID(id))
+	}
+}
+
+// request declares a child or a call. id is "" for a child whose id follows from its key.
+func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.Method[In, Out], id string, in In) *Future[Out] {
+	if method == nil {
+		r.require(string(kind), name, errNoWorkflow)
+		return &Future[Out]{r.detached(kind, name)}
+	}
+	to := hidden.Of(method)
+	if kind == runlog.Child && to.Kind != fleet.Start {
+		r.require("child", name, errors.New("the method starts neither a workflow nor a job"))
+	}
+	o, _ := r.declare(kind, name)
+	input, err := encode(in)
+	if err == nil && id == "" {
+		r.checkInput(o, name, input)
+	} else if err == nil {
+		r.checkInput(o, name+"\x00"+id, input)
+	}
+	o.to = turn.Address{Definition: to.Definition, ID: id, Kind: to.Kind}
+	if o.State == runlog.Waiting || o.State == runlog.Cancelled && o.Event == "" { // see reopenLosers
+		o.input = input
+	}
+	if o.State == runlog.Waiting {
+		r.require("the input of "+string(kind), name, err)
+		r.queue = append(r.queue, o)
+	}
+	return &Future[Out]{o}
+}
+
+func isRequest(e *runlog.Entry) bool { return e.Kind == runlog.Child || e.Kind == runlog.Call }
+
+// sendRequest lets the next commit start a child or send a call.
+func (m *machine) sendRequest(o *operation) error {
+	key := m.keyPrefix + o.Name
+	if o.Kind == runlog.Call {
+		o.Definition, o.Child, o.Event = o.to.Definition, o.to.ID, m.turn.Call(key, o.to, o.input)
+		m.log.calls[o.Event] = o.Entry
+	} else if id, err := m.turn.Spawn(key, o.to, o.input); errors.Is(err, ErrTaken) {
+		m.log.fail(o.Entry, runlog.NewError(err))
+		return nil
+	} else if err != nil {
+		return err
+	} else {
+		o.Child, m.log.children[id] = id, o.Entry
+	}
+	m.log.set(o.Entry, runlog.Running)
+	m.log.changedBytes, o.input, m.unsaved = m.log.changedBytes+len(o.input), nil, true
+	return nil
+}
+
+// takeReply ends the call that an event replies to, if the run still waits for that.
+func (m *machine) takeReply(e turn.Event) {
+	if call := m.log.calls[record.RepliedCall(&e.Event)]; call != nil {
+		m.endCall(call, replies.Result{State: replies.Answered, Text: e.Event.Data.Raw()})
+		call.Ended = arrival(e)
+	}
+}
+
+// endCall leaves the value empty if the handler does not reply.
+func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
+	var value json.RawMessage
+	err := hidden.Of(m.fleet).DecodeReply(r, &value)
+	if call.Order = m.log.nextOrder(); err == nil || hidden.Of(m.fleet).DecodeReply(r, new(struct{})) == nil {
+		m.log.succeed(call, value)
+	} else {
+		m.log.fail(call, runlog.NewError(err))
+	}
+}
+
+var errNoValue = errors.New("the handler does not reply: it was not set with OnCall")
+
+// A reply comes as an event. But release 4af4767 only stores it, as does a process that dies just after it has dropped
+// a call; and a call may be deleted. So a run also looks for itself, each time that a call's age has doubled.
+const (
+	firstLook = time.Minute
+	// auditFrom is the age from which a call may be found to be lost, which goes through the backlog.
+	auditFrom = time.Hour
+)
+
+// nextLook returns when a run looks for replies, or 0.
+func (m *machine) nextLook() (at int64) {
+	for _, call := range m.log.calls {
+		at = earlier(at, max(call.Began+firstLook.Microseconds(), 2*m.header.Looked-call.Began))
+	}
+	return at
+}
+
+// lookForReplies ends the calls that have a stored reply, or will never get one. An operator's request is thorough.
+func (m *machine) lookForReplies(thorough bool) error {
+	now := time.Now().UnixMicro()
+	if next := m.nextLook(); next == 0 || next > now && !thorough {
+		return nil
+	}
+	m.header.Looked = now
+	calls := slices.SortedFunc(maps.Values(m.log.calls), func(a, b *runlog.Entry) int { return a.Place - b.Place })
+	results, err := m.turn.LookUp(calls, thorough || now-calls[0].Began >= auditFrom.Microseconds())
+	if err != nil {
+		return err
+	}
+	// A reply that was sent is not stored, and may wait behind this turn's event.
+	for all := !slices.ContainsFunc(results, func(r replies.Result) bool { return r.State == replies.Lost }); !all; {
+		var events []turn.Event
+		if events, all, err = m.turn.Later(turn.Search); err != nil {
+			return err
+		} else if err := m.take(events); err != nil {
+			return err
+		}
+	}
+	for i, r := range results {
+		if call := calls[i]; call.Open() && (r.State == replies.Answered || r.State == replies.Lost) {
+			m.endCall(call, r)
+			if err := m.saveIfLarge(); err != nil {
+				return err
+			}
+		} else if call.Open() && r.State == replies.Parked {
+			m.turn.Warn("a run waits for a call that is parked", fmt.Errorf("call %q of %q: %s", call.Name, call.Child, r.Text))
+		}
+	}
+	return nil
+}

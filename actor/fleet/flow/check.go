@@ -1,0 +1,142 @@
+package flow
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// Finding is a run that would not simply go on with this program's code: see [Check].
+type Finding struct {
+	// ID is the run's.
+	ID string
+	// Err is why it would be parked or left to another program, or nil.
+	Err error
+	// Anew names the steps of any kind that it would execute although it is past their place.
+	Anew []string
+}
+
+// Check replays each unfinished run of a workflow against this program's code, and returns those that would be parked or
+// execute steps anew, by id. It only reads, and no step executes; the fleet need not run. workflow comes from [Define].
+//
+// It sees a run as far as it has come, and assumes that new steps return zero values. The error is that of a read.
+func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (findings []Finding, err error) {
+	if workflow == nil {
+		return nil, errNoWorkflow
+	}
+	w := definedBy(hidden.Of(workflow).Workflow)
+	if w == nil {
+		return nil, &store.InvalidError{Field: "workflow", Reason: "is not from flow.Define"}
+	}
+	for q := (store.ListQuery{DefinitionID: w.name, Status: []store.Status{store.StatusRunning, store.StatusSuspended}}); ; {
+		page, err := w.fleet.List(ctx, q)
+		if err != nil {
+			return nil, fmt.Errorf("check %q: %w", w.name, err)
+		}
+		for _, it := range page.Items {
+			if found, err := w.check(ctx, it.ID); err != nil {
+				return nil, fmt.Errorf("check %q: %w", it.ID, err)
+			} else if found.Err != nil || len(found.Anew) > 0 {
+				findings = append(findings, found)
+			}
+		}
+		if q.Cursor = page.Next; q.Cursor == "" {
+			return findings, nil
+		}
+	}
+}
+
+func definedBy(v any) *workflow {
+	w, _ := v.(*workflow)
+	return w
+}
+
+func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
+	x, h, entries, err := w.readSteady(ctx, id)
+	switch {
+	case errors.Is(err, store.ErrInvalidData):
+		return Finding{ID: id, Err: err}, nil
+	case errors.Is(err, store.ErrNotFound), err == nil && (len(entries) == 0 || x.Status.Finished()):
+		return Finding{}, nil
+	case err != nil:
+		return Finding{}, err
+	}
+	newMachine := func() *machine {
+		own := make([]*runlog.Entry, len(entries))
+		for i, e := range entries {
+			own[i] = new(*e)
+		}
+		m := &machine{workflow: w, id: id, header: h, log: newJournal(own), keyPrefix: runlog.KeyPrefix(w.name, id, h.Start)}
+		m.turn = idleTurn{step: effects.New(ctx, w.process.Store.Sync(), x)}
+		m.claim()
+		return m
+	}
+	m, found := newMachine(), Finding{ID: id}
+	m.run = m.replay()
+	if found.Err = m.run.fault; found.Err == nil {
+		found.Err = m.present()
+	}
+	if found.Err == nil && m.run.awaited == nil && m.run.failure != nil && !m.recoverUndos() {
+		found.Err = m.parking
+	}
+	m.run.unwind()
+	for _, e := range m.log.entries[len(entries):] {
+		if e.Skips > 0 && isStep(e) && e.Kind != runlog.Undo && e.State != runlog.Cancelled {
+			found.Anew = append(found.Anew, e.Name)
+		}
+	}
+	if found.Err == nil && len(found.Anew) > 0 { // the replay has stopped at the first
+		ahead := newMachine().explore(nil)
+		found.Err = ahead.scout.misfit
+		for _, name := range ahead.scout.passed[:ahead.scout.behind] {
+			if !slices.Contains(found.Anew, name) {
+				found.Anew = append(found.Anew, name)
+			}
+		}
+	}
+	return found, nil
+}
+
+// readSteady reads a run again if it has moved meanwhile, since rows of its journal may be newer than its header.
+func (w *workflow) readSteady(ctx context.Context, id string) (x *store.Execution, h runlog.Header, entries []*runlog.Entry, err error) {
+	s := w.process.Store.Sync()
+	if x, err = s.Load(ctx, id); err != nil {
+		return nil, h, nil, err
+	}
+	for tries := 1; ; tries++ {
+		if h, _, err = runlog.HeaderOf(x); err != nil {
+			return nil, h, nil, err
+		}
+		entries, err = runlog.Read(ctx, s, x, h.Entries)
+		now, failure := s.Load(ctx, id)
+		if failure != nil {
+			return nil, h, nil, failure
+		} else if now.Version == x.Version || tries == 5 { // then it is busy, and its older entries do not change
+			return x, h, entries, err
+		}
+		x = now
+	}
+}
+
+// idleTurn has the methods that a function calls by itself. Nothing that they are given is stored.
+type idleTurn struct {
+	turn.Turn
+	step *effects.Step
+}
+
+func (t idleTurn) Ask(key string, add func(*effects.Step)) error {
+	return t.step.Aside(key).Checked(add)
+}
+func (t idleTurn) CheckID(id string) error  { return t.step.CheckID(id) }
+func (idleTurn) Show(json.RawMessage) error { return nil }
+func (idleTurn) CancelChild(string)         {}
+func (idleTurn) Warn(string, error)         {}

@@ -1,0 +1,229 @@
+package flow_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// defineClaims defines a workflow that waits for a note, and one that spawns it at the id in its input.
+func defineClaims(f *fleet.Fleet, opts ...fleet.Option) (parents, children *textFlow) {
+	children = flow.Define(f, "child", func(r *flow.Run, _ string) (string, error) { return flow.Expect(r, note).Await() }, opts...)
+	return flow.Define(f, "w", func(r *flow.Run, id string) (string, error) {
+		child := flow.SpawnAs(r, "child", children, id, "")
+		if first, _ := flow.First(r, "either", child, flow.Expect(r, note)); first == 1 {
+			return "left", nil
+		}
+		return child.Await()
+	}, fleet.WithReuse()), children
+}
+
+func TestTakenID(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		w, child := defineClaims(f.Fleet)
+		add := defineCounter(f.Fleet)
+		add.Send(t.Context(), "foreign", 1)
+		for _, id := range []string{"running", "suspended", "finished"} {
+			startRun(t, child, id, "")
+		}
+		sendNote(t, child, "finished", "own")
+		startRun(t, w, "first", "adopted")
+		f.Wait()
+		must(t, f.Suspend(t.Context(), "suspended"))
+		for _, id := range []string{"running", "suspended", "finished", "foreign", "adopted"} {
+			before := f.Execution(id)
+			startRun(t, w, "x", id)
+			f.Wait()
+			wantRunError(t, w, "x", flow.ErrTaken, "")
+			if after := f.Execution(id); after.Status != before.Status || after.ParentID != before.ParentID || after.Context != before.Context {
+				t.Errorf("%s has become %+v", id, after)
+			}
+		}
+		sendNote(t, child, "adopted", "mine")
+		wantResult(t, w, "first", "mine")
+	})
+}
+
+func TestCancelledParentSparesWhoHasTheID(t *testing.T) {
+	for _, end := range []string{"cancel", "terminate"} {
+		inMemory(t, func(t *testing.T, eng engine.Engine) {
+			var s service
+			parents := open(t, eng)
+			w := flow.Define(parents, "w", func(r *flow.Run, _ string) (string, error) {
+				var all []*flow.Future[string]
+				for _, id := range []string{"busy", "queued", "own"} {
+					all = append(all, flow.SpawnAs(r, id, fleet.NewMethod[string, string](parents, "child", fleet.Start), id, ""))
+				}
+				_, err := flow.All(all...)
+				return "", err
+			})
+			children := open(t, eng, fleet.WithConcurrency(1))
+			child := flow.Define(children, "child", func(r *flow.Run, _ string) (string, error) {
+				return flow.Do(r, r.ID(), func(ctx context.Context, key string) (string, error) {
+					_, _ = s.do(ctx, key)
+					select {
+					case <-ctx.Done():
+					case <-time.After(5 * time.Second):
+					}
+					return "undisturbed", ctx.Err()
+				})
+			})
+			run(t, children)
+			startRun(t, child, "busy", "")
+			until(t, "a busy worker", func() bool { return len(s.calls()) == 1 })
+			startRun(t, child, "queued", "")
+			run(t, parents)
+			startRun(t, w, "x", "")
+			until(t, "the spawns", func() bool { return journalOfRun(t, parents, "x") != nil })
+			if end == "cancel" {
+				cancelRun(t, parents, "x")
+			} else {
+				must(t, parents.Terminate(t.Context(), "x"))
+			}
+			wantRunError(t, w, "x", fleet.ErrFailed, "cancelled")
+			wantResult(t, child, "busy", "undisturbed")
+			wantResult(t, child, "queued", "undisturbed")
+			wantRunError(t, child, "own", flow.ErrCancelled, "")
+			s.want(t, "busy queued")
+		})
+	}
+}
+
+func TestParentIgnoresTheChildOfAnEarlierRun(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		w, child := defineClaims(f, fleet.WithReuse())
+		stop := run(t, f)
+		startRun(t, w, "x", "c")
+		sendNote(t, w, "x", "")
+		wantResult(t, w, "x", "left")
+		until(t, "the child", func() bool { return journalOfRun(t, f, "c") != nil })
+		stop()
+		startRun(t, w, "x", "c") // its turn comes before the end of the old child, and that before the new one's start
+		sendNote(t, child, "c", "old")
+		run(t, f)
+		time.Sleep(3 * time.Second)
+		sendNote(t, child, "c", "new")
+		wantResult(t, w, "x", "new")
+	})
+}
+
+func TestChildrenShareAnIDOneAfterTheOther(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		job := fleet.Job(f.Fleet, "job", func(_ context.Context, n int) (int, error) { return n, nil })
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (story string, _ error) {
+			for n := range 3 {
+				first, second := flow.SpawnAs(r, "first", job, "j", n), flow.SpawnAs(r, "second", job, "j", -1)
+				_, err := second.Await()
+				story += fmt.Sprint(outcomeOf(first.Await()), errors.Is(err, flow.ErrTaken))
+			}
+			return story, nil
+		})
+		startRun(t, w, "x", "")
+		f.Wait()
+		wantResult(t, w, "x", "0true1true2true")
+	})
+}
+
+func TestHandlersSendAndSpawnWithTypes(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		type state struct{ Ends []string }
+		add := defineCounter(f.Fleet)
+		job := fleet.Job(f.Fleet, "job", func(_ context.Context, n int) (int, error) { return n, nil })
+		d := fleet.Define[state](f.Fleet, "parent")
+		spawn := fleet.OnCall(d, "spawn", func(ctx context.Context, s *fleet.Step[state], ids []string) (int, error) {
+			for _, id := range ids {
+				fleet.SpawnAs(s, job, id, 0)
+			}
+			return s.Running(), fleet.SendTo(ctx, add, "c", len(ids))
+		})
+		fleet.OnChild(d, "job", func(_ context.Context, s *fleet.Step[state], c fleet.Child) error {
+			if s.State.Ends = append(s.State.Ends, c.ID+":"+c.Outcome); c.ID == "j" && len(s.State.Ends) < 3 {
+				fleet.SpawnAs(s, job, "j", 0)
+			}
+			return nil
+		})
+		for _, id := range []string{"j", "c"} {
+			spawn.Send(t.Context(), "p", []string{id})
+			f.Wait()
+		}
+		got, _, err := d.Load(t.Context(), "p")
+		must(t, err)
+		want(t, "ends", strings.Join(got.Ends, " "), "j:done j:done j:done c:taken")
+		want(t, "counter", f.Execution("c").Context.Raw(), `{"N":2}`)
+		want(t, "running", count(t, f.Fleet, "quorate_children WHERE finished=0"), 0)
+		if _, err := spawn.Call(t.Context(), "p", []string{"k", "k"}).Await(t.Context()); !errors.Is(err, fleet.ErrParked) || !strings.Contains(err.Error(), "still runs") {
+			t.Error(err)
+		}
+		want(t, "parked", len(f.Waiting("p")), 1)
+	})
+}
+
+func TestOperatorsEndAChildBeforeItReusesAnID(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		job := fleet.Job(f, "job", func(_ context.Context, in string) (string, error) {
+			if in == "" {
+				return "", fleet.Permanent(errSoldOut)
+			}
+			return in, nil
+		})
+		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
+			return flow.SpawnAs(r, "job", job, r.ID()+"/j", "").Await()
+		})
+		run(t, f)
+		for id, act := range map[string]func(id string, seq int64) error{
+			"discarded":  func(_ string, seq int64) error { return f.Discard(t.Context(), seq) },
+			"terminated": func(id string, _ int64) error { return f.Terminate(t.Context(), id) },
+			"cancelled": func(id string, _ int64) error {
+				_, err := f.Cancel(t.Context(), "job", id).Await(t.Context())
+				return err
+			},
+		} {
+			want(t, "the earlier job", outcomeOf(job.Call(t.Context(), id+"/j", "earlier").Await(t.Context())), "earlier")
+			startRun(t, w, id, "")
+			time.Sleep(2 * time.Second)
+			must(t, f.Resume(t.Context(), id)) // which must not report the earlier job's end
+			time.Sleep(time.Second)
+			in, err := f.Inspect(t.Context(), id+"/j")
+			must(t, err)
+			must(t, act(id+"/j", in.Waiting[0].Seq))
+			wantRunError(t, w, id, flow.ErrCancelled, id)
+		}
+	})
+}
+
+func TestChosenIDWaitsForTheEndOfAnUpgrade(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		parents := open(t, eng)
+		w := flow.Define(parents, "w", func(r *flow.Run, _ string) (string, error) {
+			return flow.SpawnAs(r, "job", fleet.NewMethod[string, string](parents, "job", fleet.Start), "j", "in").Await()
+		})
+		run(t, parents)
+		time.Sleep(time.Second)
+		exec := func(sql string) {
+			_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: sql}})
+			must(t, err)
+		}
+		exec(fmt.Sprintf("INSERT INTO quorate_rwlock_holders VALUES('~fleet/job','r','v2.OLD@host',1,3600000000,%d,0)", time.Now().Add(time.Hour).UnixMicro()))
+		startRun(t, w, "x", "")
+		time.Sleep(25 * time.Second)
+		if _, err := parents.Inspect(t.Context(), "j"); !errors.Is(err, store.ErrNotFound) {
+			t.Fatalf("the child beside an old process: %v", err)
+		}
+		exec("DELETE FROM quorate_rwlock_holders WHERE token='v2.OLD@host'")
+		jobs := open(t, eng)
+		fleet.Job(jobs, "job", func(_ context.Context, in string) (string, error) { return in, nil })
+		run(t, jobs)
+		wantResult(t, w, "x", "in")
+	})
+}

@@ -1,0 +1,101 @@
+package flow
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"sync"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/store"
+)
+
+// The cursors of [fleet.Progress] are in their step's entry, since checkpoints end with the event of a turn.
+
+// stepContext is the context of one attempt, and its [invoke.Cursors].
+type stepContext struct {
+	context.Context
+	step     *operation
+	outcomes chan<- outcome
+	over     chan struct{} // closed when the machine takes no more of its reports
+
+	mu      sync.Mutex
+	cursors map[string]json.RawMessage // as they are stored; the map is replaced, never changed
+}
+
+// report asks the machine to store a cursor.
+type report struct {
+	from       *stepContext
+	name, text string
+	stored     chan error
+}
+
+func (c *stepContext) Value(key any) any {
+	if key == (invoke.CursorsKey{}) {
+		return c
+	}
+	return c.Context.Value(key)
+}
+
+// RestartTimeout does nothing: the context has a deadline, which must not move.
+func (*stepContext) RestartTimeout() {}
+
+func (c *stepContext) LookUp(name string) (store.Checkpoint, bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	text, found := c.cursors[name]
+	return store.Checkpoint{Name: name, Value: string(text)}, found
+}
+
+func (c *stepContext) SaveCursor(name, text string) error {
+	r := &report{c, name, text, make(chan error, 1)}
+	select {
+	case c.outcomes <- outcome{step: c.step, report: r}:
+		return <-r.stored
+	case <-c.over:
+		return fleet.ErrStopped
+	}
+}
+
+// saveCursor commits the run with a step's cursor.
+func (m *machine) saveCursor(r *report) error {
+	e := r.from.step.Entry
+	if m.executing[e].ctx != r.from {
+		m.refuseCursor(r)
+		return nil
+	}
+	next := map[string]json.RawMessage{}
+	maps.Copy(next, e.Cursors)
+	next[r.name] = json.RawMessage(r.text)
+	if err := checkSize(sizeOfCursors(next)); err != nil {
+		r.stored <- fleet.Permanent(err)
+		return nil
+	}
+	e.Cursors = next
+	m.log.touch(e)
+	if err := m.save(); err != nil {
+		m.refuseCursor(r)
+		return err
+	}
+	r.from.mu.Lock()
+	defer r.from.mu.Unlock()
+	r.from.cursors = next
+	r.stored <- nil
+	return nil
+}
+
+// refuseCursor interrupts a step whose cursor cannot be stored, so that its attempt does not count.
+func (m *machine) refuseCursor(r *report) {
+	if x := m.executing[r.from.step.Entry]; x.ctx == r.from {
+		x.cancel()
+	}
+	r.stored <- fleet.ErrStopped
+}
+
+func sizeOfCursors(cursors map[string]json.RawMessage) (size int) {
+	for name, text := range cursors {
+		size += len(name) + len(text)
+	}
+	return size
+}

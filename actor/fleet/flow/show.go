@@ -1,0 +1,108 @@
+package flow
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Show sets what [Load] returns: any value of up to 1 MiB of JSON. It is encoded whenever the function waits or
+// returns, and stored with the run's next commit. So after r.Show(&status), changes of status show by themselves.
+// It is not in the journal, so code may add and remove it freely.
+func (r *Run) Show(value any) {
+	if r.enter() {
+		r.shown = &value
+	}
+}
+
+// Label gives the run a label by which [store.ListQuery] finds it, with its next commit. It replaces one of the
+// same name, and an empty value removes that. A run may use 100 names. Like [Run.Show], it is not in the journal.
+func (r *Run) Label(name, value string) {
+	if !r.enter() {
+		return
+	}
+	if r.labels == nil {
+		r.labels = make(map[string]label)
+	}
+	if r.labels[name] = (label{value, r.labels[name].uses + 1}); len(r.labels) > maxLabels {
+		r.require("label", name, fmt.Errorf("the run has used %d other names", maxLabels))
+	}
+}
+
+const maxLabels = 100
+
+// label is the last value of a name. Each use is stored, since a step may have set another value meanwhile.
+type label struct {
+	value string
+	uses  int
+}
+
+// display is what a call of the function has given to Show and Label so far.
+type display struct {
+	shown     *any
+	labels    map[string]label
+	presented bool // since the function last paused
+}
+
+// present lets the next commit store the function's display.
+func (m *machine) present() error {
+	r := m.run
+	if r.shown != nil {
+		err := fault.Safely(func() error {
+			value, err := encodeAny(*r.shown)
+			if err != nil {
+				return err
+			}
+			return m.turn.Show(value)
+		})
+		if err != nil {
+			return fleet.Permanent(fmt.Errorf("what the run shows: %w", err))
+		}
+	}
+	if len(r.labels) == 0 {
+		return nil
+	}
+	stored := make(map[string]string, len(r.labels))
+	for _, name := range slices.Sorted(maps.Keys(r.labels)) {
+		l := r.labels[name]
+		stored[name] = strconv.FormatUint(digest(strconv.Itoa(l.uses), string(jsontext.AppendQuoted(nil, l.value)), 0), 36)
+		if stored[name] != m.header.Labels[name] {
+			if err := m.turn.Ask("", func(s *effects.Step) { s.Label(name, l.value) }); err != nil {
+				return err
+			}
+		}
+	}
+	m.header.Labels = stored
+	return nil
+}
+
+// Load returns what a run has given to [Run.Show] last, also after its end, or else the zero value. It needs no
+// worker. x and the errors are those of [fleet.Method.Load]: a run that has not begun has [fleet.StatusQueued].
+func Load[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string) (shown T, x *store.Execution, err error) {
+	if workflow == nil {
+		return shown, nil, errNoWorkflow
+	}
+	to := hidden.Of(workflow)
+	if _, x, err = fleet.NewMethod[In, struct{}](to.Fleet, to.Definition, to.Kind).Load(ctx, id); err != nil {
+		return shown, nil, err
+	}
+	value, err := record.ShownBy(x)
+	if err == nil && value.Len() > 0 {
+		shown, err = decode[T](json.RawMessage(record.Unpack(value)))
+	}
+	if err != nil {
+		return *new(T), x, fmt.Errorf("what %q shows: %w", id, err)
+	}
+	return shown, x, nil
+}

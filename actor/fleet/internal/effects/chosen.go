@@ -1,0 +1,127 @@
+package effects
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// This file has what reaches an id of the application's choice: children, and the calls of runs.
+
+// Address is where a method sends to.
+type Address struct{ Definition, ID, Kind string }
+
+// CheckID returns why an id cannot be that of a child or of what a run calls.
+func (s *Step) CheckID(id string) error {
+	if id == s.ID {
+		return &store.InvalidError{Field: "id", Reason: "is the execution's own"}
+	}
+	probe := store.Send{DefinitionID: s.Commit.Execution.DefinitionID, ExecutionID: id, Event: store.Event{ID: "probe", Kind: record.StartKind}}
+	return cmp.Or(process.ErrIfOwn(id), hidden.Of(s.Family.store).Check(nil, []store.Send{probe}))
+}
+
+// upgradePause is how long a step waits before it looks again whether an upgrade has ended.
+const upgradePause = 10 * time.Second
+
+// SpawnAs starts a child at an id that [Step.CheckID] accepts. It does nothing if it returns an error: [record.ErrTaken] if a child
+// with that id runs, or one that lets the event wait. Release 4af4767 would let a start at a taken id go unanswered.
+func (s *Step) SpawnAs(p *process.Process, definition, id string, data any) error {
+	x := s.Commit.Execution
+	for _, name := range [...]string{definition, x.DefinitionID} {
+		if waits, err := p.HasPreviousRelease(s.Family.ctx, name); err != nil {
+			return fault.Unreachable(err)
+		} else if waits {
+			return fmt.Errorf("a child at a chosen id waits until no process of release 4af4767 runs %q: %w", name, fault.Again(upgradePause))
+		}
+	}
+	if _, runs, err := s.RunningChild(id); err != nil {
+		return err
+	} else if runs {
+		return record.ErrTaken
+	}
+	if e, err := s.newEvent(record.StartKind, data); err == nil {
+		record.MarkParent(x, e.ID)
+		s.startChild(definition, id, record.AsParent(x), e)
+	}
+	return nil
+}
+
+// SpawnTyped is SpawnAs for a handler, with any input.
+func (s *Step) SpawnTyped(p *process.Process, to Address, in any) {
+	data, err := record.Pack(in)
+	if to.Kind != record.StartKind {
+		err = &store.InvalidError{Field: "method", Reason: "is not of the kind " + record.StartKind}
+	}
+	if err = fault.Permanent(cmp.Or(err, s.CheckID(to.ID))); err == nil {
+		err = s.SpawnAs(p, to.Definition, to.ID, data)
+	}
+	if err == record.ErrTaken {
+		err = fault.Permanent(errors.New("a child with that id still runs"))
+	}
+	if err != nil {
+		s.Check(fmt.Errorf("the child %.200q: %w", to.ID, err))
+	}
+}
+
+// RunningChild returns the child with that id, if there is one that has not finished.
+func (s *Step) RunningChild(id string) (row store.ChildRow, found bool, err error) {
+	for _, row := range slices.Backward(s.Changed) {
+		if row.ID == id {
+			return row, !row.Child.Finished, nil
+		}
+	}
+	if s.Running() == 0 {
+		return row, false, nil
+	}
+	return s.Family.FindRunning(id)
+}
+
+// Decline tells the parent that a start names that its child has not started. The outcome is [record.Taken] or [record.Discarded].
+func (s *Step) Decline(start *store.InboxEntry, outcome string) {
+	end := record.Child{ID: s.ID, Definition: start.DefinitionID, Finished: true, Outcome: outcome, Status: store.StatusCancelled}
+	if outcome == record.Taken {
+		end.Status, end.Error = store.StatusFailed, record.ErrTaken.Error()
+	}
+	p, _ := record.ParentIn(&start.Event)
+	s.tell(p, end)
+	record.KeepAsItIs(s.Commit.Execution)
+}
+
+// Call sends a call for a run, and returns its id.
+func (s *Step) Call(definition, id, kind string, data any) (callID string) {
+	e, err := s.newEvent(kind, data)
+	if err != nil {
+		return ""
+	}
+	s.Check(record.AskForReplyTo(&e, record.CallingRun{Definition: s.Commit.Execution.DefinitionID, ID: s.ID}))
+	s.Commit.Sends = append(s.Commit.Sends, store.Send{DefinitionID: definition, ExecutionID: id, Event: e})
+	return record.CallID(&e)
+}
+
+// ForgetEndedChildren keeps only the children that run.
+func (s *Step) ForgetEndedChildren() {
+	x := s.Commit.Execution
+	if s.Spawned() == 0 {
+		return
+	}
+	var running []store.ChildRow
+	if s.Running() > 0 {
+		var err error
+		running, err = s.Family.FirstRunning(0, s.Running(), s.Changed)
+		s.Check(err)
+	}
+	for i := range running {
+		running[i].Position = int64(i + 1)
+	}
+	x.Children, s.Changed = s.Family.other, running
+	record.ChildRows.Set(x, 0)
+	*s.Family = NewFamily(s.Family.ctx, s.Family.store, x)
+}

@@ -1,0 +1,62 @@
+package process
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Questions are the kinds of events that workflows answer.
+type Questions struct{ declared sync.Map }
+
+// Declare adds one.
+func (q *Questions) Declare(workflow, kind string) { q.declared.Store([2]string{workflow, kind}, true) }
+
+// Has reports whether one was declared.
+func (q *Questions) Has(workflow, kind string) bool {
+	_, found := q.declared.Load([2]string{workflow, kind})
+	return found
+}
+
+// forwardReplies sends runs the replies to their calls among events that were dropped. It reads them, since another
+// process may have answered first. If that fails, the runs find them later.
+func (p *Process) forwardReplies(ctx context.Context, dropped []*store.InboxEntry) {
+	var calls []*replies.Call
+	var runs []record.CallingRun
+	for _, e := range dropped {
+		if run, ok := record.CallingRunOf(&e.Event); ok {
+			calls, runs = append(calls, &replies.Call{Execution: e.ExecutionID, ID: record.CallID(&e.Event)}), append(runs, run)
+		}
+	}
+	results, err := replies.Find(ctx, p.Store.Sync(), calls, false)
+	var sends []store.Send
+	for i, r := range results {
+		if data, broken := store.ParseObject(r.Text); r.State == replies.Answered && broken == nil {
+			sends = append(sends, replies.ToRun(runs[i], store.Reply{CallID: calls[i].ID, Data: data}))
+		}
+	}
+	if len(sends) > 0 {
+		_, err = p.Store.Send(ctx, sends...).Await(ctx)
+	}
+	if err != nil {
+		p.Log.Warn("fleet: runs get the replies to their calls late", "execution", runs[0].ID, "error", err)
+	}
+}
+
+// HasPreviousRelease reports whether a process of release 4af4767 runs a definition. Such a one cannot start any
+// more, but comes back after a pause of the definition; so a no is remembered only for a minute.
+func (p *Process) HasPreviousRelease(ctx context.Context, definition string) (bool, error) {
+	if at, ok := p.withoutPrevious.Load(definition); ok && time.Since(at.(time.Time)) < time.Minute {
+		return false, nil
+	}
+	has, err := lookup.HasPreviousRelease(ctx, p.Store.Sync(), record.SlotsOf(definition))
+	if !has && err == nil {
+		p.withoutPrevious.Store(definition, time.Now())
+	}
+	return has, err
+}

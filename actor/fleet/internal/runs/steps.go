@@ -1,0 +1,106 @@
+package runs
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// What a step asks for through its context is stored with its outcome: in the run's next commit, or without the
+// rest of that one if it loses or is refused.
+
+func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
+	s, call, around := t.step.Aside(key), t.call, t.task.Def.AroundSteps
+	return func(ctx context.Context, do func(context.Context) error) (*store.Commit, error) {
+		err := call.RunStep(ctx, around, name, nth, s, func(ctx context.Context, _ *effects.Step) error { return do(ctx) })
+		if err != nil || !s.HasSQL && len(s.Commit.Sends)+len(s.Commit.Labels) == 0 {
+			return nil, err
+		}
+		return &s.Commit, nil
+	}
+}
+
+func (t *runTurn) Attach(step *runlog.Entry, asked turn.Effects) {
+	if t.task.asked == nil {
+		t.task.asked = make(map[*runlog.Entry]turn.Effects)
+	}
+	t.task.asked[step] = asked
+	join(&t.step.Commit, asked.Commit)
+}
+
+// outcomesOn returns a commit that adds only the outcomes of steps to a run.
+func (t *executor) outcomesOn(x *store.Execution, outcomes ...*runlog.Entry) (*store.Commit, error) {
+	c := &store.Commit{Execution: x.Clone()}
+	for _, e := range outcomes {
+		if asked, found := t.asked[e]; found {
+			join(c, asked.Commit)
+		}
+	}
+	h, _, err := runlog.HeaderOf(x) // it counts them, since a commit goes before each step
+	h.Stamp = ""
+	return c, cmp.Or(err, runlog.Write(t.Store.Sync(), c, h, outcomes, nil))
+}
+
+// keepOutcomes stores only the outcomes of steps from a commit that cannot be stored, so that those steps
+// do not run again. It returns the refusal, unless the database fails or a step may be to blame.
+func (t *executor) keepOutcomes(refusal error) error {
+	var plain, asking []*runlog.Entry
+	for _, e := range outcomesAmong(t.unsaved) {
+		if _, asks := t.asked[e]; asks {
+			asking = append(asking, e)
+		} else {
+			plain = append(plain, e)
+		}
+	}
+	if t.unsaved = nil; len(plain) > 0 {
+		if err := t.storeOutcomes(plain...); fault.IsUnreachable(err) {
+			return err
+		}
+	}
+	if len(asking) == 0 {
+		return refusal
+	}
+	var parking error
+	for _, e := range asking {
+		err := t.storeOutcomes(e)
+		if attempt.Refused(err) {
+			t.warn("the database refuses what a step has asked for", fmt.Errorf("step %q: %w", e.Name, err))
+			failed, parks := t.asked[e].Refused(err)
+			parking, err = cmp.Or(parking, parks), t.storeOutcomes(failed)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if parking != nil {
+		return refused{parking}
+	}
+	return fault.Unreachable(store.ErrConflict) // the turn is taken again, and no attempt of its event is counted
+}
+
+// refused lets an error count as the database's refusal of a commit.
+type refused struct{ error }
+
+func (r refused) Unwrap() []error { return []error{r.error, store.ErrInvalid} }
+
+// storeOutcomes returns the database's refusal, or an error that [fault.IsUnreachable] matches.
+func (t *executor) storeOutcomes(outcomes ...*runlog.Entry) error {
+	c, err := t.outcomesOn(t.State, outcomes...)
+	if err != nil {
+		return err
+	}
+	committed, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx)
+	if err == nil {
+		t.State = committed.Execution()
+	} else if !attempt.Refused(err) {
+		return fault.Unreachable(err)
+	}
+	return err
+}

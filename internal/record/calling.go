@@ -1,0 +1,63 @@
+package record
+
+import "github.com/quorate/quorate/store"
+
+// A run that calls holds no worker while it waits, so its reply is an event.
+
+// ReplyKind is the kind of that event. Its data is that of a stored reply.
+const ReplyKind = "fleet:reply"
+
+const (
+	callerMeta  = "quorate_calling_run"  // in the Meta of a call
+	repliesMeta = "quorate_replies_to"   // in the Meta of a reply: the id of the call
+	callingRuns = "quorate_calling_runs" // in History: those among the callers of a run, by the ids of their calls
+)
+
+// CallingRun is a run that waits for a reply.
+type CallingRun struct{ Definition, ID string }
+
+// AskForReplyTo makes an event the call of a run. A reply that is stored instead of sent lasts as with a key.
+func AskForReplyTo(e *store.Event, run CallingRun) error {
+	AskForReply(e, true)
+	return e.Meta.Set(callerMeta, run)
+}
+
+// CallingRunOf returns the run that has sent a call, if one has.
+func CallingRunOf(call *store.Event) (CallingRun, bool) {
+	if !call.Meta.Has(callerMeta) || !IsCall(call) {
+		return CallingRun{}, false
+	}
+	var run CallingRun
+	_, err := call.Meta.Get(callerMeta, &run)
+	return run, err == nil && run.Definition != "" && run.ID != ""
+}
+
+// MarkReply makes an event the reply to a call.
+func MarkReply(e *store.Event, callID string) {
+	e.Kind = ReplyKind
+	_ = e.Meta.Set(repliesMeta, callID)
+}
+
+// RepliedCall returns the id of the call that an event replies to, or "" if it is another event.
+func RepliedCall(e *store.Event) string {
+	if e.Kind != ReplyKind {
+		return ""
+	}
+	return textOf(e.Meta, repliesMeta)
+}
+
+// CallingRuns returns the runs among the [Callers] of a run, by the ids of their calls.
+func CallingRuns(x *store.Execution) map[string]CallingRun {
+	runs := make(map[string]CallingRun)
+	_, _ = x.History.Get(callingRuns, &runs) // those of a broken list find a stored reply
+	return runs
+}
+
+// SetCallingRuns replaces them.
+func SetCallingRuns(x *store.Execution, runs map[string]CallingRun) error {
+	if len(runs) == 0 {
+		x.History.Delete(callingRuns)
+		return nil
+	}
+	return x.History.Set(callingRuns, runs)
+}

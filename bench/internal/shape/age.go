@@ -129,9 +129,12 @@ func (t *trial) tenths(ctx context.Context, handled *atomic.Int64, send func(i i
 // expiredKeys times sends while a worker removes the keys that an earlier release has left.
 func expiredKeys(ctx context.Context, m *measurement) error {
 	return growth(ctx, m, []int{0, m.Waiting}, func(ctx context.Context, t *trial, keys int) error {
+		filling := time.Now()
 		if err := t.addExpiredKeys(ctx, keys); err != nil {
 			return err
 		}
+		// After gigabytes in one go, a virtual disk stalls now and then for up to a minute, also when it is idle.
+		retry.Sleep(ctx, min(time.Since(filling), time.Minute))
 		method := fleet.Job(t.fleet, jobs, func(context.Context, string) (int, error) { return 1, nil })
 		t.background(ctx, t.fleet.Run)
 		rate := cmp.Or(t.Rate, 500)

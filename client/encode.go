@@ -32,7 +32,7 @@ func appendStatements(buf []byte, stmts []engine.Statement) ([]byte, error) {
 			return buf, &engine.InvalidError{Field: fmt.Sprintf("statement %d", i), Reason: "is empty or not UTF-8"}
 		}
 		buf = append(buf, '[')
-		sql, args := condense(s)
+		sql, args := pack(s)
 		buf = jsontext.AppendValid(buf, sql)
 		for _, arg := range args {
 			buf = append(buf, ',')

@@ -12,27 +12,33 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The client condenses a statement only if it says how many rows it has. Both ways store the same.
-func TestCondensedRowsKeepTheirValues(t *testing.T) {
-	values := []engine.Value{
-		engine.Null(), engine.Int(math.MinInt64), engine.Int(math.MaxInt64), engine.Int(1), engine.Float(1), engine.Text("1"), engine.Blob("1"), engine.Text("?'"),
+// The client packs a statement only if it says how many rows it has. Both ways store the same.
+func TestPackedRowsKeepTheirValues(t *testing.T) {
+	numbers := []engine.Value{engine.Null(), engine.Int(math.MinInt64), engine.Int(math.MaxInt64), engine.Int(1)}
+	short := []engine.Value{engine.Null(), engine.Text(""), engine.Text("1"), engine.Text("?'"), engine.Text(`[1, "\u0000\ud800"]`), engine.Text("\n\x01\x7f\u2028😀\ufeff")}
+	long := append(slices.Clone(short), engine.Text(strings.Repeat("é\"", 100)))
+	kinds := [][]engine.Value{
+		numbers, short, long, {engine.Text("a\x00b"), engine.Text("\x00")}, {engine.Text("same")}, slices.Concat(numbers, short),
+		slices.Concat(numbers, long), {engine.Float(1), engine.Blob("1")},
 	}
 	test := func(t *testing.T, e *client.Engine) {
-		if err := e.Define(t.Context(), []string{"CREATE TABLE condensed(a,b TEXT,c INTEGER)"}); err != nil {
+		if err := e.Define(t.Context(), []string{"CREATE TABLE packed(a,b TEXT,c INTEGER)"}); err != nil {
 			t.Fatal(err)
 		}
 		const rows = 20
 		random := rand.New(rand.NewPCG(1, 2))
-		for range 10 {
+		for i := range 3 * len(kinds) {
 			bound := engine.Statement{Returning: true, SQL: "WITH w(a,b,c) AS (VALUES (?,?,?)" + strings.Repeat(",(?,?,?)", rows-1) +
-				") INSERT INTO condensed SELECT a,b,c FROM w WHERE true RETURNING quote(a)||'|'||quote(b)||'|'||quote(c) AS v"}
-			for range 3 * rows {
-				bound.Args = append(bound.Args, values[random.IntN(len(values))])
+				") INSERT INTO packed SELECT a,b,c FROM w WHERE a IS NOT 1 OR b IS NOT 1 RETURNING typeof(a)||hex(a)||typeof(b)||hex(b)||typeof(c)||hex(c) AS v"}
+			columns := [3][]engine.Value{kinds[random.IntN(6)], kinds[random.IntN(6)], kinds[random.IntN(6)]}
+			columns[i%3] = kinds[i/3]
+			for j := range 3 * rows {
+				bound.Args = append(bound.Args, columns[j%3][random.IntN(len(columns[j%3]))])
 			}
-			condensed := bound
-			condensed.Rows = rows
-			res, err := e.Exec(t.Context(), []engine.Statement{bound, condensed})
-			if err != nil || res[0].Len() != rows || !slices.Equal(res[0].Values, res[1].Values) {
+			packed := bound
+			packed.Rows = rows
+			res, err := e.Exec(t.Context(), []engine.Statement{bound, packed})
+			if err != nil || res[0].Len() < rows/2 || !slices.Equal(res[0].Values, res[1].Values) {
 				t.Fatalf("%v, %v", res, err)
 			}
 		}

@@ -1,70 +1,163 @@
 package client
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/sqllex"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Every node decodes and binds every parameter, which costs it far more than a token of SQL. So in a
-// list of many rows, integers and nulls are written into the text, and a value that is the same as
-// in the first row refers to that parameter. Texts always stay parameters.
+// Every node parses each statement anew, and decodes and binds each parameter. The leader also compresses
+// a request with a long statement, for all nodes to expand again. So a list of many rows travels in two
+// parameters: a JSON array of the rows, and their long texts end to end, which no node has to parse.
 
-// minCondensedRows is the number of rows from which that is worth a pass over the text.
-const minCondensedRows = 8
+const (
+	minPackedRows = 8
+	maxShortText  = 64
+)
 
-// condense returns an equivalent statement with fewer parameters. It changes only one whose
-// parameters are all anonymous, and all in a list of VALUES without expressions.
-func condense(s *engine.Statement) (sql string, args []engine.Value) {
-	if s.Rows < minCondensedRows || len(s.Args) < s.Rows {
+// pack returns an equivalent statement that is short. It changes only one whose parameters are all
+// anonymous and in one list of VALUES, and are integers, nulls or texts that rqlite takes.
+func pack(s *engine.Statement) (sql string, args []engine.Value) {
+	if s.Rows < minPackedRows {
 		return s.SQL, s.Args
 	}
-	text := make([]byte, 0, 2*len(s.SQL))
-	args = make([]engine.Value, 0, len(s.Args))
-	first := make([]int, len(s.Args)/s.Rows) // the new numbers of the first row's parameters
-	copied, seen := 0, 0
-	listing, depth := false, 0 // depth counts the open parentheses since VALUES
-	for l := (sqllex.Lexer{SQL: s.SQL, SQLite: true}); l.Next(); {
-		switch token := s.SQL[l.Start:l.End]; {
-		case token == "?" && listing && seen < len(s.Args) && isElementEnd(s.SQL[l.End:]) && isElementStart(s.SQL[:l.Start]):
-			text, copied = append(text, s.SQL[copied:l.Start]...), l.End
-			switch v, column := s.Args[seen], seen%len(first); {
-			case v.IsNull():
-				text = append(text, "NULL"...)
-			case v.Kind() == engine.KindInt:
-				n, _ := v.Int()
-				text = strconv.AppendInt(text, n, 10)
-			case seen > column && v == s.Args[column]:
-				text = strconv.AppendInt(append(text, '?'), int64(first[column]), 10)
-			default:
-				if text, args = append(text, '?'), append(args, v); seen == column {
-					first[column] = len(args)
-				}
+	before, cells, after, ok := cutList(s)
+	if !ok {
+		return s.SQL, s.Args
+	}
+	p := packer{all: s.Args, width: len(s.Args) / s.Rows, args: make([]engine.Value, 1)}
+	column := 0
+	for i, c := range cells {
+		if c == "?" {
+			if c, ok = p.add(column); !ok {
+				return s.SQL, s.Args
 			}
-			seen++
-		case strings.IndexByte("?:@$#;", token[0]) >= 0:
-			return s.SQL, s.Args
-		case token == "(":
-			depth++
-		case token == ")":
-			depth--
-			listing = listing && depth >= 0
-		case strings.IndexByte(",0123456789", token[0]) < 0:
-			listing, depth = token == "VALUES", 0 // elsewhere a number may mean a column, as in ORDER BY
+			column++
+		}
+		cells[i] = fmt.Sprintf("%s AS column%d", c, i+1)
+	}
+	p.fill()
+	// The offset keeps the planner from merging the list into a join, where it might parse it for each row of a table.
+	return before + "SELECT * FROM (SELECT " + strings.Join(cells, ",") + " FROM json_each(?1) LIMIT -1 OFFSET 0) WHERE true" + after, p.args
+}
+
+// cutList finds VALUES followed by s.Rows equal rows, whose cells are parameters or digits.
+func cutList(s *engine.Statement) (before string, cells []string, after string, ok bool) {
+	const keyword = "VALUES "
+	first := firstParameter(s.SQL)
+	open := strings.LastIndexByte(s.SQL[:max(first, 0)], '(')
+	before, ok = strings.CutSuffix(s.SQL[:max(open, 0)], keyword)
+	if !ok || before != "" && sqllex.Joins(before[len(before)-1]) {
+		return "", nil, "", false
+	}
+	row, after, _ := strings.Cut(s.SQL[open+1:], ")")
+	cells = strings.Split(row, ",")
+	for _, c := range cells {
+		ok = ok && (c == "?" || c != "" && strings.Trim(c, "0123456789") == "")
+	}
+	for i, next := 1, ",("+row+")"; ok && i < s.Rows; i++ {
+		after, ok = strings.CutPrefix(after, next)
+	}
+	isWhole := after == "" || after[0] == ')' || strings.HasPrefix(after, " ON CONFLICT") || strings.HasPrefix(after, " RETURNING")
+	return before, cells, after, ok && isWhole && firstParameter(after) < 0 && len(s.Args) == s.Rows*strings.Count(row, "?")
+}
+
+// firstParameter returns the place of the first parameter or semicolon, or -1.
+func firstParameter(sql string) int {
+	for l := (sqllex.Lexer{SQL: sql, SQLite: true}); l.Next(); {
+		if strings.IndexByte("?:@$#;", sql[l.Start]) >= 0 {
+			return l.Start
 		}
 	}
-	if seen != len(s.Args) {
-		return s.SQL, s.Args
+	return -1
+}
+
+// packer turns the arguments of all rows into a few.
+type packer struct {
+	all   []engine.Value
+	width int
+
+	args    []engine.Value // the array comes first
+	columns []packedColumn // of the array
+	cells   int            // in a row of the array
+	texts   int            // the number of the parameter with the long texts, or 0
+	size    int            // of those
+}
+
+type packedColumn struct {
+	index int
+	// isLong: the array has where the text begins, and its length.
+	isLong bool
+}
+
+// add decides how a column travels, and returns the expression for it.
+func (p *packer) add(column int) (sql string, ok bool) {
+	same, isLong, hasNumbers, size := true, false, false, 0
+	for i := column; i < len(p.all); i += p.width {
+		v := p.all[i]
+		switch text, isText := v.Text(); {
+		case v.Kind() == engine.KindInt:
+			hasNumbers = true
+		case isText && utf8.ValidString(text) && !looksLikeBlob(text):
+			size += len(text)
+			isLong = isLong || len(text) > maxShortText || strings.IndexByte(text, 0) >= 0 // which ends a text in SQLite's JSON
+		case !v.IsNull():
+			return "", false
+		}
+		same = same && v == p.all[column]
 	}
-	return string(append(text, s.SQL[copied:]...)), args
+	if same {
+		p.args = append(p.args, p.all[column])
+		return fmt.Sprint("?", len(p.args)), true
+	}
+	p.columns = append(p.columns, packedColumn{column, isLong})
+	if p.cells++; !isLong {
+		return cell(p.cells - 1), true
+	}
+	if p.texts == 0 {
+		p.args = append(p.args, engine.Null())
+		p.texts = len(p.args)
+	}
+	p.cells, p.size = p.cells+1, p.size+size
+	// In a blob, substr counts bytes and need not search. A cast back would give the column an affinity.
+	return fmt.Sprintf("substr(CAST(?%d AS BLOB),%s,%s)||''", p.texts, cell(p.cells-2), cell(p.cells-1)), !hasNumbers
 }
 
-func isElementStart(before string) bool {
-	return strings.HasSuffix(before, "(") || strings.HasSuffix(before, ",")
-}
+func cell(i int) string { return fmt.Sprintf("json_extract(value,'$[%d]')", i) }
 
-func isElementEnd(after string) bool {
-	return strings.HasPrefix(after, ")") || strings.HasPrefix(after, ",")
+// fill writes the array and the long texts.
+func (p *packer) fill() {
+	var texts strings.Builder
+	texts.Grow(p.size + 1)
+	texts.WriteByte('|') // so that it does not look like a blob
+	array := append(make([]byte, 0, 16*len(p.all)), '[')
+	for row := 0; row < len(p.all); row += p.width {
+		if row > 0 {
+			array = append(array, ',')
+		}
+		array = append(array, '[')
+		for i, c := range p.columns {
+			if i > 0 {
+				array = append(array, ',')
+			}
+			switch text, isText := p.all[row+c.index].Text(); {
+			case !c.isLong:
+				array, _ = appendValue(array, p.all[row+c.index]) // add has checked it
+			case isText:
+				array = append(strconv.AppendInt(array, int64(texts.Len()+1), 10), ',')
+				array = strconv.AppendInt(array, int64(len(text)), 10)
+				texts.WriteString(text)
+			default:
+				array = append(array, "null,null"...)
+			}
+		}
+		array = append(array, ']')
+	}
+	if p.args[0] = engine.Text(string(append(array, ']'))); p.texts > 0 {
+		p.args[p.texts-1] = engine.Text(texts.String())
+	}
 }

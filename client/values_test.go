@@ -16,27 +16,33 @@ func eightRows(sql string, args ...engine.Value) engine.Statement {
 	return engine.Statement{SQL: before + row + strings.Repeat(","+row, 7) + after, Rows: 8, Args: slices.Repeat(args, 8)}
 }
 
-func TestRowsAreCondensed(t *testing.T) {
-	s := eightRows(`INSERT INTO "t?" VALUES {(?,?,1,?,?)} -- ?`, engine.Int(-7), engine.Text("a"), engine.Null(), engine.Text("b"))
-	s.Args[5] = engine.Text("');")
-	got, err := appendStatements(nil, []engine.Statement{s})
-	want := `[["INSERT INTO \"t?\" VALUES (-7,?,1,NULL,?),(-7,?,1,NULL,?2)` + strings.Repeat(",(-7,?1,1,NULL,?2)", 6) + ` -- ?","a","b","');"]]`
-	if string(got) != want {
-		t.Errorf("got %s, %v\nwant %s", got, err, want)
+func TestRowsArePacked(t *testing.T) {
+	long := strings.Repeat("é", maxShortText)
+	s := eightRows(`INSERT INTO "t?" VALUES {(?,?,1,?)} RETURNING 1 -- ?`, engine.Int(-7), engine.Text("a"), engine.Null())
+	s.Args[3], s.Args[5], s.Args[8] = engine.Text("');"), engine.Text(long), engine.Text("")
+	sql, args := pack(&s)
+	want := `INSERT INTO "t?" SELECT * FROM (SELECT json_extract(value,'$[0]') AS column1,?2 AS column2,1 AS column3,` +
+		`substr(CAST(?3 AS BLOB),json_extract(value,'$[1]'),json_extract(value,'$[2]'))||'' AS column4 FROM json_each(?1) LIMIT -1 OFFSET 0) WHERE true RETURNING 1 -- ?`
+	array := `[[-7,null,null],["');",2,128],[-7,130,0]` + strings.Repeat(",[-7,null,null]", 5) + "]"
+	if sql != want || !slices.Equal(args, []engine.Value{engine.Text(array), engine.Text("a"), engine.Text("|" + long)}) {
+		t.Errorf("got %s, %v", sql, args)
 	}
-	s.Args[29] = engine.Float(math.NaN())
-	if _, err := appendStatements(nil, []engine.Statement{s}); err == nil || !strings.Contains(err.Error(), "parameter 30") {
-		t.Errorf("the error does not count as the caller does: %v", err)
+	for _, bad := range []engine.Value{engine.Float(math.NaN()), engine.Text("\xff"), engine.Text("x'00'")} {
+		s.Args[20] = bad
+		if _, err := appendStatements(nil, []engine.Statement{s}); err == nil || !strings.Contains(err.Error(), "parameter 21") {
+			t.Errorf("%v: the error does not count as the caller does: %v", bad, err)
+		}
 	}
 }
 
-func TestOnlyPlainListsAreCondensed(t *testing.T) {
+func TestOnlyPlainListsArePacked(t *testing.T) {
 	for _, sql := range []string{
 		`SELECT a FROM t ORDER BY {(?)}`, `SELECT a FROM t ORDER BY (VALUES (1)),{(?)}`, `VALUES {(1-?)}`, `VALUES {(?-1)}`, `VALUES {(1?)}`,
 		`VALUES (?1),{(?)}`, `VALUES {(?)},(:a)`, `VALUES {(?)},($a)`, `VALUES {(?)},(?)`, `VALUES {(1)},(?)`, `VALUES {(?)};SELECT 1`, `SELECT 'VALUES {(?)}'`,
+		`VALUES {(?)},(1)`, `VALUES (1),{(?)}`, `SELECT MYVALUES {(?)}`, `SELECT * FROM (VALUES {(?)}) WHERE ?1`, `VALUES {(?,?)}`,
 	} {
 		s := eightRows(sql, engine.Int(-1))
-		if got, args := condense(&s); got != s.SQL || len(args) != 8 {
+		if got, args := pack(&s); got != s.SQL || len(args) != 8 {
 			t.Errorf("%s became %s", sql, got)
 		}
 	}

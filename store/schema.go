@@ -42,6 +42,9 @@ type object struct {
 // timers. Whatever stays longer is found by its execution too. PostgreSQL, which serves the
 // largest fleets, also has an index by slot.
 //
+// Tables with large rows have a rowid: without one, a row above 1,000 bytes takes a whole page more. The
+// journals and replies of a file from before version 6 have none. They work the same, so they are not copied.
+//
 // AUTOINCREMENT matters: a sequence number is never given twice, so a late
 // acknowledgement cannot remove another entry. A new table comes with all
 // its columns; the ones added by themselves are for tables that were there.
@@ -62,7 +65,7 @@ var schema = []object{
 	{"quorate_checkpoints", checkpointsTable},
 	{"quorate_journal", journalTable},
 	{"quorate_received", `CREATE TABLE IF NOT EXISTS quorate_received(n INTEGER PRIMARY KEY,execution_id TEXT NOT NULL,event_key TEXT,UNIQUE(execution_id,event_key))`},
-	{"quorate_replies", `CREATE TABLE IF NOT EXISTS quorate_replies(execution_id TEXT NOT NULL,call_id TEXT NOT NULL,expires INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,call_id,expires)) WITHOUT ROWID`},
+	{"quorate_replies", `CREATE TABLE IF NOT EXISTS quorate_replies(execution_id TEXT NOT NULL,call_id TEXT NOT NULL,expires INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,call_id,expires))`},
 	{"quorate_labels", `CREATE TABLE IF NOT EXISTS quorate_labels(execution_id TEXT NOT NULL,name TEXT NOT NULL,value TEXT NOT NULL,PRIMARY KEY(execution_id,name)) WITHOUT ROWID`},
 	{"quorate_children", `CREATE TABLE IF NOT EXISTS quorate_children(parent_id TEXT NOT NULL,place INTEGER NOT NULL,child_id TEXT NOT NULL,` +
 		`finished INTEGER NOT NULL,bytes INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(parent_id,place))`},

@@ -15,7 +15,7 @@ import (
 )
 
 func TestMetersTellScansFromLookups(t *testing.T) {
-	for name, open := range map[string]func(*testing.T, *record) engine.Engine{onSQLite: openSQLite, onPostgres: openPostgres} {
+	for name, open := range map[string]func(testing.TB, *record) engine.Engine{onSQLite: openSQLite, onPostgres: openPostgres} {
 		t.Run(name, func(t *testing.T) {
 			r := newRecord()
 			w := &world{T: t, ctx: t.Context(), eng: open(t, r)}

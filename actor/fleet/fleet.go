@@ -82,7 +82,8 @@ func newFleet(s *actor.Store, o options, owned bool) *Fleet {
 	f.process = process.Process{
 		Store: s, Log: o.log, Observer: handlingObserver{o.observer}, Observed: o.isObserved(),
 		Defines: func(name string) bool { return f.definition(name) != nil }, Reject: Reject, Rejected: rejection,
-		Reuses: func(name string) bool { r := f.rulesOf(name); return r != nil && r.Reuse },
+		Reuses:  func(name string) bool { r := f.rulesOf(name); return r != nil && r.Reuse },
+		IsNoJob: func(name string) bool { d := f.definition(name); return d != nil && !d.job },
 	}
 	f.control.Process, hidden.Of(&f.inside).f = &f.process, f
 	f.queued = queued.Reader{Process: &f.process, Rules: f.rulesOf}
@@ -145,6 +146,10 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(
 // error, and lets the time begin again. After 60 hours without it the key is free for certain.
 // Deleting the execution frees its keys at once; retention does not.
 func Once(key string) SendOption { return func(s *sending) { s.once = key } }
+
+// Unique lets all sends to a [Job]'s id that wait become one run, with the payload and values of the one that is due first. A job that has
+// begun stands for no later send, so a run begins after each. There is no time window. It is refused for calls and other definitions.
+func Unique() SendOption { return func(s *sending) { record.MarkUnique(&s.Event) } }
 
 // Try makes Send never block: where the store is full, the future fails with
 // [store.ErrOverloaded].

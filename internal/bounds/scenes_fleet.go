@@ -131,6 +131,9 @@ func (w *world) playFleet() {
 	for i := range 10 {
 		a.mail.Send(ctx, fmt.Sprint("mail/acme/", i), none{})
 	}
+	for range 3 {
+		a.mail.Send(ctx, "mail/unique/1", none{}, fleet.Unique(), fleet.At(time.Now().Add(time.Second)))
+	}
 	must(a.export.Send(ctx, "export/1", none{}).Await(ctx))
 	must(w.eng.Exec(ctx, must(a.mail.SendStatements(ctx, "mail/tx/1", none{}, fleet.Once("key")))))
 	for _, id := range []string{"trip/1", "trip/2"} {

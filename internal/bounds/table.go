@@ -67,6 +67,7 @@ func inbox() []bound {
 		is("audit", 20_000, 0, "a span of 10,000 numbers"),
 		is("transactions", 0, 0, "those that are open, for a role that may not see locks").rare(),
 		is("find event", few, 0, "the timers and parked events of one execution").rare(),
+		is("duplicates", few, 0, "the timers and unique events of one execution"),
 		is("later events", 3000, 0, "a page of 1,000"),
 		is("definitions", 200, 0, "a look for each definition"),
 		is("overdue events", 3000, 0, "counts to 1,000"),

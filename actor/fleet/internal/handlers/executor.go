@@ -143,7 +143,10 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	*t.State = *committed.Execution() // steps work on copies, so it is the task's alone
+	*t.State = *committed.Execution()                   // steps work on copies, so it is the task's alone
+	if t.Def.Job && len(t.Next.Takes) > len(t.events) { // see takeDuplicate
+		t.Host.Taken(slices.DeleteFunc(t.Next.Takes, t.hasTaken))
+	}
 	if t.failed && t.State.Status == store.StatusFailed {
 		t.Log.Warn("fleet: an execution has failed", "definition", t.Def.Name, "execution", t.ID, "error", t.State.Error)
 	}

@@ -27,6 +27,11 @@ type fold struct {
 	tracer *tracer
 }
 
+// hasTaken reports whether it has handled the event with a number.
+func (f *fold) hasTaken(seq int64) bool {
+	return slices.ContainsFunc(f.events, func(e *store.InboxEntry) bool { return e.Seq == seq })
+}
+
 // maxWait is for how long what a handler made may wait for later ones to share its commit.
 const maxWait = 100 * time.Millisecond
 
@@ -177,7 +182,7 @@ func (t *Executor) clearPlaceholder() error {
 		return nil
 	}
 	creator, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool {
-		return t.Def.MayCreate(e) && !slices.ContainsFunc(t.events, func(taken *store.InboxEntry) bool { return taken.Seq == e.Seq })
+		return t.Def.MayCreate(e) && !t.hasTaken(e.Seq)
 	})
 	if creator != nil || err != nil {
 		return err

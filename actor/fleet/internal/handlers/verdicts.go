@@ -19,6 +19,9 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 	switch x := t.Next.Execution; v {
 	case lifecycle.Handle, lifecycle.Collect:
 		s := t.StepFor(e)
+		if err := t.takeDuplicate(s, e); err != nil {
+			return err
+		}
 		if err := t.Step(s, e, t.first, v == lifecycle.Collect); err != nil {
 			return err
 		}

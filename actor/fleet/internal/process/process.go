@@ -23,6 +23,8 @@ type Process struct {
 
 	// Defines reports whether the fleet has a definition, and Reuses whether it has one with WithReuse.
 	Defines, Reuses func(definition string) bool
+	// IsNoJob reports whether it has one that is not a job.
+	IsNoJob func(definition string) bool
 	// Reject is fleet.Reject, and Rejected finds what it made in an error, or returns nil.
 	Reject   func(code, message string) error
 	Rejected func(error) *Rejection

@@ -70,10 +70,12 @@ func Carried(ctx context.Context, name string) (value string) {
 	return value
 }
 
-// Complete gives an event of the application what its context carries.
+// Complete gives an event of the application what its context carries, and checks its options.
 func (p *Process) Complete(ctx context.Context, s *store.Send) error {
 	p.Trace(ctx, &s.Event)
 	values, err := ValuesIn(ctx)
-	record.SetValues(&s.Event, values)
+	if record.SetValues(&s.Event, values); err == nil && record.IsUnique(&s.Event) {
+		return p.completeUnique(s)
+	}
 	return err
 }

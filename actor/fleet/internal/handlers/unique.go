@@ -1,0 +1,119 @@
+package handlers
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// A sender cannot drop a duplicate: the waiting job may begin before the sender's transaction commits, or be
+// cancelled, or run in a release that records no start. So each send is stored, and a unique job stands for
+// those that it finds before its first attempt.
+//
+// It removes all of them but the last, which goes with its own commit. If that never comes, because the job is parked,
+// discarded or cancelled, the last one runs; and a request to cancel that covers the last one covers the others too.
+// A checkpoint names it, so later attempts, whose key and checkpoints are old, stand for nothing that came since.
+
+const (
+	duplicatesPage = 500
+	// duplicatesPages keeps senders from putting the job off for ever.
+	duplicatesPages = 200
+)
+
+// takeDuplicate lets the step of a unique job take the event that it stands for, if there is one.
+func (t *Executor) takeDuplicate(s *effects.Step, e *store.InboxEntry) error {
+	if !t.Def.Job || !record.IsUnique(&e.Event) || lifecycle.IsExhausted(e) {
+		return nil
+	}
+	switch d, err := t.covered(e); {
+	case attempt.Refused(err):
+		return err
+	case errors.Is(err, store.ErrGone), err == nil && !t.Host.Entitled():
+		return fault.Unreachable(store.ErrConflict) // the next task reads again
+	case err != nil:
+		return fault.Unreachable(err)
+	case d != nil:
+		s.Commit.Take(d)
+	}
+	return nil
+}
+
+// covered returns the event that e stands for, or nil.
+func (t *Executor) covered(e *store.InboxEntry) (*store.InboxEntry, error) {
+	last, err := t.dropAllButLast(e)
+	if err != nil {
+		return nil, err
+	}
+	var cover record.Cover
+	if last != nil {
+		cover.Seq = last.Seq
+	}
+	value, _ := json.Marshal(cover) // a number
+	stored, err := t.Store.SaveCheckpoint(t.Ctx, *e, store.Checkpoint{Name: record.UniqueCheckpoint, Value: string(value)})
+	if err != nil || stored.Value == string(value) {
+		return last, err
+	}
+	var earlier record.Cover
+	if json.Unmarshal([]byte(stored.Value), &earlier) != nil || earlier.Seq == 0 {
+		return nil, nil
+	}
+	found, err := t.duplicatesAmong([]int64{earlier.Seq})
+	if len(found) == 0 {
+		return nil, err
+	}
+	return found[0], nil
+}
+
+// dropAllButLast removes the duplicates of an event that has not begun, and returns the one that stays, or nil.
+func (t *Executor) dropAllButLast(e *store.InboxEntry) (last *store.InboxEntry, _ error) {
+	for page := 0; page < duplicatesPages && isUntried(e); page++ {
+		seqs, err := t.Events().MayDuplicate(t.Ctx, e.Seq, duplicatesPage)
+		if err != nil || len(seqs) == 0 {
+			return nil, err
+		}
+		found, err := t.duplicatesAmong(seqs)
+		if len(found) == 0 {
+			return nil, err
+		}
+		slices.SortFunc(found, func(a, b *store.InboxEntry) int { return cmp.Compare(b.Seq, a.Seq) })
+		if last, found = found[0], found[1:]; len(found) == 0 {
+			break
+		}
+		if err := t.Drop(t.Ctx, found, nil); err != nil {
+			return nil, err
+		}
+		gone := make([]int64, len(found))
+		for i, d := range found {
+			gone[i] = d.Seq
+		}
+		if t.Host.Taken(gone); len(seqs) < duplicatesPage {
+			break
+		}
+	}
+	return last, nil
+}
+
+// duplicatesAmong reads events, and returns the execution's unique ones that wait for their first attempt.
+func (t *Executor) duplicatesAmong(seqs []int64) (found []*store.InboxEntry, _ error) {
+	entries, err := t.Entries(t.Ctx, seqs, false)
+	for i := range entries {
+		d := &entries[i]
+		if d.ExecutionID == t.ID && d.DefinitionID == t.Def.Name && record.IsUnique(&d.Event) && isUntried(d) && !slices.Contains(t.Next.Takes, d.Seq) && err == nil {
+			found = append(found, d)
+		}
+	}
+	return found, err
+}
+
+// isUntried reports whether a row shows no attempt.
+func isUntried(e *store.InboxEntry) bool {
+	return e.Attempts == 0 && e.Crashes == 0 && e.RetryAt.IsZero() && !e.Replayed
+}

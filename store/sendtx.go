@@ -19,6 +19,15 @@ import (
 // The event is as durable as tx. A SQLite transaction that is less durable than the store's own is
 // logged once: see package sqlite for how to open its database.
 func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send) error {
+	return s.sendTx(ctx, tx, key, []Send{e})
+}
+
+// SendAllTx is SendTx for any number of events without names. It writes none unless all are valid.
+func (b bridge) SendAllTx(ctx context.Context, tx engine.Execer, key string, sends []Send) error {
+	return b.s.sendTx(ctx, tx, key, sends)
+}
+
+func (s *Store) sendTx(ctx context.Context, tx engine.Execer, key string, sends []Send) error {
 	_, isPool := tx.(*sql.DB)
 	switch {
 	case tx == nil, tx == (*sql.Tx)(nil):
@@ -32,8 +41,8 @@ func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send
 	if s.traits.Dialect == engine.PostgreSQL {
 		mark = "$"
 	}
-	stmts, err := s.sendWithin(ctx, key, e, mark)
-	if err != nil {
+	stmts, err := s.sendWithin(ctx, key, sends, mark)
+	if err != nil || len(sends) == 0 {
 		return err
 	}
 	for _, st := range stmts {
@@ -46,7 +55,10 @@ func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send
 			}
 		}
 		if _, err := tx.ExecContext(ctx, st.SQL, args...); err != nil {
-			return fmt.Errorf("send to %q in a transaction: %w", e.ExecutionID, err)
+			if len(sends) > 1 {
+				return fmt.Errorf("send %d events in a transaction: %w", len(sends), err)
+			}
+			return fmt.Errorf("send to %q in a transaction: %w", sends[0].ExecutionID, err)
 		}
 	}
 	if s.traits.Dialect == engine.SQLite {
@@ -58,15 +70,15 @@ func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send
 // SendStatements is [Store.SendTx] for a transaction of the store's engine: it returns the statements
 // to run in it. Running them again within 24 hours sends nothing, with or without a key.
 func (s *Store) SendStatements(ctx context.Context, key string, e Send) ([]engine.Statement, error) {
-	stmts, err := s.sendWithin(ctx, cmp.Or(key, ids.Random()), e, "?")
+	stmts, err := s.sendWithin(ctx, cmp.Or(key, ids.Random()), []Send{e}, "?")
 	if n, ok := s.eng.(engine.Notifier); ok && err == nil {
 		stmts = append(stmts, n.Notification(InboxChannel))
 	}
 	return stmts, err
 }
 
-func (s *Store) sendWithin(ctx context.Context, key string, e Send, mark string) ([]engine.Statement, error) {
-	rows, _, err := s.limits.encodeSends(nil, []Send{e})
+func (s *Store) sendWithin(ctx context.Context, key string, sends []Send, mark string) (stmts []engine.Statement, _ error) {
+	rows, _, err := s.limits.encodeSends(nil, sends)
 	if err != nil {
 		return nil, err
 	}
@@ -74,11 +86,17 @@ func (s *Store) sendWithin(ctx context.Context, key string, e Send, mark string)
 	if err != nil {
 		return nil, err
 	}
-	w := &plan.Write{Kind: plan.KindSend, Plain: &plan.Plain{Sends: rows}}
-	if key != "" {
-		w.Token, w.Other = plan.OnceTokens(clock.Now(s.eng), onceKey(&e, key))
+	if len(rows) > 1 && key == "" {
+		return plan.SendAllWithin(rows, s.traits.Dialect, tables), nil
 	}
-	return plan.SendWithin(w, s.traits.Dialect, tables, mark), nil
+	for i := range rows {
+		w := &plan.Write{Kind: plan.KindSend, Plain: &plan.Plain{Sends: rows[i : i+1]}}
+		if key != "" {
+			w.Token, w.Other = plan.OnceTokens(clock.Now(s.eng), onceKey(&sends[i], key))
+		}
+		stmts = append(stmts, plan.SendWithin(w, s.traits.Dialect, tables, mark)...)
+	}
+	return stmts, nil
 }
 
 func (s *Store) findSendTables(ctx context.Context) (plan.SendTables, error) {

@@ -3,10 +3,13 @@ package fleet
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"iter"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -24,11 +27,15 @@ func (f *Fleet) SendTx(ctx context.Context, tx engine.Execer, definition, id, ki
 	if err = cmp.Or(process.ErrIfReserved(kind), err); err != nil {
 		return err
 	}
-	if err := f.store.Sync().SendTx(ctx, tx, s.once, s.Send); err != nil {
+	return f.sendTx(ctx, tx, s.once, []store.Send{s.Send})
+}
+
+func (f *Fleet) sendTx(ctx context.Context, tx engine.Execer, once string, sends []store.Send) error {
+	if err := hidden.Of(f.store.Sync()).SendAllTx(ctx, tx, once, sends); err != nil {
 		return err
 	}
 	// On SQLite tx now holds the write lock, so the nudge comes right after its end.
-	if f.store.Sync().Engine().Traits().Dialect == engine.SQLite || s.once != "" && f.isNudgeDue() {
+	if f.store.Sync().Engine().Traits().Dialect == engine.SQLite || once != "" && f.isNudgeDue() {
 		f.nudge(ctx)
 	}
 	return nil
@@ -50,12 +57,25 @@ func (f *Fleet) SendStatements(ctx context.Context, definition, id, kind string,
 
 // SendTx sends the event within a transaction of the application: see [Fleet.SendTx].
 func (m *Method[In, Out]) SendTx(ctx context.Context, tx engine.Execer, id string, in In, opts ...SendOption) error {
-	data, err := packPayload(in)
+	s, err := m.newSending(ctx, id, in, opts)
 	if err != nil {
 		return err
 	}
-	to := hidden.Of(m)
-	return to.Fleet.SendTx(ctx, tx, to.Definition, id, to.Kind, data, opts...)
+	return hidden.Of(m).Fleet.sendTx(ctx, tx, s.once, []store.Send{s.Send})
+}
+
+// SendAllTx is [Method.SendTx] for many ids and payloads, such as maps.All returns, in their order. It writes none unless all
+// are valid. The options apply to each. They share statements, unless there is [Once].
+func (m *Method[In, Out]) SendAllTx(ctx context.Context, tx engine.Execer, all iter.Seq2[string, In], opts ...SendOption) (err error) {
+	var s sending
+	var sends []store.Send
+	for id, in := range all {
+		if s, err = m.newSending(ctx, id, in, opts); err != nil {
+			return fmt.Errorf("send to %.100q: %w", id, err)
+		}
+		sends = append(sends, s.Send)
+	}
+	return hidden.Of(m).Fleet.sendTx(ctx, tx, s.once, sends)
 }
 
 // SendStatements returns statements that send the event: see [Fleet.SendStatements].

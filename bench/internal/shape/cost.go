@@ -56,15 +56,22 @@ type span struct {
 
 // measure runs work, and stops the clock when every event has taken effect.
 func (t *trial) measure(ctx context.Context, work func() error) (span, error) {
+	return t.measureAlone(ctx, func() error {
+		if err := work(); err != nil {
+			return err
+		}
+		return t.drain(ctx)
+	})
+}
+
+// measureAlone is measure for work whose events nobody handles.
+func (t *trial) measureAlone(ctx context.Context, work func() error) (span, error) {
 	before, err := t.totalCost(ctx)
 	if err != nil {
 		return span{}, err
 	}
 	began := time.Now()
 	if err := work(); err != nil {
-		return span{}, err
-	}
-	if err := t.drain(ctx); err != nil {
 		return span{}, err
 	}
 	s := span{took: time.Since(began)}

@@ -28,6 +28,8 @@ var All = []*Shape{
 	{"chain", "time for 20 steps that each send the next, against 20 bare commits", repeated(chain)},
 	{"restart", "pickup latency while 4 processes are replaced and -long handlers take 30 s", repeated(restart)},
 	{"floor", "cost of an event, against the least SQL that could store and apply it", once(floor)},
+	{"context", "cost of an event with an empty middleware and a carried value, against without", carrying},
+	{"send-all", "cost of 2,000 sends in the application's transaction, against a plain bulk insert", once(sendAll)},
 	{"event-memory", "peak memory of a worker that finds -waiting events and works for -duration", once(eventMemory)},
 	{"flow-memory", "peak memory of a worker that starts -waiting sleeping workflows, and of the next in -duration", once(flowMemory)},
 	{"flow-steps", "cost of a workflow's step, among 1,000 against among 100", flowSteps(0)},

@@ -49,6 +49,8 @@ func TestEveryShapeDoesItsWork(t *testing.T) {
 		"steady":       {"10", "disk_mb", true},
 		"retained":     {"10 to 4", "per_s", false},
 		"expired-keys": {"keys=50", "send_p99_ms", true},
+		"context":      {"ratio", "bytes_written", false},
+		"send-all":     {"ratio", "time_ms", true},
 		"flow-waits":   {"ratio", "writes", false},
 	}
 	var all sync.WaitGroup // not t.Parallel, which runs few at a time: the shapes mostly wait

@@ -35,7 +35,9 @@ func openSQL(t *testing.T, driver, name string) *sql.DB {
 
 type beginTx func() (tx engine.Execer, commit, rollback func() error)
 
-func TestSendTx(t *testing.T) {
+func TestSendTx(t *testing.T) { withEachDriver(t, sendsInTx) }
+
+func withEachDriver(t *testing.T, test func(*testing.T, engine.Source, beginTx)) {
 	on := func(t *testing.T, db *sql.DB) beginTx {
 		return func() (engine.Execer, func() error, func() error) {
 			tx, err := db.BeginTx(t.Context(), nil)
@@ -45,11 +47,11 @@ func TestSendTx(t *testing.T) {
 	}
 	t.Run("sqlite", func(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "app.db")
-		sendsInTx(t, sqlite.File(path), on(t, openSQL(t, "sqlite3", path)))
+		test(t, sqlite.File(path), on(t, openSQL(t, "sqlite3", path)))
 	})
 	// The application's search path is another one.
 	t.Run("postgres", func(t *testing.T) {
-		sendsInTx(t, postgres.Server(postgrestest.Schema(t)), on(t, openSQL(t, "pgx", postgrestest.Schema(t))))
+		test(t, postgres.Server(postgrestest.Schema(t)), on(t, openSQL(t, "pgx", postgrestest.Schema(t))))
 	})
 	for _, mode := range []string{"cache_statement", "simple_protocol"} {
 		t.Run("pgx "+mode, func(t *testing.T) {
@@ -57,7 +59,7 @@ func TestSendTx(t *testing.T) {
 			conn, err := pgx.Connect(ctx, postgrestest.Schema(t)+"&default_query_exec_mode="+mode)
 			must(t, err)
 			defer conn.Close(ctx)
-			sendsInTx(t, postgres.Server(postgrestest.Schema(t)), func() (engine.Execer, func() error, func() error) {
+			test(t, postgres.Server(postgrestest.Schema(t)), func() (engine.Execer, func() error, func() error) {
 				tx, err := conn.Begin(ctx)
 				must(t, err)
 				return postgres.Pgx(tx), func() error { return tx.Commit(ctx) }, func() error { return tx.Rollback(ctx) }

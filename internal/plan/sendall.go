@@ -1,0 +1,67 @@
+package plan
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+const (
+	// The application's driver may prepare each statement anew, so SQLite gets few and short ones.
+	sendAllRows  = 100
+	sendAllBytes = 1 << 20
+)
+
+// SendAllWithin is [SendWithin] for many events without tokens and names, which share statements.
+func SendAllWithin(sends []Send, dialect engine.Dialect, tables SendTables) (stmts []engine.Statement) {
+	insert := `INSERT INTO ` + tables.Inbox + `(definition_id,execution_id,slot,due,event) `
+	if dialect != engine.PostgreSQL {
+		for part := range slices.Chunk(sends, sendAllRows) {
+			args := make([]engine.Value, 0, 5*len(part))
+			for i := range part {
+				e := &part[i]
+				args = append(args, engine.Text(e.Definition), engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Int(e.Due), engine.Text(e.Event))
+			}
+			stmts = append(stmts, engine.Statement{Name: "send", Args: args, SQL: insert + `VALUES(?,?,?,?,?)` + strings.Repeat(`,(?,?,?,?,?)`, len(part)-1)})
+		}
+		return stmts
+	}
+	// Arrays go as texts, which every driver can bind.
+	sql := `WITH e AS (` + insert + `SELECT * FROM unnest($1::text::text[],$2::text::text[],$3::text::bigint[],$4::text::bigint[],$5::text::text[]))` +
+		` SELECT pg_notify('quorate_inbox','')`
+	for len(sends) > 0 {
+		var columns [5]arrayText
+		for ; len(sends) > 0 && len(columns[4]) < sendAllBytes; sends = sends[1:] {
+			e := &sends[0]
+			columns[0].addText(e.Definition)
+			columns[1].addText(e.ID)
+			columns[2].addInt(Slot(e.Definition, e.ID))
+			columns[3].addInt(e.Due)
+			columns[4].addText(e.Event)
+		}
+		st := engine.Statement{Name: "send", SQL: sql}
+		for _, c := range columns {
+			st.Args = append(st.Args, engine.Text("{"+string(c[1:])+"}"))
+		}
+		stmts = append(stmts, st)
+	}
+	return stmts
+}
+
+// arrayText is the elements of an array as PostgreSQL reads them, each behind a comma.
+type arrayText []byte
+
+func (a *arrayText) addInt(n int64) { *a = strconv.AppendInt(append(*a, ','), n, 10) }
+
+func (a *arrayText) addText(s string) {
+	b := append(*a, ',', '"')
+	for _, c := range []byte(s) {
+		if c == '"' || c == '\\' {
+			b = append(b, '\\')
+		}
+		b = append(b, c)
+	}
+	*a = append(b, '"')
+}

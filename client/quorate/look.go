@@ -341,7 +341,8 @@ func show(c *call) error {
 		}
 	}
 	c.printHistory(id, h)
-	c.printLabels(h.labels)
+	c.printPairs("Labels", h.labels)
+	c.printPairs("Carried values", record.ValuesFor(in.Execution, in.Waiting))
 	if x := in.Execution; x != nil {
 		state, cut := words.Indent(x.Context.Raw(), 1<<20)
 		fmt.Fprintf(c.out, "\nState\n  %s\n", strings.ReplaceAll(state, "\n", "\n  "))

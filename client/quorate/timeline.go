@@ -36,13 +36,13 @@ func (c *call) readHistory(id string) (h history, err error) {
 	return h, err
 }
 
-func (c *call) printLabels(labels map[string]string) {
+func (c *call) printPairs(title string, labels map[string]string) {
 	var pairs []string
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		pairs = append(pairs, strings.ReplaceAll(name+"="+labels[name], "\n", " "))
 	}
 	if len(pairs) > 0 {
-		fmt.Fprintf(c.out, "\nLabels\n  %s\n", strings.Join(pairs, "\n  "))
+		fmt.Fprintf(c.out, "\n%s\n  %s\n", title, strings.Join(pairs, "\n  "))
 	}
 }
 

@@ -1,6 +1,10 @@
 package record
 
-import "github.com/quorate/quorate/store"
+import (
+	"slices"
+
+	"github.com/quorate/quorate/store"
+)
 
 const (
 	valuesMeta = "quorate_values"  // in Meta: the application's texts by their names
@@ -54,4 +58,17 @@ func (c Carried) Keep(run *store.Execution) {
 		_ = SetTrace(&e, c.Span)
 	}
 	_ = run.History.Set(runCarries, e.Meta)
+}
+
+// ValuesFor returns the values that an execution works under: those of its run, or else of the first of its events that has any.
+// x may be nil.
+func ValuesFor(x *store.Execution, waiting []store.InboxEntry) (texts map[string]string) {
+	var values store.Object
+	if x != nil && IsRun(x) {
+		values = CarriedBy(x).Values
+	} else if i := slices.IndexFunc(waiting, func(e store.InboxEntry) bool { return e.Event.Meta.Has(valuesMeta) }); i >= 0 {
+		values = ValuesOf(&waiting[i].Event)
+	}
+	_ = values.Decode(&texts) // what is no text stays empty, as for the application
+	return texts
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/timeline"
 	"github.com/quorate/quorate/internal/words"
@@ -32,6 +33,7 @@ type one struct {
 	MoreWaiting int
 	State       template.HTML
 	Labels      map[string]string
+	Carried     map[string]string
 	Timeline    timeline.Timeline
 	Changes     table
 	Steps       []step
@@ -99,6 +101,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 	v.MoreWaiting = max(0, len(in.Waiting)-mostWaiting)
 	v.Waiting = in.Waiting[:len(in.Waiting)-v.MoreWaiting]
 	v.flatten(in.Children, 0)
+	if values := record.ValuesFor(in.Execution, in.Waiting); len(values) > 0 {
+		v.Carried = r.visible(in.Definition.DefinitionID, values)
+	}
 	if x := in.Execution; x != nil {
 		data := r.h.data(r.Request, x.DefinitionID, x.Context.Raw())
 		v.Hidden = data == ""

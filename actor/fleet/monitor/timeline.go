@@ -50,15 +50,20 @@ func (r *request) labels(x *store.Execution) (map[string]string, error) {
 	if err != nil || len(labels) == 0 {
 		return nil, err
 	}
+	return r.visible(x.DefinitionID, labels), nil
+}
+
+// visible removes the texts that may not be shown as they are.
+func (r *request) visible(definition string, labels map[string]string) map[string]string {
 	encoded, _ := json.Marshal(labels) // strings always encode
 	var shown map[string]string
-	_ = json.Unmarshal([]byte(r.h.data(r.Request, x.DefinitionID, string(encoded))), &shown) // what does not decode stays hidden
+	_ = json.Unmarshal([]byte(r.h.data(r.Request, definition, string(encoded))), &shown) // what does not decode stays hidden
 	for name, value := range labels {
 		if shown[name] != value {
 			delete(labels, name)
 		}
 	}
-	return labels, nil
+	return labels
 }
 
 // span is a part of a bar, in percent. The content security policy allows no inline style, so bars

@@ -1,0 +1,97 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"go.uber.org/goleak"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// withService runs a test in fake time. The tenant acme has 50 users, and other has 2.
+func withService(t *testing.T, o outside, test func(t *testing.T, f *fleettest.Fleet, s *service)) {
+	path := filepath.Join(t.TempDir(), "saas.db")
+	unwatched := func(ctx context.Context) (engine.Engine, error) {
+		eng, err := sqlite.File(path)(ctx)
+		return struct{ engine.Engine }{eng}, err // hides Listen: watching a file would stop fake time
+	}
+	fleettest.RunOn(t, unwatched, func(t *testing.T, f *fleettest.Fleet) {
+		_, db, err := open(path)
+		must(t, err)
+		defer db.Close()
+		must(t, errors.Join(fill(t.Context(), db, "acme", 50), fill(t.Context(), db, "other", 2)))
+		test(t, f, newService(f.Fleet, db, o))
+	})
+}
+
+func count(t *testing.T, s *service, rows string) (n int) {
+	t.Helper()
+	must(t, s.db.QueryRow("SELECT count(*) FROM "+rows).Scan(&n))
+	return n
+}
+
+func TestBilling(t *testing.T) {
+	var log strings.Builder
+	var keys []string
+	var booked []int
+	withService(t, outside{
+		logger: slog.New(slog.NewTextHandler(&log, nil)),
+		mail: func(ctx context.Context, key string, in Invoice) error {
+			if in.Email != "user7@acme.example" {
+				return nil
+			}
+			if keys = append(keys, key); fleet.Current(ctx).Attempt == 1 {
+				time.Sleep(10 * time.Second)
+				panic("no template")
+			}
+			return nil
+		},
+		book: func(_ context.Context, _ string, sent int) error { booked = append(booked, sent); return nil },
+	}, func(t *testing.T, f *fleettest.Fleet, s *service) {
+		ctx := forRequest(t.Context(), "acme", "req-1")
+		must(t, s.bill(ctx, "2026-11"))
+		if s.bill(ctx, "2026-11") == nil {
+			t.Error("a month was billed twice")
+		}
+		f.Advance(time.Minute)
+		if n := count(t, s, "invoices WHERE sent=1"); n != 50 || !slices.Equal(booked, []int{49, 50}) || len(keys) != 2 || keys[0] != keys[1] {
+			t.Errorf("%d invoices were sent once; booked %v; keys %q", n, booked, keys)
+		}
+		text := log.String()
+		if strings.Count(text, "tenant=acme request=req-1") != strings.Count(text, "\n") || !strings.Contains(text, "job=acme/invoice/2026-11/7 attempt=1 error=") {
+			t.Error(text)
+		}
+	})
+}
+
+func TestProgram(t *testing.T) {
+	program := func(t *testing.T, where string) {
+		var out strings.Builder
+		must(t, run(t.Context(), where, 10, &out))
+		if !strings.Contains(out.String(), "sent=10") {
+			t.Error(out.String())
+		}
+	}
+	t.Run("sqlite", func(t *testing.T) { program(t, "") })
+	t.Run("postgres", func(t *testing.T) { program(t, postgrestest.Schema(t)) })
+}

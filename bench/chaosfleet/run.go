@@ -88,6 +88,9 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 		r.report.Require(1, callsRepeated)
 		judgeCredits(left, r.report)
 		r.report.Require(1, creditsMade)
+		if err := r.checkPostings(context.WithoutCancel(ctx), left.rows); err != nil {
+			return nil, err
+		}
 		if err := r.checkSagas(context.WithoutCancel(ctx), left.rows); err != nil {
 			return nil, err
 		}
@@ -171,7 +174,7 @@ func (r *run) prepare(ctx context.Context) (err error) {
 	return r.eng.Define(ctx, append([]string{
 		"CREATE TABLE IF NOT EXISTS chaos_world (seq " + number + ", execution TEXT NOT NULL, n BIGINT NOT NULL, id TEXT NOT NULL)",
 		"CREATE TABLE IF NOT EXISTS chaos_stored (seq BIGINT NOT NULL PRIMARY KEY, execution TEXT NOT NULL, event TEXT NOT NULL)",
-		accountsTable,
+		accountsTable, postingsTable, talliesTable,
 	}, trigger...))
 }
 

@@ -34,7 +34,7 @@ type job struct {
 	Jumps    bool          // its clock does
 	Seed     uint64
 	Verbose  bool
-	Sagas    bool `json:",omitempty"` // it sends some
+	Sagas    bool `json:",omitempty"` // it sends some, and postings
 }
 
 // line is a line of JSON that a worker reports.
@@ -109,6 +109,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 		w.defineSaga()
 		w.defineWorkflows()
 		w.defineCrowded()
+		w.definePostings()
 		wg.Go(func() {
 			if err := w.f.Run(ctx); ctx.Err() == nil {
 				w.tell(line{Kind: "wrong", Text: fmt.Sprintf("Run of process %s ended by itself: %v", w.Name, err)})
@@ -134,6 +135,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 	}
 	if w.Sagas {
 		senders.Go(func() { w.sendSagas(busy) })
+		senders.Go(func() { w.sendPostings(busy) })
 	}
 	senders.Wait()
 	w.tell(line{Kind: "idle"})

@@ -146,7 +146,7 @@ func (d *driver) newProcess() *process {
 	p := &process{stage: d.stage, link: &link{Notifier: d.db}}
 	p.Fleet = get(fleet.Open(d.ctx, func(context.Context) (engine.Engine, error) { return p.link, nil },
 		fleet.WithLogger(slog.New(d.stage)), fleet.WithObserver(p), fleet.WithLease(lease), fleet.WithGrace(time.Millisecond),
-		fleet.WithMaxAttempts(attempts), fleet.WithRetryPause(firstWait), fleet.WithTimeout(time.Hour)))
+		fleet.WithMaxAttempts(attempts), fleet.WithRetryPause(firstWait), fleet.WithTimeout(time.Hour), fleet.WithMiddleware(checkCurrent)))
 	d.processes = append(d.processes, p)
 	p.define("main", d.rules)
 	if slices.ContainsFunc(d.ids(), isChild) {
@@ -360,16 +360,19 @@ func (d *driver) send(st step) bool {
 	if st.in > 0 {
 		opts = append(opts, fleet.At(d.at(time.Duration(st.in-1)*epoch+sendDue+time.Duration(st.n)*time.Millisecond)))
 	}
-	m := fleet.NewMethod[payload, any](d.client.Fleet, definition, kind)
+	if d.isUnique(st) {
+		opts = append(opts, fleet.Unique())
+	}
+	m, ctx := fleet.NewMethod[payload, any](d.client.Fleet, definition, kind), fleet.Carry(d.ctx, "event", name(st.n))
 	switch st.verb {
 	case begin:
-		statements := get(m.SendStatements(d.ctx, id, payloadOf(st), opts...))
+		statements := get(m.SendStatements(ctx, id, payloadOf(st), opts...))
 		d.open = append(d.open, transaction{st, d.epoch, statements})
 		return false
 	case call:
-		d.calls[st.id] = append(d.calls[st.id], pendingCall{st.n, m.Call(d.ctx, id, payloadOf(st), opts...)})
+		d.calls[st.id] = append(d.calls[st.id], pendingCall{st.n, m.Call(ctx, id, payloadOf(st), opts...)})
 	default:
-		get(m.Send(d.ctx, id, payloadOf(st), opts...).Await(d.ctx))
+		get(m.Send(ctx, id, payloadOf(st), opts...).Await(d.ctx))
 	}
 	return true
 }

@@ -124,6 +124,8 @@ func (p *process) work(ctx context.Context, in payload, event, handler string, a
 		return err
 	}
 	switch {
+	case in.N > 0 && fleet.Carried(ctx, "event") != name(in.N):
+		return fleet.Permanent(errors.New("it has the values of another event")) // which the model does not expect
 	case p.stage.isMended(in.ID, event):
 	case in.Do == broken, in.Do == flaky && attempt == 1:
 		return errBroken
@@ -151,6 +153,14 @@ func (p *process) meet(id, real string) {
 }
 
 func handling(ctx context.Context) fleet.Handling { return ctx.Value(handlingKey{}).(fleet.Handling) }
+
+// checkCurrent fails code whose context tells of other work than the observer has heard.
+func checkCurrent(ctx context.Context, next func(context.Context) error) error {
+	if w, h := fleet.Current(ctx), handling(ctx); w.Definition != h.Definition || w.ID != h.Execution || w.Kind != h.Kind || w.Step == "" && w.Key != h.Key {
+		return fleet.Permanent(errors.New("the context is that of other work"))
+	}
+	return next(ctx)
+}
 
 func (p *process) fallBack(ctx context.Context, how fallback, in payload, failure fleet.Failure) error {
 	switch err := p.visit(ctx, in.ID, "f"+name(in.N), in.Slow && in.Do != spawn); {

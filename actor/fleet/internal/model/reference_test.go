@@ -387,6 +387,23 @@ func (w *world) begin(x *execution, e *event) {
 	if !slices.Contains(x.ran, x.handler) {
 		x.ran = append(x.ran, x.handler)
 	}
+	if w.isUnique(e.step) && !e.merged {
+		w.merge(x, e)
+	}
+}
+
+// merge lets a unique job stand for its duplicates. The last one stays until it has succeeded.
+func (w *world) merge(x *execution, e *event) {
+	isDuplicate := func(o event) bool { return w.isUnique(o.step) && !o.merged && o.place != parked && !o.replayed }
+	e.merged = true
+	for _, o := range x.events {
+		if isDuplicate(o) && !e.replayed {
+			e.standsFor = o.name
+		}
+	}
+	if last := e.standsFor; last != "" {
+		x.events = slices.DeleteFunc(x.events, func(o event) bool { return isDuplicate(o) && o.name != last })
+	}
 }
 
 // interrupt ends the handler that runs, which counts as no attempt.
@@ -498,6 +515,7 @@ func (w *world) succeed(x *execution, e event) {
 	case r.shape == job && e.exhausted:
 		w.end(x, failed, "failed")
 	case r.shape == job:
+		x.events = slices.DeleteFunc(x.events, func(o event) bool { return o.name == e.standsFor && o.attempts == 0 && !o.replayed })
 		note(e.name)
 		w.end(x, done, "done")
 	case e.exhausted:

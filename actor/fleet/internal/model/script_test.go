@@ -21,6 +21,8 @@ type rules struct {
 	onFailure    fallback
 	// The options of these names.
 	reuse, halt, straysParked, limit, retention, onCancel bool
+	// unique is for the plain sends to a job.
+	unique bool
 	// remote tells that senders and operators use another process than the worker.
 	remote bool
 }
@@ -177,6 +179,7 @@ func generate(seed uint64) (s script) {
 		}
 		s.steps = append(s.steps, st)
 	}
+	s.unique = s.shape == job && oneIn(2)
 	s.steps = append(s.steps, step{verb: up}, step{verb: release})
 	return s
 }
@@ -206,6 +209,8 @@ func literal[T any](of T) string {
 func name(n int) string { return strconv.Itoa(n) }
 
 func isChild(id string) bool { return id[0] == 'c' }
+
+func (r rules) isUnique(st step) bool { return r.unique && st.verb == send && !isChild(st.id) }
 
 // ids returns those of all executions that the script can make.
 func (s script) ids() []string {

@@ -91,6 +91,9 @@ type event struct {
 	joined bool
 	// kept tells that its step has succeeded, or failed for good, while an operator changed the run.
 	kept bool
+	// merged tells that a unique job has begun, and standsFor names the duplicate that goes with its end.
+	merged    bool
+	standsFor string
 	// yields tells that later events do not wait for it once it has failed.
 	yields bool
 	// exhausted tells that OnFailure has its turn.

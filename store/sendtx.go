@@ -22,7 +22,7 @@ func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send
 	return s.sendTx(ctx, tx, key, []Send{e})
 }
 
-// SendAllTx is SendTx for any number of events without names. It writes none unless all are valid.
+// SendAllTx is SendTx for any number of events of one definition, without names. It writes none unless all are valid.
 func (b bridge) SendAllTx(ctx context.Context, tx engine.Execer, key string, sends []Send) error {
 	return b.s.sendTx(ctx, tx, key, sends)
 }

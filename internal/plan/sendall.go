@@ -9,12 +9,11 @@ import (
 )
 
 const (
-	// The application's driver may prepare each statement anew, so SQLite gets few and short ones.
-	sendAllRows  = 100
+	sendAllRows  = 1000 // SQLite compiles the inbox's triggers into each statement
 	sendAllBytes = 1 << 20
 )
 
-// SendAllWithin is [SendWithin] for many events without tokens and names, which share statements.
+// SendAllWithin is [SendWithin] for many events of one definition without tokens and names, which share statements.
 func SendAllWithin(sends []Send, dialect engine.Dialect, tables SendTables) (stmts []engine.Statement) {
 	insert := `INSERT INTO ` + tables.Inbox + `(definition_id,execution_id,slot,due,event) `
 	if dialect != engine.PostgreSQL {
@@ -29,19 +28,19 @@ func SendAllWithin(sends []Send, dialect engine.Dialect, tables SendTables) (stm
 		return stmts
 	}
 	// Arrays go as texts, which every driver can bind.
-	sql := `WITH e AS (` + insert + `SELECT * FROM unnest($1::text::text[],$2::text::text[],$3::text::bigint[],$4::text::bigint[],$5::text::text[]))` +
+	sql := `WITH e AS (` + insert + `SELECT $1::text,* FROM unnest($2::text::text[],$3::text::bigint[],$4::text::bigint[],$5::text::text[]))` +
 		` SELECT pg_notify('quorate_inbox','')`
 	for len(sends) > 0 {
-		var columns [5]arrayText
-		for ; len(sends) > 0 && len(columns[4]) < sendAllBytes; sends = sends[1:] {
+		var columns [4]arrayText // all but the definition
+		columns[3] = make(arrayText, 0, min(len(sends)*len(sends[0].Event)*4/3, sendAllBytes))
+		st := engine.Statement{Name: "send", SQL: sql, Args: []engine.Value{engine.Text(sends[0].Definition)}}
+		for ; len(sends) > 0 && len(columns[3]) < sendAllBytes; sends = sends[1:] {
 			e := &sends[0]
-			columns[0].addText(e.Definition)
-			columns[1].addText(e.ID)
-			columns[2].addInt(Slot(e.Definition, e.ID))
-			columns[3].addInt(e.Due)
-			columns[4].addText(e.Event)
+			columns[0].addText(e.ID)
+			columns[1].addInt(Slot(e.Definition, e.ID))
+			columns[2].addInt(e.Due)
+			columns[3].addText(e.Event)
 		}
-		st := engine.Statement{Name: "send", SQL: sql}
 		for _, c := range columns {
 			st.Args = append(st.Args, engine.Text("{"+string(c[1:])+"}"))
 		}

@@ -60,7 +60,7 @@ type invoice struct {
 	Cents            int
 }
 
-// sendAll compares whole transactions. The plain one fills a table with a primary key, 100 rows a statement on
+// sendAll compares whole transactions. The plain one fills a table with a primary key, 1,000 rows a statement on
 // SQLite and all at once on PostgreSQL.
 func sendAll(ctx context.Context, t *trial) error {
 	db, err := t.openSQL()
@@ -91,9 +91,9 @@ func sendAll(ctx context.Context, t *trial) error {
 				_, err = tx.ExecContext(ctx, "INSERT INTO plain SELECT * FROM unnest($1::text[],$2::text[])", ids, payloads)
 				return err
 			}
-			for from := 0; from < n && err == nil; from += 100 {
+			for from := 0; from < n && err == nil; from += 1000 {
 				var args []any
-				for i := from; i < min(from+100, n); i++ {
+				for i := from; i < min(from+1000, n); i++ {
 					args = append(args, ids[i], payloads[i])
 				}
 				_, err = tx.ExecContext(ctx, "INSERT INTO plain VALUES(?,?)"+strings.Repeat(",(?,?)", len(args)/2-1), args...)

@@ -20,8 +20,8 @@ func TestSendAllTx(t *testing.T) {
 		f, ctx := open(t, openForTest(t, source)), fleet.Carry(t.Context(), "tenant", "a")
 		job := fleet.NewMethod[string, struct{}](f, `j"ob`, fleet.Start)
 		ids := []string{"NULL", `{a,"b\}`, " c\n'$1?", "é"}
-		payload := func(i int) string { return fmt.Sprint(i, ids[i%len(ids)], strings.Repeat("x", 5000)) }
-		const n = 250 // in several statements
+		payload := func(i int) string { return fmt.Sprint(i, ids[i%len(ids)], strings.Repeat("x", 1000)) }
+		const n = 1100 // in several statements
 		many := func(yield func(string, string) bool) {
 			for i := 0; i < n && yield(ids[i%len(ids)], payload(i)); i++ {
 			}
@@ -39,7 +39,10 @@ func TestSendAllTx(t *testing.T) {
 		must(t, job.SendAllTx(ctx, tx, maps.All(map[string]string{})))
 		must(t, job.SendAllTx(ctx, tx, many))
 		later := time.Now().Add(time.Hour).Truncate(time.Second)
-		must(t, job.SendAllTx(ctx, tx, many, fleet.Once("key"), fleet.At(later)))
+		must(t, job.SendAllTx(ctx, tx, func(yield func(string, string) bool) {
+			for i := 0; i < 2*len(ids) && yield(ids[i%len(ids)], payload(i)); i++ {
+			}
+		}, fleet.Once("key"), fleet.At(later)))
 		must(t, commit())
 
 		got, err := f.Store().Inbox(ctx, store.InboxQuery{Limit: 2 * n}).Await(ctx)

@@ -76,7 +76,8 @@ func (l *layer) next(ctx context.Context) error {
 
 // innermost calls the code itself, whose events carry the values that its middleware has left in ctx.
 func (c *Code) innermost(ctx context.Context, do Func) error {
-	if values, err := process.ValuesIn(ctx); err != nil || values != record.ValuesOf(&c.step.Event) {
+	before, _ := process.ValuesIn(c)
+	if values, err := process.ValuesIn(ctx); err != nil || values != before {
 		if err := Ask(ctx, func(s *effects.Step) {
 			s.Check(fault.Permanent(err))
 			record.SetValues(&s.Event, values)

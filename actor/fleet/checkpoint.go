@@ -1,15 +1,9 @@
 package fleet
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"fmt"
-	"reflect"
 
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
-	"github.com/quorate/quorate/internal/statejson"
-	"github.com/quorate/quorate/internal/strictjson"
 )
 
 // Memo calls do and stores its result as a checkpoint of the event that is handled. Later attempts
@@ -28,11 +22,11 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 	var zero T
 	j, err := invoke.JournalOf(ctx, name)
 	if err != nil {
-		return zero, checkpointError(name, err)
+		return zero, invoke.CheckpointError(name, err)
 	}
 	text, found, err := j.Claim(ctx, name)
 	if err != nil {
-		return zero, checkpointError(name, err)
+		return zero, invoke.CheckpointError(name, err)
 	}
 	if !found {
 		defer j.ReleaseUnlessStored(name)
@@ -40,14 +34,14 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 		if err != nil {
 			return zero, err
 		}
-		if text, err = encodeCheckpoint(result); err == nil {
+		if text, err = invoke.EncodeCheckpoint(result); err == nil {
 			text, err = j.SaveResult(name, text)
 		}
 		if err != nil {
-			return zero, checkpointError(name, err)
+			return zero, invoke.CheckpointError(name, err)
 		}
 	}
-	return decodeCheckpoint[T](name, text) // also the first time, so that all attempts see the same
+	return invoke.DecodeCheckpoint[T](name, text) // also the first time, so that all attempts see the same
 }
 
 // Progress stores how far a handler has come, in place of the last cursor of that name, and restarts
@@ -59,15 +53,15 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 func Progress[T any](ctx context.Context, name string, cursor T) error {
 	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
-		return checkpointError(name, err)
+		return invoke.CheckpointError(name, err)
 	}
 	j.RestartTimeout()
-	text, err := encodeCheckpoint(cursor)
+	text, err := invoke.EncodeCheckpoint(cursor)
 	if err == nil {
 		err = j.SaveCursor(name, text)
 	}
 	if err != nil {
-		return checkpointError(name, err)
+		return invoke.CheckpointError(name, err)
 	}
 	return context.Cause(ctx)
 }
@@ -77,34 +71,12 @@ func Progress[T any](ctx context.Context, name string, cursor T) error {
 func Recall[T any](ctx context.Context, name string) (value T, found bool, err error) {
 	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
-		return value, false, checkpointError(name, err)
+		return value, false, invoke.CheckpointError(name, err)
 	}
 	stored, found := j.LookUp(name)
 	if !found {
 		return value, false, nil
 	}
-	value, err = decodeCheckpoint[T](name, stored.Value)
+	value, err = invoke.DecodeCheckpoint[T](name, stored.Value)
 	return value, err == nil, err
-}
-
-func encodeCheckpoint[T any](value T) (string, error) {
-	text, err := statejson.New(reflect.TypeFor[T]()).Encode("{}", new(string), &value)
-	return text, Permanent(err)
-}
-
-func decodeCheckpoint[T any](name, text string) (T, error) {
-	var value, zero T
-	var compact bytes.Buffer
-	err := json.Compact(&compact, []byte(text)) // anybody may have written the row
-	if err == nil {
-		err = strictjson.Unmarshal(compact.String(), &value)
-	}
-	if err != nil {
-		return zero, checkpointError(name, Permanent(fmt.Errorf("the stored value does not fit %s: %w", reflect.TypeFor[T](), err)))
-	}
-	return value, nil
-}
-
-func checkpointError(name string, err error) error {
-	return fmt.Errorf("checkpoint %.200q: %w", name, err)
 }

@@ -2,12 +2,8 @@ package fleet
 
 import (
 	"fmt"
-	"reflect"
-	"slices"
-	"strings"
 	"sync"
 
-	"github.com/quorate/quorate/internal/jsontype"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
@@ -34,24 +30,7 @@ func unpackInput[T any](o store.Object, in *T) error {
 	if err := unpack(o, in); err != nil {
 		return err
 	}
-	return errIfAllLost(o, in)
-}
-
-// errIfAllLost reports whether a struct with fields has got none of those of an object, as after a renaming.
-func errIfAllLost[T any](o store.Object, decoded *T) error {
-	v := reflect.ValueOf(decoded)
-	for v.Kind() == reflect.Pointer {
-		v = v.Elem()
-	}
-	if v.Kind() != reflect.Struct || v.NumField() == 0 || !v.IsZero() { // as most of the time
-		return nil
-	}
-	t, stored := jsontype.Of(v.Type()), o.Keys()
-	if len(t.Members) == 0 || len(stored) == 0 || t.Is(jsontype.Unmarshaler) || record.Unpack(o) != o.Raw() ||
-		slices.ContainsFunc(stored, func(name string) bool { return t.Member(name) != nil }) {
-		return nil
-	}
-	return fmt.Errorf("the type %s knows none of its fields: %s", t.Type, record.Storable(strings.Join(stored, ", "), 200))
+	return record.ErrIfAllLost(o, in)
 }
 
 // payloadReader returns what decodes the events of one handler. One with a state may not need their data, so
@@ -62,7 +41,7 @@ func payloadReader[T, S any](d *Definition[S], read func(store.Object, any) erro
 		if err := read(e.Data, v); err != nil {
 			return Permanent(fmt.Errorf("the event's data: %w", err))
 		}
-		lost := errIfAllLost(e.Data, v)
+		lost := record.ErrIfAllLost(e.Data, v)
 		if lost != nil && d.d.job {
 			return Permanent(fmt.Errorf("the event's data: %w", lost))
 		} else if lost != nil {

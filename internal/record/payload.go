@@ -1,0 +1,28 @@
+package record
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/jsontype"
+	"github.com/quorate/quorate/store"
+)
+
+// ErrIfAllLost reports whether a struct with fields has got none of those of an object, as after a renaming.
+func ErrIfAllLost[T any](o store.Object, decoded *T) error {
+	v := reflect.ValueOf(decoded)
+	for v.Kind() == reflect.Pointer {
+		v = v.Elem()
+	}
+	if v.Kind() != reflect.Struct || v.NumField() == 0 || !v.IsZero() { // as most of the time
+		return nil
+	}
+	t, stored := jsontype.Of(v.Type()), o.Keys()
+	if len(t.Members) == 0 || len(stored) == 0 || t.Is(jsontype.Unmarshaler) || Unpack(o) != o.Raw() ||
+		slices.ContainsFunc(stored, func(name string) bool { return t.Member(name) != nil }) {
+		return nil
+	}
+	return fmt.Errorf("the type %s knows none of its fields: %s", t.Type, Storable(strings.Join(stored, ", "), 200))
+}

@@ -38,7 +38,7 @@ func Delivered(n int, err error) error {
 }
 
 // Again is returned by a handler that wants its event again after a pause. That does not
-// count as an attempt. Later events of the execution wait.
+// count as an attempt. Later events of the execution wait. For errors.Is, Again(0) matches any pause.
 func Again(after time.Duration) error { return fault.Again(after) }
 
 // RejectedError is a handler's refusal of a call: see [Reject].

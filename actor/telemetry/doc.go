@@ -56,6 +56,6 @@
 // traceparent: that of the context given to Fleet.Send, or the handler's. Ids of executions and
 // events are attributes of spans only.
 //
-// The run of a workflow is one trace: its later turns are children of its first. Each attempt of a step is a child of
-// its turn, named by the definition and "step", with quorate.step.name and quorate.step.attempt.
+// The run of a workflow is one trace: its later turns are children of its first, until it continues as new. Each attempt
+// of a step is a child of its turn, named by the definition and "step", with quorate.step.name and quorate.step.attempt.
 package telemetry

@@ -49,7 +49,7 @@ type aroundSteps = hidden.Field[func(context.Context, func(context.Context) erro
 
 // traceStep gives an attempt of a workflow's step a span within that of its turn. Steps may have any number of names,
 // so that is an attribute.
-func (t *Observer) traceStep(ctx context.Context, next func(context.Context) error) (err error) {
+func (t *Observer) traceStep(ctx context.Context, next func(context.Context) error) error {
 	w := fleet.Current(ctx)
 	ctx, _ = t.tracer.Start(ctx, valid(w.Definition+" step"), trace.WithAttributes(
 		text("quorate.definition", w.Definition),
@@ -57,8 +57,13 @@ func (t *Observer) traceStep(ctx context.Context, next func(context.Context) err
 		text("quorate.step.name", w.Step),
 		attribute.Int("quorate.step.attempt", w.Attempt),
 	))
-	defer func() { endSpan(ctx, &fleet.Handling{Err: err}) }()
-	return next(ctx)
+	var ended fleet.Handling
+	defer endSpan(ctx, &ended)
+	err := next(ctx)
+	if !errors.Is(err, fleet.Again(0)) {
+		ended.Err = err
+	}
+	return err
 }
 
 // endSpan ends the span of a handler.

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -49,7 +50,7 @@ func (s *service) log(ctx context.Context) *slog.Logger {
 // reportErrors also sees panics.
 func (s *service) reportErrors(ctx context.Context, next func(context.Context) error) error {
 	err := next(ctx)
-	if err != nil {
+	if err != nil && !errors.Is(err, fleet.Again(0)) {
 		s.log(ctx).Error("a job has failed", "error", err)
 	}
 	return err

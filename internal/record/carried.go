@@ -60,6 +60,9 @@ func (c Carried) Keep(run *store.Execution) {
 	_ = run.History.Set(runCarries, e.Meta)
 }
 
+// EndTrace lets the next turn of a run begin a new trace.
+func EndTrace(run *store.Execution) { Carried{Values: CarriedBy(run).Values}.Keep(run) }
+
 // ValuesFor returns the values that an execution works under: those of its run, or else of the first of its events that has any.
 // x may be nil.
 func ValuesFor(x *store.Execution, waiting []store.InboxEntry) (texts map[string]string) {

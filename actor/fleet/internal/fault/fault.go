@@ -34,6 +34,7 @@ type (
 func (p permanent) Unwrap() error     { return p.error }
 func (u unreachable) Unwrap() error   { return u.error }
 func (mismatch) Is(target error) bool { return target == ErrUnhandled }
+func (again) Is(target error) bool    { _, ok := target.(again); return ok }
 func (a again) Error() string         { return "to be handled again in " + a.after.String() }
 
 // Permanent marks an error that no retry mends. Nil stays nil.

@@ -94,10 +94,14 @@ func TestRunKeepsTheValuesOfItsStart(t *testing.T) {
 			seen.add("step %s", fleet.Carried(ctx, "tenant"))
 			return 0, nil
 		}
-		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ int) (int, error) {
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, round int) (int, error) {
+			if round == 0 {
+				return 0, r.ContinueAsNew(1)
+			}
 			_, _ = flow.Do(r, "first", note)
 			_, _ = flow.Receive(r, flow.Message[struct{}]("go"), time.Hour)
 			_, _ = flow.Spawn(r, "child", child, 0).Await()
+			_, _ = flow.Call(r, "call", child, "c", 0).Await()
 			_, _ = flow.Do(r, "last", note)
 			return 0, errors.New("failed")
 		}, fleet.WithReuse())
@@ -107,7 +111,7 @@ func TestRunKeepsTheValuesOfItsStart(t *testing.T) {
 			_, err := f.Fleet.Send(fleet.Carry(t.Context(), "tenant", "of the message"), "w", "r", "go", nil).Await(t.Context())
 			must(t, err)
 			f.Wait()
-			seen.expect(t, "step "+tenant, "child "+tenant, "step "+tenant)
+			seen.expect(t, "step "+tenant, "child "+tenant, "child "+tenant, "step "+tenant)
 		}
 		enqueue(t, fleet.Carry(t.Context(), "tenant", "a"), w, "r", 0)
 		finish("a")

@@ -113,6 +113,7 @@ func (t *executor) rejectUnasked(e *store.InboxEntry, code, message string) erro
 
 func (t *runTurn) Continue(h runlog.Header, entries []*runlog.Entry) error {
 	t.step.ForgetEndedChildren()
+	record.EndTrace(t.step.Commit.Execution) // a run without end would fill one
 	t.step.Check(record.SetRunBuffer(t.step.Commit.Execution, nil))
 	return t.Suspend(h, entries)
 }

@@ -83,7 +83,6 @@ func (r *run) checkPostings(ctx context.Context, rows []row) error {
 	}))
 	if err == nil {
 		judgePostings(rows, written, tallies, r.report)
-		r.report.Require(1, postingsDone)
 	}
 	return err
 }

@@ -108,6 +108,9 @@ func (r *run) requireWork(left *remains) {
 	r.report.Require(1, eventsSentOn, timersFired, childrenSpawned, messagesPublished)
 	if r.workers.Duration >= 30*time.Second {
 		r.report.Require(1, limitedCalls)
+		if r.cfg.upgradeFrom == "" {
+			r.report.Require(1, postingsDone, talliesSaved)
+		}
 		if r.cfg.processes > 1 && r.cfg.upgradeFrom == "" && slices.Contains(r.cfg.handlers, long) {
 			r.report.Require(1, eventsStolen)
 		}

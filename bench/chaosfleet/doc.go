@@ -13,7 +13,7 @@
 //   - the same holds for what handlers sent on, for their timers and their children;
 //   - a call that was repeated, by any process, got the same reply: that of the stored step;
 //   - a table of the application was credited once for each event in effect;
-//   - each job wrote its row once, for the tenant that it carried, and a unique job began after the last one;
+//   - in a run of 30 s or more, each job wrote one row for the tenant that it carried, and a unique job began after the last;
 //   - what was published was delivered at least once, and in order;
 //   - a stored checkpoint never ran again, reached OnFailure unchanged, and went with its event;
 //   - workflows with retries, sleeps, messages, parallel steps and children returned what their steps

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/bench/internal/trouble"
@@ -23,6 +24,9 @@ const (
 
 	postingsDone, talliesSaved = "postings", "runs that Unique has saved"
 )
+
+// posts reports whether the run has postings. A short one hardly gets to share the slots of two more definitions.
+func (r *run) posts() bool { return r.cfg.upgradeFrom == "" && r.workers.Duration >= 30*time.Second }
 
 func (w *worker) definePostings() {
 	// It fails attempts that have asked for all they want.

@@ -108,7 +108,7 @@ func (r *run) requireWork(left *remains) {
 	r.report.Require(1, eventsSentOn, timersFired, childrenSpawned, messagesPublished)
 	if r.workers.Duration >= 30*time.Second {
 		r.report.Require(1, limitedCalls)
-		if r.cfg.upgradeFrom == "" {
+		if r.posts() {
 			r.report.Require(1, postingsDone, talliesSaved)
 		}
 		if r.cfg.processes > 1 && r.cfg.upgradeFrom == "" && slices.Contains(r.cfg.handlers, long) {
@@ -201,6 +201,7 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 		Until: until, Lease: lease, Seed: r.workers.Seed + uint64(1000*i+life),
 		Jumps: r.eng.Traits().OwnClock && i%2 == 1, Verbose: r.workers.Progress.Verbose,
 	}
+	j.Posts = r.posts()
 	j.Ticks = r.cfg.upgradeFrom == ""
 	j.Sagas = !j.Handles && r.cfg.upgradeFrom == ""
 	if life%2 == 0 {

@@ -34,7 +34,8 @@ type job struct {
 	Jumps    bool          // its clock does
 	Seed     uint64
 	Verbose  bool
-	Sagas    bool `json:",omitempty"` // it sends some, and postings
+	Sagas    bool `json:",omitempty"` // it sends some
+	Posts    bool `json:",omitempty"` // the run has postings
 }
 
 // line is a line of JSON that a worker reports.
@@ -109,7 +110,9 @@ func (w *worker) run(ctx context.Context) (err error) {
 		w.defineSaga()
 		w.defineWorkflows()
 		w.defineCrowded()
-		w.definePostings()
+		if w.Posts {
+			w.definePostings()
+		}
 		wg.Go(func() {
 			if err := w.f.Run(ctx); ctx.Err() == nil {
 				w.tell(line{Kind: "wrong", Text: fmt.Sprintf("Run of process %s ended by itself: %v", w.Name, err)})
@@ -135,6 +138,8 @@ func (w *worker) run(ctx context.Context) (err error) {
 	}
 	if w.Sagas {
 		senders.Go(func() { w.sendSagas(busy) })
+	}
+	if w.Posts && !w.Handles {
 		senders.Go(func() { w.sendPostings(busy) })
 	}
 	senders.Wait()

@@ -210,7 +210,7 @@ func (p *process) define(definition string, r rules) {
 			return p.work(ctx, in, "tick"+name(n), "tick"+name(n), handling(ctx).Attempt)
 		}, opts...)
 	case workflow:
-		flow.Define(p.Fleet, definition, p.workflow, opts...)
+		flow.Define(p.Fleet, definition, func(run *flow.Run, in payload) (string, error) { return p.workflow(run, in, r.chosen) }, opts...)
 	}
 }
 
@@ -239,7 +239,12 @@ func (p *process) defineHandlers(d *fleet.Definition[journal], r rules) {
 			s.After("timer", timerWait)
 		case spawn:
 			start := in.step().start()
-			p.meet(start.id, s.Spawn("child", payloadOf(start)))
+			if r.chosen {
+				fleet.SpawnAs(s, p.child(), "chosen/"+start.id, payloadOf(start))
+				p.meet(start.id, "chosen/"+start.id)
+			} else {
+				p.meet(start.id, s.Spawn("child", payloadOf(start)))
+			}
 		}
 		return name(in.N), nil
 	}
@@ -284,18 +289,14 @@ func (s *stage) idOf(real string) string {
 	return real
 }
 
-func (p *process) workflow(r *flow.Run, in payload) (string, error) {
-	id := r.ID()
+func (p *process) child() *fleet.Method[payload, any] {
+	return fleet.NewMethod[payload, any](p.Fleet, "child", fleet.Start)
+}
+
+func (p *process) workflow(r *flow.Run, in payload, chosen bool) (string, error) {
+	r.Label("event", name(in.N))
 	_, err := flow.Do(r, "work", func(ctx context.Context, _ string) (struct{}, error) {
-		attempt := 1
-		if in.Do == flaky {
-			j, err := p.Journal(ctx, id, 10)
-			if err != nil {
-				return struct{}{}, err
-			}
-			attempt += j.Entries[1].Attempts
-		}
-		return struct{}{}, p.work(ctx, in, name(in.N), name(in.N), attempt)
+		return struct{}{}, p.work(ctx, in, name(in.N), name(in.N), fleet.Current(ctx).Attempt)
 	})
 	switch {
 	case err != nil:
@@ -305,8 +306,13 @@ func (p *process) workflow(r *flow.Run, in payload) (string, error) {
 	case in.Do != spawn:
 		return "worked", nil
 	}
-	child := fleet.NewMethod[payload, any](p.Fleet, "child", fleet.Start)
-	switch _, err := flow.Spawn(r, "child", child, payloadOf(in.step().start())).Await(); {
+	var child *flow.Future[any]
+	if start := in.step().start(); chosen {
+		child = flow.SpawnAs(r, "child", p.child(), "chosen/"+start.id, payloadOf(start))
+	} else {
+		child = flow.Spawn(r, "child", p.child(), payloadOf(start))
+	}
+	switch _, err := child.Await(); {
 	case errors.Is(err, flow.ErrCancelled):
 		return "", err
 	case err != nil:

@@ -23,6 +23,8 @@ type rules struct {
 	reuse, halt, straysParked, limit, retention, onCancel bool
 	// unique is for the plain sends to a job.
 	unique bool
+	// chosen tells that parents choose the ids of their children, which must change nothing else.
+	chosen bool
 	// remote tells that senders and operators use another process than the worker.
 	remote bool
 }
@@ -127,6 +129,7 @@ func generate(seed uint64) (s script) {
 	}
 	if s.shape == handlers || s.shape == workflow {
 		s.reuse, s.child, s.onCancel = oneIn(2), pick(r, handlers, job), s.shape == handlers && oneIn(3)
+		s.chosen = seed%2 == 0
 	}
 
 	// Each seed leaves out half of the verbs, so that the others meet more often.

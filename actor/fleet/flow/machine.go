@@ -26,6 +26,7 @@ type machine struct {
 	log           *journal
 	run           *Run        // nil until the function is replayed
 	misused       atomic.Bool // by another goroutine than the function's
+	unverified    int         // pauses of the function since verify
 
 	executing map[*runlog.Entry]execution
 	outcomes  chan outcome
@@ -220,7 +221,7 @@ func (m *machine) advance() error {
 			return nil
 		}
 		m.run.presented = false
-		if m.parking = m.run.fault; m.parking == nil && m.Verify {
+		if m.parking = m.run.fault; m.parking == nil && m.Verify && m.isVerificationDue() {
 			m.parking = m.verify()
 		}
 		if m.parking == nil && slices.ContainsFunc(m.run.awaited.choices(), func(o *operation) bool { return o.Kind == runlog.Receive }) {

@@ -8,6 +8,19 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 )
 
+// verifyEach is the length of a journal up to which each pause is verified. Beyond it that would take quadratic time.
+const verifyEach = 100
+
+// isVerificationDue is called at each pause. The end is always verified, which compares the whole path.
+func (m *machine) isVerificationDue() bool {
+	n := len(m.log.entries)
+	if m.unverified++; n > verifyEach && m.unverified < n/4 && m.run.awaited != nil {
+		return false
+	}
+	m.unverified = 0
+	return true
+}
+
 // verify replaces the paused function by a replay, and returns an error unless that took the same path.
 func (m *machine) verify() error {
 	first := m.run

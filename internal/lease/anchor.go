@@ -1,5 +1,8 @@
 package lease
 
+// KnowsAnchors begins the ids of providers that can take over tied slots. In a member's token the id follows a plus.
+const KnowsAnchors = "a-"
+
 // An anchor is a lease that stands for many slots: a reader of the read-write lock AnchorName. The
 // token of a slot is an id of IDLength bytes, a slash, and the token of its holder's anchor.
 //

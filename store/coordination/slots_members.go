@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/lease"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -128,7 +129,7 @@ func (r *roster) mixed() bool {
 }
 
 // knowsAnchors begins the ids of providers that can take over tied slots.
-const knowsAnchors = "a-"
+const knowsAnchors = lease.KnowsAnchors
 
 // allKnowAnchors reports whether no member is of a release before anchors.
 func (r *roster) allKnowAnchors() bool {

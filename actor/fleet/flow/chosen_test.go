@@ -214,13 +214,13 @@ func TestChosenIDWaitsForTheEndOfAnUpgrade(t *testing.T) {
 			_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: sql}})
 			must(t, err)
 		}
-		exec(fmt.Sprintf("INSERT INTO quorate_rwlock_holders VALUES('~fleet/job','r','v2.OLD@host',1,3600000000,%d,0)", time.Now().Add(time.Hour).UnixMicro()))
+		exec(fmt.Sprintf("INSERT INTO quorate_rwlock_holders VALUES('~fleet/job','r','v2.OLD+1elj4lt9m0dut~vm:7@host',1,3600000000,%d,0)", time.Now().Add(time.Hour).UnixMicro()))
 		startRun(t, w, "x", "")
 		time.Sleep(25 * time.Second)
 		if _, err := parents.Inspect(t.Context(), "j"); !errors.Is(err, store.ErrNotFound) {
 			t.Fatalf("the child beside an old process: %v", err)
 		}
-		exec("DELETE FROM quorate_rwlock_holders WHERE token='v2.OLD@host'")
+		exec("DELETE FROM quorate_rwlock_holders WHERE token='v2.OLD+1elj4lt9m0dut~vm:7@host'")
 		jobs := open(t, eng)
 		fleet.Job(jobs, "job", func(_ context.Context, in string) (string, error) { return in, nil })
 		run(t, jobs)

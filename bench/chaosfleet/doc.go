@@ -15,6 +15,7 @@
 //   - a table of the application was credited once for each event in effect;
 //   - in a run of 30 s or more, each job wrote one row for the tenant that it carried, and a unique job began after the last;
 //   - what was published was delivered at least once, and in order;
+//   - runs that call, answer and continue as new wrote each of their rows once;
 //   - a stored checkpoint never ran again, reached OnFailure unchanged, and went with its event;
 //   - workflows with retries, sleeps, messages, parallel steps and children returned what their steps
 //     did, ran no stored step again, and were compensated in reverse if they failed or were cancelled;

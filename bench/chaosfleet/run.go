@@ -86,6 +86,9 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 		judgeTicks(left.rows, r.report)
 		judgeCalls(r.answers, left.rows, r.report)
 		r.report.Require(1, callsRepeated)
+		if err := r.checkErrands(context.WithoutCancel(ctx), left.rows); err != nil {
+			return nil, err
+		}
 		judgeCredits(left, r.report)
 		r.report.Require(1, creditsMade)
 		if err := r.checkPostings(context.WithoutCancel(ctx), left.rows); err != nil {
@@ -175,6 +178,7 @@ func (r *run) prepare(ctx context.Context) (err error) {
 		}
 	}
 	return r.eng.Define(ctx, append([]string{
+		errandsTable,
 		"CREATE TABLE IF NOT EXISTS chaos_world (seq " + number + ", execution TEXT NOT NULL, n BIGINT NOT NULL, id TEXT NOT NULL)",
 		"CREATE TABLE IF NOT EXISTS chaos_stored (seq BIGINT NOT NULL PRIMARY KEY, execution TEXT NOT NULL, event TEXT NOT NULL)",
 		accountsTable, postingsTable, talliesTable,

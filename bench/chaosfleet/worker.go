@@ -107,6 +107,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 		w.defineUnruly()
 		defineCallee(w.f)
 		w.defineLimited()
+		w.defineErrands()
 		w.defineSaga()
 		w.defineWorkflows()
 		w.defineCrowded()
@@ -137,6 +138,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 		senders.Go(func() { w.tendTicks(busy) })
 	}
 	if w.Sagas {
+		senders.Go(func() { w.sendErrands(busy) })
 		senders.Go(func() { w.sendSagas(busy) })
 	}
 	if w.Posts && !w.Handles {

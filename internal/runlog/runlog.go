@@ -50,6 +50,9 @@ type Header struct {
 	OrderFrom int `json:"order_from,omitempty"`
 	// Labels stand for those that its function has set, by name, so that a replay does not write them again.
 	Labels map[string]string `json:"labels,omitempty"`
+	// Holding is the id of a message or question that the run has taken in, and whose turn has not ended. It outlasts
+	// the journal, which tells the same until the run continues as new.
+	Holding string `json:"holding,omitempty"`
 	// Looked is when it last looked for the replies to its calls.
 	Looked int64 `json:"looked,omitempty"`
 	// Position is written beside the header, and not read back.

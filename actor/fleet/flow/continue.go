@@ -34,15 +34,15 @@ func (m *machine) continueAsNew() error {
 	if err := m.saveOutcomes(); err != nil { // they could not be kept if the commit were refused
 		return err
 	}
-	old, next := m.header, newJournal(nil)
+	old, next := m.lastHeader(), newJournal(nil)
 	next.succeed(next.add(&runlog.Entry{Kind: runlog.Input}), m.run.next)
 	for _, e := range m.log.entries {
 		if e.Kind == runlog.Message && e.Open() {
 			next.add(new(*e))
 		}
 	}
-	h := runlog.Header{Start: strings.TrimSuffix(m.keyPrefix, "/"), Entries: len(next.entries), Wake: time.Now().UnixMicro(), Mail: old.Mail}
-	h.Position = m.standsAt()
+	h := runlog.Header{Start: strings.TrimSuffix(m.keyPrefix, "/"), Entries: len(next.entries), Wake: time.Now().UnixMicro()}
+	h.Mail, h.Holding, h.Position = old.Mail, old.Holding, old.Position
 	m.header.Stamp = ""
 	return m.turn.Continue(h, next.takeChanged())
 }

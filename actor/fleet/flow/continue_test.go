@@ -133,3 +133,34 @@ func TestCheckTellsWhatNewCodeWouldDo(t *testing.T) {
 		}
 	})
 }
+
+// The message is in the journal, and its event waits for another attempt, when a replayed event lets the run go on.
+func TestContinuedRunGetsNoMessageTwice(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		bid := flow.Question[int, int](f, "w", "bid")
+		w := flow.Define(f, "w", func(r *flow.Run, first string) (string, error) {
+			if first != "" {
+				again, _ := flow.Receive(r, note, 40*time.Second)
+				return first + again, nil
+			}
+			_, _ = flow.Answer(r, bid, time.Hour, double)
+			text, _ := flow.Expect(r, note).Await()
+			_, _ = flow.Do(r, "step", nothing)
+			r.Exec("book", insert, text)
+			return "", r.ContinueAsNew(text)
+		}, fleet.WithRetryPause(20*time.Second))
+		run(t, f)
+		startRun(t, w, "x", "")
+		for _, n := range []int{13, 1} {
+			_, _ = bid.Call(t.Context(), "x", n).Await(t.Context())
+		}
+		sendNote(t, w, "x", "once")
+		time.Sleep(2 * time.Second)
+		createLedger(t, f, "")
+		parked, err := f.Parked(t.Context(), 0, 0)
+		must(t, err)
+		must(t, f.Replay(t.Context(), parked[0].Seq))
+		wantResult(t, w, "x", "once")
+	})
+}

@@ -63,10 +63,8 @@ func (m *machine) take(events []turn.Event) error {
 	for _, e := range events {
 		var err error
 		switch e.Cause {
-		case turn.Messaged:
-			err = m.keepMessage(e)
-		case turn.Asked:
-			err = m.answer(e)
+		case turn.Messaged, turn.Asked:
+			err = m.takeIn(e)
 		case turn.Replied:
 			m.takeReply(e)
 		default:
@@ -81,7 +79,9 @@ func (m *machine) take(events []turn.Event) error {
 		} else if err != nil {
 			return err
 		}
-		m.turn.Take(e)
+		if m.turn.Take(e); m.header.Holding == e.Event.ID {
+			m.header.Holding = ""
+		}
 		m.unsaved = true
 		if err := m.saveIfLarge(); err != nil {
 			return err

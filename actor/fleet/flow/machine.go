@@ -37,6 +37,7 @@ type machine struct {
 type turnState struct {
 	turn  turn.Turn
 	ctx   context.Context
+	event string    // its id
 	since time.Time // when its first step started
 	// heard is the time up to which all events of the run are known to have been delivered, or 0.
 	heard    int64
@@ -55,7 +56,7 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 			return err
 		}
 	}
-	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx}
+	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx, event: e.Event.ID}
 	kept := false
 	defer func() {
 		if !kept {
@@ -115,10 +116,11 @@ func (m *machine) deliver(e turn.Event) error {
 		if e.Preceded {
 			return m.takeEarly()
 		}
-	case turn.Messaged:
-		return m.keepMessage(e)
-	case turn.Asked:
-		if err := m.answer(e); err != errParking { // then it is the event that parks the run
+	case turn.Messaged, turn.Asked:
+		err := m.takeIn(e)
+		if err == nil && m.header.Holding == "" && (e.Cause == turn.Messaged || m.log.answered[m.event]) {
+			m.header.Holding = m.event
+		} else if err != errParking { // then it is the event that parks the run
 			return err
 		}
 	case turn.Replied:
@@ -142,6 +144,17 @@ func (m *machine) deliver(e turn.Event) error {
 		}
 	}
 	return nil
+}
+
+// takeIn delivers a message or question.
+func (m *machine) takeIn(e turn.Event) error {
+	switch {
+	case e.Event.ID == m.header.Holding && m.log.arrived[[2]string{e.Event.Kind, e.Event.ID}] == nil:
+		return nil
+	case e.Cause == turn.Asked:
+		return m.answer(e)
+	}
+	return m.keepMessage(e)
 }
 
 func isCall(e *runlog.Entry) bool { return e.Kind == runlog.Step || e.Kind == runlog.Undo }
@@ -201,7 +214,7 @@ func (m *machine) drive() error {
 		default:
 			m.header.Wake, m.header.Awaits = m.nextWake(), m.awaitedChildren()
 			m.header.Stamp = m.stampIfWorthKeeping()
-			return m.turn.Suspend(m.currentHeader(), m.log.takeChanged())
+			return m.turn.Suspend(m.lastHeader(), m.log.takeChanged())
 		}
 	}
 }
@@ -271,6 +284,14 @@ func (m *machine) wait() error {
 func (m *machine) currentHeader() runlog.Header {
 	m.header.Entries, m.header.Position = len(m.log.entries), m.standsAt()
 	return m.header
+}
+
+// lastHeader is for the commit that takes the turn's event.
+func (m *machine) lastHeader() runlog.Header {
+	if m.header.Holding == m.event {
+		m.header.Holding = ""
+	}
+	return m.currentHeader()
 }
 
 // save commits the run. After an error the turn must end without another commit.

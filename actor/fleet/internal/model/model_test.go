@@ -116,9 +116,9 @@ func simpler(s script) (all []script) {
 		try(func(c *script) { c.steps = slices.Delete(c.steps, i, i+1) })
 	}
 	try(func(c *script) { c.onFailure = "" })
-	for i := range 8 {
+	for i := range 9 {
 		try(func(c *script) {
-			*[]*bool{&c.reuse, &c.halt, &c.straysParked, &c.limit, &c.retention, &c.onCancel, &c.remote, &c.unique}[i] = false
+			*[]*bool{&c.reuse, &c.halt, &c.straysParked, &c.limit, &c.retention, &c.onCancel, &c.remote, &c.unique, &c.chosen}[i] = false
 		})
 	}
 	for i, st := range s.steps {

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/batcher"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -19,6 +20,7 @@ type Store struct {
 
 // core is what a Store and its Try view share.
 type core struct {
+	inside
 	st       *store.Store
 	owned    bool // Open opened st
 	commits  *writes[*store.Write]
@@ -92,6 +94,7 @@ func start(st *store.Store, o *options) (*Store, error) {
 	}
 	c.updates = newUpdates(c, o)
 	s := &Store{core: c}
+	hidden.Of(&c.inside).s = s
 	go s.serveMailbox()
 	return s, nil
 }

@@ -482,7 +482,7 @@ func (l *listing) behind(table string) {
 	}
 	// Each end of the range of ids gets one bound, since SQLite's index search uses only one.
 	id, prefix := l.idOf(table), l.query.IDPrefix
-	if end := prefixEnd(prefix); end != "" {
+	if end := names.PrefixEnd(prefix); end != "" {
 		l.addID(" AND "+id+"<", end)
 	} else if l.dialect == engine.SQLite {
 		// An id that is a blob cannot be loaded, nor can a list go on behind it. Every
@@ -515,17 +515,6 @@ func (l *listing) addID(sql, id string) {
 	} else {
 		l.add(sql+"?", engine.Text(id))
 	}
-}
-
-// prefixEnd returns the first text after all that begin with prefix, or "" if there is none.
-func prefixEnd(prefix string) string {
-	runes := []rune(strings.TrimRight(prefix, string(utf8.MaxRune)))
-	if last := len(runes) - 1; last >= 0 {
-		for runes[last]++; !utf8.ValidRune(runes[last]); {
-			runes[last]++
-		}
-	}
-	return string(runes)
 }
 
 func (l *listing) order(table string) string { return l.orderBy(table, l.idOf(table)) }

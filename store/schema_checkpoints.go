@@ -10,8 +10,9 @@ const (
 	checkpointsTablePostgres = `CREATE TABLE IF NOT EXISTS quorate_checkpoints(execution_id text COLLATE "C" NOT NULL,scope bigint NOT NULL,name text COLLATE "C" NOT NULL,` +
 		`revision bigint NOT NULL,stored_at bigint NOT NULL,bytes bigint NOT NULL,data text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,scope,name))`
 
-	dropCheckpoints = `DELETE FROM quorate_checkpoints WHERE execution_id=old.execution_id AND scope=old.checkpoints AND (old.parked=0 OR NOT EXISTS(` +
-		`SELECT 1 FROM quorate_inbox i WHERE i.execution_id=old.execution_id AND ` + isLasting + ` AND i.checkpoints=old.checkpoints));`
+	dropCheckpoints = `DELETE FROM quorate_checkpoints WHERE execution_id=old.execution_id AND scope=old.checkpoints AND ` + isLastOfScope + `;`
+	isLastOfScope   = `(old.parked=0 OR NOT EXISTS(` +
+		`SELECT 1 FROM quorate_inbox i WHERE i.execution_id=old.execution_id AND ` + isLasting + ` AND i.checkpoints=old.checkpoints))`
 
 	whenRemoved            = ` quorate_inbox_removed AFTER DELETE ON quorate_inbox FOR EACH ROW WHEN (old.checkpoints>0) `
 	removedTrigger         = `CREATE TRIGGER IF NOT EXISTS` + whenRemoved + `BEGIN ` + dropCheckpoints + ` END`

@@ -15,11 +15,11 @@ import (
 )
 
 // stepDown leads to the version of the release [migration.Previous].
-var stepDown = &migration.Step{To: 5, SQL: func(engine.Traits) []string {
-	return []string{
-		`DROP INDEX IF EXISTS ` + indexAside,
-		`DROP INDEX IF EXISTS ` + indexTicks,
-	}
+var stepDown = &migration.Step{To: 5, Obstacles: streamObstacles, SQL: func(traits engine.Traits) []string {
+	return append(dropStreams(traits.Dialect),
+		`DROP INDEX IF EXISTS `+indexAside,
+		`DROP INDEX IF EXISTS `+indexTicks,
+	)
 }}
 
 // repairedVersion is the first whose rows need no repair, which reads whole tables.

@@ -30,7 +30,7 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 	}
 	if !found {
 		defer j.ReleaseUnlessStored(name)
-		result, err := do(ctx, j.Key(name))
+		result, err := do(invoke.WithinMemo(ctx, j.Key(name)), j.Key(name))
 		if err != nil {
 			return zero, err
 		}

@@ -73,6 +73,7 @@
 //   - [Permanent] parks the event at once, and [Again] defers it without using an attempt.
 //   - [OnFailure] runs in place of parking, for example to compensate.
 //   - [Memo] and [Progress] store checkpoints, so that the next attempt can skip finished work.
+//   - [Emit] appends to an execution's stream while it works, and [Follow] reads that in any process.
 //
 // # Processes and limits
 //

@@ -111,6 +111,7 @@ func (f *Fleet) Close(ctx context.Context) error {
 		}
 	}
 	f.process.Replies.Close()
+	f.process.Streams.Close()
 	if !f.owned {
 		return err
 	}

@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -154,6 +155,8 @@ type Inspection struct {
 	// Replies are up to ten of its replies to calls, those that expire last first. If it has more
 	// than a thousand, later ones may be missing.
 	Replies []store.Reply `json:",omitempty"`
+	// Stream has the last 20 entries of its stream: see [Emit].
+	Stream []Entry[json.RawMessage] `json:",omitempty"`
 	// Journal has up to 200 steps if it is the run of a workflow: see [Fleet.Journal].
 	Journal *Journal `json:",omitempty"`
 }
@@ -202,6 +205,9 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 		return nil, err
 	}
 	if in.Replies, err = replies.Latest(ctx, f.store.Sync(), id); err != nil {
+		return nil, err
+	}
+	if err := f.inspectStream(ctx, in, id); err != nil {
 		return nil, err
 	}
 	room := 100

@@ -331,6 +331,7 @@ func show(c *call) error {
 		t.print(c.out)
 	}
 	c.showCheckpoints(in)
+	c.showStream(in)
 	if len(in.Children) > 0 {
 		fmt.Fprintln(c.out, "\nChildren")
 		t := newTable("  ", "ID", "DEFINITION", "STATUS", " MOVED", "OUTCOME OR ERROR")

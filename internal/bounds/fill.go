@@ -80,6 +80,10 @@ func (w *world) fillFleet(now time.Time) {
 	w.insert(w.n, `quorate_children(parent_id,place,child_id,finished,bytes,data)`, `'other/running/'||i,1,'other/done/'||i,1,2,'{}'`)
 	w.insert(w.n, `quorate_journal(execution_id,place,data)`, `'other/done/'||i,0,'{}'`)
 	w.insert(w.n, `quorate_checkpoints(execution_id,scope,name,revision,stored_at,bytes,data)`, `'other/running/'||i,i,'a',0,0,2,'{}'`)
+	const streams = `quorate_streams(execution_id,place,next_place,scope,token,entry)`
+	w.insert(w.n, streams, `'other/done/'||i,0,1,i,'0123456789abcdef','{}'`)
+	w.insert(w.n, streams, `'speech/long',%d+i,%[1]d+i+1,1,'0123456789abcdef','{"data":{}}'`, 16<<10-2-w.n%64)
+	w.insert(w.n, `quorate_erasing(target,execution_id)`, `'id other','other/done/'||i`)
 	w.insert(w.n, `quorate_received(execution_id,event_key)`, `'other/done/'||i,'k'`)
 
 	const trace = `trace(execution_id,idx,entry)`

@@ -59,6 +59,7 @@ func (w *world) openApplication() *application {
 	fleet.OnTimer(orders, "remind", func(context.Context, *step) error { return nil })
 	fleet.OnChild(orders, "part", func(context.Context, *step, fleet.Child) error { return nil })
 	answer := func(context.Context, *step, none) (none, error) { return none{}, nil }
+	fleet.OnCall(orders, "speak", speak)
 	a.ask = fleet.OnCall(orders, "ask", answer)
 	a.slow = fleet.OnCall(fleet.Define[none](f, "slow", fleet.WithLimit(fleet.Limit{Rate: 1, Per: day}), fleet.WithRetention(day, day)), "run", answer)
 
@@ -177,6 +178,7 @@ func (w *world) playFleet() {
 	time.Sleep(3 * time.Second)
 
 	w.playOperators(a.Fleet)
+	w.playStreams(a.Fleet)
 }
 
 func (w *world) changeAsAnotherService(id string) {

@@ -40,3 +40,14 @@ func IsBlobLiteral(s string) bool {
 	s = strings.TrimSpace(s)
 	return len(s) >= 3 && (s[0] == 'x' || s[0] == 'X') && s[1] == '\'' && s[len(s)-1] == '\''
 }
+
+// PrefixEnd returns the first text after all that begin with prefix, or "" if there is none.
+func PrefixEnd(prefix string) string {
+	runes := []rune(strings.TrimRight(prefix, string(utf8.MaxRune)))
+	if last := len(runes) - 1; last >= 0 {
+		for runes[last]++; !utf8.ValidRune(runes[last]); {
+			runes[last]++
+		}
+	}
+	return string(runes)
+}

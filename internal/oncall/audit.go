@@ -3,14 +3,11 @@ package oncall
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
-	"github.com/quorate/quorate/internal/errortext"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/auditlog"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -18,36 +15,15 @@ import (
 // Audit lists operators' changes, the newest first.
 var Audit = List[Change]{
 	Title: "Audit log", Empty: "No change is recorded.",
-	About:    "Changes made with the CLI and the web UI, the newest first. The latest 1,000 are kept.",
+	About:    "Changes made with the CLI and the web UI, and erasures, the newest first. The latest 1,000 are kept.",
 	Headings: []string{"Time", "Operator", "Change", "Result"},
 	read:     changes,
 }
 
-const (
-	// auditID is the trace that holds the log. The fleet reserves this id for its settings.
-	auditID = record.SettingsID
+const maxIDs = 100
 
-	maxChanges = 1000
-	maxIDs     = 100
-	maxText    = 500
-)
-
-// Change is an entry of the audit log. Its JSON is a stored format.
-type Change struct {
-	At     time.Time `json:"at"`
-	Who    string    `json:"who"`
-	Via    string    `json:"via"`
-	Action string    `json:"action"`
-	// Target is the arguments or filters. It never has an event's data.
-	Target string `json:"target"`
-	// Executions are the first hundred that were selected.
-	Executions []string `json:"executions,omitempty"`
-	// Changed is how many executions, events or definitions are known to have changed.
-	Changed int    `json:"changed"`
-	Error   string `json:"error,omitempty"`
-	// Unknown tells that more may have changed.
-	Unknown bool `json:"unknown,omitempty"`
-}
+// Change is an entry of the audit log.
+type Change auditlog.Change
 
 // Cells implements [Row].
 func (c Change) Cells() []string {
@@ -63,36 +39,9 @@ func (c Change) Cells() []string {
 	return []string{c.At.Format(stamp), c.Who + " (" + c.Via + ")", c.Action + " " + c.Target, result}
 }
 
-// Record logs a change that has ended with outcome, even if that is the end of ctx.
+// Record is [auditlog.Record].
 func Record(ctx context.Context, s *store.Store, c Change, outcome error) error {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
-	defer cancel()
-	c.At, c.Who, c.Target = time.Now().UTC(), shorten(c.Who), shorten(c.Target)
-	if outcome != nil {
-		c.Error = shorten(errortext.FirstLine(outcome.Error()))
-		c.Unknown = errors.Is(outcome, store.ErrOutcomeUnknown) || errors.Is(outcome, context.Canceled) || errors.Is(outcome, context.DeadlineExceeded)
-	}
-	encoded, err := json.Marshal(c)
-	if err != nil {
-		return err
-	}
-	entry, err := store.ParseObject(string(encoded))
-	if err != nil {
-		return err
-	}
-	// A store of its own keeps the application's WithTraceMax from trimming the log.
-	log, err := store.New(ctx, s.Engine(), store.WithMustExist(), store.WithTraceMax(maxChanges))
-	if err != nil {
-		return err
-	}
-	return log.AppendTrace(ctx, auditID, entry)
-}
-
-func shorten(text string) string {
-	if len(text) > maxText {
-		return strings.ToValidUTF8(text[:maxText], "") + "…"
-	}
-	return text
+	return auditlog.Record(ctx, s, auditlog.Change(c), outcome)
 }
 
 // IDs returns the Executions of a change to executions.
@@ -120,11 +69,11 @@ func Receivers(ctx context.Context, s *store.Store, seqs []int64) (ids []string,
 }
 
 func changes(ctx context.Context, s *store.Store, q Query) (found []Change, err error) {
-	sql, args := `SELECT idx,entry FROM trace WHERE execution_id=?`, []engine.Value{engine.Text(auditID)}
+	sql, args := `SELECT idx,entry FROM trace WHERE execution_id=?`, []engine.Value{engine.Text(auditlog.ID)}
 	if q.Execution != "" {
 		quoted, _ := json.Marshal(q.Execution) // a string always encodes
 		sql, args = sql+" AND "+contains("entry", "?"), append(args, engine.Text(string(quoted)))
-		q.Limit = maxChanges // the text may be in another field
+		q.Limit = auditlog.MaxChanges // the text may be in another field
 	}
 	rows, err := query(ctx, s, 2, sql+` ORDER BY idx DESC LIMIT ?`, append(args, engine.Int(int64(q.Limit)))...)
 	for _, row := range rows {

@@ -47,6 +47,8 @@ const (
 	dropEvents
 	markEvent
 	checkpoint
+	appendStream
+	trimStream
 
 	loseExecutions // only apart
 	loseTimers
@@ -65,7 +67,7 @@ type form [statements]*Text
 var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
-		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, markEvent, checkpoint, deferEvent, replyDropped, dropEvents,
+		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
 		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, journal,
 	}
 )
@@ -173,6 +175,8 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 				engine.Int(int64(d.ExhaustedAfter)), engine.Text(d.ExhaustedBy))
 		case KindCheckpoint:
 			p.addCheckpoint(w)
+		case KindAppend:
+			p.addAppend(w)
 		case KindDrop:
 			for _, row := range w.Drops {
 				if r := w.Reply; r != nil {
@@ -397,6 +401,7 @@ func (p *Plan) Read(results []engine.Result) bool {
 	if ok {
 		p.assignSeqs(results)
 		p.readCheckpoints(results)
+		p.readAppends(results)
 	}
 	return ok
 }

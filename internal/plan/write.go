@@ -10,7 +10,7 @@ import (
 // Write is one write as rows of the tables.
 type Write struct {
 	Kind Kind
-	Won  bool // set by [Plan.Read], for commits and checkpoints
+	Won  bool // set by [Plan.Read], for commits, checkpoints and rows of streams
 	// Uncertain is set by the sender when a request that carried this write ended
 	// without a definite answer. From then on a lost compare-and-swap may be this
 	// write's own doing, and is looked into before it is called a conflict.
@@ -39,6 +39,7 @@ const (
 	KindDefer
 	KindDrop
 	KindCheckpoint
+	KindAppend
 
 	kinds
 )
@@ -177,6 +178,7 @@ type Plain struct {
 	Step  string // appended to the trace
 
 	Checkpoint *Checkpoint
+	Append     *Append
 
 	// Request is the write whose token stands for this one and all that were first sent with
 	// it; nil for its own. See [Share].

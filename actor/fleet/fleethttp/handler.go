@@ -1,5 +1,5 @@
 // Package fleethttp lets webhooks and programs in other languages send events to a fleet, call its
-// methods and read its executions, as JSON over HTTP. It serves only the routes that the application
+// methods, read its executions and follow their streams, as JSON over HTTP. It serves only the routes that the application
 // lists, behind the application's access check.
 //
 // The header Idempotency-Key becomes the key of [fleet.Once]. Errors are application/problem+json.
@@ -86,7 +86,9 @@ func (res *resource) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	text, err := res.config.serve(w, r, route)
-	if err == nil {
+	if errors.Is(err, errAnswered) {
+		return
+	} else if err == nil {
 		respond(w, route.status, "application/json", text)
 		return
 	}
@@ -119,9 +121,13 @@ func (c *Config) serve(w http.ResponseWriter, r *http.Request, route Route) (str
 	if !c.Authorize(r, id) {
 		return "", refusal(http.StatusForbidden, "access is denied")
 	}
-	result, err := route.serve(ctx, request{id: id, header: r.Header, body: body, allowUnknown: c.AllowUnknownFields})
+	result, err := route.serve(ctx, request{id: id, header: r.Header, query: r.URL.RawQuery, body: body, allowUnknown: c.AllowUnknownFields})
 	if err != nil {
 		return "", err
+	}
+	if events, ok := result.(eventSource); ok {
+		c.serveEvents(w, r, route, events)
+		return "", errAnswered
 	}
 	return strictjson.Marshal(result)
 }

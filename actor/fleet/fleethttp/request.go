@@ -14,6 +14,7 @@ import (
 type request struct {
 	id           string
 	header       http.Header
+	query        string
 	body         []byte
 	allowUnknown bool
 }

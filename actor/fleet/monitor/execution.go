@@ -31,6 +31,7 @@ type one struct {
 	Parents     []*store.Execution // the outermost first
 	Children    []child
 	MoreWaiting int
+	Stream      []emitted
 	State       template.HTML
 	Labels      map[string]string
 	Carried     map[string]string
@@ -104,6 +105,7 @@ func (r *request) execution(w http.ResponseWriter) error {
 	if values := record.ValuesFor(in.Execution, in.Waiting); len(values) > 0 {
 		v.Carried = r.visible(in.Definition.DefinitionID, values)
 	}
+	v.Stream = r.stream(in.Definition.DefinitionID, in.Stream)
 	if x := in.Execution; x != nil {
 		data := r.h.data(r.Request, x.DefinitionID, x.Context.Raw())
 		v.Hidden = data == ""

@@ -54,7 +54,7 @@ func WithAccess(access func(*http.Request) Access) Option {
 // each as JSON, and returns it, a part of it, or "" to hide it. For a message that an execution has
 // published, definition is "publisher:" with its target. Ids, errors and outcomes are always shown,
 // and labels can be searched for. To be shown, an execution's labels pass through show as one object.
-// The values of a workflow's steps pass through it one by one, and need not be objects.
+// The values of a workflow's steps and of a stream pass through it one by one, and need not be objects.
 // By default all is shown.
 func WithData(show func(r *http.Request, definition, data string) string) Option {
 	return func(o *options) { o.data = show }

@@ -243,13 +243,14 @@ func (o Operator) needsWake(ctx context.Context, definition, id string) (bool, e
 	if o.Defines(definition) {
 		return true, nil
 	}
-	if runs, err := o.hasWorkers(ctx, definition); runs || err != nil {
+	if runs, err := o.HasWorkers(ctx, definition); runs || err != nil {
 		return runs, err
 	}
 	return o.EventsOf(definition, id).MayBeDue(ctx)
 }
 
-func (o Operator) hasWorkers(ctx context.Context, definition string) (bool, error) {
+// HasWorkers reports whether a process runs a definition.
+func (o Operator) HasWorkers(ctx context.Context, definition string) (bool, error) {
 	shares, err := coordination.LookAtSlots(ctx, o.Store.Sync().Engine(), record.SlotsOf(definition))
 	_, runs := shares[record.SlotsOf(definition)]
 	return runs, err

@@ -78,11 +78,20 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 
 // mayBeRemembered reports whether a worker may have the state or the events of an execution in memory.
 func (o Operator) mayBeRemembered(ctx context.Context, x *store.Execution) (bool, error) {
-	if runs, err := o.hasWorkers(ctx, x.DefinitionID); !runs || !x.Status.Finished() {
+	if runs, err := o.HasWorkers(ctx, x.DefinitionID); !runs || !x.Status.Finished() {
 		return runs, err
 	}
 	e, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return !e.Parked })
 	return e != nil, err
+}
+
+// IsOver reports whether an execution has finished, and no event waits that begins its next run.
+func (o Operator) IsOver(ctx context.Context, id string) (bool, error) {
+	x, err := o.Store.Load(ctx, id).Await(ctx)
+	if err != nil {
+		return false, err
+	}
+	return o.isOver(ctx, x)
 }
 
 func (o Operator) isOver(ctx context.Context, x *store.Execution) (bool, error) {

@@ -177,13 +177,13 @@ func (t *Executor) Interrupt() error {
 		t.Cancel()
 	}
 	if errors.Is(err, store.ErrNotFound) {
-		return t.interruptDeleted()
+		return t.InterruptDeleted()
 	}
 	return err
 }
 
-// interruptDeleted cancels a handler whose event was deleted with its queued execution.
-func (t *Executor) interruptDeleted() error {
+// InterruptDeleted cancels a handler whose event was deleted with its execution.
+func (t *Executor) InterruptDeleted() error {
 	c := t.Call()
 	wake, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
 		var d inboxrow.Discarded

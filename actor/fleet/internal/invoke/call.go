@@ -32,6 +32,7 @@ type Call struct {
 	code    Code
 	expired atomic.Bool             // it goes on well after its timeout
 	journal atomic.Pointer[Journal] // nil until the handler uses a checkpoint
+	emitter atomic.Pointer[emitter] // nil until it emits
 
 	mu    sync.Mutex // keeps a restart of the timer from undoing its end
 	timer *time.Timer

@@ -24,6 +24,7 @@ type Code struct {
 
 	name, key string // the name is a step's
 	attempt   int
+	source    source // of what it emits
 
 	mu   sync.Mutex
 	step *effects.Step // takes what it asks for; nil once it has returned

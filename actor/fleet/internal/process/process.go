@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/stream"
 	"github.com/quorate/quorate/internal/record"
 )
 
@@ -33,6 +34,7 @@ type Process struct {
 	withoutPrevious sync.Map // by definition, when HasPreviousRelease last found none
 
 	Replies replies.Hub
+	Streams stream.Hub
 	Answers atomic.Bool // it has handlers for calls, or has answered one
 	upgrade upgradeWatch
 }

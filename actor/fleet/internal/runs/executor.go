@@ -83,7 +83,10 @@ func (t *executor) Interrupt() error {
 	if err == nil && x.Status.Finished() && x.Version != now.version {
 		t.Cancel()
 		return nil
-	} else if err != nil && !errors.Is(err, store.ErrNotFound) {
+	} else if errors.Is(err, store.ErrNotFound) {
+		err = t.InterruptDeleted()
+	}
+	if err != nil {
 		return err
 	}
 	asked := false

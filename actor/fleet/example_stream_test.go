@@ -1,0 +1,39 @@
+package fleet_test
+
+import (
+	"context"
+	"fmt"
+	"log"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+func ExampleFollow() {
+	ctx := context.Background()
+	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer f.Close(ctx)
+	export := fleet.Job(f, "export", func(ctx context.Context, tables []string) (struct{}, error) {
+		for _, table := range tables {
+			if err := fleet.Emit(ctx, "exporting "+table); err != nil {
+				return struct{}{}, err
+			}
+		}
+		return struct{}{}, nil
+	})
+	go f.Run(ctx)
+
+	export.Send(ctx, "export/1", []string{"orders", "invoices"})
+	for entry, err := range fleet.Follow[string](ctx, f, "export/1", "") {
+		if err != nil {
+			log.Fatal(err)
+		}
+		fmt.Println(entry.Data)
+	}
+	// Output:
+	// exporting orders
+	// exporting invoices
+}

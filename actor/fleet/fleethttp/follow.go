@@ -1,0 +1,81 @@
+package fleethttp
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"iter"
+	"net/http"
+	"net/url"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/stream"
+)
+
+// Follow returns a route that answers a GET with an execution's stream, as server-sent events: see [fleet.Follow].
+// Each message is a [fleet.Entry] as JSON, and has its cursor as the id. The stream begins behind the cursor in the header
+// Last-Event-ID, or else in the parameter "after". The event "end" tells that the execution has finished, and "gap"
+// that the stream cannot go on from there: see [fleet.ErrGap]. Close the EventSource after either.
+//
+// A response ends after the Timeout of [Config]. Browsers then reconnect where they were, and are authorized again.
+func Follow(path, id string, f *fleet.Fleet) Route {
+	return Route{http.MethodGet, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {
+		query, err := url.ParseQuery(r.query)
+		if err != nil {
+			return nil, refusal(http.StatusBadRequest, "the query cannot be read")
+		}
+		after := cmp.Or(r.header.Get("Last-Event-ID"), query.Get("after"))
+		return eventSource(fleet.Follow[json.RawMessage](ctx, f, r.id, after)), stream.Check(r.id, after)
+	}}
+}
+
+// eventSource is the result of a route that answers with server-sent events.
+type eventSource iter.Seq2[fleet.Entry[json.RawMessage], error]
+
+var errAnswered = errors.New("the response is written")
+
+// serveEvents returns when the stream, the client or the request's context has ended.
+func (c *Config) serveEvents(w http.ResponseWriter, r *http.Request, route Route, events eventSource) {
+	w.Header().Set("Content-Type", "text/event-stream")
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set("X-Accel-Buffering", "no") // for nginx
+	if r.Method == http.MethodHead {
+		return
+	}
+	control := http.NewResponseController(w)
+	if deadline, ok := r.Context().Deadline(); ok { // a client that does not read must not keep the request
+		_ = control.SetWriteDeadline(deadline.Add(time.Second))
+	}
+	send := func(format string, args ...any) bool {
+		_, err := fmt.Fprintf(w, format+"\n\n", args...)
+		if err == nil {
+			err = control.Flush()
+		}
+		if errors.Is(err, http.ErrNotSupported) {
+			c.Logger.Warn("fleethttp: a stream cannot be sent, since a wrapper of the ResponseWriter has neither Flush nor Unwrap", "route", route.path)
+		}
+		return err == nil
+	}
+	if !send("retry: 500") {
+		return
+	}
+	for e, err := range events {
+		var text []byte
+		if err == nil {
+			text, err = json.Marshal(e) // which leaves no line break
+		}
+		if errors.Is(err, fleet.ErrGap) {
+			send("event: gap\ndata: {}")
+		} else if err != nil && r.Context().Err() == nil {
+			c.Logger.Warn("fleethttp: a stream has failed", "route", route.path, "error", err)
+		}
+		if err != nil || !send("id: %s\ndata: %s", e.Cursor, text) {
+			return
+		}
+	}
+	send("event: end\ndata: {}")
+}

@@ -1,0 +1,188 @@
+// Package erasure removes executions in any phase, with their descendants and all that belongs to them.
+//
+// It works in passes, until one finds nothing. A pass surveys, and then removes each execution together with
+// its events, parents first. A handler that runs can store nothing after that, since its commit needs the
+// execution or the event. What it has stored since the survey, or what others have sent, is found by the next pass.
+//
+// A descendant is noted in the database before its parent goes, and until a later pass has found nothing of
+// it. So the next call finds the rest of a tree that an interrupted one has cut off.
+package erasure
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet/internal/control"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/internal/auditlog"
+	"github.com/quorate/quorate/internal/cleanup"
+	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Target is an id, or all ids that begin with a text.
+type Target struct {
+	Text   string
+	Prefix bool
+}
+
+// Check refuses a target that names no execution of the application, or all.
+func (t Target) Check() error {
+	const longestID = 1300 // that store.Limits allows
+	if !t.Prefix {
+		return cmp.Or(names.Check("id", t.Text, longestID), process.ErrIfOwn(t.Text))
+	}
+	if err := names.Check("prefix", t.Text, longestID); err != nil || names.PrefixEnd(t.Text) != "" {
+		return err
+	}
+	return &store.InvalidError{Field: "prefix", Reason: "has only the last of all characters"}
+}
+
+// String is the target as the CLI takes it.
+func (t Target) String() string {
+	if t.Prefix {
+		return fmt.Sprintf("-prefix %q", t.Text)
+	}
+	return fmt.Sprintf("%q", t.Text)
+}
+
+func (t Target) covers(id string) bool {
+	return id != record.SettingsID && (id == t.Text || t.Prefix && strings.HasPrefix(id, t.Text))
+}
+
+// end returns the first text behind all that it covers.
+func (t Target) end() string {
+	if t.Prefix {
+		return names.PrefixEnd(t.Text)
+	}
+	return t.Text + "\x01"
+}
+
+// key is the target in quorate_erasing.
+func (t Target) key() engine.Value {
+	if t.Prefix {
+		return engine.Text("prefix " + t.Text)
+	}
+	return engine.Text("id " + t.Text)
+}
+
+const (
+	// share is the part of the database's time that an erasure takes.
+	share = 0.2
+	// maxPasses is how often it tries while something new keeps coming.
+	maxPasses = 10
+)
+
+var errArriving = fmt.Errorf("events or executions keep arriving: stop their senders and erase again: %w", store.ErrConflict)
+
+// Erasure is one call.
+type Erasure struct {
+	control.Operator
+	Target Target
+	// Progress, if set, is called after each transaction.
+	Progress func(cleanup.Removed)
+
+	db      cleanup.DB
+	removed cleanup.Removed
+	// noted are the ids in quorate_erasing, with whether this call has removed each.
+	noted map[string]bool
+	pace  int // ids for the next transaction
+}
+
+// Audited is Run with an entry in the audit log.
+func (e *Erasure) Audited(ctx context.Context, db cleanup.DB) (cleanup.Removed, error) {
+	if err := e.Target.Check(); err != nil {
+		return cleanup.Removed{}, err
+	}
+	n, err := e.Run(ctx, db)
+	host, _ := os.Hostname()
+	change := auditlog.Change{Who: filepath.Base(os.Args[0]) + "@" + host, Via: "program", Action: "erase", Target: e.Target.String(), Changed: n.Executions + n.Events + n.Replies}
+	if !e.Target.Prefix {
+		change.Executions = []string{e.Target.Text}
+	}
+	if unrecorded := auditlog.Record(ctx, e.Store.Sync(), change, err); unrecorded != nil {
+		e.Log.Warn("fleet: an erasure may be missing from the audit log", "error", unrecorded)
+	}
+	return n, err
+}
+
+// Run returns what it has removed, also with an error.
+func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, error) {
+	if err := e.Target.Check(); err != nil {
+		return cleanup.Removed{}, err
+	}
+	e.db, e.pace = db.Throttled(share), minPace
+	err := e.run(ctx)
+	if err != nil && e.removed != (cleanup.Removed{}) && errors.Is(err, engine.ErrNotApplied) {
+		err = partly{err}
+	}
+	if err != nil {
+		err = fmt.Errorf("erase %s: %w", e.Target, err)
+	}
+	return e.removed, err
+}
+
+// partly is the failure of a later request, which must not read as "nothing has happened".
+type partly struct{ error }
+
+func (p partly) Is(target error) bool {
+	return target != engine.ErrNotApplied && errors.Is(p.error, target)
+}
+
+func (e *Erasure) run(ctx context.Context) (err error) {
+	if e.noted, err = e.readNotes(ctx); err != nil {
+		return err
+	}
+	if !e.Target.Prefix {
+		e.noted[e.Target.Text] = false // its keys and timeline may be all that is left
+	}
+	for passes := 0; passes < maxPasses; {
+		before := e.removed
+		s, err := e.pass(ctx)
+		if err != nil {
+			return err
+		} else if !slices.ContainsFunc(s.victims, (*victim).needsRemoval) && e.removed == before {
+			return cleanup.ForgetLosers(ctx, e.db)
+		}
+		if !s.full || e.removed == before {
+			passes++
+		}
+	}
+	return errArriving
+}
+
+func (e *Erasure) pass(ctx context.Context) (*survey, error) {
+	s := newSurvey(e)
+	ready, err := s.take(ctx)
+	if err != nil {
+		return s, err
+	}
+	var found, done []string
+	for _, v := range s.victims {
+		switch _, noted := e.noted[v.id]; {
+		case !noted && v.whole && !e.Target.covers(v.id):
+			found = append(found, v.id)
+		case noted && !v.needsRemoval() && !s.full:
+			done = append(done, v.id)
+		}
+	}
+	if err := e.writeNotes(ctx, found); err != nil {
+		return s, err
+	}
+	if err := e.remove(ctx, s, slices.DeleteFunc(ready, func(v *victim) bool { return !v.needsRemoval() })); err != nil {
+		return s, err
+	}
+	n, err := cleanup.EraseQueued(ctx, e.db, s.covers)
+	if e.removed.Events += n; err != nil {
+		return s, err
+	}
+	return s, e.dropNotes(ctx, done)
+}

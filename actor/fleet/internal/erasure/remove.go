@@ -1,0 +1,243 @@
+package erasure
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/internal/cleanup"
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+const (
+	// A transaction takes between minPace and maxPace ids, as many as it removes in about quick.
+	minPace, maxPace = 4, 512
+	quick            = 50 * time.Millisecond
+	maxEvents        = 2000
+
+	// patience is how long an erasure waits for owners to stop their handlers.
+	patience = 5 * time.Second
+)
+
+// remove removes the victims, and waits until their owners have heard of it.
+func (e *Erasure) remove(ctx context.Context, s *survey, victims []*victim) error {
+	r := removal{Erasure: e, workers: make(map[string]bool)}
+	for len(victims) > 0 {
+		n := 1
+		for events := len(victims[0].events); n < min(e.pace, len(victims)); n++ {
+			if events += len(victims[n].events); events > maxEvents {
+				break
+			}
+		}
+		for _, v := range victims[:n] {
+			if err := e.tellParent(ctx, s, v); err != nil {
+				return err
+			}
+		}
+		began := time.Now()
+		if err := r.removeTogether(ctx, victims[:n]); err != nil {
+			return err
+		}
+		if work := time.Duration(share * float64(time.Since(began))); work > quick {
+			e.pace = max(e.pace/2, minPace)
+		} else if work <= quick/2 {
+			e.pace = min(2*e.pace, maxPace)
+		}
+		victims = victims[n:]
+	}
+	return e.awaitOwners(ctx, r.woken)
+}
+
+// removal is the removing of one pass.
+type removal struct {
+	*Erasure
+	workers map[string]bool // whether a definition has any
+	woken   []string        // ids for which wake events wait
+}
+
+func (r *removal) removeTogether(ctx context.Context, victims []*victim) error {
+	var events []event
+	for _, v := range victims {
+		events = append(events, v.events...)
+	}
+	// Of a long queue the end goes first, so that no event is handled without those before it.
+	slices.SortFunc(events, func(a, b event) int { return cmp.Compare(b.Seq, a.Seq) })
+	for ; len(events) > maxEvents; events = events[maxEvents:] {
+		if err := r.removeAndWake(ctx, nil, events[:maxEvents]); err != nil {
+			return err
+		}
+	}
+	whole := slices.DeleteFunc(slices.Clone(victims), func(v *victim) bool { return !v.whole })
+	if err := r.removeAndWake(ctx, whole, events); err != nil {
+		return err
+	}
+	for _, v := range whole {
+		if _, noted := r.noted[v.id]; noted {
+			r.noted[v.id] = true
+		}
+	}
+	return nil
+}
+
+// removeAndWake is one transaction, which also tells the owners that may have a state or events in memory.
+func (r *removal) removeAndWake(ctx context.Context, whole []*victim, events []event) error {
+	type mailbox struct{ definition, id string }
+	var tx cleanup.Erasure
+	gone, deleted := make(map[mailbox][]int64), make(map[string]bool)
+	for _, v := range whole {
+		erased := cleanup.Erased{ID: v.id}
+		if v.row != nil {
+			if erased.Created = &v.row.created; !v.row.finished {
+				gone[mailbox{v.row.definition, v.id}] = nil
+			}
+		}
+		tx.IDs, deleted[v.id] = append(tx.IDs, erased), true
+	}
+	for _, ev := range events {
+		runs, err := r.hasWorkers(ctx, ev.definition)
+		switch at := (mailbox{ev.definition, ev.ID}); {
+		case err != nil:
+			return err
+		case ev.wake && runs: // it may be that of an interrupted erasure
+			r.woken = append(r.woken, ev.ID)
+		case ev.wake:
+			tx.Uncounted = append(tx.Uncounted, ev.Event)
+		default:
+			if tx.Events = append(tx.Events, ev.Event); !ev.parked {
+				gone[at] = append(gone[at], ev.Seq)
+			}
+		}
+	}
+	for at, seqs := range gone {
+		if runs, err := r.hasWorkers(ctx, at.definition); err != nil {
+			return err
+		} else if !runs {
+			continue
+		}
+		wake, err := store.NewEvent(record.WakeKind, inboxrow.Discarded{Seqs: seqs, Deleted: deleted[at.id]})
+		if err != nil {
+			return err
+		}
+		text, err := wake.MarshalJSON()
+		if err != nil {
+			return err
+		}
+		if tx.Wakes = append(tx.Wakes, plan.Send{Definition: at.definition, ID: at.id, Due: inboxrow.UrgentAt.UnixMilli(), Event: string(text)}); deleted[at.id] {
+			r.woken = append(r.woken, at.id)
+		}
+	}
+	return r.erase(ctx, tx)
+}
+
+func (r *removal) hasWorkers(ctx context.Context, definition string) (runs bool, err error) {
+	runs, known := r.workers[definition]
+	if !known {
+		if runs, err = r.HasWorkers(ctx, definition); err == nil {
+			r.workers[definition] = runs
+		}
+	}
+	return runs, err
+}
+
+func (e *Erasure) erase(ctx context.Context, tx cleanup.Erasure) error {
+	var notify []engine.Statement
+	if n, ok := e.db.Engine.(engine.Notifier); ok {
+		notify = append(notify, n.Notification(store.InboxChannel))
+	}
+	n, err := cleanup.Erase(ctx, e.db, tx, notify...)
+	e.removed = cleanup.Removed{Executions: e.removed.Executions + n.Executions, Events: e.removed.Events + n.Events, Replies: e.removed.Replies + n.Replies}
+	if e.Progress != nil {
+		e.Progress(e.removed)
+	}
+	return err
+}
+
+// tellParent sends the end of a child to a parent that stays. That comes before the removal, so a crash cannot
+// lose it. The parent ignores a second end.
+func (e *Erasure) tellParent(ctx context.Context, s *survey, v *victim) error {
+	if !e.Target.covers(v.id) {
+		return nil
+	}
+	var children []*store.Execution
+	if v.row != nil && v.row.hasParent && !v.row.finished {
+		x, err := e.Store.Load(ctx, v.id).Await(ctx)
+		if err == nil {
+			children = append(children, x)
+		} else if !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
+			return err
+		}
+	}
+	for _, ev := range v.events {
+		if ev.parent == "" || s.covers(ev.parent) {
+			continue
+		}
+		starts, err := e.Entries(ctx, []int64{ev.Seq}, ev.parked)
+		if err != nil {
+			return err
+		}
+		for i := range starts {
+			x := record.New(ev.definition, v.id)
+			record.Adopt(x, &starts[i])
+			children = append(children, x)
+		}
+	}
+	for _, x := range children {
+		if x.ParentID == "" || s.covers(x.ParentID) {
+			continue
+		}
+		if open, err := e.IsOpen(ctx, x.ParentID); errors.Is(err, store.ErrNotFound) || err == nil && !open {
+			continue
+		}
+		end := record.New(x.DefinitionID, x.ID) // without its result
+		if p, ok := record.ParentOf(x); ok {
+			record.SetParent(end, p)
+		}
+		step := effects.New(ctx, e.Store.Sync(), end)
+		step.End(store.StatusCancelled, record.Deleted, "")
+		if step.TellParent(); len(step.Commit.Sends) > 0 {
+			if _, err := e.Store.Send(ctx, step.Commit.Sends...).Await(ctx); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// awaitOwners waits until the wake events are gone, which is after the handlers and their commits. It removes
+// those that take too long, since they have the ids.
+func (e *Erasure) awaitOwners(ctx context.Context, ids []string) error {
+	began := time.Now()
+	for some := range slices.Chunk(ids, idsAtOnce) {
+		for {
+			events, err := e.lastingOf(ctx, some)
+			if err != nil {
+				return err
+			}
+			var wakes []cleanup.Event
+			for _, ev := range events {
+				if ev.wake {
+					wakes = append(wakes, ev.Event)
+				}
+			}
+			if len(wakes) == 0 {
+				break
+			} else if time.Since(began) >= patience {
+				if err := e.erase(ctx, cleanup.Erasure{Uncounted: wakes}); err != nil {
+					return err
+				}
+				break
+			} else if !retry.Sleep(ctx, 2*time.Millisecond+time.Since(began)/4) {
+				return retry.Ended(ctx)
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,205 @@
+package erasure
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/store"
+)
+
+// victim is an id with what was found of it.
+type victim struct {
+	id string
+	// whole is false while only a parent claims it. It stays so if another execution has the id; then only the
+	// events go by which that parent would start it.
+	whole bool
+	// listed tells that an index has rows of it, and fresh that this call has not removed it yet and knows
+	// only its id.
+	listed, fresh bool
+
+	examined bool
+	row      *row // nil without an execution
+	events   []event
+}
+
+func (v *victim) needsRemoval() bool {
+	return len(v.events) > 0 || v.whole && (v.listed || v.fresh || v.row != nil)
+}
+
+// survey is what one pass finds.
+type survey struct {
+	*Erasure
+	victims []*victim // parents before their children
+	byID    map[string]*victim
+	roots   int  // victims that the target covers
+	full    bool // more is left for the next pass
+}
+
+// maxRoots bounds the memory of a pass, and idsAtOnce its requests.
+const (
+	maxRoots  = 10_000
+	idsAtOnce = 256
+)
+
+func newSurvey(e *Erasure) *survey {
+	s := &survey{Erasure: e, byID: make(map[string]*victim)}
+	for _, id := range slices.Sorted(maps.Keys(e.noted)) {
+		v := s.add(id)
+		v.whole, v.fresh = true, !e.noted[id]
+	}
+	return s
+}
+
+func (s *survey) add(id string) *victim {
+	v := s.byID[id]
+	if v == nil {
+		v = &victim{id: id}
+		s.byID[id], s.victims = v, append(s.victims, v)
+	}
+	return v
+}
+
+// addRoot returns nil if there is no room for another.
+func (s *survey) addRoot(id string) *victim {
+	if s.byID[id] == nil {
+		if s.roots++; s.roots > maxRoots {
+			s.full = true
+			return nil
+		}
+	}
+	v := s.add(id)
+	v.whole = true
+	return v
+}
+
+func (s *survey) covers(id string) bool {
+	v := s.byID[id]
+	return v != nil && v.whole || s.Target.covers(id)
+}
+
+// take returns the victims whose events it knows. It looks at the executions again after the inbox, or it would
+// miss one whose first event is handled in between. Those have to wait for the next pass.
+func (s *survey) take(ctx context.Context) ([]*victim, error) {
+	if err := s.findStored(ctx); err != nil {
+		return nil, err
+	}
+	if err := s.scanInbox(ctx, s.addScanned); err != nil {
+		return nil, err
+	}
+	ready := slices.Clone(s.victims)
+	if err := s.findStored(ctx); err != nil {
+		return nil, err
+	}
+	for some := range slices.Chunk(ready, idsAtOnce) {
+		if err := s.findLasting(ctx, some); err != nil {
+			return nil, err
+		}
+	}
+	return ready, nil
+}
+
+func (s *survey) addScanned(e event) {
+	v := s.byID[e.ID]
+	switch {
+	case s.Target.covers(e.ID):
+		v = s.addRoot(e.ID)
+	case e.parent != "" && s.covers(e.parent):
+		v = s.add(e.ID)
+	}
+	if v != nil {
+		v.events = append(v.events, e)
+	}
+}
+
+// findStored adds the ids that the target covers, and all descendants that have begun or that a parent names.
+func (s *survey) findStored(ctx context.Context) error {
+	err := s.listCovered(ctx)
+	for i := 0; i < len(s.victims) && err == nil; {
+		some := s.victims[i:min(i+idsAtOnce, len(s.victims))]
+		i += len(some)
+		if err = s.examine(ctx, some); err == nil {
+			err = s.findChildren(ctx, some)
+		}
+	}
+	return err
+}
+
+// examine reads the rows of the victims that are new.
+func (s *survey) examine(ctx context.Context, some []*victim) error {
+	some = slices.DeleteFunc(slices.Clone(some), func(v *victim) bool { return v.examined })
+	rows, err := s.readRows(ctx, idsOf(some))
+	if err != nil {
+		return err
+	}
+	var parents []*victim
+	for _, v := range some {
+		if v.row = rows[v.id]; v.row == nil && !v.whole {
+			v.whole, v.fresh = true, true
+		} else if v.row != nil && v.row.hasChildren && v.whole {
+			parents = append(parents, v)
+		}
+		v.examined = v.whole
+	}
+	for some := range slices.Chunk(parents, 16) { // states may be large
+		var loads []*actor.Future[*store.Execution]
+		for _, v := range some {
+			loads = append(loads, s.Store.Load(ctx, v.id))
+		}
+		for i, load := range loads {
+			if x, err := load.Await(ctx); err == nil {
+				s.claim(x.Children.Keys()...)
+			} else if !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
+				return err
+			}
+			if err := s.claimRows(ctx, some[i].id); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// claim adds the children that a parent names. Retention may have removed one, and left its children or its
+// parked events. An id that the application chose may be another's by now, so only those from Spawn count.
+func (s *survey) claim(children ...string) {
+	for _, id := range children {
+		if len(id) == 32 && strings.Trim(id, "0123456789abcdef") == "" {
+			s.add(id)
+		}
+	}
+}
+
+// findLasting adds the events that an index finds, and takes those away that are not the erasure's to remove.
+func (s *survey) findLasting(ctx context.Context, some []*victim) error {
+	var whole []string
+	scanned := make(map[int64]bool)
+	for _, v := range some {
+		if v.whole {
+			whole = append(whole, v.id)
+		} else {
+			v.events = slices.DeleteFunc(v.events, func(e event) bool { return !s.covers(e.parent) })
+		}
+		for _, e := range v.events {
+			scanned[e.Seq] = true
+		}
+	}
+	events, err := s.lastingOf(ctx, whole)
+	for _, e := range events {
+		if v := s.byID[e.ID]; v != nil && !scanned[e.Seq] {
+			v.events = append(v.events, e)
+		}
+	}
+	return err
+}
+
+func idsOf(victims []*victim) []string {
+	ids := make([]string, len(victims))
+	for i, v := range victims {
+		ids[i] = v.id
+	}
+	return ids
+}

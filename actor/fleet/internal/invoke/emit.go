@@ -1,0 +1,116 @@
+package invoke
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+
+	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/stream"
+	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// emitter is the stream of an execution, as one call of its handler writes it. The steps of a turn share it.
+type emitter struct {
+	turn chan struct{} // is held to write. Waiting for a mutex would stop fake time
+	stream.Writer
+}
+
+// source is one attempt of the code that emits.
+type source struct {
+	once    sync.Once
+	attempt string
+}
+
+func (s *source) token() string {
+	s.once.Do(func() { s.attempt = stream.NewToken() })
+	return s.attempt
+}
+
+// memo is a function of Memo that runs. What it emits is not repeated with the rest of its handler.
+type memo struct {
+	source
+	key  string
+	code *Code
+}
+
+type memoKey struct{}
+
+// WithinMemo returns the context for the function of a checkpoint.
+func WithinMemo(ctx context.Context, key string) context.Context {
+	return context.WithValue(ctx, memoKey{}, &memo{key: key, code: CodeOf(ctx)})
+}
+
+// Emit is fleet.Emit.
+func Emit[T any](ctx context.Context, value T) error {
+	code := CodeOf(ctx)
+	if code == nil || code.hasReturned() {
+		return fault.Permanent(fmt.Errorf("emit: %w", errNoCode))
+	}
+	key, from := code.key, &code.source
+	if m, _ := ctx.Value(memoKey{}).(*memo); m != nil && m.code == code {
+		key, from = m.key, &m.source
+	}
+	entry, err := stream.Encode(key, from.token(), value)
+	if err != nil {
+		return fault.Permanent(fmt.Errorf("emit: %w", err))
+	}
+	t := code.Call.task
+	a := &stream.Append{Entry: entry, Entitled: func() bool { return code.Err() == nil && !code.hasReturned() && t.Host.Entitled() }}
+	if err = code.emit(ctx, a); err == nil {
+		return nil
+	}
+	outcome := engine.NotApplied
+	if a.Uncertain() {
+		outcome = engine.Unknown
+	}
+	return &engine.Error{Op: "emit", Outcome: outcome, Err: failure.Why(err)}
+}
+
+func (c *Code) hasReturned() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.step == nil
+}
+
+// emit tries until an entry is stored, or one of the two contexts has ended.
+func (c *Code) emit(ctx context.Context, a *stream.Append) error {
+	call, t := c.Call, c.Call.task
+	if call.emitter.Load() == nil {
+		call.emitter.CompareAndSwap(nil, &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Store, Hub: &t.Streams, Event: *call.Event}})
+	}
+	e := call.emitter.Load()
+	select {
+	case e.turn <- struct{}{}:
+		defer func() { <-e.turn }()
+	case <-ctx.Done():
+		return retry.Ended(ctx)
+	}
+	err := e.Try(ctx, a)
+	if err == nil {
+		return nil
+	}
+	for pauses := retry.Pauses(); err != nil; err = e.Try(ctx, a) {
+		switch {
+		case errors.Is(err, stream.ErrSuperseded) && (c.Err() != nil || c.hasReturned()):
+			return cmp.Or(context.Cause(c), fault.ErrStopped)
+		case errors.Is(err, stream.ErrSuperseded), errors.Is(err, store.ErrGone): // it is handled elsewhere, or was removed
+			t.Cancel()
+			return fmt.Errorf("%w: %w", fault.ErrStopped, err)
+		case ctx.Err() != nil:
+			return failure.WithEnd(ctx, err)
+		case attempt.Refused(err), errors.Is(err, store.ErrClosed):
+			return err
+		}
+		if t.Host.Unreachable(err); !retry.Sleep(ctx, pauses.NextBackOff()) {
+			return fault.Unreachable(failure.WithEnd(ctx, err))
+		}
+	}
+	return nil
+}

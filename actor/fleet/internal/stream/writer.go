@@ -1,0 +1,88 @@
+package stream
+
+import (
+	"context"
+	"errors"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// ErrSuperseded is the error of a writer whose execution may have another one by now.
+var ErrSuperseded = errors.New("another attempt may be under way")
+
+// Writer appends to the stream of an event's execution, while that event is handled. It is for one
+// goroutine at a time.
+type Writer struct {
+	Store *actor.Store
+	Hub   *Hub
+	Event store.InboxEntry
+
+	end    *end // nil if it has to be read
+	marked bool
+}
+
+// Append is an entry on its way. Set Entry and Entitled, and give it to [Writer.Try] until it is settled.
+type Append struct {
+	Entry string
+	// Entitled reports whether no later attempt has begun. It is asked after the end was read, so a row that
+	// comes late is either before all of the next attempt's, or refused.
+	Entitled func() bool
+
+	sent plan.StreamRow // the last one that may have been written
+}
+
+// Uncertain reports whether the entry may be stored although Try has failed.
+func (a *Append) Uncertain() bool { return a.sent.Token != "" }
+
+// Try stores an entry once, however often it is called. After [store.ErrGone] and [ErrSuperseded] another try
+// is in vain.
+func (w *Writer) Try(ctx context.Context, a *Append) error {
+	for {
+		if w.end == nil {
+			end, token, err := readEnd(ctx, w.Store.Sync(), &w.Event, a.sent.Place)
+			if a.Uncertain() && token == a.sent.Token {
+				w.Hub.deliver(w.Event.ExecutionID, a.sent)
+				return nil
+			}
+			if err != nil {
+				return err
+			}
+			if w.end = &end; end.behind != a.sent.Behind { // so that row will never be written
+				a.sent = plan.StreamRow{}
+			}
+		}
+		if !a.Entitled() {
+			return ErrSuperseded
+		}
+		if written, err := w.send(ctx, a); written || err != nil {
+			return err
+		}
+	}
+}
+
+func (w *Writer) send(ctx context.Context, a *Append) (bool, error) {
+	row := a.sent
+	if !a.Uncertain() {
+		places := int64(len(a.Entry)+placeBytes-1) / placeBytes
+		row = plan.StreamRow{Place: w.end.place, Next: w.end.place + places, Token: NewToken(), Behind: w.end.behind, Entry: a.Entry}
+	}
+	write, written, err := hidden.Of(w.Store.Sync()).PrepareAppend(&w.Event, row, w.marked)
+	if err != nil {
+		return false, err
+	}
+	w.Hub.announce(w.Event.ExecutionID, row)
+	switch err = hidden.Of(w.Store).Write(ctx, "emit", write); {
+	case err == nil && written():
+		w.end, w.marked = &end{row.Next, row.Token}, true
+		w.Hub.deliver(w.Event.ExecutionID, row)
+		return true, nil
+	case err == nil, engine.OutcomeOf(err) != engine.NotApplied: // an earlier copy of the request may have written it
+		a.sent = row
+	}
+	w.end = nil
+	return false, err
+}

@@ -1,0 +1,19 @@
+package actor
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/store"
+)
+
+// inside is what the fleet reaches through [hidden.Of]. It is no part of the API.
+type inside = hidden.Field[bridge]
+
+type bridge struct{ s *Store }
+
+// Write sends a prepared write that is no commit, with the commits of its time. Its failure is the caller's to report.
+func (b bridge) Write(ctx context.Context, op string, w *store.Write) error {
+	_, err := b.s.done(ctx, op, w, nil).Await(ctx)
+	return err
+}

@@ -1,0 +1,79 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/cleanup"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/store"
+)
+
+// erase removes executions in any phase, with all that belongs to them.
+func erase(c *call) error {
+	targets, byPrefix := c.args, c.prefix != ""
+	switch {
+	case byPrefix && len(c.args) > 0:
+		return usageError("give ids or -prefix, not both")
+	case byPrefix:
+		targets = []string{c.prefix}
+	case len(c.args) == 0:
+		return usageError(`erase what? Give ids or -prefix: see "quorate help erase"`)
+	}
+	what, err := c.describeErasure(targets, byPrefix)
+	if err != nil {
+		return err
+	}
+	if err := c.confirm(fmt.Sprintf("Running work is stopped without cleanup, and nothing can be brought back.\nErase %s, with all descendants, events and history?", what)); err != nil {
+		return err
+	}
+	c.beginChange(c.args, c.args[:min(len(c.args), 100)])
+	var total fleet.Erased
+	for _, target := range targets {
+		plus := func(n cleanup.Removed) fleet.Erased {
+			return fleet.Erased{Executions: total.Executions + n.Executions, Events: total.Events + n.Events, Replies: total.Replies + n.Replies}
+		}
+		n, err := hidden.Of(c.Fleet).Erase(c, target, byPrefix, func(n cleanup.Removed) { c.progress.show("erase: %s", erasedText(plus(n))) })
+		total = plus(n)
+		if c.audit.Changed = total.Executions + total.Events + total.Replies; err != nil {
+			return fmt.Errorf("%w\n  erased so far: %s\n  run the same command again to finish", err, erasedText(total))
+		}
+	}
+	if c.json {
+		return c.print(total)
+	} else if total == (fleet.Erased{}) {
+		return c.done("Nothing was found to erase.")
+	}
+	return c.done("Erased: %s", erasedText(total))
+}
+
+// describeErasure checks all targets before anything is changed.
+func (c *call) describeErasure(targets []string, byPrefix bool) (string, error) {
+	if byPrefix {
+		n, err := c.Count(c, store.ListQuery{IDPrefix: c.prefix, Limit: 10_000})
+		return fmt.Sprintf("every id that begins with %q (%s so far)", c.prefix, words.Number(n, "stored execution")), err
+	}
+	for _, id := range targets {
+		var own error
+		if id == record.SettingsID {
+			own = usagef("%s holds the fleet's own settings", id)
+		}
+		if err := cmp.Or(own, names.Check("id", id, 1300)); err != nil {
+			return "", err
+		}
+	}
+	return strings.Join(targets, " "), nil
+}
+
+func erasedText(n fleet.Erased) string {
+	replies := words.Thousands(n.Replies) + " replies"
+	if n.Replies == 1 {
+		replies = "1 reply"
+	}
+	return fmt.Sprintf("%s, %s, %s", number(n.Executions, "execution"), number(n.Events, "event"), replies)
+}

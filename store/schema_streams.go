@@ -1,0 +1,67 @@
+package store
+
+import (
+	"github.com/quorate/quorate/internal/migration"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// A stream is written by package fleet: see plan.StreamRow. Triggers remove it, whoever deletes the rows:
+// with its execution, or with the event that has written to it last if that leaves no execution. Such an
+// event has a scope, as one with checkpoints has.
+
+const (
+	streamsTable = `CREATE TABLE IF NOT EXISTS quorate_streams(execution_id TEXT NOT NULL,place INTEGER NOT NULL,next_place INTEGER NOT NULL,` +
+		`scope INTEGER NOT NULL,token TEXT NOT NULL,entry TEXT NOT NULL,PRIMARY KEY(execution_id,place))`
+	streamsTablePostgres = `CREATE TABLE IF NOT EXISTS quorate_streams(execution_id text COLLATE "C" NOT NULL,place bigint NOT NULL,next_place bigint NOT NULL,` +
+		`scope bigint NOT NULL,token text COLLATE "C" NOT NULL,entry text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,place))`
+
+	whenEnded            = ` quorate_streams_ended AFTER DELETE ON executions `
+	endedTrigger         = `CREATE TRIGGER IF NOT EXISTS` + whenEnded + `BEGIN DELETE FROM quorate_streams WHERE execution_id=old.id; END`
+	endedTriggerPostgres = `CREATE OR REPLACE TRIGGER` + whenEnded + `REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION quorate_drop_stream()`
+
+	// The conditions are in a subquery, so that they are not tested for each row of the stream.
+	dropAbandoned = `DELETE FROM quorate_streams WHERE execution_id=(SELECT old.execution_id WHERE` +
+		` (SELECT scope FROM quorate_streams WHERE execution_id=old.execution_id ORDER BY place DESC LIMIT 1)=old.checkpoints` +
+		` AND NOT EXISTS(SELECT 1 FROM executions WHERE id=old.execution_id) AND ` + isLastOfScope + `);`
+
+	whenAbandoned            = ` quorate_streams_abandoned AFTER DELETE ON quorate_inbox FOR EACH ROW WHEN (old.checkpoints>0) `
+	abandonedTrigger         = `CREATE TRIGGER IF NOT EXISTS` + whenAbandoned + `BEGIN ` + dropAbandoned + ` END`
+	abandonedTriggerPostgres = `CREATE OR REPLACE TRIGGER` + whenAbandoned + `EXECUTE FUNCTION quorate_drop_stream()`
+
+	// It runs with its owner's rights, since a role of an earlier release has none on the table.
+	quorateDropStream = `DO $do$BEGIN
+CREATE OR REPLACE FUNCTION quorate_drop_stream() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET enable_seqscan=off AS
+$$BEGIN
+	IF TG_LEVEL='ROW' THEN
+		` + dropAbandoned + `
+	ELSE
+		DELETE FROM quorate_streams WHERE execution_id=ANY(ARRAY(SELECT id::text COLLATE "C" FROM gone));
+	END IF;
+	RETURN NULL;
+END$$;
+EXECUTE format('ALTER FUNCTION quorate_drop_stream() SET search_path=%s,%s,%s,pg_temp',
+	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_streams'::regclass),
+	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_inbox'::regclass),
+	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='executions'::regclass));
+REVOKE ALL ON FUNCTION quorate_drop_stream() FROM PUBLIC;
+END$do$`
+)
+
+// quorate_erasing has the descendants that an erasure has found, until it is complete: see cleanup.Erasure.
+const (
+	erasingTable         = `CREATE TABLE IF NOT EXISTS quorate_erasing(target TEXT NOT NULL,execution_id TEXT NOT NULL,PRIMARY KEY(target,execution_id)) WITHOUT ROWID`
+	erasingTablePostgres = `CREATE TABLE IF NOT EXISTS quorate_erasing(target text COLLATE "C" NOT NULL,execution_id text COLLATE "C" NOT NULL,PRIMARY KEY(target,execution_id))`
+)
+
+var streamObstacles = []migration.Obstacle{
+	{Table: "quorate_streams", Where: "true", Name: "DISTINCT execution_id", What: "streams, which the previous release does not keep; to give them up, run DELETE FROM quorate_streams"},
+	{Table: "quorate_erasing", Where: "true", Name: "DISTINCT target", What: `erasures that are not finished; run "quorate erase" again for each`},
+}
+
+func dropStreams(d engine.Dialect) []string {
+	triggers := []string{`DROP TRIGGER IF EXISTS quorate_streams_ended`, `DROP TRIGGER IF EXISTS quorate_streams_abandoned`}
+	if d == engine.PostgreSQL {
+		triggers = []string{`DROP FUNCTION IF EXISTS quorate_drop_stream() CASCADE`}
+	}
+	return append(triggers, `DROP TABLE IF EXISTS quorate_streams`, `DROP TABLE IF EXISTS quorate_erasing`)
+}

@@ -1,0 +1,18 @@
+package store
+
+import "github.com/quorate/quorate/internal/plan"
+
+// PrepareAppend prepares to write a row to the stream of an event's execution. marked is [plan.Append.Marked].
+// Once the write is reported as applied, written tells whether the row is known to be stored.
+func (b bridge) PrepareAppend(e *InboxEntry, row plan.StreamRow, marked bool) (w *Write, written func() bool, err error) {
+	if err := b.s.limits.name("ExecutionID", e.ExecutionID); err != nil {
+		return nil, nil, err
+	}
+	a := &plan.Append{StreamRow: row, Event: plan.InboxRow{Seq: e.Seq, Execution: e.ExecutionID, Fingerprint: e.fingerprint}, Marked: marked}
+	size := 192 + 2*(len(e.ExecutionID)+len(e.fingerprint)) + len(row.Entry)
+	w = &Write{rows: plan.Write{Kind: plan.KindAppend, ID: "~stream/" + e.ExecutionID, Plain: &plan.Plain{Append: a}}, size: int32(size)}
+	return w, func() bool { return w.rows.Won }, nil
+}
+
+// Fingerprint returns the text by which an event's row is known.
+func (bridge) Fingerprint(e *InboxEntry) string { return e.fingerprint }

@@ -26,6 +26,7 @@ var All = []*Shape{
 	{"state", "CPU of an event with states of 0.5 to 500 KB, against json.Unmarshal and Marshal", stateSizes},
 	{"fanout", "cost of a child, among 10,000 against among 1,000", fanout},
 	{"chain", "time for 20 steps that each send the next, against 20 bare commits", repeated(chain)},
+	{"streams", "entries of 1,000 followed streams against plain events, and the delay of one against a commit", repeated(streams)},
 	{"restart", "pickup latency while 4 processes are replaced and -long handlers take 30 s", repeated(restart)},
 	{"floor", "cost of an event, against the least SQL that could store and apply it", once(floor)},
 	{"context", "cost of an event with an empty middleware and a carried value, against without", carrying},

@@ -41,6 +41,7 @@ func TestEveryShapeDoesItsWork(t *testing.T) {
 		"state":        {"bytes=1000", "bytes_written", false},
 		"fanout":       {"ratio", "writes", false},
 		"chain":        {"beside 200/s", "time_ms", false},
+		"streams":      {"ratio", "per_s", false},
 		"restart":      {"during", "pickup_p99_ms", false},
 		"floor":        {"ratio", "bytes_written", true},
 		"event-memory": {"events=50", "handled", true},

@@ -9,7 +9,7 @@ import (
 // Parent is the execution that is to hear of a child's end. The child learns of it from its first event.
 type Parent struct {
 	Definition, ID string
-	Mark           string `json:",omitempty"` // if it has chosen the child's id: see [MarkParent]
+	Mark           string `json:",omitempty"` // if it has chosen the child's id: see [ClaimsID]
 }
 
 // NameParent makes an event the start of a child.
@@ -36,11 +36,8 @@ func Adopt(x *store.Execution, e *store.InboxEntry) {
 	if e == nil || x.ParentID != "" {
 		return
 	}
-	if p, ok := ParentIn(&e.Event); ok && p.Mark == "" {
+	if p, ok := ParentIn(&e.Event); ok && (p.Mark == "" || !HasStarted(x) && !x.Status.Finished()) { // otherwise the id is taken
 		SetParent(x, p)
-	} else if ok && !HasStarted(x) && !x.Status.Finished() { // otherwise the id is taken
-		SetParent(x, p)
-		_ = x.History.Set(parentStart, e.Event.ID)
 	}
 }
 

@@ -267,8 +267,10 @@ func TestPowersTakeEffectOnceWhereverAProcessDies(t *testing.T) {
 					return flow.Receive(r, note, time.Hour)
 				}
 				asked, err := flow.Answer(r, ask, time.Hour, func(in string) (string, error) { return in + "!", nil })
+				_, _ = flow.SpawnAs(r, "elder", write, r.ID()+"/child", "elder").Await() // its end may come again
+				child := flow.SpawnAs(r, "child", write, r.ID()+"/child", "child")
 				_, _ = flow.Do(r, "step", func(ctx context.Context, _ string) (int, error) { return 0, fleet.Exec(ctx, insert, "step") })
-				both, _ := flow.All(flow.Call(r, "call", write, r.ID()+"/call", "call"), flow.SpawnAs(r, "child", write, r.ID()+"/child", "child"))
+				both, _ := flow.All(flow.Call(r, "call", write, r.ID()+"/call", "call"), child)
 				r.Exec("both", insert, strings.Join(both, "+"))
 				return "", errors.Join(err, r.ContinueAsNew(asked))
 			})
@@ -298,7 +300,7 @@ func TestPowersTakeEffectOnceWhereverAProcessDies(t *testing.T) {
 			must(t, err)
 			got, err := result.Await(t.Context())
 			must(t, err)
-			want(t, id, answer+" "+got+" "+ledger(t, outside), "why! hello call call+child child start step why")
+			want(t, id, answer+" "+got+" "+ledger(t, outside), "why! hello call call+child child elder start step why")
 			_, err = eng.Exec(t.Context(), []engine.Statement{{SQL: "DELETE FROM ledger"}})
 			must(t, err)
 			if !died && point < 10 {

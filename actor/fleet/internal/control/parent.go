@@ -110,7 +110,7 @@ func (o Operator) Unreported(ctx context.Context, x *store.Execution, running []
 	for _, row := range running {
 		definition := row.Child.RootPath
 		child, err := o.Store.Load(ctx, row.ID).Await(ctx)
-		chosen := record.AsParent(x).Mark != "" // then what has finished under the id may be another execution
+		chosen := row.Child.Key != "" // then what has finished under the id may be another execution
 		if errors.Is(err, store.ErrNotFound) || err == nil && chosen && child.Status.Finished() {
 			var start *store.InboxEntry
 			if start, err = o.EventsOf(definition, row.ID).Find(ctx, record.StartsChild); start != nil {
@@ -123,7 +123,7 @@ func (o Operator) Unreported(ctx context.Context, x *store.Execution, running []
 		switch {
 		case errors.Is(err, store.ErrInvalidData), err == nil && !child.Status.Finished():
 			continue
-		case err == nil && chosen && child.ParentID != x.ID:
+		case err == nil && chosen && !record.HasMark(child, row.Child.Key):
 		case err == nil:
 			end = record.EndOf(child)
 		case !errors.Is(err, store.ErrNotFound):

@@ -25,7 +25,7 @@ func (s *Step) startChild(definition, id string, p record.Parent, e store.Event)
 	if s.Rules != nil && s.Rules.Knows(record.ChildPrefix+definition) {
 		s.Check(record.Await(x, definition))
 	}
-	s.Changed = append(s.Changed, store.ChildRow{Position: s.Spawned() + 1, ID: id, Child: store.Child{RootPath: definition, Submachine: true}})
+	s.Changed = append(s.Changed, store.ChildRow{Position: s.Spawned() + 1, ID: id, Child: store.Child{RootPath: definition, Submachine: true, Key: p.Mark}})
 	s.Commit.Sends = append(s.Commit.Sends, store.Send{DefinitionID: definition, ExecutionID: id, Event: e})
 }
 
@@ -56,7 +56,7 @@ func (s *Step) ChildEnded(e *store.Event) (bool, error) {
 		return false, fault.Permanent(err)
 	}
 	row, found, err := s.Family.FindRunning(c.ID)
-	if !found || !record.IsEndFor(s.Commit.Execution, e) {
+	if !found || !record.IsEndOf(&row.Child, e) {
 		return false, err
 	}
 	row.Child.Finished, row.Child.Outcome, row.Child.Result = true, c.Outcome, c.Result
@@ -82,7 +82,7 @@ func (s *Step) tell(p record.Parent, end record.Child) {
 // CancelChild asks a child to end.
 func (s *Step) CancelChild(row store.ChildRow) {
 	if s.SendUrgent(row.Child.RootPath, row.ID, record.CancelKind); s.Err == nil {
-		record.SignCancel(&s.Commit.Sends[len(s.Commit.Sends)-1].Event, record.AsParent(s.Commit.Execution))
+		record.SignCancel(&s.Commit.Sends[len(s.Commit.Sends)-1].Event, record.Parent{Definition: s.Commit.Execution.DefinitionID, ID: s.ID, Mark: row.Child.Key})
 	}
 }
 

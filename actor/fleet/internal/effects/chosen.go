@@ -48,8 +48,7 @@ func (s *Step) SpawnAs(p *process.Process, definition, id string, data any) erro
 		return record.ErrTaken
 	}
 	if e, err := s.newEvent(record.StartKind, data); err == nil {
-		record.MarkParent(x, e.ID)
-		s.startChild(definition, id, record.AsParent(x), e)
+		s.startChild(definition, id, record.Parent{Definition: x.DefinitionID, ID: s.ID, Mark: e.ID}, e)
 	}
 	return nil
 }

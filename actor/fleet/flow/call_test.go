@@ -195,3 +195,14 @@ func TestOneFutureIsCancelled(t *testing.T) {
 		s.want(t, "done child#undo child#undo last")
 	})
 }
+
+func TestCalledJobWhoseSQLIsRefusedFails(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		job := fleet.Job(f.Fleet, "job", func(ctx context.Context, _ int) (string, error) { return "", fleet.Exec(ctx, insert, "") }, fleet.WithMaxAttempts(2))
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) { return flow.Call(r, "call", job, "j", 0).Await() })
+		startRun(t, w, "x", "")
+		f.Advance(5 * time.Second)
+		wantRunError(t, w, "x", fleet.ErrFailed, "no such table")
+		want(t, "the job", f.Execution("j").Status, store.StatusFailed)
+	})
+}

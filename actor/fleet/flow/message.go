@@ -2,6 +2,7 @@ package flow
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"time"
 
@@ -66,6 +67,9 @@ func Expect[T any](r *Run, message Message[T]) *Future[T] {
 
 func expect[T any](r *Run, message Message[T]) (f *Future[T], isNew bool) {
 	r.require("receive", string(message), message.check())
+	if r.m.process.Questions.Has(r.m.name, string(message)) {
+		r.require("receive", string(message), errors.New("it is a question, which only flow.Answer gets"))
+	}
 	o, isNew := r.declare(runlog.Receive, string(message))
 	o.message, o.accepts = string(message), fits[T]
 	return &Future[T]{o}, isNew

@@ -128,6 +128,7 @@ func TestRunIsParkedByWhatItCannotStore(t *testing.T) {
 		`publish "tell"`:    func(r *flow.Run) { r.Publish("tell", "mail", 7) },
 		"id is empty":       func(r *flow.Run) { flow.Call[int, int](r, "ask", nil, "", 0) },
 		"execution's own":   func(r *flow.Run) { flow.SpawnAs[int, int](r, "self", nil, r.ID(), 0) },
+		"is a question":     func(r *flow.Run) { flow.Expect[int](r, "bid") },
 		"the next input of": func(r *flow.Run) { _ = r.ContinueAsNew(7) },
 	} {
 		inMemory(t, func(t *testing.T, eng engine.Engine) {
@@ -135,9 +136,10 @@ func TestRunIsParkedByWhatItCannotStore(t *testing.T) {
 			var mended atomic.Bool
 			f := open(t, eng)
 			createLedger(t, f, "CHECK(what<>'wrong')")
+			flow.Question[int, int](f, "w", "bid")
 			w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
 				_, err := flow.Do(r, "before", s.do)
-				if r.Exec("with it", insert, "once"); !mended.Load() {
+				if r.Exec("with it", insert, "once"); !mended.Load() { //quoratevet:ignore it stands for a deployment
 					wrong(r)
 				} else if text == `exec "book"` || text == "CHECK constraint" {
 					r.Exec("book", "DELETE FROM ledger WHERE what='none'")

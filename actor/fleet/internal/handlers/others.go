@@ -28,16 +28,22 @@ func (t *Executor) decline(start *store.InboxEntry) error {
 	return fault.Unreachable(err)
 }
 
-// failCalledJob ends a job as failed, in place of parking it, if a run has called it and err is that of its last attempt.
-// The run acts on that error, so no replay may let the job take effect later. Otherwise it returns err.
+// isCalledJob reports whether an event is a run's call of a job without OnFailure. Such a job is not parked: the run
+// acts on its error, so no replay may let it take effect later.
+func (t *Executor) isCalledJob(e *store.InboxEntry) bool {
+	_, called := record.CallingRunOf(&e.Event)
+	return called && t.Def.Job && t.Def.OnFailure == nil
+}
+
+// failCalledJob ends such a job as failed if err is that of its last attempt. Otherwise it returns err.
 func (t *Executor) failCalledJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
-	if err == nil || !t.Def.Job || t.Def.OnFailure != nil || v != lifecycle.Handle || t.Cancelled() || t.Rejected(err) != nil {
+	if err == nil || v != lifecycle.Handle || !t.isCalledJob(e) || t.Cancelled() || t.Rejected(err) != nil {
 		return err
 	}
-	if _, called := record.CallingRunOf(&e.Event); !called {
-		return err
-	}
-	if f := t.Explain(e, err); f.Kind != attempt.Retry && f.Kind != attempt.Permanent || !f.Next(*e, time.Now(), 0).Parked {
+	switch f := t.Explain(e, err); {
+	case f.Kind == attempt.Declined: // it was given up after a refused commit or a crash
+		err = f.Err
+	case f.Kind != attempt.Retry && f.Kind != attempt.Permanent, f.Next(*e, time.Now(), 0).ExhaustedAfter == 0:
 		return err
 	}
 	s := t.StepFor(e)

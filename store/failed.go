@@ -52,13 +52,20 @@ type FailedGroup struct {
 // largest group first. more tells that there are events that it has not looked at. The errors
 // are those of [Store.Inbox].
 func (s *Store) FailedEvents(ctx context.Context, q FailedQuery) (groups []FailedGroup, more bool, err error) {
+	return s.failedEvents(ctx, q, isRetried)
+}
+
+const isRetried = `retry_at>0 AND ` + hasFailed
+
+// failedEvents takes the condition by which it finds events among those that are due.
+func (s *Store) failedEvents(ctx context.Context, q FailedQuery, condition string) (groups []FailedGroup, more bool, err error) {
 	if err := errors.Join(s.limits.text("DefinitionID", q.DefinitionID), s.limits.text("ExecutionID", q.ExecutionID)); err != nil {
 		return nil, false, err
 	}
 	limit := cmp.Or(max(q.Limit, 0), 10_000)
 	stmts := []engine.Statement{s.failed(q, `quorate_inbox WHERE parked=1`, limit)}
 	if q.Retrying {
-		if stmts, err = s.retrying(ctx, q, limit); err != nil {
+		if stmts, err = s.retrying(ctx, q, condition, limit); err != nil {
 			return nil, false, fmt.Errorf("failed events: %w", err)
 		}
 	}
@@ -154,7 +161,7 @@ func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Val
 
 // retrying selects the events that are tried again. No index has these alone, so it goes through
 // those that are due, and not through the timers, which may be a million.
-func (s *Store) retrying(ctx context.Context, q FailedQuery, limit int) ([]engine.Statement, error) {
+func (s *Store) retrying(ctx context.Context, q FailedQuery, condition string, limit int) ([]engine.Statement, error) {
 	names := []string{q.DefinitionID}
 	if q.DefinitionID == "" {
 		res, err := s.query(ctx, Linearizable, []engine.Statement{{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "quorate_inbox n WHERE n.due=0 AND n.parked=0")}})
@@ -169,11 +176,11 @@ func (s *Store) retrying(ctx context.Context, q FailedQuery, limit int) ([]engin
 	}
 	most := engine.Int(int64(limit))
 	const columns = `(SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error FROM quorate_inbox WHERE `
-	stmts := []engine.Statement{s.failed(q, columns+`due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?) q WHERE retry_at>0 AND `+hasFailed, limit,
+	stmts := []engine.Statement{s.failed(q, columns+`due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?) q WHERE `+condition, limit,
 		engine.Int(clock.Now(s.eng).UnixMilli()), most)}
 	for _, name := range names {
 		// With = the primary key would give that order too, and PostgreSQL may take it through all timers.
-		stmts = append(stmts, s.failed(q, columns+`definition_id IN (?,?) AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?) q WHERE retry_at>0 AND `+hasFailed, limit,
+		stmts = append(stmts, s.failed(q, columns+`definition_id IN (?,?) AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?) q WHERE `+condition, limit,
 			engine.Text(name), engine.Text(name), most))
 	}
 	return stmts, nil

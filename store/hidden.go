@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
 )
 
@@ -88,3 +89,8 @@ func (j *journalWrite) Set(rows []plan.JournalRow, needs *InboxEntry) {
 
 // CanSearch reports whether the inbox has the indexes with the conditions of package inboxrow.
 func (b bridge) CanSearch() bool { return b.s.canSearch }
+
+// StuckEvents is FailedEvents, to which events whose handler hangs count as retrying.
+func (b bridge) StuckEvents(ctx context.Context, q FailedQuery) ([]FailedGroup, bool, error) {
+	return b.s.failedEvents(ctx, q, `(`+isRetried+` OR `+inboxrow.SQLHung+`)`)
+}

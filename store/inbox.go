@@ -338,16 +338,18 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	}
 	parked := ` FROM quorate_inbox WHERE parked=1 AND seq IN (?` + strings.Repeat(",?", len(seqs)-1) + `)`
 	// They are due since long ago, so they go before all others of their executions.
+	// They arrive anew, or they would count as late for the time in which they were parked.
 	const insert = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by)` +
-		` SELECT definition_id,execution_id,slot,1,1,arrived,event,checkpoints,exhausted_after,exhausted_after,exhausted_by`
+		` SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,exhausted_by`
+	now := []engine.Value{engine.Int(clock.Now(s.eng).UnixMilli())}
 	stmts := []engine.Statement{
-		{Name: "replay", SQL: insert + parked + ` ORDER BY seq`, Args: args},
+		{Name: "replay", SQL: insert + parked + ` ORDER BY seq`, Args: slices.Concat(now, args)},
 		{Name: "replay", SQL: `DELETE` + parked, Args: args},
 	}
 	if s.traits.Dialect == engine.PostgreSQL {
 		// Another one may replay the same events meanwhile, so only one gets the rows.
 		stmts = []engine.Statement{
-			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,arrived,event,checkpoints,exhausted_after,exhausted_by) ` + insert + ` FROM w ORDER BY seq`, Args: args},
+			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,event,checkpoints,exhausted_after,exhausted_by) ` + insert + ` FROM w ORDER BY seq`, Args: slices.Concat(args, now)},
 		}
 	}
 	if n, ok := s.eng.(engine.Notifier); ok {

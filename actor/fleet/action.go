@@ -44,7 +44,7 @@ const (
 	// Where that cannot be done, the error matches [store.ErrConflict] and says why.
 	ActionRetryStep Action = "retry-step"
 	// ActionMend retries whatever holds an execution up: its parked events, those that wait for another attempt,
-	// the step that [ActionRetryStep] would retry, and steps that ignore their timeout, whose goroutines are left behind.
+	// the step that [ActionRetryStep] would retry, and steps and handlers that ignore their timeout, whose goroutines are left behind.
 	// Nothing that has succeeded runs again, and idempotency keys stay.
 	// With the definition of a publisher (see [Fleet.Pause]) it retries the execution's messages. If nothing can be
 	// retried, or an operator has suspended the execution, the error matches [store.ErrConflict] and says why.

@@ -47,26 +47,26 @@ func (f *Fleet) tables() cleanup.DB {
 	})
 }
 
-// lookAtCleanup fills in Cleanup, and returns for how long each definition keeps what is done.
-func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status, names []string) (map[string]time.Duration, error) {
+// lookAtCleanup fills in Cleanup, and returns up to when retention has removed the executions of each definition.
+func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status, names []string) (map[string]time.Time, error) {
 	report, err := cleanup.Look(ctx, f.tables(), names)
 	if err != nil && !failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized) {
 		return nil, fmt.Errorf("look at the clean-up: %w", err)
 	}
-	keepDone := make(map[string]time.Duration)
+	removed := make(map[string]time.Time)
 	for i := range all {
 		if err != nil {
 			all[i].Cleanup.Error = err.Error()
 			continue
 		}
 		d := report.Definitions[i]
-		keepDone[names[i]] = d.KeepDone
+		removed[names[i]] = d.Removed
 		all[i].Cleanup = Cleanup{
 			RetentionLate: d.Late, Kept: store.Count{N: min(d.Kept, cleanup.Many), More: d.Kept > cleanup.Many},
 			Unswept: report.Unswept, Pinned: report.Pinned,
 		}
 	}
-	return keepDone, nil
+	return removed, nil
 }
 
 // cleanUp is the work of the process that owns the first slot of a definition, until ctx ends.

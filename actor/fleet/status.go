@@ -39,6 +39,7 @@ type Status struct {
 	// FailingSteps are up to 20, those that hang first. The runs of the others count among Retrying.
 	FailingSteps *FailingSteps `json:",omitempty"`
 	// EndedLately counts the latest 200 executions that were done or failed within an hour, FailedLately the failed ones.
+	// Those that ended before one that retention has removed do not count.
 	EndedLately, FailedLately int `json:",omitempty"`
 	// Limited names the limits that are reached while events are late, and how many wait in each group.
 	Limited string `json:",omitempty"`

@@ -45,11 +45,11 @@ func (f *Fleet) lookAtTrouble(ctx context.Context, all []Status) error {
 	for i := range all {
 		names[i] = all[i].DefinitionID
 	}
-	keepDone, err := f.lookAtCleanup(ctx, all, names)
+	removed, err := f.lookAtCleanup(ctx, all, names)
 	if err != nil {
 		return err
 	}
-	reports, err := standing.Look(ctx, f.store.Sync(), names, keepDone)
+	reports, err := standing.Look(ctx, f.store.Sync(), names, removed)
 	for i := 0; i < len(all) && err == nil; i++ {
 		s, r := &all[i], reports[names[i]]
 		r.AddTo(&s.Backlog)

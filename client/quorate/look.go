@@ -88,6 +88,13 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 			notes[1].add(name, why, self+" unpause "+argument(s.DefinitionID))
 		case s.Processes == 0:
 			notes[0].add(name, why, "start one that defines it")
+		case oncall.HasHungHandler(&s):
+			advice := self + " mend -definition " + quote(s.DefinitionID)
+			if s.Limited != "" {
+				advice = "restart its process: hung handlers keep their permits"
+			}
+			notes[0].add(name, why, advice)
+			notes[0].add("", line(detail, 300))
 		case s.Limited != "":
 			notes[0].add(name, why, self+" limits -definition "+quote(s.DefinitionID))
 			notes[0].add("", line(detail, 300))

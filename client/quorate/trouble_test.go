@@ -208,7 +208,7 @@ func TestAHungStepShowsWithinSeconds(t *testing.T) {
 		w.says("status", `All is well`)
 		w.begin("mail", "m", 1)
 		time.Sleep(8 * time.Second)
-		w.says("status", `1 run hung at charge for 1m03s`, `it goes on after its timeout of 1m0s`, `mail +the oldest due event has waited for 8s`)
+		w.says("status", `1 run hung at charge for 1m03s`, `it goes on after its timeout of 1m0s`, `mail +the oldest due event has waited for 8s +quorate mend -definition mail`)
 		w.says("?", `1 hung, 1 stuck`, `and ignores its timeout`)
 		w.says("show o0", `It is held up in order at step "charge": it goes on after its timeout`)
 		w.says("metrics", `quorate_step_runs\{quorate_definition="order",quorate_step="charge",quorate_state="hung"\} 1\n`)

@@ -41,13 +41,31 @@ func TestAShortRetentionDoesNotRaiseTheShareOfFailures(t *testing.T) {
 		}, fleet.WithRetention(time.Minute, 720*time.Hour))
 		s.start("order", "a", 80)
 		time.Sleep(5 * time.Minute)
+		s.cli("status", "Nothing is stuck") // only the declined ones are left
 		s.start("order", "b", 10)
 		s.cli("status", "Nothing is stuck")
 		s.down.Store(true)
 		s.start("order", "c", 10)
 		s.cli("status", "11 of the last 20")
 		time.Sleep(3 * time.Minute)
-		s.cli("status", "19 of the last 19")
+		s.cli("status", "10 of the last 10")
+	})
+}
+
+func TestAShortRetentionOfFailuresDoesNotHideThem(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.workflow(func(r *flow.Run) error {
+			if s.down.Load() { //quoratevet:ignore stands for a deployment
+				return errors.New("no route")
+			}
+			return nil
+		}, fleet.WithRetention(0, time.Minute))
+		s.start("order", "a", 40)
+		s.down.Store(true)
+		s.start("order", "b", 10)
+		time.Sleep(2 * time.Minute)
+		s.start("order", "c", 10)
+		s.cli("status", "10 of the last 10")
 	})
 }
 

@@ -26,8 +26,8 @@ type Definition struct {
 	Late time.Duration
 	// Kept counts those that no retention will remove, and that finished over a day ago. It stops above Many.
 	Kept int
-	// KeepDone is the retention of those that were done; 0 if they stay.
-	KeepDone time.Duration
+	// Removed is when the latest one finished that retention has removed; zero if that was not [Lately].
+	Removed time.Time
 }
 
 // Many is the number of rows from which on they are worth an operator's attention.
@@ -49,7 +49,9 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 	}
 	for i, name := range definitions {
 		d := &report.Definitions[i]
-		d.KeepDone = time.Duration(posted[noticeKey(name, Done)].keep) * time.Microsecond
+		if removed := max(posted[removedKey(name, Done)].through, posted[removedKey(name, Failed)].through); removed > 0 {
+			d.Removed = time.UnixMicro(removed)
+		}
 		for _, ending := range []Ending{Done, Failed} {
 			if p, ok := posted[noticeKey(name, ending)]; ok {
 				expiry := now.UnixMicro() - p.keep

@@ -30,10 +30,37 @@ const (
 
 func noticeKey(definition string, ending Ending) string { return string(ending) + "/" + definition }
 
+// removedKey is that of a second notice, whose "through" is when the latest execution finished that retention has removed.
+func removedKey(definition string, ending Ending) string {
+	return "removed/" + noticeKey(definition, ending)
+}
+
+// Lately is how far back others compare the numbers of executions that were done and that failed.
+const Lately = time.Hour
+
+// announce posts that notice before executions go, which are in order. Without it, those that stay would seem to be all
+// that have ended lately. They go also if it fails, as on a full disk.
+func (n *notice) announce(ctx context.Context, db DB, r *Retention, victims []*Victim) {
+	if len(victims) == 0 {
+		return
+	}
+	if last := victims[len(victims)-1].moved; last > max(n.removed, db.now().Add(-Lately).UnixMicro()) {
+		if _, err := db.Exec(ctx, []engine.Statement{post(removedKey(r.Definition, r.Ending), r.Keep, last, Lately)}); err == nil {
+			n.removed = last
+		}
+	}
+}
+
+func post(key string, keep time.Duration, through int64, life time.Duration) engine.Statement {
+	return engine.Statement{Name: "retention notice", SQL: postNotice, Args: []engine.Value{
+		engine.Text(key), engine.Text(fmt.Sprintf(noticeFormat, keep.Microseconds(), through)), engine.Now(life), engine.Now(0)}}
+}
+
 // notice is what a process knows of the one that it keeps up.
 type notice struct {
 	posted   time.Time
 	outdated bool
+	removed  int64 // as announced
 }
 
 // post renews the notice if it is time to. Without retention, it takes down that of an earlier program.
@@ -41,11 +68,9 @@ func (n *notice) post(ctx context.Context, db DB, r *Retention) error {
 	if age := time.Since(n.posted); age < busyRenewal || age < idleRenewal && !n.outdated {
 		return nil
 	}
-	key := engine.Text(noticeKey(r.Definition, r.Ending))
-	stmt := engine.Statement{Name: "retention notice", SQL: postNotice, Args: []engine.Value{
-		key, engine.Text(fmt.Sprintf(noticeFormat, r.Keep.Microseconds(), max(0, r.through().UnixMicro()))), engine.Now(noticeLife), engine.Now(0)}}
+	stmt := post(noticeKey(r.Definition, r.Ending), r.Keep, max(0, r.through().UnixMicro()), noticeLife)
 	if r.Keep == 0 {
-		if found, err := db.rows(ctx, 1, stmt.Name, findNotice, key); len(found) == 0 {
+		if found, err := db.rows(ctx, 1, stmt.Name, findNotice, stmt.Args[0]); len(found) == 0 {
 			return err
 		}
 		stmt.SQL, stmt.Args = removeNotice, stmt.Args[:1]
@@ -53,7 +78,7 @@ func (n *notice) post(ctx context.Context, db DB, r *Retention) error {
 	if _, err := db.Exec(ctx, []engine.Statement{stmt}); err != nil {
 		return fmt.Errorf("note how retention stands: %w", err)
 	}
-	*n = notice{posted: time.Now()}
+	n.posted, n.outdated = time.Now(), false
 	return nil
 }
 

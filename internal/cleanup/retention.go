@@ -133,7 +133,9 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 		// the next, or others would have to wait for them all at its end.
 		span := time.Duration(at.moved-first) * time.Microsecond
 		pace := pace{usualShare, began.Add(looked + Interval/10 + min(span, Interval)/3 + span/2)}
-		_, err = r.purger.removeAll(ctx, db, slices.DeleteFunc(victims, func(v *Victim) bool { return v.due || v.restarts || v.sent && r.Reuse }), pace, func(v *Victim, err error) {
+		victims = slices.DeleteFunc(victims, func(v *Victim) bool { return v.due || v.restarts || v.sent && r.Reuse })
+		r.notice.announce(ctx, db, r, victims)
+		_, err = r.purger.removeAll(ctx, db, victims, pace, func(v *Victim, err error) {
 			refused, refusal = cmp.Or(refused, time.UnixMicro(v.moved)), cmp.Or(refusal, err)
 		})
 		if err == nil && more { // a pass may take days

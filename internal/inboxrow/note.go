@@ -29,6 +29,8 @@ const (
 	UntilOffset = "26"
 	// UntilNever is greater than all that Until returns.
 	UntilNever = untilMark + "9"
+	// SQLHung selects the rows whose note says so.
+	SQLHung = `error LIKE '%` + hungMark + `'`
 )
 
 // Until returns the end of a note that holds up to a time. These texts are ordered as their times.

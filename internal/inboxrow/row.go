@@ -101,3 +101,8 @@ type Discarded struct {
 	// Deleted tells that their execution went with them, so that a handler which runs for one is interrupted.
 	Deleted bool `json:"deleted,omitempty"`
 }
+
+// GivenUp is the data of a wake event that lets the owner stop waiting for the handler of an event, if that hangs.
+type GivenUp struct {
+	Seq int64 `json:"given_up"`
+}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -35,6 +36,12 @@ func RetryingRuns(s *fleet.Status) (n int) {
 		}
 	}
 	return n
+}
+
+// HasHungHandler reports whether that of a definition's oldest due event goes on after its timeout.
+func HasHungHandler(s *fleet.Status) bool {
+	_, note := inboxrow.SplitNote(s.DueError)
+	return inboxrow.IsHung(note)
 }
 
 // FailureShare says how many executions have failed lately.

@@ -32,6 +32,7 @@ type Executions struct {
 	state      record.StepState
 	onlyHeldUp bool // of those that are running
 
+	ownError      bool // it does not look at the errors that others quote
 	impliedStatus bool // nobody has named the statuses
 }
 
@@ -74,9 +75,9 @@ func (q Executions) PageSize() int {
 
 var errQueuedByError = &store.InvalidError{Field: "Error", Reason: "cannot select queued executions: look for their parked or retrying events"}
 
-// Refined reports whether q may select fewer executions than its ListQuery.
+// Refined reports whether q may select other executions than its ListQuery.
 func (q Executions) Refined() bool {
-	return q.contains != "" || q.refinesError() || q.hasPosition()
+	return q.contains != "" || q.refinesError() || q.hasPosition() || q.seeksCauses()
 }
 
 func (q Executions) refinesError() bool {
@@ -98,7 +99,7 @@ func (q Executions) List(ctx context.Context, f *fleet.Fleet) (store.Page, error
 			continue
 		}
 		found = append(found, page.Items...)
-		if err != nil || page.Next == "" || len(found) >= limit || len(found) > 0 && q.contains == "" && !q.hasPosition() || q.hasRead(read) {
+		if err != nil || page.Next == "" || len(found) >= limit || len(found) > 0 && q.contains == "" && !q.hasPosition() && !q.seeksCauses() || q.hasRead(read) {
 			return store.Page{Items: found, Next: page.Next}, err
 		}
 		q.Cursor = page.Next
@@ -142,7 +143,7 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 			continue
 		}
 		text := it.Error
-		if len(text) > summaryError-utf8.UTFMax && (q.contains != "" || q.refinesError()) {
+		if len(text) > summaryError-utf8.UTFMax && (q.contains != "" || q.refinesError() || q.seeksCauses() && record.Causes(text) != nil) {
 			x, err := f.Store().Load(ctx, it.ID).Await(ctx)
 			if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) {
 				continue // an unreadable value never matches
@@ -162,8 +163,17 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 
 // keepsError reports whether an error that the store's index has found matches.
 func (q Executions) keepsError(text string) bool {
-	matches := !q.refinesError() || errortext.Equal(q.Error, text) || !q.Exact && errortext.Kind(text) == errortext.Kind(q.Error)
-	return matches && errortext.Contains(text, q.contains)
+	if causes := record.Causes(text); causes != nil && q.seeksCauses() {
+		return slices.ContainsFunc(causes, q.isError) && errortext.Contains(text, q.contains)
+	}
+	return (!q.refinesError() || q.isError(text)) && errortext.Contains(text, q.contains)
+}
+
+func (q Executions) isError(text string) bool {
+	if !q.refinesError() {
+		return store.ErrorGroup(errortext.FirstLine(text)) == q.Error || store.ErrorGroup(text) == q.Error
+	}
+	return errortext.Equal(q.Error, text) || !q.Exact && errortext.Kind(text) == errortext.Kind(q.Error)
 }
 
 // stillSelects reports whether q selects an execution that has moved since it was listed, leaving labels aside.
@@ -173,7 +183,7 @@ func (q Executions) stillSelects(listed *store.Summary, x *store.Execution) bool
 		return false
 	}
 	return q.NotMovedSince.IsZero() && (q.Status == nil || slices.Contains(q.Status, x.Status)) && q.selectsPosition(at) &&
-		(q.Error == "" || store.ErrorGroup(q.Error) == store.ErrorGroup(x.Error)) && q.keepsError(x.Error)
+		(q.Error == "" || store.ErrorGroup(q.Error) == store.ErrorGroup(x.Error) || q.seeksCauses() && record.Causes(x.Error) != nil) && q.keepsError(x.Error)
 }
 
 // summaryError is the length at which a [store.Summary] cuts an error.
@@ -222,11 +232,11 @@ func (q Executions) Errors(ctx context.Context, f *fleet.Fleet) ([]store.ErrorCo
 		return counts, err
 	}
 	if q.Error != "" { // they are one group
-		counts = counts[:min(len(counts), 1)]
+		counts = append(counts, store.ErrorCount{Error: store.ErrorGroup(q.Error)})[:1]
 	}
 	for i := range counts {
 		group := q
-		group.Error = cmp.Or(q.Error, counts[i].Error)
+		group.Error, group.ownError = cmp.Or(q.Error, counts[i].Error), q.Error == ""
 		if counts[i].Count, err = group.Count(ctx, f, 1000); err != nil {
 			return nil, err
 		}

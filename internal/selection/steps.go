@@ -13,7 +13,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/errortext"
 	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/standing"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
@@ -92,10 +91,12 @@ func (q Executions) SelectsStepError(ctx context.Context, f *fleet.Fleet, defini
 }
 
 // stored returns a page of what the store's indexes find for q. If only running executions that are held up can
-// match, those come first, one error after the other, so that the others are not read. The cursor then is that error,
-// or nothing after the last, a dot, and the store's cursor.
+// match, those come first, one error after the other, so that the others are not read. So do those whose error quotes q's.
+// The cursor then is that error, or nothing after the last, a dot, and the store's cursor.
 func (q Executions) stored(ctx context.Context, f *fleet.Fleet) (page store.Page, err error) {
-	if !q.onlyHeldUp || q.Error != "" || !slices.Contains(q.Status, store.StatusRunning) {
+	if q.Error != "" && q.hasQueued() {
+		return page, errQueuedByError
+	} else if !q.seeksCauses() && (!q.onlyHeldUp || q.Error != "" || !slices.Contains(q.Status, store.StatusRunning)) {
 		return f.List(ctx, q.ListQuery)
 	}
 	encoded, cursor, continues := strings.Cut(q.Cursor, ".")
@@ -105,12 +106,16 @@ func (q Executions) stored(ctx context.Context, f *fleet.Fleet) (page store.Page
 	}
 	group := string(decoded)
 	if !continues {
-		if group, err = standing.NextError(ctx, f.Store().Sync(), q.DefinitionID, ""); err != nil {
+		if group, err = q.nextError(ctx, f, ""); err != nil {
 			return page, err
 		}
 	}
-	list, others := q.ListQuery, slices.DeleteFunc(slices.Clone(q.Status), func(s store.Status) bool { return s == store.StatusRunning })
-	if list.Cursor, list.Status = cursor, others; group == "" {
+	list := q.ListQuery
+	if q.Error == "" {
+		list.Status = slices.DeleteFunc(slices.Clone(q.Status), func(s store.Status) bool { return s == store.StatusRunning })
+	}
+	isAll := list.Status != nil && len(list.Status) == 0
+	if list.Cursor = cursor; group == "" {
 		if page, err = f.List(ctx, list); page.Next != "" {
 			page.Next = "." + page.Next
 		}
@@ -121,10 +126,10 @@ func (q Executions) stored(ctx context.Context, f *fleet.Fleet) (page store.Page
 		return page, err
 	}
 	page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool {
-		return !record.PositionOf(&it).State.HoldsUp() || q.DefinitionID != "" && it.DefinitionID != q.DefinitionID
+		return !record.PositionOf(&it).State.HoldsUp() && !record.IsHalted(&it) || !q.allows(it.Status) || q.DefinitionID != "" && it.DefinitionID != q.DefinitionID
 	})
 	if page.Next == "" {
-		if group, err = standing.NextError(ctx, f.Store().Sync(), q.DefinitionID, group); group == "" && len(others) == 0 {
+		if group, err = q.nextError(ctx, f, group); group == "" && isAll {
 			return page, err
 		}
 	}

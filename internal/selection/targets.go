@@ -38,18 +38,6 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 		return t.add(ctx, f, a, list, limit)
 	}
 	listed := q.For(a)
-	if a == fleet.ActionRetryStep && q.Error != "" {
-		runs, err := q.heldUpBy(ctx, f)
-		if err == nil {
-			runs, err = q.among(ctx, f, runs)
-		}
-		if err == nil {
-			err = add(runs)
-		}
-		if err != nil {
-			return nil, err
-		}
-	}
 	if a == fleet.ActionMend {
 		stuck, more, err := q.withFailedEvents(ctx, f)
 		for part := range slices.Chunk(stuck, 1000) {
@@ -103,11 +91,11 @@ func (t *Targets) add(ctx context.Context, f *fleet.Fleet, a fleet.Action, list 
 	return nil
 }
 
-// withFailedEvents returns the executions that q selects and that have a parked or retrying event. A filter by
-// error is for that event, or for a step. more tells that not all events were searched.
+// withFailedEvents returns the executions that q selects and that have a parked, retrying or hung event. A filter by
+// error is for that event. more tells that not all events were searched.
 func (q Executions) withFailedEvents(ctx context.Context, f *fleet.Fleet) (found []store.Summary, more bool, _ error) {
 	for _, retrying := range []bool{false, true} {
-		groups, cut, err := f.Store().Sync().FailedEvents(ctx, store.FailedQuery{Retrying: retrying, DefinitionID: q.DefinitionID,
+		groups, cut, err := hidden.Of(f.Store().Sync()).StuckEvents(ctx, store.FailedQuery{Retrying: retrying, DefinitionID: q.DefinitionID,
 			IDPrefix: q.IDPrefix, Error: q.Error, Exact: q.Exact, Contains: q.contains, Limit: 1_000_000})
 		if more = more || cut; err != nil {
 			return nil, false, err
@@ -127,32 +115,8 @@ func (q Executions) withFailedEvents(ctx context.Context, f *fleet.Fleet) (found
 			}
 		}
 	}
-	if q.Error != "" { // the error of a run that is held up names the step too
-		runs, err := q.heldUpBy(ctx, f)
-		if found = append(found, runs...); err != nil {
-			return nil, false, err
-		}
-	}
 	found, err := q.among(ctx, f, found)
 	return found, more, err
-}
-
-// heldUpBy returns the runs whose step has failed with q's error.
-func (q Executions) heldUpBy(ctx context.Context, f *fleet.Fleet) ([]store.Summary, error) {
-	held := Executions{onlyHeldUp: true, ListQuery: store.ListQuery{DefinitionID: q.DefinitionID, IDPrefix: q.IDPrefix, Status: []store.Status{store.StatusRunning}}}
-	runs, _, err := held.Find(ctx, f, everything)
-	if err != nil {
-		return nil, err
-	}
-	selected := runs[:0]
-	for _, it := range runs {
-		if is, err := q.SelectsStepError(ctx, f, it.DefinitionID, it.ID, record.PositionOf(&it)); err != nil {
-			return nil, err
-		} else if is {
-			selected = append(selected, it)
-		}
-	}
-	return selected, nil
 }
 
 const everything = 1 << 30

@@ -110,8 +110,13 @@ func runsIn(res *engine.Result, definition string) []Run {
 // NextError returns the next error after one, or the first, by which a [store.ListQuery] finds runs that are held
 // up. It is empty after the last. definition may be empty.
 func NextError(ctx context.Context, s *store.Store, definition, after string) (string, error) {
-	first, end := errorRange(definition)
-	results, err := query(ctx, s, []engine.Statement{{Name: "next error", Args: []engine.Value{engine.Text(max(first, after)), engine.Text(end)},
+	prefix, _ := errorRange(definition)
+	return NextErrorWith(ctx, s, prefix, after)
+}
+
+// NextErrorWith is NextError among those with any prefix.
+func NextErrorWith(ctx context.Context, s *store.Store, prefix, after string) (string, error) {
+	results, err := query(ctx, s, []engine.Statement{{Name: "next error", Args: []engine.Value{engine.Text(max(prefix, after)), engine.Text(prefix + string(utf8.MaxRune))},
 		SQL: `SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1`}})
 	if err != nil || results[0].Len() == 0 {
 		return "", err

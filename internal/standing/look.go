@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/cleanup"
+	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -14,7 +16,7 @@ const (
 	counted   = 1000 // runs with one error
 	mostSteps = 20   // groups of a definition
 	// The sample of endings is the latest of a definition, within a time.
-	endings, endedWithin = 200, time.Hour
+	endings, endedWithin = 200, cleanup.Lately
 )
 
 // Report is how the executions of a definition stand.
@@ -36,9 +38,9 @@ func Definitions(ctx context.Context, s *store.Store) (names []string, _ error) 
 	return names, err
 }
 
-// Look returns a report for each definition. keepDone has their retentions of what is done.
-func Look(ctx context.Context, s *store.Store, definitions []string, keepDone map[string]time.Duration) (map[string]*Report, error) {
-	reports, err := lookAtEndings(ctx, s, definitions, keepDone)
+// Look returns a report for each definition. removed has when the latest execution finished that retention has removed.
+func Look(ctx context.Context, s *store.Store, definitions []string, removed map[string]time.Time) (map[string]*Report, error) {
+	reports, err := lookAtEndings(ctx, s, definitions, removed)
 	if err != nil {
 		return nil, fmt.Errorf("look at the latest endings: %w", err)
 	}
@@ -64,38 +66,31 @@ func (r *Report) AddTo(b *store.Backlog) {
 	}
 }
 
-func lookAtEndings(ctx context.Context, s *store.Store, definitions []string, keepDone map[string]time.Duration) (map[string]*Report, error) {
+func lookAtEndings(ctx context.Context, s *store.Store, definitions []string, removed map[string]time.Time) (map[string]*Report, error) {
 	var latest []string
 	for _, list := range []string{"DONE", "DONE+", "FAILED", "FAILED+"} {
 		latest = append(latest, `SELECT * FROM (SELECT quorate_list,quorate_moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
 			`' AND quorate_moved>?2 ORDER BY quorate_moved DESC LIMIT ?3) p`)
 	}
 	sql := `SELECT count(*) AS n,count(CASE WHEN quorate_list LIKE 'F%' THEN 1 END) AS failed FROM (` + strings.Join(latest, ` UNION ALL `) + ` ORDER BY quorate_moved DESC LIMIT ?3) q`
-	var stmts []engine.Statement
-	var asked []string
-	ask := func(name string, within time.Duration) {
-		asked = append(asked, name)
-		stmts = append(stmts, engine.Statement{Name: "latest endings", SQL: sql, Args: []engine.Value{engine.Text(name), engine.Now(-within), engine.Int(endings)}})
-	}
-	for _, name := range definitions {
-		ask(name, endedWithin)
-		// Beyond a short retention only failures are left. Those count only while nothing succeeds.
-		if keep := keepDone[name]; keep > 0 && keep < endedWithin {
-			ask(name, keep)
+	stmts := make([]engine.Statement, len(definitions))
+	for i, name := range definitions {
+		since := engine.Now(-endedWithin)
+		if t := removed[name]; clock.Now(s.Engine()).Sub(t) < endedWithin { // before it, one kind of ending may be all that is left
+			since = engine.Int(t.UnixMicro())
 		}
+		stmts[i] = engine.Statement{Name: "latest endings", SQL: sql, Args: []engine.Value{engine.Text(name), since, engine.Int(endings)}}
 	}
 	results, err := query(ctx, s, stmts)
 	if err != nil {
 		return nil, err
 	}
 	reports := make(map[string]*Report)
-	for i, name := range asked {
+	for i, name := range definitions {
 		row := results[i].Fields(0, 2)
 		ended, _ := row[0].Int()
 		failed, _ := row[1].Int()
-		if reports[name] == nil || ended > failed {
-			reports[name] = &Report{Ended: int(ended), Failed: int(failed)}
-		}
+		reports[name] = &Report{Ended: int(ended), Failed: int(failed)}
 	}
 	return reports, nil
 }

@@ -61,6 +61,7 @@ type stuck struct {
 	DefinitionID string // empty for an execution that is suspended
 	ExecutionID  string // the first one in line, or empty
 	Why, Detail  string
+	CanMend      bool
 }
 
 // recent keeps the last overview for a moment, so that many viewers cost no more than one.
@@ -120,7 +121,7 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 	g.Go(func() error {
 		groups, err := st.Errors(beside, store.ListQuery{}) // without filters it is cheap
 		for _, g := range groups {
-			if !record.IsHoldUp(g.Error) {
+			if record.Causes(g.Error) == nil { // the others are listed by their steps and events
 				failed = append(failed, failing{Kind: "failed", Error: g.Error, Count: g.Count})
 			}
 		}
@@ -175,6 +176,11 @@ func (o *overview) findStuck(suspended store.Page) {
 	for _, s := range o.Status {
 		why, detail := s.Stuck(lateAfter)
 		it := stuck{DefinitionID: s.DefinitionID, ExecutionID: s.DueExecution, Why: why, Detail: detail}
+		if hung := oncall.HasHungHandler(&s) && s.Processes > 0 && !s.Paused; hung && s.Limited != "" {
+			it.Detail += "; restart that process: hung handlers keep their permits"
+		} else {
+			it.CanMend = hung
+		}
 		if s.Paused {
 			paused = append(paused, it)
 		} else if why != "" {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -14,7 +15,7 @@ type OfMany struct {
 	Store      *store.Store
 	Definition string
 	IDs        []string
-	// Failed keeps those that are parked, or have failed and get another attempt.
+	// Failed keeps those that are parked, have failed and get another attempt, or hang.
 	Failed bool
 }
 
@@ -28,7 +29,7 @@ func (q OfMany) Find(ctx context.Context) (refs []Ref, _ error) {
 	}
 	wanted := ` AND seq+0>?2 AND execution_id IN (` + strings.Join(places, ",") + `)`
 	if q.Failed {
-		wanted += ` AND (parked+0=1 OR retry_at>0 AND (attempts>0 OR slot<0))`
+		wanted += ` AND (parked+0=1 OR retry_at>0 AND (attempts>0 OR slot<0) OR ` + inboxrow.SQLHung + `)`
 	}
 	const from = `SELECT definition_id,execution_id,seq,parked FROM quorate_inbox WHERE `
 	sql := selectRefs + `(` + from + plain + ` AND definition_id=?1 AND name IS NULL` + wanted +

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
 
@@ -42,7 +43,11 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	default:
 		stuck = m.beginning(s.x, stuck)
 	}
-	switch {
+	switch hangs := s.find(isHung); {
+	case hangs != nil && hangs.Passed: // only the owner hears of wake events
+		return refuse("its handler is " + noteOf(hangs) + "; that process may not own it, so restart the process")
+	case hangs != nil:
+		return m.abandon(hangs)
 	case len(stuck) > 0:
 		p := replay(stuck)
 		if phase == record.Running && s.run != nil && s.run.NoRetry == "" {
@@ -69,6 +74,24 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 func (m Mender) giveUp(x *store.Execution, at record.Position) Plan {
 	return Plan{Trouble: hung, Cause: `step "` + at.Step + `": ` + at.Error, do: func(ctx context.Context) error {
 		_, err := m.SendUrgent(ctx, x.DefinitionID, x.ID, record.WakeKind, record.GiveUp{Hung: true}).Await(ctx)
+		return err
+	}}
+}
+
+func isHung(e *store.InboxEntry) bool {
+	_, note := inboxrow.SplitNote(e.Error)
+	return !e.Parked && inboxrow.IsHung(note)
+}
+
+func noteOf(e *store.InboxEntry) string {
+	_, note := inboxrow.SplitNote(e.Error)
+	return inboxrow.Describe(note)
+}
+
+// abandon lets the owner stop waiting for the hung handler of an event, and call it again.
+func (m Mender) abandon(e *store.InboxEntry) Plan {
+	return Plan{Trouble: hung, Cause: `the handler of "` + words.Kind(e) + `" goes on after its timeout`, do: func(ctx context.Context) error {
+		_, err := m.SendUrgent(ctx, e.DefinitionID, e.ExecutionID, record.WakeKind, inboxrow.GivenUp{Seq: e.Seq}).Await(ctx)
 		return err
 	}}
 }

@@ -21,7 +21,7 @@ type Subject struct {
 	unreadable    error
 	x             *store.Execution // nil if only events wait, and for a publisher's messages
 	run           *Run
-	// events are those that have failed, in order. For an execution that has failed, they are all.
+	// events are those that have failed or hang, in order. For an execution that has failed, they are all.
 	events []*store.InboxEntry
 }
 

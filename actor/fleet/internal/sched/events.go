@@ -62,6 +62,9 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 			c.feed.Gone(seq)
 			c.remove(m, seq)
 		}
+		if m.state == stuck && givesUp(e, m.task) {
+			m.task.stopAt = c.now
+		}
 	}
 	if class <= inboxrow.Cancel && m.task != nil {
 		m.task.checkAt = c.now
@@ -80,6 +83,12 @@ func Discarded(wake *store.InboxEntry) []int64 {
 		return nil // it counts as a plain wake event, after which all rows are read again
 	}
 	return slices.DeleteFunc(d.Seqs, func(seq int64) bool { return seq >= wake.Seq }) // from before a rollback
+}
+
+// givesUp reports whether a wake event asks to abandon a task.
+func givesUp(wake *store.InboxEntry, t *Task) bool {
+	var g inboxrow.GivenUp
+	return wake.Event.Data.Decode(&g) == nil && slices.ContainsFunc(t.Events, func(e Event) bool { return e.Seq == g.Seq })
 }
 
 func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {

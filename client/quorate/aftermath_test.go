@@ -119,7 +119,8 @@ func TestAHungHandlerCanBeMended(t *testing.T) {
 		s.start("report", "r", 2)
 		time.Sleep(10 * time.Second)
 		s.cli("status", "mail .* quorate mend -definition mail", "report .* restart its process", `in process \d+ on`)
-		s.cli("show m0", "→ quorate mend m0")
+		s.cli("show m0", "→ quorate mend m0", "!,hung")
+		s.browse("?id=m0", "Mend", "ignores its timeout Discard", "!,hung")
 		s.browse("?", "ignores its timeout Mend all", "restart that process")
 
 		s.cli("mend m0", "retried")

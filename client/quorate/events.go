@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
@@ -117,7 +118,7 @@ func (c *call) showGroups(groups []store.FailedGroup) error {
 // printLongError prints the first error of which a table shows only a line, such as a panic with its stack.
 func (c *call) printLongError(entries []store.InboxEntry) {
 	for _, e := range entries {
-		if text := strings.TrimSpace(e.Error); strings.Contains(text, "\n") {
+		if text := strings.TrimSpace(inboxrow.Readable(e.Error)); strings.Contains(text, "\n") {
 			fmt.Fprintf(c.out, "\nThe error of event %d\n  %s\n", e.Seq, strings.NewReplacer("\r\n", "\n  ", "\n", "\n  ").Replace(text))
 			return
 		}

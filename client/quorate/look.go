@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/selection"
@@ -321,7 +322,7 @@ func show(c *call) error {
 				}
 				due, next = "parked", c.self+do+fmt.Sprint(e.Seq)
 			}
-			t.add(fmt.Sprint(e.Seq), line(words.Kind(&e), 30), due, fmt.Sprint(e.Attempts), next, errorLine(e.Error, 80))
+			t.add(fmt.Sprint(e.Seq), line(words.Kind(&e), 30), due, fmt.Sprint(e.Attempts), next, errorLine(inboxrow.Readable(e.Error), 100))
 		}
 		t.print(c.out)
 		if n := len(in.Waiting); n > 50 {

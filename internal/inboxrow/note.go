@@ -54,6 +54,12 @@ func Describe(note string) string {
 	return note
 }
 
+// Readable returns a row's error text with its note as people read it.
+func Readable(stored string) string {
+	_, note := SplitNote(stored)
+	return WithNote(stored, Describe(note))
+}
+
 // SplitNote separates a row's error text from its note. Either may be empty.
 func SplitNote(stored string) (text, note string) {
 	i := strings.LastIndexByte(stored, '\n')

@@ -389,7 +389,7 @@ func TestButtons(t *testing.T) {
 		v.ask(httptest.NewRequest("GET", "/?id=p-3", nil), http.StatusNotFound)
 		broken.Store(true)
 		f.Send("order", "q-0", "paid", nil)
-		wants(t, v.get("?id=q-0"), "It has not begun", `value="cancel"`, `value="terminate"`) // its first event was parked
+		wants(t, v.get("?id=q-0"), "has not been handled yet", `value="cancel"`, `value="terminate"`) // its first event was parked
 		v.post("do=cancel&id=q-0&sure=yes")
 		status("q-0", store.StatusCancelled)
 		f.Waiting("q-0")

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runview"
@@ -24,6 +25,8 @@ var functions = template.FuncMap{
 	"lower":      func(s any) string { return strings.ToLower(fmt.Sprint(s)) },
 	"waitsSince": func(e store.InboxEntry) time.Time { return words.WaitsSince(&e) },
 	"first":      errortext.FirstLine,
+	"readable":   inboxrow.Readable,
+	"runs":       func(stored string) bool { _, note := inboxrow.SplitNote(stored); return note != "" },
 	"future":     func(t time.Time) bool { return t.After(time.Now()) },
 	"button":     func(name any) *deed { return deedOf(fmt.Sprint(name)) },
 	"publisher":  func(definition string) bool { return strings.HasPrefix(definition, record.PublisherPrefix) }, // it has no executions

@@ -74,6 +74,13 @@ func newSite(b *testing.B, open func(testing.TB, *record) engine.Engine, n int) 
 	ctx, s := b.Context(), &site{record: newRecord()}
 	s.eng = open(b, s.record)
 	s.work(b)
+	ifPostgres := func(ddl ...string) {
+		if s.eng.Traits().Dialect == engine.PostgreSQL {
+			check(b, s.eng.Define(ctx, ddl))
+		}
+	}
+	// After a vacuum, reads of an index alone would count no rows.
+	ifPostgres(`ALTER TABLE executions SET (autovacuum_enabled=false)`, `ALTER TABLE quorate_inbox SET (autovacuum_enabled=false)`)
 	for from := 1; from < n; from += 10_000 {
 		numbers := fmt.Sprintf(`WITH RECURSIVE g(i) AS (SELECT CAST(%d AS BIGINT) UNION ALL SELECT i+1 FROM g WHERE i<%d) `, from, min(from+10_000, n)-1)
 		must(s.eng.Exec(ctx, []engine.Statement{
@@ -84,10 +91,7 @@ func newSite(b *testing.B, open func(testing.TB, *record) engine.Engine, n int) 
 				` SELECT definition_id,'trip/'||i,slot,due+i,name,event FROM quorate_inbox,g WHERE execution_id='trip/0' AND name IS NOT NULL`},
 		}))
 	}
-	if s.eng.Traits().Dialect == engine.PostgreSQL {
-		// Without a vacuum, reads of an index alone count their rows too.
-		check(b, s.eng.Define(ctx, []string{`ALTER TABLE executions SET (autovacuum_enabled=false)`, `ALTER TABLE quorate_inbox SET (autovacuum_enabled=false)`, `ANALYZE executions,quorate_inbox`}))
-	}
+	ifPostgres(`ANALYZE executions,quorate_inbox`)
 	s.fleet = must(fleet.Open(ctx, s.source, fleet.WithLogger(quiet)))
 	s.ui = must(monitor.New(s.fleet, monitor.WithAccess(mayChange)))
 	b.Cleanup(func() { check(b, errors.Join(s.ui.Close(), s.fleet.Close(context.Background()))) })

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -17,13 +16,15 @@ const (
 func SendAllWithin(sends []Send, dialect engine.Dialect, tables SendTables) (stmts []engine.Statement) {
 	insert := `INSERT INTO ` + tables.Inbox + `(definition_id,execution_id,slot,due,event) `
 	if dialect != engine.PostgreSQL {
-		for part := range slices.Chunk(sends, sendAllRows) {
-			args := make([]engine.Value, 0, 5*len(part))
-			for i := range part {
-				e := &part[i]
-				args = append(args, engine.Text(e.Definition), engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Int(e.Due), engine.Text(e.Event))
+		for len(sends) > 0 {
+			first, n := &sends[0], 0
+			args := append(make([]engine.Value, 0, 2+3*min(len(sends), sendAllRows)), engine.Text(first.Definition), engine.Int(first.Due))
+			for ; n < min(len(sends), sendAllRows) && sends[n].Due == first.Due; n++ {
+				e := &sends[n]
+				args = append(args, engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Text(e.Event))
 			}
-			stmts = append(stmts, engine.Statement{Name: "send", Args: args, SQL: insert + `VALUES(?,?,?,?,?)` + strings.Repeat(`,(?,?,?,?,?)`, len(part)-1)})
+			sql := insert + `SELECT ?,column1,column2,?,column3 FROM (VALUES(?,?,?)` + strings.Repeat(`,(?,?,?)`, n-1) + `)`
+			stmts, sends = append(stmts, engine.Statement{Name: "send", SQL: sql, Args: args}), sends[n:]
 		}
 		return stmts
 	}

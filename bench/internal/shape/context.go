@@ -16,42 +16,51 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 )
 
-func carrying(ctx context.Context, m *measurement) error {
-	err := interleave(ctx, m, []string{"plain", "carried"}, func(ctx context.Context, t *trial, name string) error {
-		sending, tenant := ctx, ""
-		var opts []fleet.Option
-		if name == "carried" {
-			tenant = "acme"
-			sending = fleet.Carry(ctx, "tenant", tenant)
-			opts = append(opts, fleet.WithMiddleware(func(ctx context.Context, next func(context.Context) error) error { return next(ctx) }))
-		}
-		fleet.On(fleet.Define[counter](t.fleet, jobs, opts...), jobKind, func(ctx context.Context, s *fleet.Step[counter], _ job) error {
+// carrying lets two definitions take turns in short bursts, since their difference is less than what a machine drifts.
+func carrying(ctx context.Context, t *trial) error {
+	define := func(name, tenant string, opts ...fleet.Option) {
+		fleet.On(fleet.Define[counter](t.fleet, name, opts...), jobKind, func(ctx context.Context, s *fleet.Step[counter], _ job) error {
 			if tenant == "" || fleet.Carried(ctx, "tenant") == tenant {
 				s.State.count()
 			}
 			return nil
 		})
-		t.background(ctx, t.fleet.Run)
-		n := t.scaled(10_000)
-		send := func(n int) func() error {
-			return func() error {
-				return sendEach(ctx, n, 0, func(i int) *actor.DoneFuture { return t.fleet.Send(sending, jobs, id(i/2), jobKind, job{}) })
+	}
+	define("without", "")
+	define("carried", "acme", fleet.WithMiddleware(func(ctx context.Context, next func(context.Context) error) error { return next(ctx) }))
+	t.background(ctx, t.fleet.Run)
+	cases := []struct {
+		name string
+		ctx  context.Context
+	}{{"without", ctx}, {"carried", fleet.Carry(ctx, "tenant", "acme")}}
+	n, bursts, sent := t.scaled(1000), t.scaled(10), 0
+	for round := -1; round < t.Rounds; round++ { // the first lets it take all slots
+		var sums [2]span
+		for burst := range 2 * bursts {
+			which := (burst + 1) / 2 % 2 // 0, 1, 1, 0: neither is always first
+			s, err := t.measure(ctx, func() error {
+				c := cases[which]
+				return sendEach(ctx, n, 0, func(i int) *actor.DoneFuture { return t.fleet.Send(c.ctx, c.name, id((sent+i)/2), jobKind, job{}) })
+			})
+			if err != nil {
+				return err
+			}
+			sent += n + n%2
+			for i, part := range s.cost {
+				sums[which].cost[i] += part
 			}
 		}
-		if _, err := t.measure(ctx, send(n/10)); err != nil { // until it owns all slots
-			return err
+		if round < 0 {
+			continue
 		}
-		s, err := t.measure(ctx, send(n))
-		if err != nil {
-			return err
+		for i, c := range cases {
+			t.column(c.name).costPer(sums[i], float64(n*bursts))
 		}
-		t.column(name).cost(s, n)
-		return t.verify(ctx, n+n/10)
-	})
-	if err == nil {
-		m.compare()
+		for i, name := range costNames {
+			t.column("ratio").quotient(name, sums[1].cost[i], sums[0].cost[i])
+		}
 	}
-	return err
+	return t.verify(ctx, 2*n*bursts*(t.Rounds+1))
 }
 
 // invoice is a row of the application, and the payload of a job.

@@ -29,7 +29,7 @@ var All = []*Shape{
 	{"streams", "entries of 1,000 followed streams against plain events, and the delay of one against a commit", repeated(streams)},
 	{"restart", "pickup latency while 4 processes are replaced and -long handlers take 30 s", repeated(restart)},
 	{"floor", "cost of an event, against the least SQL that could store and apply it", once(floor)},
-	{"context", "cost of an event with an empty middleware and a carried value, against without", carrying},
+	{"context", "cost of an event with an empty middleware and a carried value, against without", once(carrying)},
 	{"send-all", "cost of 2,000 sends in the application's transaction, against a plain bulk insert", once(sendAll)},
 	{"event-memory", "peak memory of a worker that finds -waiting events and works for -duration", once(eventMemory)},
 	{"flow-memory", "peak memory of a worker that starts -waiting sleeping workflows, and of the next in -duration", once(flowMemory)},

@@ -28,30 +28,33 @@ func SendAllWithin(sends []Send, dialect engine.Dialect, tables SendTables) (stm
 		}
 		return stmts
 	}
-	// Arrays go as texts, which every driver can bind.
-	sql := `WITH e AS (` + insert + `SELECT $1::text,* FROM unnest($2::text::text[],$3::text::bigint[],$4::text::bigint[],$5::text::text[]))` +
-		` SELECT pg_notify('quorate_inbox','')`
+	// Arrays go as texts, which every driver can bind. The subquery keeps the planner from parsing them too.
+	// Events are compact JSON, so they go as lines, without escapes.
+	sql := `WITH e AS (` + insert + `SELECT $1::text,unnest((SELECT $2::text)::text[]),unnest((SELECT $3::text)::bigint[]),unnest((SELECT $4::text)::bigint[]),` +
+		`unnest(string_to_array((SELECT $5::text),chr(10)))) SELECT pg_notify('quorate_inbox','')`
 	for len(sends) > 0 {
-		var columns [4]arrayText // all but the definition
-		columns[3] = make(arrayText, 0, min(len(sends)*len(sends[0].Event)*4/3, sendAllBytes))
-		st := engine.Statement{Name: "send", SQL: sql, Args: []engine.Value{engine.Text(sends[0].Definition)}}
-		for ; len(sends) > 0 && len(columns[3]) < sendAllBytes; sends = sends[1:] {
+		var ids, slots, dues arrayText
+		var events strings.Builder
+		events.Grow(min(len(sends)*len(sends[0].Event)*9/8, sendAllBytes))
+		definition := sends[0].Definition
+		for ; len(sends) > 0 && events.Len() < sendAllBytes; sends = sends[1:] {
 			e := &sends[0]
-			columns[0].addText(e.ID)
-			columns[1].addInt(Slot(e.Definition, e.ID))
-			columns[2].addInt(e.Due)
-			columns[3].addText(e.Event)
+			ids.addText(e.ID)
+			slots.addInt(Slot(definition, e.ID))
+			dues.addInt(e.Due)
+			events.WriteByte('\n')
+			events.WriteString(e.Event)
 		}
-		for _, c := range columns {
-			st.Args = append(st.Args, engine.Text("{"+string(c[1:])+"}"))
-		}
-		stmts = append(stmts, st)
+		args := []engine.Value{engine.Text(definition), ids.value(), slots.value(), dues.value(), engine.Text(events.String()[1:])}
+		stmts = append(stmts, engine.Statement{Name: "send", SQL: sql, Args: args})
 	}
 	return stmts
 }
 
 // arrayText is the elements of an array as PostgreSQL reads them, each behind a comma.
 type arrayText []byte
+
+func (a *arrayText) value() engine.Value { return engine.Text("{" + string((*a)[1:]) + "}") }
 
 func (a *arrayText) addInt(n int64) { *a = strconv.AppendInt(append(*a, ','), n, 10) }
 

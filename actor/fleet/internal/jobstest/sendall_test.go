@@ -2,6 +2,7 @@ package jobstest
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -43,10 +44,11 @@ func TestSendAllTx(t *testing.T) {
 			for i := 0; i < 2*len(ids) && yield(ids[i%len(ids)], payload(i)); i++ {
 			}
 		}, fleet.Once("key"), fleet.At(later)))
+		must(t, fleet.NewMethod[json.RawMessage, int](f, "raw", fleet.Start).SendAllTx(ctx, tx, maps.All(map[string]json.RawMessage{"a": []byte("{\n}"), "b": []byte("[1,\n2]")})))
 		must(t, commit())
 
-		got, err := f.Store().Inbox(ctx, store.InboxQuery{Limit: 2 * n}).Await(ctx)
-		if err != nil || len(got) != n+len(ids) {
+		got, err := f.Store().Inbox(ctx, store.InboxQuery{Limit: n + len(ids)}).Await(ctx)
+		if err != nil || count(t, f, "quorate_inbox") != n+len(ids)+2 || count(t, f, "quorate_inbox WHERE definition_id='raw'") != 2 {
 			t.Fatalf("%d events: %v", len(got), err)
 		}
 		for i, e := range got {

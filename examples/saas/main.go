@@ -1,6 +1,6 @@
 // Saas is the background work of a service with many tenants: 2,000 jobs that are enqueued in the
-// application's transaction, a unique job, the tenant and request in each log line, and error reports.
-// The service is in saas.go; this file sets it up and stands in for the world outside.
+// application's transaction, a unique job, the tenant and request in each log line, error reports, and
+// erasing a customer. The service is in saas.go; this file sets it up and plays the world outside.
 //
 //	go run ./examples/saas                      # on a temporary SQLite file
 //	go run ./examples/saas -db postgres://…     # on an empty database
@@ -91,7 +91,7 @@ func run(ctx context.Context, where string, users int, out io.Writer) error {
 	if err := context.Cause(booked); err != context.Canceled {
 		return err
 	}
-	return nil
+	return s.erase(forRequest(ctx, "acme", "req-2"), "acme")
 }
 
 // open returns one database twice: for the fleet, and for the application.
@@ -100,7 +100,7 @@ func open(where string) (engine.Source, *sql.DB, error) {
 		db, err := sql.Open("pgx", where)
 		return postgres.Server(where), db, err
 	}
-	db, err := sql.Open("sqlite3", "file:"+url.PathEscape(where)+"?_txlock=immediate&_pragma=busy_timeout(60000)&_pragma=synchronous(full)&_pragma=fullfsync(on)")
+	db, err := sql.Open("sqlite3", "file:"+url.PathEscape(where)+"?_txlock=immediate&_pragma=busy_timeout(60000)&_pragma=foreign_keys(on)&_pragma=synchronous(full)&_pragma=fullfsync(on)")
 	return sqlite.File(where), db, err
 }
 
@@ -108,7 +108,9 @@ func open(where string) (engine.Source, *sql.DB, error) {
 func fill(ctx context.Context, db *sql.DB, tenant string, users int) error {
 	for _, statement := range []string{
 		"CREATE TABLE IF NOT EXISTS users(tenant TEXT, id INTEGER, email TEXT, PRIMARY KEY(tenant,id))",
-		"CREATE TABLE IF NOT EXISTS invoices(tenant TEXT, id INTEGER, month TEXT, email TEXT, sent INTEGER DEFAULT 0, PRIMARY KEY(tenant,email,month))",
+		"CREATE TABLE IF NOT EXISTS invoices(tenant TEXT, id INTEGER, month TEXT, email TEXT, sent INTEGER DEFAULT 0, PRIMARY KEY(tenant,email,month)," +
+			" FOREIGN KEY(tenant,id) REFERENCES users ON DELETE CASCADE)",
+		"CREATE INDEX IF NOT EXISTS invoices_of_user ON invoices(tenant,id)",
 		fmt.Sprintf("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM n WHERE i<%d) INSERT INTO users SELECT '%s',i,'user'||i||'@%[2]s.example' FROM n", users, tenant),
 	} {
 		if _, err := db.ExecContext(ctx, statement); err != nil {

@@ -87,6 +87,17 @@ func (s *service) bill(ctx context.Context, month string) error {
 	return tx.Commit()
 }
 
+// erase removes a customer: first its jobs with all that they have stored, so that none writes a row again.
+func (s *service) erase(ctx context.Context, tenant string) error {
+	erased, err := s.fleet.ErasePrefix(ctx, tenant+"/")
+	if err != nil {
+		return err
+	}
+	s.log(ctx).Info("erased", "executions", erased.Executions, "events", erased.Events)
+	_, err = s.db.ExecContext(ctx, "DELETE FROM users WHERE tenant=$1", tenant) // and their invoices
+	return err
+}
+
 // sendInvoice marks the invoice and asks for a sync with the job's end, so both happen once.
 func (s *service) sendInvoice(ctx context.Context, in Invoice) (none, error) {
 	tenant := fleet.Carried(ctx, "tenant")

@@ -84,11 +84,48 @@ func TestBilling(t *testing.T) {
 	})
 }
 
+func TestErasing(t *testing.T) {
+	withService(t, outside{
+		logger: slog.New(slog.DiscardHandler),
+		mail: func(ctx context.Context, _ string, in Invoice) error {
+			switch in.Email {
+			case "user1@acme.example":
+				return fleet.Permanent(errors.New("no such mailbox: " + in.Email))
+			case "user2@acme.example":
+				<-ctx.Done() // it still runs, and then claims success
+			}
+			return nil
+		},
+		book: func(_ context.Context, tenant string, _ int) error {
+			if tenant == "acme" {
+				return fleet.Again(time.Hour)
+			}
+			return nil
+		},
+	}, func(t *testing.T, f *fleettest.Fleet, s *service) {
+		f.Wait()
+		must(t, errors.Join(s.bill(forRequest(t.Context(), "acme", "req-1"), "2026-11"), s.bill(forRequest(t.Context(), "other", "req-2"), "2026-11")))
+		time.Sleep(5 * time.Second)
+		mentions := func(tenant string) (n int) {
+			for _, column := range []string{"executions WHERE data", "quorate_inbox WHERE event", "users WHERE email", "invoices WHERE email"} {
+				n += count(t, s, column+" LIKE '%"+tenant+"%'")
+			}
+			return n
+		}
+		before := mentions("other")
+		must(t, s.erase(t.Context(), "acme"))
+		f.Advance(2 * time.Hour)
+		if left, others := mentions("acme")+count(t, s, "quorate_checkpoints"), mentions("other"); left != 0 || others != before || before != 7 {
+			t.Errorf("%d rows of the customer are left, and %d of the other's %d", left, others, before)
+		}
+	})
+}
+
 func TestProgram(t *testing.T) {
 	program := func(t *testing.T, where string) {
 		var out strings.Builder
 		must(t, run(t.Context(), where, 10, &out))
-		if !strings.Contains(out.String(), "sent=10") {
+		if !strings.Contains(out.String(), "sent=10") || !strings.Contains(out.String(), "erased") {
 			t.Error(out.String())
 		}
 	}

@@ -23,9 +23,12 @@ func ValuesOf(e *store.Event) store.Object {
 
 // SetValues replaces them.
 func SetValues(e *store.Event, values store.Object) {
-	if values == (store.Object{}) {
+	switch none := (store.Object{}); {
+	case values == none:
 		e.Meta.Delete(valuesMeta)
-	} else {
+	case e.Meta == none: // as most of the time; it spares two allocations
+		e.Meta, _ = store.ParseObject(`{"` + valuesMeta + `":` + values.Raw() + `}`)
+	default:
 		_ = e.Meta.Set(valuesMeta, values)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/jsontext"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -66,7 +67,11 @@ func Carry(ctx context.Context, name, value string) context.Context {
 // Carried is fleet.Carried.
 func Carried(ctx context.Context, name string) (value string) {
 	values, _ := ValuesIn(ctx)
-	_, _ = values.Get(name, &value)
+	for key, text := range jsontext.Parts(values.Raw()) { // Get would allocate
+		if jsontext.Is(key, name) && text[0] == '"' {
+			value = jsontext.Unquote(text)
+		}
+	}
 	return value
 }
 

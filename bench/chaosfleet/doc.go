@@ -14,6 +14,7 @@
 //   - a call that was repeated, by any process, got the same reply: that of the stored step;
 //   - a table of the application was credited once for each event in effect;
 //   - in a run of 30 s or more, each job wrote one row for the tenant that it carried, and a unique job began after the last;
+//   - in such a run, streams had no gap, no repeat and no mixed attempts, and nothing was left of one that was erased;
 //   - what was published was delivered at least once, and in order;
 //   - runs that call, answer and continue as new wrote each of their rows once;
 //   - a stored checkpoint never ran again, reached OnFailure unchanged, and went with its event;

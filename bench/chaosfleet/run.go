@@ -112,7 +112,7 @@ func (r *run) requireWork(left *remains) {
 	if r.workers.Duration >= 30*time.Second {
 		r.report.Require(1, limitedCalls)
 		if r.posts() {
-			r.report.Require(1, postingsDone, talliesSaved)
+			r.report.Require(1, postingsDone, talliesSaved, speechesHeard)
 		}
 		if r.cfg.processes > 1 && r.cfg.upgradeFrom == "" && slices.Contains(r.cfg.handlers, long) {
 			r.report.Require(1, eventsStolen)
@@ -243,6 +243,8 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 			r.memos = append(r.memos, l.Memo)
 		case trip:
 			r.steps[l.Step.Run] = append(r.steps[l.Step.Run], l.Step)
+		case speech:
+			r.report.Count(l.Text, 1)
 		case "stolen":
 			r.report.Count(eventsStolen, 1)
 		case "dying":

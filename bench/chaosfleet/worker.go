@@ -113,6 +113,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 		w.defineCrowded()
 		if w.Posts {
 			w.definePostings()
+			w.defineSpeech()
 		}
 		wg.Go(func() {
 			if err := w.f.Run(ctx); ctx.Err() == nil {
@@ -143,6 +144,9 @@ func (w *worker) run(ctx context.Context) (err error) {
 	}
 	if w.Posts && !w.Handles {
 		senders.Go(func() { w.sendPostings(busy) })
+		for i := range listeners {
+			senders.Go(func() { w.listen(busy, ctx, i) })
+		}
 	}
 	senders.Wait()
 	w.tell(line{Kind: "idle"})

@@ -78,6 +78,8 @@ func (b bridge) WaitingInFront(ctx context.Context, executionID, definitionID st
 type journalWrite struct {
 	rows  []plan.JournalRow
 	needs []plan.InboxRow
+	// StreamEnd is [plan.SideRows.StreamEnd], for a commit that takes an event.
+	StreamEnd int64
 }
 
 // Set gives a commit its journal rows, and makes it need an event unless that is nil.

@@ -185,6 +185,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 			return 0, err
 		}
 	}
+	b.StreamEnd = hidden.Of(c).StreamEnd
 	b.Journal, b.Needs, size = hidden.Of(c).rows, hidden.Of(c).needs, size+journalSize(c)
 	for _, label := range labels {
 		size += len(label.Name) + len(label.Value)

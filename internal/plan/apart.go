@@ -77,7 +77,7 @@ var apart = form{
 
 	ackOutbox: together[ackOutbox], ackSpawns: together[ackSpawns], deleteTimer: together[deleteTimer],
 	appendTrace: together[appendTrace], trimAppended: together[trimAppended],
-	appendStream: appendSQLite, trimStream: trimStreamSQLite,
+	appendStream: appendSQLite, trimStream: trimStreamSQLite, needEnd: needEndApart,
 	sendAlone: together[sendAlone], sendOnce: together[sendOnce], sent: together[sent],
 	deferEvent: together[deferEvent], dropEvents: together[dropEvents], markEvent: markEventSQLite, checkpoint: checkpointSQLite, journal: journalApart, need: needApart,
 }

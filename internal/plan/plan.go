@@ -32,6 +32,7 @@ const (
 	label
 	child
 	need
+	needEnd
 	journal
 
 	ackOutbox // what travels beside them
@@ -68,7 +69,7 @@ var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
 		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
-		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, journal,
+		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal,
 	}
 )
 
@@ -300,6 +301,9 @@ func (p *Plan) addBeside(w *Write, keep int) {
 		p.add(child, w, engine.Int(c.Position), engine.Text(c.ID), engine.Int(finished), engine.Int(int64(len(c.Data))), engine.Text(c.Data))
 	}
 	p.addJournal(w)
+	if w.StreamEnd > 0 {
+		p.add(needEnd, w, engine.Int(w.StreamEnd))
+	}
 	for _, path := range w.Cancels {
 		p.add(cancel, w, engine.Text(path))
 	}

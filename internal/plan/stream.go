@@ -52,6 +52,19 @@ var (
 	trimStreamPostgres = NewText("trim stream", trimRows+`ctid=ANY(ARRAY(SELECT o.ctid FROM w CROSS JOIN LATERAL (SELECT o.ctid FROM quorate_streams o WHERE `+isTrimmed+` OFFSET 0) o WHERE `+isAppended+`))`)
 )
 
+// On PostgreSQL the commit has taken its event by then, and so has waited for a row that was on its way.
+var (
+	needEndTogether    = needEndText(``, ``, `true`).id()
+	needEndApart       = needEndText(``, ``, isNotLost).id()
+	needEndInterleaved = needEndText(`token,`, `?,`, isWinner).id().token()
+)
+
+// needEndText writes nothing. Where a stream has gone on, it breaks a constraint.
+func needEndText(column, parameter, won string) *Text {
+	return NewText("need", `WITH w(id,`+column+`place) AS (VALUES {(?,`+parameter+`?)}) `+insertJournal+` SELECT w.id,0,NULL FROM w`+
+		` WHERE (SELECT 1 FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place LIMIT 1)=1 AND `+won)
+}
+
 func (p *Plan) addAppend(w *Write) {
 	a := w.Append
 	seq, id, fingerprint := engine.Int(a.Event.Seq), engine.Text(a.Event.Execution), engine.Text(a.Event.Fingerprint)

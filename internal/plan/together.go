@@ -61,7 +61,7 @@ var together = form{
 	trim: NewText("trim", trimTrace).id(),
 
 	child:        NewText("child", insertChildren+` VALUES {(?,?,?,?,?,?)}`+replaceChildren).id(),
-	appendStream: appendSQLite, trimStream: trimStreamSQLite,
+	appendStream: appendSQLite, trimStream: trimStreamSQLite, needEnd: needEndTogether,
 	reply: replyTogether, replyDropped: replyDroppedSQLite,
 	label: NewText("label", `INSERT INTO quorate_labels(execution_id,name,value) VALUES {(?,?,?)}`+
 		` ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value`).id(),

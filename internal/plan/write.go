@@ -87,6 +87,8 @@ type SideRows struct {
 	// Needs are events without which the database refuses the commit. They fence a commit that creates
 	// its execution and takes no event, which no version could do.
 	Needs []InboxRow
+	// StreamEnd, unless it is 0, is a place of the execution's stream. The database refuses the commit if that has a row.
+	StreamEnd int64
 
 	Statements []engine.Statement // the application's
 }

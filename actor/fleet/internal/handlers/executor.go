@@ -139,7 +139,7 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 		}
 	}
 	replies.Forward(&t.Next, t.events)
-	committed, err := t.Store.Commit(t.Ctx, &t.Next).Await(t.Ctx)
+	committed, err := t.CommitHandled(&t.Next)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/stream"
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -86,6 +87,7 @@ func (c *Code) emit(ctx context.Context, a *stream.Append) error {
 		call.emitter.CompareAndSwap(nil, &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Store, Hub: &t.Streams, Event: *call.Event}})
 	}
 	e := call.emitter.Load()
+	t.emitter.Store(e)
 	select {
 	case e.turn <- struct{}{}:
 		defer func() { <-e.turn }()
@@ -94,7 +96,7 @@ func (c *Code) emit(ctx context.Context, a *stream.Append) error {
 	}
 	err := e.Try(ctx, a)
 	if err == nil {
-		return nil
+		return nil // without making the pauses
 	}
 	for pauses := retry.Pauses(); err != nil; err = e.Try(ctx, a) {
 		switch {
@@ -113,4 +115,26 @@ func (c *Code) emit(ctx context.Context, a *stream.Append) error {
 		}
 	}
 	return nil
+}
+
+// CommitHandled stores what the task's handlers have made. If they have emitted, it is a conflict once another attempt
+// has too: readers take the last attempt for the one that counts, and that one would be cut short.
+func (t *Task) CommitHandled(c *store.Commit) (store.Committed, error) {
+	e, end := t.emitter.Load(), int64(0)
+	if e != nil {
+		select {
+		case e.turn <- struct{}{}:
+			end = e.End()
+			<-e.turn
+		default: // a goroutine that has outlived its handler
+		}
+	}
+	hidden.Of(c).StreamEnd = end
+	committed, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx)
+	if end > 0 && attempt.Refused(err) {
+		if overtaken, unread := e.Overtaken(t.Ctx, end); overtaken || unread != nil {
+			err = fmt.Errorf("another attempt may have emitted: %w", store.ErrConflict)
+		}
+	}
+	return committed, err
 }

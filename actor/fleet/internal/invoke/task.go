@@ -53,6 +53,7 @@ type Task struct {
 
 	call      atomic.Pointer[Call]
 	cancelled atomic.Bool
+	emitter   atomic.Pointer[emitter] // of the last call that has emitted
 }
 
 // Call returns the handler that runs, or nil.

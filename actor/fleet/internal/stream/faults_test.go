@@ -185,3 +185,45 @@ func TestWorkerThatLostItsLeaseCannotMixIn(t *testing.T) {
 		})
 	}
 }
+
+// If that commit won, the stream would end in the middle of the successor's attempt, which readers take for the one that counts.
+func TestLateCommitLosesOnceItsSuccessorHasEmitted(t *testing.T) {
+	t.Parallel()
+	everywhere(t, lateCommit(false))
+	inMemory(t, lateCommit(true))
+}
+
+// lateCommit holds the stalled worker's writes back, or loses them, so that it repeats its commit.
+func lateCommit(lost bool) func(*testing.T, engine.Engine) {
+	return func(t *testing.T, eng engine.Engine) {
+		wire, back := &harness.Wire{Engine: eng}, make(chan struct{})
+		stalled, successor := open(t, wire, fleet.WithLease(3*time.Second)), open(t, eng)
+		job := fleet.Job(stalled, "job", func(ctx context.Context, _ none) (string, error) {
+			defer wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+				if lost {
+					return nil, harness.ErrLost
+				}
+				<-back
+				return send()
+			})
+			return "old", emitAll(ctx, "old 1", "old 2")
+		}, fleet.WithMaxAttempts(1))
+		fleet.Job(successor, "job", func(ctx context.Context, _ none) (string, error) {
+			err := fleet.Emit(ctx, "new 1")
+			wire.OnWrite(nil)
+			close(back)
+			time.Sleep(3 * time.Second)
+			return "new", errors.Join(err, fleet.Emit(ctx, "new 2"))
+		}, fleet.WithMaxAttempts(1))
+		stop := run(t, stalled)
+		send(t, job, "x", none{})
+		r := follow(t, successor, "x", "")
+		r.await(t, 2)
+		go stop()
+		run(t, successor)
+		wantData(t, latest(r.all(t)), "new 1", "new 2")
+		if result, _, err := fleet.NewMethod[none, string](successor, "job", fleet.Start).Load(t.Context(), "x"); result != "new" {
+			t.Errorf("the result is %q: %v", result, err)
+		}
+	}
+}

@@ -25,6 +25,23 @@ type Writer struct {
 	marked bool
 }
 
+// End returns the place behind the last row that it has seen, or 0 if it does not know that.
+func (w *Writer) End() int64 {
+	if w.end == nil {
+		return 0
+	}
+	return w.end.place
+}
+
+// Overtaken reports whether the stream has a row at a place, or the event is gone.
+func (w *Writer) Overtaken(ctx context.Context, place int64) (bool, error) {
+	_, token, err := readEnd(ctx, w.Store.Sync(), &w.Event, place)
+	if errors.Is(err, store.ErrGone) {
+		return true, nil
+	}
+	return token != "", err
+}
+
 // Append is an entry on its way. Set Entry and Entitled, and give it to [Writer.Try] until it is settled.
 type Append struct {
 	Entry string

@@ -332,7 +332,9 @@ func TestParentThatStaysHearsOfTheEnd(t *testing.T) {
 		run(t, f)
 		ids, err := spawn.Call(ctx, "parent", kinds).Await(ctx)
 		must(t, err)
-		until(t, "the children", func() bool { return count(t, f, "executions WHERE definition_id='tree'") == 3 && count(t, f, "quorate_inbox WHERE parked=1") == 1 })
+		until(t, "the children", func() bool {
+			return count(t, f, "executions WHERE definition_id='tree'") == 3 && count(t, f, "quorate_inbox WHERE parked=1") == 1
+		})
 		for _, id := range ids {
 			surely(t, func() error { _, err := f.Erase(ctx, id); return err })
 		}

@@ -261,5 +261,5 @@ func (f *Fleet) Ready(ctx context.Context) error {
 	if life == nil || life.Err() != nil {
 		return ErrNotRunning
 	}
-	return f.checkWritable(ctx)
+	return f.process.CheckWritable(ctx)
 }

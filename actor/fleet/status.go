@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/hidden"
@@ -202,7 +203,7 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	if in.Execution == nil && !slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Event.Kind != record.WakeKind }) {
 		return nil, missing
 	}
-	if err := f.inspectCheckpoints(ctx, in); err != nil {
+	if in.Checkpoints, in.MoreCheckpoints, err = lookup.Checkpoints[CheckpointSummary](ctx, f.store.Sync(), in.Waiting); err != nil {
 		return nil, err
 	}
 	if in.Replies, err = replies.Latest(ctx, f.store.Sync(), id); err != nil {

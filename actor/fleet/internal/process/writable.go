@@ -1,4 +1,4 @@
-package fleet
+package process
 
 import (
 	"context"
@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// checkWritable reports whether this process may write to its database. Ping alone does not tell:
+// CheckWritable reports whether this process may write to its database. Ping alone does not tell:
 // it passes for a file that is open for reading only, and for a user who may only read.
-func (f *Fleet) checkWritable(ctx context.Context) error {
-	eng := f.store.Sync().Engine()
+func (p *Process) CheckWritable(ctx context.Context) error {
+	eng := p.Store.Sync().Engine()
 	if err := eng.Ping(ctx); err != nil {
 		return err
 	}

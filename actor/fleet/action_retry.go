@@ -45,8 +45,8 @@ func (r *storedRun) retryFrom() (step, refusal string) {
 	case status == store.StatusSuspended && !r.isParked():
 		return "", "an operator has suspended it; resume it instead"
 	}
-	switch e := r.byRelevance()[0]; {
-	case e.State == runlog.Parked, isInBackoff(e) && !r.isParked():
+	switch e := r.header.ByRelevance(r.entries)[0]; {
+	case e.State == runlog.Parked, e.IsInBackoff() && !r.isParked():
 		return e.Name, ""
 	case r.isParked():
 		return "", ""
@@ -56,7 +56,7 @@ func (r *storedRun) retryFrom() (step, refusal string) {
 
 // whyFinal explains why a run has failed without a step to retry from.
 func (r *storedRun) whyFinal() string {
-	switch failed := r.failedStep(); {
+	switch failed := r.header.FailedStep(r.entries); {
 	case failed == nil:
 		return "its function returned an error of its own, and no step has failed"
 	case slices.ContainsFunc(r.entries, func(e *runlog.Entry) bool { return e.Kind == runlog.Undo }):

@@ -1,7 +1,6 @@
 package fleet
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -96,7 +95,7 @@ func (f *Fleet) readRun(ctx context.Context, x *store.Execution) (*storedRun, er
 }
 
 func (r *storedRun) journal(limit int) *Journal {
-	kept := r.byRelevance()[:min(limit, len(r.entries))]
+	kept := r.header.ByRelevance(r.entries)[:min(limit, len(r.entries))]
 	slices.SortFunc(kept, func(a, b *runlog.Entry) int { return a.Place - b.Place })
 	j := &Journal{Entries: make([]JournalEntry, len(kept)), Omitted: len(r.entries) - len(kept)}
 	for i, e := range kept {
@@ -124,51 +123,18 @@ func (r *storedRun) entry(e *runlog.Entry) JournalEntry {
 		out.Value, _ = json.Marshal(e.Cursors) // they were read from JSON
 	}
 	switch {
-	case isUnusedUndo(e):
+	case e.IsUnusedUndo():
 		out.State = "registered"
 	case e.Withdrawn && e.State == runlog.Failed:
 		out.State = "cancelled"
 	case e.Open() && r.x.Status.Finished():
 		out.State = "abandoned"
-	case isInBackoff(e):
+	case e.IsInBackoff():
 		out.State, out.Due = "retrying", at(e.Due)
 	case e.Open():
 		out.Due = at(e.Due)
 	}
 	return out
-}
-
-func isUnusedUndo(e *runlog.Entry) bool {
-	return e.Kind == runlog.Undo && e.State == runlog.Waiting && e.Attempts == 0 && e.Due == 0
-}
-
-func isInBackoff(e *runlog.Entry) bool { return e.State == runlog.Waiting && e.Error != nil }
-
-// isAwaited reports whether the run may be waiting for an entry.
-func isAwaited(e *runlog.Entry) bool {
-	return e.Open() && e.Kind != runlog.Message && e.Kind != runlog.First && !isUnusedUndo(e)
-}
-
-// byRelevance returns the entries with those first that best explain where the run stands.
-func (r *storedRun) byRelevance() []*runlog.Entry {
-	failed := r.failedStep()
-	rank := func(e *runlog.Entry) int {
-		return slices.Index([]bool{e.State == runlog.Parked, isInBackoff(e), e.State == runlog.Running, isAwaited(e), e == failed, true}, true)
-	}
-	return slices.SortedFunc(slices.Values(r.entries), func(a, b *runlog.Entry) int { return cmp.Or(rank(a)-rank(b), b.Place-a.Place) })
-}
-
-// failedStep returns the step whose error the function has returned, or else the last that failed before
-// the run did. It is nil if there is none.
-func (r *storedRun) failedStep() (last *runlog.Entry) {
-	for _, e := range r.entries {
-		if r.header.Failure != nil && e.State == runlog.Failed && e.Kind != runlog.Message && !e.Withdrawn {
-			if last = e; e.Name == r.header.RetryFrom {
-				break
-			}
-		}
-	}
-	return last
 }
 
 func (r *storedRun) isParked() bool { return record.PhaseOf(r.x) == record.Halted }
@@ -178,7 +144,7 @@ func (r *storedRun) position() string {
 	if r == nil || r.x.Status.Finished() {
 		return ""
 	}
-	open := slices.DeleteFunc(r.byRelevance(), func(e *runlog.Entry) bool { return !isAwaited(e) })
+	open := slices.DeleteFunc(r.header.ByRelevance(r.entries), func(e *runlog.Entry) bool { return !e.IsAwaited() })
 	if len(open) == 0 {
 		return ""
 	}
@@ -199,7 +165,7 @@ func (r *storedRun) describe(open *runlog.Entry) string {
 		return sentence(fmt.Sprintf("It is parked at step %q, which has failed %s", e.Name, times(e.Attempts)), e.Error)
 	case open.State == runlog.Running && record.PositionIn(r.x).State == record.StepHung:
 		return sentence("It is "+r.x.Error, "")
-	case isInBackoff(open) && open.Due != 0:
+	case open.IsInBackoff() && open.Due != 0:
 		return sentence(fmt.Sprintf("Step %q has failed %s, and is tried again at %s", e.Name, times(e.Attempts), clockTime(e.Due)), e.Error)
 	case open.Kind == runlog.Sleep:
 		return fmt.Sprintf("It sleeps at step %q until %s.", e.Name, clockTime(e.Due))

@@ -3,22 +3,18 @@ package fleet
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
-	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/runs"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/internal/retry"
-	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // AwaitRun reads a run until it has ended or is parked, and decodes its result.
@@ -29,7 +25,7 @@ func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) er
 	f, began, search, children := b.f, time.Now(), time.Time{}, time.Time{}
 	_, hasDeadline := ctx.Deadline()
 	for {
-		x, err := f.loadRun(ctx, definition, id)
+		x, err := runs.Load(ctx, &f.process, definition, id)
 		if err == nil && (x == nil || x.Status.Finished() && record.IsReusable(x)) {
 			x = nil
 			if !time.Now().Before(search) { // rarely, since that goes through the backlog
@@ -38,10 +34,10 @@ func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) er
 			}
 		}
 		if x != nil {
-			x, err = f.unlessResuming(ctx, x)
+			x, err = runs.UnlessResuming(ctx, &f.process, x)
 		}
 		if x != nil && x.Status.Finished() {
-			x, err = f.ifReplicated(ctx, x)
+			x, err = runs.IfReplicated(ctx, &f.process, x)
 		}
 		reason, halted := "", false
 		if x != nil {
@@ -72,31 +68,6 @@ func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) er
 	}
 }
 
-// ifReplicated returns x once a failover to a synchronous standby would keep it, or nil if it has changed.
-func (f *Fleet) ifReplicated(ctx context.Context, x *store.Execution) (*store.Execution, error) {
-	s := f.store.Sync()
-	if s.Traits().Dialect != engine.PostgreSQL {
-		return x, nil
-	}
-	kept, err := s.Load(replicated.Require(ctx), x.ID)
-	if errors.Is(err, store.ErrNotFound) || err == nil && kept.Version != x.Version {
-		return nil, nil
-	}
-	return kept, err
-}
-
-// loadRun returns nil if there is no execution.
-func (f *Fleet) loadRun(ctx context.Context, definition, id string) (*store.Execution, error) {
-	x, err := f.store.Load(ctx, id).Await(ctx)
-	switch {
-	case errors.Is(err, store.ErrNotFound):
-		return nil, nil
-	case err == nil && x.DefinitionID != definition:
-		return nil, fmt.Errorf("the execution is of another definition, %q: %w", x.DefinitionID, store.ErrNotFound)
-	}
-	return x, err
-}
-
 // unlessStarting returns the latest run of an id, or nil while an event waits that begins a new one.
 func (f *Fleet) unlessStarting(ctx context.Context, definition, id string) (*store.Execution, error) {
 	var parked *store.InboxEntry
@@ -109,7 +80,7 @@ func (f *Fleet) unlessStarting(ctx context.Context, definition, id string) (*sto
 	if start != nil || err != nil {
 		return nil, err
 	}
-	switch x, err := f.loadRun(ctx, definition, id); { // the event may have been handled meanwhile
+	switch x, err := runs.Load(ctx, &f.process, definition, id); { // the event may have been handled meanwhile
 	case err != nil, x != nil && (parked == nil || !f.queued.Begins(x, parked) || queued.IsSuperseded(x, parked)):
 		return x, err
 	case parked != nil:
@@ -120,21 +91,4 @@ func (f *Fleet) unlessStarting(ctx context.Context, definition, id string) (*sto
 		return nil, decodeResult(replies.Result{State: replies.Parked, Text: rows[0].Error}, nil)
 	}
 	return nil, store.ErrNotFound
-}
-
-// unlessResuming returns the latest state of a run, or nil if it has failed or is parked, and a request
-// waits that lets it go on.
-func (f *Fleet) unlessResuming(ctx context.Context, x *store.Execution) (*store.Execution, error) {
-	resumes := lifecycle.IsRetryRequest
-	if record.PhaseOf(x) == record.Halted {
-		resumes = func(e *store.InboxEntry) bool {
-			return !e.Parked && (record.IsHaltedBy(x, e) || e.Event.Kind == record.CancelKind && lifecycle.IsUrgent(e))
-		}
-	} else if h, _, _ := runlog.HeaderOf(x); h.RetryFrom == "" {
-		return x, nil
-	}
-	if request, err := f.process.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, resumes); request != nil || err != nil {
-		return nil, err
-	}
-	return f.loadRun(ctx, x.DefinitionID, x.ID) // the request may have been handled meanwhile
 }

@@ -1,0 +1,41 @@
+package runlog
+
+import (
+	"cmp"
+	"slices"
+)
+
+// IsUnusedUndo reports whether an entry is a compensation that has not begun.
+func (e *Entry) IsUnusedUndo() bool {
+	return e.Kind == Undo && e.State == Waiting && e.Attempts == 0 && e.Due == 0
+}
+
+// IsInBackoff reports whether an entry has failed, and waits for its next attempt.
+func (e *Entry) IsInBackoff() bool { return e.State == Waiting && e.Error != nil }
+
+// IsAwaited reports whether the run may be waiting for an entry.
+func (e *Entry) IsAwaited() bool {
+	return e.Open() && e.Kind != Message && e.Kind != First && !e.IsUnusedUndo()
+}
+
+// ByRelevance returns a run's entries with those first that best explain where it stands.
+func (h *Header) ByRelevance(entries []*Entry) []*Entry {
+	failed := h.FailedStep(entries)
+	rank := func(e *Entry) int {
+		return slices.Index([]bool{e.State == Parked, e.IsInBackoff(), e.State == Running, e.IsAwaited(), e == failed, true}, true)
+	}
+	return slices.SortedFunc(slices.Values(entries), func(a, b *Entry) int { return cmp.Or(rank(a)-rank(b), b.Place-a.Place) })
+}
+
+// FailedStep returns the step whose error the function has returned, or else the last that failed before
+// the run did. It is nil if there is none.
+func (h *Header) FailedStep(entries []*Entry) (last *Entry) {
+	for _, e := range entries {
+		if h.Failure != nil && e.State == Failed && e.Kind != Message && !e.Withdrawn {
+			if last = e; e.Name == h.RetryFrom {
+				break
+			}
+		}
+	}
+	return last
+}

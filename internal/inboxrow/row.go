@@ -19,6 +19,9 @@ const Reusable = "quorate_reusable"
 // ones start it again, only its definition tells.
 const Withdrawn = "withdrawn_up_to"
 
+// RunFormat is in the History of a workflow's run whose journal needs a store of version 6 or later.
+const RunFormat = "quorate_run_format"
+
 // Replaceable is in the Meta of a timer that each plain event of its execution replaces.
 const Replaceable = "quorate_replaceable"
 

@@ -18,6 +18,12 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 		return err
 	}
 	record.Stand(c.Execution, h.Position)
+	for _, e := range changed {
+		if e.Kind == Call || e.Kind == Answer || e.Kind == Exec || e.Kind == Publish {
+			record.RunFormat.Set(c.Execution, 6)
+			break
+		}
+	}
 	rows, err := addToBuffer(c.Execution, changed, bufferLimit(s))
 	hidden.Of(c).Set(rows, needs)
 	return err

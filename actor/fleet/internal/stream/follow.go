@@ -59,9 +59,10 @@ func (f Follower) follow(ctx context.Context, id, after string, yield func(row) 
 		switch {
 		case err != nil:
 			return err
-		case p.gap:
+		case p.gap, w.stored && !p.stored && !p.local: // without a cursor, only that tells of a deletion
 			return ErrGap
 		}
+		w.stored = w.stored || p.stored
 		for _, r := range p.rows {
 			if ctx.Err() != nil {
 				return retry.Ended(ctx)

@@ -55,6 +55,8 @@ type wait struct {
 	// An execution that has finished at the version notOver is no news before recheck.
 	notOver int64
 	recheck time.Time
+	// stored tells that a read has found the execution.
+	stored bool
 
 	done chan struct{}
 	page page
@@ -259,7 +261,7 @@ func (h *Hub) settle(from []position, due map[position][]*wait, pages []page, er
 }
 
 func (w *wait) isNews(p *page) bool {
-	return len(p.rows) > 0 || p.gap || p.finished > 0 && (p.finished != w.notOver || !time.Now().Before(w.recheck))
+	return len(p.rows) > 0 || p.gap || p.stored != w.stored || p.finished > 0 && (p.finished != w.notOver || !time.Now().Before(w.recheck))
 }
 
 // isLasting reports whether a read would fail again.

@@ -35,7 +35,7 @@ var (
 		engine.PostgreSQL: plan.NewText("read stream", selectRows+`LATERAL (SELECT s.place,s.token,s.next_place,s.entry FROM quorate_streams s`+isInSpan+` OFFSET 0) s`),
 	}
 	finishedOf = plan.NewText("finished streams", `WITH w(n,id) AS (VALUES {(?,?)}) SELECT w.n AS n,`+
-		`(SELECT CASE WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN e.version END FROM executions e WHERE e.id=w.id LIMIT 1) AS version FROM w`)
+		`(SELECT CASE WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN e.version ELSE 0 END FROM executions e WHERE e.id=w.id LIMIT 1) AS version FROM w`)
 )
 
 // position is where a follower stands.
@@ -51,6 +51,8 @@ type page struct {
 	more, gap bool
 	// finished is the version of the execution if it had finished, or else 0.
 	finished int64
+	// stored tells that the execution was there. Only a read knows.
+	stored bool
 	// local tells that the rows come from a writer of this process.
 	local bool
 }
@@ -80,7 +82,7 @@ func read(ctx context.Context, s *store.Store, from []position) ([]page, error) 
 			case !ok || n < 0 || n >= int64(len(from)):
 				return nil, fmt.Errorf("read streams: %w", engine.ErrProtocol)
 			case at >= finished.First:
-				pages[n].finished = integer(values[1])
+				pages[n].finished, pages[n].stored = integer(values[1]), !values[1].IsNull()
 			default:
 				pages[n].rows = append(pages[n].rows, row{cursor{integer(values[1]), text(values[2])}, text(values[4])})
 				ends[n] = max(ends[n], integer(values[3]))

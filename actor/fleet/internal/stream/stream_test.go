@@ -194,6 +194,25 @@ func TestStreamGoesWithItsExecution(t *testing.T) {
 	})
 }
 
+func TestFollowerWithoutAnEntryHearsOfADeletion(t *testing.T) {
+	t.Parallel()
+	everywhere(t, func(t *testing.T, eng engine.Engine) {
+		ctx, f := t.Context(), open(t, eng)
+		d := fleet.Define[none](f, "quiet")
+		stay := fleet.OnCall(d, "stay", func(context.Context, *fleet.Step[none], none) (none, error) { return none{}, nil })
+		run(t, f)
+		r := follow(t, f, "q", "")
+		send(t, stay, "q", none{})
+		_, _, err := d.Wait(ctx, "q", func(none, *store.Execution) bool { return true })
+		must(t, err)
+		time.Sleep(10 * time.Second)
+		byHand(t, eng, `DELETE FROM executions WHERE id='q'`)
+		if err := r.end(t); !errors.Is(err, fleet.ErrGap) {
+			t.Error(err)
+		}
+	})
+}
+
 func TestStreamWithoutAnExecutionGoesWithItsEvent(t *testing.T) {
 	t.Parallel()
 	everywhere(t, func(t *testing.T, eng engine.Engine) {

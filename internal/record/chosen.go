@@ -68,6 +68,27 @@ func Cancels(cancel *store.Event, parent Parent) bool {
 	return sender.Mark == parent.Mark
 }
 
+// IsSigned reports whether a request to cancel is that of a parent which has chosen the id.
+func IsSigned(cancel *store.Event) bool { return cancel.Meta.Has(parentMeta) }
+
+// Overtakes reports whether an event starts another job than the child at a chosen id for which x was stored.
+func Overtakes(x *store.Execution, e *store.InboxEntry) bool {
+	if x.ParentID == "" || x.Status != store.StatusRunning || e.Event.Kind != StartKind || !x.History.Has(parentMark) {
+		return false
+	}
+	p, _ := ParentIn(&e.Event)
+	return !HasMark(x, p.Mark)
+}
+
+// WithoutParent returns a copy of an execution that is nobody's child.
+func WithoutParent(x *store.Execution) *store.Execution {
+	x = x.Clone()
+	x.ParentID, x.ChildID = "", ""
+	x.History.Delete(parentDefinition)
+	x.History.Delete(parentMark)
+	return x
+}
+
 // KeepAsItIs prepares an execution for a commit that is none of its business.
 func KeepAsItIs(x *store.Execution) {
 	if !x.Status.Finished() {

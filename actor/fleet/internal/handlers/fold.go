@@ -60,6 +60,10 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 			x, started = record.Restarted(x), false
 			t.Next.Execution, t.family = x, effects.NewFamily(t.Ctx, t.Store.Sync(), x)
 		}
+		if t.Def.Job && x.DefinitionID == t.Def.Name && record.Overtakes(x, e) { // likewise
+			x = record.WithoutParent(x)
+			t.Next.Execution = x
+		}
 		t.tracer.begin(e)
 		t.first = !started && (!t.ran || record.IsPlaceholder(x))
 		verdict, replied := t.Def.Decide(x, t.first, t.Next.Stops, e), len(t.Next.Replies)

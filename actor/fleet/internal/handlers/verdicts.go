@@ -237,7 +237,9 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 		return fault.Unreachable(err)
 	}
 	if parent, _ := record.ParentOf(x); !record.Cancels(&e.Event, parent) {
-		return nil
+		return t.cancelWaitingChild(e)
+	} else if t.Def.Job && record.IsSigned(&e.Event) {
+		return t.cancelChildJob(s, e, creator)
 	}
 	if t.Def.Job && t.Def.OnFailure != nil {
 		// The job has failed before it was cancelled, and OnFailure may have undone half of its work.

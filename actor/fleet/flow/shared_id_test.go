@@ -1,0 +1,114 @@
+package flow_test
+
+import (
+	"context"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Each name is a job for one id, in the order of sending. Those that begin with "child" and "sibling" have a parent each,
+// and the parent of the first is cancelled.
+func TestCancelOfAChildJobConcernsNoOtherJobOfItsID(t *testing.T) {
+	for jobs, done := range map[string]string{
+		"before waiting child after":   "before waiting after",
+		"sibling child after":          "sibling after",
+		"child after sibling":          "after sibling",
+		"child-in-backoff after":       "after",
+		"child-parked after sibling":   "after sibling",
+		"child-parked":                 "",
+		"earlier child after":          "earlier after",
+		"earlier before child sibling": "earlier before sibling",
+	} {
+		t.Run(jobs, func(t *testing.T) {
+			inMemory(t, func(t *testing.T, eng engine.Engine) {
+				var mu sync.Mutex
+				var ran []string
+				f := open(t, eng)
+				job := fleet.Job(f, "job", func(ctx context.Context, name string) (string, error) {
+					takes := 4 * time.Second
+					switch name {
+					case "child-in-backoff":
+						return "", fleet.Again(time.Hour)
+					case "child-parked":
+						return "", fleet.Permanent(errSoldOut)
+					case "earlier":
+						takes = 0
+					}
+					select {
+					case <-ctx.Done():
+						return "", ctx.Err()
+					case <-time.After(takes):
+					}
+					mu.Lock()
+					defer mu.Unlock()
+					ran = append(ran, name)
+					return name, nil
+				})
+				w := flow.Define(f, "w", func(r *flow.Run, name string) (string, error) {
+					return flow.SpawnAs(r, "job", job, "j", name).Await()
+				})
+				run(t, f)
+				time.Sleep(2 * time.Second)
+				for name := range strings.FieldsSeq(jobs) {
+					switch {
+					case strings.HasPrefix(name, "child"):
+						startRun(t, w, "x", name)
+					case name == "sibling":
+						startRun(t, w, "y", name)
+					default:
+						startRun(t, job, "j", name)
+					}
+					time.Sleep(100 * time.Millisecond)
+				}
+				cancelRun(t, f, "x")
+				time.Sleep(15 * time.Second)
+				wantRunError(t, w, "x", flow.ErrCancelled, "")
+				if strings.Contains(jobs, "sibling") {
+					wantResult(t, w, "y", "sibling")
+				}
+				want(t, "events left", count(t, f, "quorate_inbox"), 0)
+				mu.Lock()
+				defer mu.Unlock()
+				want(t, "jobs done", strings.Join(ran, " "), done)
+			})
+		})
+	}
+}
+
+func TestParkedChildJobGetsNoOtherJobsResult(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var mended atomic.Bool
+		f := open(t, eng)
+		job := fleet.Job(f, "job", func(_ context.Context, name string) (string, error) {
+			if name == "child" && !mended.Load() {
+				return "", fleet.Permanent(errSoldOut)
+			}
+			return name, nil
+		})
+		w := flow.Define(f, "w", func(r *flow.Run, name string) (string, error) {
+			return flow.SpawnAs(r, "job", job, r.ID()[:1]+"/j", name).Await()
+		})
+		run(t, f)
+		startRun(t, w, "x", "child")
+		startRun(t, w, "y", "child")
+		time.Sleep(3 * time.Second)
+		want(t, "a stranger's job", outcomeOf(job.Call(t.Context(), "x/j", "stranger").Await(t.Context())), "stranger")
+		startRun(t, w, "y2", "sibling")
+		wantResult(t, w, "y2", "sibling")
+		mended.Store(true)
+		parked, err := f.Parked(t.Context(), 0, 10)
+		must(t, err)
+		for _, e := range parked {
+			must(t, f.Replay(t.Context(), e.Seq))
+		}
+		wantResult(t, w, "x", "child")
+		wantResult(t, w, "y", "child")
+	})
+}

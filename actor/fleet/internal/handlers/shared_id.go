@@ -1,0 +1,76 @@
+package handlers
+
+import (
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// A child at a chosen id may wait among the jobs or runs that others have sent to that id. Its parent's request to
+// cancel must reach it there, and none of them.
+
+// startFor returns the waiting start of the child that a parent asks to cancel, or nil. likely, if not nil, may be it.
+func (t *Executor) startFor(cancel, likely *store.InboxEntry) (start *store.InboxEntry, err error) {
+	isIt := func(e *store.InboxEntry) bool {
+		parent, ok := record.ParentIn(&e.Event)
+		return ok && record.Cancels(&cancel.Event, parent) && !t.hasTaken(e.Seq)
+	}
+	if start = likely; start == nil || !isIt(start) {
+		if start, err = t.Events().Find(t.Ctx, isIt); start == nil {
+			return nil, fault.Unreachable(err)
+		}
+	}
+	entries, err := t.Entries(t.Ctx, []int64{start.Seq}, start.Parked) // with what removing it needs
+	if err != nil {
+		return nil, fault.Unreachable(err)
+	} else if len(entries) == 0 || !isIt(&entries[0]) {
+		return nil, fault.Unreachable(store.ErrConflict) // the next task reads again
+	}
+	return &entries[0], nil
+}
+
+// cancelWaitingChild removes the start of a child while its id is another's. The request to cancel goes last, so a
+// crash repeats this.
+func (t *Executor) cancelWaitingChild(cancel *store.InboxEntry) error {
+	if !t.Def.Reuse { // the start is going to be declined
+		return nil
+	}
+	start, err := t.startFor(cancel, nil)
+	if start == nil || awaitsOnFailure(start) {
+		return err
+	}
+	s := t.StepFor(start)
+	if s.Decline(start, record.Cancelled); s.Err != nil {
+		return s.Err
+	}
+	if _, err := t.Store.SendOnce(t.Ctx, start.Event.ID, s.Commit.Sends[0]).Await(t.Ctx); err != nil {
+		return fault.Unreachable(err)
+	}
+	if err := t.Drop(t.Ctx, []*store.InboxEntry{start}, nil); err != nil {
+		return fault.Unreachable(err)
+	}
+	t.Host.Taken([]int64{start.Seq})
+	return nil
+}
+
+// cancelChildJob ends a job that is a child at a chosen id, and removes only its own start.
+func (t *Executor) cancelChildJob(s *effects.Step, cancel, creator *store.InboxEntry) error {
+	start, err := t.startFor(cancel, creator)
+	if err != nil || start != nil && awaitsOnFailure(start) {
+		return err
+	}
+	if err := t.Step(s, cancel, true, false); err != nil {
+		return err
+	}
+	if start != nil {
+		s.Commit.Take(start)
+	}
+	return t.Add(s)
+}
+
+// awaitsOnFailure reports whether a job has failed for good, and OnFailure is going to end it.
+func awaitsOnFailure(start *store.InboxEntry) bool {
+	return lifecycle.IsExhausted(start) && !start.Parked
+}

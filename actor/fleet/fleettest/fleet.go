@@ -38,7 +38,8 @@ func Run(t *testing.T, test func(t *testing.T, f *Fleet), opts ...fleet.Option) 
 
 // RunOn runs a test as [Run] does, on an empty database of your choice, such as a cluster of
 // package rqlitetest that fails now and then. The source is opened inside the bubble, and must
-// not wait for real connections: rqlitetest has a network in memory for that.
+// not wait for real connections: rqlitetest has a network in memory for that. A SQLite file is watched,
+// which stops the clock too: return its engine inside a struct{ engine.Engine }.
 func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet), opts ...fleet.Option) {
 	t.Helper()
 	if _, bubble := here(); bubble != "" {

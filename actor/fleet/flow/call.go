@@ -82,6 +82,7 @@ func (m *machine) sendRequest(o *operation) error {
 		o.Definition, o.Child, o.Event = o.to.Definition, o.to.ID, m.turn.Call(key, o.to, o.input)
 		m.log.calls[o.Event] = o.Entry
 	} else if id, err := m.turn.Spawn(key, o.to, o.input); errors.Is(err, ErrTaken) {
+		m.turn.Warn("a child does not start, since its id is taken", fmt.Errorf("child %q: the run has one at %q", o.Name, o.to.ID))
 		m.log.fail(o.Entry, runlog.NewError(err))
 		return nil
 	} else if err != nil {

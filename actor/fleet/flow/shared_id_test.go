@@ -2,6 +2,7 @@ package flow_test
 
 import (
 	"context"
+	"log/slog"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -111,4 +113,35 @@ func TestParkedChildJobGetsNoOtherJobsResult(t *testing.T) {
 		wantResult(t, w, "x", "child")
 		wantResult(t, w, "y", "child")
 	})
+}
+
+func TestChildJobIsCancelledWithAllJobsOfItsID(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		job := fleet.Job(f.Fleet, "job", func(context.Context, string) (string, error) { return "", fleet.Again(time.Hour) })
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
+			return flow.SpawnAs(r, "job", job, "j", "").Await()
+		})
+		f.Wait()
+		startRun(t, job, "j", "")
+		startRun(t, w, "x", "")
+		time.Sleep(time.Second)
+		must(t, f.Terminate(t.Context(), "j"))
+		wantRunError(t, w, "x", flow.ErrCancelled, "")
+	})
+}
+
+func TestTakenIDIsLoggedThoughNobodyAwaitsTheChild(t *testing.T) {
+	var log strings.Builder
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		_, child := defineClaims(f.Fleet)
+		careless := flow.Define(f.Fleet, "careless", func(r *flow.Run, _ string) (string, error) {
+			flow.SpawnAs(r, "at a stranger's id", child, "c", "")
+			flow.SpawnAs(r, "at its own child's", child, "c", "")
+			return "", nil
+		})
+		startRun(t, child, "c", "")
+		f.Wait()
+		startRun(t, careless, "x", "")
+	}, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+	want(t, "warnings", strings.Count(log.String(), "its id is taken"), 2)
 }

@@ -163,11 +163,8 @@ func (e *Erasure) erase(ctx context.Context, tx cleanup.Erasure) error {
 // tellParent sends the end of a child to a parent that stays. That comes before the removal, so a crash cannot
 // lose it. The parent ignores a second end.
 func (e *Erasure) tellParent(ctx context.Context, s *survey, v *victim) error {
-	if !e.Target.covers(v.id) {
-		return nil
-	}
 	var children []*store.Execution
-	if v.row != nil && v.row.hasParent && !v.row.finished {
+	if e.Target.covers(v.id) && v.row != nil && v.row.hasParent && !v.row.finished {
 		x, err := e.Store.Load(ctx, v.id).Await(ctx)
 		if err == nil {
 			children = append(children, x)
@@ -175,7 +172,7 @@ func (e *Erasure) tellParent(ctx context.Context, s *survey, v *victim) error {
 			return err
 		}
 	}
-	for _, ev := range v.events {
+	for _, ev := range v.events { // others may wait at the chosen id of a descendant
 		if ev.parent == "" || s.covers(ev.parent) {
 			continue
 		}

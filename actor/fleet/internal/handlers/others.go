@@ -14,13 +14,19 @@ import (
 
 // This file answers other executions that would otherwise wait in vain.
 
-// decline tells a parent that the id of its child is taken.
+// decline tells a parent that the id of its child is taken, or that the child was cancelled with all jobs of that id.
 func (t *Executor) decline(start *store.InboxEntry) error {
 	s := t.StepFor(start)
 	if s.Commit.Execution = t.Next.Execution.Clone(); !t.ran { // it may have been restarted in memory
 		s.Commit.Execution = t.State.Clone()
 	}
-	if s.Decline(start, record.Taken); s.Err != nil || t.State.DefinitionID == t.Def.Name {
+	outcome := record.Taken
+	if t.Def.Job && t.State.DefinitionID == t.Def.Name && record.IsWithdrawn(t.Next.Execution, start) {
+		outcome = record.Cancelled
+	} else { // the parent may not be waiting for it
+		t.Log.Warn("fleet: a child does not start, since its id is taken", "definition", t.Def.Name, "execution", t.ID)
+	}
+	if s.Decline(start, outcome); s.Err != nil || t.State.DefinitionID == t.Def.Name {
 		return t.Add(s)
 	}
 	// A commit would disturb the owner of the other definition.

@@ -182,6 +182,9 @@ func generate(seed uint64) (s script) {
 		}
 		s.steps = append(s.steps, st)
 	}
+	if s.child == job && slices.ContainsFunc(s.steps, func(st step) bool { return st.n > 0 && isChild(st.id) }) {
+		s.chosen = false // the reference lacks that a chosen child is kept apart from other jobs of its id
+	}
 	s.unique = s.shape == job && oneIn(2)
 	s.steps = append(s.steps, step{verb: up}, step{verb: release})
 	return s

@@ -24,7 +24,7 @@ func parkedBelow(ctx context.Context, s *store.Store, x *store.Execution, genera
 		return ""
 	}
 	for _, id := range h.Awaits {
-		if why = parkedAt(ctx, s, id, generations); why == "" {
+		if why = parkedAt(ctx, s, x.ID, id, generations); why == "" {
 			return ""
 		}
 	}
@@ -34,7 +34,7 @@ func parkedBelow(ctx context.Context, s *store.Store, x *store.Execution, genera
 	return why
 }
 
-func parkedAt(ctx context.Context, s *store.Store, id string, generations int) string {
+func parkedAt(ctx context.Context, s *store.Store, parent, id string, generations int) string {
 	x, err := s.Load(ctx, id)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
@@ -45,7 +45,8 @@ func parkedAt(ctx context.Context, s *store.Store, id string, generations int) s
 		return parkedBelow(ctx, s, x, generations-1)
 	}
 	e, _ := Events{Store: s, ID: id}.FindLasting(ctx, func(e *store.InboxEntry) bool {
-		return e.Parked && (record.IsHaltedBy(x, e) || record.StartsChild(e) && !record.HasStarted(x))
+		p, _ := record.ParentIn(&e.Event) // at a chosen id it may be another's child
+		return e.Parked && (record.IsHaltedBy(x, e) || p.ID == parent && !record.HasStarted(x))
 	})
 	if e == nil {
 		return ""

@@ -307,6 +307,9 @@ func (w *world) cancel(x *execution, e *event) {
 			x.stopTimer() // of an earlier run
 		}
 		w.abort(x, "cancelled", request.accepted)
+		if w.chosen && r.shape == job && request.end.id != "" { // its parent's request removes its start
+			x.events = slices.DeleteFunc(x.events, x.startsChild)
+		}
 	}
 }
 
@@ -325,7 +328,9 @@ func (w *world) abort(x *execution, outcome string, upTo int) {
 
 func (w *world) cancelChildren(x *execution) {
 	for id := range strings.FieldsSeq(x.children) {
-		w.add(w.of(id), event{kind: cancelRequest, name: "cancel"})
+		e := event{kind: cancelRequest, name: "cancel"}
+		e.end.id = x.id
+		w.add(w.of(id), e)
 	}
 }
 

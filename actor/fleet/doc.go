@@ -62,6 +62,12 @@
 // [Periodic] runs a function on a cron schedule, and [Debounce] once sends have paused. A process
 // without the handler gets a method from [NewMethod].
 //
+// # The context
+//
+// Handlers, jobs and the steps of workflows get a context that knows their work. [Current] returns its id, attempt and
+// idempotency key. [Exec], [Label], [Publish] and [SendTo] take effect with its commit. [Carry] lets a value
+// such as a tenant travel with a send, and [WithMiddleware] wraps each attempt.
+//
 // # Failures
 //
 // An event whose handler returns an error or panics is retried with exponential backoff. Later events

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
@@ -28,13 +29,17 @@ const (
 	duplicatesPages = 200
 )
 
-// takeDuplicate lets the step of a unique job take the event that it stands for, if there is one.
+// errSentAgain tells that an event has come before a job that had begun, and has a new row behind that one.
+var errSentAgain = errors.New("the event was sent again")
+
+// takeDuplicate lets the step of a unique job take the event that it stands for, if there is one. With
+// errSentAgain, the event is done without a step.
 func (t *Executor) takeDuplicate(s *effects.Step, e *store.InboxEntry) error {
 	if !t.Def.Job || !record.IsUnique(&e.Event) || lifecycle.IsExhausted(e) {
 		return nil
 	}
 	switch d, err := t.covered(e); {
-	case attempt.Refused(err):
+	case errors.Is(err, errSentAgain), attempt.Refused(err):
 		return err
 	case errors.Is(err, store.ErrGone), err == nil && !t.Host.Entitled():
 		return fault.Unreachable(store.ErrConflict) // the next task reads again
@@ -75,7 +80,12 @@ func (t *Executor) covered(e *store.InboxEntry) (*store.InboxEntry, error) {
 // dropAllButLast removes the duplicates of an event that has not begun, and returns the one that stays, or nil.
 func (t *Executor) dropAllButLast(e *store.InboxEntry) (last *store.InboxEntry, _ error) {
 	for page := 0; page < duplicatesPages && isUntried(e); page++ {
-		seqs, err := t.Events().MayDuplicate(t.Ctx, e.Seq, duplicatesPage)
+		seqs, begun, err := t.Events().MayDuplicate(t.Ctx, e.Seq, duplicatesPage)
+		for seq, due := range begun {
+			if !slices.Contains(t.Next.Takes, seq) {
+				return nil, t.sendBehind(e, due)
+			}
+		}
 		if err != nil || len(seqs) == 0 {
 			return nil, err
 		}
@@ -99,6 +109,15 @@ func (t *Executor) dropAllButLast(e *store.InboxEntry) (last *store.InboxEntry, 
 		}
 	}
 	return last, nil
+}
+
+// sendBehind sends an event again, to be due after a time. A send that commits late is due before a job that has begun
+// meanwhile, and after a crash it would go first. Then that job would end last, with what its checkpoints hold from before.
+func (t *Executor) sendBehind(e *store.InboxEntry, due time.Time) error {
+	again := e.Send
+	again.At = time.UnixMilli(max(due.UnixMilli(), time.Now().UnixMilli()) + 2) // which were both rounded
+	_, err := t.Store.Send(t.Ctx, again).Await(t.Ctx)
+	return cmp.Or(err, errSentAgain)
 }
 
 // duplicatesAmong reads events, and returns the execution's unique ones that wait for their first attempt.

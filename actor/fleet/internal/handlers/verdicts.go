@@ -1,6 +1,7 @@
 package handlers
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -19,7 +20,9 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 	switch x := t.Next.Execution; v {
 	case lifecycle.Handle, lifecycle.Collect:
 		s := t.StepFor(e)
-		if err := t.takeDuplicate(s, e); err != nil {
+		if err := t.takeDuplicate(s, e); errors.Is(err, errSentAgain) {
+			return nil
+		} else if err != nil {
 			return err
 		}
 		if err := t.Step(s, e, t.first, v == lifecycle.Collect); err != nil {

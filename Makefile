@@ -100,8 +100,8 @@ peers: ## Compare with River and DBOS on SQLite and PostgreSQL, a private one wi
 	$(GO) run -C bench/peers -tags sqlite . $(ARGS)
 
 .PHONY: bench-once
-bench-once: ## Run every Go benchmark once
-	$(GO) test -run '^$$' -bench . -benchtime 1x \
+bench-once: ## Run the Go benchmarks once, but for those that take minutes
+	$(GO) test -run '^$$' -bench . -benchtime 1x -short \
 		$$(for dir in $$($(GO) list -f '{{.Dir}}' ./...); do grep -qs '^func Benchmark' $$dir/*_test.go && echo $$dir; done)
 
 .PHONY: chaos

@@ -43,4 +43,9 @@ func (c *call) runOn(db engine.Source, args []string) error {
 
 // What status and each page cost beside a million executions and a million timers, relative to 10,000. It takes
 // a few minutes, and 2 GB of disk for each engine.
-func BenchmarkLooks(b *testing.B) { bounds.Compare(b, 10_000, 1_000_000, runOn) }
+func BenchmarkLooks(b *testing.B) {
+	if testing.Short() {
+		b.Skip("filling the tables takes minutes")
+	}
+	bounds.Compare(b, 10_000, 1_000_000, runOn)
+}

@@ -59,14 +59,15 @@
 //	resize := fleet.Job(f, "resize", resizeImage)
 //	_, err := resize.Send(ctx, fleet.NewID(), image).Await(ctx)
 //
-// [Periodic] runs a function on a cron schedule, and [Debounce] once sends have paused. A process
-// without the handler gets a method from [NewMethod].
+// [Periodic] runs a function on a cron schedule, and [Debounce] once sends have paused. [Unique] lets the sends
+// that wait for a job become one run. A process without the handler gets a method from [NewMethod].
 //
 // # The context
 //
 // Handlers, jobs and the steps of workflows get a context that knows their work. [Current] returns its id, attempt and
 // idempotency key. [Exec], [Label], [Publish] and [SendTo] take effect with its commit. [Carry] lets a value
 // such as a tenant travel with a send, and [WithMiddleware] wraps each attempt.
+// [Emit] appends to the execution's stream at once, and [Follow] reads that in any process.
 //
 // # Failures
 //
@@ -79,7 +80,6 @@
 //   - [Permanent] parks the event at once, and [Again] defers it without using an attempt.
 //   - [OnFailure] runs in place of parking, for example to compensate.
 //   - [Memo] and [Progress] store checkpoints, so that the next attempt can skip finished work.
-//   - [Emit] appends to an execution's stream while it works, and [Follow] reads that in any process.
 //
 // # Processes and limits
 //
@@ -102,7 +102,7 @@
 // [Fleet.Status] reports the backlog of each definition, and [Fleet.Inspect] what one execution waits
 // for. [Fleet.Cancel], [Fleet.Terminate] and [Fleet.Suspend] act on an execution, and [Fleet.Pause] on a
 // definition. The command quorate and the web UI do the same. Finished executions stay until you set
-// [WithRetention].
+// [WithRetention], or call [Fleet.Erase].
 //
 // # Related packages
 //

@@ -13,6 +13,7 @@ import (
 // Only the processes that run a definition know its retention. So that others can tell whether it is
 // behind, they post it, with how far it has got. Nothing depends on these notices but [Look], so they are
 // entries of coordination's cache, under a prefix that no program can have.
+// A notice lasts for 30 days. Without one, a definition counts as having no retention.
 const (
 	noticeSpace = `space='~retention'`
 

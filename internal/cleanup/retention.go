@@ -46,6 +46,10 @@ const (
 // expired, and counts as sent after their removal. But if its handler runs meanwhile, it has to run again,
 // so a long pass renews the look as often as that is cheap. An execution stays while an event is due for
 // it: only its owner can tell whether that is a stray or starts it again.
+//
+// The look is needed because due events have no index by execution. It reads the ids of all due events of the
+// definition, and holds four bytes for each. Beside a large backlog there are fewer looks, and each serves more
+// removals.
 type Retention struct {
 	Definition string
 	Ending     Ending

@@ -262,7 +262,8 @@ func BaseName(name string) string {
 }
 
 // KeyPrefix returns what the idempotency keys of a run begin with; an entry's name follows.
-// Other services store these keys, so this must never change.
+// Other services store these keys, so this must never change. It is the first 16 bytes of the SHA-256 of
+// definition, id and start event's id, separated by NUL, in hexadecimal, and a slash. A child's id follows from its key.
 func KeyPrefix(definition, id, start string) string {
 	sum := sha256.Sum256([]byte(definition + "\x00" + id + "\x00" + start))
 	return hex.EncodeToString(sum[:16]) + "/"

@@ -15,6 +15,10 @@ import (
 	"github.com/quorate/quorate/internal/runlog"
 )
 
+// A question is decided in its own turn, by where the function waits then, so no question is stored for later. An
+// acceptance goes with the next commit. A rejection goes only with the commit that takes the event, since another
+// attempt of the turn might accept the question.
+
 // Question declares a method of a workflow that its runs serve with [Answer]. Call it before [fleet.Fleet.Run] in each
 // process that defines the workflow; others may use [fleet.NewMethod]. It panics if a name is empty, or reserved as for a [Message].
 func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[In, Out] {
@@ -34,6 +38,8 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 //
 // Unlike a message, a call is not kept. One that finds the run waiting for something else is rejected with the code
 // "too_early" if the run has yet to come to its first Answer, and otherwise with "too_late".
+//
+// A call to an id without a run is "too_early".
 func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.Duration, decide func(in In) (Out, error)) (In, error) {
 	name := ""
 	if question != nil {

@@ -16,7 +16,8 @@ import (
 )
 
 // Another build may leave out a step or give a child another input. If the build that stored them does,
-// the function depends on something outside its steps. This file tells the two apart.
+// the function depends on something outside its steps. This file tells the two apart. The header names the build that
+// added the latest entries, by a checksum of the executable, so a difference within one build is no deployment.
 
 // executable identifies this program by its file. If that cannot be read, each process counts as a build.
 var executable = sync.OnceValue(func() string {

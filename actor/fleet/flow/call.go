@@ -23,6 +23,9 @@ import (
 //
 // A call that was sent is never withdrawn. A run that ends or is cancelled only stops waiting for its reply. One that
 // fails before its next wait sends nothing.
+//
+// If the call's event is deleted, the run gets [fleet.ErrNoReply] on [fleet.Fleet.Resume], or else by the time that
+// the call's age has doubled, after an hour at the earliest.
 func Call[In, Out any](r *Run, name string, method *fleet.Method[In, Out], id string, in In) *Future[Out] {
 	r.requireID(runlog.Call, name, id)
 	return request(r, runlog.Call, name, method, id, in)

@@ -18,6 +18,9 @@ import (
 //
 // In all else it is a compensation, and takes its turn among them: see [Run.Undo]. Code that lacks it leaves
 // a run that has registered it to other processes, so empty its function before you delete it.
+//
+// A deferred step is no substitute. A cancelled run skips it, and logs that. Nor does it start while a function
+// that waits is unwound, or while a panic parks the run.
 func (r *Run) Finally(name string, do func(ctx context.Context, key string) error, opts ...fleet.Option) {
 	r.register(name, do, true, opts)
 }

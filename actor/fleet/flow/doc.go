@@ -63,4 +63,13 @@
 //
 // [Run.Changed] keeps runs in flight on an old branch. In the repository, docs/workflows.md says which changes
 // need it, and [Check] tries them on stored runs. Test workflows with [github.com/quorate/quorate/actor/fleet/fleettest], which replays them at each step.
+//
+// To find out which steps the code comes to, the function may be called once more, with zero values for unfinished
+// steps. No step executes then.
+//
+// # Cost
+//
+// A run of n steps in a row takes one send and n+1 commits, batched with those of other runs. Three things cost one
+// more read: a run's first wait for a message; a step or deadline that wins against a message or child during a
+// turn; and the end of a run with [fleet.WithReuse].
 package flow

@@ -21,6 +21,9 @@ var (
 // time, so that all replays see the same. errors.Is finds a wrapped sentinel by its text, and
 // what an Is method matches if the function asks as soon as the step has failed. errors.As finds the types
 // whose data is in exported fields that JSON can hold, but no interfaces; the log warns of what it misses.
+//
+// Both also work in a parent or a caller. The Is method's answers for the sentinels of io/fs and context are always
+// kept. The journal stores the exported fields, so tag secrets with `json:"-"`.
 type StepError struct {
 	// Step is the step's name in the journal.
 	Step string

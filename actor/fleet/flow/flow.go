@@ -79,6 +79,10 @@ func WithJournalLimit(steps, bytes int) fleet.Option {
 // If the run has failed or was cancelled, the error matches [fleet.ErrFailed], and also what its function
 // returned (see [StepError]) or [ErrCancelled]. Other errors are [fleet.ErrParked], [store.ErrNotFound],
 // and the context's. A handler's or step's context is refused: use [Spawn].
+//
+// A run that waits only for a parked child gives [fleet.ErrParked] too, and the error names the child. Test for
+// ErrFailed and ErrParked before the context's errors: a step's [context.DeadlineExceeded] matches just as the
+// caller's own would.
 func Result[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string) (Out, error) {
 	var out, zero Out
 	if workflow == nil {

@@ -61,6 +61,9 @@ func All[T any](futures ...*Future[T]) (results []T, first error) {
 //
 // The first is the one whose end was stored first, also if steps were executing meanwhile. Between a message
 // and the end of a step, the clocks of the sender and the worker decide.
+//
+// That order holds for messages, children's ends, deadlines and steps' ends alike. Behind a backlog, a message or a
+// child's end reaches the function later, but still wins.
 func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	if len(futures) == 0 {
 		r.require("first", name, errors.New("there are no futures"))

@@ -11,6 +11,11 @@ import (
 
 // Events wait in the inbox until the turn before theirs has ended, which takes as long as steps execute. This
 // file lets a function that waits for one get it meanwhile.
+//
+// The scheduler signals each change of the mailbox, and a turn whose mailbox is in another process asks each
+// second. Before a step wins against an event, one read looks for events that the feed has not delivered yet.
+// Behind a backlog that read would be long, so the run sets its timer instead, which the inbox orders behind those
+// events. It cannot do that while another step executes.
 
 // awaitsEvents reports whether a message, a question, a reply or the end of a child could end the wait for o. o may be nil.
 func (o *operation) awaitsEvents() bool {

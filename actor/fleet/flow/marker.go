@@ -15,6 +15,10 @@ import (
 //
 // Code without the marker leaves a run to other processes if the run has steps that this code does not
 // come to. So delete the call only when no run in flight has such a step.
+//
+// Two more edits look like old code, so that the run waits for another program. One is to delete a marker together
+// with a later step: keep the call of Changed then. The other is to add a step directly before a marker, if the way
+// to the marker depends on that step's result: give the step a marker of its own.
 func (r *Run) Changed(name string) bool {
 	o, isNew := r.declare(runlog.Change, name)
 	switch {

@@ -10,6 +10,9 @@ import (
 
 // The uses of a repeated name are matched by their numbers. If a change of code or the order of a map
 // shifts those, each gets another's result. This file notices that from the steps between them.
+//
+// An entry notes the latest one that the code had not come to when it was added. That tells a step which was added at
+// the top from one that has moved. Release 4af4767 drops these notes when it writes, and entries without them are not judged.
 
 // path is the way that a call of the function has taken through the journal.
 type path struct {

@@ -11,6 +11,9 @@ import (
 // A compensation is a closure, which exists only if the function comes as far as its Undo. After a
 // deployment it may return earlier, with the error of a step that was added. This file finds such
 // compensations by a dry run in which those steps seem to succeed.
+//
+// What the dry run finds is used only if it had to invent no result on the way. Otherwise the steps in the way are
+// reopened, as by an operator's retry, provided that the function has begun nothing since.
 
 // undoSearch is the state of that dry run.
 type undoSearch struct {

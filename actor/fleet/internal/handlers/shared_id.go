@@ -10,6 +10,10 @@ import (
 
 // A child at a chosen id may wait among the jobs or runs that others have sent to that id. Its parent's request to
 // cancel must reach it there, and none of them.
+//
+// So each such child has a mark, which its parent keeps. The mark goes with the child's start, its end and a
+// request to cancel it, and each of these counts only where the marks agree. The request removes only the start
+// with its mark. A job that overtakes that start has no parent.
 
 // startFor returns the waiting start of the child that a parent asks to cancel, or nil. likely, if not nil, may be it.
 func (t *Executor) startFor(cancel, likely *store.InboxEntry) (start *store.InboxEntry, err error) {

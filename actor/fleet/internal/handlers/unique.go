@@ -15,6 +15,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// Senders take no lock: each send is a row, which is due by its sender's clock. Merging costs the job one read and
+// one checkpoint.
+//
 // A sender cannot drop a duplicate: the waiting job may begin before the sender's transaction commits, or be
 // cancelled, or run in a release that records no start. So each send is stored, and a unique job stands for
 // those that it finds before its first attempt.

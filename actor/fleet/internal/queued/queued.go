@@ -1,5 +1,11 @@
 // Package queued finds the executions that were accepted and have handled no event. A send stores nothing but its
 // event, so they follow from the inbox and from what is stored under their ids. It only reads.
+//
+// A process that lacks the definition cannot know WithCreatedBy, nor the WithReuse of an execution that was
+// terminated while queued. So it takes a stray for a first event, until a worker has removed that.
+//
+// An id stays queued in lists while an event that could begin it is parked. Method.Load and flow.Result pass over
+// that event once a run has begun after it was sent, and has finished.
 package queued
 
 import (

@@ -1,5 +1,8 @@
 // Package replies brings replies to the calls of one process. A reply that this process has committed
 // is handed over in memory. For all others, one poller reads on behalf of every waiting call.
+//
+// The poller reads up to 128 calls a request. Replies are rows of quorate_replies, and the processes with handlers
+// for calls remove the expired ones every 10 seconds.
 package replies
 
 import (

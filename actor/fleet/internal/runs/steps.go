@@ -14,7 +14,8 @@ import (
 )
 
 // What a step asks for through its context is stored with its outcome: in the run's next commit, or without the
-// rest of that one if it loses or is refused.
+// rest of that one if it loses or is refused. After a refusal each such step gets a commit of its own,
+// which finds the one to blame.
 
 func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
 	s, call, around := t.step.Aside(key), t.call, t.task.Def.AroundSteps

@@ -105,6 +105,12 @@ type Discarded struct {
 	Deleted bool `json:"deleted,omitempty"`
 }
 
+// Cancelled is the data of the wake event that follows a request to cancel. The id's next run may have begun
+// before it is read, so it ends only the backoff of events that the request has covered.
+type Cancelled struct {
+	UpTo int64 `json:"cancelled_up_to"`
+}
+
 // GivenUp is the data of a wake event that lets the owner stop waiting for the handler of an event, if that hangs.
 type GivenUp struct {
 	Seq int64 `json:"given_up"`

@@ -3,7 +3,9 @@
 package attempt
 
 import (
+	"cmp"
 	"errors"
+	"math"
 	"slices"
 	"time"
 
@@ -217,13 +219,19 @@ func (a *Attempt) owns(e *store.InboxEntry) bool {
 // endBackoffs lets events be tried now, if a wake event asks for that. It goes into their rows, so that
 // it reaches a guest and survives a restart.
 func (a *Attempt) endBackoffs() bool {
-	if !slices.ContainsFunc(a.events, func(wake *store.InboxEntry) bool { return len(sched.Discarded(wake)) == 0 }) {
+	var upTo int64
+	for _, wake := range a.events {
+		if len(sched.Discarded(wake)) == 0 {
+			upTo = max(upTo, cmp.Or(sched.CancelledUpTo(wake), math.MaxInt64))
+		}
+	}
+	if upTo == 0 {
 		return true
 	}
 	a.result.Doubt = true
 	tried, ok := a.fetch(a.Task.Tried, nil)
 	for _, e := range tried {
-		if now := a.Host.Now(); !feed.RowOf(e).Due(now) {
+		if now := a.Host.Now(); !feed.RowOf(e).Due(now) && (e.Seq <= upTo || e.Replayed) { // a replay gives a new number
 			if e.RetryAt = now.Add(-time.Millisecond); e.Passed {
 				e.RetryAt = time.Time{} // a guest's clock may be behind
 			}

@@ -63,6 +63,11 @@ func (s *Step) SendUrgent(definition, id, kind string) {
 	s.send(inboxrow.UrgentAt, "", definition, id, kind, nil)
 }
 
+// WakeAfterCancel ends the backoff of the events that a request to cancel covers.
+func (s *Step) WakeAfterCancel(request int64) {
+	s.send(inboxrow.UrgentAt, "", s.Commit.Execution.DefinitionID, s.ID, record.WakeKind, inboxrow.Cancelled{UpTo: request})
+}
+
 func (s *Step) send(at time.Time, name, definition, id, kind string, data any) {
 	if e, err := s.newEvent(kind, data); err == nil {
 		if definition == "" || id == "" {

@@ -286,7 +286,7 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 		s.Check(fault.Unreachable(t.Control.Withdraw(t.Ctx, x, e.Seq)))
 	}
 	if x.Status.Finished() && (t.Def.Reuse || t.Answers.Load()) {
-		s.SendUrgent(t.Def.Name, t.ID, record.WakeKind) // an event in backoff would hold up callers and the next run
+		s.WakeAfterCancel(e.Seq) // an event in backoff would hold up callers and the next run
 	}
 	return t.Add(s)
 }

@@ -111,7 +111,7 @@ func (r *Rules) forRun(x *store.Execution, e *store.InboxEntry) Verdict {
 		return ""
 	}
 	switch kind, begun, finished := e.Event.Kind, record.IsRun(x), x.Status.Finished(); {
-	case kind == record.WakeKind && begun && x.Status == store.StatusRunning && !reportsHandled(e):
+	case kind == record.WakeKind && begun && x.Status == store.StatusRunning && !reportsHandled(e) && !followsCancel(e):
 		return Poke
 	case kind == record.RetryKind:
 		return Retry
@@ -163,6 +163,12 @@ func sentBefore(x *store.Execution, e *store.InboxEntry) bool {
 func reportsHandled(wake *store.InboxEntry) bool {
 	var d inboxrow.Discarded
 	return wake.Event.Data.Decode(&d) == nil && d.Handled
+}
+
+// followsCancel reports whether a wake event is for a run that was cancelled, and so for no later one.
+func followsCancel(wake *store.InboxEntry) bool {
+	var c inboxrow.Cancelled
+	return wake.Event.Data.Decode(&c) == nil && c.UpTo > 0
 }
 
 // IsUrgent reports whether an event has priority.

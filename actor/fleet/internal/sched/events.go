@@ -85,6 +85,13 @@ func Discarded(wake *store.InboxEntry) []int64 {
 	return slices.DeleteFunc(d.Seqs, func(seq int64) bool { return seq >= wake.Seq }) // from before a rollback
 }
 
+// CancelledUpTo returns the number of the request to cancel that a wake event follows, or 0.
+func CancelledUpTo(wake *store.InboxEntry) int64 {
+	var c inboxrow.Cancelled
+	_ = wake.Event.Data.Decode(&c) // otherwise it is a plain wake event
+	return c.UpTo
+}
+
 // givesUp reports whether a wake event asks to abandon a task.
 func givesUp(wake *store.InboxEntry, t *Task) bool {
 	var g inboxrow.GivenUp

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -48,23 +49,11 @@ func (db DB) now() time.Time { return clock.Now(db.Engine) }
 
 func (db DB) isPostgres() bool { return db.Engine.Traits().Dialect == engine.PostgreSQL }
 
-// rows runs one query, and returns n values of each row.
-func (db DB) rows(ctx context.Context, n int, name, sql string, args ...engine.Value) ([][]engine.Value, error) {
+// rows runs one query.
+func (db DB) rows(ctx context.Context, name, sql string, args ...engine.Value) ([]query.Row, error) {
 	results, err := db.Query(ctx, []engine.Statement{{Name: name, SQL: sql, Args: args}})
 	if err != nil {
 		return nil, err
 	}
-	return rowsOf(&results[0], n), nil
+	return query.RowsOf(results...), nil
 }
-
-func rowsOf(res *engine.Result, n int) [][]engine.Value {
-	rows := make([][]engine.Value, res.Len())
-	for i := range rows {
-		rows[i] = res.Fields(i, n)
-	}
-	return rows
-}
-
-func text(v engine.Value) string { s, _ := v.Bytes(); return s }
-
-func integer(v engine.Value) int64 { n, _ := v.Int(); return n }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -91,11 +92,9 @@ func Erase(ctx context.Context, db DB, e Erasure, notify ...engine.Statement) (R
 		if err != nil {
 			return Removed{}, err
 		}
-		for i := range results {
-			for _, link := range results[i].Values {
-				for _, token := range plan.LinkedTokens(text(link)) {
-					tokens.Args = append(tokens.Args, engine.Text(token))
-				}
+		for _, link := range query.RowsOf(results...) {
+			for _, token := range plan.LinkedTokens(link.Text(0)) {
+				tokens.Args = append(tokens.Args, engine.Text(token))
 			}
 		}
 	}
@@ -146,8 +145,8 @@ func EraseQueued(ctx context.Context, db DB, erased func(id string) bool) (n int
 	}{{waitingChildren, eraseSpawns}, {waitingOutbox, eraseOutbox}} {
 		var found []Event
 		err := of.scan(ctx, db, "", func(seq engine.Value, id string) {
-			if erased(id) {
-				found = append(found, Event{integer(seq), id})
+			if n, _ := seq.Int(); erased(id) {
+				found = append(found, Event{n, id})
 			}
 		})
 		if err != nil {

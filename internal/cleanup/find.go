@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -43,15 +44,14 @@ func (q queue) scan(ctx context.Context, db DB, id string, visit func(seq engine
 		if err != nil {
 			return err
 		}
-		for i := range results[1].Len() {
-			row := results[1].Fields(i, 2)
-			visit(row[0], text(row[1]))
+		for _, row := range query.RowsOf(results[1]) {
+			visit(row.At(0), row.Text(1))
 		}
-		page := results[0].Fields(0, 2)
-		if integer(page[0]) < queuePage || integer(page[1]) <= after {
+		page := query.FirstOf(results[0])
+		if page.Int(0) < queuePage || page.Int(1) <= after {
 			return nil
 		}
-		after = integer(page[1])
+		after = page.Int(1)
 	}
 }
 
@@ -171,14 +171,14 @@ func findIndexed(ctx context.Context, db DB, victims []*Victim) error {
 			return err
 		}
 		for i := range results {
-			for _, row := range rowsOf(&results[i], 5) {
-				switch v := at[text(row[0])]; {
+			for _, row := range query.RowsOf(results[i]) {
+				switch v := at[row.Text(0)]; {
 				case v == nil: // the table compares ids in its own way
 				case i < received.First:
-					v.events = append(v.events, row[1])
-					v.due = v.due || !row[2].IsNull() && integer(row[2]) <= now
-					v.sent = v.sent || !row[4].IsNull()
-					v.restarts = v.restarts || !row[3].IsNull()
+					v.events = append(v.events, row.At(1))
+					v.due = v.due || !row.At(2).IsNull() && row.Int(2) <= now
+					v.sent = v.sent || !row.At(4).IsNull()
+					v.restarts = v.restarts || !row.At(3).IsNull()
 				case i < reusable.First:
 					v.received = true
 				default:
@@ -202,8 +202,8 @@ func findTokens(ctx context.Context, db DB, v *Victim) error {
 		return err
 	}
 	for i := range results {
-		for _, row := range rowsOf(&results[i], 1) {
-			v.tokens = append(v.tokens, plan.LinkedTokens(text(row[0]))...)
+		for _, row := range query.RowsOf(results[i]) {
+			v.tokens = append(v.tokens, plan.LinkedTokens(row.Text(0))...)
 		}
 	}
 	return nil

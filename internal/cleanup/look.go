@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -56,13 +57,13 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 			if p, ok := posted[noticeKey(name, ending)]; ok {
 				expiry := now.UnixMicro() - p.keep
 				ask(finished(name, ending, p.through, expiry, 1), func(res *engine.Result) {
-					if oldest := integer(res.Fields(0, 2)[1]); oldest > 0 {
+					if oldest := query.FirstOf(*res).Int(1); oldest > 0 {
 						d.Late = max(d.Late, time.Duration(expiry-oldest)*time.Microsecond)
 					}
 				})
 			} else {
 				ask(finished(name, ending, 0, now.Add(-keptFor).UnixMicro(), Many+1), func(res *engine.Result) {
-					d.Kept = min(d.Kept+int(integer(res.Fields(0, 1)[0])), Many+1)
+					d.Kept = min(d.Kept+int(query.FirstOf(*res).Int(0)), Many+1)
 				})
 			}
 		}
@@ -71,7 +72,7 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 	for _, e := range allExpiring {
 		from, to := e.expired(now.Add(-e.grace))
 		ask(e.look(db, from, to, Many+1), func(res *engine.Result) {
-			if integer(res.Fields(0, 1)[0]) > Many {
+			if query.FirstOf(*res).Int(0) > Many {
 				unswept = append(unswept, e.name)
 			}
 		})
@@ -81,7 +82,7 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 		ask(engine.Statement{Name: "oldest snapshot", SQL: oldestSnapshot}, func(res *engine.Result) { report.Pinned = pinnedSnapshot(res) })
 	case db.Engine.Traits().Name == "sqlite":
 		ask(engine.Statement{Name: "database file", SQL: `SELECT file AS file FROM pragma_database_list WHERE name='main'`},
-			func(res *engine.Result) { report.Pinned = pinnedLog(text(res.Fields(0, 1)[0])) })
+			func(res *engine.Result) { report.Pinned = pinnedLog(query.FirstOf(*res).Text(0)) })
 	}
 	results, err := db.Query(ctx, stmts)
 	if err != nil {
@@ -120,8 +121,8 @@ func pinnedSnapshot(res *engine.Result) string {
 	if res.Len() == 0 {
 		return ""
 	}
-	row := res.Fields(0, 2)
-	return fmt.Sprintf("%s has held back vacuum for %d transactions", text(row[0]), integer(row[1]))
+	row := query.FirstOf(*res)
+	return fmt.Sprintf("%s has held back vacuum for %d transactions", row.Text(0), row.Int(1))
 }
 
 // longLog is far more than SQLite's log has between two checkpoints.

@@ -37,11 +37,11 @@ func (v *Victim) at() string {
 
 // Delete removes an execution with all that is its own, and reports whether it was still as expected.
 func Delete(ctx context.Context, db DB, v Victim) (bool, error) {
-	found, err := db.rows(ctx, 1, "definition", `SELECT definition_id AS definition FROM executions WHERE id=?`, engine.Text(v.ID))
+	found, err := db.rows(ctx, "definition", `SELECT definition_id AS definition FROM executions WHERE id=?`, engine.Text(v.ID))
 	if err != nil {
 		return false, fmt.Errorf("delete execution %q: %w", v.ID, err)
 	} else if len(found) > 0 {
-		v.Definition = text(found[0][0])
+		v.Definition = found[0].Text(0)
 	}
 	victims := []*Victim{&v}
 	if err = findAll(ctx, db, victims); err == nil {

@@ -174,11 +174,11 @@ func (r *Retention) page(ctx context.Context, db DB, after position, before time
 		parts = append(parts, `SELECT * FROM (SELECT `+id+` AS id,version AS version,commit_token AS token,quorate_moved AS moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
 			`' AND (quorate_moved,`+id+`)>(?2,`+behind+`) AND quorate_moved<?4 ORDER BY quorate_moved,`+id+` LIMIT ?5) q`)
 	}
-	rows, err := db.rows(ctx, 4, "expired executions", strings.Join(parts, " UNION ALL ")+` ORDER BY moved,id LIMIT ?5`,
+	rows, err := db.rows(ctx, "expired executions", strings.Join(parts, " UNION ALL ")+` ORDER BY moved,id LIMIT ?5`,
 		engine.Text(r.Definition), engine.Int(after.moved), engine.Text("-"+after.id), engine.Int(before.UnixMicro()), engine.Int(int64(size)))
 	victims := make([]*Victim, len(rows))
 	for i, row := range rows {
-		victims[i] = &Victim{ID: text(row[0]), Definition: r.Definition, Version: integer(row[1]), Token: new(text(row[2])), moved: integer(row[3])}
+		victims[i] = &Victim{ID: row.Text(0), Definition: r.Definition, Version: row.Int(1), Token: new(row.Text(2)), moved: row.Int(3)}
 	}
 	return victims, err
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -77,17 +78,17 @@ func (e expiring) sweep(ctx context.Context, db DB, from, to engine.Value, most 
 		if err != nil {
 			return 0, false, err
 		}
-		page := found[0].Fields(0, 2)
-		n := integer(page[0])
+		page := query.FirstOf(found[0])
+		n := page.Int(0)
 		if n == 0 {
 			return 0, false, nil
 		}
-		results, err := db.Exec(ctx, []engine.Statement{{Name: "sweep", SQL: remove, Args: []engine.Value{from, page[1], engine.Int(n)}}})
+		results, err := db.Exec(ctx, []engine.Statement{{Name: "sweep", SQL: remove, Args: []engine.Value{from, page.At(1), engine.Int(n)}}})
 		if err != nil {
 			return 0, false, err
 		}
 		if results[0].RowsAffected == n {
-			from = page[1]
+			from = page.At(1)
 		}
 		return int(results[0].RowsAffected), results[0].RowsAffected == int64(size), nil
 	})
@@ -172,16 +173,16 @@ func (s *Sweeper) sweepSome(ctx context.Context, db DB, most int) error {
 		for i, e := range allExpiring {
 			var n int
 			var err error
-			switch look := found[i].Fields(0, 2); {
+			switch look := query.FirstOf(found[i]); {
 			case e.isScattered(db):
-				if integer(look[0]) > 0 {
-					s.page = look[1]
+				if look.Int(0) > 0 {
+					s.page = look.At(1)
 				}
-				if !s.page.IsNull() && (integer(look[0]) > 0 || first) {
-					n, s.page, err = sweepKeyPages(ctx, db, s.at[i], ends[i], integer(s.page), min(most, sweepTurn))
+				if page, known := s.page.Int(); known && (look.Int(0) > 0 || first) {
+					n, s.page, err = sweepKeyPages(ctx, db, s.at[i], ends[i], page, min(most, sweepTurn))
 				}
 				more = more || n > 0 // other pages may have some too
-			case integer(look[0]) > 0:
+			case look.Int(0) > 0:
 				n, s.at[i], err = e.sweep(ctx, db, s.at[i], ends[i], min(most, sweepTurn))
 				more = more || n >= sweepTurn
 			default:

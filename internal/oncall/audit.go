@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/auditlog"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -61,9 +62,9 @@ func Receivers(ctx context.Context, s *store.Store, seqs []int64) (ids []string,
 	for _, seq := range seqs[:min(len(seqs), maxIDs)] {
 		args = append(args, engine.Int(seq))
 	}
-	rows, err := query(ctx, s, 1, `SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?`+strings.Repeat(",?", len(args)-1)+`) ORDER BY 1`, args...)
+	rows, err := query.Rows(ctx, s, statement, `SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?`+strings.Repeat(",?", len(args)-1)+`) ORDER BY 1`, args...)
 	for _, row := range rows {
-		ids = append(ids, text(row[0]))
+		ids = append(ids, row.Text(0))
 	}
 	return ids, err
 }
@@ -75,11 +76,11 @@ func changes(ctx context.Context, s *store.Store, q Query) (found []Change, err 
 		sql, args = sql+" AND "+contains("entry", "?"), append(args, engine.Text(string(quoted)))
 		q.Limit = auditlog.MaxChanges // the text may be in another field
 	}
-	rows, err := query(ctx, s, 2, sql+` ORDER BY idx DESC LIMIT ?`, append(args, engine.Int(int64(q.Limit)))...)
+	rows, err := query.Rows(ctx, s, statement, sql+` ORDER BY idx DESC LIMIT ?`, append(args, engine.Int(int64(q.Limit)))...)
 	for _, row := range rows {
 		var c Change
-		if json.Unmarshal([]byte(text(row[1])), &c) != nil || c.At.IsZero() {
-			found = append(found, Change{Error: fmt.Sprintf("entry %d is unreadable", integer(row[0]))})
+		if json.Unmarshal([]byte(row.Text(1)), &c) != nil || c.At.IsZero() {
+			found = append(found, Change{Error: fmt.Sprintf("entry %d is unreadable", row.Int(0))})
 		} else if q.Execution == "" || slices.Contains(c.Executions, q.Execution) {
 			found = append(found, c)
 		}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -78,24 +79,24 @@ func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
 	if q.Definition != "" {
 		sql, args = sql+` WHERE definition_id=?3`, append(args, engine.Text(q.Definition))
 	}
-	rows, err := queryOptional(ctx, s, "quorate_permits", 5, sql+` ORDER BY until<=?1,definition_id,name,group_id LIMIT ?2`, args...)
+	rows, err := queryOptional(ctx, s, "quorate_permits", sql+` ORDER BY until<=?1,definition_id,name,group_id LIMIT ?2`, args...)
 	if len(rows) == 0 {
 		return nil, err
 	}
-	holders, err := query(ctx, s, 2, holdersSQL, engine.Now(0))
+	holders, err := query.Rows(ctx, s, statement, holdersSQL, engine.Now(0))
 	if err != nil {
 		return nil, err
 	}
 	fences := make(map[string]int64)
 	for _, row := range holders {
-		fences[text(row[0])] = integer(row[1])
+		fences[row.Text(0)] = row.Int(1)
 	}
 	found := make([]Limit, len(rows))
 	for i, row := range rows {
 		l := &found[i]
-		l.DefinitionID, l.Name, l.Group = text(row[0]), text(row[1]), text(row[2])
+		l.DefinitionID, l.Name, l.Group = row.Text(0), row.Text(1), row.Text(2)
 		var stored ledger
-		if err := json.Unmarshal([]byte(text(row[3])), &stored); err != nil {
+		if err := json.Unmarshal([]byte(row.Text(3)), &stored); err != nil {
 			l.Err = err.Error()
 			continue
 		}
@@ -106,7 +107,7 @@ func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
 			}
 		}
 		l.Running, l.Interval = stored.Limit, stored.Interval
-		l.Reached = stored.Next/1000 > integer(row[4]) || l.Running > 0 && needed >= l.Running
+		l.Reached = stored.Next/1000 > row.Int(4) || l.Running > 0 && needed >= l.Running
 		for _, q := range stored.Queues {
 			if l.Reached && fences[fmt.Sprint(permitLocks, q.Lock)] == q.Fence {
 				l.Waiting += q.Waiting

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -44,36 +45,22 @@ func (l List[R]) Read(ctx context.Context, s *store.Store, q Query) (rows []R, m
 
 // Labels returns the labels that the application has given an execution.
 func Labels(ctx context.Context, s *store.Store, id string) (map[string]string, error) {
-	rows, err := query(ctx, s, 2, `SELECT name,value FROM quorate_labels WHERE execution_id=?`, engine.Text(id))
+	rows, err := query.Rows(ctx, s, statement, `SELECT name,value FROM quorate_labels WHERE execution_id=?`, engine.Text(id))
 	labels := make(map[string]string)
 	for _, row := range rows {
-		if name, value := text(row[0]), text(row[1]); value != "" && !strings.HasPrefix(name, ".") {
+		if name, value := row.Text(0), row.Text(1); value != "" && !strings.HasPrefix(name, ".") {
 			labels[name] = value
 		}
 	}
 	return labels, err
 }
 
-func query(ctx context.Context, s *store.Store, columns int, sql string, args ...engine.Value) ([][]engine.Value, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
-	defer cancel()
-	results, err := s.Engine().Query(ctx, engine.Linearizable, []engine.Statement{{Name: "on call", SQL: sql, Args: args}})
-	if err != nil {
-		return nil, err
-	}
-	if len(results) != 1 {
-		return nil, engine.ErrProtocol
-	}
-	rows := make([][]engine.Value, results[0].Len())
-	for i := range rows {
-		rows[i] = results[0].Fields(i, columns)
-	}
-	return rows, nil
-}
+// statement is the name of all that it sends.
+const statement = "on call"
 
-// queryOptional is query for a table that the first worker creates. Until then there are no rows.
-func queryOptional(ctx context.Context, s *store.Store, table string, columns int, sql string, args ...engine.Value) ([][]engine.Value, error) {
-	rows, err := query(ctx, s, columns, sql, args...)
+// queryOptional is query.Rows for a table that the first worker creates. Until then there are no rows.
+func queryOptional(ctx context.Context, s *store.Store, table, sql string, args ...engine.Value) ([]query.Row, error) {
+	rows, err := query.Rows(ctx, s, statement, sql, args...)
 	if !failure.Refused(err) {
 		return rows, err
 	}
@@ -81,25 +68,15 @@ func queryOptional(ctx context.Context, s *store.Store, table string, columns in
 	if s.Engine().Traits().Dialect == engine.PostgreSQL {
 		exists = `SELECT 1 AS found WHERE to_regclass(?) IS NOT NULL`
 	}
-	if found, err := query(ctx, s, 1, exists, engine.Text(table)); err == nil && len(found) == 0 {
+	if found, err := query.Rows(ctx, s, statement, exists, engine.Text(table)); err == nil && len(found) == 0 {
 		return nil, nil
 	}
-	return query(ctx, s, columns, sql, args...) // it may have been created meanwhile
+	return query.Rows(ctx, s, statement, sql, args...) // it may have been created meanwhile
 }
 
 // contains is the condition, in every dialect, that a column has a text in it.
 func contains(column, part string) string {
 	return "replace(" + column + "," + part + ",'')<>" + column
-}
-
-func text(v engine.Value) string {
-	s, _ := v.Bytes()
-	return s
-}
-
-func integer(v engine.Value) int64 {
-	n, _ := v.Int()
-	return n
 }
 
 const stamp = "2006-01-02 15:04:05 MST"

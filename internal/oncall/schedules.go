@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
@@ -40,21 +41,21 @@ func schedules(ctx context.Context, s *store.Store, q Query) (found []Schedule, 
 	sql := `SELECT due,seq,execution_id,definition_id,name,event FROM quorate_inbox WHERE ` + inboxrow.SQLTick(s.Traits().Dialect) +
 		` AND (due,seq)>(?,?) AND due+0>0 AND parked+0=0 AND ? IN ('',definition_id) ORDER BY due,seq LIMIT ?`
 	for due, seq := engine.Int(0), engine.Int(0); len(found) < q.Limit; {
-		rows, err := query(ctx, s, 6, sql, due, seq, engine.Text(q.Definition), engine.Int(page))
+		rows, err := query.Rows(ctx, s, statement, sql, due, seq, engine.Text(q.Definition), engine.Int(page))
 		if err != nil || len(rows) == 0 {
 			return found, err
 		}
 		ids := make([]string, len(rows))
 		for i, row := range rows {
-			due, seq, ids[i] = row[0], row[1], text(row[2])
+			due, seq, ids[i] = row.At(0), row.At(1), row.Text(2)
 		}
 		executions, err := s.LoadMany(ctx, ids...)
 		if err != nil && !errors.Is(err, store.ErrInvalidData) {
 			return nil, err
 		}
 		for i, row := range rows {
-			c := Schedule{ExecutionID: ids[i], DefinitionID: text(row[3]), Timer: text(row[4])}
-			if c.fill(executions[i], text(row[5])) {
+			c := Schedule{ExecutionID: ids[i], DefinitionID: row.Text(3), Timer: row.Text(4)}
+			if c.fill(executions[i], row.Text(5)) {
 				found = append(found, c)
 			}
 		}

@@ -47,23 +47,23 @@ const (
 )
 
 func workers(ctx context.Context, s *store.Store, q Query) ([]Worker, error) {
-	rows, err := queryOptional(ctx, s, "quorate_locks", 4, workersSQL, engine.Now(0))
+	rows, err := queryOptional(ctx, s, "quorate_locks", workersSQL, engine.Now(0))
 	if err != nil {
 		return nil, err
 	}
 	found := make(map[Worker]Worker)
 	for _, row := range rows {
-		key, slots := Worker{DefinitionID: strings.TrimPrefix(text(row[0]), "~")}, int(integer(row[3]))
+		key, slots := Worker{DefinitionID: strings.TrimPrefix(row.Text(0), "~")}, int(row.Int(3))
 		if slots > 0 { // its name ends in its number
 			key.DefinitionID = key.DefinitionID[:max(0, strings.LastIndexByte(key.DefinitionID, '/'))]
 		}
 		if key.DefinitionID = record.DefinitionOf(key.DefinitionID); q.Definition != "" && key.DefinitionID != q.Definition {
 			continue
 		}
-		key.Name, key.Identity = lease.Worker(text(row[1]))
+		key.Name, key.Identity = lease.Worker(row.Text(1))
 		w := cmp.Or(found[key], key)
 		w.Slots += slots
-		if ends := time.UnixMicro(integer(row[2])).UTC(); ends.After(w.LeaseEnds) {
+		if ends := time.UnixMicro(row.Int(2)).UTC(); ends.After(w.LeaseEnds) {
 			w.LeaseEnds = ends
 		}
 		found[key] = w

@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -54,11 +55,15 @@ func Read(ctx context.Context, s *store.Store, x *store.Execution, n int) (entri
 			return &store.InvalidDataError{ID: x.ID, Reason: fmt.Sprintf("entry %d of the journal: %v", place, why)}
 		}
 		if _, found := texts[int64(place)]; !found {
-			page, err := readPage(ctx, s, x.ID, place, min(n, place+pageRows))
+			page, err := query.Rows(ctx, s, "read journal", pageSQL, engine.Text(x.ID), engine.Int(int64(place)), engine.Int(int64(min(n, place+pageRows))))
 			if err != nil {
 				return nil, fmt.Errorf("read the journal of %q: %w", x.ID, err)
 			}
-			addMissing(texts, page)
+			for _, row := range page {
+				if _, buffered := texts[row.Int(0)]; !buffered {
+					texts[row.Int(0)] = row.Text(1)
+				}
+			}
 		}
 		text, found := texts[int64(place)]
 		if !found {
@@ -73,28 +78,4 @@ func Read(ctx context.Context, s *store.Store, x *store.Execution, n int) (entri
 		entries = append(entries, e)
 	}
 	return entries, nil
-}
-
-func addMissing(texts map[int64]string, page *engine.Result) {
-	for i := range page.Len() {
-		row := page.Fields(i, 2)
-		place, _ := row[0].Int()
-		if _, found := texts[place]; !found {
-			texts[place], _ = row[1].Bytes()
-		}
-	}
-}
-
-func readPage(ctx context.Context, s *store.Store, id string, from, to int) (*engine.Result, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
-	defer cancel()
-	args := []engine.Value{engine.Text(id), engine.Int(int64(from)), engine.Int(int64(to))}
-	results, err := s.Engine().Query(ctx, engine.Linearizable, []engine.Statement{{Name: "read journal", SQL: pageSQL, Args: args}})
-	if err != nil {
-		return nil, err
-	}
-	if len(results) != 1 {
-		return nil, engine.ErrProtocol
-	}
-	return &results[0], nil
 }

@@ -1,10 +1,12 @@
 package selection
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -35,7 +37,7 @@ func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 		}
 	} else if errors.Is(err, store.ErrInvalidData) {
 		n.Unreadable = err
-		x, err = loadColumns(ctx, f.Store().Sync().Engine(), id)
+		x, err = loadColumns(ctx, f.Store().Sync(), id)
 	}
 	if err != nil {
 		return n, err
@@ -53,17 +55,10 @@ func (n Named) Allows(a fleet.Action) bool {
 }
 
 // loadColumns reads what is stored outside the execution's JSON.
-func loadColumns(ctx context.Context, eng engine.Engine, id string) (*store.Execution, error) {
-	results, err := eng.Query(ctx, engine.Linearizable, []engine.Statement{{Name: "unreadable execution",
-		SQL: `SELECT definition_id AS definition_id,version AS version FROM executions WHERE id=?`, Args: []engine.Value{engine.Text(id)}}})
-	if err != nil {
-		return nil, err
+func loadColumns(ctx context.Context, s *store.Store, id string) (*store.Execution, error) {
+	row, err := query.First(ctx, s, "unreadable execution", `SELECT definition_id AS definition_id,version AS version FROM executions WHERE id=?`, engine.Text(id))
+	if row == nil {
+		return nil, cmp.Or[error](err, &store.NotFoundError{ID: id})
 	}
-	if len(results) == 0 || results[0].Len() == 0 {
-		return nil, &store.NotFoundError{ID: id}
-	}
-	row, x := results[0].Fields(0, 2), &store.Execution{ID: id}
-	x.DefinitionID, _ = row[0].Bytes()
-	x.Version, _ = row[1].Int()
-	return x, nil
+	return &store.Execution{ID: id, DefinitionID: row.Text(0), Version: row.Int(1)}, nil
 }

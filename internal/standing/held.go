@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -62,13 +63,13 @@ func HeldUp(ctx context.Context, s *store.Store, definitions []string, limit int
 			stmts[i] = engine.Statement{Name: "held-up runs", SQL: sql,
 				Args: []engine.Value{engine.Text(cmp.Or(after[name], first)), engine.Text(end), engine.Text(name), engine.Int(int64(limit) + 1)}}
 		}
-		results, err := query(ctx, s, stmts)
+		results, err := query.All(ctx, s, stmts...)
 		if err != nil {
 			return nil, false, fmt.Errorf("look for runs that are held up: %w", err)
 		}
 		var longer []string
 		for i, name := range definitions {
-			found := runsIn(&results[i], name)
+			found := runsIn(results[i], name)
 			if len(found) > limit {
 				last := found[limit].group
 				whole := slices.IndexFunc(found, func(r Run) bool { return r.group == last })
@@ -91,18 +92,12 @@ func HeldUp(ctx context.Context, s *store.Store, definitions []string, limit int
 	return slices.DeleteFunc(runs, func(r Run) bool { return !r.State.HoldsUp() }), more, nil
 }
 
-func runsIn(res *engine.Result, definition string) []Run {
-	runs := make([]Run, res.Len())
-	for i := range runs {
-		row, it := res.Fields(i, 4), store.Summary{DefinitionID: definition, Status: store.StatusRunning}
-		group, _ := row[0].Bytes()
-		it.ID, _ = row[1].Bytes()
-		it.Version, _ = row[2].Int()
-		summary, _ := row[3].Bytes()
+func runsIn(res engine.Result, definition string) (runs []Run) {
+	for _, row := range query.RowsOf(res) {
 		var fields [4]string // as the store writes them; a row of another shape has no position
-		_ = json.Unmarshal([]byte(summary), &fields)
-		it.ActivePath, it.Error = fields[1], fields[3]
-		runs[i] = Run{ExecutionID: it.ID, DefinitionID: definition, Position: record.PositionOf(&it), group: group}
+		_ = json.Unmarshal([]byte(row.Text(3)), &fields)
+		it := store.Summary{ID: row.Text(1), DefinitionID: definition, Status: store.StatusRunning, Version: row.Int(2), ActivePath: fields[1], Error: fields[3]}
+		runs = append(runs, Run{ExecutionID: it.ID, DefinitionID: definition, Position: record.PositionOf(&it), group: row.Text(0)})
 	}
 	return runs
 }
@@ -116,13 +111,9 @@ func NextError(ctx context.Context, s *store.Store, definition, after string) (s
 
 // NextErrorWith is NextError among those with any prefix.
 func NextErrorWith(ctx context.Context, s *store.Store, prefix, after string) (string, error) {
-	results, err := query(ctx, s, []engine.Statement{{Name: "next error", Args: []engine.Value{engine.Text(max(prefix, after)), engine.Text(prefix + string(utf8.MaxRune))},
-		SQL: `SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1`}})
-	if err != nil || results[0].Len() == 0 {
-		return "", err
-	}
-	next, _ := results[0].Fields(0, 1)[0].Bytes()
-	return next, nil
+	row, err := query.First(ctx, s, "next error", `SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1`,
+		engine.Text(max(prefix, after)), engine.Text(prefix+string(utf8.MaxRune)))
+	return row.Text(0), err
 }
 
 // HeldUpChild returns a child that a step holds up, of the first thousand that run; nil if there is none.
@@ -173,14 +164,4 @@ func Groups(runs []Run) (groups []Group) {
 		return 1
 	})
 	return groups
-}
-
-func query(ctx context.Context, s *store.Store, stmts []engine.Statement) ([]engine.Result, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
-	defer cancel()
-	results, err := s.Engine().Query(ctx, engine.Linearizable, stmts)
-	if err == nil && len(results) != len(stmts) {
-		return nil, engine.ErrProtocol
-	}
-	return results, err
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -29,11 +30,10 @@ type Report struct {
 
 // Definitions returns those that have executions, by one look into an index for each.
 func Definitions(ctx context.Context, s *store.Store) (names []string, _ error) {
-	results, err := query(ctx, s, []engine.Statement{{Name: "definitions", SQL: `WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM executions UNION ALL` +
-		` SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x<>''`}})
-	for i := 0; err == nil && i < results[0].Len(); i++ {
-		name, _ := results[0].Fields(i, 1)[0].Bytes()
-		names = append(names, name)
+	rows, err := query.Rows(ctx, s, "definitions", `WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM executions UNION ALL`+
+		` SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x<>''`)
+	for _, row := range rows {
+		names = append(names, row.Text(0))
 	}
 	return names, err
 }
@@ -81,16 +81,14 @@ func lookAtEndings(ctx context.Context, s *store.Store, definitions []string, re
 		}
 		stmts[i] = engine.Statement{Name: "latest endings", SQL: sql, Args: []engine.Value{engine.Text(name), since, engine.Int(endings)}}
 	}
-	results, err := query(ctx, s, stmts)
+	results, err := query.All(ctx, s, stmts...)
 	if err != nil {
 		return nil, err
 	}
 	reports := make(map[string]*Report)
 	for i, name := range definitions {
-		row := results[i].Fields(0, 2)
-		ended, _ := row[0].Int()
-		failed, _ := row[1].Int()
-		reports[name] = &Report{Ended: int(ended), Failed: int(failed)}
+		row := query.FirstOf(results[i])
+		reports[name] = &Report{Ended: int(row.Int(0)), Failed: int(row.Int(1))}
 	}
 	return reports, nil
 }

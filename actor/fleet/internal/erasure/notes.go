@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -22,12 +23,12 @@ var (
 func (e *Erasure) readNotes(ctx context.Context) (map[string]bool, error) {
 	noted := make(map[string]bool)
 	for after := ""; ; {
-		rows, err := e.query(ctx, 1, engine.Statement{
-			Name: "unfinished erasure", Args: []engine.Value{e.Target.key(), bound(after)},
+		rows, err := e.query(ctx, engine.Statement{
+			Name: "unfinished erasure", Args: []engine.Value{e.Target.key(), query.Bound(after)},
 			SQL: fmt.Sprintf(`SELECT execution_id AS id FROM quorate_erasing WHERE target=? AND execution_id>substr(?,2) ORDER BY execution_id LIMIT %d`, page),
 		})
 		for _, row := range rows {
-			after = text(row[0])
+			after = row.Text(0)
 			noted[after] = false
 		}
 		if len(rows) < page {

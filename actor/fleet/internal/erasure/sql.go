@@ -7,35 +7,28 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/cleanup"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The conditions of the inbox's indexes by definition and by execution.
-const (
-	plain   = `due=0 AND parked=0`
-	lasting = `(name IS NOT NULL OR due>0 OR parked=1)`
-)
+const plain, lasting = inboxrow.SQLPlain, inboxrow.SQLLasting
 
 // page is how many rows a request returns.
 const page = 1000
 
 func (e *Erasure) dialect() engine.Dialect { return e.db.Engine.Traits().Dialect }
 
-// query returns n values of each row of all statements.
-func (e *Erasure) query(ctx context.Context, n int, stmts ...engine.Statement) (rows [][]engine.Value, _ error) {
+// query returns the rows of all statements.
+func (e *Erasure) query(ctx context.Context, stmts ...engine.Statement) ([]query.Row, error) {
 	if len(stmts) == 0 {
 		return nil, nil
 	}
 	results, err := e.db.Query(ctx, stmts)
-	for at := range results {
-		for i := range results[at].Len() {
-			rows = append(rows, results[at].Fields(i, n))
-		}
-	}
-	return rows, err
+	return query.RowsOf(results...), err
 }
 
 // forIDs returns the statements of a text whose rows are an id, behind the values in front.
@@ -47,13 +40,6 @@ func (e *Erasure) forIDs(t *plan.Text, ids []string, front ...engine.Value) []en
 	}
 	return rows.Emit(nil, &traits)
 }
-
-func text(v engine.Value) string { s, _ := v.Bytes(); return s }
-
-func integer(v engine.Value) int64 { n, _ := v.Int(); return n }
-
-// bound is for substr(?,2), since rqlite would take some texts for blobs.
-func bound(text string) engine.Value { return engine.Text("-" + text) }
 
 // owners are the tables with an index by id whose rows may be there without an execution.
 var owners = []struct{ table, id, where string }{
@@ -72,24 +58,24 @@ func (s *survey) listCovered(ctx context.Context) error {
 			stmt := engine.Statement{Name: "erased ids", SQL: fmt.Sprintf(`SELECT %s AS id FROM %s WHERE %s AND %s=? LIMIT 1`, id, o.table, o.where, id), Args: []engine.Value{engine.Text(from)}}
 			if s.Target.Prefix {
 				stmt.SQL = fmt.Sprintf(`SELECT %s AS id FROM %s WHERE %s AND %[1]s>=substr(?,2) AND %[1]s<substr(?,2) ORDER BY %[1]s LIMIT %[4]d`, id, o.table, o.where, page)
-				stmt.Args = []engine.Value{bound(from), bound(s.Target.end())}
+				stmt.Args = []engine.Value{query.Bound(from), query.Bound(s.Target.end())}
 			}
-			rows, err := s.query(ctx, 1, stmt)
+			rows, err := s.query(ctx, stmt)
 			if err != nil {
 				return err
 			}
 			for _, row := range rows {
-				if id := text(row[0]); s.Target.covers(id) && s.addRoot(id) != nil {
+				if id := row.Text(0); s.Target.covers(id) && s.addRoot(id) != nil {
 					s.byID[id].listed = true
 				}
 			}
 			if more = len(rows) == page && s.roots <= maxRoots; more {
-				from = text(rows[page-1][0]) + "\x01"
+				from = rows[page-1].Text(0) + "\x01"
 			}
 		}
 	}
-	rows, err := s.query(ctx, 1, engine.Statement{
-		Name: "erased children", Args: []engine.Value{bound(s.Target.Text), bound(s.Target.end())},
+	rows, err := s.query(ctx, engine.Statement{
+		Name: "erased children", Args: []engine.Value{query.Bound(s.Target.Text), query.Bound(s.Target.end())},
 		SQL: fmt.Sprintf(`SELECT execution_id AS id FROM quorate_labels WHERE `+isParent+` AND value>=substr(?,2) AND value<substr(?,2) ORDER BY value,execution_id LIMIT %d`, maxChildren),
 	})
 	s.addChildren(rows)
@@ -106,14 +92,14 @@ var labelled = plan.NewText("erased children", fmt.Sprintf(`SELECT execution_id 
 // findChildren adds those that have begun.
 func (s *survey) findChildren(ctx context.Context, of []*victim) error {
 	parents := slices.DeleteFunc(slices.Clone(of), func(v *victim) bool { return !v.whole || s.Target.covers(v.id) }) // listCovered has those
-	rows, err := s.query(ctx, 1, s.forIDs(labelled, idsOf(parents))...)
+	rows, err := s.query(ctx, s.forIDs(labelled, idsOf(parents))...)
 	s.addChildren(rows)
 	return err
 }
 
-func (s *survey) addChildren(rows [][]engine.Value) {
+func (s *survey) addChildren(rows []query.Row) {
 	for _, row := range rows {
-		v := s.add(text(row[0]))
+		v := s.add(row.Text(0))
 		v.whole, v.listed = true, true
 	}
 	s.full = s.full || len(rows) >= maxChildren
@@ -122,13 +108,13 @@ func (s *survey) addChildren(rows [][]engine.Value) {
 // claimRows claims the children that a parent has in rows of their own.
 func (s *survey) claimRows(ctx context.Context, parent string) error {
 	for after := int64(0); ; {
-		rows, err := s.query(ctx, 2, engine.Statement{
+		rows, err := s.query(ctx, engine.Statement{
 			Name: "erased children", Args: []engine.Value{engine.Text(parent), engine.Int(after)},
 			SQL: fmt.Sprintf(`SELECT child_id AS id,place AS place FROM quorate_children WHERE parent_id=? AND place>? ORDER BY place LIMIT %d`, page),
 		})
 		for _, row := range rows {
-			s.claim(text(row[0]))
-			after = integer(row[1])
+			s.claim(row.Text(0))
+			after = row.Int(1)
 		}
 		if len(rows) < page {
 			return err
@@ -147,11 +133,11 @@ var rowsOf = plan.NewText("erased executions", `SELECT id AS id,definition_id AS
 	`CASE WHEN CAST(data AS TEXT) LIKE '%"`+string(record.RunningChildren)+`"%' THEN 1 END AS children FROM executions WHERE id IN ({?})`)
 
 func (e *Erasure) readRows(ctx context.Context, ids []string) (map[string]*row, error) {
-	found, err := e.query(ctx, 5, e.forIDs(rowsOf, ids)...)
+	found, err := e.query(ctx, e.forIDs(rowsOf, ids)...)
 	rows := make(map[string]*row)
 	for _, values := range found {
-		status, hasParent := strings.CutSuffix(text(values[3]), "+")
-		rows[text(values[0])] = &row{text(values[1]), integer(values[2]), store.Status(status).Finished(), hasParent, !values[4].IsNull()}
+		status, hasParent := strings.CutSuffix(values.Text(3), "+")
+		rows[values.Text(0)] = &row{values.Text(1), values.Int(2), store.Status(status).Finished(), hasParent, !values.At(4).IsNull()}
 	}
 	return rows, err
 }
@@ -169,12 +155,12 @@ func selectEvents(d engine.Dialect) string {
 		`CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"` + record.WakeKind + `"%' THEN 1 END AS wake FROM quorate_inbox WHERE `
 }
 
-func eventOf(values []engine.Value) event {
-	return event{cleanup.Event{Seq: integer(values[0]), ID: text(values[1])}, text(values[2]), text(values[3]), integer(values[4]) == 1, !values[5].IsNull()}
+func eventOf(values query.Row) event {
+	return event{cleanup.Event{Seq: values.Int(0), ID: values.Text(1)}, values.Text(2), values.Text(3), values.Int(4) == 1, !values.At(5).IsNull()}
 }
 
 func (e *Erasure) lastingOf(ctx context.Context, ids []string) (events []event, _ error) {
-	rows, err := e.query(ctx, 6, e.forIDs(plan.NewText("erased events", selectEvents(e.dialect())+lasting+` AND execution_id IN ({?})`), ids)...)
+	rows, err := e.query(ctx, e.forIDs(plan.NewText("erased events", selectEvents(e.dialect())+lasting+` AND execution_id IN ({?})`), ids)...)
 	for _, values := range rows {
 		events = append(events, eventOf(values))
 	}
@@ -185,17 +171,17 @@ func (e *Erasure) lastingOf(ctx context.Context, ids []string) (events []event, 
 // next. No index has the plain ones by execution, nor any by the parent that it names.
 func (e *Erasure) scanInbox(ctx context.Context, visit func(event)) error {
 	for definition := ""; ; {
-		rows, err := e.query(ctx, 1, engine.Statement{
-			Name: "erased events", Args: []engine.Value{bound(definition)},
+		rows, err := e.query(ctx, engine.Statement{
+			Name: "erased events", Args: []engine.Value{query.Bound(definition)},
 			SQL: `SELECT definition_id AS definition FROM quorate_inbox WHERE ` + plain + ` AND definition_id>substr(?,2) ORDER BY definition_id,seq LIMIT 1`,
 		})
 		if err != nil {
 			return err
-		} else if len(rows) == 0 || text(rows[0][0]) <= definition {
+		} else if len(rows) == 0 || rows[0].Text(0) <= definition {
 			break
 		}
-		definition = text(rows[0][0])
-		if err := e.scan(ctx, plain+` AND `+plan.BehindInDefinition(e.dialect(), "substr(?2,2)", "?1")+` ORDER BY definition_id,seq`, visit, bound(definition)); err != nil {
+		definition = rows[0].Text(0)
+		if err := e.scan(ctx, plain+` AND `+plan.BehindInDefinition(e.dialect(), "substr(?2,2)", "?1")+` ORDER BY definition_id,seq`, visit, query.Bound(definition)); err != nil {
 			return err
 		}
 	}
@@ -215,10 +201,10 @@ func (e *Erasure) scanInbox(ctx context.Context, visit func(event)) error {
 func (e *Erasure) scan(ctx context.Context, where string, visit func(event), args ...engine.Value) error {
 	sql := fmt.Sprint(selectEvents(e.dialect()), where, ` LIMIT `, page)
 	for after := int64(0); ; {
-		rows, err := e.query(ctx, 6, engine.Statement{Name: "erased events", SQL: sql, Args: append([]engine.Value{engine.Int(after)}, args...)})
+		rows, err := e.query(ctx, engine.Statement{Name: "erased events", SQL: sql, Args: append([]engine.Value{engine.Int(after)}, args...)})
 		for _, values := range rows {
 			visit(eventOf(values))
-			after = integer(values[0])
+			after = values.Int(0)
 		}
 		if len(rows) < page {
 			return err

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -22,20 +23,18 @@ func (q Events) Later(ctx context.Context, after int64, thorough bool) (seqs []i
 		` UNION ALL SELECT seq,2 FROM quorate_inbox WHERE execution_id=?1 AND ` + lasting +
 		` AND definition_id=?2 AND parked+0=0 AND coalesce(name,'')='' AND due+0<=?5`
 	for {
-		res, err := query(ctx, q.Store, "later events", sql,
+		rows, err := query.Rows(ctx, q.Store, "later events", sql,
 			engine.Text(q.ID), engine.Text(q.Definition), engine.Int(after), engine.Int(laterPage), engine.Int(time.Now().UnixMilli()))
 		if err != nil {
 			return nil, false, err
 		}
 		var parts [timed + 1][]int64
-		for i := range res.Len() {
-			row := res.Fields(i, 2)
-			seq, _ := row[0].Int()
-			part, ok := row[1].Int()
+		for _, row := range rows {
+			part, ok := row.At(1).Int()
 			if !ok || part < own || part > timed {
 				return nil, false, engine.ErrProtocol
 			}
-			parts[part] = append(parts[part], seq)
+			parts[part] = append(parts[part], row.Int(0))
 		}
 		if seqs, all = append(seqs, parts[own]...), parts[pageEnd] == nil; all {
 			seqs = append(seqs, parts[timed]...)

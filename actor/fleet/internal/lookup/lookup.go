@@ -5,21 +5,16 @@ package lookup
 import (
 	"context"
 	"errors"
-	"fmt"
-	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The conditions of the inbox's indexes by definition and by execution.
-const (
-	plain   = `due=0 AND parked=0`
-	lasting = `(name IS NOT NULL OR due>0 OR parked=1)`
-)
+const plain, lasting = inboxrow.SQLPlain, inboxrow.SQLLasting
 
 // Events selects the events that wait for one execution. The entries that it finds say nothing
 // about attempts, but for ExhaustedAfter.
@@ -71,7 +66,7 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 		if q.Definition != "" {
 			args = append(args, engine.Text(q.Definition))
 		}
-		res, err := query(ctx, q.Store, "find event", sql, args...)
+		rows, err := query.Rows(ctx, q.Store, "find event", sql, args...)
 		if errors.Is(err, store.ErrTooLarge) && limit > 1 {
 			limit = 1
 			continue
@@ -79,57 +74,42 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 		if err != nil {
 			return nil, err
 		}
-		for i := range res.Len() {
-			e := q.entry(res.Fields(i, 8))
+		for _, row := range rows {
+			e := q.entry(row)
 			if match(e) {
 				return e, nil
 			}
 			after = e.Seq
 		}
-		if res.Len() < limit {
+		if len(rows) < limit {
 			return nil, nil
 		}
 		limit = min(2*limit, page)
 	}
 }
 
-func (q Events) entry(row []engine.Value) *store.InboxEntry {
-	e := &store.InboxEntry{Send: store.Send{ExecutionID: q.ID}}
-	e.Seq, _ = row[0].Int()
-	e.DefinitionID, _ = row[1].Bytes()
-	if due, _ := row[2].Int(); due == passed {
-		e.Passed = true
-	} else if due > 0 {
+func (q Events) entry(row query.Row) *store.InboxEntry {
+	e := &store.InboxEntry{Seq: row.Int(0), Send: store.Send{DefinitionID: row.Text(1), ExecutionID: q.ID, Name: row.Text(3)},
+		Passed: row.Int(2) == passed, Parked: row.Int(4) == 1, Replayed: row.Int(6) == 1, ExhaustedAfter: int(row.Int(7))}
+	if due := row.Int(2); due > 0 && !e.Passed {
 		e.At = time.UnixMilli(due)
 	}
-	e.Name, _ = row[3].Bytes()
-	parked, _ := row[4].Int()
-	e.Parked = parked == 1
-	replayed, _ := row[6].Int()
-	e.Replayed = replayed == 1
-	exhausted, _ := row[7].Int()
-	e.ExhaustedAfter = int(exhausted)
-	text, _ := row[5].Bytes()
-	e.Err = e.Event.UnmarshalJSON([]byte(text))
+	e.Err = e.Event.UnmarshalJSON([]byte(row.Text(5)))
 	return e
 }
 
 // MayBeDue reports whether a plain event waits for any execution of the definition, or another one
 // that is not parked for this execution.
 func (q Events) MayBeDue(ctx context.Context) (bool, error) {
-	res, err := query(ctx, q.Store, "any event", `SELECT 1 AS found WHERE EXISTS(SELECT 1 FROM quorate_inbox WHERE definition_id=?1 AND `+plain+`)`+
+	found, err := query.First(ctx, q.Store, "any event", `SELECT 1 AS found WHERE EXISTS(SELECT 1 FROM quorate_inbox WHERE definition_id=?1 AND `+plain+`)`+
 		` OR EXISTS(SELECT 1 FROM quorate_inbox WHERE execution_id=?2 AND `+lasting+` AND definition_id=?1 AND parked+0=0)`, engine.Text(q.Definition), engine.Text(q.ID))
-	return err == nil && res.Len() > 0, err
+	return found != nil, err
 }
 
 // LastSeq returns the highest number in the inbox, or 0.
 func LastSeq(ctx context.Context, s *store.Store) (int64, error) {
-	res, err := query(ctx, s, "last event", `SELECT coalesce(max(seq),0) AS seq FROM quorate_inbox`)
-	if err != nil {
-		return 0, err
-	}
-	seq, _ := res.Fields(0, 1)[0].Int()
-	return seq, nil
+	row, err := query.First(ctx, s, "last event", `SELECT coalesce(max(seq),0) AS seq FROM quorate_inbox`)
+	return row.Int(0), err
 }
 
 // Row is an execution as it is stored, whether or not its JSON is valid.
@@ -141,55 +121,7 @@ type Row struct {
 
 // Execution returns the row of an execution. Its Version is 0 if there is none, or if that column
 // is not a number.
-func Execution(ctx context.Context, s *store.Store, id string) (row Row, err error) {
-	res, err := query(ctx, s, "raw execution", `SELECT definition_id,version,data FROM executions WHERE id=?`, engine.Text(id))
-	if err != nil || res.Len() == 0 {
-		return row, err
-	}
-	values := res.Fields(0, 3)
-	row.Definition, _ = values[0].Bytes()
-	if version, ok := values[1].Int(); ok {
-		row.Version = version
-	}
-	row.Data, _ = values[2].Bytes()
-	return row, nil
-}
-
-// HasOldMember reports whether a process of a release before store schema 4 takes part in the slots
-// of that name.
-func HasOldMember(ctx context.Context, s *store.Store, slots string) (bool, error) {
-	// A member whose lease has just ended may be about to come back.
-	res, err := query(ctx, s, "members", `SELECT token FROM quorate_rwlock_holders WHERE name=? AND kind='r' AND deadline_us>?`,
-		engine.Text("~"+slots), engine.Now(-time.Minute))
-	if err != nil {
-		return false, err
-	}
-	for i := range res.Len() {
-		if token, _ := res.Fields(i, 1)[0].Text(); !strings.HasPrefix(token, lease.TokenPrefix) {
-			return true, nil
-		}
-	}
-	return false, nil
-}
-
-func query(ctx context.Context, s *store.Store, name, sql string, args ...engine.Value) (*engine.Result, error) {
-	results, err := queryAll(ctx, s, engine.Statement{Name: name, SQL: sql, Args: args})
-	if err != nil {
-		return nil, err
-	}
-	return &results[0], nil
-}
-
-// queryAll runs statements on one state.
-func queryAll(ctx context.Context, s *store.Store, stmts ...engine.Statement) ([]engine.Result, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
-	defer cancel()
-	results, err := s.Engine().Query(ctx, engine.Linearizable, stmts)
-	if err == nil && len(results) != len(stmts) {
-		err = engine.ErrProtocol
-	}
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", stmts[0].Name, err)
-	}
-	return results, nil
+func Execution(ctx context.Context, s *store.Store, id string) (Row, error) {
+	row, err := query.First(ctx, s, "raw execution", `SELECT definition_id,version,data FROM executions WHERE id=?`, engine.Text(id))
+	return Row{Definition: row.Text(0), Version: row.Int(1), Data: row.Text(2)}, err
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -24,7 +25,7 @@ func (q OfMany) Find(ctx context.Context) (refs []Ref, _ error) {
 	args := []engine.Value{engine.Text(q.Definition), engine.Int(0)}
 	places := make([]string, len(q.IDs))
 	for i, id := range q.IDs {
-		args = append(args, text(id))
+		args = append(args, query.Bound(id))
 		places[i] = "substr(?" + strconv.Itoa(len(args)) + ",2)"
 	}
 	wanted := ` AND seq+0>?2 AND execution_id IN (` + strings.Join(places, ",") + `)`
@@ -35,11 +36,11 @@ func (q OfMany) Find(ctx context.Context) (refs []Ref, _ error) {
 	sql := selectRefs + `(` + from + plain + ` AND definition_id=?1 AND name IS NULL` + wanted +
 		` UNION ALL ` + from + lasting + ` AND definition_id||''=?1` + wanted + `) q ORDER BY q.seq+0 LIMIT ` + strconv.Itoa(scanPage)
 	for {
-		res, err := query(ctx, q.Store, "events of many", sql, args...)
+		rows, err := query.Rows(ctx, q.Store, "events of many", sql, args...)
 		if err != nil {
 			return nil, err
 		}
-		if refs = append(refs, refsIn(res)...); res.Len() < scanPage {
+		if refs = append(refs, refsIn(rows)...); len(rows) < scanPage {
 			return refs, nil
 		}
 		args[1] = engine.Int(refs[len(refs)-1].Seq)

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -70,8 +71,8 @@ func (q *Unstarted) prefersAside(ctx context.Context) (bool, error) {
 	if q.Definition != "" {
 		condition, args = condition+` AND `+plan.BehindInDefinition(q.Store.Traits().Dialect, "?1", "0"), []engine.Value{engine.Text(q.Definition)}
 	}
-	res, err := query(ctx, q.Store, "queued events", `SELECT seq AS seq FROM quorate_inbox WHERE `+condition+` ORDER BY definition_id,seq LIMIT 1 OFFSET `+strconv.Itoa(manyAside), args...)
-	return err == nil && res.Len() == 0, err
+	beyond, err := query.First(ctx, q.Store, "queued events", `SELECT seq AS seq FROM quorate_inbox WHERE `+condition+` ORDER BY definition_id,seq LIMIT 1 OFFSET `+strconv.Itoa(manyAside), args...)
+	return err == nil && beyond == nil, err
 }
 
 // scanIndex goes through all events of an index by definition, which is named by its condition.
@@ -93,12 +94,9 @@ func (q *Unstarted) eachDefinition(ctx context.Context, index string, visit func
 		return visit(q.Definition)
 	}
 	for name := ""; ; {
-		res, err := query(ctx, q.Store, "definitions", `SELECT min(definition_id) AS next FROM quorate_inbox WHERE `+index+` AND definition_id>substr(?,2)`, text(name))
-		if err != nil {
+		row, err := query.First(ctx, q.Store, "definitions", `SELECT min(definition_id) AS next FROM quorate_inbox WHERE `+index+` AND definition_id>substr(?,2)`, query.Bound(name))
+		if name = row.Text(0); name == "" {
 			return err
-		}
-		if name, _ = res.Fields(0, 1)[0].Bytes(); name == "" {
-			return nil
 		}
 		if err := visit(name); err != nil {
 			return err
@@ -117,17 +115,16 @@ func (q *Unstarted) page(ctx context.Context, index, definition string, after in
 		` AND ` + index + ` ORDER BY ` + order + ` LIMIT ` + strconv.Itoa(n) + `) q`
 	args := []engine.Value{engine.Text(definition), engine.Int(after)}
 	within, all := q.within(args)
-	results, err := queryAll(ctx, q.Store,
+	results, err := query.All(ctx, q.Store,
 		engine.Statement{Name: "queued events", SQL: `SELECT count(*) AS n,max(q.seq) AS last FROM ` + page, Args: args},
 		engine.Statement{Name: "queued events", SQL: selectRefs + page + ` WHERE CASE WHEN ` + within + ` THEN ` + isUnstarted + ` END`, Args: all})
 	if err != nil {
 		return nil, 0, err
 	}
-	read := results[0].Fields(0, 2)
-	if count, _ := read[0].Int(); count == int64(n) {
-		last, _ = read[1].Int()
+	if read := query.FirstOf(results[0]); read.Int(0) == int64(n) {
+		last = read.Int(1)
 	}
-	return refsIn(&results[1]), last, nil
+	return refsIn(query.RowsOf(results[1])), last, nil
 }
 
 // scanLasting goes through the index by execution, in which timers lie between the others.
@@ -136,22 +133,22 @@ func (q *Unstarted) scanLasting(ctx context.Context, visit func([]Ref)) error {
 	for page := *q; ; {
 		page.Last = q.Last
 		within, args := page.within(nil)
-		end, err := query(ctx, q.Store, "queued events", `SELECT q.execution_id AS id FROM `+from+within+` ORDER BY q.execution_id LIMIT 1 OFFSET `+strconv.Itoa(scanPage), args...)
+		end, err := query.First(ctx, q.Store, "queued events", `SELECT q.execution_id AS id FROM `+from+within+` ORDER BY q.execution_id LIMIT 1 OFFSET `+strconv.Itoa(scanPage), args...)
 		if err != nil {
 			return err
 		}
-		if end.Len() > 0 {
-			page.Last, _ = end.Fields(0, 1)[0].Bytes()
+		if end != nil {
+			page.Last = end.Text(0)
 		}
 		if within, args = page.within(nil); q.Definition != "" {
 			args = append(args, engine.Text(q.Definition))
 			within += ` AND q.definition_id=?` + strconv.Itoa(len(args))
 		}
-		res, err := query(ctx, q.Store, "queued events", selectRefs+from+within+` AND `+isUnstarted+` ORDER BY q.execution_id`, args...)
+		rows, err := query.Rows(ctx, q.Store, "queued events", selectRefs+from+within+` AND `+isUnstarted+` ORDER BY q.execution_id`, args...)
 		if err != nil {
 			return err
 		}
-		if visit(refsIn(res)); end.Len() == 0 || page.Last <= page.After {
+		if visit(refsIn(rows)); end == nil || page.Last <= page.After {
 			return nil
 		}
 		page.After = page.Last
@@ -162,7 +159,7 @@ func (q *Unstarted) scanLasting(ctx context.Context, visit func([]Ref)) error {
 // SQLite's index search uses only one.
 func (q *Unstarted) within(args []engine.Value) (string, []engine.Value) {
 	compare := func(operator, id string) string {
-		args = append(args[:len(args):len(args)], text(id))
+		args = append(args[:len(args):len(args)], query.Bound(id))
 		return fmt.Sprintf("q.execution_id%ssubstr(?%d,2)", operator, len(args))
 	}
 	operator, id := ">", q.After
@@ -176,18 +173,10 @@ func (q *Unstarted) within(args []engine.Value) (string, []engine.Value) {
 	return condition, args
 }
 
-// text is the argument for substr(?,2). Without the dash, rqlite takes some texts for blobs.
-func text(s string) engine.Value { return engine.Text("-" + s) }
-
-func refsIn(res *engine.Result) []Ref {
-	refs := make([]Ref, res.Len())
-	for i := range refs {
-		row, r := res.Fields(i, 4), &refs[i]
-		r.Definition, _ = row[0].Bytes()
-		r.ID, _ = row[1].Bytes()
-		r.Seq, _ = row[2].Int()
-		parked, _ := row[3].Int()
-		r.Parked = parked == 1
+func refsIn(rows []query.Row) []Ref {
+	refs := make([]Ref, len(rows))
+	for i, row := range rows {
+		refs[i] = Ref{Definition: row.Text(0), ID: row.Text(1), Seq: row.Int(2), Parked: row.Int(3) == 1}
 	}
 	return refs
 }

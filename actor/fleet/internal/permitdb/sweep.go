@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -46,20 +47,15 @@ func sweepPage(ctx context.Context, s *store.Store, after rowKey) (last rowKey, 
 	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
 	defer cancel()
 	unused := engine.Now(-sweepInterval)
-	results, _, err := query(ctx, s.Engine(), engine.Statement{Name: "sweep permits", SQL: pageSQL, Args: append(after[:], unused, engine.Int(sweepRows))})
-	if err != nil {
-		return last, false, err
-	}
+	rows, err := query.Rows(ctx, s, "sweep permits", pageSQL, append(after[:], unused, engine.Int(sweepRows))...)
 	var removals []engine.Statement
-	for i := range results[0].Len() {
-		row := results[0].Fields(i, 4)
-		last = rowKey(row)
-		if isUnused, _ := row[3].Int(); isUnused == 1 {
+	for _, row := range rows {
+		if last = (rowKey{row.At(0), row.At(1), row.At(2)}); row.Int(3) == 1 {
 			removals = append(removals, engine.Statement{Name: "sweep permits", SQL: removeSQL, Args: append(last[:], unused)})
 		}
 	}
 	if len(removals) > 0 {
 		_, err = s.Engine().Exec(ctx, removals)
 	}
-	return last, err == nil && results[0].Len() == sweepRows, err
+	return last, err == nil && len(rows) == sweepRows, err
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -54,21 +55,16 @@ func argsOf(k permit.Key, more ...engine.Value) []engine.Value {
 	return append([]engine.Value{stored(k.Definition), stored(k.Name), stored(k.Group)}, more...)
 }
 
-// query runs statements, and returns their results and the database's time.
-func query(ctx context.Context, eng engine.Engine, stmts ...engine.Statement) ([]engine.Result, time.Time, error) {
-	results, err := eng.Query(ctx, engine.Linearizable, append(stmts, nowStatement))
-	if err != nil {
-		return nil, time.Time{}, err
+// read runs statements, and returns their results and the database's time.
+func read(ctx context.Context, s *store.Store, stmts ...engine.Statement) ([]engine.Result, time.Time, error) {
+	results, err := query.All(ctx, s, append(stmts, nowStatement)...)
+	if err != nil || results[len(stmts)].Len() != 1 {
+		return nil, time.Time{}, cmp.Or(err, engine.ErrProtocol)
 	}
-	if len(results) != len(stmts)+1 || results[len(stmts)].Len() != 1 {
-		return nil, time.Time{}, engine.ErrProtocol
-	}
-	now, _ := results[len(stmts)].Fields(0, 1)[0].Int()
-	return results, time.UnixMicro(now), nil
+	return results, time.UnixMicro(query.FirstOf(results[len(stmts)]).Int(0)), nil
 }
 
-func decode(v engine.Value, l *permit.Ledger) error {
-	text, _ := v.Bytes()
+func decode(text string, l *permit.Ledger) error {
 	if err := json.Unmarshal([]byte(text), l); err != nil {
 		return fmt.Errorf("a row of quorate_permits is damaged: %w", err)
 	}
@@ -81,15 +77,13 @@ func (t *table) Read(keys []permit.Key) (rows []permit.Row, now time.Time, err e
 		stmts[i] = engine.Statement{Name: "permits", SQL: readSQL, Args: argsOf(k)}
 	}
 	var results []engine.Result
-	results, t.now, err = query(t.ctx, t.store.Engine(), stmts...)
+	results, t.now, err = read(t.ctx, t.store, stmts...)
 	rows = make([]permit.Row, len(keys))
 	for i := 0; i < len(rows) && err == nil; i++ {
 		if rows[i].Key = keys[i]; results[i].Len() > 0 {
-			fields := results[i].Fields(0, 3)
-			rows[i].Version, _ = fields[0].Bytes()
-			until, _ := fields[2].Int()
-			rows[i].Aging = time.UnixMicro(until).Sub(t.now) < accountLife/2
-			if err := decode(fields[1], &rows[i].Ledger); err != nil {
+			fields := query.FirstOf(results[i])
+			rows[i].Version, rows[i].Aging = fields.Text(0), time.UnixMicro(fields.Int(2)).Sub(t.now) < accountLife/2
+			if err := decode(fields.Text(1), &rows[i].Ledger); err != nil {
 				rows[i].Err = fmt.Errorf("limit %q of %s, group %q: %w", keys[i].Name, keys[i].Definition, keys[i].Group, err)
 			}
 		}
@@ -143,21 +137,19 @@ type Use struct {
 
 // Reached returns limits of a definition that hold events back, of the first thousand in use.
 func Reached(ctx context.Context, s *store.Store, definition string) (reached []Use, err error) {
-	results, now, err := query(ctx, s.Engine(), engine.Statement{Name: "reached limits", SQL: inUseSQL, Args: []engine.Value{stored(definition), engine.Now(0)}})
+	results, now, err := read(ctx, s, engine.Statement{Name: "reached limits", SQL: inUseSQL, Args: []engine.Value{stored(definition), engine.Now(0)}})
 	if failure.Refused(err) {
 		return nil, nil // no fleet of this release has made the table yet
 	}
 	for i := 0; err == nil && i < results[0].Len(); i++ {
 		var l permit.Ledger
-		fields, needed := results[0].Fields(i, 3), 0
-		err = decode(fields[2], &l)
+		fields, needed := query.Row(results[0].Row(i)), 0
+		err = decode(fields.Text(2), &l)
 		for _, a := range l.Accounts {
 			needed += a.Need
 		}
 		if l.Next > now.UnixNano() || l.Limit > 0 && needed >= l.Limit {
-			name, _ := fields[0].Bytes()
-			group, _ := fields[1].Bytes()
-			use := Use{Name: name, Group: group, IsRate: l.Limit == 0}
+			use := Use{Name: fields.Text(0), Group: fields.Text(1), IsRate: l.Limit == 0}
 			for _, q := range l.Queues {
 				use.Waiting += q.Waiting
 			}

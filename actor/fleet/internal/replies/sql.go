@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/store"
@@ -22,9 +24,6 @@ const (
 	selectNoted = `SELECT 1 FROM executions e WHERE e.id=w.id AND CAST(e.data AS TEXT) LIKE '%"` + record.CallerPrefix + `'||w.call_id||'":%'`
 
 	callID = `substr(event,8,32)` // the store writes an event's id first
-	// The conditions of the inbox's indexes by definition and by execution.
-	plain   = `due=0 AND parked=0`
-	lasting = `(name IS NOT NULL OR due>0 OR parked=1)`
 
 	selectEvents = `SELECT ` + callID + ` AS call_id FROM quorate_inbox WHERE ` + callID + ` IN (SELECT w.call_id FROM w) AND `
 )
@@ -33,11 +32,11 @@ var (
 	// A parked call has no reply: its row is the answer, which a replay takes back.
 	answers = plan.NewText("replies", `WITH w(n,id,call_id,since) AS (VALUES {(?,?,?,?)}) SELECT w.n AS n,`+
 		`(SELECT r.data FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0>w.since ORDER BY r.expires+0 LIMIT 1) AS reply,`+
-		`(SELECT coalesce(error,'') FROM quorate_inbox WHERE execution_id=w.id AND `+lasting+` AND parked+0=1 AND (`+callID+`=w.call_id`+
+		`(SELECT coalesce(error,'') FROM quorate_inbox WHERE execution_id=w.id AND `+inboxrow.SQLLasting+` AND parked+0=1 AND (`+callID+`=w.call_id`+
 		` OR (`+selectNoted+` AND CAST(e.data AS TEXT) LIKE '%"`+record.HaltedByKey+`":"'||`+callID+`||'%')=1) LIMIT 1) AS parked FROM w`)
 	events = plan.NewText("waiting calls", `WITH w(definition,id,call_id) AS (VALUES {(?,?,?)}) `+
-		selectEvents+plain+` AND definition_id IN (SELECT w.definition FROM w) UNION ALL `+
-		selectEvents+lasting+` AND execution_id IN (SELECT w.id FROM w) UNION ALL SELECT w.call_id FROM w WHERE (`+selectNoted+`)=1`)
+		selectEvents+inboxrow.SQLPlain+` AND definition_id IN (SELECT w.definition FROM w) UNION ALL `+
+		selectEvents+inboxrow.SQLLasting+` AND execution_id IN (SELECT w.id FROM w) UNION ALL SELECT w.call_id FROM w WHERE (`+selectNoted+`)=1`)
 )
 
 // read finds out on one snapshot how calls stand. Only an audit tells that one is lost.
@@ -53,32 +52,26 @@ func read(ctx context.Context, s *store.Store, calls []*Call, audit bool) ([]Res
 	stmts := answered.Emit(nil, &traits)
 	traits.RowsPerStatement = page // each statement goes through the backlog
 	// A caller acts on its reply, so a failover must not lose that.
-	found, err := query(replicated.Require(ctx), s, waiting.Emit(stmts, &traits)...)
+	found, err := query.All(replicated.Require(ctx), s, waiting.Emit(stmts, &traits)...)
 	if err != nil {
 		return nil, err
 	}
 	inInbox := make(map[string]bool)
-	for _, res := range found[len(stmts):] {
-		for i := range res.Len() {
-			id, _ := res.Fields(i, 1)[0].Bytes()
-			inInbox[id] = true
-		}
+	for _, row := range query.RowsOf(found[len(stmts):]...) {
+		inInbox[row.Text(0)] = true
 	}
 	results := make([]Result, len(calls))
-	for _, res := range found[:len(stmts)] {
-		for i := range res.Len() {
-			row := res.Fields(i, 3)
-			n, ok := row[0].Int()
-			if !ok || n < 0 || n >= int64(len(calls)) {
-				return nil, fmt.Errorf("read replies: %w", engine.ErrProtocol)
-			}
-			if text, ok := row[1].Bytes(); ok {
-				results[n] = Result{State: Answered, Text: text}
-			} else if text, ok := row[2].Bytes(); ok {
-				results[n] = Result{State: Parked, Text: text}
-			} else if audit && !inInbox[calls[n].ID] {
-				results[n].State = Lost
-			}
+	for _, row := range query.RowsOf(found[:len(stmts)]...) {
+		n, ok := row.At(0).Int()
+		if !ok || n < 0 || n >= int64(len(calls)) {
+			return nil, fmt.Errorf("read replies: %w", engine.ErrProtocol)
+		}
+		if text, ok := row.At(1).Bytes(); ok {
+			results[n] = Result{State: Answered, Text: text}
+		} else if text, ok := row.At(2).Bytes(); ok {
+			results[n] = Result{State: Parked, Text: text}
+		} else if audit && !inInbox[calls[n].ID] {
+			results[n].State = Lost
 		}
 	}
 	return results, nil
@@ -94,37 +87,14 @@ const latest = `SELECT call_id,expires,(SELECT r.data FROM quorate_replies r WHE
 // Latest returns up to ten replies of an execution, those that expire last first. If it has more than a
 // thousand, later ones may be missing.
 func Latest(ctx context.Context, s *store.Store, id string) ([]store.Reply, error) {
-	found, err := query(ctx, s, engine.Statement{
-		Name: "latest replies", Args: []engine.Value{engine.Text(id), engine.Int(time.Now().UnixMilli())},
-		SQL: latest,
-	})
-	if err != nil {
-		return nil, err
-	}
+	rows, err := query.Rows(ctx, s, "latest replies", latest, engine.Text(id), engine.Int(time.Now().UnixMilli()))
 	var all []store.Reply
-	for i := range found[0].Len() {
-		row := found[0].Fields(i, 3)
-		call, _ := row[0].Bytes()
-		expires, _ := row[1].Int()
-		text, _ := row[2].Bytes()
-		data, err := store.ParseObject(text)
+	for _, row := range rows {
+		data, err := store.ParseObject(row.Text(2))
 		if err != nil {
-			return nil, &store.InvalidDataError{ID: id, Reason: fmt.Sprintf("reply %q: %v", call, err)}
+			return nil, &store.InvalidDataError{ID: id, Reason: fmt.Sprintf("reply %q: %v", row.Text(0), err)}
 		}
-		all = append(all, store.Reply{CallID: call, Expires: time.UnixMilli(expires).UTC(), Data: data})
+		all = append(all, store.Reply{CallID: row.Text(0), Expires: time.UnixMilli(row.Int(1)).UTC(), Data: data})
 	}
-	return all, nil
-}
-
-func query(ctx context.Context, s *store.Store, stmts ...engine.Statement) ([]engine.Result, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.TimeLimit())
-	defer cancel()
-	results, err := s.Engine().Query(ctx, engine.Linearizable, stmts)
-	if err == nil && len(results) != len(stmts) {
-		err = engine.ErrProtocol
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read replies: %w", err)
-	}
-	return results, nil
+	return all, err
 }

@@ -1,12 +1,12 @@
 package source
 
 import (
-	"context"
 	"fmt"
 	"log/slog"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -72,26 +72,25 @@ func (s *Prober) probe(q feed.Question) (*feed.Probe, error) {
 		p.Plain = append(p.Plain, feed.Found{Upto: upto})
 		stmts = append(stmts, engine.Statement{Name: "audit", SQL: plainRows, Args: numbers(span.After, upto, int64(span.Limit))})
 	}
-	results, err := s.query(stmts...)
+	results, err := query.All(s.ctx, s.store.Sync(), stmts...)
 	if err != nil {
 		return nil, err
 	}
 	if results[0].Len() != 1 || q.Writers && results[1].Len() != 1 {
 		return nil, engine.ErrProtocol
 	}
-	head := results[0].Fields(0, 3)
-	p.Last, p.LastIsExact, p.Server = number(head[0]), number(head[1]) == 1, text(head[2])
+	head := query.FirstOf(results[0])
+	p.Last, p.LastIsExact, p.Server = head.Int(0), head.Int(1) == 1, head.Text(2)
 	if s.survey.locksHidden {
 		p.Server += " without locks" // its writers have other names
 	}
 	if q.Writers {
-		p.Writers, p.Pause = s.survey.writersIn(&results[1])
+		p.Writers, p.Pause = s.survey.writersIn(query.FirstOf(results[1]))
 	}
 	for k, res := range results[len(results)-len(q.Spans):] {
 		found := &p.Plain[k]
-		for i := range res.Len() {
-			row := res.Fields(i, 3)
-			found.Rows = append(found.Rows, feed.Ref{Seq: number(row[0]), Definition: text(row[1]), Execution: text(row[2])})
+		for _, row := range query.RowsOf(res) {
+			found.Rows = append(found.Rows, feed.Ref{Seq: row.Int(0), Definition: row.Text(1), Execution: row.Text(2)})
 		}
 		if n := len(found.Rows); n == q.Spans[k].Limit {
 			found.Upto = found.Rows[n-1].Seq
@@ -110,21 +109,11 @@ func (s *Prober) reach(span feed.Span) (int64, error) {
 	case s.survey.cluttered: // no LIMIT counts dead rows
 		return span.After + auditRows, nil
 	}
-	results, err := s.query(engine.Statement{Name: "audit", SQL: nthRow, Args: numbers(span.After, span.Upto, auditRows-1)})
-	if err != nil || results[0].Len() == 0 {
+	row, err := query.First(s.ctx, s.store.Sync(), "audit", nthRow, numbers(span.After, span.Upto, auditRows-1)...)
+	if row == nil {
 		return span.Upto, err
 	}
-	return number(results[0].Fields(0, 1)[0]), nil
-}
-
-func (s *Prober) query(stmts ...engine.Statement) ([]engine.Result, error) {
-	ctx, cancel := context.WithTimeout(s.ctx, s.store.Sync().TimeLimit())
-	defer cancel()
-	results, err := s.store.Sync().Engine().Query(ctx, engine.Linearizable, stmts)
-	if err == nil && len(results) != len(stmts) {
-		return nil, engine.ErrProtocol
-	}
-	return results, err
+	return row.Int(0), nil
 }
 
 func numbers(ns ...int64) (values []engine.Value) {
@@ -133,6 +122,3 @@ func numbers(ns ...int64) (values []engine.Value) {
 	}
 	return values
 }
-
-func number(v engine.Value) int64 { n, _ := v.Int(); return n }
-func text(v engine.Value) string  { s, _ := v.Bytes(); return s }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -115,7 +116,7 @@ func (m *meter) Query(ctx context.Context, level engine.Consistency, stmts []eng
 				Read int `json:"Shared Read Blocks"`
 			}
 		}
-		if err := json.Unmarshal([]byte(text(res[0].Row(0)[0])), &plans); err != nil {
+		if err := json.Unmarshal([]byte(query.FirstOf(res[0]).Text(0)), &plans); err != nil {
 			return nil, err
 		}
 		m.pages += plans[0].Plan.Hit + plans[0].Plan.Read

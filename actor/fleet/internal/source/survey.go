@@ -1,10 +1,12 @@
 package source
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -29,15 +31,12 @@ func (s *Prober) surveyFor(spans []feed.Span) error {
 	if s.Now().Before(s.nextSurvey) && !slices.ContainsFunc(spans, isWide) {
 		return nil
 	}
-	results, err := s.query(engine.Statement{Name: "survey", SQL: surveyPostgres})
-	if err != nil {
-		return err
+	row, err := query.First(s.ctx, s.store.Sync(), "survey", surveyPostgres)
+	if row == nil {
+		return cmp.Or(err, engine.ErrProtocol)
 	}
-	if results[0].Len() != 1 {
-		return engine.ErrProtocol
-	}
-	row, was := results[0].Fields(0, 3), s.survey
-	s.survey = survey{cluttered: number(row[0]) > auditRows, locksHidden: number(row[1]) == 0, cached: number(row[2]) > 1}
+	was := s.survey
+	s.survey = survey{cluttered: row.Int(0) > auditRows, locksHidden: row.Int(1) == 0, cached: row.Int(2) > 1}
 	s.nextSurvey = s.Now().Add(surveyInterval)
 	if s.survey.locksHidden && !was.locksHidden {
 		s.log.Warn("fleet: this role may not read pg_locks, so any long transaction slows polls, and an event that another service inserts can be overtaken",

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -36,12 +37,11 @@ func (s survey) writers() engine.Statement {
 }
 
 // writersIn reads the row of that query, and tells how long to pause before the next one.
-func (s survey) writersIn(res *engine.Result) (writers []string, pause time.Duration) {
+func (s survey) writersIn(row query.Row) (writers []string, pause time.Duration) {
 	if s.locksHidden {
-		return strings.Fields(text(res.Fields(0, 1)[0])), 0
+		return strings.Fields(row.Text(0)), 0
 	}
-	row := res.Fields(0, 3)
-	numbered := strings.Fields(text(row[1]))
-	writers = slices.DeleteFunc(strings.Fields(text(row[0])), func(w string) bool { return !slices.Contains(numbered, w) })
-	return writers, time.Duration(number(row[2])) * pausePerLock
+	numbered := strings.Fields(row.Text(1))
+	writers = slices.DeleteFunc(strings.Fields(row.Text(0)), func(w string) bool { return !slices.Contains(numbered, w) })
+	return writers, time.Duration(row.Int(2)) * pausePerLock
 }

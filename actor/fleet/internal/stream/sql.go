@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -69,23 +70,23 @@ func read(ctx context.Context, s *store.Store, from []position) ([]page, error) 
 		}
 		rows.Args, finished.Args = append(rows.Args, n, id, engine.Int(place), engine.Int(span)), append(finished.Args, n, id)
 	}
-	results, err := query(ctx, s, finished.Emit(rows.Emit(nil, &traits), &traits)...)
+	// Followers get only what a failover to a synchronous standby would keep.
+	results, err := query.All(replicated.Require(ctx), s, finished.Emit(rows.Emit(nil, &traits), &traits)...)
 	if err != nil {
 		return nil, err
 	}
 	pages, ends := make([]page, len(from)), make([]int64, len(from))
 	for at := range results {
-		for i := range results[at].Len() {
-			values := results[at].Fields(i, 5)
-			n, ok := values[0].Int()
+		for _, values := range query.RowsOf(results[at]) {
+			n, ok := values.At(0).Int()
 			switch {
 			case !ok || n < 0 || n >= int64(len(from)):
 				return nil, fmt.Errorf("read streams: %w", engine.ErrProtocol)
 			case at >= finished.First:
-				pages[n].finished, pages[n].stored = integer(values[1]), !values[1].IsNull()
+				pages[n].finished, pages[n].stored = values.Int(1), !values.At(1).IsNull()
 			default:
-				pages[n].rows = append(pages[n].rows, row{cursor{integer(values[1]), text(values[2])}, text(values[4])})
-				ends[n] = max(ends[n], integer(values[3]))
+				pages[n].rows = append(pages[n].rows, row{cursor{values.Int(1), values.Text(2)}, values.Text(4)})
+				ends[n] = max(ends[n], values.Int(3))
 			}
 		}
 	}
@@ -118,52 +119,23 @@ func readEnd(ctx context.Context, s *store.Store, e *store.InboxEntry, place int
 		contains = "strpos"
 	}
 	const last = ` FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1)`
-	results, err := query(ctx, s, engine.Statement{
-		Name: "end of stream", Args: []engine.Value{engine.Int(e.Seq), engine.Text(e.ExecutionID), engine.Text(hidden.Of(s).Fingerprint(e)), engine.Int(place)},
-		SQL: `SELECT (SELECT CASE WHEN CAST(execution_id AS TEXT)=?2 THEN ` + contains + `(event,?3) END FROM quorate_inbox WHERE seq=?1) AS found,(SELECT next_place` + last + ` AS place,` +
-			`(SELECT token` + last + ` AS behind,(SELECT token FROM quorate_streams WHERE execution_id=?2 AND place=?4) AS token`,
-	})
-	if err != nil {
-		return end{}, "", err
-	}
-	values := results[0].Fields(0, 4)
-	if integer(values[0]) == 0 {
+	values, err := query.First(replicated.Require(ctx), s, "end of stream",
+		`SELECT (SELECT CASE WHEN CAST(execution_id AS TEXT)=?2 THEN `+contains+`(event,?3) END FROM quorate_inbox WHERE seq=?1) AS found,(SELECT next_place`+last+` AS place,`+
+			`(SELECT token`+last+` AS behind,(SELECT token FROM quorate_streams WHERE execution_id=?2 AND place=?4) AS token`,
+		engine.Int(e.Seq), engine.Text(e.ExecutionID), engine.Text(hidden.Of(s).Fingerprint(e)), engine.Int(place))
+	if err == nil && values.Int(0) == 0 {
 		err = store.ErrGone
 	}
-	return end{integer(values[1]), text(values[2])}, text(values[3]), err
+	return end{values.Int(1), values.Text(2)}, values.Text(3), err
 }
 
 // Latest returns the last 20 entries of a stream, in order. One that cannot be read has only its cursor.
 func Latest(ctx context.Context, s *store.Store, id string) (entries []Entry[json.RawMessage], _ error) {
-	results, err := query(ctx, s, engine.Statement{
-		Name: "latest of stream", Args: []engine.Value{engine.Text(id)},
-		SQL: `SELECT place AS place,token AS token,entry AS entry FROM quorate_streams WHERE execution_id=? ORDER BY place DESC LIMIT 20`,
-	})
-	if err != nil {
-		return nil, err
-	}
-	for i := results[0].Len() - 1; i >= 0; i-- {
-		values := results[0].Fields(i, 3)
-		e, _ := decode[json.RawMessage](id, row{cursor{integer(values[0]), text(values[1])}, text(values[2])})
+	rows, err := query.Rows(replicated.Require(ctx), s, "latest of stream",
+		`SELECT place AS place,token AS token,entry AS entry FROM quorate_streams WHERE execution_id=? ORDER BY place DESC LIMIT 20`, engine.Text(id))
+	for _, values := range slices.Backward(rows) {
+		e, _ := decode[json.RawMessage](id, row{cursor{values.Int(0), values.Text(1)}, values.Text(2)})
 		entries = append(entries, e)
 	}
-	return entries, nil
+	return entries, err
 }
-
-// query reads only what a failover to a synchronous standby would keep.
-func query(ctx context.Context, s *store.Store, stmts ...engine.Statement) ([]engine.Result, error) {
-	ctx, cancel := context.WithTimeout(replicated.Require(ctx), s.TimeLimit())
-	defer cancel()
-	results, err := s.Engine().Query(ctx, engine.Linearizable, stmts)
-	if err == nil && len(results) != len(stmts) {
-		err = engine.ErrProtocol
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read streams: %w", err)
-	}
-	return results, nil
-}
-
-func text(v engine.Value) string { s, _ := v.Bytes(); return s }
-
-func integer(v engine.Value) int64 { n, _ := v.Int(); return n }

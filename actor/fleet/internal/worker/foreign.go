@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
@@ -54,31 +55,25 @@ func (w *worker) wakeChanged(ctx context.Context) (int, error) {
 	if eng.Traits().Dialect == engine.PostgreSQL {
 		idColumn += ` COLLATE "C"` // another service may have made the table
 	}
-	results, err := eng.Query(ctx, engine.Linearizable, []engine.Statement{{
-		Name: "changed executions",
-		SQL: `SELECT l.execution_id AS id,l.name AS name,l.value AS version,(SELECT rtrim(e.quorate_list,'+') FROM executions e WHERE ` + idColumn + `=l.execution_id) AS status` +
-			` FROM quorate_labels l WHERE l.name IN (?` + strings.Repeat(",?", len(labels)-1) + `) ORDER BY l.name,l.value LIMIT ?`,
-		Args: append(labels, engine.Int(changedPage)),
-	}})
-	if err != nil || len(results) == 0 || results[0].Len() == 0 {
+	rows, err := query.Rows(ctx, w.Store.Sync(), "changed executions",
+		`SELECT l.execution_id AS id,l.name AS name,l.value AS version,(SELECT rtrim(e.quorate_list,'+') FROM executions e WHERE `+idColumn+`=l.execution_id) AS status`+
+			` FROM quorate_labels l WHERE l.name IN (?`+strings.Repeat(",?", len(labels)-1)+`) ORDER BY l.name,l.value LIMIT ?`, append(labels, engine.Int(changedPage))...)
+	if len(rows) == 0 {
 		return 0, err
 	}
 	var woken []*actor.DoneFuture
 	var removals []engine.Statement
-	for i := range results[0].Len() {
-		row := results[0].Fields(i, 4)
-		id, _ := row[0].Bytes()
-		label, _ := row[1].Bytes()
-		if status, _ := row[3].Bytes(); status != "" {
-			woken = append(woken, w.SendUrgent(ctx, strings.TrimPrefix(label, record.ChangedPrefix), id, record.WakeKind, record.ChangedOutside{Outside: true}))
+	for _, row := range rows {
+		if row.Text(3) != "" {
+			woken = append(woken, w.SendUrgent(ctx, strings.TrimPrefix(row.Text(1), record.ChangedPrefix), row.Text(0), record.WakeKind, record.ChangedOutside{Outside: true}))
 		}
-		removals = append(removals, engine.Statement{Name: "changed executions", Args: row[:3],
+		removals = append(removals, engine.Statement{Name: "changed executions", Args: []engine.Value{row.At(0), row.At(1), row.At(2)},
 			SQL: `DELETE FROM quorate_labels WHERE execution_id=? AND name=? AND value=?`})
 	}
 	if _, err := actor.AwaitAll(ctx, woken...); err != nil {
 		return 0, err
 	}
-	results, err = eng.Exec(ctx, removals)
+	results, err := eng.Exec(ctx, removals)
 	removed := 0
 	for i := range results {
 		removed += int(results[i].RowsAffected)

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-func ExampleFollow() {
+// The job reports its progress, and any process can follow it.
+func ExampleFollow_showProgress() {
 	ctx := context.Background()
 	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
 	if err != nil {

@@ -1,0 +1,125 @@
+package fleet_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+// Three edits ask for a new index before a worker gets to it, and one run serves them all.
+func ExampleUnique_reindexOnce() {
+	ctx := context.Background()
+	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer f.Close(ctx)
+	reindex := fleet.Job(f, "reindex", func(_ context.Context, edit int) (struct{}, error) {
+		fmt.Println("run for edit", edit)
+		return struct{}{}, nil
+	})
+	for edit := 1; edit <= 3; edit++ {
+		if _, err := reindex.Send(ctx, "index/shop", edit, fleet.Unique()).Await(ctx); err != nil {
+			log.Fatal(err)
+		}
+	}
+	go f.Run(ctx)
+
+	for queued := true; queued; time.Sleep(time.Millisecond) {
+		_, x, err := reindex.Load(ctx, "index/shop")
+		if err != nil {
+			log.Fatal(err)
+		}
+		queued = x.Status == fleet.StatusQueued
+	}
+	// Output: run for edit 1
+}
+
+// The sender's tenant travels with the job, and one middleware logs it for every attempt.
+func ExampleWithMiddleware_logTenant() {
+	logTenant := func(ctx context.Context, next func(context.Context) error) error {
+		err := next(ctx)
+		work := fleet.Current(ctx)
+		fmt.Println(fleet.Carried(ctx, "tenant"), work.ID, "attempt", work.Attempt, err)
+		return err
+	}
+
+	ctx := context.Background()
+	f, err := fleet.Open(ctx, sqlite.File(":memory:"), fleet.WithMiddleware(logTenant))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer f.Close(ctx)
+	report := fleet.Job(f, "report", func(_ context.Context, month string) (string, error) { return month + ".pdf", nil })
+	go f.Run(ctx)
+
+	fmt.Println(report.Call(fleet.Carry(ctx, "tenant", "acme"), "report/1", "march").Await(ctx))
+	// Output:
+	// acme report/1 attempt 1 <nil>
+	// march.pdf <nil>
+}
+
+// If ids begin with their customer, one call removes all of that customer's executions.
+func ExampleFleet_ErasePrefix_forgetCustomer() {
+	ctx := context.Background()
+	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer f.Close(ctx)
+	invoice := fleet.Job(f, "invoice", func(_ context.Context, cents int) (int, error) { return cents, nil })
+	go f.Run(ctx)
+	for _, id := range []string{"customer/7/invoice/1", "customer/7/invoice/2", "customer/70/invoice/1"} {
+		if _, err := invoice.Call(ctx, id, 1900).Await(ctx); err != nil {
+			log.Fatal(err)
+		}
+	}
+
+	erased, err := f.ErasePrefix(ctx, "customer/7/")
+	fmt.Println(erased.Executions, err)
+	// Output: 2 <nil>
+}
+
+// The run has failed for a cause that is gone. A restart begins it anew, with its input.
+func ExampleFleet_Do_restartFailedRun() {
+	var open atomic.Bool
+
+	ctx := context.Background()
+	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer f.Close(ctx)
+	trips := flow.Define(f, "trip", func(r *flow.Run, city string) (string, error) {
+		return flow.Do(r, "hotel", func(context.Context, string) (string, error) {
+			if !open.Load() {
+				return "", fleet.Permanent(errors.New("the hotel is closed"))
+			}
+			return "a room in " + city, nil
+		})
+	})
+	go f.Run(ctx)
+	_, err = trips.Call(ctx, "trip/1", "Venice").Await(ctx)
+	fmt.Println(errors.Is(err, fleet.ErrFailed))
+
+	open.Store(true)
+	failed, _, err := f.Find(ctx, store.ListQuery{Status: []store.Status{store.StatusFailed}}, 1)
+	if err != nil {
+		log.Fatal(err)
+	}
+	if err := f.Do(ctx, fleet.ActionRestart, failed[0]); err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(flow.Result(ctx, trips, "trip/1"))
+	// Output:
+	// true
+	// a room in Venice <nil>
+}

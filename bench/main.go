@@ -20,6 +20,14 @@
 // there is an rqlited binary on PATH or in the environment variable RQLITED, and
 // one of simulated nodes otherwise. A database given by -db or -url is filled and
 // not cleaned up: use one that you can throw away.
+//
+// # Scripts for release c144bab
+//
+//   - -mode sync runs only when it is named, or with -mode all. For -mode sync-one, give -mode sync -callers 1.
+//   - The benchmarks of package client replace -mode gorqlite.
+//   - -op load-for-event, mixed and commit-prepared are gone; load and commit come closest.
+//   - -warmup is a quarter of a round by default, not 250ms.
+//   - bench/chaos keeps -seed, -duration, -callers, -processes, -simulate and -v.
 package main
 
 import (

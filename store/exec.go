@@ -18,6 +18,20 @@ import (
 //
 // If the database refuses a statement, this commit alone fails, with an [*engine.StatementError]
 // whose Index counts the calls of Exec from 0. Changing no row is no error.
+//
+// Some arguments need care:
+//
+//   - A [time.Duration] is nanoseconds, or an interval on PostgreSQL, also inside sql.Null. An interval takes any
+//     other number as seconds, even of a type that is defined from time.Duration.
+//   - A []byte is a blob. PostgreSQL also takes it as text, JSON or uuid. For sqlite3.ZeroBlob, which is refused,
+//     write zeroblob(?).
+//   - A type with a String method stands for its underlying value, also for a text column, where pgx would call the
+//     method.
+//
+// On PostgreSQL, statements with arguments are not kept prepared, so they follow a change of a column's type at
+// once. A batch with times, durations, bytes or JSON with backslashes takes one more round trip, which asks for the
+// types. On SQLite, an index that depends on an argument, as for LIKE ?, is used once the statement has been slow
+// without it.
 func (c *Commit) Exec(sql string, args ...any) {
 	c.statements = append(c.statements, appsql.New(sql, args))
 }

@@ -18,6 +18,9 @@ import (
 //
 // The event is as durable as tx. A SQLite transaction that is less durable than the store's own is
 // logged once: see package sqlite for how to open its database.
+//
+// On SQLite the wake-up is an empty send, which waits for tx. If that fails, it is logged, and the next poll finds
+// the events.
 func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send) error {
 	return s.sendTx(ctx, tx, key, []Send{e})
 }

@@ -6,6 +6,33 @@
 // It works on the database alone: no process of the fleet has to run, and it knows nothing of
 // your definitions. "quorate help" lists its commands. Programs can do the same through
 // package actor/fleet, whose methods it calls.
+//
+// # Names of databases
+//
+// sqlite:///x.db is /x.db or ./x.db, whichever exists; if both do, it is refused. Driver settings in a SQLite URI,
+// such as _busy_timeout, have no effect. Messages show a name that may hold a password as DATABASE. copy, migrate
+// and backup refuse to make a file that is named like an address, such as localhost:4001, unless the name begins
+// with "./".
+//
+// # Filters
+//
+// A filter is never ignored. An empty value, a second value for a filter that takes one, an age of zero or above
+// 292 years, and a date in the future all exit with 2 before anything changes. The time of a queued execution is
+// that of its send.
+//
+// For -error, texts match if they differ only in words with digits, except for status codes. A status code is a
+// short word after status, code, HTTP, error, errno or SQLSTATE, or a number from 400 to 599 in a place like
+// "gateway: 503" or "returned 503". An event matches by the first line of its error; for an execution, give all
+// lines. An execution that is held up or halted matches by the error of its step or event, and is listed first. A
+// single space selects the events without an error text.
+//
+// -contains searches the first line of an event's error, and the whole error of an execution. It reads all failed,
+// suspended and cancelled executions and the runs that retry or hang, or those that -status names.
+//
+// # Output
+//
+// Questions and notes go to standard error. So does progress, which appears on a terminal after two seconds.
+// Suggested commands are quoted for bash and zsh.
 package main
 
 import (

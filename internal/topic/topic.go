@@ -4,6 +4,9 @@
 // Topics are a hint in the context of an engine's Exec or Listen, so they pass through wrappers, and an
 // engine that ignores them is still correct. A notification without topics is a broadcast, which wakes
 // every listener. Listeners without topics get only broadcasts, for which a [Pacer] provides.
+//
+// So all processes are woken by a commit with events for more than [Max] slots; by SendTx on PostgreSQL, Replay and
+// another language's pg_notify; and on SQLite by about four commits a second while events flow.
 package topic
 
 import (

@@ -35,6 +35,21 @@
 // and queries wait as long as their context allows, and schema changes try again for as long.
 // Quorate's own writes have shorter limits, and wait on a part of the pool: see docs/postgres.md.
 //
+//   - A batch waits about 200 ms for a lock, and the application's statements in it get 300 ms together. During the
+//     second after a batch was held up, these limits are 10 ms and 100 ms. A lock_timeout in the connection string
+//     applies to the writes that then wait by themselves.
+//   - Writes that wait or are slow get a quarter of the pool, and one more connection to look whether a lock is
+//     free. The parts of batches get an eighth, and interactive transactions three quarters.
+//   - In an actor.Store or actor.Log up to 1,024 writes may wait, and half of actor.WithMaxPending. Further ones
+//     fail with [engine.ErrLocked] or [engine.ErrInterrupted]; a fleet repeats their steps later. Sends do not
+//     count, and all wait. Writes that are queued behind one that waits count towards actor.WithMaxPending.
+//   - A write that shares a batch with blocked ones of its kind, such as commits with the same statement, waits
+//     until they are told apart. That takes about one request for each.
+//   - Writes of the synchronous store, deletions, replays and Exec each take a connection for their first try, so
+//     hundreds of blocked ones form a queue. The last three fail with [engine.ErrLocked] after that try.
+//   - Reads, lease renewals and batches skip that queue, but need a free connection. They wait long only if slow
+//     statements in Exec, or blocked calls under a long lock_timeout in the connection string, fill the whole pool.
+//
 // # Failures of the network
 //
 // A call ends within 200 ms of its context, whatever the server does. A connection that
@@ -81,4 +96,30 @@
 // the settings above; use [WithUnpreparedStatements] for one that passes them on. Statements
 // are then sent unprepared, and each transaction sets the connection string's search_path and
 // timeouts for itself. See docs/postgres.md, also for standbys and roles.
+//
+// # Keys of the connection string
+//
+// A URL and a list of key=value take libpq's keys. Any other key is a setting for the server, such as search_path.
+//
+//   - These work as in libpq: host, hostaddr, port, dbname, user, password, passfile, service, connect_timeout,
+//     options, application_name, fallback_application_name and load_balance_hosts. Hosts are shuffled once for each
+//     process.
+//   - So do sslmode, sslrootcert, sslcert, sslkey, sslpassword, sslcertmode, sslsni, sslnegotiation, requiressl,
+//     ssl_min_protocol_version, ssl_max_protocol_version, channel_binding and require_auth. But the modes prefer
+//     and allow are refused, since they fall back to plain text.
+//   - keepalives, keepalives_idle, keepalives_interval, keepalives_count and tcp_user_timeout replace the engine's
+//     own values, which notice a dead server in about 10 s. They do not apply with [WithDialContext].
+//   - These are accepted, and have no effect: target_session_attrs, sslcompression, gsslib, gssencmode=disable or
+//     prefer, and pgx's pool_…, default_query_exec_mode and cache capacities.
+//   - With these [Open] fails with [engine.ErrInvalid], and names the key: sslcrl, sslcrldir, sslkeylogfile,
+//     requirepeer, gssencmode=require, gssdelegation=1, replication, scram_…_key and oauth_….
+//
+// Open also fails if the password has slipped into another value, as in "user= password=…". Write an empty value as
+// two single quotes. Environment variables are those that pgx reads; PGHOSTADDR, PGSSLCRL and PGGSSENCMODE are not
+// among them.
+//
+// # Settings of the server
+//
+// So that values arrive exactly, sessions have client_encoding=UTF8, extra_float_digits=3 and bytea_output=hex. The
+// application's SQL in a step runs with these too. With standard_conforming_strings=off, Open fails.
 package postgres

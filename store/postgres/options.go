@@ -52,6 +52,13 @@ func newOptions(opts []Option) (*options, error) {
 //
 // By default the pool follows how crowded the server is: it has up to 16 connections, 3 beside
 // many other processes, and as few as 1 on a full server. See docs/postgres.md.
+//
+// Interactive transactions and calls that take more than 0.5 s do not count against such a pool's current size, and
+// no call waits longer than that because of it. So slow calls do not starve lease renewals. Its connections other
+// than the last close after 20 idle seconds.
+//
+// If the server refuses a further connection, any pool makes do with those that it has. A process that gets none
+// tries until [WithRetryTimeout], and then its call or [Open] fails with [engine.ErrUnavailable].
 func WithMaxConns(n int) Option { return func(o *options) { o.maxConns = n } }
 
 // WithMaxLifetime sets how long a connection is used, by default 30 minutes, so that

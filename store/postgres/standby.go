@@ -14,6 +14,9 @@ import (
 // cancelled, the commit is reported as a success and becomes visible, although a failover would
 // lose it. A repeated request then finds its work done, writes nothing, and so waits for nothing.
 // This file keeps both from counting as a success.
+//
+// So after a write that changes no row it commits an empty WAL message, which does wait. It does the same for
+// Resolve, Ping, flow.Result and each poll for replies, and only while synchronous_standby_names is set.
 
 var errUnconfirmed = errors.New("the synchronous standby has not confirmed the transaction")
 

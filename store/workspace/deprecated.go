@@ -105,7 +105,7 @@ const (
 
 // State is what a rule remembers about one scope.
 //
-// Deprecated: Use a [Document] of the kind "rules:state:" + rule, named by the scope key.
+// Deprecated: Use a [Document] of the kind "rules:state:" + rule, named by the scope key. Its body is your JSON.
 type State struct {
 	ScopeKey string
 	Value    json.RawMessage
@@ -218,7 +218,8 @@ func (t *Tx) creationOf(ctx context.Context, kind, name string) (creation, error
 
 // Progress is how far a rule has come in a log.
 //
-// Deprecated: Use a [Document] of the kind "rules:progress", named by the rule.
+// Deprecated: Use a [Document] of the kind "rules:progress", named by the rule. Its body has these
+// fields, and "position", the order of creation.
 type Progress struct {
 	// Cursor is the position of the last event that the rule has evaluated.
 	Cursor int64 `json:"cursor"`
@@ -281,7 +282,8 @@ func (s *Store) Progress(ctx context.Context, ref Ref) ([]RuleProgress, error) {
 
 // Tick is the last tick of a schedule, in UTC and whole microseconds.
 //
-// Deprecated: Use a [Document] of the kind "rules:schedule", named by the schedule.
+// Deprecated: Use a [Document] of the kind "rules:schedule", named by the schedule. Its body has
+// "position", the order of creation, and "ticked_at" in microseconds since 1970.
 type Tick struct {
 	Schedule string
 	At       time.Time
@@ -332,7 +334,7 @@ func (s *Store) Schedules(ctx context.Context, ref Ref) ([]Tick, error) {
 
 // DeadLetter is an event that a rule could not evaluate.
 //
-// Deprecated: Use a [Document] of the kind "rules:dead-letter".
+// Deprecated: Use a [Document] of the kind "rules:dead-letter", whose name sorts by age. Its body has these fields.
 type DeadLetter struct {
 	Rule  string `json:"rule"`
 	Seq   int64  `json:"seq"`
@@ -375,7 +377,8 @@ func (s *Store) DeadLetters(ctx context.Context, ref Ref, rule string) ([]DeadLe
 
 // StoredRule is the latest version of a rule that is kept as data.
 //
-// Deprecated: Use a [Document] of the kind "rules:rule", named by the rule.
+// Deprecated: Use a [Document] of the kind "rules:rule", named by the rule. Its body has "version",
+// "status", "rule" and "provenance".
 type StoredRule struct {
 	Name string
 	// Version counts from 1.

@@ -69,7 +69,7 @@
 //
 // # Cost
 //
-// A run of n steps in a row takes one send and n+1 commits, batched with those of other runs. Three things cost one
-// more read: a run's first wait for a message; a step or deadline that wins against a message or child during a
-// turn; and the end of a run with [fleet.WithReuse].
+// A run of n steps in a row takes n+1 commits. Three things cost a read besides: a run's first wait for a message;
+// a step or deadline that wins against a message or child during a turn; and the end of a run with
+// [fleet.WithReuse].
 package flow

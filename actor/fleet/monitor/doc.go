@@ -15,4 +15,13 @@
 //
 // By default it answers only requests from the machine itself, and changes nothing:
 // see [WithAccess].
+//
+// # Gaps in timelines
+//
+//   - An event that is removed without a commit leaves no row: a discarded event, most strays, a rejected first
+//     call.
+//   - The parking of an execution's first event is not recorded. After a crash or an outage, a parking can appear
+//     twice or not at all.
+//   - An event that is replayed or delegated loses its due time. A timer then shows no wait, and a delayed event
+//     counts from its send.
 package monitor

@@ -9,6 +9,10 @@ import (
 
 // audit notices that the database was rolled back, by a restore or a failover to an asynchronous
 // standby. Sequence numbers are then given out again, and new rows appear where no scan looks.
+//
+// It checks the highest number, the rows just below the scan's position and, on PostgreSQL, whether the server is
+// still the same. While events arrive, it also looks through up to 10,000 older rows a minute for one that was
+// missed.
 type audit struct {
 	server     string
 	suspicious bool // until the next audit is done

@@ -1,5 +1,8 @@
 // Package permitdb keeps the ledgers of package permit in a database, under a lease of package
 // coordination.
+//
+// A ledger is one row of quorate_permits. A process reads the rows of the Running limits that it uses or waits for
+// every 100 ms, in one request; less often beyond 200 of them. Unused rows go after an hour or two.
 package permitdb
 
 import (

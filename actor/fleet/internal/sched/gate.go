@@ -12,6 +12,9 @@ const MaxLimits = 8
 
 // Needs are the limits that apply to an event. Those of one definition are always in the same order,
 // so that processes do not wait for each other in a circle.
+//
+// Events that are cancelled with a job or another reusable execution need no permit, unless their slot moves to
+// another process at that moment.
 type Needs struct{ Keys []permit.Key }
 
 func (n *Needs) equal(other *Needs) bool {

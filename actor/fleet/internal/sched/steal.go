@@ -14,6 +14,10 @@ import (
 // end of its queue, and processes with an idle worker take them. The owner offers more only as these are
 // taken, so a fleet that is busy everywhere pays for few. Timers and delayed events are not offered:
 // delegation overwrites their due times, which decide the timeouts of workflows and how late a fleet is.
+//
+// The owner offers as many events as it has slots, at least two, and tops them up five times a second. A process
+// that has just finished a slow handler looks for offers at once. A stolen event takes six more writes, and leaves
+// a row for its lock.
 const (
 	// slowRun is how long a handler has to take for stealing to be worth its requests.
 	slowRun       = 100 * time.Millisecond

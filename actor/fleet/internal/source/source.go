@@ -1,4 +1,16 @@
 // Package source reads a real database for the scheduler's feed.
+//
+// On PostgreSQL it also tells the feed which transactions are sending events. While events arrive it reads pg_locks
+// up to 50 times a second, and pauses 50 ms for each 1,000 locks that the server holds. An idle process does not
+// read it. Other sessions have these effects:
+//
+//   - A long transaction that sends no event, in any database, has none.
+//   - One that has sent an event makes each poll reread the events sent since, for up to 10 s. After that each poll
+//     also reads pg_locks, and those events are read once more when the transaction ends. That holds for prepared
+//     transactions too.
+//   - Under an old snapshot, polls and the search for due timers skip the events that were handled meanwhile. A
+//     process that gains slots goes through them once or twice. Those that were stolen or delegated are gone
+//     through every 5 s.
 package source
 
 import (

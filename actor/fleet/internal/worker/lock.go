@@ -13,6 +13,10 @@ import (
 	"github.com/quorate/quorate/store/coordination"
 )
 
+// A handler that runs outside its owner holds one of about a million locks, chosen by a hash of the execution's id.
+// Two executions that share one wait for each other. If that, or an unreachable database, prevents a handover, the
+// slot waits for the handler, which is cancelled after the grace.
+
 // lockNames is how many locks there are for all executions, since their rows are never deleted.
 // Executions that share one wait for each other, which is rare. All releases must agree on the names.
 const lockNames = 1 << 20

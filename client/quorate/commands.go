@@ -93,7 +93,7 @@ var commands = []command{
 	{name: "pause", args: "DEFINITION", does: "stop handling a definition, also across restarts", flags: "yes", min: 1, max: 1, writes: true, run: pause},
 	{name: "unpause", args: "DEFINITION", does: "handle it again", min: 1, max: 1, writes: true, run: unpause},
 	{name: "send", args: "DEFINITION ID KIND [JSON]", does: "send an event to an execution", flags: filters + " rate yes", max: 4, writes: true, run: send,
-		more: "JSON is an object, or - to read one from standard input.\nTo all that filters select and that have not ended: send -definition NAME KIND [JSON]\nIt is refused if the execution has another definition, or has finished and cannot be\nreused."},
+		more: "JSON is an object, or - to read one from standard input.\nTo all that filters select and that have not ended: send -definition NAME KIND [JSON]\nA send by id is refused if the execution has another definition, or has finished and\ncannot be reused."},
 	{name: "backup", args: "FILE", does: "copy a SQLite database while it is in use", min: 1, max: 1, run: backup,
 		more: "It never replaces a file."},
 	{name: "copy", args: "[SOURCE] TARGET", does: "copy a stopped fleet into an empty database of any engine", min: 1, max: 2, standalone: true, run: copyAll,

@@ -33,7 +33,7 @@
 // fails with [engine.ErrLocked], so that one locked row holds up nothing else. A
 // lock_timeout in the connection string overrides that. Interactive transactions
 // and queries wait as long as their context allows, and schema changes try again for as long.
-// Quorate's own writes have shorter limits, and wait on a part of the pool: see docs/postgres.md.
+// Quorate's own writes have shorter limits, and wait on a part of the pool:
 //
 //   - A batch waits about 200 ms for a lock, and the application's statements in it get 300 ms together. During the
 //     second after a batch was held up, these limits are 10 ms and 100 ms. A lock_timeout in the connection string

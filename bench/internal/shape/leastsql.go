@@ -2,13 +2,13 @@ package shape
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/quorate/quorate/bench/internal/noise"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -50,17 +50,12 @@ func newLeastSQL(ctx context.Context, eng engine.Engine, name string, batch int)
 	return l, eng.Define(ctx, tables)
 }
 
-func (l *leastSQL) run(ctx context.Context, passes ...pass) error {
-	for _, p := range passes {
-		var writers errgroup.Group
-		for w := range l.writers {
-			writers.Go(func() error { return l.write(ctx, p, w) })
-		}
-		if err := writers.Wait(); err != nil {
-			return err
-		}
+func (l *leastSQL) run(ctx context.Context, p pass) error {
+	var writers errgroup.Group
+	for w := range l.writers {
+		writers.Go(func() error { return l.write(ctx, p, w) })
 	}
-	return nil
+	return writers.Wait()
 }
 
 // write does one writer's batches of a pass.
@@ -70,14 +65,15 @@ func (l *leastSQL) write(ctx context.Context, p pass, writer int) error {
 		save = l.create
 	}
 	event := engine.Text(`{"kind":"job","Sent":1000000000000000000}`)
+	stateBytes := len(`{"N":1,"Pad":""}`) + len(pad)
 	var events, states, seqs []engine.Value
 	var stmts []engine.Statement
-	for at := writer * l.batch; at < p.n; at += l.writers * l.batch {
+	for at := writer * l.batch; at < len(p.ids); at += l.writers * l.batch {
 		events, states, seqs = events[:0], states[:0], seqs[:0]
 		first := l.seq.Add(int64(l.batch))
-		state := engine.Text(fmt.Sprintf(`{"N":%d,"Pad":%q}`, 1e6+first, pad))
 		for i := range l.batch {
-			seq, to := engine.Int(first+int64(i)), engine.Text(id(p.from+at+i))
+			seq, to := engine.Int(first+int64(i)), engine.Text(p.ids[at+i])
+			state := engine.Text(noise.Text(stateBytes))
 			events, states, seqs = append(events, seq, to, event), append(states, to, state), append(seqs, seq)
 		}
 		if _, err := l.eng.Exec(ctx, l.appendBatch(stmts[:0], l.send, events)); err != nil {

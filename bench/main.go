@@ -55,6 +55,7 @@ type config struct {
 	engine, url string
 	db          string
 	durability  string
+	tuneNodes   bool
 	modes       []string
 	ops         []*op
 	shapes      []*shape.Shape
@@ -79,7 +80,7 @@ type config struct {
 func (cfg *config) window() time.Duration { return cfg.duration / time.Duration(cfg.rounds) }
 
 func (cfg *config) database() database.Options {
-	return database.Options{Engine: cfg.engine, URL: cfg.url, Path: cfg.db, Unsynced: cfg.durability == "normal"}
+	return database.Options{Engine: cfg.engine, URL: cfg.url, Path: cfg.db, Unsynced: cfg.durability == "normal", Tuned: cfg.tuneNodes}
 }
 
 // selects reports whether -mode asks for m. By default sync is left out, so that the ratios
@@ -124,6 +125,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.StringVar(&cfg.url, "url", "", "rqlite: `URLs` of nodes, comma-separated; without it a cluster is started; postgres: the server's URL, without it "+database.PostgresVariable)
 	fs.StringVar(&cfg.db, "db", "", "sqlite: `path` of the database, or :memory: (default a temporary file)")
 	fs.StringVar(&cfg.durability, "durability", "full", "sqlite: `level` of durability, full or normal")
+	fs.BoolVar(&cfg.tuneNodes, "tune-nodes", false, "rqlite: give the nodes more memory by client.WithNodeTuning, for all modes")
 	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync and limit-…)")
 	opList := fs.String("op", "commit,load", "comma-separated `operations` of those below")
 	callerList := fs.String("callers", "1,16,256", "comma-separated `numbers` of concurrent callers")
@@ -212,6 +214,8 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		return nil, fmt.Errorf("-durability %q is neither full nor normal", cfg.durability)
 	case cfg.engine != "sqlite" && (cfg.db != "" || cfg.durability != "full"):
 		return nil, errors.New("-db and -durability need -engine sqlite")
+	case cfg.tuneNodes && cfg.engine != "rqlite":
+		return nil, errors.New("-tune-nodes needs -engine rqlite")
 	case slices.Max(cfg.rtts) > 0 && cfg.engine != "postgres" && cfg.engine != "rqlite":
 		return nil, errors.New("-rtt needs a server: -engine postgres or rqlite")
 	case len(cfg.rtts) > 1 && cfg.html != "":

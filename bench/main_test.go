@@ -179,6 +179,7 @@ func TestUsage(t *testing.T) {
 		"-rtt 2ms":           "needs a server",
 		"-rtt 0,0 -html x":   "use -svg",
 		"-op floor,load":     "in separate runs",
+		"-tune-nodes":        "needs -engine rqlite",
 		"-op floor -db x":    "their own empty databases",
 		"-op floor -state 9": "-state does not apply",
 		"-op sleep -sleep 0": "have to be positive",

@@ -40,7 +40,10 @@ func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 	}
 	c := newCluster(nodes, o)
 	e := &Engine{c: c, rows: defaultRows}
-	if err := c.connect(ctx, o.connectAttempts, o.connectInterval); err != nil {
+	if err = c.connect(ctx, o.connectAttempts, o.connectInterval); err == nil && o.tuneNodes {
+		err = e.keepTuned(ctx)
+	}
+	if err != nil {
 		e.Close()
 		return nil, err
 	}

@@ -21,6 +21,7 @@ type options struct {
 	username, password string
 	hasAuth            bool
 	configuredOnly     bool
+	tuneNodes          bool
 
 	tls    *tls.Config
 	dial   dialFunc
@@ -71,6 +72,21 @@ func WithBasicAuth(username, password string) Option {
 // lists belong to the cluster as well.
 func WithConfiguredNodesOnly() Option {
 	return func(o *options) { o.configuredOnly = true }
+}
+
+// WithNodeTuning lets each node write with a page cache of 64 MiB instead of 2, and keep temporary
+// data in memory instead of files. That saves the nodes CPU time, and changes no guarantee.
+//
+// It costs memory on every node, and concerns all users of the cluster: the cache, a copy of each page
+// that a statement changes, the sorting for CREATE INDEX, and for VACUUM a copy of the whole database.
+// So do not use it with rqlite's -auto-vacuum-int on a large database. SQLite drops TEMP tables when
+// the setting changes.
+//
+// A node keeps the settings until it restarts or gets a snapshot. So [Open] sends them, and the engine repeats
+// that write each minute. Open fails if the cluster refuses it. To undo the tuning, remove the option
+// from all clients and restart the nodes. By default the nodes are left as they are.
+func WithNodeTuning() Option {
+	return func(o *options) { o.tuneNodes = true }
 }
 
 // WithTLS sets the TLS configuration: the authorities to trust and, for mutual TLS,

@@ -21,6 +21,7 @@ type Options struct {
 	URL      string        // of PostgreSQL, or of rqlite's nodes with commas
 	Path     string        // of the SQLite file; empty for a temporary one
 	Unsynced bool          // SQLite's durability is normal, not full
+	Tuned    bool          // rqlite's nodes get client.WithNodeTuning
 	RTT      time.Duration // added to each round trip to a server
 }
 
@@ -43,7 +44,11 @@ func Create(ctx context.Context, o Options) (*Database, error) {
 	case "postgres":
 		return createPostgres(ctx, o)
 	case "rqlite":
-		return createRqlite(ctx, o)
+		d, err := createRqlite(ctx, o)
+		if err == nil && o.Tuned {
+			d.About += ", tuned by client.WithNodeTuning"
+		}
+		return d, err
 	}
 	return nil, fmt.Errorf("there is no engine %q", o.Engine)
 }
@@ -58,7 +63,11 @@ func (d *Database) Open(ctx context.Context, pool int) (engine.Engine, error) {
 	case "postgres":
 		return postgres.Server(d.Where[0], postgres.WithMaxConns(min(pool, MaxPostgresConns)), postgres.WithDialContext(dial))(ctx)
 	case "rqlite":
-		return client.Cluster(d.Where, client.WithMaxConns(pool), client.WithDialContext(dial))(ctx)
+		opts := []client.Option{client.WithMaxConns(pool), client.WithDialContext(dial)}
+		if d.Tuned {
+			opts = append(opts, client.WithNodeTuning())
+		}
+		return client.Cluster(d.Where, opts...)(ctx)
 	}
 	durability := sqlite.Full
 	if d.Unsynced {

@@ -1,0 +1,49 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"time"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// A write goes through the Raft log to the one connection on which each node applies it, and so do these.
+// A node opens that connection anew when it restarts or gets a snapshot, so they are repeated.
+var tuning = []engine.Statement{{SQL: "PRAGMA temp_store=2"}, {SQL: "PRAGMA cache_size=-65536"}}
+
+const tuningInterval = time.Minute
+
+// tune sends the settings once. They go without a transaction, and so never with another write: within one,
+// SQLite may refuse to change temp_store, and that would undo the write on only some of the nodes.
+func (e *Engine) tune(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, e.c.attemptTimeout)
+	defer cancel()
+	cl := call{op: "tune", method: http.MethodPost, path: "/db/execute", query: "redirect", write: true, urgent: true, maxAnswer: maxProbe}
+	cl.accept = func(body []byte, _ version) *failure {
+		_, f := readResults(body, len(tuning), maxProbe, true)
+		return f
+	}
+	return e.send(ctx, &cl, tuning)
+}
+
+// keepTuned tunes the nodes now, and again until the engine is closed. It returns a refusal, but no failure
+// that the next time may mend.
+func (e *Engine) keepTuned(ctx context.Context) error {
+	if err := e.tune(ctx); err != nil && !mayPass(err) {
+		return err
+	}
+	e.c.busy.Go(func() {
+		for e.c.sleep(e.c.base, tuningInterval) {
+			if err := e.tune(e.c.base); err != nil && !mayPass(err) && e.c.base.Err() == nil {
+				e.c.log.Warn("rqlite nodes cannot be tuned", "error", err)
+			}
+		}
+	})
+	return nil
+}
+
+func mayPass(err error) bool {
+	return errors.Is(err, engine.ErrUnavailable) || errors.Is(err, engine.ErrOutcomeUnknown)
+}

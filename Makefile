@@ -94,10 +94,10 @@ bench: ## Compare the asynchronous with the synchronous store on SQLite
 	$(GO) run ./bench -engine sqlite -mode sync-pool,raw-batch,actor -op commit,load -callers 1,256 -duration 3s
 
 .PHONY: peers
-peers: ## Compare with River and DBOS on SQLite and PostgreSQL, a private one without QUORATE_POSTGRES_URL (ARGS=flags)
+peers: ## Compare with River and DBOS on SQLite and PostgreSQL, a private one without QUORATE_POSTGRES_URL; RQLITED, RESTATE_SERVER and TEMPORAL add those (ARGS=flags)
 	@if [ -z "$$QUORATE_POSTGRES_URL" ] && server=$$(.ci/postgres start); then \
 		eval "$$server"; trap '.ci/postgres stop' EXIT; trap 'exit 1' INT TERM; fi; \
-	$(GO) run -C bench/peers -tags sqlite . $(ARGS)
+	$(GO) run -C bench/peers -tags "sqlite$${RESTATE_SERVER:+,restate}$${TEMPORAL:+,temporal}" . $(ARGS)
 
 .PHONY: bench-once
 bench-once: ## Run the Go benchmarks once, but for those that take minutes

@@ -32,11 +32,13 @@ func (s dbosSettings) openRunner(ctx context.Context, db *database.Database, ste
 	return r, nil
 }
 
-func (r *dbosRunner) workflow(ctx dbos.Context, n int) (_ int, err error) {
+func (r *dbosRunner) workflow(ctx dbos.Context, n int) (int, error) {
 	for _, name := range stepNames {
-		if n, err = dbos.RunAsStep(ctx, func(context.Context) (int, error) { return r.step(n), nil }, dbos.WithStepName(name)); err != nil {
+		out, err := dbos.RunAsStep(ctx, func(context.Context) (output, error) { return r.step(n), nil }, dbos.WithStepName(name))
+		if err != nil {
 			return 0, err
 		}
+		n = out.N
 	}
 	return n, nil
 }

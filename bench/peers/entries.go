@@ -19,9 +19,12 @@ type role int
 
 const (
 	ours      role = iota
+	variant        // ours, with an option or a remote caller; also compared with the row without that
 	peer           // does the same work
 	stateless      // a peer that does less
 )
+
+func (r role) isOurs() bool { return r == ours || r == variant }
 
 // contest is a load, sized for one system. String returns its settings.
 type contest interface {
@@ -34,16 +37,49 @@ type contest interface {
 type load struct {
 	name, about string
 	columns     []string
-	rate        string // the column that ratios compare
-	latency     string // likewise
+	rate        string   // the column that says which peer is the fastest
+	others      []string // the columns that ratios compare beside it
 	caveats     []string
 }
 
 // figures are one round's results, by column.
 type figures map[string]float64
 
-// entries lists the rows in the order of the report. The amounts make a phase last a second or two.
+// loads are in the order of the report. The last two favour Quorate.
+var loads = []*load{jobLoad, fourWorkersLoad, stepLoad, callLoad, eventLoad, workflowLoad}
+
+// entries lists the rows of each load in their order. The amounts make a phase last a second or two.
 var entries = []*entry{
+	{"sqlite", "quorate", ours, jobs{1, 24_000, 12_000, quorate{}}},
+	{"sqlite", "river", peer, jobs{1, 4000, 1000, riverSettings{workers: 2000, conns: 1, stateless: true}}},
+	{"postgres", "quorate", ours, jobs{1, 24_000, 12_000, quorate{}}},
+	{"postgres", "river", peer, jobs{1, 24_000, 3000, riverSettings{workers: 2000, conns: 16, stateless: true}}},
+	{"rqlite", "quorate", ours, jobs{1, 12_000, 4000, quorate{}}},
+	{"rqlite", "quorate-tuned", variant, jobs{1, 12_000, 4000, quorate{tuned: true}}},
+
+	{"sqlite", "quorate", ours, jobs{4, 20_000, 8000, quorate{}}},
+	{"postgres", "quorate", ours, jobs{4, 20_000, 8000, quorate{}}},
+	{"postgres", "river", peer, jobs{4, 20_000, 2000, riverSettings{workers: 2000, conns: 12, stateless: true}}},
+	{"rqlite", "quorate", ours, jobs{4, 9000, 3000, quorate{}}},
+
+	{"sqlite", "quorate", ours, steps{256, quorate{}}},
+	{"sqlite", "quorate-remote", variant, steps{256, quorate{remote: true}}},
+	{"sqlite", "dbos", peer, steps{64, dbosSettings{conns: 1}}},
+	{"postgres", "quorate", ours, steps{256, quorate{}}},
+	{"postgres", "quorate-remote", variant, steps{256, quorate{remote: true}}},
+	{"postgres", "dbos", peer, steps{64, dbosSettings{conns: 20}}},
+	{"rqlite", "quorate", ours, steps{256, quorate{}}},
+	{"rqlite", "quorate-remote", variant, steps{256, quorate{remote: true}}},
+	{"rqlite", "quorate-tuned", variant, steps{256, quorate{tuned: true}}},
+
+	{"sqlite", "quorate", ours, calls{256, quorate{}}},
+	{"sqlite", "quorate-remote", variant, calls{256, quorate{remote: true}}},
+	{"postgres", "quorate", ours, calls{256, quorate{}}},
+	{"postgres", "quorate-remote", variant, calls{256, quorate{remote: true}}},
+	{"rqlite", "quorate", ours, calls{256, quorate{}}},
+	{"rqlite", "quorate-remote", variant, calls{256, quorate{remote: true}}},
+	{"rqlite", "quorate-tuned", variant, calls{256, quorate{tuned: true}}},
+
 	{"sqlite", "quorate", ours, events{entities: 15_000, callers: 4, batch: 500, system: quorate{}}},
 	{"sqlite", "quorate-remote", ours, events{entities: 10_000, callers: 4, batch: 500, system: quorate{remote: true}}},
 	{"sqlite", "quorate-single", ours, events{entities: 5000, callers: 64, batch: 1, system: quorate{}}},

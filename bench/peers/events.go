@@ -25,7 +25,7 @@ var eventLoad = &load{
 	name: "events",
 	about: "Each new entity gets two events, and the handler replaces its state of 512 bytes. Events are enqueued with no\n" +
 		"worker, handled as a backlog, then both at once. CPU is for the first two. Pickup is from enqueue to handler at 200/s.",
-	columns: []string{enqueueRate, backlogRate, bothRate, eventCPU, pickupP50, pickupP99}, rate: bothRate, latency: pickupP50,
+	columns: []string{enqueueRate, backlogRate, bothRate, eventCPU, pickupP50, pickupP99}, rate: bothRate, others: []string{pickupP50},
 	caveats: []string{
 		"State per entity is Quorate's own model. River has none, so its worker has SQL for it; DBOS runs a workflow per entity.",
 		"Two events that wait for one entity share a commit in Quorate.",
@@ -150,14 +150,19 @@ func (r *eventRun) both(ctx context.Context, g group) error {
 	return err
 }
 
-// pickup sends first events on a schedule, however long the earlier ones take.
-func (r *eventRun) pickup(ctx context.Context, g group) error {
-	first, sent, began := g.events(1), make([]time.Time, g.size()), time.Now()
-	err := inParallel(ctx, len(first), len(first), func(ctx context.Context, i int) error {
+// enqueuePaced sends 200 events a second, however long the earlier ones take, and returns when each was sent.
+func enqueuePaced(ctx context.Context, q queue, all []event) ([]time.Time, error) {
+	sent, began := make([]time.Time, len(all)), time.Now()
+	return sent, inParallel(ctx, len(all), len(all), func(ctx context.Context, i int) error {
 		retry.Sleep(ctx, time.Duration(i)*time.Second/200-time.Since(began))
 		sent[i] = time.Now()
-		return r.queue.enqueue(ctx, first[i:i+1])
+		return q.enqueue(ctx, all[i:i+1])
 	})
+}
+
+func (r *eventRun) pickup(ctx context.Context, g group) error {
+	first := g.events(1)
+	sent, err := enqueuePaced(ctx, r.queue, first)
 	if err != nil {
 		return err
 	}

@@ -9,9 +9,9 @@ import (
 
 // event is the first or the second of an entity.
 type event struct {
-	Entity string `json:"entity"`
-	Seq    int    `json:"seq"` // 1 or 2
-	N      int    `json:"n"`   // among all events
+	Entity string `json:"entity,omitempty"`
+	Seq    int    `json:"seq,omitempty"` // 1 or 2
+	N      int    `json:"n"`             // among all events
 }
 
 func newEvent(entity, seq int) event { return event{scatter(entity), seq, 2*entity + seq - 1} }

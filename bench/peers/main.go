@@ -1,7 +1,7 @@
-// Command peers gives the same work to Quorate, River and DBOS, and prints their speeds side by
+// Command peers gives the same work to Quorate, River, DBOS, Restate and Temporal, and prints their speeds side by
 // side. Run it with "make peers" in the root of the repository; see docs/benchmarks.md.
 //
-// It is a module of its own, so that Quorate's users do not depend on the other two.
+// It is a module of its own, so that Quorate's users do not depend on the others.
 package main
 
 import (
@@ -32,7 +32,7 @@ type config struct {
 }
 
 func main() {
-	trouble.Serve(serve)
+	trouble.ServeRequests(serve)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	code := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
 	stop()
@@ -89,16 +89,20 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 		if names = append(names, e.String()); !pattern.MatchString(e.String()) {
 			continue
 		}
+		if variable := missing(e.engine); variable != "" {
+			fmt.Fprintf(stderr, "%v is left out: %s names no program\n", e, variable)
+			continue
+		}
 		if e.engine == "postgres" && cfg.url == "" && os.Getenv(database.PostgresVariable) == "" {
 			return nil, errors.New("no PostgreSQL: give -url, set " + database.PostgresVariable + ", or say -only sqlite")
 		}
-		if e.engine == "sqlite" && e.role != ours && !hasSQLiteDriver() {
+		if e.engine == "sqlite" && !e.role.isOurs() && !hasSQLiteDriver() {
 			return nil, errors.New("the peers' SQLite driver is missing: build with -tags sqlite")
 		}
 		cfg.entries = append(cfg.entries, e)
 	}
 	if len(cfg.entries) == 0 {
-		return nil, fmt.Errorf("-only matches none of:\n%s", strings.Join(names, "\n"))
+		return nil, fmt.Errorf("-only leaves none of:\n%s", strings.Join(names, "\n"))
 	}
 	return cfg, nil
 }

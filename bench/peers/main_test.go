@@ -4,30 +4,36 @@ import (
 	"context"
 	"io"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"go.uber.org/goleak"
 
+	"github.com/quorate/quorate/bench/internal/database"
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
 func TestMain(m *testing.M) {
-	trouble.Serve(serve)
+	trouble.ServeRequests(serve)
 	goleak.VerifyTestMain(m)
 }
 
 // A round verifies its own work, so a row in the table means that it was done.
 func TestEverySystemDoesItsWork(t *testing.T) {
 	for _, e := range entries {
-		if e.role == ours && e.engine == "postgres" || e.system == "river-no-state" {
+		if e.role.isOurs() && e.engine != "sqlite" || e.system == "river-no-state" || e.load() == fourWorkersLoad && e.role != ours {
 			continue // other rows run the same code
 		}
 		t.Run(e.String(), func(t *testing.T) {
 			if e.engine == "postgres" {
 				postgrestest.Require(t)
-			} else if e.role != ours && !hasSQLiteDriver() {
+			} else if e.engine == "sqlite" && !e.role.isOurs() && !hasSQLiteDriver() {
 				t.Skip("needs -tags sqlite")
+			} else if variable := missing(e.engine); variable != "" {
+				t.Skip("needs", variable)
 			}
 			t.Parallel()
 			var out, errs strings.Builder
@@ -46,10 +52,13 @@ func TestRatiosAreAgainstTheFastestPeerOfTheEngine(t *testing.T) {
 	var out strings.Builder
 	writeRatios(&out, eventLoad, []*row{
 		result("x", "we", ours, 1, 900, 100, 10), result("x", "slow", peer, 1, 10), result("x", "fast", peer, 4, 20),
-		result("x", "empty", stateless, 2, 200), result("y", "elsewhere", peer, 1, 50),
+		result("x", "empty", stateless, 2, 200), result("y", "elsewhere", peer, 1, 50), result("x", "option", variant, 2, 400),
 	})
-	const want = "- x, we against fast: 5.0 times the both/s, 0.25 times the pickup p50 ms\n" +
-		"- x, we against empty: 0.5 times the both/s, 0.50 times the pickup p50 ms\n\n"
+	const want = "- x, we against fast: 5.00 times the both/s, 0.25 times the pickup p50 ms\n" +
+		"- x, option against fast: 20.00 times the both/s, 0.50 times the pickup p50 ms\n" +
+		"- x, we against empty: 0.50 times the both/s, 0.50 times the pickup p50 ms\n" +
+		"- x, option against empty: 2.00 times the both/s, 1.00 times the pickup p50 ms\n" +
+		"- x, option against we: 4.00 times the both/s, 2.00 times the pickup p50 ms\n\n"
 	if out.String() != want {
 		t.Error(&out)
 	}
@@ -84,10 +93,43 @@ func TestSkippedStepsAreFound(t *testing.T) {
 	}
 }
 
+// forgetful is a system that replies to calls, but stores none.
+type forgetful struct {
+	restless bool // it counts each call twice
+	counts   sync.Map
+}
+
+func (f *forgetful) openObjects(context.Context, *database.Database) (objects, error) { return f, nil }
+func (f *forgetful) runnerSettings() string                                           { return "" }
+func (f *forgetful) stored(context.Context, string) (int, error)                      { return 0, nil }
+func (f *forgetful) close(context.Context) error                                      { return nil }
+
+func (f *forgetful) add(_ context.Context, id string, _ int) (int, error) {
+	count, _ := f.counts.LoadOrStore(id, new(atomic.Int64))
+	if f.restless {
+		count.(*atomic.Int64).Add(1)
+	}
+	return int(count.(*atomic.Int64).Add(1)), nil
+}
+
+func TestRepeatedOrUnstoredCallsAndLostJobsAreFound(t *testing.T) {
+	j := job{DB: new(database.Database), Scale: 0.001}
+	_, repeated := calls{2, &forgetful{restless: true}}.measure(t.Context(), j)
+	_, unstored := calls{2, new(forgetful)}.measure(t.Context(), j)
+	twice := worker{account: account{Ran: 1, Picked: map[int]time.Time{0: time.Now()}}}
+	_, lost := workers{twice, twice}.pickups(2)
+	for want, err := range map[string]error{"got the reply 2": repeated, "has stored 0": unstored, "job 1 has not run": lost} {
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
 func TestUsage(t *testing.T) {
 	t.Setenv("QUORATE_POSTGRES_URL", "")
+	t.Setenv("RQLITED", t.TempDir())
 	for args, want := range map[string]string{
-		"-only postgres": "no PostgreSQL", "-only oracle": "events sqlite river", "-only (": "-only:",
+		"-only postgres": "no PostgreSQL", "-only oracle": "events sqlite river", "-only (": "-only:", "-only rqlite": "RQLITED names no",
 		"-scale NaN": "positive", "-rounds 0": "positive", "river": "unexpected argument",
 	} {
 		var errs strings.Builder

@@ -12,20 +12,35 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// quorate is the fleet with no option set.
+// quorate is the fleet, with no option set but those that a field names.
 type quorate struct {
 	remote bool // the worker learns of events from the database
+	tuned  bool // rqlite's nodes are
 }
 
 func (s quorate) queueSettings() string {
-	if s.remote {
+	switch {
+	case s.remote:
 		return "defaults; sent through a second store, as by another process"
+	case s.tuned:
+		return "client.WithNodeTuning"
 	}
 	return "defaults"
 }
 
-func openFleet(ctx context.Context, db *database.Database) (*fleet.Fleet, error) {
-	return fleet.Open(ctx, func(ctx context.Context) (engine.Engine, error) { return db.Open(ctx, 0) })
+// fleets are the one that works and the one that sends, which are the same unless the sender is remote.
+type fleets struct{ worker, sender *fleet.Fleet }
+
+func (s quorate) open(ctx context.Context, db *database.Database) (f fleets, err error) {
+	db.Tuned = s.tuned
+	source := func(ctx context.Context) (engine.Engine, error) { return db.Open(ctx, 0) }
+	f.worker, err = fleet.Open(ctx, source)
+	if f.sender = f.worker; err == nil && s.remote {
+		if f.sender, err = fleet.Open(ctx, source); err != nil {
+			err = errors.Join(err, f.worker.Close(ctx))
+		}
+	}
+	return f, err
 }
 
 // runFleet logs a failure, as the peers' workers do. The round then runs into its timeout.
@@ -36,25 +51,20 @@ func runFleet(ctx context.Context, f *fleet.Fleet) {
 }
 
 type fleetQueue struct {
-	worker, sender *fleet.Fleet
-	entities       *fleet.Definition[state]
+	fleets
+	entities *fleet.Definition[state]
 }
 
 func (s quorate) openQueue(ctx context.Context, db *database.Database, h *handler) (queue, error) {
-	f, err := openFleet(ctx, db)
+	f, err := s.open(ctx, db)
 	if err != nil {
 		return nil, err
 	}
-	q := &fleetQueue{f, f, fleet.Define[state](f, "entity")}
+	q := &fleetQueue{f, fleet.Define[state](f.worker, "entity")}
 	fleet.On(q.entities, "event", func(_ context.Context, s *fleet.Step[state], e event) error {
 		s.State = h.handle(e, s.State)
 		return nil
 	})
-	if s.remote {
-		if q.sender, err = openFleet(ctx, db); err != nil {
-			return nil, errors.Join(err, f.Close(ctx))
-		}
-	}
 	return q, nil
 }
 
@@ -67,15 +77,19 @@ func (q *fleetQueue) enqueue(ctx context.Context, batch []event) error {
 	return err
 }
 
-func (q *fleetQueue) start(ctx context.Context) error {
+func (q fleets) start(ctx context.Context) error {
 	go runFleet(ctx, q.worker)
 	return nil
 }
 
 // busy looks at the inbox: an event leaves it with the commit of its effect.
-func (q *fleetQueue) busy(ctx context.Context) (bool, error) {
-	last, err := database.Number(ctx, q.worker.Store().Sync().Engine(), "SELECT max(seq) FROM quorate_inbox")
+func (q fleets) busy(ctx context.Context) (bool, error) {
+	last, err := q.number(ctx, "SELECT max(seq) FROM quorate_inbox")
 	return last > 0, err
+}
+
+func (q fleets) number(ctx context.Context, sql string) (int, error) {
+	return database.Number(ctx, q.worker.Store().Sync().Engine(), sql)
 }
 
 func (q *fleetQueue) verify(ctx context.Context, entities []string) error {
@@ -85,7 +99,7 @@ func (q *fleetQueue) verify(ctx context.Context, entities []string) error {
 	}, inOrder)
 }
 
-func (q *fleetQueue) close(ctx context.Context) error {
+func (q fleets) close(ctx context.Context) error {
 	if q.sender == q.worker {
 		return q.worker.Close(ctx)
 	}

@@ -9,27 +9,36 @@ import (
 )
 
 type flowRunner struct {
-	fleet    *fleet.Fleet
+	fleets
 	workflow *fleet.Method[int, int]
 }
 
-func (quorate) runnerSettings() string { return "defaults; Call in the worker's process" }
+func (s quorate) runnerSettings() string {
+	if s.remote {
+		return s.queueSettings()
+	}
+	return s.queueSettings() + "; Call in the worker's process"
+}
 
-func (quorate) openRunner(ctx context.Context, db *database.Database, step stepFunc) (runner, error) {
-	f, err := openFleet(ctx, db)
+func (s quorate) openRunner(ctx context.Context, db *database.Database, step stepFunc) (runner, error) {
+	f, err := s.open(ctx, db)
 	if err != nil {
 		return nil, err
 	}
-	workflow := flow.Define(f, "order", func(r *flow.Run, n int) (_ int, err error) {
+	workflow := flow.Define(f.worker, "order", func(r *flow.Run, n int) (int, error) {
 		for _, name := range stepNames {
-			if n, err = flow.Do(r, name, func(context.Context, string) (int, error) { return step(n), nil }); err != nil {
+			out, err := flow.Do(r, name, func(context.Context, string) (output, error) { return step(n), nil })
+			if err != nil {
 				return 0, err
 			}
+			n = out.N
 		}
 		return n, nil
 	})
-	go runFleet(ctx, f)
-	return flowRunner{f, workflow}, nil
+	if s.remote {
+		workflow = fleet.NewMethod[int, int](f.sender, "order", fleet.Start)
+	}
+	return flowRunner{f, workflow}, f.start(ctx)
 }
 
 func (r flowRunner) run(ctx context.Context, id string, input int) (int, error) {
@@ -37,7 +46,7 @@ func (r flowRunner) run(ctx context.Context, id string, input int) (int, error) 
 }
 
 func (r flowRunner) storedSteps(ctx context.Context, id string) (int, error) {
-	journal, err := r.fleet.Journal(ctx, id, 100)
+	journal, err := r.worker.Journal(ctx, id, 100)
 	if journal == nil {
 		return 0, err
 	}
@@ -49,5 +58,3 @@ func (r flowRunner) storedSteps(ctx context.Context, id string) (int, error) {
 	}
 	return done, nil
 }
-
-func (r flowRunner) close(ctx context.Context) error { return r.fleet.Close(ctx) }

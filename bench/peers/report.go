@@ -18,20 +18,27 @@ var commonCaveats = []string{
 	"Handlers and steps do no work, so only each system's overhead is compared.",
 	"Where client and database share a few cores, batching gains most. The peers' many connections gain more from a large server.",
 	"On SQLite all sync every commit, and the peers use another driver, modernc.org/sqlite.",
-	"Runs take seconds in one process: vacuum, large tables and crashes play no part.",
+	"Runs take seconds: vacuum, large tables and crashes play no part.",
 }
 
 // report writes the results as Markdown.
 func report(out io.Writer, cfg *config, settings map[string]string, rows []*row) error {
 	w := bufio.NewWriter(out)
 	caveats := slices.Clone(commonCaveats)
-	for _, l := range []*load{eventLoad, workflowLoad} {
+	for _, l := range loads {
 		of := slices.DeleteFunc(slices.Clone(rows), func(r *row) bool { return r.load() != l })
 		if len(of) > 0 {
 			fmt.Fprintf(w, "## Load: %s\n\n%s\n\n", l.name, l.about)
 			writeTable(w, l, of)
 			writeRatios(w, l, of)
-			caveats = append(caveats, l.caveats...)
+			for _, text := range l.caveats {
+				caveats = append(caveats, "Load "+l.name+": "+text)
+			}
+		}
+	}
+	for _, r := range rows {
+		if s, ok := servers[r.engine]; ok && !slices.Contains(caveats, s.unfair) {
+			caveats = append(caveats, s.unfair)
 		}
 	}
 	fmt.Fprintf(w, "## What favours Quorate\n\n- %s\n\n## Settings\n\n", strings.Join(caveats, "\n- "))
@@ -56,7 +63,7 @@ func (r *row) cell(column string) string {
 	if v := r.median(column); v >= 1000 {
 		text = words.Thousands(int64(v))
 	}
-	if column == r.load().rate {
+	if strings.HasSuffix(column, "/s") {
 		text += fmt.Sprintf(" ±%.0f%%", 50*meter.Spread(r.rounds[column]))
 	}
 	return text
@@ -78,13 +85,17 @@ func writeTable(w io.Writer, l *load, rows []*row) {
 	fmt.Fprintln(w)
 }
 
-// writeRatios compares each row of Quorate with the fastest peer, and with one that has no state.
+// writeRatios compares each row of Quorate with the fastest peer, and with one that has no state; and a variant with
+// the row that it differs from.
 func writeRatios(w io.Writer, l *load, rows []*row) {
-	for _, against := range []role{peer, stateless} {
+	for _, against := range []role{peer, stateless, ours} {
 		for _, r := range rows {
-			if best := fastest(rows, r.engine, against); r.role == ours && best != nil {
-				fmt.Fprintf(w, "- %s, %s against %s: %.1f times the %s, %.2f times the %s\n", r.engine, r.system, best.system,
-					r.median(l.rate)/best.median(l.rate), l.rate, r.median(l.latency)/best.median(l.latency), l.latency)
+			if best := fastest(rows, r.engine, against); r.role.isOurs() && r.role != against && best != nil {
+				var ratios []string
+				for _, column := range append([]string{l.rate}, l.others...) {
+					ratios = append(ratios, fmt.Sprintf("%.2f times the %s", r.median(column)/best.median(column), column))
+				}
+				fmt.Fprintf(w, "- %s, %s against %s: %s\n", r.engine, r.system, best.system, strings.Join(ratios, ", "))
 			}
 		}
 	}
@@ -109,7 +120,7 @@ func peerVersions() string {
 	var versions []string
 	for _, m := range info.Deps {
 		switch m.Path {
-		case "github.com/riverqueue/river", "github.com/dbos-inc/dbos-transact-golang", "modernc.org/sqlite":
+		case "github.com/riverqueue/river", "github.com/dbos-inc/dbos-transact-golang", "modernc.org/sqlite", "github.com/restatedev/sdk-go", "go.temporal.io/sdk":
 			versions = append(versions, m.Path+" "+m.Version)
 		}
 	}

@@ -35,6 +35,12 @@ func (s riverSettings) queueSettings() string {
 	return fmt.Sprintf("InsertManyFast, MaxWorkers %d, FetchCooldown %v, FetchPollInterval %v, pool of %d; %s", s.workers, riverCooldown, riverPoll, s.conns, work)
 }
 
+func (s riverSettings) jobSettings() string { return s.queueSettings() }
+
+func (s riverSettings) openJobs(ctx context.Context, db *database.Database, h *handler) (queue, error) {
+	return s.openQueue(ctx, db, h)
+}
+
 // Kind makes an event the arguments of a job.
 func (event) Kind() string { return "event" }
 
@@ -112,8 +118,9 @@ func (q *riverQueue[Tx]) enqueue(ctx context.Context, batch []event) error {
 
 func (q *riverQueue[Tx]) start(ctx context.Context) error { return q.client.Start(ctx) }
 
+// busy is asked when all jobs have begun. It goes by the order of an index, so that asking costs River little.
 func (q *riverQueue[Tx]) busy(ctx context.Context) (bool, error) {
-	return q.hasJob(ctx, "state IN ('available','running','retryable','scheduled')")
+	return q.hasJob(ctx, "id=(SELECT id FROM river_job WHERE state='running' ORDER BY queue,priority,scheduled_at,id LIMIT 1)")
 }
 
 func (q *riverQueue[Tx]) hasJob(ctx context.Context, condition string) (found bool, err error) {

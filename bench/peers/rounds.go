@@ -49,13 +49,13 @@ func measureAll(ctx context.Context, cfg *config, progress io.Writer) ([]*row, e
 func (r *row) addRound(ctx context.Context, cfg *config, progress io.Writer) (err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, cfg.timeout, errors.New("took longer than -timeout"))
 	defer cancel()
-	db, err := database.Create(ctx, database.Options{Engine: r.engine, URL: cfg.url})
+	db, remove, err := createDatabase(ctx, r.engine, cfg.url, progress)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, db.Close()) }()
+	defer func() { err = errors.Join(err, remove()) }()
 	var result figures
-	process, err := trouble.Spawn(job{slices.Index(entries, r.entry), db, cfg.scale, cfg.cpuprofile}, trouble.Progress{Writer: progress}, func(f figures) { result = f })
+	process, err := trouble.Spawn(job{Entry: slices.Index(entries, r.entry), DB: db, Scale: cfg.scale, CPUProfile: cfg.cpuprofile}, trouble.Progress{Writer: progress}, func(f figures) { result = f })
 	if err != nil {
 		return err
 	}
@@ -81,9 +81,13 @@ type job struct {
 	DB         *database.Database
 	Scale      float64
 	CPUProfile string
+	Worker     bool // this process is one of those that work in it
 }
 
-func serve(ctx context.Context, j job) error {
+func serve(ctx context.Context, j job, asked <-chan string) error {
+	if j.Worker {
+		return entries[j.Entry].contest.(jobs).work(ctx, j, asked)
+	}
 	var result figures
 	err := meter.ProfileCPU(j.CPUProfile, func() (err error) {
 		result, err = entries[j.Entry].measure(ctx, j)

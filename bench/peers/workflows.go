@@ -22,31 +22,43 @@ var workflowLoad = &load{
 	name: "workflows",
 	about: "A workflow has 5 steps in sequence, and each result is durable before the next step begins. Each caller starts a\n" +
 		"workflow and waits for its result. Single is that time with one caller.",
-	columns: []string{stepRate, stepCPU, singleP50, singleP99}, rate: stepRate, latency: singleP50,
+	columns: []string{stepRate, stepCPU, singleP50, singleP99}, rate: stepRate, others: []string{singleP50},
 	caveats: []string{"Quorate's rate needs many workflows at once, whose steps share transactions. The row quorate-16 has only 16."},
 }
 
 var stepNames = []string{"reserve", "charge", "pack", "ship", "notify"}
 
-// stepFunc is the work of a step. It gets the result of the step before, or the workflow's input.
-type stepFunc func(int) int
+// stepFunc is the work of a step. It gets the N of the step before, or the workflow's input.
+type stepFunc func(int) output
+
+// output is the result of a step.
+type output struct {
+	N    int    `json:"n"`
+	Text string `json:"text,omitempty"`
+}
 
 // runner is a system that runs workflows.
 type runner interface {
 	// run starts a workflow and waits for its result.
 	run(ctx context.Context, id string, input int) (int, error)
+	close(ctx context.Context) error
+}
+
+// journals is a runner whose database is within reach.
+type journals interface {
 	// storedSteps reads from the database how many steps a workflow has recorded.
 	storedSteps(ctx context.Context, id string) (int, error)
-	close(ctx context.Context) error
+}
+
+type workflowSystem interface {
+	openRunner(context.Context, *database.Database, stepFunc) (runner, error)
+	runnerSettings() string
 }
 
 // workflows is the contest for [workflowLoad].
 type workflows struct {
 	runs, callers int
-	system        interface {
-		openRunner(context.Context, *database.Database, stepFunc) (runner, error)
-		runnerSettings() string
-	}
+	system        workflowSystem
 }
 
 func (workflows) load() *load { return workflowLoad }
@@ -57,7 +69,7 @@ func (c workflows) String() string {
 
 func (c workflows) measure(ctx context.Context, j job) (_ figures, err error) {
 	var calls atomic.Int64
-	r, err := c.system.openRunner(ctx, j.DB, func(n int) int { calls.Add(1); return n + 1 })
+	r, err := c.system.openRunner(ctx, j.DB, func(n int) output { calls.Add(1); return output{N: n + 1} })
 	if err != nil {
 		return nil, err
 	}
@@ -90,22 +102,31 @@ func (c workflows) measure(ctx context.Context, j job) (_ figures, err error) {
 func runWorkflows(ctx context.Context, r runner, g group, callers int) ([]float64, error) {
 	ms := make([]float64, g.size())
 	return ms, inParallel(ctx, callers, g.size(), func(ctx context.Context, i int) error {
-		n, began := g.from+i, time.Now()
-		got, err := r.run(ctx, scatter(n), n)
+		began := time.Now()
+		err := runWorkflow(ctx, r, g.from+i)
 		ms[i] = time.Since(began).Seconds() * 1e3
-		if want := n + len(stepNames); err == nil && got != want {
-			err = fmt.Errorf("verifying: a workflow returned %d, not %d", got, want)
-		}
 		return err
 	})
+}
+
+func runWorkflow(ctx context.Context, r runner, n int) error {
+	got, err := r.run(ctx, scatter(n), n)
+	if want := n + len(stepNames); err == nil && got != want {
+		err = fmt.Errorf("verifying: a workflow returned %d, not %d", got, want)
+	}
+	return err
 }
 
 func verifySteps(ctx context.Context, r runner, runs, calls int) error {
 	if calls != runs*len(stepNames) {
 		return fmt.Errorf("verifying: %d steps ran in %d workflows", calls, runs)
 	}
+	stored, ok := r.(journals)
+	if !ok {
+		return nil
+	}
 	for _, id := range sample(runs) {
-		n, err := r.storedSteps(ctx, id)
+		n, err := stored.storedSteps(ctx, id)
 		if err != nil {
 			return err
 		}

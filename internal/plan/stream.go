@@ -42,8 +42,11 @@ const (
 
 var (
 	appendSQLite = NewText("append", appendRows+`quorate_inbox i WHERE i.seq=w.seq AND `+isSameEvent+` AND `+isBehindLast+keepFirst+` RETURNING token`).
-			alone(insertStream + ` SELECT ?2,?4,?5,checkpoints,?6,?8 FROM quorate_inbox WHERE seq=?1 AND CAST(execution_id AS TEXT)=?2 AND instr(event,?3)>0` +
-			` AND coalesce((SELECT token FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1),'')=?7` + keepFirst)
+		// A null scope leaves the row out. With a SELECT in place of VALUES, SQLite would make a temporary table.
+		alone(`INSERT OR IGNORE INTO quorate_streams(execution_id,place,next_place,scope,token,entry) VALUES(?2,?4,?5,` +
+			`(SELECT checkpoints FROM quorate_inbox WHERE seq=?1 AND CAST(execution_id AS TEXT)=?2 AND instr(event,?3)>0` +
+			` AND coalesce((SELECT token FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1),'')=?7),?6,?8)`)
+
 	// The lock makes a removal of the event wait, so that its trigger sees the new row.
 	appendPostgres = NewText("append", appendRows+`LATERAL (SELECT checkpoints FROM quorate_inbox WHERE seq=w.seq AND `+isSameEventPostgres+` OFFSET 0 FOR KEY SHARE) i`+
 		` WHERE `+isBehindLast+keepFirst+` RETURNING token`)

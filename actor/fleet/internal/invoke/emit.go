@@ -131,7 +131,9 @@ func (t *Task) CommitHandled(c *store.Commit) (store.Committed, error) {
 	}
 	hidden.Of(c).StreamEnd = end
 	committed, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx)
-	if end > 0 && attempt.Refused(err) {
+	if end > 0 && err == nil && c.Execution.Status.Finished() {
+		t.Streams.Committed(t.ID)
+	} else if end > 0 && attempt.Refused(err) {
 		if overtaken, unread := e.Overtaken(t.Ctx, end); overtaken || unread != nil {
 			err = fmt.Errorf("another attempt may have emitted: %w", store.ErrConflict)
 		}

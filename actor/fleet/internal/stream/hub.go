@@ -46,6 +46,8 @@ type followed struct {
 	// Until awaited, this process expects to deliver the row that follows the token behind.
 	behind  string
 	awaited time.Time
+	// committed tells that the writer is done, and that a follower which was busy has yet to look for the end.
+	committed bool
 }
 
 // wait is a follower that waits for its next page.
@@ -65,8 +67,8 @@ type wait struct {
 
 type poller struct {
 	stop  context.CancelFunc
-	wake  chan struct{}
-	alarm time.Time // when it looks again by itself; zero while it reads
+	timer *time.Timer
+	alarm time.Time // of the timer; zero while it reads
 }
 
 // join registers a follower, which has to leave unless this fails.
@@ -78,7 +80,7 @@ func (h *Hub) join(s *store.Store, id string) error {
 	}
 	if h.poller == nil {
 		ctx, stop := context.WithCancel(context.Background())
-		p := &poller{stop: stop, wake: make(chan struct{}, 1)}
+		p := &poller{stop: stop, timer: time.NewTimer(time.Hour)}
 		h.poller, h.followed, h.trouble = p, make(map[string]*followed), nil
 		h.polling.Go(func() { h.poll(ctx, s, p) })
 	}
@@ -132,6 +134,9 @@ func (h *Hub) add(w *wait, fresh bool) {
 			w.due = time.Now()
 		}
 	}
+	if f.committed {
+		f.committed, w.due = false, time.Now()
+	}
 	h.schedule(w.due)
 }
 
@@ -176,6 +181,19 @@ func (h *Hub) deliver(id string, r plan.StreamRow) {
 	}
 }
 
+// Committed tells that a writer of this process has finished its execution.
+func (h *Hub) Committed(id string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if f := h.followed[id]; f != nil {
+		f.committed = len(f.waits) < f.followers
+		for w := range f.waits {
+			w.due = time.Now()
+			h.schedule(w.due)
+		}
+	}
+}
+
 // end gives a follower its result, unless it waits no longer. It is called with the lock held, and so are
 // schedule and due.
 func (h *Hub) end(w *wait, p page, err error) {
@@ -189,11 +207,8 @@ func (h *Hub) end(w *wait, p page, err error) {
 // schedule asks for a poll no later than at.
 func (h *Hub) schedule(at time.Time) {
 	if p := h.poller; at.Before(p.alarm) {
-		p.alarm = time.Time{}
-		select {
-		case p.wake <- struct{}{}:
-		default:
-		}
+		p.alarm = at
+		p.timer.Reset(time.Until(at))
 	}
 }
 
@@ -224,8 +239,9 @@ func (h *Hub) poll(ctx context.Context, s *store.Store, p *poller) {
 			return
 		}
 		due, next := h.due(time.Now())
-		if p.alarm = next; len(due) > 0 {
-			p.alarm = time.Time{}
+		if p.alarm = (time.Time{}); len(due) == 0 {
+			p.alarm = next
+			p.timer.Reset(time.Until(next))
 		}
 		h.mu.Unlock()
 		for from := range slices.Chunk(slices.Collect(maps.Keys(due)), maxPositions) {
@@ -235,8 +251,7 @@ func (h *Hub) poll(ctx context.Context, s *store.Store, p *poller) {
 		}
 		if len(due) == 0 {
 			select {
-			case <-time.After(time.Until(next)):
-			case <-p.wake:
+			case <-p.timer.C:
 			case <-ctx.Done():
 			}
 		}

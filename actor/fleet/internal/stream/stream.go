@@ -7,7 +7,7 @@
 package stream
 
 import (
-	"encoding/json"
+	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/internal/jsontext"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
@@ -46,13 +47,17 @@ func NewToken() string { return ids.Random()[:tokenSize] }
 // Encode returns the text of an entry.
 func Encode[T any](key, attempt string, value T) (string, error) {
 	data, err := strictjson.Marshal(value)
+	if err == nil {
+		data, err = jsontext.Check(data, jsontext.MaxDepth-1) // or no follower could read it
+	}
 	if err != nil {
 		return "", &store.InvalidError{Field: "value", Reason: "cannot be encoded: " + err.Error()}
 	} else if len(data) > maxData {
 		return "", &store.InvalidError{Field: "value", Reason: fmt.Sprintf("has %d bytes, above the limit of %d", len(data), maxData), TooLarge: true}
 	}
-	quoted, _ := json.Marshal(record.Storable(key, maxKey)) // a string always encodes
-	return `{"key":` + string(quoted) + `,"attempt":"` + attempt + `","at":"` + time.Now().UTC().Format(time.RFC3339Nano) + `","data":` + data + `}`, nil
+	b := jsontext.AppendQuoted(append(make([]byte, 0, 256), `{"key":`...), record.Storable(key, maxKey))
+	b = append(append(append(b, `,"attempt":"`...), attempt...), `","at":"`...)
+	return string(time.Now().UTC().AppendFormat(b, time.RFC3339Nano)) + `","data":` + data + `}`, nil
 }
 
 // cursor names a row. The zero value stands before the oldest one that is kept.
@@ -83,13 +88,27 @@ type row struct {
 
 // decode returns an entry that has its cursor also with an error.
 func decode[T any](id string, r row) (Entry[T], error) {
-	var raw Entry[json.RawMessage]
-	err := json.Unmarshal([]byte(r.text), &raw)
-	e := Entry[T]{Cursor: r.String(), Key: raw.Key, Attempt: raw.Attempt, At: raw.At}
+	e, data := Entry[T]{Cursor: r.String()}, ""
+	stored, err := jsontext.Check(r.text, jsontext.MaxDepth)
+	for key, text := range jsontext.Parts(stored) { // encoding/json would take as long as writing the entry
+		switch {
+		case key == `"data"`:
+			data = text
+		case key == `"at"`:
+			err = cmp.Or(err, e.At.UnmarshalJSON([]byte(text)))
+		case key == `"key"` && text[0] == '"':
+			e.Key = jsontext.Unquote(text)
+		case key == `"attempt"` && text[0] == '"':
+			e.Attempt = jsontext.Unquote(text)
+		}
+	}
+	if err == nil && (data == "" || e.Attempt == "") {
+		err = errors.New("its data or its attempt is missing")
+	}
 	if err != nil {
 		return e, &store.InvalidDataError{ID: id, Reason: fmt.Sprintf("entry %s of its stream: %v", e.Cursor, err)}
 	}
-	if err := strictjson.Unmarshal(string(raw.Data), &e.Data); err != nil {
+	if err := strictjson.Unmarshal(data, &e.Data); err != nil {
 		return e, fmt.Errorf("entry %s of the stream of %q does not fit %s: %w", e.Cursor, id, reflect.TypeFor[T](), err)
 	}
 	return e, nil

@@ -2,6 +2,7 @@ package stream_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -287,7 +288,7 @@ func TestBadInputIsRefused(t *testing.T) {
 			if err := fleet.Emit(ctx, strings.Repeat("x", 64<<10)); !errors.Is(err, store.ErrTooLarge) {
 				t.Errorf("a large value: %v", err)
 			}
-			for _, v := range []any{func() {}, "\xff"} {
+			for _, v := range []any{func() {}, "\xff", json.RawMessage(strings.Repeat("[", 1000) + strings.Repeat("]", 1000))} {
 				if err := fleet.Emit(ctx, v); !errors.Is(err, store.ErrInvalid) {
 					t.Errorf("%q: %v", v, err)
 				}
@@ -311,6 +312,22 @@ func TestBadInputIsRefused(t *testing.T) {
 		if err := follow(t, f.Fleet, "never", "").end(t); err == nil || !strings.Contains(err.Error(), "fleettest") {
 			t.Errorf("a stream that never ends: %v", err)
 		}
+	})
+}
+
+func TestFollowerOfTheSameProcessEndsWithTheCommit(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		say := speaker(f)
+		run(t, f)
+		r := follow(t, f, "x", "")
+		_, err := say.Call(t.Context(), "x", []string{"a", "b"}).Await(t.Context())
+		must(t, err)
+		committed := time.Now()
+		if <-r.done; time.Since(committed) > 10*time.Millisecond {
+			t.Errorf("the follower has ended %v after the job", time.Since(committed))
+		}
+		wantData(t, r.all(t), "a", "b")
 	})
 }
 

@@ -135,6 +135,7 @@ func (t *Executor) startCall(name string, h *Handler, s *effects.Step, e *store.
 		record.SetValues(&s.Event, under.Values)
 	}
 	c := t.Start(name, h.Timeout, e, under)
+	c.Creates = x.Version == 0
 	span := t.Observer.Traceparent(c.Ctx)
 	if span != "" {
 		s.Check(record.SetTrace(&s.Event, span))

@@ -24,6 +24,8 @@ type Call struct {
 	Ctx     context.Context
 	// InRun tells that it is a workflow's turn, which has no checkpoints.
 	InRun bool
+	// Creates tells that nothing is stored under the id of its execution.
+	Creates bool
 
 	task    *Task
 	cancel  context.CancelCauseFunc

@@ -84,7 +84,11 @@ func (c *Code) hasReturned() bool {
 func (c *Code) emit(ctx context.Context, a *stream.Append) error {
 	call, t := c.Call, c.Call.task
 	if call.emitter.Load() == nil {
-		call.emitter.CompareAndSwap(nil, &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Store, Hub: &t.Streams, Event: *call.Event}})
+		first := &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Store, Hub: &t.Streams, Event: *call.Event}}
+		if call.Creates && call.Event.Attempts == 0 {
+			first.ExpectEmpty()
+		}
+		call.emitter.CompareAndSwap(nil, first)
 	}
 	e := call.emitter.Load()
 	t.emitter.Store(e)

@@ -25,6 +25,9 @@ type Writer struct {
 	marked bool
 }
 
+// ExpectEmpty spares the read before the first row. If the stream has rows after all, that row is refused and sent again.
+func (w *Writer) ExpectEmpty() { w.end = new(end) }
+
 // End returns the place behind the last row that it has seen, or 0 if it does not know that.
 func (w *Writer) End() int64 {
 	if w.end == nil {

@@ -56,13 +56,19 @@ func (t *Executor) keepParent(e *store.InboxEntry) error {
 	}
 	record.Adopt(x, e)
 	record.KeepUnstarted(x)
-	done, err := t.Store.Commit(t.Ctx, &store.Commit{Execution: x}).Await(t.Ctx)
-	if err == nil {
+	return t.commitBeforeParking(&store.Commit{Execution: x}, "fleet: a child whose start is parked may not know its parent")
+}
+
+// commitBeforeParking logs the consequence if the database refuses the commit, since the event is parked all the same.
+func (t *Executor) commitBeforeParking(c *store.Commit, consequence string) error {
+	done, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx)
+	if attempt.Refused(err) {
+		t.Log.Error(consequence, "definition", t.Def.Name, "execution", t.ID, "error", err)
+		return nil
+	} else if err == nil {
 		t.State = done.Execution()
-	} else if !attempt.Refused(err) {
-		return err
 	}
-	return nil
+	return err
 }
 
 // parkTick sets the next tick before e is parked. After a crash in between, e gets another attempt.
@@ -71,15 +77,7 @@ func (t *Executor) parkTick(e *store.InboxEntry) error {
 	if s == nil || err != nil {
 		return err
 	}
-	done, err := t.Store.Commit(t.Ctx, &s.Commit).Await(t.Ctx)
-	if attempt.Refused(err) {
-		t.Log.Error("fleet: a schedule stands still until its parked tick is replayed or discarded", "definition", t.Def.Name, "execution", t.ID, "error", err)
-		return nil
-	}
-	if err == nil {
-		t.State = done.Execution()
-	}
-	return err
+	return t.commitBeforeParking(&s.Commit, "fleet: a schedule stands still until its parked tick is replayed or discarded")
 }
 
 // halt suspends the execution, if there is one that could go on.
@@ -107,14 +105,5 @@ func (t *Executor) halt(e *store.InboxEntry, why error) error {
 			return err
 		}
 	}
-	done, err := t.Store.Commit(t.Ctx, &s.Commit).Await(t.Ctx)
-	if attempt.Refused(err) {
-		t.Log.Error("fleet: an event is parked, but its execution cannot be suspended", "definition", t.Def.Name, "execution", t.ID, "error", err)
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	t.State = done.Execution()
-	return nil
+	return t.commitBeforeParking(&s.Commit, "fleet: an event is parked, but its execution cannot be suspended")
 }

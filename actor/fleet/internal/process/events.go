@@ -3,12 +3,12 @@ package process
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/source"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -77,15 +77,7 @@ func (p *Process) EventsOf(definition, id string) lookup.Events {
 
 // Entries reads events by their numbers, in several requests if they are large.
 func (p *Process) Entries(ctx context.Context, seqs []int64, parked bool) ([]store.InboxEntry, error) {
-	entries, err := p.Store.Inbox(ctx, store.InboxQuery{Seqs: seqs, Parked: parked, Limit: len(seqs)}).Await(ctx)
-	if len(seqs) == 1 || !errors.Is(err, store.ErrTooLarge) {
-		return entries, err
-	}
-	if entries, err = p.Entries(ctx, seqs[:len(seqs)/2], parked); err != nil {
-		return nil, err
-	}
-	rest, err := p.Entries(ctx, seqs[len(seqs)/2:], parked)
-	return append(entries, rest...), err
+	return source.New(ctx, p.Store).Inbox(store.InboxQuery{Seqs: seqs, Parked: parked, Limit: len(seqs)})
 }
 
 // Drop removes events without a commit. answers has a reply for each call among them, in order.

@@ -95,9 +95,11 @@ func (o Operator) IsOver(ctx context.Context, id string) (bool, error) {
 }
 
 func (o Operator) isOver(ctx context.Context, x *store.Execution) (bool, error) {
+	// Before its first step, only its definition tells whether the id may be reused.
+	mayReuse := record.WithdrawnUpTo.In(x) && (o.Reuses(x.DefinitionID) || !o.Defines(x.DefinitionID))
 	if lifecycle.On(lifecycle.Delete, x) != lifecycle.Remove {
 		return false, nil
-	} else if !record.IsReusable(x) && !record.WithdrawnUpTo.In(x) { // before its first step, only that tells
+	} else if !record.IsReusable(x) && !mayReuse {
 		return true, nil
 	}
 	next, err := o.nextRun(ctx, x)

@@ -118,6 +118,21 @@ func TestStreamGoesOnThroughTheRunsOfAnID(t *testing.T) {
 	})
 }
 
+func TestFollowerEndsBesideAParkedStray(t *testing.T) {
+	t.Parallel()
+	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		m := fleet.OnCall(fleet.Define[none](f, "record", fleet.WithStraysParked()), "go", func(context.Context, *fleet.Step[none], none) (none, error) {
+			return none{}, nil
+		})
+		send(t, m, "a", none{})
+		harness.Must(t, f.Terminate(t.Context(), "a")) // before its first step
+		send(t, m, "a", none{})
+		run(t, f)
+		wantData(t, follow(t, f, "a", "").all(t))
+	})
+}
+
 func TestFollowerBehindTheBoundIsToldSo(t *testing.T) {
 	t.Parallel()
 	everywhere(t, func(t *testing.T, eng engine.Engine) {

@@ -53,11 +53,7 @@ func (w *world) act(a action) {
 		case replay, mend:
 			x.replay(a.verb == mend, w.rulesOf(x).reuse)
 		case purge:
-			// Of a run that was terminated before it began, nothing tells whether its id may be reused.
-			mayRestart := w.rulesOf(x).reuse || x.withdrew || !x.begun && x.outcome == "terminated"
-			if x.finished() && !(mayRestart && slices.ContainsFunc(x.events, func(e event) bool {
-				return e.kind == sent && !e.covered && !e.joined && !x.startsChild(e)
-			})) {
+			if w.isOver(x) {
 				w.delete(x)
 			}
 		default:
@@ -66,6 +62,13 @@ func (w *world) act(a action) {
 			}
 		}
 	}
+}
+
+// isOver reports whether an execution has finished, and no event waits that begins its next run.
+func (w *world) isOver(x *execution) bool {
+	return x.finished() && !(w.rulesOf(x).reuse && slices.ContainsFunc(x.events, func(e event) bool {
+		return e.kind == sent && !e.covered && !e.joined && !x.startsChild(e)
+	}))
 }
 
 func (w *world) actOn(x *execution, a action) {
@@ -91,6 +94,7 @@ func (w *world) actOn(x *execution, a action) {
 		}
 		x.hurry()
 		if w.shape == workflow && !isChild(x.id) && !x.finished() {
+			w.lookForReplies(x)
 			x.poked = slices.ContainsFunc(x.events, func(e event) bool { return e.place == ready })
 			for i := range x.events {
 				if e := &x.events[i]; e.kind == retryStep && e.place == later {
@@ -168,6 +172,9 @@ func (x *execution) replay(mend, reuse bool) {
 }
 
 func (w *world) discard(x *execution, e event) {
+	if x.startsChild(e) && x.status == "" { // it is stored with its end, so its stream stays
+		x.status = running
+	}
 	x.take(e, "discarded")
 	x.void = x.void || e.handled
 	if e.place != parked {
@@ -197,5 +204,6 @@ func (w *world) delete(x *execution) {
 			c.answer = "no reply"
 		}
 	}
-	x.run, x.key, x.events, x.void, x.withdrew = run{}, caller{}, nil, true, false
+	x.unstore()
+	x.key, x.events, x.void, x.withdrew = caller{}, nil, true, false
 }

@@ -27,6 +27,7 @@ type driver struct {
 	open                    []transaction
 	calls                   map[string][]pendingCall // by id
 	seen                    map[string]*fleet.Inspection
+	followed                map[string][]fleet.Entry[emitted]
 }
 
 type transaction struct {
@@ -67,9 +68,15 @@ func play(db engine.Notifier, s script, tell func(st step, seen string)) (err er
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
 	time.Sleep(time.Until(time.Now().Add(epoch).Truncate(epoch).Add(epoch - tickDue)))
-	d := &driver{script: s, ctx: ctx, db: db, calls: make(map[string][]pendingCall), stage: &stage{
+	d := &driver{script: s, ctx: ctx, db: db, calls: make(map[string][]pendingCall), followed: make(map[string][]fleet.Entry[emitted]), stage: &stage{
 		zero: time.Now(), ticks: s.ticks(), mended: make(map[string]bool), realIDs: make(map[string]string),
+		emits: s.emits, writes: s.writes, delivered: make(map[string]bool), published: make(map[string]string),
 	}}
+	for _, st := range s.steps {
+		if id := st.start().id; st.do == ask {
+			d.stage.realIDs[id] = "chosen/" + id
+		}
+	}
 	if slices.ContainsFunc(s.steps, func(st step) bool { return st.slow }) {
 		d.stage.takes = 5 * time.Millisecond // what quicker ones have made would wait for the commit of a slow one
 	}
@@ -125,6 +132,7 @@ func (d *driver) judge(worlds []*world, st step) ([]*world, string) {
 		seen := d.describe()
 		if fitting := allowed[seen]; fitting != nil {
 			d.compareLists()
+			d.compareRuns()
 			return fitting, seen
 		}
 		if waited >= patience {
@@ -151,6 +159,9 @@ func (d *driver) newProcess() *process {
 	p.define("main", d.rules)
 	if slices.ContainsFunc(d.ids(), isChild) {
 		p.define("child", rules{shape: d.child})
+	}
+	if d.writes {
+		p.Publisher("out", d.stage.publish)
 	}
 	return p
 }
@@ -212,6 +223,9 @@ func (d *driver) address(id string) (definition, real string) {
 
 // do takes a step, unless it means nothing at this point.
 func (d *driver) do(st step) (a action, happens bool) {
+	if st.verb == query {
+		st.verb, st.note = call, true
+	}
 	a.step = st
 	if st.id != "" {
 		if isChild(st.id) && d.seen[st.id] == nil {

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"regexp"
 	"slices"
-	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -16,7 +16,7 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-const usualSeeds = 100
+const usualSeeds = 200
 
 var (
 	only   = flag.Uint64("seed", 0, "run this seed alone and print its trace")
@@ -25,6 +25,22 @@ var (
 	shrink = flag.Bool("shrink", true, "shrink the scripts that fail")
 	most   = flag.Int("failures", 3, "stop after so many failing seeds")
 )
+
+// signs are what the fixed seeds have to bring about in what the fleet shows.
+var signs = compile(
+	`ran\[`, `handler\[`, `parked\[`, `!`, suspended, done, failed, cancelled, `terminated`, `:ok`, `tick`, `timer`,
+	`stream\[\d+ \d+!`, `stream\[.* end`, `written\[\d`, `published\[r.*label`, `state\[waits`,
+	`b:.*ran\[1\d\d`, `a:.*ran\[\d+ 1\d\d`, // SendTo and ContinueAsNew
+	`got ok`, `got rejected`, `got failed`, `got (stray|discarded)`, `state\[waits.*\n(.*\n)?\tc.*parked`,
+	`accepted`, `:refused`, `:too_early`, `:too_late`, `timeout`,
+)
+
+func compile(patterns ...string) (all []*regexp.Regexp) {
+	for _, p := range patterns {
+		all = append(all, regexp.MustCompile(p))
+	}
+	return all
+}
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
@@ -35,12 +51,12 @@ func TestSeeds(t *testing.T) {
 		if *only != 0 {
 			first, n = *only, 1
 		}
-		unseen := []string{"ran[", "handler[", "parked[", "!", suspended, done, failed, cancelled, "terminated", ":ok", "tick", "timer"}
+		unseen := slices.Clone(signs)
 		failures, cut := 0, uint64(0)
 		for seed := first; seed < first+n && failures < *most; seed++ {
 			s := generate(seed)
 			err := db.play(s, func(st step, seen string) {
-				unseen = slices.DeleteFunc(unseen, func(sign string) bool { return strings.Contains(seen, sign) })
+				unseen = slices.DeleteFunc(unseen, func(sign *regexp.Regexp) bool { return sign.MatchString(seen) })
 				if *only != 0 {
 					t.Logf("%s\n%s", literal(st), seen)
 				}
@@ -54,7 +70,7 @@ func TestSeeds(t *testing.T) {
 				t.Errorf("seed %d: %v\n%v", seed, err, s)
 			}
 		}
-		if n >= usualSeeds && failures == 0 && (len(unseen) > 0 || cut > n/20) {
+		if first == 1 && n >= usualSeeds && failures == 0 && (len(unseen) > 0 || cut > n/20) {
 			t.Errorf("too little was done: %q were never seen, and %d of %d scripts were cut short", unseen, cut, n)
 		}
 	})
@@ -68,6 +84,8 @@ func onDatabase(t *testing.T, test func(*testing.T, *database)) {
 		eng, err := sqlite.Open(":memory:", sqlite.WithReaders(1))
 		must(t, err)
 		defer func() { must(t, eng.Close()) }()
+		_, err = eng.Exec(t.Context(), []engine.Statement{{SQL: "CREATE TABLE written(id TEXT, name TEXT)"}})
+		must(t, err)
 		test(t, &database{Engine: eng})
 	})
 }
@@ -116,10 +134,8 @@ func simpler(s script) (all []script) {
 		try(func(c *script) { c.steps = slices.Delete(c.steps, i, i+1) })
 	}
 	try(func(c *script) { c.onFailure = "" })
-	for i := range 9 {
-		try(func(c *script) {
-			*[]*bool{&c.reuse, &c.halt, &c.straysParked, &c.limit, &c.retention, &c.onCancel, &c.remote, &c.unique, &c.chosen}[i] = false
-		})
+	for i := range s.switches() {
+		try(func(c *script) { *c.switches()[i] = false })
 	}
 	for i, st := range s.steps {
 		try(func(c *script) { c.steps[i].do, c.steps[i].then = "", "" })
@@ -135,6 +151,10 @@ func simpler(s script) (all []script) {
 		}
 	}
 	return all
+}
+
+func (r *rules) switches() []*bool {
+	return []*bool{&r.reuse, &r.halt, &r.straysParked, &r.limit, &r.retention, &r.onCancel, &r.remote, &r.unique, &r.chosen, &r.emits, &r.writes}
 }
 
 func must(t *testing.T, err error) {

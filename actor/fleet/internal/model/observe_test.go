@@ -9,11 +9,13 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // describe returns what Inspect, the handlers and the callers tell of all executions.
 func (d *driver) describe() (text string) {
 	d.seen = make(map[string]*fleet.Inspection)
+	written := d.written()
 	for _, id := range d.ids() {
 		var v view
 		if _, real := d.address(id); real != "" {
@@ -21,6 +23,7 @@ func (d *driver) describe() (text string) {
 				check(err)
 				d.seen[id], v = in, d.viewOf(id, in)
 			}
+			v.stream, v.written, v.label = d.follow(id, real), written[id], d.labelOf(real, written[id])
 		}
 		for _, c := range d.calls[id] {
 			select {
@@ -30,7 +33,7 @@ func (d *driver) describe() (text string) {
 			}
 		}
 		d.stage.letGo(func() {
-			v.ran = d.stage.ran[id]
+			v.ran, v.published = d.stage.ran[id], d.stage.published[id]
 			for _, visit := range d.stage.visits {
 				if visit.id == id && visit.process != d.stalled {
 					v.handler += visit.name
@@ -52,10 +55,35 @@ func (d *driver) viewOf(id string, in *fleet.Inspection) (v view) {
 		case e.Parked:
 			v.parked = append(v.parked, name)
 		default:
-			v.waiting = append(v.waiting, name+strings.Repeat("!", e.Attempts))
+			v.waiting = append(v.waiting, tried(name, e.Attempts))
 		}
 	}
 	return v
+}
+
+// written returns what the application's table has for each execution.
+func (d *driver) written() map[string]string {
+	if !d.writes {
+		return nil
+	}
+	names := make(map[string]string)
+	rows := get(d.db.Query(d.ctx, engine.Linearizable, []engine.Statement{{SQL: "SELECT id, name FROM written ORDER BY rowid"}}))[0]
+	for i := range rows.Len() {
+		id, _ := rows.Fields(i, 2)[0].Text()
+		name, _ := rows.Fields(i, 2)[1].Text()
+		names[id] = extend(names[id], name)
+	}
+	return names
+}
+
+// labelOf returns the name that was written last, if a list finds the execution by it.
+func (d *driver) labelOf(real, written string) string {
+	last := written[strings.LastIndex(written, " ")+1:]
+	if last == "" || !slices.ContainsFunc(get(d.client.List(d.ctx, store.ListQuery{Labels: []store.Label{{Name: "last", Value: last}}})).Items,
+		func(it store.Summary) bool { return it.ID == real }) {
+		return ""
+	}
+	return last
 }
 
 func (d *driver) stateOf(id string, x *store.Execution) string {
@@ -92,7 +120,9 @@ func (d *driver) nameOf(e *store.InboxEntry) string {
 }
 
 func answerOf(_ any, err error) string {
-	if _, rejected := errors.AsType[*fleet.RejectedError](err); rejected {
+	if r, rejected := errors.AsType[*fleet.RejectedError](err); rejected && r.Code != "no" {
+		return r.Code
+	} else if rejected {
 		return "rejected"
 	}
 	for answer, sentinel := range map[string]error{

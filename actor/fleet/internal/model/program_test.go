@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -34,9 +34,13 @@ type payload struct {
 	N        int
 	Do, Then deed
 	Slow     bool
+	// Continued tells that it is the input of ContinueAsNew.
+	Continued bool `json:",omitempty"`
 }
 
-func payloadOf(st step) payload { return payload{st.id, st.n, st.do, st.then, st.slow} }
+func payloadOf(st step) payload {
+	return payload{ID: st.id, N: st.n, Do: st.do, Then: st.then, Slow: st.slow}
+}
 
 func (p payload) step() step { return step{id: p.ID, n: p.N, do: p.Do, then: p.Then, slow: p.Slow} }
 
@@ -45,6 +49,8 @@ type stage struct {
 	zero  time.Time // when epoch 0 began
 	ticks map[int]step
 	takes time.Duration // each handler at least
+	// These are the script's.
+	emits, writes bool
 
 	mu      sync.Mutex
 	frozen  bool
@@ -53,6 +59,10 @@ type stage struct {
 	mended  map[string]bool   // by the id of the execution and the name of the event
 	realIDs map[string]string // of children
 	dropped int
+	// attempts counts those that have emitted. delivered has the ids of messages, and published their names by execution.
+	attempts  int
+	delivered map[string]bool
+	published map[string]string
 }
 
 // A visit is a handler that runs.
@@ -83,7 +93,8 @@ type process struct {
 	*fleet.Fleet
 	stage *stage
 	link  *link
-	stop  func() // nil unless it runs
+	stop  func()                         // nil unless it runs
+	runs  *fleet.Method[payload, string] // if "main" is a workflow
 }
 
 type handlingKey struct{}
@@ -118,13 +129,18 @@ func (p *process) visit(ctx context.Context, id, name string, slow bool) error {
 
 var errBroken = errors.New("broken")
 
-// work is a handler without its effects.
+// work is a handler, with what it does through its context.
 func (p *process) work(ctx context.Context, in payload, event, handler string, attempt int) error {
-	if err := p.visit(ctx, in.ID, handler, in.Slow && in.Do != spawn); err != nil {
+	emit := p.emitter(ctx, tried(handler, attempt-1))
+	if err := emit(); err != nil && !errors.Is(err, store.ErrOutcomeUnknown) {
 		return err
 	}
+	if err := errors.Join(p.ask(ctx, in), p.visit(ctx, in.ID, handler, in.step().blocks())); err != nil {
+		return err
+	}
+	_ = emit() // it is refused once the event is gone, or another's
 	switch {
-	case in.N > 0 && fleet.Carried(ctx, "event") != name(in.N):
+	case in.N > 0 && fleet.Carried(ctx, "event") != name(in.N%derived):
 		return fleet.Permanent(errors.New("it has the values of another event")) // which the model does not expect
 	case p.stage.isMended(in.ID, event):
 	case in.Do == broken, in.Do == flaky && attempt == 1:
@@ -133,6 +149,35 @@ func (p *process) work(ctx context.Context, in payload, event, handler string, a
 		return fleet.Permanent(errBroken)
 	case in.Do == reject:
 		return fleet.Reject("no", "not this one")
+	}
+	return nil
+}
+
+const insert = "INSERT INTO written VALUES(?, ?)"
+
+// ask is what code asks of its commit, before it knows whether it fails.
+func (p *process) ask(ctx context.Context, in payload) (err error) {
+	if n := name(in.N); p.stage.writes {
+		err = errors.Join(fleet.Exec(ctx, insert, in.ID, n), fleet.Label(ctx, "last", n), fleet.Publish(ctx, "out", message{in.ID, n}))
+	}
+	if told := in.step().told(); in.Do == tell {
+		err = errors.Join(err, fleet.SendTo(ctx, fleet.NewMethod[payload, any](p.Fleet, "main", fleet.Start), told.id, payloadOf(told)))
+	}
+	return err
+}
+
+type message struct{ ID, Name string }
+
+func (s *stage) publish(_ context.Context, messages []fleet.Message) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, m := range messages {
+		var data message
+		if err := m.Data.Decode(&data); err != nil {
+			return err
+		} else if !s.delivered[m.ID] {
+			s.delivered[m.ID], s.published[data.ID] = true, extend(s.published[data.ID], data.Name)
+		}
 	}
 	return nil
 }
@@ -163,7 +208,7 @@ func checkCurrent(ctx context.Context, next func(context.Context) error) error {
 }
 
 func (p *process) fallBack(ctx context.Context, how fallback, in payload, failure fleet.Failure) error {
-	switch err := p.visit(ctx, in.ID, "f"+name(in.N), in.Slow && in.Do != spawn); {
+	switch err := p.visit(ctx, in.ID, "f"+name(in.N), in.step().blocks()); {
 	case err != nil:
 		return err
 	case how == declines:
@@ -210,7 +255,7 @@ func (p *process) define(definition string, r rules) {
 			return p.work(ctx, in, "tick"+name(n), "tick"+name(n), handling(ctx).Attempt)
 		}, opts...)
 	case workflow:
-		flow.Define(p.Fleet, definition, func(run *flow.Run, in payload) (string, error) { return p.workflow(run, in, r.chosen) }, opts...)
+		p.defineWorkflow(r, opts)
 	}
 }
 
@@ -219,7 +264,7 @@ func (s *stage) tickOf(at time.Time) int { return int(at.Sub(s.zero)/epoch) + 1 
 // journal is the state of an execution with handlers.
 type journal struct{ Log string }
 
-func (j *journal) note(text string) { j.Log = strings.TrimSpace(j.Log + " " + text) }
+func (j *journal) note(text string) { j.Log = extend(j.Log, text) }
 
 func (p *process) defineHandlers(d *fleet.Definition[journal], r rules) {
 	handle := func(ctx context.Context, s *fleet.Step[journal], in payload) (string, error) {
@@ -291,34 +336,6 @@ func (s *stage) idOf(real string) string {
 
 func (p *process) child() *fleet.Method[payload, any] {
 	return fleet.NewMethod[payload, any](p.Fleet, "child", fleet.Start)
-}
-
-func (p *process) workflow(r *flow.Run, in payload, chosen bool) (string, error) {
-	r.Label("event", name(in.N))
-	_, err := flow.Do(r, "work", func(ctx context.Context, _ string) (struct{}, error) {
-		return struct{}{}, p.work(ctx, in, name(in.N), name(in.N), fleet.Current(ctx).Attempt)
-	})
-	switch {
-	case err != nil:
-		return "", err
-	case in.Do == sleep:
-		return "slept", flow.Sleep(r, "sleep", timerWait)
-	case in.Do != spawn:
-		return "worked", nil
-	}
-	var child *flow.Future[any]
-	if start := in.step().start(); chosen {
-		child = flow.SpawnAs(r, "child", p.child(), "chosen/"+start.id, payloadOf(start))
-	} else {
-		child = flow.Spawn(r, "child", p.child(), payloadOf(start))
-	}
-	switch _, err := child.Await(); {
-	case errors.Is(err, flow.ErrCancelled):
-		return "", err
-	case err != nil:
-		return failed, nil
-	}
-	return done, nil
 }
 
 // The stage is the log too, and counts the events that are reported as dropped.

@@ -35,6 +35,11 @@ func (w *world) moves(x *execution) (moves []move) {
 			moves = append(moves, move{func(_ *world, x *execution) { x.callers[n].answer = "parked" }, true})
 		}
 	}
+	for i, c := range x.callers {
+		if c.run != "" && c.answer != "" {
+			moves = append(moves, move{func(w *world, x *execution) { w.forward(x, i) }, c.answer == "no reply" && !c.resumed})
+		}
+	}
 	// A replay drops what was cancelled, if a worker has marked the execution as reusable by then.
 	if i := slices.IndexFunc(x.events, func(e event) bool { return e.replayed && e.withdrawn && e.place == ready && !x.startsChild(e) }); i >= 0 {
 		moves = append(moves, move{func(_ *world, x *execution) { x.take(x.events[i], "discarded") }, true})
@@ -84,7 +89,7 @@ func (w *world) moves(x *execution) (moves []move) {
 	case r.shape == periodic && x.id == "a" && (x.status == "" || x.finished()):
 		must((*world).schedule)
 	case x.status == running && !x.begun && x.parent == "" && !slices.ContainsFunc(x.events, func(e event) bool { return e.creates() }):
-		must(func(w *world, x *execution) { x.run = run{} })
+		must(func(w *world, x *execution) { x.unstore() })
 		if r.reuse {
 			must(func(w *world, x *execution) { w.end(x, cancelled, "discarded") })
 		}
@@ -106,12 +111,16 @@ func (w *world) hasExpired(x *execution) bool {
 }
 
 func (w *world) expire(x *execution) {
-	x.run, x.expired, x.withdrew = run{}, false, false
+	x.unstore()
+	x.expired, x.withdrew = false, false
 	for _, e := range x.events {
 		x.answer(e.n, "no reply")
 	}
 	x.events = slices.DeleteFunc(x.events, func(e event) bool { return e.place != parked })
 }
+
+// unstore removes an execution with what goes with it.
+func (x *execution) unstore() { x.run, x.stream, x.label, x.emitter = run{}, "", "", 0 }
 
 // The order of events: docs/scheduling.md.
 
@@ -215,11 +224,14 @@ func (x *execution) take(e event, answer string) {
 	if e.kind == sent {
 		x.answer(e.n, answer)
 	}
+	if e.kind == sent && x.status == "" && x.emitter == e.n {
+		x.unstore()
+	}
 }
 
 func (x *execution) answer(event int, answer string) {
 	for i := range x.callers {
-		if c := &x.callers[i]; c.event == event && c.answer == "" {
+		if c := &x.callers[i]; c.event == event && c.answer == "" && (c.run == "" || answer != "parked") {
 			c.answer = answer
 		}
 	}
@@ -234,7 +246,7 @@ func (e event) creates() bool { return e.kind == sent && !e.note && !e.withdrawn
 
 func (e event) isBeingUndone() bool { return e.exhausted && e.place != parked && !e.withdrawn }
 
-func (x *execution) startsChild(e event) bool { return e.kind == sent && x.id == "c"+e.name }
+func (x *execution) startsChild(e event) bool { return e.kind == sent && e.end.id != "" }
 
 // deliver decides about the next event.
 func (w *world) deliver(x *execution) {
@@ -250,6 +262,8 @@ func (w *world) deliver(x *execution) {
 		x.take(*e, "discarded")
 	case e.kind == childEnd && !strings.Contains(x.children, e.end.id+" "), e.kind != sent && !active:
 		x.take(*e, "")
+	case r.shape == workflow && e.note:
+		w.question(x, e)
 	case r.shape == workflow && (active || x.finished() && (e.joined || !r.reuse && e.verb == call)):
 		w.deliverToRun(x, e)
 	case active, e.creates() && (!x.finished() || r.reuse):
@@ -375,7 +389,7 @@ func (w *world) tellParent(x *execution) {
 // begin calls a handler.
 func (w *world) begin(x *execution, e *event) {
 	r := w.rulesOf(x)
-	x.handler, x.slow, x.void, e.handled = e.name, e.slow && e.do != spawn, false, true
+	x.handler, x.slow, x.void, e.handled = e.name, e.blocks(), false, true
 	e.began = w.lastTick()
 	switch {
 	case e.exhausted:
@@ -387,13 +401,40 @@ func (w *world) begin(x *execution, e *event) {
 	case r.shape == debounce, e.kind == retryStep:
 		x.handler = name(e.n)
 	case r.shape == workflow:
-		x.beginRun(e.step)
+		w.beginRun(x, e.step)
 	}
+	w.enter(x, e)
+	if w.isUnique(e.step) && !e.merged {
+		w.merge(x, e)
+	}
+}
+
+// enter is the first that a handler does. What it emits stays, whatever becomes of the attempt: docs/streams.md.
+func (w *world) enter(x *execution, e *event) {
 	if !slices.Contains(x.ran, x.handler) {
 		x.ran = append(x.ran, x.handler)
 	}
-	if w.isUnique(e.step) && !e.merged {
-		w.merge(x, e)
+	if entry := tried(x.handler, e.attempts); w.emits && e.n > 0 && !e.exhausted {
+		if x.emitter = e.n; !slices.Contains(strings.Fields(x.stream), entry) {
+			x.stream = extend(x.stream, entry)
+		}
+	}
+}
+
+// land stores what the code of an event has asked for through its context: docs/context.md.
+func (w *world) land(x *execution, e *event) {
+	if e.landed || e.n == 0 {
+		return
+	}
+	e.landed = true
+	if w.write(x, name(e.n)); e.do == tell {
+		w.accept(w.of("b"), e.told())
+	}
+}
+
+func (w *world) write(x *execution, name string) {
+	if w.writes {
+		x.written, x.label = extend(x.written, name), name
 	}
 }
 
@@ -429,6 +470,9 @@ func (w *world) complete(x *execution) {
 		return
 	} else if void {
 		e.kept = r.shape == workflow && (e.do != broken && e.do != flaky || e.attempts > 0)
+		if e.kept && e.do != broken && e.do != fatal {
+			w.land(x, e)
+		}
 		return
 	}
 	do := e.do
@@ -455,10 +499,14 @@ func (w *world) complete(x *execution) {
 			e.place, e.due = backoff, due{w.epoch + 1, 0}
 		case r.onFailure != "":
 			e.exhausted = true
+		case r.shape == job && e.byRun:
+			e.exhausted = true
+			w.succeed(x, *e)
 		default:
 			w.giveUp(x, e)
 		}
 	default:
+		w.land(x, e)
 		w.succeed(x, *e)
 	}
 }
@@ -508,7 +556,7 @@ func (w *world) succeed(x *execution, e event) {
 	} else {
 		x.take(e, "ok")
 	}
-	note := func(text string) { x.state = strings.TrimSpace(x.state + " " + text) }
+	note := func(text string) { x.state = extend(x.state, text) }
 	switch {
 	case e.kind == tick:
 		w.nextTick(x, e, e.began)
@@ -546,8 +594,13 @@ func (w *world) perform(x *execution, st step) {
 	case abandon:
 		w.cancelChildren(x)
 		w.end(x, cancelled, "out of stock")
-	case sleep:
+	case sleep, listen:
 		w.setTimer(x, event{kind: timer})
+	case ask:
+		w.call(x, st.start())
+	case again:
+		x.stopTimer()
+		w.add(x, event{step: st.next(), kind: retryStep, name: "timer"})
 	case spawn:
 		e := event{step: st.start(), name: name(st.n)}
 		e.end.id = x.id
@@ -593,108 +646,4 @@ func (w *world) nextTick(x *execution, e event, epoch int) {
 	st := w.ticks[n]
 	st.n = n
 	w.add(x, event{step: st, kind: tick, name: "tick" + name(n), set: w.lastTick(), place: later, due: due{n, 200}})
-}
-
-// Workflows: docs/workflows.md. A run has one step, and then sleeps or awaits a child if its input says so.
-
-func (x *execution) beginRun(input step) {
-	if x.finished() {
-		x.run = run{}
-	}
-	x.stopTimer()
-	x.status, x.begun, x.payload = cmp.Or(x.status, running), true, input
-}
-
-func (w *world) deliverToRun(x *execution, e *event) {
-	switch end := e.end; {
-	case x.finished():
-		n := e.n
-		x.take(*e, "")
-		x.answer(n, runAnswer(x))
-	case e.kept:
-		e.kept, e.handled, x.void = false, true, false
-		w.complete(x)
-	case e.kind == retryStep, e.kind == sent && e.n == x.payload.n:
-		x.handler, x.slow, x.void, e.handled = name(e.n), e.slow && e.do != spawn, false, true
-		if !slices.Contains(x.ran, x.handler) {
-			x.ran = append(x.ran, x.handler)
-		}
-	case e.kind == sent: // it joins the run
-		x.take(*e, "")
-	case e.kind == timer:
-		x.take(*e, "")
-		w.finishRun(x, "slept")
-	default:
-		x.take(*e, "")
-		if x.children = ""; end.status != cancelled {
-			w.finishRun(x, end.status)
-		} else if x.cancelledIn > 0 {
-			w.abort(x, "cancelled", x.cancelledIn)
-		} else {
-			w.end(x, failed, "failed")
-		}
-	}
-}
-
-func (w *world) failStep(x *execution, e event, last bool) {
-	if x.take(e, ""); last {
-		w.end(x, failed, "failed")
-		return
-	}
-	w.setTimer(x, event{step: e.step, kind: retryStep, attempts: e.attempts})
-}
-
-func (w *world) passStep(x *execution, e event) {
-	if x.take(e, ""); e.do == sleep || e.do == spawn {
-		w.perform(x, e.step)
-		return
-	}
-	w.finishRun(x, "worked")
-}
-
-// joinRun marks the starts that have come before a run's end.
-func (x *execution) joinRun() {
-	for i := range x.events {
-		e := &x.events[i]
-		e.joined = e.joined || e.creates() && e.place == ready
-	}
-}
-
-func (w *world) finishRun(x *execution, result string) {
-	x.state = result
-	w.end(x, done, "done")
-}
-
-func runAnswer(x *execution) string {
-	if x.status == done {
-		return "ok"
-	}
-	return "failed"
-}
-
-// answerForRun tells the callers that have begun or joined a run.
-func (w *world) answerForRun(x *execution) {
-	for _, c := range x.callers {
-		if c.answer == "" && (x.begun && c.event == x.payload.n || !slices.ContainsFunc(x.events, func(e event) bool { return e.name == name(c.event) })) {
-			x.answer(c.event, runAnswer(x))
-		}
-	}
-}
-
-// unanswered returns the places of the callers that have no answer yet.
-func (x *execution) unanswered() (places []int) {
-	for i, c := range x.callers {
-		if c.answer == "" {
-			places = append(places, i)
-		}
-	}
-	return places
-}
-
-func (w *world) waitsForParkedChild(x *execution) bool {
-	if x.status != running || x.children == "" || x.cancelledIn > 0 {
-		return false
-	}
-	child := w.of(strings.TrimSpace(x.children))
-	return !child.begun && !child.finished() && slices.ContainsFunc(child.events, func(e event) bool { return e.place == parked && child.startsChild(e) })
 }

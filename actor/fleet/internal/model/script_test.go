@@ -25,6 +25,8 @@ type rules struct {
 	unique bool
 	// chosen tells that parents choose the ids of their children, which must change nothing else.
 	chosen bool
+	// emits and writes are for the code of each event: it adds to its stream; it writes SQL, a label and a message.
+	emits, writes bool
 	// remote tells that senders and operators use another process than the worker.
 	remote bool
 }
@@ -52,9 +54,9 @@ type step struct {
 	verb verb
 	id   string // "a", "b", or "c3" for the child that event 3 has spawned
 	n    int    // names the event
-	// do is what its handler does, and then what that of its child does. For wait they are about the tick.
+	// do is what its handler does, and then what that of its child, callee or continuation does. For wait they are about the tick.
 	do, then deed
-	// slow handlers go on until the step release, or until their context ends. After spawn it is the child's.
+	// slow handlers go on until the step release, or until their context ends. After spawn or ask it is the other's.
 	slow bool
 	note bool // its kind creates no execution
 	once bool // it has the one key that there is
@@ -66,6 +68,7 @@ type verb string
 const (
 	send      verb = "send"
 	call      verb = "call"
+	query     verb = "query"  // a call of the workflow's question
 	begin     verb = "begin"  // a send in a transaction
 	commit    verb = "commit" // of the oldest open transaction
 	cancel    verb = "cancel"
@@ -103,15 +106,22 @@ const (
 	abandon deed = "abandon" // Step.Cancel, with an outcome of its own
 	sleep   deed = "sleep"   // sets a timer
 	spawn   deed = "spawn"
+	tell    deed = "tell"   // sends "b" an event, with fleet.SendTo
+	ask     deed = "ask"    // flow.Call
+	listen  deed = "listen" // flow.Answer
+	again   deed = "again"  // ContinueAsNew
 )
+
+// reaches reports whether a deed starts something at an id of the definition "child".
+func (d deed) reaches() bool { return d == spawn || d == ask }
 
 // deeds are those that a shape can do, the more often the likelier.
 var deeds = map[shape][]deed{
-	handlers: {"", "", "", flaky, broken, fatal, fatal, reject, finish, finish, giveUp, abandon, sleep, spawn, spawn},
-	job:      {"", "", "", flaky, broken, fatal, fatal, reject},
+	handlers: {"", "", "", flaky, broken, fatal, fatal, reject, finish, finish, giveUp, abandon, sleep, spawn, spawn, tell},
+	job:      {"", "", "", flaky, broken, fatal, fatal, reject, tell},
 	debounce: {"", "", flaky, broken, fatal},
 	periodic: {"", "", flaky, broken, fatal},
-	workflow: {"", "", flaky, broken, fatal, sleep, sleep, spawn, spawn, spawn},
+	workflow: {"", flaky, broken, fatal, sleep, spawn, spawn, spawn, tell, ask, ask, ask, listen, listen, again},
 }
 
 func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
@@ -119,7 +129,7 @@ func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
 func generate(seed uint64) (s script) {
 	r := rand.New(rand.NewPCG(seed, 0))
 	oneIn := func(n int) bool { return r.IntN(n) == 0 }
-	s.shape = pick(r, handlers, handlers, handlers, job, job, job, workflow, workflow, debounce, periodic)
+	s.shape = pick(r, handlers, handlers, handlers, job, job, job, workflow, workflow, workflow, workflow, debounce, periodic)
 	s.limit, s.remote = oneIn(5), oneIn(3)
 	if s.shape != periodic {
 		s.halt, s.straysParked, s.retention = oneIn(3) && s.shape != workflow, oneIn(5), oneIn(3)
@@ -130,6 +140,9 @@ func generate(seed uint64) (s script) {
 	if s.shape == handlers || s.shape == workflow {
 		s.reuse, s.child, s.onCancel = oneIn(2), pick(r, handlers, job), s.shape == handlers && oneIn(3)
 		s.chosen = seed%2 == 0
+	}
+	if s.shape != debounce && s.shape != periodic {
+		s.emits, s.writes = oneIn(3), oneIn(4)
 	}
 
 	// Each seed leaves out half of the verbs, so that the others meet more often.
@@ -165,13 +178,26 @@ func generate(seed uint64) (s script) {
 				to = s.child
 			}
 			st.note = to == handlers && !st.once && oneIn(4)
-			if st.do = pick(r, deeds[to]...); st.do == spawn && isChild(st.id) {
+			switch st.do = pick(r, deeds[to]...); {
+			case st.do == spawn && isChild(st.id):
 				st.do = finish
-			} else if st.do == spawn {
+			case st.do == tell && st.id == "b":
+				st.do = ""
+			case st.do.reaches():
 				if st.then = pick(r, deeds[s.child]...); st.then == spawn {
 					st.then = fatal
 				}
-				ids = append(ids, fmt.Sprint("c", st.n))
+				ids = append(ids, st.start().id)
+			case st.do == again:
+				st.then = pick(r, "", flaky, fatal, sleep, listen)
+			}
+			if st.do == listen || st.then == listen {
+				verbs = append(verbs, query, query, query)
+			}
+		case query:
+			st.id, st.n, st.do = pick(r, "a", "a", "a", "b"), n+1, pick(r, "", "", reject, reject, fatal)
+			if oneIn(6) {
+				st.in = 1
 			}
 		case cancel, terminate, suspend, resume, remove, discard:
 			st.id = pick(r, ids...)
@@ -225,18 +251,31 @@ func (s script) ids() []string {
 		if st.id != "" {
 			ids = append(ids, st.id)
 		}
-		if st.do == spawn {
-			ids = append(ids, "c"+name(st.n))
+		if st.do.reaches() {
+			ids = append(ids, st.start().id)
+		}
+		if st.do == tell || st.then == tell {
+			ids = append(ids, "b")
 		}
 	}
 	slices.Sort(ids)
 	return slices.Compact(ids)
 }
 
-// start returns the first event of the child that st spawns.
+// start returns the first event of the child that st spawns, or its call.
 func (st step) start() step {
 	return step{verb: send, id: "c" + name(st.n), n: st.n, do: st.then, slow: st.slow}
 }
+
+// derived is added to the number of an event, to name one that follows from it.
+const derived = 100
+
+// told returns the event that st sends, and next the input with which its run continues.
+func (st step) told() step { return step{id: "b", n: st.n + derived} }
+func (st step) next() step { return step{id: st.id, n: st.n + derived, do: st.then} }
+
+// blocks reports whether the handler of st itself is slow.
+func (st step) blocks() bool { return st.slow && !st.do.reaches() }
 
 // ticks returns what the tick of each epoch does.
 func (s script) ticks() map[int]step {

@@ -16,6 +16,10 @@ type view struct {
 	ran     []string
 	// callers are those that have got an answer, such as "3:stray".
 	callers []string
+	// stream names the attempts that have emitted, like waiting events, and then has "end" if a follower ends.
+	stream []string
+	// These name the events whose SQL is stored, whose message was delivered, and whose label it has.
+	written, published, label string
 }
 
 // describe returns a line about an execution, or nothing if there is nothing to see.
@@ -33,8 +37,18 @@ func (v view) describe(id string) (line string) {
 	add("handler", v.handler)
 	add("ran", v.ran...)
 	add("callers", slices.Sorted(slices.Values(v.callers))...)
+	add("stream", v.stream...)
+	add("written", v.written)
+	add("published", v.published)
+	add("label", v.label)
 	if line == "" {
 		return ""
 	}
 	return "\t" + id + ":" + line + "\n"
 }
+
+// extend adds a word to a list.
+func extend(list, word string) string { return strings.TrimSpace(list + " " + word) }
+
+// tried names an event that has failed so often.
+func tried(name string, attempts int) string { return name + strings.Repeat("!", attempts) }

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// The reference model is this file, actions_test.go and reference_test.go. Where the docs leave the order
+// The reference model is this file, actions_test.go and the files reference*_test.go. Where the docs leave the order
 // open, as between executions, it follows each possibility; what the real fleet shows then selects among them.
 
 // A world is one state in which the fleet may be.
@@ -48,6 +48,9 @@ type record struct {
 	turns      int    // counts the events that have fallen due
 	key        caller // the send that has used the Once key
 	expired    bool   // retention has to remove it now
+	// These outlast a run: see view. emitter is the event of the stream's last entry.
+	stream, written, label string
+	emitter                int
 }
 
 // run is what a reused id begins afresh.
@@ -59,6 +62,7 @@ type run struct {
 	endedEarly             bool // during the wait for it
 	parent, children       string
 	payload                step // of a debounce or a workflow
+	awaits                 deed // what a workflow does after its step, once it has come to that
 	cancelledIn            int  // the step, if a workflow was cancelled and waits for its child
 }
 
@@ -91,6 +95,8 @@ type event struct {
 	joined bool
 	// kept tells that its step has succeeded, or failed for good, while an operator changed the run.
 	kept bool
+	// landed tells that what its code has asked for is stored, and byRun that it is the call of a run.
+	landed, byRun bool
 	// merged tells that a unique job has begun, and standsFor names the duplicate that goes with its end.
 	merged    bool
 	standsFor string
@@ -98,7 +104,7 @@ type event struct {
 	yields bool
 	// exhausted tells that OnFailure has its turn.
 	replayed, mended, exhausted, handled bool
-	// end is how a child has ended.
+	// end is how a child or a run's call has ended. A child's start has the id of its parent there.
 	end struct{ id, status, outcome string }
 }
 
@@ -110,7 +116,8 @@ const (
 	tick
 	childEnd
 	cancelRequest
-	retryStep // a workflow's next attempt
+	retryStep // a workflow's next attempt, or the first after ContinueAsNew
+	reply     // to a run's call
 )
 
 type place int
@@ -130,6 +137,8 @@ type caller struct {
 	n, event int
 	isCall   bool
 	answer   string
+	run      string // the id of the run that has called, which has to hear of a lost call once it is resumed
+	resumed  bool
 }
 
 func (w *world) clone() *world {
@@ -210,17 +219,21 @@ func (w *world) describe() (text string) {
 	for i := range w.executions {
 		x := &w.executions[i]
 		v := view{status: x.status, outcome: x.outcome, state: x.state, handler: x.handler, ran: x.ran}
+		v.stream, v.written, v.published, v.label = strings.Fields(x.stream), x.written, x.written, x.label
+		if w.emits && w.isOver(x) {
+			v.stream = append(v.stream, "end")
+		}
 		for _, e := range x.inOrder() {
-			switch name := e.name + strings.Repeat("!", e.attempts); {
-			case w.rulesOf(x).shape == workflow && (e.kind == timer || e.kind == retryStep):
+			switch {
+			case w.rulesOf(x).shape == workflow && (e.kind == timer || e.kind == retryStep || e.kind == reply):
 			case e.place == parked:
 				v.parked = append(v.parked, e.name)
 			default:
-				v.waiting = append(v.waiting, name)
+				v.waiting = append(v.waiting, tried(e.name, e.attempts))
 			}
 		}
 		for _, c := range x.callers {
-			if c.answer != "" {
+			if c.answer != "" && c.run == "" {
 				v.callers = append(v.callers, name(c.n)+":"+c.answer)
 			}
 		}

@@ -1,0 +1,167 @@
+package model
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// Workflows: docs/workflows.md. A run has one step, and then does what its input says. It shows how far it has come.
+
+func (w *world) beginRun(x *execution, input step) {
+	if x.finished() {
+		x.run = run{}
+	}
+	x.stopTimer()
+	x.status, x.begun, x.payload, x.state = cmp.Or(x.status, running), true, input, "begun"
+	w.write(x, "r"+name(input.n))
+}
+
+func (w *world) deliverToRun(x *execution, e *event) {
+	switch end := e.end; {
+	case x.finished():
+		n := e.n
+		x.take(*e, "")
+		x.answer(n, runAnswer(x))
+	case e.kept:
+		e.kept, e.handled, x.void = false, true, false
+		w.complete(x)
+	case e.kind == retryStep, e.kind == sent && e.n == x.payload.n:
+		x.handler, x.slow, x.void, e.handled = name(e.n), e.blocks(), false, true
+		x.state, x.awaits = "begun", ""
+		w.enter(x, e)
+	case e.kind == sent: // it joins the run
+		x.take(*e, "")
+	case e.kind == reply:
+		ours := x.awaits == ask && e.n == x.payload.n
+		if x.take(*e, ""); ours {
+			w.finishRun(x, "got "+end.outcome)
+		}
+	case e.kind == timer && x.awaits == listen:
+		x.take(*e, "")
+		x.state = "timeout"
+	case e.kind == timer:
+		x.take(*e, "")
+		w.finishRun(x, "slept")
+	default:
+		x.take(*e, "")
+		if x.children = ""; end.status != cancelled {
+			w.finishRun(x, end.status)
+		} else if x.cancelledIn > 0 {
+			w.abort(x, "cancelled", x.cancelledIn)
+		} else {
+			w.end(x, failed, "failed")
+		}
+	}
+}
+
+func (w *world) failStep(x *execution, e event, last bool) {
+	if x.take(e, ""); last {
+		w.end(x, failed, "failed")
+		return
+	}
+	w.setTimer(x, event{step: e.step, kind: retryStep, attempts: e.attempts})
+}
+
+func (w *world) passStep(x *execution, e event) {
+	x.take(e, "")
+	if x.state, x.awaits = "waits", e.do; slices.Contains([]deed{sleep, spawn, ask, listen, again}, e.do) {
+		w.perform(x, e.step)
+		return
+	}
+	w.finishRun(x, "worked")
+}
+
+// joinRun marks the starts that have come before a run's end.
+func (x *execution) joinRun() {
+	for i := range x.events {
+		e := &x.events[i]
+		e.joined = e.joined || e.creates() && e.place == ready
+	}
+}
+
+func (w *world) finishRun(x *execution, result string) {
+	x.state = result
+	w.end(x, done, "done")
+}
+
+func runAnswer(x *execution) string {
+	if x.status == done {
+		return "ok"
+	}
+	return "failed"
+}
+
+// answerForRun tells the callers that have begun or joined a run.
+func (w *world) answerForRun(x *execution) {
+	for _, c := range x.callers {
+		if c.answer == "" && (x.begun && c.event == x.payload.n || !slices.ContainsFunc(x.events, func(e event) bool { return e.name == name(c.event) })) {
+			x.answer(c.event, runAnswer(x))
+		}
+	}
+}
+
+// unanswered returns the places of the callers that have no answer yet.
+func (x *execution) unanswered() (places []int) {
+	for i, c := range x.callers {
+		if c.answer == "" {
+			places = append(places, i)
+		}
+	}
+	return places
+}
+
+func (w *world) waitsForParkedChild(x *execution) bool {
+	if x.status != running || x.children == "" || x.cancelledIn > 0 {
+		return false
+	}
+	child := w.of(strings.TrimSpace(x.children))
+	return !child.begun && !child.finished() && slices.ContainsFunc(child.events, func(e event) bool { return e.place == parked && child.startsChild(e) })
+}
+
+// question decides about a call of the run's question, which is not kept for later.
+func (w *world) question(x *execution, e *event) {
+	switch {
+	case x.finished(), x.cancelledIn > 0, x.state == "timeout":
+		x.take(*e, "too_late")
+	case x.awaits != listen:
+		x.take(*e, "too_early")
+	case e.do == reject && !e.mended:
+		x.take(*e, "refused")
+	case e.do == fatal && !e.mended:
+		x.park(e)
+	default:
+		result := "accepted " + e.name
+		x.take(*e, "ok")
+		w.finishRun(x, result)
+	}
+}
+
+// Calls from a workflow: docs/calls.md.
+
+func (w *world) call(run *execution, st step) {
+	st.verb = call
+	callee := w.of(st.id)
+	w.add(callee, event{step: st, name: name(st.n), byRun: true})
+	callee.callers = append(callee.callers, caller{event: st.n, run: run.id})
+}
+
+// forward brings a run the answer to its call.
+func (w *world) forward(callee *execution, i int) {
+	c := callee.callers[i]
+	callee.callers = slices.Delete(callee.callers, i, i+1)
+	e := event{kind: reply, name: "reply"}
+	e.n, e.end.outcome = c.event, c.answer
+	w.add(w.of(c.run), e)
+}
+
+// lookForReplies lets a run find the calls that were deleted.
+func (w *world) lookForReplies(run *execution) {
+	for _, x := range w.executions {
+		for i := range x.callers {
+			if c := &x.callers[i]; c.run == run.id && c.answer == "no reply" {
+				c.resumed = true
+			}
+		}
+	}
+}

@@ -1,0 +1,99 @@
+package model
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"testing/synctest"
+
+	"github.com/quorate/quorate/actor/fleet"
+)
+
+// emitted is the value of an entry. Each attempt has two parts: before and after its wait.
+type emitted struct {
+	Name, Key     string
+	Attempt, Part int
+}
+
+// emitter returns a function that emits the next part of an attempt, if the script has streams.
+func (p *process) emitter(ctx context.Context, name string) func() error {
+	if !p.stage.emits {
+		return func() error { return nil }
+	}
+	v := emitted{Name: name, Key: fleet.Current(ctx).Key}
+	p.stage.letGo(func() { p.stage.attempts++; v.Attempt = p.stage.attempts })
+	return func() error {
+		v.Part++
+		return fleet.Emit(ctx, v)
+	}
+}
+
+// follow goes on behind the entry that it has seen last, and returns [view.stream]. How often an attempt is
+// repeated depends on the order of goroutines, so that has each name once.
+func (d *driver) follow(id, real string) (names []string) {
+	if !d.emits {
+		return nil
+	}
+	before := d.followed[id]
+	entries, err := d.catchUp(real, before)
+	if errors.Is(err, fleet.ErrGap) {
+		if entries, err = d.catchUp(real, nil); len(entries) > 0 && entries[0] == before[0] {
+			check(fmt.Errorf("a follower of %s is told of a gap, and the stream is still there: %v", id, entries))
+		}
+	}
+	if d.followed[id] = entries; !errors.Is(err, context.Canceled) {
+		check(err)
+	}
+	checkEntries(entries)
+	if in := d.seen[id]; in != nil && !slices.EqualFunc(in.Stream, entries[max(0, len(entries)-20):],
+		func(a fleet.Entry[json.RawMessage], b fleet.Entry[emitted]) bool { return a.Cursor == b.Cursor }) {
+		check(fmt.Errorf("a follower of %s has %v, and Inspect shows %d entries", id, entries, len(in.Stream)))
+	}
+	for _, e := range entries {
+		if !slices.Contains(names, e.Data.Name) {
+			names = append(names, e.Data.Name)
+		}
+	}
+	if err == nil {
+		return append(names, "end")
+	}
+	return names
+}
+
+// catchUp adds the entries that come without a wait. The error is nil if the stream has ended.
+func (d *driver) catchUp(real string, entries []fleet.Entry[emitted]) ([]fleet.Entry[emitted], error) {
+	ctx, stop := context.WithCancel(d.ctx)
+	after, ended := "", make(chan error, 1)
+	if len(entries) > 0 {
+		after = entries[len(entries)-1].Cursor
+	}
+	go func() {
+		defer close(ended)
+		for e, err := range fleet.Follow[emitted](ctx, d.client.Fleet, real, after) {
+			if err != nil {
+				ended <- err
+				return
+			}
+			entries = append(entries, e)
+		}
+	}()
+	synctest.Wait()
+	stop()
+	err := <-ended
+	return entries, err
+}
+
+// checkEntries checks that attempts come in order and can be told apart, each with its parts once and in order.
+func checkEntries(entries []fleet.Entry[emitted]) {
+	var last fleet.Entry[emitted]
+	for _, e := range entries {
+		goesOn := e.Data.Attempt == last.Data.Attempt && e.Data.Part == last.Data.Part+1 && e.Attempt == last.Attempt
+		begins := e.Data.Attempt > last.Data.Attempt && e.Data.Part == 1 && e.Attempt != last.Attempt
+		if !goesOn && !begins || e.Key != e.Data.Key {
+			check(fmt.Errorf("a stream has %+v behind %+v", e, last))
+		}
+		last = e
+	}
+}

@@ -209,6 +209,9 @@ func (o *options) with(l level, opts []Option) (options, error) {
 			next.at(ofFleet|ofDefinition, "WithJournalLimit", flow.MaxSteps >= 0 && flow.MaxBytes >= 0)
 		}
 	}
+	if hidden.Of(&next.flowOptions).SharedCommit {
+		next.at(ofStep, "WithSharedCommit", true)
+	}
 	if next.wrong != nil {
 		return next, next.wrong
 	}
@@ -225,7 +228,7 @@ func (o *options) with(l level, opts []Option) (options, error) {
 }
 
 func (o *options) policy() attempt.Policy {
-	return attempt.Policy{MaxAttempts: o.maxAttempts, Backoff: o.firstPause, Timeout: o.timeout, Halt: o.halt}
+	return attempt.Policy{MaxAttempts: o.maxAttempts, Backoff: o.firstPause, Timeout: o.timeout, Halt: o.halt, SharedCommit: hidden.Of(&o.flowOptions).SharedCommit}
 }
 
 // presets are what the options of a fleet begin with.

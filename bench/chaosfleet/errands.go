@@ -88,6 +88,7 @@ func (r *run) checkErrands(ctx context.Context, rows []row) error {
 	})
 	if err == nil {
 		judgeErrands(rows, counts, r.report)
+		judgeSprints(rows, counts, r.report)
 	}
 	return err
 }

@@ -108,6 +108,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 		defineCallee(w.f)
 		w.defineLimited()
 		w.defineErrands()
+		w.defineSprints()
 		w.defineSaga()
 		w.defineWorkflows()
 		w.defineCrowded()
@@ -140,6 +141,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 	}
 	if w.Sagas {
 		senders.Go(func() { w.sendErrands(busy) })
+		senders.Go(func() { w.sendSprints(busy) })
 		senders.Go(func() { w.sendSagas(busy) })
 	}
 	if w.Posts && !w.Handles {

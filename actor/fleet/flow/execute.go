@@ -48,7 +48,7 @@ func (m *machine) mayStart() bool {
 }
 
 // launch starts the children and steps that are due. A commit goes before each step. It stores what the
-// step rests on, and proves that no other process has moved the run.
+// step rests on, and proves that no other process has moved the run. Only [WithSharedCommit] does without.
 func (m *machine) launch() error {
 	if err := m.spawnChildren(); err != nil || !m.mayStart() {
 		return err
@@ -71,7 +71,7 @@ func (m *machine) launch() error {
 	if len(due) == 0 {
 		return nil
 	}
-	if err := m.save(); err != nil {
+	if err := m.saveStarts(); err != nil {
 		return err
 	}
 	m.since = cmp.Or(m.since, time.Now())
@@ -150,6 +150,9 @@ func (m *machine) extendTimeout() {
 // collect records an outcome and all others that are ready, so that they share a commit.
 func (m *machine) collect(o outcome) error {
 	for {
+		if err := m.saveBeforeEffects(o); err != nil {
+			return err
+		}
 		if o.report == nil {
 			m.record(o)
 		} else if err := m.saveCursor(o.report); err != nil {
@@ -176,7 +179,12 @@ func (m *machine) release(e *runlog.Entry) {
 func (m *machine) record(o outcome) {
 	e := o.step.Entry
 	m.release(e)
-	m.unsaved, m.heard = true, min(m.heard, time.Now().UnixMicro()-1) // it may have sent a message this very moment
+	m.heard = min(m.heard, time.Now().UnixMicro()-1) // it may have sent a message this very moment
+	if o.step.policy.SharedCommit && o.failure.Err == nil && o.asked == nil {
+		m.putOff()
+	} else {
+		m.unsaved = true
+	}
 	switch {
 	case o.failure.Err == nil:
 		if o.asked != nil {

@@ -42,6 +42,7 @@ type turnState struct {
 	// heard is the time up to which all events of the run are known to have been delivered, or 0.
 	heard    int64
 	unsaved  bool            // the outcome of an attempt, the start of a child, a cancellation or a taken event is not stored yet
+	commitBy int64           // when steps that share a commit have to be stored, or 0 if none waits for that
 	crowded  map[string]bool // the names of messages that it has refused for lack of room
 	returned bool            // it has sent a message back, which is parked only if the run has not ended by then
 	parking  error           // why the run is parked when its executing steps have ended
@@ -203,8 +204,10 @@ func (m *machine) drive() error {
 		}
 		switch {
 		case len(m.executing) > 0:
-			if err := m.saveOutcomes(); err != nil {
-				return err
+			if m.mustSave() {
+				if err := m.save(); err != nil {
+					return err
+				}
 			}
 			if err := m.wait(); err != nil {
 				return err
@@ -252,7 +255,7 @@ func (m *machine) advance() error {
 // wait blocks, while steps execute, until there is something to do.
 func (m *machine) wait() error {
 	m.extendTimeout()
-	at := earlier(m.nextAlarm(), m.nextHang())
+	at := earlier(earlier(m.nextAlarm(), m.nextHang()), m.commitBy)
 	var arrived <-chan struct{}
 	if m.parking == nil && m.run.awaited.awaitsEvents() {
 		var next time.Time
@@ -296,12 +299,12 @@ func (m *machine) lastHeader() runlog.Header {
 
 // save commits the run. After an error the turn must end without another commit.
 func (m *machine) save() error {
-	m.unsaved = false
+	m.unsaved, m.commitBy = false, 0
 	return m.turn.Save(m.currentHeader(), m.log.takeChanged())
 }
 
 func (m *machine) saveOutcomes() error {
-	if !m.unsaved {
+	if !m.unsaved && m.commitBy == 0 {
 		return nil
 	}
 	return m.save()

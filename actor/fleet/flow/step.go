@@ -16,7 +16,7 @@ import (
 //
 // Errors and panics are retried as a handler's are, with [fleet.Permanent], [fleet.Again] and the options
 // [fleet.WithMaxAttempts], [fleet.WithRetryPause] and [fleet.WithTimeout]. With [fleet.WithHalt], a step that
-// runs out of attempts parks the run instead of returning its error.
+// runs out of attempts parks the run instead of returning its error. Cheap steps may have [WithSharedCommit].
 func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) (T, error) {
 	f := Go(r, name, do, opts...)
 	if f.o.isDetached {
@@ -75,6 +75,8 @@ func (r *Run) declareCall(kind runlog.Kind, name string, hasFunction bool, opts 
 	policy, err := r.m.policy(opts)
 	if !hasFunction {
 		err = errors.New("the function is nil")
+	} else if policy.SharedCommit && kind != runlog.Step {
+		err = errors.New("WithSharedCommit is not for compensations")
 	}
 	r.require(string(kind), name, err)
 	o, _ := r.declare(kind, name)

@@ -2,6 +2,8 @@ package shape
 
 import (
 	"context"
+	"crypto/rand"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"time"
@@ -65,6 +67,42 @@ func callLoops(ctx context.Context, loop *fleet.Method[int, int], callers, runs,
 		})
 	}
 	return g.Wait()
+}
+
+// sharedSteps has 256 callers await runs of five steps, whose results do not compress.
+func sharedSteps(ctx context.Context, m *measurement) error {
+	const steps = 5
+	if err := interleave(ctx, m, []string{"without", "shared"}, func(ctx context.Context, t *trial, name string) error {
+		var opts []fleet.Option
+		if name == "shared" {
+			opts = append(opts, flow.WithSharedCommit())
+		}
+		loop := flow.Define(t.fleet, "loop", func(r *flow.Run, steps int) (_ int, err error) {
+			var c counter
+			for i := 0; i < steps && err == nil; i++ {
+				c, err = flow.Do(r, "count", func(context.Context, string) (counter, error) { return counter{c.N + 1, randomText(1024)}, nil }, opts...)
+			}
+			return c.N, err
+		})
+		t.background(ctx, t.fleet.Run)
+		callers, runs := t.scaled(256), t.scaled(8)
+		if err := callLoops(ctx, loop, callers, 1, steps); err != nil { // warms up
+			return err
+		}
+		s, err := t.measure(ctx, func() error { return callLoops(ctx, loop, callers, runs, steps) })
+		t.column(name).cost(s, callers*runs*steps)
+		return err
+	}); err != nil {
+		return err
+	}
+	m.compare()
+	return nil
+}
+
+func randomText(length int) string {
+	random := make([]byte, length*3/4)
+	rand.Read(random)
+	return base64.RawURLEncoding.EncodeToString(random)
 }
 
 func defineSleeper(f *fleet.Fleet) *fleet.Method[int, int] {

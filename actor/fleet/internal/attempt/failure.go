@@ -28,6 +28,7 @@ type Policy struct {
 	MaxAttempts      int
 	Backoff, Timeout time.Duration
 	Halt             bool
+	SharedCommit     bool // of a step
 }
 
 // Failure is why an event was not handled, and what its handler's options say about that.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -27,6 +28,7 @@ type runTurn struct {
 	step     *effects.Step
 	version  int64 // of the execution before the turn
 	begun    bool  // the run's header is stored
+	counted  int   // the entries that it counts
 	hadTimer bool
 	timer    int64 // when it is due, if it is surely still set
 	parent   record.Parent
@@ -75,7 +77,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	for _, e := range changed {
 		delete(task.asked, e)
 	}
-	t.begun, task.State, task.unsaved = true, committed.Execution(), nil
+	t.begun, t.counted, task.State, task.unsaved = true, h.Entries, committed.Execution(), nil
 	*x = *task.State.Clone() // in place, since the fold holds it
 	s.Commit, s.Changed = store.Commit{Execution: x}, nil
 	*s.Family = effects.NewFamily(task.Ctx, task.Store.Sync(), task.State)
@@ -93,7 +95,9 @@ func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 }
 
 func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.InboxEntry) error {
-	t.task.start, t.task.unsaved = h.Start, changed
+	// The outcome of a step that began without a commit cannot be stored by itself. changed is in the journal's order.
+	known, _ := slices.BinarySearchFunc(changed, t.counted, func(e *runlog.Entry, place int) int { return e.Place - place })
+	t.task.start, t.task.unsaved = h.Start, changed[:known:known]
 	return fault.Permanent(runlog.Write(t.task.Store.Sync(), &t.step.Commit, h, changed, needs))
 }
 

@@ -128,7 +128,7 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 	if !begun && t.State.Status.Finished() { // what is parked was sent to an earlier run
 		header.Mail = runlog.MailNone
 	}
-	now := &runTurn{task: t, call: c, step: s, begun: begun, hadTimer: header.Wake != 0, version: x.Version, cancelled: make(chan struct{})}
+	now := &runTurn{task: t, call: c, step: s, begun: begun, counted: header.Entries, hadTimer: header.Wake != 0, version: x.Version, cancelled: make(chan struct{})}
 	if now.parent, _ = record.ParentOf(x); isNews(cause) && !c.Event.Replayed {
 		now.timer = header.Wake
 	}

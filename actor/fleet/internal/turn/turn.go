@@ -181,6 +181,8 @@ type Settings struct {
 	MaxSteps, MaxBytes int
 	// Verify replays the function at each step.
 	Verify bool
+	// SharedCommit is of one step.
+	SharedCommit bool
 	// Unchecked tells that the limits were just set, and package fleet has yet to check them.
 	Unchecked bool
 }

@@ -1,0 +1,69 @@
+package flow
+
+import (
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// WithSharedCommit lets a cheap step begin without a commit before it. Such steps in a row are stored together: before
+// the next step without the option, with the run's next wait or its end, and after 100 ms at the latest. For [Do] and [Go].
+//
+// It gives up that a step which has returned never runs again. After a crash, a lost lease, [fleet.Fleet.Suspend] or a commit
+// that is refused, all that were not stored run again, with the same keys. They may return other results then, so one may have
+// acted on a result that the run never keeps. For those 100 ms they may also begin although the run was suspended or
+// terminated, and a run that begins with them is still queued.
+//
+// All else rests only on stored results: other steps, compensations, children, calls, replies, and what a step writes
+// through its context, which takes effect once. A step that writes or fails is stored at once.
+func WithSharedCommit() fleet.Option {
+	return turn.Option[fleet.Option](func(s *turn.Settings) { s.SharedCommit = true })
+}
+
+const (
+	// maxPutOff is for how long a commit may be put off.
+	maxPutOff = 100 * time.Millisecond
+	// maxChanges bounds what is put off, since each start looks through it. A step makes three.
+	maxChanges = 300
+)
+
+// putOff notes that the journal has a change which may wait for a later commit.
+func (m *machine) putOff() {
+	if m.commitBy == 0 {
+		m.commitBy = dueAfter(maxPutOff)
+	}
+}
+
+// mustSave reports whether the run has something to store before it waits for its steps.
+func (m *machine) mustSave() bool {
+	return m.unsaved || m.commitBy != 0 && time.Now().UnixMicro() >= m.commitBy
+}
+
+// saveStarts is the commit before steps. It is put off while nothing has changed but steps that share theirs.
+func (m *machine) saveStarts() error {
+	binds := func(e *runlog.Entry) bool { // the input is in the turn's event too
+		o := m.run.declared[e.Name]
+		return e.Kind != runlog.Input && (o == nil || o.Entry != e || !o.policy.SharedCommit)
+	}
+	if m.mustSave() || m.isClosing() || len(m.log.changed) > maxChanges || slices.ContainsFunc(m.log.changed, binds) {
+		return m.save()
+	}
+	m.putOff()
+	return nil
+}
+
+// saveBeforeEffects stores the start of a step that has asked for something, if that may have been put off. Should the
+// database refuse the commit with its outcome, that is stored by itself, which takes an entry that the header counts.
+func (m *machine) saveBeforeEffects(o outcome) error {
+	if o.asked == nil || !o.step.policy.SharedCommit || m.commitBy == 0 {
+		return nil
+	}
+	err := m.save()
+	if err != nil {
+		m.release(o.step.Entry)
+	}
+	return err
+}

@@ -87,7 +87,7 @@ func (f *Fleet) newDefinition(name string, o options) *definition {
 	d.handlers = handlers.Definition{
 		Rules:  lifecycle.Rules{Name: name, Reuse: o.reuse, CreatedBy: o.createdBy, Knows: d.worker.Knows},
 		Policy: o.policy(), Priority: o.priority, Job: o.job, Periodic: o.periodic, Halt: o.halt, ParkStrays: o.parkStrays, Trace: o.trace, Payloads: o.payloads,
-		Handlers: make(map[string]*handlers.Handler), AroundSteps: o.aroundSteps(),
+		Handlers: make(map[string]*handlers.Handler), AroundSteps: o.aroundSteps(), Unrecorded: o.unrecorded,
 	}
 	return d
 }

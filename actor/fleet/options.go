@@ -35,6 +35,7 @@ type options struct {
 	parkStrays  bool
 	reuse       bool
 	job         bool // defined by Job
+	unrecorded  bool
 	halt        bool
 	payloads    bool // in the trace
 	trace       bool
@@ -153,6 +154,16 @@ func WithReuse() Option {
 	return func(o *options) { o.at(ofDefinition, "WithReuse", true); o.reuse = true }
 }
 
+// WithoutRecord lets a [Job] that succeeds store no execution: only its event is removed, and a caller gets its reply.
+// [Method.Load], lists and the share of failures in [Status] do not know it afterwards. It has no stream: [Emit] fails, and [Follow] waits
+// in vain. An operator who acts while it runs may come too late, and record its id as cancelled or suspended although it succeeds.
+//
+// A job is recorded as usual if it fails, is interrupted, is a child or called by a run, or writes with its end, as by [Exec].
+// So are all jobs at an id that has a record. [Job] panics if it also has [WithTrace].
+func WithoutRecord() Option {
+	return func(o *options) { o.at(ofDefinition, "WithoutRecord", true); o.unrecorded = true }
+}
+
 // WithTrace records the timeline of each execution: for each event its wait, duration, attempts and
 // last error, and what it sent, scheduled and spawned. The web UI and "quorate show" draw it. It costs a
 // row, called a step, for each commit and each parked event. [actor.Store.ReadTrace] returns the latest
@@ -211,6 +222,9 @@ func (o *options) with(l level, opts []Option) (options, error) {
 	}
 	if hidden.Of(&next.flowOptions).SharedCommit {
 		next.at(ofStep, "WithSharedCommit", true)
+	}
+	if next.wrong == nil && next.unrecorded && (!next.job || next.trace) {
+		next.wrong = &store.InvalidError{Field: "WithoutRecord", Reason: "is only for a Job without WithTrace"}
 	}
 	if next.wrong != nil {
 		return next, next.wrong

@@ -18,6 +18,7 @@
 //   - what was published was delivered at least once, and in order;
 //   - runs that call, answer and continue as new wrote each of their rows once;
 //   - steps that share commits wrote once, and only what rests on the results that their run has kept;
+//   - each job without a record ran, and one that wrote with its end did so once;
 //   - a stored checkpoint never ran again, reached OnFailure unchanged, and went with its event;
 //   - workflows with retries, sleeps, messages, parallel steps and children returned what their steps
 //     did, ran no stored step again, and were compensated in reverse if they failed or were cancelled;

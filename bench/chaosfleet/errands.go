@@ -89,6 +89,10 @@ func (r *run) checkErrands(ctx context.Context, rows []row) error {
 	if err == nil {
 		judgeErrands(rows, counts, r.report)
 		judgeSprints(rows, counts, r.report)
+		judgeWhispers(r.whispers, rows, counts, r.report)
+	}
+	if r.workers.Duration >= 10*time.Second {
+		r.report.Require(1, sprintsDone, whispersUnrecorded, whispersRecorded)
 	}
 	return err
 }

@@ -27,14 +27,15 @@ type run struct {
 	trips   int         // how many were started
 	halted  sync.Map    // by when the message for a relay was stored, by id
 
-	mu      sync.Mutex
-	sent    map[string]*sending
-	trials  map[string]*trial
-	limited map[string][]span // by kind
-	sending []bool            // by worker
-	answers []answer
-	memos   []memoCall
-	steps   map[string][]stepCall // by run
+	mu       sync.Mutex
+	sent     map[string]*sending
+	trials   map[string]*trial
+	limited  map[string][]span // by kind
+	sending  []bool            // by worker
+	answers  []answer
+	memos    []memoCall
+	whispers []whispered
+	steps    map[string][]stepCall // by run
 }
 
 // execute runs the workers and the faults, and judges.
@@ -241,6 +242,8 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 			r.limited[l.Kind] = append(r.limited[l.Kind], l.Span)
 		case saga:
 			r.memos = append(r.memos, l.Memo)
+		case whisper:
+			r.whispers = append(r.whispers, l.Whisper)
 		case trip:
 			r.steps[l.Step.Run] = append(r.steps[l.Step.Run], l.Step)
 		case speech:

@@ -54,6 +54,8 @@ type line struct {
 
 	Memo memoCall `json:",omitzero"`
 	Step stepCall `json:",omitzero"`
+
+	Whisper whispered `json:",omitzero"`
 }
 
 func work(ctx context.Context, j job) error { return (&worker{job: j}).run(ctx) }
@@ -109,6 +111,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 		w.defineLimited()
 		w.defineErrands()
 		w.defineSprints()
+		w.defineWhispers()
 		w.defineSaga()
 		w.defineWorkflows()
 		w.defineCrowded()
@@ -142,6 +145,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 	if w.Sagas {
 		senders.Go(func() { w.sendErrands(busy) })
 		senders.Go(func() { w.sendSprints(busy) })
+		senders.Go(func() { w.sendWhispers(busy) })
 		senders.Go(func() { w.sendSagas(busy) })
 	}
 	if w.Posts && !w.Handles {

@@ -21,10 +21,11 @@ import (
 // setup describes a worker process.
 type setup struct {
 	DB          *database.Database
-	Definitions int  // that handle jobs
-	Sleepers    bool // it runs the workflow of flow-memory
-	Conns       int  // 0 for the default
-	Concurrency int  // 0 for the default
+	Definitions int    // that handle jobs
+	Sleepers    bool   // it runs the workflow of flow-memory
+	Jobs        string // "recorded" or "unrecorded", if it runs those jobs
+	Conns       int    // 0 for the default
+	Concurrency int    // 0 for the default
 }
 
 // What a worker can be asked. It answers each request with a report.
@@ -53,6 +54,9 @@ func serve(ctx context.Context, s setup, asked <-chan string) error {
 	var h handler
 	for i := range s.Definitions {
 		fleet.On(fleet.Define[counter](f, fmt.Sprint("d", i)), jobKind, h.handle)
+	}
+	if s.Jobs != "" {
+		h.defineEmptyJob(f, s.Jobs)
 	}
 	if s.Sleepers {
 		defineSleeper(f)

@@ -36,6 +36,7 @@ var All = []*Shape{
 	{"flow-steps", "cost of a workflow's step, among 1,000 against among 100", flowSteps(0)},
 	{"flow-waits", "flow-steps with a sleep of 2 ms after each step", flowSteps(2 * time.Millisecond)},
 	{"shared-steps", "cost of a step of 1 KiB in runs of 5, with flow.WithSharedCommit against without", sharedSteps},
+	{"unrecorded", "cost of an empty job that another process sends in bulk, with fleet.WithoutRecord against without", unrecorded},
 	{"steady", "cost and size in each tenth of -duration: new jobs at -rate, with keys that expire, and a retention of -keep", once(steady)},
 	{"retained", "steady without keys, and with two events for each execution", once(retained)},
 	{"expired-keys", "latency of sends at -rate for -duration, while -waiting expired keys are removed, against none", expiredKeys},

@@ -48,6 +48,7 @@ func TestEveryShapeDoesItsWork(t *testing.T) {
 		"flow-memory":  {"workflows=50", "peak_mb", true},
 		"flow-steps":   {"ratio", "writes", false},
 		"shared-steps": {"ratio", "writes", false},
+		"unrecorded":   {"ratio", "per_s", false},
 		"steady":       {"10", "disk_mb", true},
 		"retained":     {"10 to 4", "per_s", false},
 		"expired-keys": {"keys=50", "send_p99_ms", true},

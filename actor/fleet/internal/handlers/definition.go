@@ -21,7 +21,7 @@ type Definition struct {
 	Policy                attempt.Policy // of events without a handler
 	Priority              int
 	Job, Halt, ParkStrays bool
-	Periodic              bool
+	Periodic, Unrecorded  bool
 	Trace, Payloads       bool
 	Handlers              map[string]*Handler // by the kind of event
 	OnFailure             *Handler            // or nil

@@ -47,7 +47,7 @@ func (d *Definition) NewExecutor(task *invoke.Task) attempt.Executor {
 
 // Init prepares an executor for a task.
 func (t *Executor) Init(d *Definition, task *invoke.Task, v Variant) {
-	t.Task, t.Def, t.variant = task, d, v
+	t.Task, t.Def, t.variant, task.Unrecorded = task, d, v, d.Unrecorded
 	t.State, t.memo = task.Scheduled.Cache.State, task.Scheduled.Cache.Memo
 }
 
@@ -139,6 +139,9 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 		}
 	}
 	replies.Forward(&t.Next, t.events)
+	if t.needsNoRecord() {
+		return nil, nil, t.dropUnrecorded()
+	}
 	committed, err := t.CommitHandled(&t.Next)
 	if err != nil {
 		return nil, nil, err

@@ -23,6 +23,8 @@ type fold struct {
 	failed bool // a handler has ended the execution as failed
 	hasSQL bool // the next handler may want to read what it writes
 
+	duplicate *store.InboxEntry // that the last unique job stands for, or nil
+
 	family effects.Family
 	tracer *tracer
 }

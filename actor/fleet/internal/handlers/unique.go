@@ -50,6 +50,7 @@ func (t *Executor) takeDuplicate(s *effects.Step, e *store.InboxEntry) error {
 		return fault.Unreachable(err)
 	case d != nil:
 		s.Commit.Take(d)
+		t.duplicate = d
 	}
 	return nil
 }

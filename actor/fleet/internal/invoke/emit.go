@@ -48,11 +48,16 @@ func WithinMemo(ctx context.Context, key string) context.Context {
 	return context.WithValue(ctx, memoKey{}, &memo{key: key, code: CodeOf(ctx)})
 }
 
+var errUnrecorded = &store.InvalidError{Field: "ctx", Reason: "belongs to a job with WithoutRecord, which has no stream"}
+
 // Emit is fleet.Emit.
 func Emit[T any](ctx context.Context, value T) error {
 	code := CodeOf(ctx)
 	if code == nil || code.hasReturned() {
 		return fault.Permanent(fmt.Errorf("emit: %w", errNoCode))
+	}
+	if code.Call.task.Unrecorded {
+		return fault.Permanent(fmt.Errorf("emit: %w", errUnrecorded))
 	}
 	key, from := code.key, &code.source
 	if m, _ := ctx.Value(memoKey{}).(*memo); m != nil && m.code == code {

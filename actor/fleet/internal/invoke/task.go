@@ -50,6 +50,8 @@ type Task struct {
 	Scheduled *sched.Task
 	ID        string // of the execution
 	Calls     int    // of handlers
+	// Unrecorded tells that the execution may never be stored, so that nothing would end or remove a stream.
+	Unrecorded bool
 
 	call      atomic.Pointer[Call]
 	cancelled atomic.Bool

@@ -14,6 +14,31 @@ func TestCases(t *testing.T) {
 }
 
 var cases = map[string]script{
+	"jobs leave no record until their id has one": {rules{shape: job, unrecorded: true}, []step{
+		{verb: call, id: "a", n: 1},
+		{verb: send, id: "a", n: 2, do: flaky},
+		{verb: wait},
+		{verb: call, id: "a", n: 3, slow: true},
+		{verb: suspend, id: "a"},
+		{verb: release},
+		{verb: resume, id: "a"},
+		{verb: call, id: "a", n: 4, slow: true},
+		{verb: stall},
+		{verb: cancel, id: "a"},
+		{verb: send, id: "a", n: 5},
+	}},
+	"a step that shares its commit is retried, suspended and cancelled": {rules{shape: workflow, child: job, reuse: true, shared: true}, []step{
+		{verb: call, id: "a", n: 1, do: flaky},
+		{verb: wait},
+		{verb: call, id: "a", n: 2, do: spawn},
+		{verb: send, id: "a", n: 3, slow: true},
+		{verb: suspend, id: "a"},
+		{verb: release},
+		{verb: resume, id: "a"},
+		{verb: call, id: "a", n: 4, slow: true},
+		{verb: stall},
+		{verb: cancel, id: "a"},
+	}},
 	"nothing is left of a job that was resumed and then discarded": {rules{shape: job}, []step{
 		{verb: send, id: "a", n: 1, do: reject},
 		{verb: suspend, id: "a"},

@@ -230,6 +230,7 @@ func (p *process) define(definition string, r rules) {
 	add(r.halt, fleet.WithHalt())
 	add(r.straysParked, fleet.WithStraysParked())
 	add(r.limit, fleet.WithLimit(fleet.Limit{Running: 1}))
+	add(r.unrecorded, fleet.WithoutRecord())
 	add(r.retention, fleet.WithRetention(keep, keep))
 	switch r.shape {
 	case handlers:

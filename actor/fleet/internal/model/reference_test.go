@@ -390,7 +390,7 @@ func (w *world) tellParent(x *execution) {
 func (w *world) begin(x *execution, e *event) {
 	r := w.rulesOf(x)
 	x.handler, x.slow, x.void, e.handled = e.name, e.blocks(), false, true
-	e.began = w.lastTick()
+	e.began, x.traceless = w.lastTick(), r.unrecorded && !r.writes && e.do != tell && x.status == "" && !e.exhausted
 	switch {
 	case e.exhausted:
 		x.handler = "f" + e.name
@@ -452,12 +452,16 @@ func (w *world) merge(x *execution, e *event) {
 	}
 }
 
+func (x *execution) takeDuplicate(of event) {
+	x.events = slices.DeleteFunc(x.events, func(o event) bool { return o.name == of.standsFor && o.attempts == 0 && !o.replayed })
+}
+
 // interrupt ends the handler that runs, which counts as no attempt.
 func (x *execution) interrupt() {
 	if e := x.current(); e != nil {
 		e.handled = false
 	}
-	x.handler, x.slow, x.void, x.hurried = "", false, false, false
+	x.handler, x.slow, x.void, x.hurried, x.traceless = "", false, false, false, false
 }
 
 // complete lets a handler return.
@@ -466,7 +470,13 @@ func (w *world) complete(x *execution) {
 	if x.hurried {
 		defer x.hurry()
 	}
+	traceless := x.traceless
 	if x.interrupt(); e == nil {
+		return
+	} else if traceless && (e.mended || e.do == "" || e.do == flaky && e.attempts > 0) { // even if it is void
+		job := *e
+		x.take(job, "ok")
+		x.takeDuplicate(job)
 		return
 	} else if void {
 		e.kept = r.shape == workflow && (e.do != broken && e.do != flaky || e.attempts > 0)
@@ -568,7 +578,7 @@ func (w *world) succeed(x *execution, e event) {
 	case r.shape == job && e.exhausted:
 		w.end(x, failed, "failed")
 	case r.shape == job:
-		x.events = slices.DeleteFunc(x.events, func(o event) bool { return o.name == e.standsFor && o.attempts == 0 && !o.replayed })
+		x.takeDuplicate(e)
 		note(e.name)
 		w.end(x, done, "done")
 	case e.exhausted:

@@ -23,6 +23,8 @@ type rules struct {
 	reuse, halt, straysParked, limit, retention, onCancel bool
 	// unique is for the plain sends to a job.
 	unique bool
+	// unrecorded gives a job WithoutRecord, and shared a workflow's step WithSharedCommit, which must change nothing.
+	unrecorded, shared bool
 	// chosen tells that parents choose the ids of their children, which must change nothing else.
 	chosen bool
 	// emits and writes are for the code of each event: it adds to its stream; it writes SQL, a label and a message.

@@ -23,7 +23,7 @@ func (p *process) defineWorkflow(script rules, opts []fleet.Option) {
 		}
 		_, err := flow.Do(r, "work", func(ctx context.Context, _ string) (struct{}, error) {
 			return struct{}{}, p.work(ctx, in, name(in.N), name(in.N), fleet.Current(ctx).Attempt)
-		})
+		}, map[bool]fleet.Option{true: flow.WithSharedCommit()}[script.shared])
 		if err != nil {
 			return "", err
 		}

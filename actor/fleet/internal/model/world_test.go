@@ -42,6 +42,7 @@ type record struct {
 	// handler is the name of the one that runs. Its step is void if the execution has changed meanwhile.
 	handler    string
 	slow, void bool
+	traceless  bool   // if it succeeds, only its event is removed
 	hurried    bool   // its next attempt follows at once
 	withdrew   bool   // it was cancelled with a parked first event, so it remembers which events that covers
 	poked      bool   // a Resume may reach its run only after the next attempt

@@ -53,6 +53,30 @@ func TestTakenID(t *testing.T) {
 	})
 }
 
+func TestCancelledChildDoesNotStartWhenItsIDFallsFree(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		child := fleet.OnCall(fleet.Define[struct{}](f, "child"), fleet.Start, func(_ context.Context, s *fleet.Step[struct{}], from string) (string, error) {
+			if from == "parent" {
+				t.Error("the child has started")
+			} else if s.Attempt == 1 {
+				return "", errSoldOut
+			}
+			return "", fleet.Permanent(errSoldOut)
+		}, fleet.WithRetryPause(10*time.Second))
+		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
+			return flow.SpawnAs(r, "child", child, "c", "parent").Await()
+		})
+		run(t, f)
+		startRun(t, child, "c", "stranger")
+		startRun(t, w, "x", "")
+		time.Sleep(3 * time.Second)
+		cancelRun(t, f, "x")
+		time.Sleep(time.Minute)
+		wantRunError(t, w, "x", flow.ErrCancelled, "")
+	})
+}
+
 func TestCancelledParentSparesWhoHasTheID(t *testing.T) {
 	for _, end := range []string{"cancel", "terminate"} {
 		inMemory(t, func(t *testing.T, eng engine.Engine) {

@@ -38,7 +38,7 @@ func (t *Executor) startFor(cancel, likely *store.InboxEntry) (start *store.Inbo
 // cancelWaitingChild removes the start of a child while its id is another's. The request to cancel goes last, so a
 // crash repeats this.
 func (t *Executor) cancelWaitingChild(cancel *store.InboxEntry) error {
-	if !t.Def.Reuse { // the start is going to be declined
+	if !t.Def.Reuse && !t.first { // the start is going to be declined. Before the first step, the id may yet fall free
 		return nil
 	}
 	start, err := t.startFor(cancel, nil)

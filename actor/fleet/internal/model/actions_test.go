@@ -67,7 +67,7 @@ func (w *world) act(a action) {
 // isOver reports whether an execution has finished, and no event waits that begins its next run.
 func (w *world) isOver(x *execution) bool {
 	return x.finished() && !(w.rulesOf(x).reuse && slices.ContainsFunc(x.events, func(e event) bool {
-		return e.kind == sent && !e.covered && !e.joined && !x.startsChild(e)
+		return e.kind == sent && !e.covered && !e.joined && !w.isSpent(x, e)
 	}))
 }
 
@@ -78,12 +78,12 @@ func (w *world) actOn(x *execution, a action) {
 	case cancel:
 		w.add(x, event{kind: cancelRequest, name: "cancel"})
 	case terminate:
-		if w.reaches(x, w.step) {
+		if w.reaches(x) {
 			x.interrupt()
 			w.abort(x, "terminated", w.step)
 		}
 	case suspend:
-		if w.reaches(x, w.step) {
+		if w.reaches(x) {
 			x.status, x.haltedBy, x.void = suspended, "", true
 			x.hurry()
 		}
@@ -138,21 +138,16 @@ func (w *world) accept(x *execution, st step) {
 }
 
 // reaches reports whether there is a run for an operator to act on: one that is stored, or one that an
-// event would begin which was accepted before a step. It begins that one.
-func (w *world) reaches(x *execution, step int) bool {
+// event would begin. It begins that one.
+func (w *world) reaches(x *execution) bool {
 	if x.status != "" && !x.finished() {
 		return true
 	}
-	if x.finished() && !w.rulesOf(x).reuse {
-		return false
+	first := w.first(x, func(e event) bool { return e.kind == sent && !e.withdrawn && !e.joined })
+	if first != nil {
+		w.queue(x, *first)
 	}
-	found := slices.ContainsFunc(x.events, func(e event) bool {
-		return e.kind == sent && !e.withdrawn && !e.joined && e.accepted <= step && !(x.finished() && x.startsChild(e))
-	})
-	if found {
-		x.run = run{status: running}
-	}
-	return found
+	return first != nil
 }
 
 func (x *execution) replay(mend, reuse bool) {
@@ -172,8 +167,9 @@ func (x *execution) replay(mend, reuse bool) {
 }
 
 func (w *world) discard(x *execution, e event) {
-	if x.startsChild(e) && x.status == "" { // it is stored with its end, so its stream stays
-		x.status = running
+	if x.startsChild(e) && !x.finished() && !(w.chosen && x.begun) {
+		x.status = cmp.Or(x.status, running) // it is stored with its end, so its stream stays
+		x.adopt(e)
 	}
 	x.take(e, "discarded")
 	x.void = x.void || e.handled
@@ -181,9 +177,10 @@ func (w *world) discard(x *execution, e event) {
 		x.hurry()
 	}
 	switch {
+	case w.claims(x, e):
+		w.decline(x, e, cancelled, "discarded")
 	case x.startsChild(e) && !x.finished():
 		x.interrupt()
-		x.parent = cmp.Or(x.parent, e.end.id)
 		w.end(x, cancelled, "discarded")
 	case e.kind == tick:
 		w.nextTick(x, e, e.set)
@@ -193,11 +190,16 @@ func (w *world) discard(x *execution, e event) {
 // delete removes an execution with all that waits for it.
 func (w *world) delete(x *execution) {
 	if !x.finished() {
-		w.adopt(x)
+		w.findParent(x)
 		x.status, x.outcome = cancelled, "deleted"
 		w.tellParent(x)
 	} else {
 		w.tellUnknownParent(x)
+	}
+	for _, e := range x.events {
+		if w.claims(x, e) {
+			w.decline(x, e, cancelled, "deleted")
+		}
 	}
 	for i := range x.callers {
 		if c := &x.callers[i]; c.answer == "" {

@@ -131,6 +131,18 @@ var cases = map[string]script{
 		{verb: send, id: "a", n: 2, in: 1},
 		{verb: wait},
 	}},
+	"a run whose last step has succeeded under suspension is done although it is cancelled": {rules{shape: workflow}, []step{
+		{verb: send, id: "a", n: 1, slow: true},
+		{verb: suspend, id: "a"},
+		{verb: release},
+		{verb: cancel, id: "a"},
+	}},
+	"a cancelled child does not take the place of another's event": {rules{shape: handlers, child: handlers, chosen: true}, []step{
+		{verb: send, id: "c0", n: 1, do: broken},
+		{verb: send, id: "a", n: 2, do: spawn, common: true},
+		{verb: cancel, id: "a"},
+		{verb: wait},
+	}},
 	"a debounced payload does not wait for a failing one": {rules{shape: debounce}, []step{
 		{verb: send, id: "a", n: 1, do: broken},
 		{verb: wait},

@@ -77,6 +77,11 @@ func play(db engine.Notifier, s script, tell func(st step, seen string)) (err er
 			d.stage.realIDs[id] = "chosen/" + id
 		}
 	}
+	for _, id := range s.ids() {
+		if s.chosen && isChild(id) {
+			d.stage.realIDs[id] = "chosen/" + id
+		}
+	}
 	if slices.ContainsFunc(s.steps, func(st step) bool { return st.slow }) {
 		d.stage.takes = 5 * time.Millisecond // what quicker ones have made would wait for the commit of a slow one
 	}
@@ -228,7 +233,7 @@ func (d *driver) do(st step) (a action, happens bool) {
 	}
 	a.step = st
 	if st.id != "" {
-		if isChild(st.id) && d.seen[st.id] == nil {
+		if isChild(st.id) && !d.chosen && d.seen[st.id] == nil {
 			return a, false
 		}
 		return d.doTo(st)

@@ -33,6 +33,7 @@ var signs = compile(
 	`b:.*ran\[1\d\d`, `a:.*ran\[\d+ 1\d\d`, // SendTo and ContinueAsNew
 	`got ok`, `got rejected`, `got failed`, `got (stray|discarded)`, `state\[waits.*\n(.*\n)?\tc.*parked`,
 	`accepted`, `:refused`, `:too_early`, `:too_late`, `timeout`,
+	`taken`, `c0:.*(ran|waiting)\[\d+!* \d+`,
 )
 
 func compile(patterns ...string) (all []*regexp.Regexp) {
@@ -135,7 +136,10 @@ func simpler(s script) (all []script) {
 	}
 	try(func(c *script) { c.onFailure = "" })
 	for i := range s.switches() {
-		try(func(c *script) { *c.switches()[i] = false })
+		try(func(c *script) {
+			*c.switches()[i] = false
+			c.chosen = c.chosen || slices.ContainsFunc(c.steps, func(st step) bool { return st.common })
+		})
 	}
 	for i, st := range s.steps {
 		try(func(c *script) { c.steps[i].do, c.steps[i].then = "", "" })
@@ -143,6 +147,7 @@ func simpler(s script) (all []script) {
 		try(func(c *script) { c.steps[i].slow = false })
 		try(func(c *script) { c.steps[i].note = false })
 		try(func(c *script) { c.steps[i].once = false })
+		try(func(c *script) { c.steps[i].common = false })
 		try(func(c *script) { c.steps[i].in = 0 })
 		if st.verb == call {
 			try(func(c *script) { c.steps[i].verb = send })

@@ -30,19 +30,21 @@ const (
 
 // payload is the data of each event.
 type payload struct {
-	ID       string
-	N        int
-	Do, Then deed
-	Slow     bool
+	ID           string
+	N            int
+	Do, Then     deed
+	Slow, Common bool
 	// Continued tells that it is the input of ContinueAsNew.
 	Continued bool `json:",omitempty"`
 }
 
 func payloadOf(st step) payload {
-	return payload{ID: st.id, N: st.n, Do: st.do, Then: st.then, Slow: st.slow}
+	return payload{ID: st.id, N: st.n, Do: st.do, Then: st.then, Slow: st.slow, Common: st.common}
 }
 
-func (p payload) step() step { return step{id: p.ID, n: p.N, do: p.Do, then: p.Then, slow: p.Slow} }
+func (p payload) step() step {
+	return step{id: p.ID, n: p.N, do: p.Do, then: p.Then, slow: p.Slow, common: p.Common}
+}
 
 // A stage is where the handlers of all processes report, and wait to be let go.
 type stage struct {
@@ -287,7 +289,6 @@ func (p *process) defineHandlers(d *fleet.Definition[journal], r rules) {
 			start := in.step().start()
 			if r.chosen {
 				fleet.SpawnAs(s, p.child(), "chosen/"+start.id, payloadOf(start))
-				p.meet(start.id, "chosen/"+start.id)
 			} else {
 				p.meet(start.id, s.Spawn("child", payloadOf(start)))
 			}

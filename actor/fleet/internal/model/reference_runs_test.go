@@ -45,7 +45,9 @@ func (w *world) deliverToRun(x *execution, e *event) {
 		w.finishRun(x, "slept")
 	default:
 		x.take(*e, "")
-		if x.children = ""; end.status != cancelled {
+		if x.children = ""; end.outcome == "taken" {
+			w.finishRun(x, end.outcome)
+		} else if end.status != cancelled {
 			w.finishRun(x, end.status)
 		} else if x.cancelledIn > 0 {
 			w.abort(x, "cancelled", x.cancelledIn)
@@ -65,10 +67,26 @@ func (w *world) failStep(x *execution, e event, last bool) {
 
 func (w *world) passStep(x *execution, e event) {
 	x.take(e, "")
-	if x.state, x.awaits = "waits", e.do; slices.Contains([]deed{sleep, spawn, ask, listen, again}, e.do) {
+	if x.state, x.awaits = "waits", e.do; e.do.goesOn() {
 		w.perform(x, e.step)
 		return
 	}
+	w.finishRun(x, "worked")
+}
+
+// goesOn reports whether a run has more to do after its step.
+func (d deed) goesOn() bool { return slices.Contains([]deed{sleep, spawn, ask, listen, again}, d) }
+
+// cancelAfterStep cancels a run that has yet to see the success of its step. One that needs no more is done.
+func (w *world) cancelAfterStep(x *execution, request event) {
+	e := x.events[slices.IndexFunc(x.events, func(e event) bool { return e.kept })]
+	x.take(request, "")
+	x.take(e, "")
+	if x.state = "waits"; e.do.goesOn() {
+		w.abort(x, "cancelled", request.accepted)
+		return
+	}
+	w.cover(x, request.accepted)
 	w.finishRun(x, "worked")
 }
 
@@ -115,7 +133,8 @@ func (w *world) waitsForParkedChild(x *execution) bool {
 	if x.status != running || x.children == "" || x.cancelledIn > 0 {
 		return false
 	}
-	child := w.of(strings.TrimSpace(x.children))
+	id, _, _ := strings.Cut(x.children, "/")
+	child := w.of(id)
 	return !child.begun && !child.finished() && slices.ContainsFunc(child.events, func(e event) bool { return e.place == parked && child.startsChild(e) })
 }
 

@@ -63,17 +63,20 @@ func (w *world) moves(x *execution) (moves []move) {
 			}
 		}
 		onFailure := x.handler[0] == 'f'
-		if (r.shape == job || r.shape == workflow) && !onFailure && slices.ContainsFunc(x.events, func(e event) bool { return e.kind == cancelRequest }) {
-			must(func(_ *world, x *execution) {
-				if e := x.current(); e != nil && r.shape == workflow && !x.void {
+		if (r.shape == job || r.shape == workflow) && !onFailure && slices.ContainsFunc(x.events, func(e event) bool {
+			return e.kind == cancelRequest && (e.mark == 0 || x.current() != nil && e.mark == x.current().n)
+		}) {
+			must(func(w *world, x *execution) {
+				if e := x.current(); e != nil && r.shape == workflow && !x.void { // the request stays for the next run
 					x.take(*e, "")
+					w.end(x, cancelled, "cancelled")
 				}
 				x.interrupt()
 			})
 		}
 		return moves
 	}
-	switch e := x.next(); {
+	switch e := w.next(x); {
 	case e != nil:
 		held := r.limit && e.kind != cancelRequest && slices.ContainsFunc(w.executions, func(o execution) bool {
 			return !isChild(o.id) && o.handler != "" && o.handler != "cancel"
@@ -83,8 +86,11 @@ func (w *world) moves(x *execution) (moves []move) {
 		} else if e.withdrawn || e.kind != sent && x.finished() {
 			moves = append(moves, move{(*world).deliver, true})
 		}
+		if e.note && e.do == fatal && x.awaits == listen && !e.yields { // later questions may be decided before it is parked
+			must(func(w *world, x *execution) { e := w.next(x); e.yields = true; x.join(e) })
+		}
 		if r.shape == workflow && !r.reuse && x.finished() && e.verb == begin { // it joins if its transaction began before the end
-			must(func(_ *world, x *execution) { x.take(*x.next(), "") })
+			must(func(_ *world, x *execution) { x.take(*w.next(x), "") })
 		}
 	case r.shape == periodic && x.id == "a" && (x.status == "" || x.finished()):
 		must((*world).schedule)
@@ -198,12 +204,12 @@ func (x *execution) inOrder() (order []*event) {
 }
 
 // next returns the event whose turn it is.
-func (x *execution) next() *event {
+func (w *world) next(x *execution) *event {
 	if len(x.events) == 0 {
 		return nil
 	}
 	e := x.inOrder()[0]
-	if e.place != ready || x.status == suspended && e.kind != cancelRequest && !e.replayed {
+	if e.place != ready || x.status == suspended && e.kind != cancelRequest && !e.replayed && !w.claims(x, *e) {
 		return nil
 	}
 	return e
@@ -246,21 +252,23 @@ func (e event) creates() bool { return e.kind == sent && !e.note && !e.withdrawn
 
 func (e event) isBeingUndone() bool { return e.exhausted && e.place != parked && !e.withdrawn }
 
-func (x *execution) startsChild(e event) bool { return e.kind == sent && e.end.id != "" }
-
 // deliver decides about the next event.
 func (w *world) deliver(x *execution) {
-	r, e := w.rulesOf(x), x.next()
+	r, e := w.rulesOf(x), w.next(x)
 	active := x.begun && !x.finished()
 	switch {
+	case e.kind == cancelRequest && e.mark > 0:
+		w.cancelChosen(x, e)
 	case e.kind == cancelRequest:
 		w.cancel(x, e)
-	case x.startsChild(*e) && x.finished():
+	case w.claims(x, *e):
+		w.claim(x, e)
+	case w.isSpent(x, *e):
 		w.tellUnknownParent(x)
 		x.take(*e, "")
 	case e.withdrawn:
 		x.take(*e, "discarded")
-	case e.kind == childEnd && !strings.Contains(x.children, e.end.id+" "), e.kind != sent && !active:
+	case e.kind == childEnd && !strings.Contains(x.children, nameOfChild(e.end.id, e.mark)), e.kind != sent && !active:
 		x.take(*e, "")
 	case r.shape == workflow && e.note:
 		w.question(x, e)
@@ -293,9 +301,7 @@ func (w *world) cancel(x *execution, e *event) {
 		x.withdrew = !x.begun && slices.ContainsFunc(x.events, func(o event) bool { return o.creates() && o.place == parked })
 	}
 	switch stored := x.status != "" && !x.finished(); {
-	case !stored && (x.finished() && !r.reuse || !slices.ContainsFunc(x.events, func(o event) bool {
-		return o.creates() && o.accepted <= e.accepted && !(x.finished() && x.startsChild(o))
-	})):
+	case !stored && w.creator(x, e) == nil:
 		x.take(*e, "")
 	case r.shape == job && x.status != suspended && slices.ContainsFunc(x.events, event.isBeingUndone):
 		for i := range x.events {
@@ -307,6 +313,8 @@ func (w *world) cancel(x *execution, e *event) {
 		x.take(*e, "")
 	case r.onCancel:
 		w.begin(x, e)
+	case r.shape == workflow && stored && slices.ContainsFunc(x.events, func(o event) bool { return o.kept && o.landed }):
+		w.cancelAfterStep(x, *e)
 	case r.shape == workflow && stored && x.children != "":
 		accepted := e.accepted
 		x.take(*e, "")
@@ -317,35 +325,56 @@ func (w *world) cancel(x *execution, e *event) {
 	default:
 		request := *e
 		x.take(request, "")
-		if w.reaches(x, request.accepted); !x.begun {
+		if !stored {
+			w.queue(x, *w.creator(x, &request))
+		}
+		if !x.begun {
 			x.stopTimer() // of an earlier run
 		}
 		w.abort(x, "cancelled", request.accepted)
-		if w.chosen && r.shape == job && request.end.id != "" { // its parent's request removes its start
-			x.events = slices.DeleteFunc(x.events, x.startsChild)
+	}
+}
+
+// creator returns the event that would begin the next run, among those that a request to cancel covers.
+func (w *world) creator(x *execution, request *event) *event {
+	return w.first(x, func(e event) bool { return e.creates() && e.accepted <= request.accepted })
+}
+
+// first returns an event that would begin the next run. Those that were simply sent go before the others.
+func (w *world) first(x *execution, match func(event) bool) (first *event) {
+	for i := range x.events {
+		e := &x.events[i]
+		if match(*e) && !w.isSpent(x, *e) && (!x.finished() || w.rulesOf(x).reuse) && (first == nil || e.isPlain() && !first.isPlain()) {
+			first = e
 		}
+	}
+	return first
+}
+
+func (e event) isPlain() bool { return e.place != parked && !e.replayed && e.in == 0 }
+
+// queue stores the run that an event would begin.
+func (w *world) queue(x *execution, first event) {
+	if x.run = (run{status: running}); x.startsChild(first) {
+		x.adopt(first)
 	}
 }
 
 // abort ends an execution as cancelled, with the events that were accepted up to a step.
 func (w *world) abort(x *execution, outcome string, upTo int) {
+	w.cover(x, upTo)
+	w.cancelChildren(x)
+	w.findParent(x)
+	w.end(x, cancelled, outcome)
+}
+
+func (w *world) cover(x *execution, upTo int) {
 	for i := range x.events {
 		if e := &x.events[i]; e.kind == sent && e.accepted <= upTo {
 			e.covered, e.withdrawn = true, w.rulesOf(x).reuse
 		}
 	}
 	x.hurry()
-	w.cancelChildren(x)
-	w.adopt(x)
-	w.end(x, cancelled, outcome)
-}
-
-func (w *world) cancelChildren(x *execution) {
-	for id := range strings.FieldsSeq(x.children) {
-		e := event{kind: cancelRequest, name: "cancel"}
-		e.end.id = x.id
-		w.add(w.of(id), e)
-	}
 }
 
 func (w *world) end(x *execution, status, outcome string) {
@@ -356,31 +385,6 @@ func (w *world) end(x *execution, status, outcome string) {
 			x.joinRun()
 		}
 		w.answerForRun(x)
-	}
-}
-
-// adopt lets a child know its parent, whatever has become of its start.
-func (w *world) adopt(x *execution) {
-	for i := range x.events {
-		if e := &x.events[i]; x.startsChild(*e) {
-			x.parent = cmp.Or(x.parent, e.end.id)
-		}
-	}
-}
-
-// tellUnknownParent tells of a run that has ended without its start. The parent may have heard of an earlier one.
-func (w *world) tellUnknownParent(x *execution) {
-	if x.parent == "" {
-		w.adopt(x)
-		w.tellParent(x)
-	}
-}
-
-func (w *world) tellParent(x *execution) {
-	if x.parent != "" {
-		e := event{kind: childEnd, name: "end"}
-		e.end.id, e.end.status, e.end.outcome = x.id, x.status, x.outcome
-		w.add(w.of(x.parent), e)
 	}
 }
 
@@ -489,6 +493,9 @@ func (w *world) complete(x *execution) {
 	if e.mended {
 		do = ""
 	}
+	if e.do == spawn && !x.finished() && strings.Contains(x.children, e.start().id+"/") { // the id of its own child is taken
+		do = fatal
+	}
 	switch {
 	case e.exhausted && (r.onFailure == declines || r.onFailure == fails && !e.mended):
 		e.exhausted = r.onFailure == fails
@@ -535,7 +542,7 @@ func (w *world) giveUp(x *execution, e *event) {
 	}
 	if x.startsChild(*e) && !x.finished() {
 		x.status = cmp.Or(x.status, running)
-		w.adopt(x)
+		x.adopt(*e)
 	}
 	if e.kind == tick {
 		w.nextTick(x, *e, e.set)
@@ -558,8 +565,11 @@ func (w *world) succeed(x *execution, e event) {
 	if x.begun = true; x.status == "" || x.haltedBy == e.name {
 		x.status, x.haltedBy = running, ""
 	}
+	if w.chosen && r.shape == job { // a job that overtakes a child's start is not that child
+		x.parent, x.mark = "", 0
+	}
 	if x.startsChild(e) {
-		x.parent = cmp.Or(x.parent, e.end.id)
+		x.adopt(e)
 	}
 	if e.exhausted {
 		x.take(e, "failed")
@@ -588,7 +598,7 @@ func (w *world) succeed(x *execution, e event) {
 		w.abort(x, "undone", e.accepted)
 	case e.kind == childEnd:
 		note(e.end.outcome)
-		x.children = strings.Replace(x.children, e.end.id+" ", "", 1)
+		x.children = strings.Replace(x.children, nameOfChild(e.end.id, e.mark), "", 1)
 	default:
 		note(e.name)
 		w.perform(x, e.step)
@@ -615,7 +625,7 @@ func (w *world) perform(x *execution, st step) {
 		e := event{step: st.start(), name: name(st.n)}
 		e.end.id = x.id
 		w.add(w.of(e.id), e)
-		x.children += e.id + " "
+		x.children += nameOfChild(e.id, e.n)
 	}
 }
 

@@ -25,7 +25,7 @@ type rules struct {
 	unique bool
 	// unrecorded gives a job WithoutRecord, and shared a workflow's step WithSharedCommit, which must change nothing.
 	unrecorded, shared bool
-	// chosen tells that parents choose the ids of their children, which must change nothing else.
+	// chosen tells that parents choose the ids of their children, so others can come before them.
 	chosen bool
 	// emits and writes are for the code of each event: it adds to its stream; it writes SQL, a label and a message.
 	emits, writes bool
@@ -61,8 +61,10 @@ type step struct {
 	// slow handlers go on until the step release, or until their context ends. After spawn or ask it is the other's.
 	slow bool
 	note bool // its kind creates no execution
-	once bool // it has the one key that there is
-	in   int  // it is due after so many waits
+	// common tells that its child or callee has the id "c0", like those of others. That needs rules.chosen.
+	common bool
+	once   bool // it has the one key that there is
+	in     int  // it is due after so many waits
 }
 
 type verb string
@@ -141,7 +143,7 @@ func generate(seed uint64) (s script) {
 	}
 	if s.shape == handlers || s.shape == workflow {
 		s.reuse, s.child, s.onCancel = oneIn(2), pick(r, handlers, job), s.shape == handlers && oneIn(3)
-		s.chosen = seed%2 == 0
+		s.chosen = oneIn(2)
 	}
 	if s.shape != debounce && s.shape != periodic {
 		s.emits, s.writes = oneIn(3), oneIn(4)
@@ -164,6 +166,15 @@ func generate(seed uint64) (s script) {
 		}
 	}
 	ids, slowness := pick(r, []string{"a"}, []string{"a", "a", "b"}), pick(r, 2, 4, 100)
+	var favourite deed // so that executions meet more often
+	if s.shape == workflow {
+		favourite = pick(r, "", spawn, ask, ask, listen)
+	} else if s.chosen {
+		favourite = pick(r, "", spawn)
+	}
+	if s.chosen && favourite != listen {
+		ids = append(ids, "b", "c0")
+	}
 	for n := range 6 + r.IntN(10) {
 		st := step{verb: pick(r, verbs...)}
 		if n == 0 && s.shape != periodic && st.verb != down {
@@ -180,7 +191,10 @@ func generate(seed uint64) (s script) {
 				to = s.child
 			}
 			st.note = to == handlers && !st.once && oneIn(4)
-			switch st.do = pick(r, deeds[to]...); {
+			if st.do = pick(r, deeds[to]...); !isChild(st.id) && favourite != "" && !oneIn(3) {
+				st.do = favourite
+			}
+			switch {
 			case st.do == spawn && isChild(st.id):
 				st.do = finish
 			case st.do == tell && st.id == "b":
@@ -189,9 +203,13 @@ func generate(seed uint64) (s script) {
 				if st.then = pick(r, deeds[s.child]...); st.then == spawn {
 					st.then = fatal
 				}
-				ids = append(ids, st.start().id)
+				st.common = s.chosen && !oneIn(4)
+				ids = append(ids, st.start().id, st.start().id)
 			case st.do == again:
 				st.then = pick(r, "", flaky, fatal, sleep, listen)
+			}
+			if st.do.reaches() {
+				verbs = append(verbs, pick(r, cancel, terminate, discard, suspend, mend))
 			}
 			if st.do == listen || st.then == listen {
 				verbs = append(verbs, query, query, query)
@@ -209,9 +227,6 @@ func generate(seed uint64) (s script) {
 			}
 		}
 		s.steps = append(s.steps, st)
-	}
-	if s.child == job && slices.ContainsFunc(s.steps, func(st step) bool { return st.n > 0 && isChild(st.id) }) {
-		s.chosen = false // the reference lacks that a chosen child is kept apart from other jobs of its id
 	}
 	s.unique = s.shape == job && oneIn(2)
 	s.steps = append(s.steps, step{verb: up}, step{verb: release})
@@ -266,7 +281,11 @@ func (s script) ids() []string {
 
 // start returns the first event of the child that st spawns, or its call.
 func (st step) start() step {
-	return step{verb: send, id: "c" + name(st.n), n: st.n, do: st.then, slow: st.slow}
+	start := step{verb: send, id: "c" + name(st.n), n: st.n, do: st.then, slow: st.slow}
+	if st.common {
+		start.id = "c0"
+	}
+	return start
 }
 
 // derived is added to the number of an event, to name one that follows from it.

@@ -64,6 +64,8 @@ func endOf(_ any, err error) (string, error) {
 	switch {
 	case errors.Is(err, flow.ErrCancelled):
 		return "", err
+	case errors.Is(err, flow.ErrTaken):
+		return "taken", nil
 	case err != nil:
 		return failed, nil
 	}

@@ -61,10 +61,12 @@ type run struct {
 	haltedBy               string
 	endedIn                int  // the epoch
 	endedEarly             bool // during the wait for it
-	parent, children       string
-	payload                step // of a debounce or a workflow
-	awaits                 deed // what a workflow does after its step, once it has come to that
-	cancelledIn            int  // the step, if a workflow was cancelled and waits for its child
+	parent                 string
+	mark                   int    // the start that has made it a child
+	children               string // those that run: see nameOfChild
+	payload                step   // of a debounce or a workflow
+	awaits                 deed   // what a workflow does after its step, once it has come to that
+	cancelledIn            int    // the step, if a workflow was cancelled and waits for its child
 }
 
 const (
@@ -105,6 +107,8 @@ type event struct {
 	yields bool
 	// exhausted tells that OnFailure has its turn.
 	replayed, mended, exhausted, handled bool
+	// mark is the start of the child whose end it tells, or that its parent cancels at a chosen id.
+	mark int
 	// end is how a child or a run's call has ended. A child's start has the id of its parent there.
 	end struct{ id, status, outcome string }
 }

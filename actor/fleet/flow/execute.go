@@ -271,12 +271,12 @@ func (m *machine) stopSteps() error {
 	return nil
 }
 
-// windDown keeps the outcomes of steps after somebody else has changed the run. While it is suspended, those
-// that execute may finish.
-func (m *machine) windDown() {
-	suspended, cancelled := m.turn.Rescue(m.log.takeChanged()), m.turn.Cancelled()
+// windDown keeps the outcomes of steps after a commit has lost or was refused. Those that execute may finish, unless
+// somebody else goes on with the run.
+func (m *machine) windDown(why error) {
+	mayFinish, cancelled := m.turn.Rescue(why, m.log.takeChanged()), m.turn.Cancelled()
 	for len(m.executing) > 0 {
-		if !suspended {
+		if !mayFinish {
 			for _, x := range m.executing {
 				x.cancel()
 			}
@@ -289,9 +289,9 @@ func (m *machine) windDown() {
 				continue
 			}
 			m.record(o)
-			suspended = m.turn.Rescue(m.log.takeChanged()) && suspended
+			mayFinish = m.turn.Rescue(why, m.log.takeChanged()) && mayFinish
 		case <-cancelled:
-			suspended, cancelled = false, nil
+			mayFinish, cancelled = false, nil
 		}
 	}
 }

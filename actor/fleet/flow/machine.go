@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
@@ -69,8 +70,8 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 		return err
 	}
 	if err := m.drive(); err != nil {
-		if errors.Is(err, store.ErrConflict) {
-			m.windDown()
+		if errors.Is(err, store.ErrConflict) || len(m.executing) > 0 && !fault.IsUnreachable(err) {
+			m.windDown(err)
 		}
 		return err
 	}

@@ -41,6 +41,8 @@ type executor struct {
 	start    string                         // of the run that the last turn has written
 	unsaved  []*runlog.Entry                // what a turn has put into its latest commit, until that is stored
 	asked    map[*runlog.Entry]turn.Effects // by steps, with their outcomes
+	blamed   bool                           // what they have asked for may be why a commit was refused
+	parking  error                          // why the run is parked for such a refusal
 }
 
 func (t *executor) Handle(events []*store.InboxEntry) attempt.Outcome {

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Suspend and Resume change the execution, so the next commit of a turn loses. The outcomes of its steps are
-// then stored by themselves, on top of that change.
+// Suspend and Resume change the execution, so the next commit of a turn loses. Or the database refuses that commit. The
+// outcomes of its steps are then stored by themselves, on top of what is there.
 
 func outcomesAmong(entries []*runlog.Entry) []*runlog.Entry {
 	return slices.DeleteFunc(entries, func(e *runlog.Entry) bool {
@@ -19,31 +19,35 @@ func outcomesAmong(entries []*runlog.Entry) []*runlog.Entry {
 	})
 }
 
-func (t *runTurn) Rescue(changed []*runlog.Entry) (suspended bool) {
+func (t *runTurn) Rescue(why error, changed []*runlog.Entry) (mayFinish bool) {
 	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
 	defer func() { t.Extend(time.Now()) }()
-	t.held.Store(true) // before the read, or a Resume just after it would go unnoticed
-	return t.task.rescue(changed)
+	lost := errors.Is(why, store.ErrConflict)
+	t.held.Store(lost) // before the read, or a Resume just after it would go unnoticed
+	status := t.task.rescue(changed)
+	return status == store.StatusSuspended || status == store.StatusRunning && !lost
 }
 
-// rescue stores the outcomes among changed and in the commit that has lost, and reports whether the run is
-// suspended. If that fails, the steps run again.
-func (t *executor) rescue(changed []*runlog.Entry) (suspended bool) {
+// rescue stores the outcomes among changed and in the commit that has failed, and returns the run's status. If that
+// fails, it returns none, and the steps run again.
+func (t *executor) rescue(changed []*runlog.Entry) store.Status {
 	outcomes := outcomesAmong(append(t.unsaved, changed...))
 	t.unsaved = nil
 	for range 3 { // an operator may act again meanwhile
 		if !t.Host.Entitled() { // it would defeat the turn of the process that has taken over
-			return false
+			break
 		}
 		x, err := t.Store.Load(t.Ctx, t.ID).Await(t.Ctx)
 		if err != nil || x.Status.Finished() {
-			return false
+			break
 		}
-		if err := t.addOutcomes(x, outcomes); !errors.Is(err, store.ErrConflict) {
-			return err == nil && x.Status == store.StatusSuspended
+		if err := t.addOutcomes(x, outcomes); err == nil {
+			return x.Status
+		} else if !errors.Is(err, store.ErrConflict) {
+			break
 		}
 	}
-	return false
+	return ""
 }
 
 // addOutcomes commits those whose attempts the stored journal takes for running.
@@ -56,13 +60,8 @@ func (t *executor) addOutcomes(x *store.Execution, outcomes []*runlog.Entry) err
 	outcomes = slices.DeleteFunc(slices.Clone(outcomes), func(e *runlog.Entry) bool {
 		return e.Place >= len(stored) || stored[e.Place].Name != e.Name || stored[e.Place].State != runlog.Running || stored[e.Place].Attempts+1 != e.Attempts
 	})
-	if len(outcomes) == 0 || err != nil {
-		return err
-	}
-	c, err := t.outcomesOn(x, outcomes...)
 	if err != nil {
 		return err
 	}
-	_, err = t.Store.Commit(t.Ctx, c).Await(t.Ctx)
-	return err
+	return t.storeOutcomes(x, outcomes)
 }

@@ -52,56 +52,67 @@ func (t *executor) outcomesOn(x *store.Execution, outcomes ...*runlog.Entry) (*s
 // keepOutcomes stores only the outcomes of steps from a commit that cannot be stored, so that those steps
 // do not run again. It returns the refusal, unless the database fails or a step may be to blame.
 func (t *executor) keepOutcomes(refusal error) error {
+	outcomes := outcomesAmong(t.unsaved)
+	t.unsaved = nil
+	switch err := t.storeOutcomes(t.State, outcomes); {
+	case fault.IsUnreachable(err):
+		return err
+	case t.parking != nil:
+		return refused{t.parking}
+	case t.blamed && err == nil:
+		return fault.Unreachable(store.ErrConflict) // the turn is taken again, and no attempt of its event is counted
+	}
+	return refusal
+}
+
+// storeOutcomes adds outcomes to a run. Each step that has asked for something gets a commit of its own, and fails if
+// that is refused. The error is another refusal, or one that [fault.IsUnreachable] matches.
+func (t *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
+	commit := func(outcomes ...*runlog.Entry) error {
+		c, err := t.outcomesOn(x, outcomes...)
+		if err != nil {
+			return err
+		}
+		committed, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx)
+		if attempt.Refused(err) {
+			return err
+		} else if err != nil {
+			return fault.Unreachable(err)
+		}
+		if x.Version == t.State.Version { // else it has to be noticed that another has changed the run
+			t.State = committed.Execution()
+		}
+		x = committed.Execution()
+		return nil
+	}
 	var plain, asking []*runlog.Entry
-	for _, e := range outcomesAmong(t.unsaved) {
+	for _, e := range outcomes {
 		if _, asks := t.asked[e]; asks {
 			asking = append(asking, e)
 		} else {
 			plain = append(plain, e)
 		}
 	}
-	if t.unsaved = nil; len(plain) > 0 {
-		if err := t.storeOutcomes(plain...); fault.IsUnreachable(err) {
+	if len(plain) > 0 {
+		if err := commit(plain...); fault.IsUnreachable(err) {
 			return err
 		}
 	}
-	if len(asking) == 0 {
-		return refusal
-	}
-	var parking error
 	for _, e := range asking {
-		err := t.storeOutcomes(e)
-		if attempt.Refused(err) {
+		err := commit(e)
+		if t.blamed = true; attempt.Refused(err) {
 			t.warn("the database refuses what a step has asked for", fmt.Errorf("step %q: %w", e.Name, err))
 			failed, parks := t.asked[e].Refused(err)
-			parking, err = cmp.Or(parking, parks), t.storeOutcomes(failed)
+			t.parking, err = cmp.Or(t.parking, parks), commit(failed)
 		}
 		if err != nil {
 			return err
 		}
 	}
-	if parking != nil {
-		return refused{parking}
-	}
-	return fault.Unreachable(store.ErrConflict) // the turn is taken again, and no attempt of its event is counted
+	return nil
 }
 
 // refused lets an error count as the database's refusal of a commit.
 type refused struct{ error }
 
 func (r refused) Unwrap() []error { return []error{r.error, store.ErrInvalid} }
-
-// storeOutcomes returns the database's refusal, or an error that [fault.IsUnreachable] matches.
-func (t *executor) storeOutcomes(outcomes ...*runlog.Entry) error {
-	c, err := t.outcomesOn(t.State, outcomes...)
-	if err != nil {
-		return err
-	}
-	committed, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx)
-	if err == nil {
-		t.State = committed.Execution()
-	} else if !attempt.Refused(err) {
-		return fault.Unreachable(err)
-	}
-	return err
-}

@@ -66,9 +66,9 @@ type Turn interface {
 	Suspend(h runlog.Header, changed []*runlog.Entry) error
 	Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) error
 
-	// Rescue stores only the outcomes of steps, after a Save has met a conflict: those of that commit, and those
-	// among changed. It reports whether the run is suspended. Then Cancelled is also closed when that ends.
-	Rescue(changed []*runlog.Entry) (suspended bool)
+	// Rescue stores only the outcomes of steps, after a Save has met a conflict or a refusal: those of that commit, and those
+	// among changed. Other steps may finish after a refusal, or while the run is suspended. Cancelled is also closed when that ends.
+	Rescue(why error, changed []*runlog.Entry) (mayFinish bool)
 
 	// Continue is Suspend with a new journal.
 	Continue(h runlog.Header, entries []*runlog.Entry) error

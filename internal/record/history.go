@@ -83,7 +83,7 @@ func IsWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
 	if !WithdrawnUpTo.In(x) || IsOwn(e) || e.ExhaustedAfter > 0 && !x.Status.Finished() && x.History.Has(lastFailure) {
 		return false
 	}
-	return e.Seq <= WithdrawnUpTo.Of(x) || e.Replayed && slices.Contains(withdrawnParkedOf(x), e.Event.ID)
+	return SeqOf(e) <= WithdrawnUpTo.Of(x) || e.Replayed && slices.Contains(withdrawnParkedOf(x), e.Event.ID)
 }
 
 // LeaveToOnFailure prepares a run for a commit that withdraws all its events but the one that was given up.

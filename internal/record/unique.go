@@ -15,6 +15,19 @@ func MarkUnique(e *store.Event) { _ = e.Meta.Set(UniqueKey, true) }
 // IsUnique reports whether it is.
 func IsUnique(e *store.Event) bool { return e.Meta.Has(UniqueKey) }
 
+// firstSeq is in the Meta of an event that was sent again.
+const firstSeq = "quorate_first_seq"
+
+// KeepSeq prepares an event for being sent again, so that [SeqOf] stays the same.
+func KeepSeq(e *store.InboxEntry) { _ = e.Event.Meta.Set(firstSeq, SeqOf(e)) }
+
+// SeqOf returns the number that an event got when it was first sent, by which a request to cancel covers it.
+func SeqOf(e *store.InboxEntry) int64 {
+	seq := e.Seq
+	_, _ = e.Event.Meta.Get(firstSeq, &seq)
+	return seq
+}
+
 // Cover tells for which other event a unique job runs.
 type Cover struct {
 	// Seq is its number, or 0 if none waited when the job began.

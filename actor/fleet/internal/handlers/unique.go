@@ -97,7 +97,7 @@ func (t *Executor) dropAllButLast(e *store.InboxEntry) (last *store.InboxEntry, 
 		if len(found) == 0 {
 			return nil, err
 		}
-		slices.SortFunc(found, func(a, b *store.InboxEntry) int { return cmp.Compare(b.Seq, a.Seq) })
+		slices.SortFunc(found, func(a, b *store.InboxEntry) int { return cmp.Compare(record.SeqOf(b), record.SeqOf(a)) })
 		if last, found = found[0], found[1:]; len(found) == 0 {
 			break
 		}
@@ -118,9 +118,10 @@ func (t *Executor) dropAllButLast(e *store.InboxEntry) (last *store.InboxEntry, 
 // sendBehind sends an event again, to be due after a time. A send that commits late is due before a job that has begun
 // meanwhile, and after a crash it would go first. Then that job would end last, with what its checkpoints hold from before.
 func (t *Executor) sendBehind(e *store.InboxEntry, due time.Time) error {
-	again := e.Send
+	again := *e
+	record.KeepSeq(&again)
 	again.At = time.UnixMilli(max(due.UnixMilli(), time.Now().UnixMilli()) + 2) // which were both rounded
-	_, err := t.Store.Send(t.Ctx, again).Await(t.Ctx)
+	_, err := t.Store.Send(t.Ctx, again.Send).Await(t.Ctx)
 	return cmp.Or(err, errSentAgain)
 }
 

@@ -52,3 +52,34 @@ func TestUniqueSendDoesNotOvertakeAnInterruptedJob(t *testing.T) {
 		}
 	})
 }
+
+// Such a send gets a new row, whose number is higher than that of a request to cancel which came just before.
+func TestUniqueSendThatIsPutBehindStaysCancelled(t *testing.T) {
+	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
+		wire := &harness.Wire{Engine: eng}
+		f, operator := harness.Open(t, wire), harness.Open(t, eng)
+		var ran []int
+		job := fleet.Job(f, "sync", func(_ context.Context, n int) (int, error) { ran = append(ran, n); return n, nil })
+		for n := range 2 {
+			_, err := job.Send(t.Context(), "a", n, fleet.Unique()).Await(t.Context())
+			harness.Must(t, err)
+		}
+		_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: "UPDATE quorate_inbox SET checkpoints=seq WHERE seq=2"}}) // it has begun
+		harness.Must(t, err)
+		var cancelled atomic.Bool
+		wire.OnRead(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
+			if harness.Has(stmts, "duplicates") && !cancelled.Swap(true) {
+				if _, err := operator.Cancel(t.Context(), "sync", "a").Await(t.Context()); err != nil {
+					t.Error(err)
+				}
+				time.Sleep(2 * time.Second) // so that the owner hears of it
+			}
+			return send()
+		})
+		stop := harness.Run(t, f)
+		harness.Until(t, "none waits", func() bool { return harness.Count(t, f, "quorate_inbox") == 0 })
+		if stop(); len(ran) > 0 || !cancelled.Load() {
+			t.Errorf("after the request to cancel these ran: %v", ran)
+		}
+	})
+}

@@ -1,22 +1,16 @@
 package main
 
 import (
-	"context"
 	"path/filepath"
 	"testing"
 
 	"github.com/quorate/quorate/actor/fleet/fleettest"
-	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
 func TestSignUpAndCredit(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "app.db")
-	unwatched := func(ctx context.Context) (engine.Engine, error) {
-		eng, err := sqlite.File(path)(ctx)
-		return struct{ engine.Engine }{eng}, err // hides Listen: watching a file would stop fake time
-	}
-	fleettest.RunOn(t, unwatched, func(t *testing.T, f *fleettest.Fleet) {
+	fleettest.RunOn(t, sqlite.File(path), func(t *testing.T, f *fleettest.Fleet) {
 		db, err := openUsers(t.Context(), path)
 		if err != nil {
 			t.Fatal(err)

@@ -14,7 +14,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
-	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 	"github.com/quorate/quorate/store/sqlite"
 )
@@ -31,11 +30,7 @@ func must(t *testing.T, err error) {
 // withService runs a test in fake time. The tenant acme has 50 users, and other has 2.
 func withService(t *testing.T, o outside, test func(t *testing.T, f *fleettest.Fleet, s *service)) {
 	path := filepath.Join(t.TempDir(), "saas.db")
-	unwatched := func(ctx context.Context) (engine.Engine, error) {
-		eng, err := sqlite.File(path)(ctx)
-		return struct{ engine.Engine }{eng}, err // hides Listen: watching a file would stop fake time
-	}
-	fleettest.RunOn(t, unwatched, func(t *testing.T, f *fleettest.Fleet) {
+	fleettest.RunOn(t, sqlite.File(path), func(t *testing.T, f *fleettest.Fleet) {
 		_, db, err := open(path)
 		must(t, err)
 		defer db.Close()

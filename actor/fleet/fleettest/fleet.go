@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"os"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -38,8 +39,8 @@ func Run(t *testing.T, test func(t *testing.T, f *Fleet), opts ...fleet.Option) 
 
 // RunOn runs a test as [Run] does, on an empty database of your choice, such as a cluster of
 // package rqlitetest that fails now and then. The source is opened inside the bubble, and must
-// not wait for real connections: rqlitetest has a network in memory for that. A SQLite file is watched,
-// which stops the clock too: return its engine inside a struct{ engine.Engine }.
+// not wait for real connections: rqlitetest has a network in memory for that. A SQLite file, which the
+// test may open too, is polled instead of watched.
 func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet), opts ...fleet.Option) {
 	t.Helper()
 	if _, bubble := here(); bubble != "" {
@@ -62,7 +63,7 @@ func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet)
 		log := slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
 		quiet := []fleet.Option{fleet.WithLogger(log), fleet.WithLease(24 * time.Hour)} // renewing leases costs time
 		quiet = append(quiet, turn.Option[fleet.Option](func(s *turn.Settings) { s.Verify = true }))
-		inner, err := fleet.Open(t.Context(), source, append(quiet, opts...)...)
+		inner, err := fleet.Open(t.Context(), unwatched(source), append(quiet, opts...)...)
 		if err != nil {
 			t.Fatalf("fleettest: %v", err)
 		}
@@ -71,6 +72,30 @@ func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet)
 		test(t, f)
 		f.Wait()
 	})
+}
+
+// unwatched takes notifications away from a SQLite file, since waiting for the system's would stop the clock.
+func unwatched(source engine.Source) engine.Source {
+	if source == nil {
+		return nil
+	}
+	return func(ctx context.Context) (engine.Engine, error) {
+		eng, err := source(ctx)
+		if e, ok := eng.(*sqlite.Engine); ok && err == nil && hasFile(ctx, e) {
+			return struct{ engine.Transactor }{e}, nil
+		}
+		return eng, err
+	}
+}
+
+func hasFile(ctx context.Context, e *sqlite.Engine) bool {
+	results, err := e.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: "SELECT file FROM pragma_database_list WHERE name='main'"}})
+	if err != nil {
+		return true // which does no harm
+	}
+	path, _ := results[0].Row(0)[0].Text()
+	_, err = os.Stat(path)
+	return err == nil
 }
 
 // close ends the fleet. It reports the failures that the test has not seen.

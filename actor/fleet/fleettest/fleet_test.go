@@ -3,12 +3,14 @@ package fleettest_test
 import (
 	"context"
 	"errors"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/store/sqlite"
 )
 
 type order struct {
@@ -272,4 +274,14 @@ func TestManyEvents(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestRunOnAFile(t *testing.T) {
+	fleettest.RunOn(t, sqlite.File(filepath.Join(t.TempDir(), "test.db")), func(t *testing.T, f *fleettest.Fleet) {
+		fleet.Job(f.Fleet, "job", func(_ context.Context, in order) (order, error) { return in, nil })
+		f.Send("job", "j", fleet.Start, order{Item: "teapot"}, fleet.At(time.Now().Add(time.Hour)))
+		if f.Advance(time.Hour); fleettest.State[order](f, "j").Item != "teapot" {
+			t.Error(f.Execution("j"))
+		}
+	})
 }

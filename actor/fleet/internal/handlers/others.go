@@ -34,6 +34,44 @@ func (t *Executor) decline(start *store.InboxEntry) error {
 	return fault.Unreachable(err)
 }
 
+// answerDelayedCalls gives the calls that were cancelled with their execution the replies that they would get when they are due.
+func (t *Executor) answerDelayedCalls() error {
+	x := t.State
+	if x.Status != store.StatusCancelled {
+		return nil
+	}
+	var seqs []int64
+	isDelayed := func(e *store.InboxEntry) bool {
+		return record.IsCall(&e.Event) && !e.Parked && e.At.After(time.Now()) && (!t.Def.Reuse || record.IsWithdrawn(x, e))
+	}
+	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+		if isDelayed(e) {
+			seqs = append(seqs, e.Seq)
+		}
+		return false
+	})
+	for ; len(seqs) > 0 && err == nil; seqs = seqs[min(len(seqs), duplicatesPage):] {
+		var entries []store.InboxEntry
+		if entries, err = t.Entries(t.Ctx, seqs[:min(len(seqs), duplicatesPage)], false); err != nil {
+			break
+		}
+		var calls []*store.InboxEntry
+		var gone []int64
+		before := len(t.Next.Replies)
+		for i := range entries {
+			e, n := &entries[i], len(t.Next.Replies)
+			if v := t.Def.Decide(x, false, nil, e); e.ExecutionID == t.ID && isDelayed(e) && t.answer(e, v, n, t.variant.Apply(v, e)) == nil { // or it is parked when it is due
+				calls, gone = append(calls, e), append(gone, e.Seq)
+			}
+		}
+		if err = t.Drop(t.Ctx, calls, t.Next.Replies[before:]); err == nil {
+			t.Host.Taken(gone)
+		}
+		t.Next.Replies = t.Next.Replies[:before]
+	}
+	return err
+}
+
 // isCalledJob reports whether an event is a run's call of a job without OnFailure. Such a job is not parked: the run
 // acts on its error, so no replay may let it take effect later.
 func (t *Executor) isCalledJob(e *store.InboxEntry) bool {

@@ -184,6 +184,9 @@ func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
 // completeEnd handles a wake event for an execution that has finished: whoever ended it may not have
 // told its parent, or not all of its children.
 func (t *Executor) completeEnd(e *store.InboxEntry) error {
+	if err := t.answerDelayedCalls(); err != nil {
+		return fault.Unreachable(err)
+	}
 	s := t.StepFor(e)
 	var changed record.ChangedOutside
 	if e.Event.Data.Decode(&changed) == nil && changed.Outside {

@@ -50,6 +50,11 @@ func (w *world) moves(x *execution) (moves []move) {
 	if i := slices.IndexFunc(x.events, func(e event) bool { return e.kind == retryStep && e.place == later }); i >= 0 && x.poked {
 		moves = append(moves, move{func(_ *world, x *execution) { x.poked = false; x.join(&x.events[i]); x.events[i].turn = 0 }, true})
 	}
+	for i, e := range x.events { // the callers of a cancelled execution need not wait until their calls are due
+		if x.status == cancelled && e.kind == sent && e.verb == call && e.place == later && (e.withdrawn || !r.reuse) {
+			moves = append(moves, move{func(_ *world, x *execution) { x.join(&x.events[i]); x.events[i].turn = 0 }, true})
+		}
+	}
 	if w.hasExpired(x) && !slices.ContainsFunc(x.events, func(e event) bool {
 		return e.place == ready || e.place == backoff || e.place == later && e.kind == sent && r.reuse
 	}) {

@@ -12,7 +12,7 @@ import (
 
 // Work is one attempt of a handler, a job or a workflow's step.
 type Work struct {
-	// Definition and ID name the execution, and Kind its event. Step is empty but for a workflow's step.
+	// Definition and ID name the execution, and Kind is [Step.Kind]. A workflow's step has a Step, and the kind [Start].
 	// Key is the same in each attempt: an idempotency key.
 	Definition, ID, Kind, Step, Key string
 	// Attempt is 1 the first time. Tries that were cut short by a crash or a shutdown do not count.

@@ -228,7 +228,7 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	if i := slices.IndexFunc(all, func(s Status) bool { return s.DefinitionID == name }); i >= 0 {
 		in.Definition = all[i]
 	}
-	var limits string
+	var limits, parked string
 	if len(in.Waiting) > 0 {
 		if limits, err = permitdb.Describe(ctx, f.store.Sync(), name); err != nil {
 			return nil, err
@@ -238,10 +238,9 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	if err != nil {
 		return nil, err
 	} else if run != nil {
-		in.Journal = run.journal(inspectedEntries)
+		in.Journal, parked = run.journal(inspectedEntries), replies.DescribeParked(ctx, f.store.Sync(), x, run.entries)
 	}
-	in.Why = in.why(waits, limits, run)
-	in.Why += describeSchedules(x) + describeVersion(x)
+	in.Why = in.why(waits, limits, run) + parked + describeSchedules(x) + describeVersion(x)
 	return in, nil
 }
 

@@ -24,7 +24,7 @@ import (
 // A call that was sent is never withdrawn. A run that ends or is cancelled only stops waiting for its reply. One that
 // fails before its next wait sends nothing.
 //
-// If the call's event is deleted, the run gets [fleet.ErrNoReply] on [fleet.Fleet.Resume], or else by the time that
+// If the callee is deleted or erased, the run gets [fleet.ErrNoReply]. Where no fleet did that, it does on [fleet.Fleet.Resume], or when
 // the call's age has doubled, after an hour at the earliest.
 func Call[In, Out any](r *Run, name string, method *fleet.Method[In, Out], id string, in In) *Future[Out] {
 	r.requireID(runlog.Call, name, id)
@@ -101,7 +101,7 @@ func (m *machine) sendRequest(o *operation) error {
 // takeReply ends the call that an event replies to, if the run still waits for that.
 func (m *machine) takeReply(e turn.Event) {
 	if call := m.log.calls[record.RepliedCall(&e.Event)]; call != nil {
-		m.endCall(call, replies.Result{State: replies.Answered, Text: e.Event.Data.Raw()})
+		m.endCall(call, replies.Sent(&e.Event))
 		call.Ended = arrival(e)
 	}
 }

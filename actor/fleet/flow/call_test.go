@@ -206,3 +206,38 @@ func TestCalledJobWhoseSQLIsRefusedFails(t *testing.T) {
 		want(t, "the job", f.Execution("j").Status, store.StatusFailed)
 	})
 }
+
+func TestKindOfAStepIsTheSameWhateverWokeTheRun(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		add := defineCounter(f.Fleet)
+		kind := func(ctx context.Context, _ string) (string, error) { return fleet.Current(ctx).Kind, nil }
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
+			_ = flow.Sleep(r, "rest", time.Second)
+			woken, _ := flow.Do(r, "woken", kind)
+			_, _ = flow.Call(r, "add", add, "c", 1).Await()
+			replied, err := flow.Do(r, "replied", kind)
+			return woken + " " + replied, err
+		})
+		startRun(t, w, "x", "")
+		f.Advance(2 * time.Second)
+		wantResult(t, w, "x", "start start")
+	})
+}
+
+func TestInspectTellsThatAnAwaitedCallIsParked(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		broken := fleet.OnCall(fleet.Define[struct{}](f.Fleet, "shelf"), "take", func(context.Context, *fleet.Step[struct{}], int) (string, error) {
+			return "", fleet.Permanent(errSoldOut)
+		})
+		w := flow.Define(f.Fleet, "w", func(r *flow.Run, _ string) (string, error) {
+			flow.Expect(r, note)
+			return flow.Call(r, "take", broken, "shelf/1", 1).Await()
+		})
+		startRun(t, w, "x", "")
+		f.Wait()
+		in, err := f.Inspect(t.Context(), "x")
+		if must(t, err); !strings.Contains(in.Why, `Its call "take" of shelf/1 is parked: sold out.`) || !f.Waiting("shelf/1")[0].Parked {
+			t.Error(in.Why)
+		}
+	})
+}

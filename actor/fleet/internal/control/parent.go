@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -55,6 +56,13 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 		s.TellParent()
 		end = s.Commit.Sends
 	}
+	if err == nil {
+		end = append(end, replies.LoseCallers(x)...)
+		_, err = o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
+			end = append(end, replies.LoseCall(&e.Event)...)
+			return false
+		})
+	}
 	if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
 		return err
 	}
@@ -65,7 +73,7 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	ctx = context.WithoutCancel(ctx)
 	if len(end) > 0 {
 		if _, err := o.Store.Send(ctx, end...).Await(ctx); err != nil {
-			return fmt.Errorf("the execution %q is deleted, but its parent may not have heard of that; resume %q: %v", it.ID, x.ParentID, err)
+			return fmt.Errorf("the execution %q is deleted, but its parent or a caller may not have heard of that; resume %q: %v", it.ID, end[0].ExecutionID, err)
 		}
 	}
 	if remembered {

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
@@ -73,6 +75,16 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 	record.Withdraw(x, last)
 	s.Abort(record.Deleted, true)
 	s.Ended()
+	s.Commit.Sends = append(s.Commit.Sends, replies.LoseCall(&q.First.Event)...)
+	for _, parked := range []bool{false, true} {
+		s.Check(inParts(slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return seq == q.First.Seq }), func(part []int64) error {
+			others, err := o.Entries(ctx, part, parked)
+			for i := range others {
+				s.Commit.Sends = append(s.Commit.Sends, replies.LoseCall(&others[i].Event)...)
+			}
+			return err
+		}))
+	}
 	s.Commit.Take(q.First) // else it would not notice that another has deleted it
 	if err := o.commitStep(ctx, s); err != nil {
 		return err

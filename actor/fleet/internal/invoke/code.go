@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -53,8 +54,11 @@ func (c *Code) Work() Work {
 	if c == nil {
 		return Work{}
 	}
-	t := c.Call.task
-	return Work{Definition: t.Scheduled.Definition, ID: t.ID, Kind: c.Call.Event.Event.Kind, Step: c.name, Key: c.key, Attempt: c.attempt}
+	t, kind := c.Call.task, c.Call.Event.Event.Kind
+	if c.Call.InRun { // not whatever has woken it
+		kind = record.StartKind
+	}
+	return Work{Definition: t.Scheduled.Definition, ID: t.ID, Kind: kind, Step: c.name, Key: c.key, Attempt: c.attempt}
 }
 
 // Func is the application's code. What it asks for goes into the step.

@@ -203,7 +203,7 @@ func handling(ctx context.Context) fleet.Handling { return ctx.Value(handlingKey
 
 // checkCurrent fails code whose context tells of other work than the observer has heard.
 func checkCurrent(ctx context.Context, next func(context.Context) error) error {
-	if w, h := fleet.Current(ctx), handling(ctx); w.Definition != h.Definition || w.ID != h.Execution || w.Kind != h.Kind || w.Step == "" && w.Key != h.Key {
+	if w, h := fleet.Current(ctx), handling(ctx); w.Definition != h.Definition || w.ID != h.Execution || w.Step == "" && (w.Kind != h.Kind || w.Key != h.Key) {
 		return fleet.Permanent(errors.New("the context is that of other work"))
 	}
 	return next(ctx)

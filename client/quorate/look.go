@@ -358,6 +358,10 @@ func show(c *call) error {
 		if cut {
 			fmt.Fprintf(c.out, "  … and more: %s show -json %s\n", c.self, argument(id))
 		}
+		if shown := record.ShownBeforeResult(x); shown != "" {
+			shown, _ = words.Indent(shown, 1<<20) // its limit
+			fmt.Fprintf(c.out, "\nLast shown\n  %s\n", strings.ReplaceAll(shown, "\n", "\n  "))
+		}
 	}
 	return nil
 }

@@ -42,16 +42,27 @@ type shop struct {
 func inShop(t *testing.T, test func(s *shop)) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &shop{T: t, access: monitor.Change}
-		eng, err := sqlite.File(":memory:")(t.Context())
-		s.must(err)
-		t.Cleanup(func() { s.must(eng.Close()) })
-		s.db = func(context.Context) (engine.Engine, error) { return leftOpen{eng}, nil }
-		s.fleet = s.open()
-		s.page, err = monitor.New(s.fleet, monitor.WithAccess(func(*http.Request) monitor.Access { return s.access }))
-		s.must(err)
-		t.Cleanup(func() { s.must(s.page.Close()) })
+		s.connect()
+		s.serve()
 		test(s)
 	})
+}
+
+// connect gives the shop an empty database.
+func (s *shop) connect() {
+	eng, err := sqlite.File(":memory:")(s.Context())
+	s.must(err)
+	s.Cleanup(func() { s.must(eng.Close()) })
+	s.db = func(context.Context) (engine.Engine, error) { return leftOpen{eng}, nil }
+}
+
+// serve opens the web UI on it.
+func (s *shop) serve() {
+	s.fleet = s.open()
+	page, err := monitor.New(s.fleet, monitor.WithAccess(func(*http.Request) monitor.Access { return s.access }))
+	s.must(err)
+	s.page = page
+	s.Cleanup(func() { s.must(page.Close()) })
 }
 
 func (s *shop) must(err error) {

@@ -21,3 +21,11 @@ func ShownBy(run *store.Execution) (shown store.Object, err error) {
 	_, err = run.History.Get(lastShown, &shown)
 	return shown, err
 }
+
+// ShownBeforeResult is [ShownBy] as JSON if a result has taken its place, and otherwise "".
+func ShownBeforeResult(run *store.Execution) string {
+	if shown, _ := ShownBy(run); run.Status == store.StatusDone && shown.Len() > 0 {
+		return shown.Raw()
+	}
+	return ""
+}

@@ -26,21 +26,22 @@ const (
 // one is the view of one execution.
 type one struct {
 	*fleet.Inspection
-	ID          string
-	Standing    selection.Standing
-	Parents     []*store.Execution // the outermost first
-	Children    []child
-	MoreWaiting int
-	Stream      []emitted
-	State       template.HTML
-	Labels      map[string]string
-	Carried     map[string]string
-	Timeline    timeline.Timeline
-	Changes     table
-	Steps       []step
-	Unreadable  string // the steps that cannot be read, and why
-	Hidden, Cut bool
-	Actions     []fleet.Action
+	ID           string
+	Standing     selection.Standing
+	Parents      []*store.Execution // the outermost first
+	Children     []child
+	MoreWaiting  int
+	Stream       []emitted
+	State, Shown template.HTML
+	Labels       map[string]string
+	Carried      map[string]string
+	Timeline     timeline.Timeline
+	Changes      table
+	Steps        []step
+	Unreadable   string // the steps that cannot be read, and why
+	Hidden, Cut  bool
+	ShownCut     bool
+	Actions      []fleet.Action
 }
 
 // Trouble reports whether somebody should do something about it.
@@ -110,6 +111,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 		data := r.h.data(r.Request, x.DefinitionID, x.Context.Raw())
 		v.Hidden = data == ""
 		v.State, v.Cut = pretty(data, longData)
+		if shown := record.ShownBeforeResult(x); shown != "" {
+			v.Shown, v.ShownCut = pretty(r.h.data(r.Request, x.DefinitionID, shown), longData)
+		}
 		if v.Parents, err = r.parents(x); err != nil {
 			return err
 		}

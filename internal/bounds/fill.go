@@ -83,6 +83,8 @@ func (w *world) fillFleet(now time.Time) {
 	const streams = `quorate_streams(execution_id,place,next_place,scope,token,entry)`
 	w.insert(w.n, streams, `'other/done/'||i,0,1,i,'0123456789abcdef','{}'`)
 	w.insert(w.n, streams, `'speech/long',%d+i,%[1]d+i+1,1,'0123456789abcdef','{"data":{}}'`, 16<<10-2-w.n%64)
+	const ofChildren = `quorate_streams(execution_id,place,next_place,scope,token,entry,parent)`
+	w.insert(w.n, ofChildren, `'other/failed/'||i,0,1,i,'0123456789abcdef','{}','other/running/'||i`)
 	w.insert(w.n, `quorate_erasing(target,execution_id)`, `'id other','other/done/'||i`)
 	w.insert(w.n, `quorate_received(execution_id,event_key)`, `'other/done/'||i,'k'`)
 

@@ -123,6 +123,7 @@ func cleanUp() []bound {
 		is("unfinished erasure", few, 0, "a page of the descendants of one erasure"),
 		is("erased ids", few, 0, "a page of the rows that are to go"),
 		is("erased children", 100, 0, "the same"),
+		is("erased streams", 100, 0, "the entries at the chosen ids that are to go"),
 		is("erased executions", few, 0, "its keys"),
 		is("erased events", 4000, 0, "a page of 1,000"),
 		is("waiting messages", 6000, 0, "a page of 5,000"),

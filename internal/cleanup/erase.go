@@ -26,6 +26,9 @@ type Event struct {
 	ID  string
 }
 
+// Entries names those in the stream of an id that the children of one parent have emitted.
+type Entries struct{ ID, Parent string }
+
 // Removed counts rows.
 type Removed struct{ Executions, Events, Replies int }
 
@@ -35,6 +38,9 @@ var (
 			` WHERE id IN (SELECT w.id FROM w) AND EXISTS(SELECT 1 FROM w WHERE w.id=executions.id AND w.created=quorate_created)`).Chunked(),
 		engine.PostgreSQL: plan.NewText("erase", `WITH w(id,created) AS (VALUES {(?,?)}) DELETE FROM executions e USING w WHERE e.id=ANY(ARRAY[w.id]) AND e.quorate_created=w.created`),
 	}
+	// The rows stay, since writers and followers go by their chain. Without a scope they go with no event.
+	emptyEntries = plan.NewText("erase", `WITH w(id,parent) AS (VALUES {(?,?)}) UPDATE quorate_streams SET entry='',parent=NULL,scope=0`+
+		` WHERE parent IS NOT NULL AND (parent,execution_id) IN (SELECT w.parent,w.id FROM w)`)
 	eraseEvents  = eraseQueued("quorate_inbox", "execution_id")
 	eraseSpawns  = eraseQueued("spawns", "parent_id")
 	eraseOutbox  = eraseQueued("outbox", "target_id")
@@ -64,6 +70,8 @@ type Erasure struct {
 	IDs []Erased
 	// Events go too, and so do Uncounted.
 	Events, Uncounted []Event
+	// Entries are emptied.
+	Entries []Entries
 	// Wakes are sent. Afterwards nobody could tell whom they are for.
 	Wakes []plan.Send
 }
@@ -99,7 +107,11 @@ func Erase(ctx context.Context, db DB, e Erasure, notify ...engine.Statement) (R
 		}
 	}
 	counted, replies := rows(eraseEvents, argsOf(e.Events)), rows(deleteReplies, ids)
-	all := []*plan.Rows{executions, counted, rows(eraseEvents, argsOf(e.Uncounted)), replies, rows(deleteReceived, ids), rows(deleteStream, ids), tokens}
+	entries := &plan.Rows{Text: emptyEntries}
+	for _, of := range e.Entries {
+		entries.Args = append(entries.Args, engine.Text(of.ID), engine.Text(of.Parent))
+	}
+	all := []*plan.Rows{executions, entries, counted, rows(eraseEvents, argsOf(e.Uncounted)), replies, rows(deleteReceived, ids), rows(deleteStream, ids), tokens}
 	for _, own := range deleteOwn {
 		all = append(all, rows(own, ids))
 	}

@@ -17,7 +17,8 @@ type StreamRow struct {
 	Place, Next int64
 	// Token is random. Behind is that of the stream's last row, or "" if it has none.
 	Token, Behind string
-	Entry         string
+	// Parent is that of the writer, if it has chosen the id. It may be erased while the stream stays, which empties Entry.
+	Parent, Entry string
 }
 
 // Append is the writing of a row.
@@ -29,9 +30,9 @@ type Append struct {
 }
 
 const (
-	insertStream = `INSERT INTO quorate_streams(execution_id,place,next_place,scope,token,entry)`
-	appendRows   = `WITH w(seq,id,fingerprint,place,next_place,token,behind,entry) AS (VALUES {(?,?,?,?,?,?,?,?)}) ` +
-		insertStream + ` SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w.entry FROM w CROSS JOIN `
+	insertStream = `INSERT INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent)`
+	appendRows   = `WITH w(seq,id,fingerprint,place,next_place,token,behind,entry,parent) AS (VALUES {(?,?,?,?,?,?,?,?,?)}) ` +
+		insertStream + ` SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w.entry,nullif(w.parent,'') FROM w CROSS JOIN `
 	isBehindLast = `coalesce((SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id ORDER BY s.place DESC LIMIT 1),'')=w.behind`
 	keepFirst    = ` ON CONFLICT(execution_id,place) DO NOTHING`
 
@@ -43,9 +44,9 @@ const (
 var (
 	appendSQLite = NewText("append", appendRows+`quorate_inbox i WHERE i.seq=w.seq AND `+isSameEvent+` AND `+isBehindLast+keepFirst+` RETURNING token`).
 		// A null scope leaves the row out. With a SELECT in place of VALUES, SQLite would make a temporary table.
-		alone(`INSERT OR IGNORE INTO quorate_streams(execution_id,place,next_place,scope,token,entry) VALUES(?2,?4,?5,` +
+		alone(`INSERT OR IGNORE INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent) VALUES(?2,?4,?5,` +
 			`(SELECT checkpoints FROM quorate_inbox WHERE seq=?1 AND CAST(execution_id AS TEXT)=?2 AND instr(event,?3)>0` +
-			` AND coalesce((SELECT token FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1),'')=?7),?6,?8)`)
+			` AND coalesce((SELECT token FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1),'')=?7),?6,?8,nullif(?9,''))`)
 
 	// The lock makes a removal of the event wait, so that its trigger sees the new row.
 	appendPostgres = NewText("append", appendRows+`LATERAL (SELECT checkpoints FROM quorate_inbox WHERE seq=w.seq AND `+isSameEventPostgres+` OFFSET 0 FOR KEY SHARE) i`+
@@ -75,7 +76,7 @@ func (p *Plan) addAppend(w *Write) {
 		p.add(markEvent, w, seq, id, fingerprint)
 	}
 	place, token := engine.Int(a.Place), engine.Text(a.Token)
-	p.add(appendStream, w, seq, id, fingerprint, place, engine.Int(a.Next), token, engine.Text(a.Behind), engine.Text(a.Entry))
+	p.add(appendStream, w, seq, id, fingerprint, place, engine.Int(a.Next), token, engine.Text(a.Behind), engine.Text(a.Entry), engine.Text(a.Parent))
 	// Each row has a range of its own, so none goes over the dead rows that earlier ones have left.
 	if low, high := a.Place/trimStep*trimStep-StreamKept, a.Next/trimStep*trimStep-StreamKept; high > max(low, 0) {
 		p.add(trimStream, w, id, place, token, engine.Int(low), engine.Int(high))

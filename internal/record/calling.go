@@ -13,6 +13,9 @@ const (
 	callingRuns = "quorate_calling_runs" // in History: those among the callers of a run, by the ids of their calls
 )
 
+// CallingRunKey and CallingRunsKey are for SQL.
+const CallingRunKey, CallingRunsKey = callerMeta, callingRuns
+
 // CallingRun is a run that waits for a reply.
 type CallingRun struct{ Definition, ID string }
 

@@ -15,6 +15,17 @@ import (
 // parentMark is in the child's History, and in the Meta of its end.
 const parentMark = "quorate_parent_mark"
 
+// ParentMarkKey is for SQL.
+const ParentMarkKey = parentMark
+
+// ChosenBy returns the parent of an execution if that has chosen its id, or else "".
+func ChosenBy(x *store.Execution) string {
+	if x.ParentID == "" || !x.History.Has(parentMark) {
+		return ""
+	}
+	return x.ParentID
+}
+
 // Taken is the outcome of a child that has not started, since its id was in use.
 const Taken = "taken"
 

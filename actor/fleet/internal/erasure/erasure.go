@@ -92,9 +92,8 @@ type Erasure struct {
 
 	db      cleanup.DB
 	removed cleanup.Removed
-	// noted are the ids in quorate_erasing, with whether this call has removed each.
-	noted map[string]bool
-	pace  int // ids for the next transaction
+	noted   map[string]*note // the ids in quorate_erasing
+	pace    int              // ids for the next transaction
 }
 
 // Audited is Run with an entry in the audit log.
@@ -142,7 +141,7 @@ func (e *Erasure) run(ctx context.Context) (err error) {
 		return err
 	}
 	if !e.Target.Prefix {
-		e.noted[e.Target.Text] = false // its keys and timeline may be all that is left
+		e.noted[e.Target.Text] = new(note) // its keys and timeline may be all that is left
 	}
 	for passes := 0; passes < maxPasses; {
 		before := e.removed
@@ -165,11 +164,12 @@ func (e *Erasure) pass(ctx context.Context) (*survey, error) {
 	if err != nil {
 		return s, err
 	}
-	var found, done []string
+	var found []*victim
+	var done []string
 	for _, v := range s.victims {
-		switch _, noted := e.noted[v.id]; {
+		switch noted := e.noted[v.id] != nil; {
 		case !noted && v.whole && !e.Target.covers(v.id):
-			found = append(found, v.id)
+			found = append(found, v)
 		case noted && !v.needsRemoval() && !s.full:
 			done = append(done, v.id)
 		}
@@ -181,7 +181,7 @@ func (e *Erasure) pass(ctx context.Context) (*survey, error) {
 		return s, err
 	}
 	n, err := cleanup.EraseQueued(ctx, e.db, s.covers)
-	if e.removed.Events += n; err != nil {
+	if e.removed.Events += n; err != nil || len(found) > 0 { // those are known as descendants by their parents
 		return s, err
 	}
 	return s, e.dropNotes(ctx, done)

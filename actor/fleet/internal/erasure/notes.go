@@ -11,7 +11,7 @@ import (
 )
 
 var (
-	insertNotes = plan.NewText("erasing", `INSERT INTO quorate_erasing(target,execution_id) VALUES {(?,?)} ON CONFLICT DO NOTHING`)
+	insertNotes = plan.NewText("erasing", `INSERT INTO quorate_erasing(target,chosen,execution_id) VALUES {(?,?,?)} ON CONFLICT DO NOTHING`)
 	deleteNotes = [...]*plan.Text{
 		engine.SQLite: plan.NewText("erasing", `DELETE FROM quorate_erasing WHERE (target,execution_id) IN (SELECT * FROM (VALUES {(?,?)}))`),
 		engine.PostgreSQL: plan.NewText("erasing", `WITH w(target,id) AS (VALUES {(?,?)}) DELETE FROM quorate_erasing n USING w`+
@@ -19,17 +19,23 @@ var (
 	}
 )
 
+// note is a descendant that was found.
+type note struct {
+	chosen  bool // see victim
+	removed bool // by this call
+}
+
 // readNotes returns the descendants that an earlier call has left.
-func (e *Erasure) readNotes(ctx context.Context) (map[string]bool, error) {
-	noted := make(map[string]bool)
+func (e *Erasure) readNotes(ctx context.Context) (map[string]*note, error) {
+	noted := make(map[string]*note)
 	for after := ""; ; {
 		rows, err := e.query(ctx, engine.Statement{
 			Name: "unfinished erasure", Args: []engine.Value{e.Target.key(), query.Bound(after)},
-			SQL: fmt.Sprintf(`SELECT execution_id AS id FROM quorate_erasing WHERE target=? AND execution_id>substr(?,2) ORDER BY execution_id LIMIT %d`, page),
+			SQL: fmt.Sprintf(`SELECT execution_id AS id,chosen AS chosen FROM quorate_erasing WHERE target=? AND execution_id>substr(?,2) ORDER BY execution_id LIMIT %d`, page),
 		})
 		for _, row := range rows {
 			after = row.Text(0)
-			noted[after] = false
+			noted[after] = &note{chosen: row.Int(1) == 1}
 		}
 		if len(rows) < page {
 			return noted, err
@@ -37,23 +43,31 @@ func (e *Erasure) readNotes(ctx context.Context) (map[string]bool, error) {
 	}
 }
 
-func (e *Erasure) writeNotes(ctx context.Context, ids []string) error {
-	for _, id := range ids {
-		e.noted[id] = false
+func (e *Erasure) writeNotes(ctx context.Context, found []*victim) error {
+	var spawned, chosen []string
+	for _, v := range found {
+		if e.noted[v.id] = (&note{chosen: v.chosen}); v.chosen {
+			chosen = append(chosen, v.id)
+		} else {
+			spawned = append(spawned, v.id)
+		}
 	}
-	return e.execForIDs(ctx, insertNotes, ids)
+	if err := e.execForIDs(ctx, insertNotes, spawned, e.Target.key(), engine.Int(0)); err != nil {
+		return err
+	}
+	return e.execForIDs(ctx, insertNotes, chosen, e.Target.key(), engine.Int(1))
 }
 
 func (e *Erasure) dropNotes(ctx context.Context, ids []string) error {
 	for _, id := range ids {
 		delete(e.noted, id)
 	}
-	return e.execForIDs(ctx, deleteNotes[e.dialect()], slices.DeleteFunc(ids, e.Target.covers))
+	return e.execForIDs(ctx, deleteNotes[e.dialect()], slices.DeleteFunc(ids, e.Target.covers), e.Target.key())
 }
 
-func (e *Erasure) execForIDs(ctx context.Context, t *plan.Text, ids []string) error {
+func (e *Erasure) execForIDs(ctx context.Context, t *plan.Text, ids []string, front ...engine.Value) error {
 	for some := range slices.Chunk(ids, page) {
-		if _, err := e.db.Exec(ctx, e.forIDs(t, some, e.Target.key())); err != nil {
+		if _, err := e.db.Exec(ctx, e.forIDs(t, some, front...)); err != nil {
 			return err
 		}
 	}

@@ -3,11 +3,9 @@ package erasure
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
@@ -38,7 +36,11 @@ func (e *Erasure) remove(ctx context.Context, s *survey, victims []*victim) erro
 			}
 		}
 		for _, v := range victims[:n] {
-			if err := e.tellParent(ctx, s, v); err != nil {
+			err := s.tell(ctx, v)
+			if err == nil && v.shared && v.occupied {
+				err = s.vacate(ctx, v)
+			}
+			if err != nil {
 				return err
 			}
 		}
@@ -75,31 +77,36 @@ func (r *removal) removeTogether(ctx context.Context, victims []*victim) error {
 			return err
 		}
 	}
-	whole := slices.DeleteFunc(slices.Clone(victims), func(v *victim) bool { return !v.whole })
-	if err := r.removeAndWake(ctx, whole, events); err != nil {
+	if err := r.removeAndWake(ctx, victims, events); err != nil {
 		return err
 	}
-	for _, v := range whole {
-		if _, noted := r.noted[v.id]; noted {
-			r.noted[v.id] = true
+	for _, v := range victims {
+		if n := r.noted[v.id]; n != nil {
+			n.removed = true
 		}
 	}
 	return nil
 }
 
 // removeAndWake is one transaction, which also tells the owners that may have a state or events in memory.
-func (r *removal) removeAndWake(ctx context.Context, whole []*victim, events []event) error {
+func (r *removal) removeAndWake(ctx context.Context, victims []*victim, events []event) error {
 	type mailbox struct{ definition, id string }
 	var tx cleanup.Erasure
 	gone, deleted := make(map[mailbox][]int64), make(map[string]bool)
-	for _, v := range whole {
+	for _, v := range victims {
 		erased := cleanup.Erased{ID: v.id}
-		if v.row != nil {
+		if v.row != nil && (v.goesWhole() || v.occupied) {
 			if erased.Created = &v.row.created; !v.row.finished {
 				gone[mailbox{v.row.definition, v.id}] = nil
 			}
 		}
-		tx.IDs, deleted[v.id] = append(tx.IDs, erased), true
+		if deleted[v.id] = true; v.goesWhole() {
+			tx.IDs = append(tx.IDs, erased)
+			continue
+		}
+		for _, parent := range v.writers {
+			tx.Entries = append(tx.Entries, cleanup.Entries{ID: v.id, Parent: parent})
+		}
 	}
 	for _, ev := range events {
 		runs, err := r.hasWorkers(ctx, ev.definition)
@@ -158,54 +165,6 @@ func (e *Erasure) erase(ctx context.Context, tx cleanup.Erasure) error {
 		e.Progress(e.removed)
 	}
 	return err
-}
-
-// tellParent sends the end of a child to a parent that stays. That comes before the removal, so a crash cannot
-// lose it. The parent ignores a second end.
-func (e *Erasure) tellParent(ctx context.Context, s *survey, v *victim) error {
-	var children []*store.Execution
-	if e.Target.covers(v.id) && v.row != nil && v.row.hasParent && !v.row.finished {
-		x, err := e.Store.Load(ctx, v.id).Await(ctx)
-		if err == nil {
-			children = append(children, x)
-		} else if !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
-			return err
-		}
-	}
-	for _, ev := range v.events { // others may wait at the chosen id of a descendant
-		if ev.parent == "" || s.covers(ev.parent) {
-			continue
-		}
-		starts, err := e.Entries(ctx, []int64{ev.Seq}, ev.parked)
-		if err != nil {
-			return err
-		}
-		for i := range starts {
-			x := record.New(ev.definition, v.id)
-			record.Adopt(x, &starts[i])
-			children = append(children, x)
-		}
-	}
-	for _, x := range children {
-		if x.ParentID == "" || s.covers(x.ParentID) {
-			continue
-		}
-		if open, err := e.IsOpen(ctx, x.ParentID); errors.Is(err, store.ErrNotFound) || err == nil && !open {
-			continue
-		}
-		end := record.New(x.DefinitionID, x.ID) // without its result
-		if p, ok := record.ParentOf(x); ok {
-			record.SetParent(end, p)
-		}
-		step := effects.New(ctx, e.Store.Sync(), end)
-		step.End(store.StatusCancelled, record.Deleted, "")
-		if step.TellParent(); len(step.Commit.Sends) > 0 {
-			if _, err := e.Store.Send(ctx, step.Commit.Sends...).Await(ctx); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
 }
 
 // awaitOwners waits until the wake events are gone, which is after the handlers and their commits. It removes

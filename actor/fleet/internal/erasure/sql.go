@@ -78,14 +78,35 @@ func (s *survey) listCovered(ctx context.Context) error {
 		Name: "erased children", Args: []engine.Value{query.Bound(s.Target.Text), query.Bound(s.Target.end())},
 		SQL: fmt.Sprintf(`SELECT execution_id AS id FROM quorate_labels WHERE `+isParent+` AND value>=substr(?,2) AND value<substr(?,2) ORDER BY value,execution_id LIMIT %d`, maxChildren),
 	})
-	s.addChildren(rows)
-	return err
+	if s.addChildren(rows); err != nil {
+		return err
+	}
+	return s.findWriters(ctx, engine.Statement{Name: "erased streams", SQL: selectWritten(`parent>=substr(?,2) AND parent<substr(?,2)`), Args: []engine.Value{query.Bound(s.Target.Text), query.Bound(s.Target.end())}})
 }
 
 const (
 	isParent    = `name='.parent'`
 	maxChildren = 5000 // of one request
+	maxEntries  = 50_000
 )
+
+func selectWritten(by string) string {
+	return fmt.Sprintf(`SELECT id AS id,count(*) AS entries FROM (SELECT execution_id AS id FROM quorate_streams WHERE %s ORDER BY parent,execution_id LIMIT %d) s GROUP BY id`, by, maxEntries)
+}
+
+var written = plan.NewText("erased streams", selectWritten(`parent IN ({?})`))
+
+// findWriters adds the chosen ids at which children have emitted. Others may have followed them there.
+func (s *survey) findWriters(ctx context.Context, stmts ...engine.Statement) error {
+	rows, err := s.query(ctx, stmts...)
+	var entries int64
+	for _, row := range rows {
+		s.add(row.Text(0)).chosen = true
+		entries += row.Int(1)
+	}
+	s.full = s.full || entries >= maxEntries
+	return err
+}
 
 var labelled = plan.NewText("erased children", fmt.Sprintf(`SELECT execution_id AS id FROM quorate_labels WHERE `+isParent+` AND value IN ({?}) ORDER BY value,execution_id LIMIT %d`, maxChildren))
 
@@ -93,8 +114,10 @@ var labelled = plan.NewText("erased children", fmt.Sprintf(`SELECT execution_id 
 func (s *survey) findChildren(ctx context.Context, of []*victim) error {
 	parents := slices.DeleteFunc(slices.Clone(of), func(v *victim) bool { return !v.whole || s.Target.covers(v.id) }) // listCovered has those
 	rows, err := s.query(ctx, s.forIDs(labelled, idsOf(parents))...)
-	s.addChildren(rows)
-	return err
+	if s.addChildren(rows); err != nil {
+		return err
+	}
+	return s.findWriters(ctx, s.forIDs(written, idsOf(parents))...)
 }
 
 func (s *survey) addChildren(rows []query.Row) {
@@ -124,20 +147,29 @@ func (s *survey) claimRows(ctx context.Context, parent string) error {
 
 // row is what an erasure needs of an execution. It does not depend on its JSON being valid.
 type row struct {
-	definition                       string
-	created                          int64
-	finished, hasParent, hasChildren bool
+	definition, parent    string
+	created               int64
+	finished, hasChildren bool
+	chosen, called        bool // by a parent, and by a run
+}
+
+// has is null unless JSON has a key, or a text that looks like it.
+func has(column, key string) string {
+	return `CASE WHEN CAST(` + column + ` AS TEXT) LIKE '%"` + key + `"%' THEN 1 END`
 }
 
 var rowsOf = plan.NewText("erased executions", `SELECT id AS id,definition_id AS definition,quorate_created AS created,quorate_list AS list,`+
-	`CASE WHEN CAST(data AS TEXT) LIKE '%"`+string(record.RunningChildren)+`"%' THEN 1 END AS children FROM executions WHERE id IN ({?})`)
+	`(SELECT l.value FROM quorate_labels l WHERE l.execution_id=CAST(executions.id AS TEXT) AND l.`+isParent+`) AS parent,`+has("data", string(record.RunningChildren))+` AS children,`+
+	has("data", record.ParentMarkKey)+` AS chosen,`+has("data", record.CallingRunsKey)+` AS called FROM executions WHERE id IN ({?})`)
 
 func (e *Erasure) readRows(ctx context.Context, ids []string) (map[string]*row, error) {
 	found, err := e.query(ctx, e.forIDs(rowsOf, ids)...)
 	rows := make(map[string]*row)
 	for _, values := range found {
-		status, hasParent := strings.CutSuffix(values.Text(3), "+")
-		rows[values.Text(0)] = &row{values.Text(1), values.Int(2), store.Status(status).Finished(), hasParent, !values.At(4).IsNull()}
+		rows[values.Text(0)] = &row{
+			definition: values.Text(1), created: values.Int(2), finished: store.Status(strings.TrimSuffix(values.Text(3), "+")).Finished(),
+			parent: values.Text(4), hasChildren: !values.At(5).IsNull(), chosen: !values.At(6).IsNull(), called: !values.At(7).IsNull(),
+		}
 	}
 	return rows, err
 }
@@ -145,18 +177,43 @@ func (e *Erasure) readRows(ctx context.Context, ids []string) (map[string]*row, 
 // event is a row of the inbox.
 type event struct {
 	cleanup.Event
-	definition   string
-	parent       string // if it starts a child
-	parked, wake bool
+	definition     string
+	parent         string // if it starts a child
+	parked, wake   bool
+	chosen, called bool // by that parent, and by a run
 }
 
 func selectEvents(d engine.Dialect) string {
 	return `SELECT seq AS seq,execution_id AS id,definition_id AS definition,` + record.SQLParent(d) + ` AS parent,parked AS parked,` +
-		`CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"` + record.WakeKind + `"%' THEN 1 END AS wake FROM quorate_inbox WHERE `
+		`CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"` + record.WakeKind + `"%' THEN 1 END AS wake,` +
+		`CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,` + // Spawn takes the start's id, which the store writes first
+		has("event", record.CallingRunKey) + ` AS called FROM quorate_inbox WHERE `
 }
 
 func eventOf(values query.Row) event {
-	return event{cleanup.Event{Seq: values.Int(0), ID: values.Text(1)}, values.Text(2), values.Text(3), values.Int(4) == 1, !values.At(5).IsNull()}
+	return event{cleanup.Event{Seq: values.Int(0), ID: values.Text(1)}, values.Text(2), values.Text(3), values.Int(4) == 1, !values.At(5).IsNull(), !values.At(6).IsNull(), !values.At(7).IsNull()}
+}
+
+// visitEntries reads those of some events that are still as they were found.
+func (e *Erasure) visitEntries(ctx context.Context, events []event, visit func(*store.InboxEntry)) error {
+	seqs, ids := make(map[bool][]int64), make(map[int64]string)
+	for _, ev := range events {
+		seqs[ev.parked], ids[ev.Seq] = append(seqs[ev.parked], ev.Seq), ev.ID
+	}
+	for parked, seqs := range seqs {
+		for some := range slices.Chunk(seqs, idsAtOnce) {
+			entries, err := e.Entries(ctx, some, parked)
+			if err != nil {
+				return err
+			}
+			for i := range entries {
+				if entries[i].ExecutionID == ids[entries[i].Seq] {
+					visit(&entries[i])
+				}
+			}
+		}
+	}
+	return nil
 }
 
 func (e *Erasure) lastingOf(ctx context.Context, ids []string) (events []event, _ error) {

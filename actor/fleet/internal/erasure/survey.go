@@ -21,13 +21,20 @@ type victim struct {
 	// only its id.
 	listed, fresh bool
 
+	// chosen tells that a parent has chosen the id, and shared that others use it too. Then occupied tells that the
+	// child is what is stored there, and writers are the parents whose children have entries in its stream.
+	chosen, shared, occupied bool
+	writers                  []string
+
 	examined bool
 	row      *row // nil without an execution
 	events   []event
 }
 
+func (v *victim) goesWhole() bool { return v.whole && !v.shared }
+
 func (v *victim) needsRemoval() bool {
-	return len(v.events) > 0 || v.whole && (v.listed || v.fresh || v.row != nil)
+	return len(v.events)+len(v.writers) > 0 || v.occupied || v.goesWhole() && (v.listed || v.fresh || v.row != nil)
 }
 
 // survey is what one pass finds.
@@ -49,7 +56,7 @@ func newSurvey(e *Erasure) *survey {
 	s := &survey{Erasure: e, byID: make(map[string]*victim)}
 	for _, id := range slices.Sorted(maps.Keys(e.noted)) {
 		v := s.add(id)
-		v.whole, v.fresh = true, !e.noted[id]
+		v.whole, v.fresh, v.chosen = true, !e.noted[id].removed, e.noted[id].chosen
 	}
 	return s
 }
@@ -82,11 +89,13 @@ func (s *survey) covers(id string) bool {
 }
 
 // take returns the victims whose events it knows. It looks at the executions again after the inbox, or it would
-// miss one whose first event is handled in between. Those have to wait for the next pass.
+// miss one whose first event is handled in between. Those have to wait for the next pass, and so do
+// chosen ids that only the inbox tells of: what others have sent to them may have come before that.
 func (s *survey) take(ctx context.Context) ([]*victim, error) {
 	if err := s.findStored(ctx); err != nil {
 		return nil, err
 	}
+	known := len(s.victims)
 	if err := s.scanInbox(ctx, s.addScanned); err != nil {
 		return nil, err
 	}
@@ -94,8 +103,11 @@ func (s *survey) take(ctx context.Context) ([]*victim, error) {
 	if err := s.findStored(ctx); err != nil {
 		return nil, err
 	}
+	ready = append(ready[:known], slices.DeleteFunc(ready[known:], func(v *victim) bool { return v.chosen && v.whole })...)
 	for some := range slices.Chunk(ready, idsAtOnce) {
 		if err := s.findLasting(ctx, some); err != nil {
+			return nil, err
+		} else if err := s.spareOthers(ctx, some); err != nil {
 			return nil, err
 		}
 	}
@@ -109,6 +121,7 @@ func (s *survey) addScanned(e event) {
 		v = s.addRoot(e.ID)
 	case e.parent != "" && s.covers(e.parent):
 		v = s.add(e.ID)
+		v.chosen = v.chosen || e.chosen
 	}
 	if v != nil {
 		v.events = append(v.events, e)
@@ -137,9 +150,15 @@ func (s *survey) examine(ctx context.Context, some []*victim) error {
 	}
 	var parents []*victim
 	for _, v := range some {
-		if v.row = rows[v.id]; v.row == nil && !v.whole {
+		v.row = rows[v.id]
+		v.chosen = v.chosen || v.row != nil && v.row.chosen
+		switch {
+		case v.row == nil && !v.whole:
 			v.whole, v.fresh = true, true
-		} else if v.row != nil && v.row.hasChildren && v.whole {
+		case v.row == nil, !v.row.hasChildren, !v.whole:
+		case v.chosen && !s.covers(v.row.parent) && !s.Target.covers(v.id): // another has followed, and they are its children
+			v.whole = false
+		default:
 			parents = append(parents, v)
 		}
 		v.examined = v.whole

@@ -179,7 +179,7 @@ func (t *Executor) Interrupt() error {
 	if err == nil && x.Status.Finished() && x.Version != t.State.Version { // a reused id runs on a finished row
 		t.Cancel()
 	}
-	if errors.Is(err, store.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) || err == nil && x.Status.Finished() { // that may be an earlier job's
 		return t.InterruptDeleted()
 	}
 	return err

@@ -136,6 +136,7 @@ func (t *Executor) startCall(name string, h *Handler, s *effects.Step, e *store.
 	}
 	c := t.Start(name, h.Timeout, e, under)
 	c.Creates = x.Version == 0
+	c.ChosenBy = record.ChosenBy(x)
 	span := t.Observer.Traceparent(c.Ctx)
 	if span != "" {
 		s.Check(record.SetTrace(&s.Event, span))

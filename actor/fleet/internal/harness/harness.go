@@ -72,16 +72,20 @@ type (
 func (sharedEngine) Close() error   { return nil }
 func (sharedNotifier) Close() error { return nil }
 
-// Open returns a fleet that stands for a process, and is closed with the test.
-func Open(t *testing.T, eng engine.Engine, opts ...fleet.Option) *fleet.Fleet {
-	t.Helper()
-	source := func(context.Context) (engine.Engine, error) {
+// Borrowed returns a source whose engine stays open.
+func Borrowed(eng engine.Engine) engine.Source {
+	return func(context.Context) (engine.Engine, error) {
 		if n, ok := eng.(engine.Notifier); ok {
 			return sharedNotifier{n}, nil
 		}
 		return sharedEngine{eng}, nil
 	}
-	f, err := fleet.Open(t.Context(), source, append([]fleet.Option{fleet.WithLogger(slog.New(slog.DiscardHandler))}, opts...)...)
+}
+
+// Open returns a fleet that stands for a process, and is closed with the test.
+func Open(t *testing.T, eng engine.Engine, opts ...fleet.Option) *fleet.Fleet {
+	t.Helper()
+	f, err := fleet.Open(t.Context(), Borrowed(eng), append([]fleet.Option{fleet.WithLogger(slog.New(slog.DiscardHandler))}, opts...)...)
 	Must(t, err)
 	t.Cleanup(func() { Must(t, f.Close(context.Background())) })
 	return f

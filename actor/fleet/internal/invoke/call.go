@@ -26,6 +26,8 @@ type Call struct {
 	InRun bool
 	// Creates tells that nothing is stored under the id of its execution.
 	Creates bool
+	// ChosenBy is [record.ChosenBy] of its execution.
+	ChosenBy string
 
 	task    *Task
 	cancel  context.CancelCauseFunc

@@ -89,7 +89,7 @@ func (c *Code) hasReturned() bool {
 func (c *Code) emit(ctx context.Context, a *stream.Append) error {
 	call, t := c.Call, c.Call.task
 	if call.emitter.Load() == nil {
-		first := &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Store, Hub: &t.Streams, Event: *call.Event}}
+		first := &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Store, Hub: &t.Streams, Event: *call.Event, Parent: call.ChosenBy}}
 		if call.Creates && call.Event.Attempts == 0 {
 			first.ExpectEmpty()
 		}

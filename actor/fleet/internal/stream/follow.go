@@ -67,7 +67,7 @@ func (f Follower) follow(ctx context.Context, id, after string, yield func(row) 
 			if ctx.Err() != nil {
 				return retry.Ended(ctx)
 			}
-			if !yield(r) {
+			if r.text != "" && !yield(r) { // else it was erased
 				return nil
 			}
 			w.cursor, w.since = r.cursor, time.Now()

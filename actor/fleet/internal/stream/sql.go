@@ -132,7 +132,7 @@ func readEnd(ctx context.Context, s *store.Store, e *store.InboxEntry, place int
 // Latest returns the last 20 entries of a stream, in order. One that cannot be read has only its cursor.
 func Latest(ctx context.Context, s *store.Store, id string) (entries []Entry[json.RawMessage], _ error) {
 	rows, err := query.Rows(replicated.Require(ctx), s, "latest of stream",
-		`SELECT place AS place,token AS token,entry AS entry FROM quorate_streams WHERE execution_id=? ORDER BY place DESC LIMIT 20`, engine.Text(id))
+		`SELECT place AS place,token AS token,entry AS entry FROM quorate_streams WHERE execution_id=? AND entry<>'' ORDER BY place DESC LIMIT 20`, engine.Text(id))
 	for _, values := range slices.Backward(rows) {
 		e, _ := decode[json.RawMessage](id, row{cursor{values.Int(0), values.Text(1)}, values.Text(2)})
 		entries = append(entries, e)

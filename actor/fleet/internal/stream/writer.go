@@ -20,6 +20,8 @@ type Writer struct {
 	Store *actor.Store
 	Hub   *Hub
 	Event store.InboxEntry
+	// Parent is [plan.StreamRow.Parent].
+	Parent string
 
 	end    *end // nil if it has to be read
 	marked bool
@@ -88,7 +90,7 @@ func (w *Writer) send(ctx context.Context, a *Append) (bool, error) {
 	row := a.sent
 	if !a.Uncertain() {
 		places := int64(len(a.Entry)+placeBytes-1) / placeBytes
-		row = plan.StreamRow{Place: w.end.place, Next: w.end.place + places, Token: NewToken(), Behind: w.end.behind, Entry: a.Entry}
+		row = plan.StreamRow{Place: w.end.place, Next: w.end.place + places, Token: NewToken(), Behind: w.end.behind, Parent: w.Parent, Entry: a.Entry}
 	}
 	write, written, err := hidden.Of(w.Store.Sync()).PrepareAppend(&w.Event, row, w.marked)
 	if err != nil {

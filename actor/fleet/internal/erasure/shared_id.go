@@ -1,0 +1,86 @@
+package erasure
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Others may use the id that a parent has chosen for its child: before it, after it, and while it waits. Starts and the
+// rows of streams tell whose they are. All else counts as that of the execution which is stored.
+
+var writersOf = plan.NewText("erased streams", `SELECT DISTINCT execution_id AS id,parent AS parent FROM quorate_streams WHERE execution_id IN ({?}) AND entry<>''`)
+
+// spareOthers finds the chosen ids that are shared, and leaves them only the events that are to go.
+func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
+	some = slices.DeleteFunc(slices.Clone(some), func(v *victim) bool { return !v.chosen || s.Target.covers(v.id) })
+	for some := range slices.Chunk(some, 32) { // streams may be long
+		rows, err := s.query(ctx, s.forIDs(writersOf, idsOf(some))...)
+		if err != nil {
+			return err
+		}
+		for _, row := range rows {
+			if v, parent := s.byID[row.Text(0)], row.Text(1); s.covers(parent) {
+				v.writers = append(v.writers, parent)
+			} else {
+				v.shared = true
+			}
+		}
+	}
+	var unknown []event
+	for _, v := range some {
+		unknown = append(unknown, slices.DeleteFunc(slices.Clone(v.events), func(e event) bool { return e.wake || s.covers(e.parent) })...)
+	}
+	forRow := make(map[int64]bool) // the events for whatever execution is stored
+	err := s.visitEntries(ctx, unknown, func(e *store.InboxEntry) {
+		if e.Event.Kind == record.StartKind {
+			s.byID[e.ExecutionID].shared = true
+		} else if e.Event.Kind != record.CancelKind {
+			forRow[e.Seq] = true
+		}
+	})
+	for _, v := range some {
+		v.occupied = v.row != nil && s.covers(v.row.parent)
+		if v.shared = v.shared || v.row != nil && !v.occupied; v.shared {
+			v.events = slices.DeleteFunc(v.events, func(e event) bool { return !s.covers(e.parent) && !(v.occupied && forRow[e.Seq]) })
+		}
+	}
+	return err
+}
+
+// vacate empties the child that is stored at a shared id. Deleting it would take the others' entries of the stream
+// along, and revive their jobs that were cancelled.
+func (s *survey) vacate(ctx context.Context, v *victim) error {
+	var starts int
+	committed, err := s.Store.Update(ctx, v.id, func(c *store.Commit) error {
+		if c.Execution.ParentID != v.row.parent {
+			return store.ErrSkip
+		}
+		c.Execution, starts = record.Requeued(c.Execution), 0
+		record.End(c.Execution, store.StatusCancelled, record.Deleted, "")
+		for _, rows := range []string{"trace WHERE execution_id=?", "quorate_journal WHERE execution_id=?", "quorate_children WHERE parent_id=?",
+			"quorate_labels WHERE execution_id=? AND name NOT LIKE '.%'"} {
+			c.Exec("DELETE FROM "+rows, v.id)
+		}
+		for _, e := range v.events {
+			if e.parent != "" { // it would begin the child anew
+				c.Exec("DELETE FROM quorate_inbox WHERE seq=? AND execution_id=?", e.Seq, v.id)
+				starts++
+			}
+		}
+		return nil
+	}).Await(ctx)
+	switch {
+	case errors.Is(err, store.ErrInvalidData): // only a deletion removes its text
+		v.shared = false
+	case err != nil && !errors.Is(err, store.ErrNotFound):
+		return err
+	case committed.Version > 0:
+		s.removed.Executions, s.removed.Events = s.removed.Executions+1, s.removed.Events+starts
+	}
+	return nil
+}

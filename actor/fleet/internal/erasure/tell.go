@@ -1,0 +1,59 @@
+package erasure
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// tell sends word to the parents and the calling runs that stay, and would wait for a victim in vain. That comes before
+// the removal, so a crash cannot lose it. They ignore it a second time.
+func (s *survey) tell(ctx context.Context, v *victim) error {
+	var children []*store.Execution
+	var sends []store.Send
+	awaited := slices.DeleteFunc(slices.Clone(v.events), func(e event) bool { return !e.called && (e.parent == "" || s.covers(e.parent)) })
+	err := s.visitEntries(ctx, awaited, func(e *store.InboxEntry) {
+		x := record.New(e.DefinitionID, v.id)
+		record.Adopt(x, e)
+		children, sends = append(children, x), append(sends, replies.LoseCall(&e.Event)...)
+	})
+	if err != nil {
+		return err
+	}
+	// After the events, since a run notes a call when it takes that.
+	if r := v.row; (v.goesWhole() || v.occupied) && (len(awaited) > 0 || r != nil && (r.called || !r.finished && r.parent != "" && !s.covers(r.parent))) {
+		if x, err := s.Store.Load(ctx, v.id).Await(ctx); err == nil {
+			if sends = append(sends, replies.LoseCallers(x)...); !x.Status.Finished() {
+				children = append(children, x)
+			}
+		} else if !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
+			return err
+		}
+	}
+	for _, x := range children {
+		p, ok := record.ParentOf(x)
+		if !ok || s.covers(p.ID) {
+			continue
+		}
+		if open, err := s.IsOpen(ctx, p.ID); errors.Is(err, store.ErrNotFound) || err == nil && !open {
+			continue
+		}
+		end := record.New(x.DefinitionID, x.ID) // without its result
+		record.SetParent(end, p)
+		step := effects.New(ctx, s.Store.Sync(), end)
+		step.End(store.StatusCancelled, record.Deleted, "")
+		step.TellParent()
+		sends = append(sends, step.Commit.Sends...)
+	}
+	for some := range slices.Chunk(slices.DeleteFunc(sends, func(e store.Send) bool { return s.covers(e.ExecutionID) }), page) {
+		if _, err := s.Store.Send(ctx, some...).Await(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -58,6 +58,7 @@ var modes = append([]*mode{
 		}, openEvents(openByHand)},
 	{"send-commit", "for calls: the caller sends an event and commits it by itself", doesCalls, openEvents(openSendCommit)},
 	{"fleet-call", "for calls: package actor/fleet, with a reply", doesCalls, openEvents(openCalls)},
+	{"fleet-call-remote", "fleet-call with the callers on a connection of their own, as in another process", doesCalls, openRemote(openCalls)},
 	idleMode("cron-ten", "for idle: ten schedules", func(*config) int { return 10 }),
 	idleMode("cron-many", "for idle: -ids schedules", func(cfg *config) int { return cfg.ids }),
 	{"fleet", "package actor/fleet as it comes",

@@ -154,6 +154,9 @@ func (f *Feed) Throttle(definition string) {
 
 // Gone tells that a row was removed or parked.
 func (f *Feed) Gone(seq int64) {
+	if seq == f.loneCall {
+		f.answered = true
+	}
 	if f.reading != nil {
 		f.gone[seq] = struct{}{}
 	}

@@ -1,6 +1,11 @@
 package feed
 
-import "time"
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
 
 // pace decides when the next read begins.
 type pace struct {
@@ -22,6 +27,10 @@ type pace struct {
 	ownGapAt time.Time
 	peekedAt int64
 	retryAt  time.Time // after a read failed
+	// loneCall is the number of another process's call if the last poll found nothing else, or 0. Once that is
+	// answered, a pause would probably gather nothing, and only keep its caller's next one waiting.
+	loneCall int64
+	answered bool
 }
 
 // demand is how soon the live scan has to poll.
@@ -47,6 +56,14 @@ const (
 func (f *Feed) Notify(now time.Time) {
 	if f.demand == none {
 		f.demand, f.notified = soon, now
+	}
+}
+
+// noteLoneCall takes the rows of a poll, which began when top was the highest number known.
+func (p *pace) noteLoneCall(rows []store.InboxEntry, top int64) {
+	p.loneCall, p.answered = 0, false
+	if len(rows) == 1 && rows[0].Seq > top && record.IsCall(&rows[0].Event) {
+		p.loneCall = rows[0].Seq
 	}
 }
 
@@ -79,7 +96,7 @@ func (f *Feed) countSends(now time.Time, n int) {
 }
 
 func (f *Feed) peeked(now time.Time, last int64) {
-	f.lastPoll, f.settle = now, min(2*f.settle, maxSettle)
+	f.lastPoll, f.settle, f.answered = now, min(2*f.settle, maxSettle), false
 	if last > f.live.done {
 		f.demand, f.peekedAt = max(f.demand, unlessOwn), last
 	}
@@ -101,6 +118,8 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 		return now
 	case len(f.held) > 0:
 		return settled(f.heldSince)
+	case f.demand == soon && f.answered:
+		return now
 	case f.demand == soon && f.notified.Sub(f.lastPoll) > 4*f.settle && now.Sub(f.lastSend) > time.Second:
 		return now // a pause would neither gather more events nor bring a response of its own
 	case f.demand != none:

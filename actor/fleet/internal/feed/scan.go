@@ -129,6 +129,7 @@ func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
 	switch {
 	case s == &f.live:
 		f.polled(now, last > r.top, withheld || !complete)
+		f.noteLoneCall(rows, r.top)
 		f.prune()
 		f.advance(now)
 	case complete && len(s.slots) > 0:

@@ -48,6 +48,7 @@ type Call struct {
 	early    Result      // a reply from memory, which may come before the send has ended
 	sent     time.Time   // zero until the event is stored
 	next     time.Time   // of its next read
+	eager    int         // how many more reads may follow at eagerPause
 	examined time.Time   // for a parked child, last; only polls use it
 	stop     func() bool // stops watching its context
 }
@@ -64,6 +65,12 @@ const (
 	maxPause = 500 * time.Millisecond
 )
 
+// While replies come promptly, a call that waits alone has its first reads at a shorter pause.
+const (
+	eagerPause = 80 * time.Microsecond
+	maxEager   = 12
+)
+
 // auditAfter is the age from which a call is checked for being lost, and the least time between checks.
 const auditAfter = time.Second
 
@@ -74,6 +81,7 @@ type Hub struct {
 	calls   map[string][]*Call // by id; repetitions share one
 	closed  bool
 	trouble error // of the last poll
+	prompt  bool  // the last reply that was read took no more than one pause
 
 	timer     *time.Timer
 	alarm     time.Time          // zero if the timer is not set
@@ -124,6 +132,8 @@ func (h *Hub) Sent(c *Call, local bool) {
 	case !c.next.IsZero(): // Check came first
 	case local:
 		c.next = c.sent.Add(maxPause)
+	case h.prompt && len(h.calls) == 1:
+		c.next, c.eager = c.sent, maxEager
 	default:
 		c.next = c.sent.Add(minPause)
 	}
@@ -225,10 +235,13 @@ func (h *Hub) poll() {
 	defer h.polls.Done()
 	h.alarm, h.interrupt = time.Time{}, cancel
 	began := time.Now()
-	due, audit := h.due(began)
+	due, audit, eager := h.due(began)
 	budget := maxExamined
 	for calls := range slices.Chunk(due, page) {
 		h.mu.Unlock()
+		if eager {
+			nap()
+		}
 		results, err := read(ctx, h.store, calls, audit)
 		if audit && err == nil {
 			budget -= findParkedChildren(ctx, h.store, calls, results, budget)
@@ -237,6 +250,9 @@ func (h *Hub) poll() {
 		h.trouble = err
 		for i, c := range calls {
 			if err == nil {
+				if results[i].State == Answered {
+					h.prompt = began.Sub(c.sent) < 2*minPause
+				}
 				h.end(c, results[i])
 			} else if errors.Is(err, store.ErrClosed) {
 				h.end(c, Result{State: Aborted, Err: errClosed})
@@ -252,8 +268,8 @@ func (h *Hub) poll() {
 	}
 }
 
-// due returns the calls to read now, and whether to look for lost ones.
-func (h *Hub) due(now time.Time) (calls []*Call, audit bool) {
+// due returns the calls to read now, whether to look for lost ones, and whether the read has yet to wait for eagerPause.
+func (h *Hub) due(now time.Time) (calls []*Call, audit, eager bool) {
 	if !now.Before(h.nextAudit) {
 		for c := range h.stored {
 			audit = audit || now.Sub(c.sent) >= auditAfter
@@ -262,11 +278,13 @@ func (h *Hub) due(now time.Time) (calls []*Call, audit bool) {
 	for c := range h.stored {
 		age := now.Sub(c.sent)
 		pause := min(max(age/4, minPause), maxPause)
-		if c.next.Sub(now) <= pause/2 || audit && age >= auditAfter { // a little early, so that calls share reads
+		if eager = c.eager > 0 && len(h.calls) == 1 && age < minPause; eager {
+			calls, c.next, c.eager = append(calls, c), now, c.eager-1
+		} else if c.next.Sub(now) <= pause/2 || audit && age >= auditAfter { // a little early, so that calls share reads
 			calls, c.next = append(calls, c), now.Add(pause)
 		}
 	}
-	return calls, audit
+	return calls, audit, eager
 }
 
 // stored yields the calls whose events are stored.

@@ -1,0 +1,7 @@
+//go:build !linux
+
+package replies
+
+import "time"
+
+func nap() { time.Sleep(eagerPause) }

@@ -38,10 +38,13 @@ func (s *Store) SendOnce(ctx context.Context, key string, e store.Send) *DoneFut
 
 func (s *Store) sendTo(ctx context.Context, id string, joins bool, w *store.Write, err error) *DoneFuture {
 	f := s.prepare(ctx, "send", w)
-	f.sent.ticket.Key, f.sent.ticket.Joins = "send/"+id, joins
+	f.sent.ticket.Key, f.sent.ticket.Joins = sendKey(id), joins
 	s.send(ctx, &f.sent, err)
 	return &f.DoneFuture
 }
+
+// sendKey keeps the sends to an execution in order.
+func sendKey(id string) string { return "send/" + id }
 
 // Drop removes entries of the inbox that take no effect. The rest is as for [Store.Send].
 func (s *Store) Drop(ctx context.Context, seqs ...int64) *DoneFuture {

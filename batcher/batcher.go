@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/option"
 	"github.com/quorate/quorate/internal/retry"
 )
@@ -121,6 +122,7 @@ const (
 // Batcher is described in the package comment. Its methods are safe for
 // concurrent use.
 type Batcher[T any] struct {
+	inside[T]
 	cfg   Config[T]
 	ctx   context.Context // for Flush; ends when Close gives up
 	abort context.CancelCauseFunc
@@ -202,6 +204,7 @@ func New[T any](cfg Config[T]) (*Batcher[T], error) {
 	for i := range b.classes {
 		b.classes[i].queue.chain = byReadiness
 	}
+	hidden.Of(&b.inside).b = b
 	b.ctx, b.abort = context.WithCancelCause(context.Background())
 	return b, nil
 }
@@ -285,11 +288,7 @@ func (b *Batcher[T]) insert(t *Ticket[T]) error {
 		}
 		panic("batcher: ticket submitted twice")
 	}
-	b.age.push(t)
-	if b.cfg.Limit > 0 {
-		t.deadline = time.Now().Add(b.cfg.Limit)
-		b.arm(t.deadline)
-	}
+	b.enter(t)
 	if t.Key == "" {
 		b.makeReady(t)
 	} else if last := b.keys[t.Key]; last == nil {
@@ -304,6 +303,15 @@ func (b *Batcher[T]) insert(t *Ticket[T]) error {
 	b.startWorkers()
 	b.mu.Unlock()
 	return nil
+}
+
+// enter makes an admitted item pending, and begins its time limit.
+func (b *Batcher[T]) enter(t *Ticket[T]) {
+	b.age.push(t)
+	if b.cfg.Limit > 0 {
+		t.deadline = time.Now().Add(b.cfg.Limit)
+		b.arm(t.deadline)
+	}
 }
 
 func (b *Batcher[T]) makeReady(t *Ticket[T]) {

@@ -19,16 +19,18 @@ type callDriver struct {
 	work *fleet.Method[event, int]
 }
 
-func openCalls(_ context.Context, s *actor.Store, definition string, handle func(*eventState, event)) (driver, error) {
-	f, err := fleet.New(s)
-	if err != nil {
-		return nil, err
+func openCalls(opts ...fleet.Option) openDriver {
+	return func(_ context.Context, s *actor.Store, definition string, handle func(*eventState, event)) (driver, error) {
+		f, err := fleet.New(s)
+		if err != nil {
+			return nil, err
+		}
+		work := fleet.OnCall(fleet.Define[eventState](f, definition), "work", func(_ context.Context, s *fleet.Step[eventState], e event) (int, error) {
+			handle(&s.State, e)
+			return s.State.Events, nil
+		}, opts...)
+		return callDriver{fleetDriver{f, definition}, work}, nil
 	}
-	work := fleet.OnCall(fleet.Define[eventState](f, definition), "work", func(_ context.Context, s *fleet.Step[eventState], e event) (int, error) {
-		handle(&s.State, e)
-		return s.State.Events, nil
-	})
-	return callDriver{fleetDriver{f, definition}, work}, nil
 }
 
 func (d callDriver) send(ctx context.Context, _ time.Time, e event) error {

@@ -47,7 +47,7 @@ func TestEveryModeDoesEveryOperation(t *testing.T) {
 		{"rqlite", "load", "sync-pool raw-batch actor"},
 		{"postgres", "commit,commit-full,load", "sync-pool actor"},
 		{"sqlite", "event,event-backlog,event-hot,event-pickup,event-remote", "raw-batch fleet"},
-		{"sqlite", "call", "send-commit fleet-call fleet-call-remote"},
+		{"sqlite", "call", "send-commit fleet-call fleet-call-direct fleet-call-remote"},
 		{"sqlite", "idle", "cron-ten cron-many"},
 		{"sqlite", "timers", "fleet"},
 		{"rqlite", "event", "raw-batch fleet"},

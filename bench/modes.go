@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+
+	"github.com/quorate/quorate/actor/fleet"
 )
 
 // mode is one way of doing the same work.
@@ -57,8 +59,9 @@ var modes = append([]*mode{
 			return cfg.engine != "null" && o.events > 0 && o != opTimers && o != opCall && o != opIdle
 		}, openEvents(openByHand)},
 	{"send-commit", "for calls: the caller sends an event and commits it by itself", doesCalls, openEvents(openSendCommit)},
-	{"fleet-call", "for calls: package actor/fleet, with a reply", doesCalls, openEvents(openCalls)},
-	{"fleet-call-remote", "fleet-call with the callers on a connection of their own, as in another process", doesCalls, openRemote(openCalls)},
+	{"fleet-call", "for calls: package actor/fleet, with a reply", doesCalls, openEvents(openCalls())},
+	{"fleet-call-direct", "fleet-call with fleet.WithDirectCalls", doesCalls, openEvents(openCalls(fleet.WithDirectCalls()))},
+	{"fleet-call-remote", "fleet-call with the callers on a connection of their own, as in another process", doesCalls, openRemote(openCalls())},
 	idleMode("cron-ten", "for idle: ten schedules", func(*config) int { return 10 }),
 	idleMode("cron-many", "for idle: -ids schedules", func(cfg *config) int { return cfg.ids }),
 	{"fleet", "package actor/fleet as it comes",

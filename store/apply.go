@@ -393,7 +393,8 @@ func (a *applying) judge(batch []*Write, refusal error) {
 			// the row says by now.
 			a.s.counters.conflicts.Add(1)
 			a.report(int(w.at), &ConflictError{ID: w.rows.ID, Expected: w.rows.Base, Found: row.version, token: row.token, gone: gone})
-		case v == verdictOpen && refusal == nil:
+		case v == verdictOpen && refusal == nil && !w.rows.IsAhead():
+			// One that lost to a waiting event would only lose again, while an earlier send of it may yet win.
 			again = append(again, w)
 		case v == verdictOpen && !w.rows.Uncertain:
 			a.report(int(w.at), refusal)

@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/hidden"
@@ -80,6 +81,13 @@ type journalWrite struct {
 	needs []plan.InboxRow
 	// StreamEnd is [plan.SideRows.StreamEnd], for a commit that takes an event.
 	StreamEnd int64
+	ahead     *plan.Ahead
+}
+
+// GoAhead makes a commit of a stored execution lose if an event waits for that: one with a number above known
+// that is due by a time.
+func (j *journalWrite) GoAhead(known int64, due time.Time) {
+	j.ahead = &plan.Ahead{Known: known, Due: dueMillis(due)}
 }
 
 // Set gives a commit its journal rows, and makes it need an event unless that is nil.

@@ -175,7 +175,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 	switch {
 	case n > l.MaxRows:
 		return 0, tooLarge("number of side writes", n, l.MaxRows)
-	case n == 0 && len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).needs) == 0 && c.ProcessedEvent == "" && c.Trace == nil:
+	case n == 0 && len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).needs) == 0 && c.ProcessedEvent == "" && c.Trace == nil && hidden.Of(c).ahead == nil:
 		return 0, nil
 	}
 	b := &plan.Beside{SideRows: plan.SideRows{Labels: labels}}
@@ -185,7 +185,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 			return 0, err
 		}
 	}
-	b.StreamEnd = hidden.Of(c).StreamEnd
+	b.StreamEnd, b.Ahead = hidden.Of(c).StreamEnd, hidden.Of(c).ahead
 	b.Journal, b.Needs, size = hidden.Of(c).rows, hidden.Of(c).needs, size+journalSize(c)
 	for _, label := range labels {
 		size += len(label.Name) + len(label.Value)

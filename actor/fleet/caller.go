@@ -67,6 +67,8 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 		c.ID, c.Since = hex.EncodeToString(sum[:record.CallIDLength/2]), time.Now()
 		eventID = c.ID + ids.Random()[:16] // Step.Key differs when the key is used anew
 	}
+	d := f.definition(to.Definition)
+	local := !once && d != nil && d.worker.Owns(id) // a repetition's reply may be stored already
 	var sent *actor.DoneFuture
 	switch {
 	case !hub.Add(f.store.Sync(), c):
@@ -77,6 +79,9 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 		sent = m.Send(ctx, id, in, append(slices.Clip(opts), func(s *sending) {
 			s.Event.ID = eventID
 			record.AskForReply(&s.Event, once)
+			if local && d.handlers.TakesDirectly(to.Kind) {
+				s.direct = &d.worker
+			}
 		})...)
 	}
 	if _, _, err := sent.Poll(); err != nil {
@@ -84,8 +89,6 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 		return future
 	}
 	hub.Watch(ctx, c, func(trouble error) error { return unanswered(retry.Ended(ctx), trouble) })
-	d := f.definition(to.Definition)
-	local := !once && d != nil && d.worker.Owns(id) // a repetition's reply may be stored already
 	go func() {
 		if _, err := sent.Await(context.Background()); err != nil { // within the store's time limit
 			hub.Abort(c, err)

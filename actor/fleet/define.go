@@ -214,6 +214,8 @@ func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.C
 		panic(fmt.Sprintf("fleet: %s has two handlers for %q", d.d.name, kind))
 	}
 	d.d.handlers.Handlers[kind], d.d.worker.Kinds[kind] = d.newHandler(o, handle), o.limits
+	d.d.handlers.Handlers[kind].Direct.Store(o.direct)
+	d.d.handlers.HasDirect = d.d.handlers.HasDirect || o.direct
 }
 
 func (d *Definition[S]) newHandler(o options, handle func(ctx context.Context, s *Step[S]) error) *handlers.Handler {

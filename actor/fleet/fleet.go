@@ -126,8 +126,9 @@ type SendOption func(*sending)
 
 type sending struct {
 	store.Send
-	once string
-	try  bool
+	once   string
+	try    bool
+	direct *worker.Definition // of a call that it may take directly, or nil
 }
 
 func (s *sending) apply(opts []SendOption) {
@@ -181,6 +182,11 @@ func (f *Fleet) sendEvent(ctx context.Context, definition, id, kind string, data
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
 	if err != nil {
 		return f.store.RejectSend(ctx, err)
+	}
+	if s.direct != nil {
+		if sent := s.direct.CallDirectly(ctx, s.Send); sent != nil {
+			return sent
+		}
 	}
 	to := f.store
 	if s.try {

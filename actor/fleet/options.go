@@ -40,6 +40,7 @@ type options struct {
 	payloads    bool // in the trace
 	trace       bool
 	periodic    bool
+	direct      bool
 
 	keepDone, keepFailed time.Duration
 
@@ -197,6 +198,17 @@ func WithRetryPause(d time.Duration) Option {
 // default of 5 minutes. For all levels.
 func WithTimeout(d time.Duration) Option {
 	return func(o *options) { o.at(anywhere, "WithTimeout", d >= 0); o.timeout = d }
+}
+
+// WithDirectCalls promises that a handler and its middleware have no effect but their step. Then a [Method.Call]
+// without [Once] takes one commit instead of two, if the caller's process has the execution in memory and nothing
+// waits for it. Such a call is handled before it is stored, and keeps its order. For [OnCall]. What you give up:
+//   - The handler may run for a call that is never stored, and so never repeated, if its process dies.
+//   - A run that fails, conflicts, takes over a second, or uses checkpoints or [Emit] is thrown away. It is no attempt,
+//     though the [Observer] sees it, and the call goes through the inbox. Later sends of this process to that execution wait for this.
+//   - Operators see neither the call nor its reply, and [Fleet.Cancel] of this process does not overtake it.
+func WithDirectCalls() Option {
+	return func(o *options) { o.at(ofHandler, "WithDirectCalls", true); o.direct = true }
 }
 
 // unwrapped is for a handler that runs none of the application's code.

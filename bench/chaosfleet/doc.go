@@ -12,6 +12,7 @@
 //     it; one that was refused did not; one of unknown outcome did at most once;
 //   - the same holds for what handlers sent on, for their timers and their children;
 //   - a call that was repeated, by any process, got the same reply: that of the stored step;
+//   - calls that were handled before they were stored kept their order among sends and other calls;
 //   - a table of the application was credited once for each event in effect;
 //   - in a run of 30 s or more, each job wrote one row for the tenant that it carried, and a unique job began after the last;
 //   - in such a run, streams had no gap, no repeat and no mixed attempts, and nothing was left of one that was erased;

@@ -29,6 +29,7 @@ type run struct {
 
 	mu       sync.Mutex
 	sent     map[string]*sending
+	told     map[string]*sending // by teller
 	trials   map[string]*trial
 	limited  map[string][]span // by kind
 	sending  []bool            // by worker
@@ -57,7 +58,7 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 	defer func() { err = errors.Join(err, eng.Close()) }()
 	r := &run{
 		cfg: cfg, report: new(trouble.Report), eng: eng, limited: make(map[string][]span), steps: make(map[string][]stepCall),
-		sent: make(map[string]*sending), trials: make(map[string]*trial), sending: make([]bool, cfg.processes+1),
+		sent: make(map[string]*sending), told: make(map[string]*sending), trials: make(map[string]*trial), sending: make([]bool, cfg.processes+1),
 	}
 	r.workers = &trouble.Workers{Settings: s, Report: r.report, Database: db, Lease: db.Lease(cfg.lease), KeepFirst: cfg.upgradeFrom != ""}
 	if err := r.prepare(ctx); err != nil {
@@ -87,6 +88,7 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 		judgeTicks(left.rows, r.report)
 		judgeCalls(r.answers, left.rows, r.report)
 		r.report.Require(1, callsRepeated)
+		judgeTellers(r.told, left, r.report)
 		if err := r.checkErrands(context.WithoutCancel(ctx), left.rows); err != nil {
 			return nil, err
 		}
@@ -110,6 +112,9 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 func (r *run) requireWork(left *remains) {
 	r.report.Require(20, eventsAcknowledged)
 	r.report.Require(1, eventsSentOn, timersFired, childrenSpawned, messagesPublished)
+	if r.workers.Duration >= 15*time.Second && r.cfg.upgradeFrom == "" {
+		r.report.Require(1, callsDirect)
+	}
 	if r.workers.Duration >= 30*time.Second {
 		r.report.Require(1, limitedCalls)
 		if r.posts() {
@@ -169,13 +174,13 @@ func (r *run) prepare(ctx context.Context) (err error) {
 	}
 	number := "INTEGER PRIMARY KEY AUTOINCREMENT"
 	trigger := []string{"CREATE TRIGGER IF NOT EXISTS chaos_stored AFTER INSERT ON quorate_inbox" +
-		" WHEN new.definition_id='" + chain + "' BEGIN" + keepStored + "; END"}
+		" WHEN " + isKept + " BEGIN" + keepStored + "; END"}
 	if r.eng.Traits().Dialect == engine.PostgreSQL {
 		number = "bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY"
 		trigger = []string{
 			"CREATE OR REPLACE FUNCTION chaos_stored() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN" + keepStored + "; RETURN NULL; END$$",
 			"CREATE OR REPLACE TRIGGER chaos_stored AFTER INSERT ON quorate_inbox FOR EACH ROW" +
-				" WHEN (new.definition_id='" + chain + "') EXECUTE FUNCTION chaos_stored()",
+				" WHEN (" + isKept + ") EXECUTE FUNCTION chaos_stored()",
 		}
 	}
 	return r.eng.Define(ctx, append([]string{
@@ -185,6 +190,8 @@ func (r *run) prepare(ctx context.Context) (err error) {
 		accountsTable, postingsTable, talliesTable,
 	}, trigger...))
 }
+
+const isKept = "new.definition_id IN ('" + chain + "','" + teller + "')"
 
 // keepStored keeps events when they are stored, since they are removed when they take effect.
 const keepStored = " INSERT INTO chaos_stored(seq,execution,event) VALUES(new.seq,new.execution_id,new.event)"
@@ -225,11 +232,15 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		switch l.Kind {
-		case "sent":
-			s := r.sent[l.Execution]
+		case "sent", teller:
+			all := r.sent
+			if l.Kind == teller {
+				all = r.told
+			}
+			s := all[l.Execution]
 			if s == nil {
 				s = &sending{}
-				r.sent[l.Execution] = s
+				all[l.Execution] = s
 			}
 			s.ok, s.refused, s.unknown = append(s.ok, l.OK...), append(s.refused, l.Refused...), append(s.unknown, l.Unknown...)
 		case "opened":

@@ -65,7 +65,8 @@ type worker struct {
 	link trouble.Link
 	f    *fleet.Fleet
 
-	mu sync.Mutex // for telling
+	tellers sync.Map   // the ids of those that it has handled
+	mu      sync.Mutex // for telling
 }
 
 func (w *worker) tell(l line) {
@@ -108,6 +109,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 		w.defineTicking()
 		w.defineUnruly()
 		defineCallee(w.f)
+		w.defineTeller()
 		w.defineLimited()
 		w.defineErrands()
 		w.defineSprints()
@@ -139,6 +141,9 @@ func (w *worker) run(ctx context.Context) (err error) {
 		senders.Go(func() { w.sendLimited(busy) })
 	}
 	senders.Go(func() { w.call(busy, ctx) })
+	if w.Calls && w.Handles {
+		senders.Go(func() { w.visitTellers(busy, ctx) })
+	}
 	if w.Ticks {
 		senders.Go(func() { w.tendTicks(busy) })
 	}

@@ -60,7 +60,7 @@ func (w *world) openApplication() *application {
 	fleet.OnChild(orders, "part", func(context.Context, *step, fleet.Child) error { return nil })
 	answer := func(context.Context, *step, none) (none, error) { return none{}, nil }
 	fleet.OnCall(orders, "speak", speak)
-	a.ask = fleet.OnCall(orders, "ask", answer)
+	a.ask = fleet.OnCall(orders, "ask", answer, fleet.WithDirectCalls())
 	a.slow = fleet.OnCall(fleet.Define[none](f, "slow", fleet.WithLimit(fleet.Limit{Rate: 1, Per: day}), fleet.WithRetention(day, day)), "run", answer)
 
 	nothing := func(context.Context, none) (none, error) { return none{}, nil }
@@ -128,6 +128,10 @@ func (w *world) playFleet() {
 	for range 2 {
 		must(a.ask.Call(ctx, "order/1", none{}, fleet.Once("key")).Await(ctx))
 		must(a.mail.Call(ctx, "mail/acme/0", none{}).Await(ctx))
+	}
+	for range 3 {
+		time.Sleep(time.Second)
+		must(a.ask.Call(ctx, "order/1", none{}).Await(ctx))
 	}
 	for i := range 10 {
 		a.mail.Send(ctx, fmt.Sprint("mail/acme/", i), none{})

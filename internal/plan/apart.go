@@ -77,7 +77,7 @@ var apart = form{
 
 	ackOutbox: together[ackOutbox], ackSpawns: together[ackSpawns], deleteTimer: together[deleteTimer],
 	appendTrace: together[appendTrace], trimAppended: together[trimAppended],
-	appendStream: appendSQLite, trimStream: trimStreamSQLite, needEnd: needEndApart,
+	appendStream: appendSQLite, trimStream: trimStreamSQLite, needEnd: needEndApart, ahead: aheadApart,
 	sendAlone: together[sendAlone], sendOnce: together[sendOnce], sent: together[sent],
 	deferEvent: together[deferEvent], dropEvents: together[dropEvents], markEvent: markEventSQLite, checkpoint: checkpointSQLite, journal: journalApart, need: needApart,
 }
@@ -96,7 +96,8 @@ func (p *Plan) emitApart() {
 		}
 	}
 	p.Statements = append(p.Statements, engine.Statement{Name: "forget", SQL: forgetLost})
-	p.emit(loseExecutions, loseTimers, loseEvents)
+	p.addAhead()
+	p.emit(loseExecutions, loseTimers, loseEvents, ahead)
 	for _, s := range deciding {
 		p.emitDecisions(s, nil)
 	}
@@ -110,7 +111,7 @@ func (p *Plan) readApart(results []engine.Result) bool {
 	for _, w := range p.commits {
 		w.Won = true
 	}
-	for _, s := range [...]statement{loseExecutions, loseTimers, loseEvents} {
+	for _, s := range [...]statement{loseExecutions, loseTimers, loseEvents, ahead} {
 		if !p.readLost(p.of(s), results) {
 			return false
 		}

@@ -72,6 +72,7 @@ var interleaved = form{
 	createTaking: NewText("create", `WITH w(id,definition,token,created,moved,list,summary,data,takes,fingerprints) AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO executions(id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx)`+
 		` SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id() FROM w WHERE `+eventsAreThere+` ON CONFLICT(id) DO NOTHING RETURNING id`),
+	relistAhead: NewText(aheadName, relistAheadPostgres+` RETURNING executions.id`),
 	relistTaking: NewText("relist", `WITH w(id,at,token,summary,data,definition,list,moved,fires,takes,fingerprints) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?)})`+
 		` UPDATE executions SET `+relistColumns+` FROM w WHERE `+isBaseOfText+` AND `+eventsAreThere+
 		` AND (w.fires='[]' OR NOT EXISTS(SELECT 1 FROM json_array_elements(w.fires::json) f(timer) WHERE NOT EXISTS(SELECT 1 FROM timers t`+
@@ -154,6 +155,8 @@ func (p *Plan) emitInterleaved() {
 			p.decide(createTaking, w, id, definition, token, created, moved, list, summary, data, seqArray(w.Takes), fingerprintArray(w.Takes))
 		case w.Base == 0:
 			p.decide(create, w, id, definition, token, created, moved, list, summary, data)
+		case w.IsAhead():
+			p.decide(relistAhead, w, id, at, token, summary, data, definition, list, moved, engine.Int(w.Ahead.Known), engine.Int(w.Ahead.Due))
 		case w.Consumes() && !p.Optimistic():
 			p.decide(relistTaking, w, id, at, token, summary, data, definition, list, moved, w.firesJSON(), seqArray(w.Takes), fingerprintArray(w.Takes))
 		default:
@@ -167,6 +170,7 @@ func (p *Plan) emitInterleaved() {
 	p.emitDecisions(createTaking, nil)
 	p.emit(lockExecutions)
 	p.emitDecisions(relist, nil)
+	p.emitDecisions(relistAhead, nil)
 	p.emitDecisions(relistTaking, nil)
 	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendAlone, sendOnce, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
 		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal)
@@ -241,8 +245,8 @@ func (p *Plan) addLocks() {
 	// A timer is removed under the lock of its execution, as commits schedule it again. One
 	// that fires is looked for under that lock too: a statement that only then waits for it
 	// goes by what it saw before. All others of the batch are locked with them, for the
-	// order's sake.
-	if len(p.of(deleteTimer).Args) > 0 || len(p.of(relistTaking).Args) > 0 {
+	// order's sake, as they are when two statements write them.
+	if len(p.of(deleteTimer).Args) > 0 || len(p.of(relistTaking).Args) > 0 || len(p.ahead) > 0 && len(p.of(relist).Args) > 0 {
 		var ids []string
 		for _, w := range p.writes {
 			if w.Kind == KindDeleteTimer || w.Kind == KindCommit && w.Base > 0 {

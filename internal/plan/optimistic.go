@@ -24,6 +24,7 @@ var optimistic = func() form {
 	f[create] = NewText("create", createExecutions)
 	f[createTaking] = f[create]
 	f[relist] = NewText("relist", relistExecutions).alone(interleaved[relist].one)
+	f[relistAhead] = NewText(aheadName, relistAheadPostgres)
 	f[take] = NewText("take", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox i USING w`+
 		` WHERE i.seq=ANY(ARRAY[w.seq]) AND i.execution_id=w.id AND strpos(i.event,w.fingerprint)>0`)
 	f[sendAlone] = NewText("send", `WITH w(definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?)})`+

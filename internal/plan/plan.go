@@ -14,7 +14,8 @@ const (
 	create statement = iota // the executions themselves
 	update
 	relist
-	createTaking // only on PostgreSQL, as the next
+	createTaking // only on PostgreSQL, as the next two
+	relistAhead
 	relistTaking
 
 	take // what belongs to commits
@@ -51,6 +52,8 @@ const (
 	appendStream
 	trimStream
 
+	ahead // only together and apart
+
 	loseExecutions // only apart
 	loseTimers
 	loseEvents
@@ -81,6 +84,7 @@ type Plan struct {
 	traits  *engine.Traits
 	writes  []*Write
 	commits []*Write
+	ahead   []*Write                 // those with that condition
 	states  [take]Rows               // of the executions themselves
 	others  *[statements - take]Rows // all else; nil if there is nothing
 
@@ -267,6 +271,9 @@ func (p *Plan) addSends(s statement, w *Write, sends []Send) {
 
 // addBeside adds the rows of what a commit writes beside the state.
 func (p *Plan) addBeside(w *Write, keep int) {
+	if w.Ahead != nil {
+		p.ahead = append(p.ahead, w)
+	}
 	for i := range w.Emits {
 		p.add(emit, w, w.Emits[i].Target, engine.Text(w.Emits[i].Event))
 	}

@@ -82,6 +82,7 @@ var together = form{
 	checkpoint: checkpointSQLite,
 	journal:    journalTogether,
 	need:       needTogether,
+	ahead:      aheadTogether,
 	deferEvent: deferWhere(`quorate_inbox.seq=w.seq AND ` + isSameEvent),
 	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
 		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+`)`),
@@ -139,6 +140,8 @@ func (p *Plan) emitTogether() {
 			}
 		}
 	}
+	p.addAhead()
+	p.emit(ahead)
 	p.emit(besides...)
 }
 
@@ -188,5 +191,6 @@ func (p *Plan) Undone(err error) bool {
 	var refused *engine.StatementError
 	return engine.OutcomeOf(err) == engine.NotApplied && errors.As(err, &refused) &&
 		refused.Index >= 0 && refused.Index < len(p.Statements) && (refused.Miscounted || p.Statements[refused.Index].Name == "check" ||
+		p.form == &together && p.Statements[refused.Index].Name == aheadName ||
 		p.Optimistic() && p.Statements[refused.Index].Name == "create") // its id may be taken
 }

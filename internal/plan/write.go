@@ -89,6 +89,7 @@ type SideRows struct {
 	Needs []InboxRow
 	// StreamEnd, unless it is 0, is a place of the execution's stream. The database refuses the commit if that has a row.
 	StreamEnd int64
+	Ahead     *Ahead // or nil
 
 	Statements []engine.Statement // the application's
 }
@@ -209,6 +210,9 @@ func (c *Commit) count() int {
 		n++
 	}
 	if c.Trace != "" {
+		n++
+	}
+	if c.Ahead != nil {
 		n++
 	}
 	return n

@@ -93,6 +93,10 @@ func (a *Attempt) Run() {
 		a.offer()
 		return
 	}
+	if a.Task.Direct != nil {
+		a.direct()
+		return
+	}
 	if !a.prepare(a.Task.Events) {
 		return
 	}
@@ -128,7 +132,7 @@ func (a *Attempt) Run() {
 // Exited takes the place of the rest of Run after a handler has ended its goroutine.
 func (a *Attempt) Exited(e *store.InboxEntry, err error) {
 	a.Host.Returned()
-	if e == a.events[0] {
+	if a.Task.Direct == nil && e == a.events[0] {
 		a.fail(e, err)
 	} else {
 		a.result.Batch = 1 // those before it were not stored

@@ -23,6 +23,7 @@ type Definition struct {
 	Job, Halt, ParkStrays bool
 	Periodic, Unrecorded  bool
 	Trace, Payloads       bool
+	HasDirect             bool                // one of its handlers
 	Handlers              map[string]*Handler // by the kind of event
 	OnFailure             *Handler            // or nil
 	AroundSteps           []invoke.Middleware // of a workflow
@@ -35,7 +36,9 @@ type Handler struct {
 	Middleware []invoke.Middleware
 	// Alone tells that it writes while it runs, which should not rest on a state that is not stored.
 	Alone atomic.Bool
-	took  atomic.Int64 // how long it ran the last time, in nanoseconds; 0 before
+	// Direct tells that it has no outside effects, and has not needed its event's row so far.
+	Direct atomic.Bool
+	took   atomic.Int64 // how long it ran the last time, in nanoseconds; 0 before
 }
 
 // isQuick reports whether what was handled before may wait for this one to share its commit.

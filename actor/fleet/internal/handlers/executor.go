@@ -142,7 +142,7 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 	if t.needsNoRecord() {
 		return nil, nil, t.dropUnrecorded()
 	}
-	committed, err := t.CommitHandled(&t.Next)
+	committed, err := t.store()
 	if err != nil {
 		return nil, nil, err
 	}
@@ -153,7 +153,9 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 	if t.failed && t.State.Status == store.StatusFailed {
 		t.Log.Warn("fleet: an execution has failed", "definition", t.Def.Name, "execution", t.ID, "error", t.State.Error)
 	}
-	if len(t.Next.Replies) > 0 {
+	if t.Def.HasDirect {
+		t.Undelivered = t.Next.Replies
+	} else if len(t.Next.Replies) > 0 {
 		t.Replies.Deliver(t.Next.Replies)
 	}
 	if len(t.Next.Stops) > 0 {

@@ -69,6 +69,9 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		t.tracer.begin(e)
 		t.first = !started && (!t.ran || record.IsPlaceholder(x))
 		verdict, replied := t.Def.Decide(x, t.first, t.Next.Stops, e), len(t.Next.Replies)
+		if t.Scheduled.Direct != nil && (verdict != lifecycle.Handle || t.first) {
+			break
+		}
 		out.Err, out.Suspended = t.variant.Apply(verdict, e), verdict == lifecycle.Wait
 		if record.IsCall(&e.Event) {
 			out.Err = t.answer(e, verdict, replied, t.failCalledJob(e, verdict, out.Err))

@@ -118,6 +118,9 @@ func (t *Executor) run(h *Handler, s *effects.Step, e *store.InboxEntry) error {
 	if c.HasCheckpoints() {
 		h.Alone.Store(true)
 	}
+	if c.LackedRow() {
+		h.Direct.Store(false)
+	}
 	h.took.Store(int64(time.Since(c.Began)) + 1)
 	return c.End(err)
 }

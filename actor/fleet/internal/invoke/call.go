@@ -35,6 +35,7 @@ type Call struct {
 	scope   handlerContext
 	code    Code
 	expired atomic.Bool             // it goes on well after its timeout
+	rowless atomic.Bool             // it has asked for the row that a direct call lacks
 	journal atomic.Pointer[Journal] // nil until the handler uses a checkpoint
 	emitter atomic.Pointer[emitter] // nil until it emits
 
@@ -103,6 +104,19 @@ func (c *Call) Scope() context.Context {
 
 // HasCheckpoints reports whether the handler has used any.
 func (c *Call) HasCheckpoints() bool { return c.journal.Load() != nil }
+
+// needRow stops a direct call, which then goes through the inbox.
+func (c *Call) needRow() error {
+	if c.task.Scheduled.Direct == nil {
+		return nil
+	}
+	c.rowless.Store(true)
+	c.task.Cancel()
+	return fault.ErrStopped
+}
+
+// LackedRow reports whether the handler was stopped because its event is not stored.
+func (c *Call) LackedRow() bool { return c.rowless.Load() }
 
 // ExpireAfter moves the end of the timeout, unless that has passed.
 func (c *Call) ExpireAfter(d time.Duration) {

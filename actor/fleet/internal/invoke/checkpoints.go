@@ -54,6 +54,9 @@ func JournalOf(ctx context.Context, name string) (*Journal, error) {
 	if err := names.Check("name", name, maxCheckpointName); err != nil {
 		return nil, fault.Permanent(err)
 	}
+	if err := c.needRow(); err != nil {
+		return nil, err
+	}
 	if c.journal.Load() == nil {
 		c.journal.CompareAndSwap(nil, &Journal{call: c, event: *c.Event, turn: make(chan struct{}, 1)})
 	}

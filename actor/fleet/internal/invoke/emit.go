@@ -59,6 +59,9 @@ func Emit[T any](ctx context.Context, value T) error {
 	if code.Call.task.Unrecorded {
 		return fault.Permanent(fmt.Errorf("emit: %w", errUnrecorded))
 	}
+	if err := code.Call.needRow(); err != nil {
+		return &engine.Error{Op: "emit", Outcome: engine.NotApplied, Err: err}
+	}
 	key, from := code.key, &code.source
 	if m, _ := ctx.Value(memoKey{}).(*memo); m != nil && m.code == code {
 		key, from = m.key, &m.source

@@ -52,6 +52,8 @@ type Task struct {
 	Calls     int    // of handlers
 	// Unrecorded tells that the execution may never be stored, so that nothing would end or remove a stream.
 	Unrecorded bool
+	// Undelivered are replies that the worker hands over when the task has ended.
+	Undelivered []store.Reply
 
 	call      atomic.Pointer[Call]
 	cancelled atomic.Bool

@@ -59,7 +59,7 @@ func (c *Core) supervise(t *Task) {
 		c.end(t)
 		return
 	}
-	if (m.state == running || m.state == stuck) && t.abandonAt.IsZero() {
+	if (m.state == running || m.state == stuck) && t.abandonAt.IsZero() && t.Direct == nil { // chores need a row
 		for _, chore := range [...]Action{HandOver, Check, Acquit, Note} {
 			if at := t.planned(chore); !t.inChore && due(*at) {
 				*at, t.inChore = time.Time{}, true

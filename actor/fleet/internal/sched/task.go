@@ -21,6 +21,8 @@ type Task struct {
 	Cache Cache
 	// Prefetch, if not nil, may replace the first load.
 	Prefetch *Prefetch
+	// Direct, if not nil, takes the place of Events.
+	Direct *Direct
 	// Offer tells that the event is not to be handled, but delegated to whoever has an idle worker.
 	Offer bool
 	// Guest tells that another process owns the execution, and Shared that handlers need its lock.

@@ -154,7 +154,9 @@ func (w *worker) perform(e sched.Effect) {
 			t.ring()
 		}
 	case sched.Cancel:
-		t.Cancel()
+		if t.Cancel(); e.Task.Direct != nil {
+			go e.Task.Direct.Send.Release() // the handler may not return
+		}
 	case sched.Abandon:
 		delete(w.active, e.Task)
 		go func() {

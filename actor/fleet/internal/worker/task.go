@@ -48,6 +48,7 @@ func (t *task) work() {
 			t.attempt.Exited(c.Event, c.End(fault.ErrExited))
 		}
 		t.w.finish(t.Scheduled, t.attempt.Close())
+		t.answer()
 	}()
 	t.attempt.Run()
 }

@@ -33,8 +33,9 @@ type Definition struct {
 	// Lead runs while this process owns the first slot.
 	Lead func(context.Context)
 
-	labels  context.Context                                // of its handlers, for profiles
-	tenures [store.Slots]atomic.Pointer[coordination.Slot] // of the slots that this process owns
+	labels   context.Context                                // of its handlers, for profiles
+	tenures  [store.Slots]atomic.Pointer[coordination.Slot] // of the slots that this process owns
+	servedBy atomic.Pointer[worker]                         // nil while it does not run
 }
 
 // Knows reports whether the definition has a handler for a kind of event.
@@ -116,6 +117,8 @@ func slotOf(definition string, number int) int64 {
 // the grace.
 func (w *worker) serve(ctx context.Context, d *Definition, slots *coordination.Slots) error {
 	w.input(func(c *sched.Core) { c.Open(d.Name) })
+	d.servedBy.Store(w)
+	defer d.servedBy.Store(nil)
 	stop := sync.OnceFunc(func() { w.input(func(c *sched.Core) { c.Stop(d.Name) }) })
 	defer stop()
 	defer context.AfterFunc(ctx, stop)()

@@ -1,0 +1,61 @@
+package sched
+
+import (
+	"context"
+	"math"
+	"time"
+
+	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Direct is a call that is handled before it is stored. It never enters a mailbox: either its task starts at once,
+// or it is sent like any event.
+type Direct struct {
+	Entry store.InboxEntry
+	// Send is set by the driver.
+	Send HeldSend
+	// Known is a number up to which no event waits for the execution. The commit has to look at the rest.
+	Known int64
+}
+
+// HeldSend is the send of a direct call, behind which the process's later sends to that execution wait.
+type HeldSend interface {
+	// Commit stores a step, which is built on base, in place of the event, unless Release came first.
+	Commit(ctx context.Context, base *store.Execution, step *store.Commit) (store.Committed, error)
+	// Release sends the event, unless a commit was applied, or may be.
+	Release()
+}
+
+// directTime is how long a direct call may hold up later sends before its task is cancelled.
+const directTime = time.Second
+
+// StartDirect starts a task for a call, and reports whether it did: only for an execution whose state is cached,
+// that has nothing else to do, and that needs neither a permit nor a lock.
+func (c *Core) StartDirect(call *Direct) bool {
+	e := &call.Entry
+	s := c.slots[store.Slot(e.DefinitionID, e.ExecutionID)]
+	if s == nil || s.def.Name != e.DefinitionID || s.def.guests == nil || !c.feed.IsCurrent(c.now, s.id) {
+		return false
+	}
+	d, m := s.def, s.mailboxes[e.ExecutionID]
+	if m == nil || m.cache.State == nil || m.shared || !m.isQuiet(c.now) ||
+		!c.hasWorker(d) || c.commits >= c.cfg.Commits || d.Needs != nil && d.Needs(e) != nil {
+		return false
+	}
+	e.Seq, call.Known = math.MaxInt64, c.feed.Delivered(s.id) // it comes after all that is stored
+	t := &Task{Definition: d.Name, Execution: m.id, Slot: s, Class: inboxrow.Plain, Cache: m.cache, Direct: call, mailbox: m}
+	t.right, t.stopAt = byLease, c.now.Add(directTime)
+	s.tasks++
+	d.started++
+	c.enter(m, preparing) // while the mailbox has the state that the cache has counted
+	c.launch(t, preparing)
+	return true
+}
+
+// isQuiet reports whether all that the mailbox has is due later.
+func (m *mailbox) isQuiet(now time.Time) bool {
+	m.events.Advance(now)
+	head := m.events.Head()
+	return head == nil || head.Class == inboxrow.Delayed && !head.Due(now) && len(m.events.Plain()) == 0
+}

@@ -1,0 +1,122 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/bench/internal/trouble"
+	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/store"
+)
+
+// A teller has WithDirectCalls. One goroutine gives it rising numbers: by calls and sends that overlap, and now and
+// then through a second store, of whose events the owner knows as little as of another process's.
+
+const (
+	teller      = "teller"
+	callsDirect = "calls in effect that were never stored"
+)
+
+func (w *worker) defineTeller() {
+	fleet.OnCall(fleet.Define[state](w.f, teller), known, func(_ context.Context, s *fleet.Step[state], e item) (int, error) {
+		w.tellers.Store(s.ID, true)
+		if s.State.Got = append(s.State.Got, e.N); rand.IntN(30) == 0 {
+			return 0, errChance
+		}
+		return e.N, nil
+	}, fleet.WithDirectCalls())
+}
+
+// visitTellers goes to new ones until ctx ends, and stays with those that this process has. It awaits all calls while alive lasts.
+func (w *worker) visitTellers(ctx, alive context.Context) {
+	second, err := actor.New(w.f.Store().Sync())
+	if err != nil {
+		w.tell(line{Kind: "wrong", Text: fmt.Sprintf("a second store: %v", err)})
+		return
+	}
+	defer second.Close(alive)
+	var visits sync.WaitGroup
+	defer visits.Wait()
+	for k := 0; retry.Sleep(ctx, 200*time.Millisecond); k++ {
+		id := fmt.Sprintf("%s/%s.%d", teller, w.Name, k)
+		visits.Go(func() {
+			for n, here := 0, true; here && n < 30 && retry.Sleep(ctx, 10*time.Millisecond); _, here = w.tellers.Load(id) {
+				n = w.visit(alive, second, id, n)
+			}
+		})
+	}
+}
+
+// visit gives a teller a few numbers from n on, and returns the next.
+func (w *worker) visit(ctx context.Context, second *actor.Store, id string, n int) int {
+	l := line{Kind: teller, Execution: id}
+	note := func(n int, err error) {
+		switch {
+		case err == nil:
+			l.OK = append(l.OK, n)
+		case errors.Is(err, store.ErrOutcomeUnknown):
+			l.Unknown = append(l.Unknown, n)
+		default:
+			l.Refused = append(l.Refused, n)
+		}
+	}
+	if rand.IntN(5) == 0 {
+		e, _ := store.NewEvent(known, item{n})
+		_, err := second.Send(ctx, store.Send{DefinitionID: teller, ExecutionID: id, Event: e}).Await(ctx)
+		note(n, err)
+		n++
+	}
+	method, awaits := fleet.NewMethod[item, int](w.f, teller, known), []func(){}
+	for range 1 + rand.IntN(5)/2 {
+		if this := n; rand.IntN(5) == 0 {
+			sent := method.Send(ctx, id, item{n})
+			awaits = append(awaits, func() { _, err := sent.Await(ctx); note(this, err) })
+		} else {
+			call := method.Call(ctx, id, item{n})
+			awaits = append(awaits, func() {
+				got, err := call.Await(ctx)
+				if note(this, err); err == nil && got != this || errors.Is(err, fleet.ErrNoReply) {
+					w.tell(line{Kind: "wrong", Text: fmt.Sprintf("call %d of %s was answered with %d, %v", this, id, got, err)})
+				}
+			})
+		}
+		n++
+	}
+	for _, await := range awaits {
+		await()
+	}
+	w.tell(l)
+	return n
+}
+
+// judgeTellers checks that what was acknowledged took effect in its order, and nothing that was refused. That
+// nothing did twice is checked for all executions.
+func judgeTellers(sent map[string]*sending, left *remains, report *trouble.Report) {
+	got := make(map[string][]int)
+	for _, r := range left.rows {
+		got[r.id] = r.state.Got
+	}
+	for id, s := range sent {
+		var kept []int
+		for _, n := range got[id] {
+			if slices.Contains(s.ok, n) {
+				kept = append(kept, n)
+			} else if slices.Contains(s.refused, n) {
+				report.Violated("number %d of %s was refused, and took effect", n, id)
+			}
+			if !slices.Contains(left.stored[id], n) {
+				report.Count(callsDirect, 1)
+			}
+		}
+		if report.Count("numbers that tellers acknowledged", len(s.ok)); !slices.Equal(kept, s.ok) {
+			report.Violated("%s: acknowledged were %s", id, difference(s.ok, kept, "in effect"))
+		}
+	}
+}

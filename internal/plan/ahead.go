@@ -1,0 +1,46 @@
+package plan
+
+import "github.com/quorate/quorate/store/engine"
+
+// Ahead is the condition of a commit that handles an event which was never stored: it loses if another one waits
+// for its execution. Only a commit of an execution that exists can have it.
+//
+// Due events have no index by execution. So one statement for the whole batch goes through the end of the inbox,
+// by the widest of the conditions. A commit may lose by that of another, which costs its caller only time.
+type Ahead struct {
+	// Known is the number up to which the committer knows that no event waits.
+	Known int64
+	// Due leaves out the events that are due later, in milliseconds since 1970.
+	Due int64
+}
+
+const (
+	aheadName = "ahead"
+
+	waitingSQLite = ` FROM quorate_inbox WHERE seq>?1 AND parked=0 AND due<=?2 AND CAST(execution_id AS TEXT) IN (SELECT value FROM json_each(?3))`
+
+	relistAheadPostgres = `WITH w(id,at,token,summary,data,definition,list,moved,known,due) AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})` +
+		` UPDATE executions SET ` + relistColumns + ` FROM w WHERE ` + isBaseOfText + ` AND w.id NOT IN (SELECT i.execution_id FROM quorate_inbox i` +
+		` WHERE i.seq>(SELECT min(known) FROM w) AND i.parked=0 AND i.due<=(SELECT max(due) FROM w))`
+)
+
+// Both have one row, whatever the batch.
+var (
+	aheadTogether = NewText(aheadName, `{(?,?,?)}`).alone(`INSERT INTO quorate_lost(id) SELECT NULL` + waitingSQLite)
+	aheadApart    = NewText(aheadName, `{(?,?,?)}`).alone(`INSERT INTO quorate_lost(id) SELECT CAST(execution_id AS TEXT)` + waitingSQLite + ` ON CONFLICT(id) DO NOTHING RETURNING id`)
+)
+
+// IsAhead reports whether the commit has that condition.
+func (c *Commit) IsAhead() bool { return c.Beside != nil && c.Ahead != nil }
+
+// addAhead adds the condition of a batch for SQLite.
+func (p *Plan) addAhead() {
+	if len(p.ahead) == 0 {
+		return
+	}
+	widest, ids := *p.ahead[0].Ahead, make([]string, len(p.ahead))
+	for i, w := range p.ahead {
+		widest.Known, widest.Due, ids[i] = min(widest.Known, w.Ahead.Known), max(widest.Due, w.Ahead.Due), w.ID
+	}
+	p.add(ahead, nil, engine.Int(widest.Known), engine.Int(widest.Due), jsonOf(ids))
+}

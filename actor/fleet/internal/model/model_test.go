@@ -159,7 +159,7 @@ func simpler(s script) (all []script) {
 }
 
 func (r *rules) switches() []*bool {
-	return []*bool{&r.reuse, &r.halt, &r.straysParked, &r.limit, &r.retention, &r.onCancel, &r.remote, &r.unique, &r.chosen, &r.emits, &r.writes}
+	return []*bool{&r.reuse, &r.halt, &r.straysParked, &r.limit, &r.retention, &r.onCancel, &r.remote, &r.unique, &r.chosen, &r.emits, &r.writes, &r.direct}
 }
 
 func must(t *testing.T, err error) {

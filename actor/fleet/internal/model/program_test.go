@@ -295,8 +295,12 @@ func (p *process) defineHandlers(d *fleet.Definition[journal], r rules) {
 		}
 		return name(in.N), nil
 	}
-	fleet.OnCall(d, fleet.Start, handle)
-	fleet.OnCall(d, "note", handle)
+	var direct fleet.Option
+	if r.direct {
+		direct = fleet.WithDirectCalls()
+	}
+	fleet.OnCall(d, fleet.Start, handle, direct)
+	fleet.OnCall(d, "note", handle, direct)
 	fleet.OnTimer(d, "timer", func(ctx context.Context, s *fleet.Step[journal]) error {
 		s.State.note("timer")
 		return p.visit(ctx, p.stage.idOf(s.ID), "timer", false)
@@ -366,6 +370,9 @@ type link struct {
 func (l *link) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	if l.cut.Load() {
 		return nil, &engine.Error{Op: "exec", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable}
+	}
+	if slices.ContainsFunc(stmts, func(st engine.Statement) bool { return st.Name == "ahead" }) {
+		directCommits.Add(1)
 	}
 	return l.Notifier.Exec(ctx, stmts)
 }

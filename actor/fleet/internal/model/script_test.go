@@ -31,6 +31,8 @@ type rules struct {
 	emits, writes bool
 	// remote tells that senders and operators use another process than the worker.
 	remote bool
+	// direct is WithDirectCalls, for handlers.
+	direct bool
 }
 
 type shape string

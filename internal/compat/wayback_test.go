@@ -39,6 +39,7 @@ func buildWayback(t *testing.T) (previous, current string) {
 	}
 	run(tree, tar, "tar", "-x", "-f", "-")
 	check(t, os.CopyFS(filepath.Join(tree, "wayback"), os.DirFS("wayback")))
+	check(t, os.Remove(filepath.Join(tree, "wayback", "current.go")))
 	previous, current = filepath.Join(bin, "previous"), filepath.Join(bin, "current")
 	run(tree, nil, "go", "build", "-o", previous, "./wayback")
 	run(".", nil, "go", "build", "-o", current, "./wayback")
@@ -131,5 +132,34 @@ func TestPreviousReleaseFinishesTheWorkAfterAStepDown(t *testing.T) {
 		restarted.ask("run")
 		restarted.ask("work 8")
 		expect(t, "sum and products", "[36 10 40 90 160 250 360 490 640]", restarted.ask("finish 8"))
+	})
+}
+
+func TestPreviousReleaseWorksBesideStreams(t *testing.T) {
+	testkit.LongOnly(t)
+	previous, current := buildWayback(t)
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		db := compat.NewDatabase(t, name)
+		old := start(t, previous, db, "open")
+		old.ask("run")
+		expect(t, "entries of the previous release", "[0]", old.ask("speak 20"))
+		upgraded, eng := start(t, current, db, "open"), db.Open(t)
+		entries := func() string {
+			return fmt.Sprint(compat.Texts(t, eng, "SELECT CAST(count(*) AS TEXT) AS n FROM quorate_streams"))
+		}
+		upgraded.ask("run")
+		compat.Await(t, "true", func() string { // until each runs some of the jobs
+			emitted := old.ask("speak 20")
+			return fmt.Sprint(emitted != "[0]" && emitted != "[20]")
+		})
+		expect(t, "what a follower gets", entries(), upgraded.ask("hear 20"))
+
+		// The previous release runs the ids that have streams, and then deletes them.
+		upgraded.kill()
+		before := entries()
+		expect(t, "entries of the previous release", "[0]", old.ask("speak 20"))
+		expect(t, "what a follower gets afterwards", before, start(t, current, db, "open").ask("hear 20"))
+		old.ask("forget 20")
+		expect(t, "entries after the deletion", "[0]", entries())
 	})
 }

@@ -6,6 +6,9 @@
 //	slots     prints how many slots it holds
 //	work N    sends what rounds 1 to N send, which takes effect once
 //	finish N  ends the workflows of these rounds, and prints all results
+//	speak N   calls N jobs, and prints how many have emitted
+//	hear N    prints how many entries their streams have
+//	forget N  deletes them
 package main
 
 import (
@@ -29,6 +32,12 @@ import (
 const (
 	lease  = 4 * time.Second
 	factor = flow.Message[int]("factor")
+)
+
+// The previous release has no streams.
+var (
+	say  = func(context.Context) (words int64, err error) { return 0, nil }
+	hear func(ctx context.Context, f *fleet.Fleet, id string) (words int64)
 )
 
 func main() {
@@ -60,6 +69,7 @@ func main() {
 		by, err := flow.Receive(r, factor, time.Hour)
 		return square * by, err
 	})
+	speak := fleet.Job(f, "speak", func(ctx context.Context, _ int) (int64, error) { return say(ctx) })
 	fmt.Println("open")
 
 	var held atomic.Int64
@@ -83,6 +93,18 @@ func main() {
 			for n := 1; n <= rounds; n++ {
 				must(add.Send(ctx, "sum", n, fleet.Once(fmt.Sprint(n))).Await(ctx))
 				must(product.Send(ctx, fmt.Sprint("product/", n), n).Await(ctx))
+			}
+		case "speak", "hear", "forget":
+			answer = []int64{0}
+			for n := range rounds {
+				switch id := fmt.Sprint("speech/", n); command {
+				case "speak":
+					answer[0] += must(speak.Call(ctx, id, 0).Await(ctx))
+				case "hear":
+					answer[0] += hear(ctx, f, id)
+				default:
+					must(0, f.Store().Sync().Delete(ctx, must(f.Store().Sync().Load(ctx, id))))
+				}
 			}
 		case "finish":
 			answer = append(answer, int64(must(add.Call(ctx, "sum", 0).Await(ctx))))

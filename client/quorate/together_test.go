@@ -108,3 +108,33 @@ func TestRunWithAllPowersIsShownCopiedAndRemoved(t *testing.T) {
 		}
 	})
 }
+
+func TestUniqueJobsAndErasuresAreShownAndLeaveNothing(t *testing.T) {
+	inShop(t, func(s *shop) {
+		ctx := s.Context()
+		for _, id := range []string{"kept", "kept", "kept", "erased", "erased"} {
+			_, err := s.fleet.Send(ctx, "sync", id, fleet.Start, nil, fleet.Unique()).Await(ctx)
+			s.must(err)
+		}
+		s.down.Store(true)
+		s.deploy(func(f *fleet.Fleet) {
+			fleet.Job(f, "sync", func(ctx context.Context, _ struct{}) (string, error) { return s.charge(ctx, "") },
+				fleet.WithRetryPause(10*time.Second), fleet.WithRetention(time.Second, 0))
+		})
+		s.cli("show kept", `stands_for_event`)
+		s.browse("?id=kept", `fleet:unique`)
+		_, err := s.fleet.Erase(ctx, "erased")
+		s.must(err)
+		s.cli("audit", `erase "erased"`)
+		s.browse("?view=audit", `erase .*erased`)
+
+		s.down.Store(false)
+		time.Sleep(30 * time.Second)
+		left := compat.Texts(s.T, s.fleet.Store().Sync().Engine(), `SELECT id FROM executions WHERE definition_id='sync'`+
+			` UNION ALL SELECT execution_id FROM quorate_inbox UNION ALL SELECT execution_id FROM quorate_checkpoints`)
+		if s.mu.Lock(); len(left) > 0 || len(s.charged) != 1 {
+			s.Errorf("%d jobs have run, and rows are left of %q", len(s.charged), left)
+		}
+		s.mu.Unlock()
+	})
+}

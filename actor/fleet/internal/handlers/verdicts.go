@@ -290,7 +290,7 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 		s.Check(fault.Unreachable(err))
 		withdraws = parked != nil
 	}
-	if withdraws && x.Status.Finished() {
+	if withdraws && (x.Status.Finished() || t.Def.Workflow) { // a run may end in a later turn, after its children or compensations
 		s.Check(fault.Unreachable(t.Control.Withdraw(t.Ctx, x, e.Seq)))
 	}
 	if x.Status.Finished() && (t.Def.Reuse || t.Answers.Load()) {

@@ -2,6 +2,7 @@ package flow_test
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"strings"
 	"sync"
@@ -12,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -80,6 +82,30 @@ func TestCancelOfAChildJobConcernsNoOtherJobOfItsID(t *testing.T) {
 				defer mu.Unlock()
 				want(t, "jobs done", strings.Join(ran, " "), done)
 			})
+		})
+	}
+}
+
+func TestParentHearsOfAChildThatIsDeletedWithAnothersJob(t *testing.T) {
+	for _, stored := range []bool{true, false} {
+		inMemory(t, func(t *testing.T, eng engine.Engine) {
+			ctx, f := t.Context(), open(t, eng)
+			job := fleet.Job(f, "job", func(context.Context, string) (string, error) { return "", fleet.Again(time.Hour) })
+			w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) { return flow.SpawnAs(r, "job", job, "j", "child").Await() })
+			run(t, f)
+			startRun(t, job, "j", "stranger")
+			if stored {
+				must(t, errors.Join(f.Suspend(ctx, "j"), f.Resume(ctx, "j")))
+			}
+			startRun(t, w, "x", "")
+			time.Sleep(3 * time.Second)
+			page, err := f.List(ctx, store.ListQuery{DefinitionID: "job", Status: []store.Status{fleet.StatusQueued}})
+			if stored {
+				page, err = f.List(ctx, store.ListQuery{DefinitionID: "job"})
+			}
+			must(t, err)
+			must(t, f.Do(ctx, fleet.ActionDelete, page.Items[0]))
+			wantRunError(t, w, "x", flow.ErrCancelled, "deleted")
 		})
 	}
 }

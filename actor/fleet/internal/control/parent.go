@@ -59,7 +59,7 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 	if err == nil {
 		end = append(end, replies.LoseCallers(x)...)
 		_, err = o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
-			end = append(end, replies.LoseCall(&e.Event)...)
+			end = append(end, o.wordOfDeletion(ctx, x, e)...)
 			return false
 		})
 	}
@@ -82,6 +82,17 @@ func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) e
 		}
 	}
 	return nil
+}
+
+// wordOfDeletion returns the events for those who wait for e, which is deleted with x: a run that has called, or a
+// parent that has chosen the id for another child.
+func (o Operator) wordOfDeletion(ctx context.Context, x *store.Execution, e *store.InboxEntry) []store.Send {
+	if !record.ClaimsID(x, e) {
+		return replies.LoseCall(&e.Event)
+	}
+	s := effects.New(ctx, o.Store.Sync(), record.New(e.DefinitionID, x.ID))
+	s.Decline(e, record.Deleted)
+	return s.Commit.Sends
 }
 
 // mayBeRemembered reports whether a worker may have the state or the events of an execution in memory.

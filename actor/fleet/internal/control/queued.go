@@ -80,7 +80,7 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 		s.Check(inParts(slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return seq == q.First.Seq }), func(part []int64) error {
 			others, err := o.Entries(ctx, part, parked)
 			for i := range others {
-				s.Commit.Sends = append(s.Commit.Sends, replies.LoseCall(&others[i].Event)...)
+				s.Commit.Sends = append(s.Commit.Sends, o.wordOfDeletion(ctx, x, &others[i])...)
 			}
 			return err
 		}))

@@ -83,7 +83,7 @@ func (s *Step) RunningChild(id string) (row store.ChildRow, found bool, err erro
 	return s.Family.FindRunning(id)
 }
 
-// Decline tells the parent that a start names that its child has not started. The outcome is [record.Taken], [record.Discarded] or [record.Cancelled].
+// Decline tells the parent that a start names that its child has not started. The outcome is [record.Taken], or why it was cancelled.
 func (s *Step) Decline(start *store.InboxEntry, outcome string) {
 	end := record.Child{ID: s.ID, Definition: start.DefinitionID, Finished: true, Outcome: outcome, Status: store.StatusCancelled}
 	if outcome == record.Taken {

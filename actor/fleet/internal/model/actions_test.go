@@ -94,7 +94,6 @@ func (w *world) actOn(x *execution, a action) {
 		}
 		x.hurry()
 		if w.shape == workflow && !isChild(x.id) && !x.finished() {
-			w.lookForReplies(x)
 			x.poked = slices.ContainsFunc(x.events, func(e event) bool { return e.place == ready })
 			for i := range x.events {
 				if e := &x.events[i]; e.kind == retryStep && e.place == later {
@@ -106,6 +105,8 @@ func (w *world) actOn(x *execution, a action) {
 		if x.status != "" {
 			w.delete(x)
 		}
+	case erase:
+		w.erase(x)
 	case discard:
 		if i := slices.IndexFunc(x.events, func(e event) bool { return e.name == a.event }); i >= 0 {
 			w.discard(x, x.events[i])
@@ -156,7 +157,7 @@ func (x *execution) replay(mend, reuse bool) {
 		if e.place == parked && e.withdrawn && x.status != "" && !x.startsChild(e) && (x.begun || x.outcome != "terminated") {
 			x.answer(e.n, "discarded")
 		} else if e.place == parked && !(reuse && x.finished() && e.kind == timer && !e.replayed) {
-			if e.replayed, e.mended = true, e.mended || mend; !e.exhausted {
+			if e.replayed, e.mended, e.joined = true, e.mended || mend, false; !e.exhausted {
 				e.attempts = 0
 			}
 			x.join(&e)
@@ -201,6 +202,11 @@ func (w *world) delete(x *execution) {
 			w.decline(x, e, cancelled, "deleted")
 		}
 	}
+	x.forget()
+}
+
+// forget leaves nothing of an id. Its callers get no reply.
+func (x *execution) forget() {
 	for i := range x.callers {
 		if c := &x.callers[i]; c.answer == "" {
 			c.answer = "no reply"

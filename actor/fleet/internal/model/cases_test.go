@@ -137,6 +137,18 @@ var cases = map[string]script{
 		{verb: release},
 		{verb: cancel, id: "a"},
 	}},
+	"a parent hears of a child whose start is deleted with another's job": {rules{shape: workflow, child: job, chosen: true}, []step{
+		{verb: send, id: "c0", n: 1},
+		{verb: send, id: "c0", n: 2, slow: true},
+		{verb: send, id: "a", n: 3, do: spawn, common: true},
+		{verb: remove, id: "c0"},
+	}},
+	"a start that was sent before Cancel restarts no run that has waited for its child": {rules{shape: workflow, child: job, reuse: true}, []step{
+		{verb: send, id: "a", n: 1, do: spawn, then: fatal},
+		{verb: send, id: "a", n: 2, in: 1},
+		{verb: cancel, id: "a"},
+		{verb: wait},
+	}},
 	"a cancelled child does not take the place of another's event": {rules{shape: handlers, child: handlers, chosen: true}, []step{
 		{verb: send, id: "c0", n: 1, do: broken},
 		{verb: send, id: "a", n: 2, do: spawn, common: true},

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"slices"
 	"testing/synctest"
 	"time"
@@ -21,6 +22,8 @@ type driver struct {
 	db    engine.Notifier
 	stage *stage
 	epoch int
+	// removed tells that events were discarded or deleted since slow handlers were last released.
+	removed bool
 
 	worker, client, stalled *process
 	processes               []*process
@@ -231,7 +234,7 @@ func (d *driver) do(st step) (a action, happens bool) {
 	if st.verb == query {
 		st.verb, st.note = call, true
 	}
-	a.step = st
+	a.step, d.removed = st, d.removed && st.verb != release || st.verb == discard || st.verb == remove
 	if st.id != "" {
 		if isChild(st.id) && !d.chosen && d.seen[st.id] == nil {
 			return a, false
@@ -348,6 +351,12 @@ func (d *driver) doTo(st step) (a action, happens bool) {
 			return a, false
 		}
 		check(f.Do(d.ctx, fleet.ActionDelete, store.Summary{ID: id, DefinitionID: definition, Version: seen.Execution.Version}))
+	case erase:
+		if d.hasOrphan() {
+			return a, false
+		}
+		get(f.Erase(d.ctx, id))
+		maps.DeleteFunc(d.followed, func(other string, _ []fleet.Entry[emitted]) bool { return other != st.id }) // single entries may go
 	case discard:
 		if seen == nil || definition == "main" && d.shape == workflow && seen.Execution != nil { // the journal has its start
 			return a, false
@@ -363,6 +372,12 @@ func (d *driver) doTo(st step) (a action, happens bool) {
 		check(f.Discard(d.ctx, e.Seq))
 	}
 	return a, true
+}
+
+// hasOrphan reports whether a handler may run whose event was removed. An erasure would wait for it too long.
+func (d *driver) hasOrphan() (found bool) {
+	d.stage.letGo(func() { found = d.removed && len(d.stage.visits) > 0 })
+	return found
 }
 
 // send reports whether the event is accepted now.

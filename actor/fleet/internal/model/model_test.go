@@ -26,13 +26,14 @@ var (
 	most   = flag.Int("failures", 3, "stop after so many failing seeds")
 )
 
-// signs are what the fixed seeds have to bring about in what the fleet shows.
+// signs are what the fixed seeds have to bring about in what the fleet shows before a step, its verb and id, and what follows.
 var signs = compile(
 	`ran\[`, `handler\[`, `parked\[`, `!`, suspended, done, failed, cancelled, `terminated`, `:ok`, `tick`, `timer`,
 	`stream\[\d+ \d+!`, `stream\[.* end`, `written\[\d`, `published\[r.*label`, `state\[waits`,
 	`b:.*ran\[1\d\d`, `a:.*ran\[\d+ 1\d\d`, // SendTo and ContinueAsNew
 	`got ok`, `got rejected`, `got failed`, `got (stray|discarded)`, `state\[waits.*\n(.*\n)?\tc.*parked`,
 	`accepted`, `:refused`, `:too_early`, `:too_late`, `timeout`,
+	`\tc\d+: status.*\nerase a\n(\tb.*\n)?$`, `handler.*\nerase`, `(?s)erase c.*(deleted|got no reply|FAILED)`,
 	`taken`, `c0:.*(ran|waiting)\[\d+!* \d+`,
 )
 
@@ -55,10 +56,11 @@ func TestSeeds(t *testing.T) {
 		unseen := slices.Clone(signs)
 		failures, cut := 0, uint64(0)
 		for seed := first; seed < first+n && failures < *most; seed++ {
-			s := generate(seed)
+			s, before := generate(seed), ""
 			err := db.play(s, func(st step, seen string) {
-				unseen = slices.DeleteFunc(unseen, func(sign *regexp.Regexp) bool { return sign.MatchString(seen) })
-				if *only != 0 {
+				change := before + string(st.verb) + " " + st.id + "\n" + seen
+				unseen = slices.DeleteFunc(unseen, func(sign *regexp.Regexp) bool { return sign.MatchString(change) })
+				if before = seen; *only != 0 {
 					t.Logf("%s\n%s", literal(st), seen)
 				}
 			})

@@ -69,6 +69,17 @@ func (w *world) claims(x *execution, e event) bool {
 	return w.chosen && x.startsChild(e) && x.mark != e.n
 }
 
+// chooser returns the parent at whose chosen id the code of an event runs as its child, or "".
+func (w *world) chooser(x *execution, e event) string {
+	switch {
+	case w.chosen && x.startsChild(e):
+		return e.end.id
+	case w.chosen && w.child != job:
+		return x.parent
+	}
+	return ""
+}
+
 // claim lets a child begin if its id is free. A job waits for those before it.
 func (w *world) claim(x *execution, e *event) {
 	switch start, isJob := *e, w.child == job; {

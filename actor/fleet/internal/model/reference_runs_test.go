@@ -90,11 +90,11 @@ func (w *world) cancelAfterStep(x *execution, request event) {
 	w.finishRun(x, "worked")
 }
 
-// joinRun marks the starts that have come before a run's end.
+// joinRun marks the starts and questions that have come before a run's end.
 func (x *execution) joinRun() {
 	for i := range x.events {
 		e := &x.events[i]
-		e.joined = e.joined || e.creates() && e.place == ready
+		e.joined = e.joined || e.creates() && e.place == ready || e.note && e.place != later
 	}
 }
 
@@ -172,15 +172,4 @@ func (w *world) forward(callee *execution, i int) {
 	e := event{kind: reply, name: "reply"}
 	e.n, e.end.outcome = c.event, c.answer
 	w.add(w.of(c.run), e)
-}
-
-// lookForReplies lets a run find the calls that were deleted.
-func (w *world) lookForReplies(run *execution) {
-	for _, x := range w.executions {
-		for i := range x.callers {
-			if c := &x.callers[i]; c.run == run.id && c.answer == "no reply" {
-				c.resumed = true
-			}
-		}
-	}
 }

@@ -37,7 +37,7 @@ func (w *world) moves(x *execution) (moves []move) {
 	}
 	for i, c := range x.callers {
 		if c.run != "" && c.answer != "" {
-			moves = append(moves, move{func(w *world, x *execution) { w.forward(x, i) }, c.answer == "no reply" && !c.resumed})
+			must(func(w *world, x *execution) { w.forward(x, i) })
 		}
 	}
 	// A replay drops what was cancelled, if a worker has marked the execution as reusable by then.
@@ -323,7 +323,7 @@ func (w *world) cancel(x *execution, e *event) {
 	case r.shape == workflow && stored && x.children != "":
 		accepted := e.accepted
 		x.take(*e, "")
-		if x.cancelledIn == 0 {
+		if w.cover(x, accepted); x.cancelledIn == 0 {
 			x.cancelledIn, x.status = accepted, running
 			w.cancelChildren(x)
 		}
@@ -412,7 +412,7 @@ func (w *world) begin(x *execution, e *event) {
 	case r.shape == workflow:
 		w.beginRun(x, e.step)
 	}
-	w.enter(x, e)
+	w.enter(x, x.current())
 	if w.isUnique(e.step) && !e.merged {
 		w.merge(x, e)
 	}
@@ -423,7 +423,7 @@ func (w *world) enter(x *execution, e *event) {
 	if !slices.Contains(x.ran, x.handler) {
 		x.ran = append(x.ran, x.handler)
 	}
-	if entry := tried(x.handler, e.attempts); w.emits && e.n > 0 && !e.exhausted {
+	if entry := tried(x.handler, e.attempts) + "@" + w.chooser(x, *e); w.emits && e.n > 0 && !e.exhausted {
 		if x.emitter = e.n; !slices.Contains(strings.Fields(x.stream), entry) {
 			x.stream = extend(x.stream, entry)
 		}
@@ -630,7 +630,7 @@ func (w *world) perform(x *execution, st step) {
 		e := event{step: st.start(), name: name(st.n)}
 		e.end.id = x.id
 		w.add(w.of(e.id), e)
-		x.children += nameOfChild(e.id, e.n)
+		x.children, x.spawned = x.children+nameOfChild(e.id, e.n), extend(x.spawned, e.id)
 	}
 }
 

@@ -81,8 +81,9 @@ const (
 	terminate verb = "terminate"
 	suspend   verb = "suspend"
 	resume    verb = "resume"
-	remove    verb = "remove"  // Do with ActionDelete
-	purge     verb = "purge"   // DoAll with ActionDelete, of all that Find returns
+	remove    verb = "remove" // Do with ActionDelete
+	purge     verb = "purge"  // DoAll with ActionDelete, of all that Find returns
+	erase     verb = "erase"
 	replay    verb = "replay"  // of all that is parked
 	mend      verb = "mend"    // the same, and then they succeed
 	discard   verb = "discard" // of the first parked event, or else the first that waits
@@ -158,12 +159,12 @@ func generate(seed uint64) (s script) {
 	}
 	for _, group := range [][]verb{
 		{call, call}, {begin, commit}, {cancel, cancel}, {terminate}, {suspend, resume}, {resume}, {pick(r, remove, purge)},
-		{replay, mend}, {mend}, {discard}, {down, up}, {pick(r, restart, stall)}, {pause, unpause},
+		{replay, mend}, {mend}, {discard}, {erase}, {down, up}, {pick(r, restart, stall)}, {pause, unpause},
 	} {
 		if s.shape == debounce && group[0] == pause { // its wait would begin at no known time
 			continue
 		}
-		if oneIn(2) && (s.shape != periodic || !slices.Contains([]verb{call, begin, remove, purge}, group[0])) {
+		if oneIn(2) && (s.shape != periodic || !slices.Contains([]verb{call, begin, remove, purge, erase}, group[0])) {
 			verbs = append(verbs, group...)
 		}
 	}
@@ -211,7 +212,7 @@ func generate(seed uint64) (s script) {
 				st.then = pick(r, "", flaky, fatal, sleep, listen)
 			}
 			if st.do.reaches() {
-				verbs = append(verbs, pick(r, cancel, terminate, discard, suspend, mend))
+				verbs = append(verbs, pick(r, cancel, terminate, discard, suspend, mend, erase))
 			}
 			if st.do == listen || st.then == listen {
 				verbs = append(verbs, query, query, query)
@@ -221,7 +222,7 @@ func generate(seed uint64) (s script) {
 			if oneIn(6) {
 				st.in = 1
 			}
-		case cancel, terminate, suspend, resume, remove, discard:
+		case cancel, terminate, suspend, resume, remove, discard, erase:
 			st.id = pick(r, ids...)
 		case wait:
 			if s.shape == periodic {

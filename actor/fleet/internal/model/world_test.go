@@ -49,7 +49,8 @@ type record struct {
 	turns      int    // counts the events that have fallen due
 	key        caller // the send that has used the Once key
 	expired    bool   // retention has to remove it now
-	// These outlast a run: see view. emitter is the event of the stream's last entry.
+	// These outlast a run: see view. An entry has the child's parent behind an @, if that has chosen the id.
+	// emitter is the event of the stream's last entry.
 	stream, written, label string
 	emitter                int
 }
@@ -65,6 +66,7 @@ type run struct {
 	mark                   int    // the start that has made it a child
 	children               string // those that run: see nameOfChild
 	payload                step   // of a debounce or a workflow
+	spawned                string // the ids of all its children
 	awaits                 deed   // what a workflow does after its step, once it has come to that
 	cancelledIn            int    // the step, if a workflow was cancelled and waits for its child
 }
@@ -142,8 +144,7 @@ type caller struct {
 	n, event int
 	isCall   bool
 	answer   string
-	run      string // the id of the run that has called, which has to hear of a lost call once it is resumed
-	resumed  bool
+	run      string // the id of the run that has called
 }
 
 func (w *world) clone() *world {
@@ -224,7 +225,12 @@ func (w *world) describe() (text string) {
 	for i := range w.executions {
 		x := &w.executions[i]
 		v := view{status: x.status, outcome: x.outcome, state: x.state, handler: x.handler, ran: x.ran}
-		v.stream, v.written, v.published, v.label = strings.Fields(x.stream), x.written, x.written, x.label
+		v.written, v.published, v.label = x.written, x.written, x.label
+		for entry := range strings.FieldsSeq(x.stream) {
+			if name, _, _ := strings.Cut(entry, "@"); !slices.Contains(v.stream, name) {
+				v.stream = append(v.stream, name)
+			}
+		}
 		if w.emits && w.isOver(x) {
 			v.stream = append(v.stream, "end")
 		}

@@ -64,11 +64,29 @@ var lifecycleFaults = []fault{
 	{"a debounced payload waits for a failing one", "../debounce.go", "s.to.Postpone(", "s.After("},
 }
 
+// featureFaults are in what handlers, jobs and runs can do. Package model has to find them too.
+var featureFaults = []fault{
+	{"a run gets no reply", "handlers/executor.go", "replies.Forward(&t.Next, t.events)", "_ = replies.Forward"},
+	{"a job that a run has called is parked", "handlers/others.go", "return called && t.Def.Job", "return called && false"},
+	{"a parent cancels others at its child's id", "handlers/verdicts.go", "!record.Cancels(&e.Event, parent) {", "false && !record.Cancels(&e.Event, parent) {"},
+	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},
+	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Show(value)", "_ = value; return nil"},
+	{"a question that is too late is too early", "../flow/answer.go", "m.log.named[runlog.Name(runlog.Answer, name, 1)] == nil", "true"},
+	{"what code sends carries no values", "effects/step.go", "record.SetValues(&e, record.ValuesOf(&s.Event))", ""},
+	{"the attempts in a stream look alike", "invoke/emit.go", "s.attempt = stream.NewToken()", `s.attempt = "same"`},
+	{"a follower misses that its stream is gone", "stream/sql.go", "*p = page{gap: true}", "*p = page{}"},
+	{"a unique job leaves its last duplicate", "handlers/unique.go", "s.Commit.Take(d)", ""},
+	{"a run that continues is not woken", "../flow/continue.go", "Wake: time.Now().UnixMicro()", "Wake: 0 * time.Now().UnixMicro()"},
+	{"an erasure leaves children", "erasure/survey.go", "err = s.findChildren(ctx, some)", ""},
+	{"Check takes Show for a fault", "../flow/check.go", "Show(json.RawMessage) error { return nil }", "Show(json.RawMessage) error { return errNoWorkflow }"},
+}
+
 // Without -mutate this only checks that the faults still fit the code.
 func TestFaultsAreFound(t *testing.T) {
 	plant(t, faults, "-run", "TestSeeds", ".", "-seeds", "5000", "-failures", "1")
 	plant(t, stormFaults, "-run", "TestJobsInAStorm//rqlitetest", "-failfast", "../jobstest", "-seeds", "20")
 	plant(t, lifecycleFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
+	plant(t, featureFaults, "-run", "TestSeeds", "../model", "-seeds", "1000", "-failures", "1", "-shrink=false")
 }
 
 // plant expects go test with args to name a failing seed or case for each fault.

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // A child learns of its parent from its first event. This file sees to it that the parent hears of
@@ -32,7 +33,9 @@ func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
 // conflict if the execution has not finished, or an event waits that begins its next run.
 func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) error {
 	x, err := o.Store.Load(ctx, it.ID).Await(ctx)
-	if err == nil && onlyOver {
+	if err == nil && effects.HasChildrenToCancel(x) && record.CancelledUpTo.In(x) {
+		return fmt.Errorf("a worker has yet to cancel some of its children: %w: %w", store.ErrConflict, engine.ErrNotApplied)
+	} else if err == nil && onlyOver {
 		if over, err := o.isOver(ctx, x); !over {
 			return cmp.Or[error](err, &store.ConflictError{ID: it.ID, Expected: it.Version, Found: x.Version})
 		}

@@ -79,7 +79,7 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		if out.Err != nil || out.Suspended {
 			break
 		}
-		t.events = append(t.events, e)
+		t.events = events[: i+1 : i+1]
 		t.Next.Take(e)
 		t.tracer.end()
 	}

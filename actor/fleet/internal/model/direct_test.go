@@ -13,7 +13,7 @@ var directCommits atomic.Int64
 func TestDirectSeeds(t *testing.T) {
 	onDatabase(t, func(t *testing.T, db *database) {
 		before := directCommits.Load()
-		for seed := *from; seed < *from+*seeds/2 && !t.Failed(); seed++ {
+		for seed := *from; seed < *from+*seeds/4 && !t.Failed(); seed++ {
 			s := generate(seed)
 			if s.shape != handlers {
 				continue

@@ -168,6 +168,7 @@ func (x *execution) replay(mend, reuse bool) {
 }
 
 func (w *world) discard(x *execution, e event) {
+	stored := x.status != ""
 	if x.startsChild(e) && !x.finished() && !(w.chosen && x.begun) {
 		x.status = cmp.Or(x.status, running) // it is stored with its end, so its stream stays
 		x.adopt(e)
@@ -181,7 +182,9 @@ func (w *world) discard(x *execution, e event) {
 	case w.claims(x, e):
 		w.decline(x, e, cancelled, "discarded")
 	case x.startsChild(e) && !x.finished():
-		x.interrupt()
+		if x.interrupt(); stored {
+			x.hurry()
+		}
 		w.end(x, cancelled, "discarded")
 	case e.kind == tick:
 		w.nextTick(x, e, e.set)

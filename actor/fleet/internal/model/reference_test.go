@@ -91,6 +91,9 @@ func (w *world) moves(x *execution) (moves []move) {
 		} else if e.withdrawn || e.kind != sent && x.finished() {
 			moves = append(moves, move{(*world).deliver, true})
 		}
+		if i := slices.IndexFunc(x.events, func(o event) bool { return o.kind == retryStep && o.place == ready && o.turn > 0 }); i >= 0 && e.kind == sent {
+			must(func(_ *world, x *execution) { x.events[i].turn = 0 }) // any turn executes a step that is due
+		}
 		if e.note && e.do == fatal && x.awaits == listen && !e.yields { // later questions may be decided before it is parked
 			must(func(w *world, x *execution) { e := w.next(x); e.yields = true; x.join(e) })
 		}

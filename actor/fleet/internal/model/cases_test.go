@@ -149,6 +149,19 @@ var cases = map[string]script{
 		{verb: cancel, id: "a"},
 		{verb: wait},
 	}},
+	"a cancelled parent spares the job before its child": {rules{shape: workflow, child: job, chosen: true}, []step{
+		{verb: send, id: "c0", n: 1, do: flaky},
+		{verb: send, id: "a", n: 2, do: spawn, common: true},
+		{verb: cancel, id: "a"},
+		{verb: wait},
+	}},
+	"an erasure spares the jobs and entries of others at a child's id": {rules{shape: workflow, child: job, chosen: true, emits: true}, []step{
+		{verb: send, id: "c0", n: 1},
+		{verb: send, id: "a", n: 2, do: spawn, slow: true, common: true},
+		{verb: send, id: "c0", n: 3},
+		{verb: erase, id: "a"},
+		{verb: send, id: "a", n: 4},
+	}},
 	"a cancelled child does not take the place of another's event": {rules{shape: handlers, child: handlers, chosen: true}, []step{
 		{verb: send, id: "c0", n: 1, do: broken},
 		{verb: send, id: "a", n: 2, do: spawn, common: true},

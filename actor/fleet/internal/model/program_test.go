@@ -137,7 +137,7 @@ func (p *process) work(ctx context.Context, in payload, event, handler string, a
 	if err := emit(); err != nil && !errors.Is(err, store.ErrOutcomeUnknown) {
 		return err
 	}
-	if err := errors.Join(p.ask(ctx, in), p.visit(ctx, in.ID, handler, in.step().blocks())); err != nil {
+	if err := errors.Join(p.visit(ctx, in.ID, handler, in.step().blocks()), p.ask(ctx, in)); err != nil {
 		return err
 	}
 	_ = emit() // it is refused once the event is gone, or another's

@@ -63,6 +63,9 @@ func (w *world) moves(x *execution) (moves []move) {
 	if x.handler != "" {
 		if !x.slow && !w.frozen {
 			must((*world).complete)
+			if x.status == "" && x.emitter > 0 && len(x.events) > 1 && x.current() != nil && x.current().do == reject { // the next may emit before it is removed
+				must(func(w *world, x *execution) { x.emitter = 0; w.complete(x) })
+			}
 			if e := x.current(); x.void && e != nil && e.do == reject && e.verb == call && !e.exhausted { // that needs no commit
 				must(func(w *world, x *execution) { x.void = false; w.complete(x) })
 			}

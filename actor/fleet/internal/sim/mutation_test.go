@@ -86,7 +86,7 @@ func TestFaultsAreFound(t *testing.T) {
 	plant(t, faults, "-run", "TestSeeds", ".", "-seeds", "5000", "-failures", "1")
 	plant(t, stormFaults, "-run", "TestJobsInAStorm//rqlitetest", "-failfast", "../jobstest", "-seeds", "20")
 	plant(t, lifecycleFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
-	plant(t, featureFaults, "-run", "TestSeeds", "../model", "-seeds", "1000", "-failures", "1", "-shrink=false")
+	plant(t, featureFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
 }
 
 // plant expects go test with args to name a failing seed or case for each fault.

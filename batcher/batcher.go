@@ -150,6 +150,7 @@ type Batcher[T any] struct {
 
 	gateTimer *time.Timer
 	gateArmed bool
+	gateAt    time.Time // when it fires
 
 	timer *time.Timer // for Limit
 	armed bool

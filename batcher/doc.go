@@ -16,8 +16,8 @@
 //
 //   - An idle batcher sends at once. There is no fixed linger: while a batch is in
 //     flight the next one gathers. Another one goes beside it only if it is full
-//     or holds about as many items, so that a free slot does not make small
-//     batches. After a batch of several a worker may wait a moment for callers that
+//     or holds about as many items, and then after a quarter of the usual flight, so that a free
+//     slot does not make small batches. After a batch of several a worker may wait a moment for callers that
 //     come back: a quarter of the flight's time, and 5 ms, at most. A batch in flight
 //     that takes much longer than usual holds up nothing.
 //   - Small items do not wait behind megabytes of others. Those of which fewer than 64

@@ -190,6 +190,40 @@ func TestStuckFlightHoldsUpNobody(t *testing.T) {
 	}
 }
 
+// A burst takes two flights where they are slow, for a quarter of one's time. Where they are quick, nothing waits.
+func TestBurstDoesNotFillTheSlotsWithSmallBatches(t *testing.T) {
+	for usual, want := range map[time.Duration]string{
+		40 * time.Millisecond: "[1 at 0s 7 at 10ms]",
+		2 * time.Millisecond:  "[1 at 0s 1 at 0s 2 at 0s 3 at 0s]",
+	} {
+		bubble(t, func(t *testing.T) {
+			var start time.Time
+			flights := make(chan string, 10)
+			b := mustNew(t, Config[int]{InFlight: 4, Flush: func(_ context.Context, got batch) {
+				flights <- fmt.Sprint(len(got), " at ", time.Since(start))
+				pass(usual)
+			}})
+			mustSubmit(t, b, &ticket{})
+			<-flights
+			pass(2 * usual)
+			start = time.Now()
+			for range 8 {
+				mustSubmit(t, b, &ticket{})
+				synctest.Wait()
+			}
+			pass(usual / 2)
+			var got []string
+			for len(flights) > 0 {
+				got = append(got, <-flights)
+			}
+			if fmt.Sprint(got) != want {
+				t.Errorf("flights of %v: %v, want %s", usual, got, want)
+			}
+			mustClose(t, b)
+		})
+	}
+}
+
 // With slots to spare a steady load does not fall apart into small batches.
 func TestSteadyLoadMakesLargeBatches(t *testing.T) {
 	for _, inFlight := range []int{1, 2, 4, 8} {

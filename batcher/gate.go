@@ -11,6 +11,10 @@ import "time"
 // small ones: each request has a fixed cost, and splitting the same items over
 // more requests lowers the throughput of all.
 //
+// By that rule a burst would fill the slots with batches of 1, 1, 2 and 3 items. So
+// one that is not full also keeps a distance to the flight before it. That matters
+// most where many processes share a server, since its load makes flights slow.
+//
 // A flight that takes much longer than flights usually do may never end, and
 // does not count: what is queued behind it goes as if it were not there, as long
 // as there are free slots.
@@ -22,6 +26,12 @@ const (
 	lateFactor = 4
 	lateMin    = 10 * time.Millisecond
 	lateMax    = 200 * time.Millisecond
+)
+
+// The distance is this fraction of the usual duration. One below the resolution of timers is not kept.
+const (
+	distanceShare = 4
+	distanceMin   = time.Millisecond
 )
 
 func (b *Batcher[T]) full(kind int) bool {
@@ -40,17 +50,28 @@ func (b *Batcher[T]) sendable(kind int) bool {
 	case b.between > 0:
 		return false // whoever comes back from its batch takes it
 	}
-	counted, flights := 0, 0
+	counted := 0
+	var youngest, opens time.Time // opens: when the first of them becomes late
 	for _, f := range b.flights {
-		if f.class == kind && !f.late {
-			counted += len(f.batch)
-			flights++
+		if f.class != kind || f.late {
+			continue
 		}
+		if at := b.lateAt(f); counted == 0 || at.Before(opens) {
+			opens = at
+		}
+		if f.start.After(youngest) {
+			youngest = f.start
+		}
+		counted += len(f.batch)
 	}
-	if flights == 0 || queued >= counted-counted/4 {
-		return true
+	if queued >= counted-counted/4 {
+		distance := min(b.classes[kind].usual, lateMax) / distanceShare
+		if counted == 0 || distance < distanceMin || time.Since(youngest) >= distance {
+			return true
+		}
+		opens = youngest.Add(distance)
 	}
-	b.watchFlights()
+	b.lookAt(opens)
 	return false
 }
 
@@ -73,20 +94,13 @@ func (b *Batcher[T]) lateAt(f *flight[T]) time.Time {
 	return f.start.Add(max(lateFactor*usual, lateMin))
 }
 
-// watchFlights makes sure that a worker looks when the first flight that the gate counts
-// becomes late. There is always one when the gate is shut.
-func (b *Batcher[T]) watchFlights() {
-	if b.gateArmed {
+// lookAt makes sure that a worker looks at the gate by that time.
+func (b *Batcher[T]) lookAt(at time.Time) {
+	if b.gateArmed && !at.Before(b.gateAt) {
 		return
 	}
-	b.gateArmed = true
-	var first time.Time
-	for _, f := range b.flights {
-		if at := b.lateAt(f); !f.late && (first.IsZero() || at.Before(first)) {
-			first = at
-		}
-	}
-	d := time.Until(first)
+	b.gateArmed, b.gateAt = true, at
+	d := time.Until(at)
 	if b.gateTimer == nil {
 		b.gateTimer = time.AfterFunc(d, b.passLate)
 	} else {
@@ -94,7 +108,7 @@ func (b *Batcher[T]) watchFlights() {
 	}
 }
 
-// passLate marks the flights that have become late and lets the queue pass them.
+// passLate marks the flights that have become late and sends what the gate lets through now.
 func (b *Batcher[T]) passLate() {
 	b.mu.Lock()
 	defer b.mu.Unlock()

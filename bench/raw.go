@@ -88,7 +88,7 @@ func (h *hand) commits(o *op, n int) []engine.Statement {
 		if n := strings.Count(columns, ",") + 1; len(args) > 0 {
 			row := "(?" + strings.Repeat(",?", n-1) + ")"
 			rows := row + strings.Repeat(","+row, len(args)/n-1)
-			stmts = append(stmts, engine.Statement{SQL: "WITH w(" + columns + ") AS (VALUES " + rows + ") " + body, Args: args})
+			stmts = append(stmts, engine.Statement{SQL: "WITH w(" + columns + ") AS (VALUES " + rows + ") " + body, Args: args, Rows: len(args) / n})
 		}
 	}
 	const guard = " FROM w JOIN executions e ON e.id=w.id AND e.version=w.old WHERE true"

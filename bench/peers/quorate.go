@@ -1,38 +1,53 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/bench/internal/database"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// quorate is the fleet, with no option set but those that a field names.
+// quorate is the fleet, with one option at most.
 type quorate struct {
 	remote bool // the worker learns of events from the database
-	tuned  bool // rqlite's nodes are
+	option
 }
 
+// option is one that is off by default. Its text is for the report.
+type option string
+
+const (
+	tuned        option = "client.WithNodeTuning"
+	noRecord     option = "fleet.WithoutRecord, so a finished job leaves nothing, where River keeps its row"
+	sharedCommit option = "flow.WithSharedCommit, so a crash repeats all five steps"
+	direct       option = "fleet.WithDirectCalls, so the handler runs before the call is stored"
+)
+
 func (s quorate) queueSettings() string {
-	switch {
-	case s.remote:
-		return "defaults; sent through a second store, as by another process"
-	case s.tuned:
-		return "client.WithNodeTuning"
+	text := string(cmp.Or(s.option, "defaults"))
+	if s.remote {
+		text += "; sent through a second store, as by another process"
 	}
-	return "defaults"
+	return text
+}
+
+// forFleet returns nil, which is skipped, unless the option is one of a definition.
+func (o option) forFleet() fleet.Option {
+	return map[option]fleet.Option{noRecord: fleet.WithoutRecord(), sharedCommit: flow.WithSharedCommit(), direct: fleet.WithDirectCalls()}[o]
 }
 
 // fleets are the one that works and the one that sends, which are the same unless the sender is remote.
 type fleets struct{ worker, sender *fleet.Fleet }
 
 func (s quorate) open(ctx context.Context, db *database.Database) (f fleets, err error) {
-	db.Tuned = s.tuned
+	db.Tuned = s.option == tuned
 	source := func(ctx context.Context) (engine.Engine, error) { return db.Open(ctx, 0) }
 	f.worker, err = fleet.Open(ctx, source)
 	if f.sender = f.worker; err == nil && s.remote {

@@ -22,7 +22,7 @@ func (s quorate) openObjects(ctx context.Context, db *database.Database) (object
 	method := fleet.OnCall(counters, "add", func(_ context.Context, s *fleet.Step[counter], n int) (int, error) {
 		s.State = s.State.add(n)
 		return s.State.N, nil
-	})
+	}, s.forFleet())
 	if s.remote {
 		method = fleet.NewMethod[int, int](f.sender, "counter", "add")
 	}

@@ -14,6 +14,7 @@ type fleetJobs struct {
 	fleets
 	job  *fleet.Method[event, struct{}]
 	sent atomic.Int64
+	kept bool // finished jobs are
 }
 
 func (s quorate) jobSettings() string { return s.queueSettings() + "; fleet.Job with ids from NewID" }
@@ -23,10 +24,10 @@ func (s quorate) openJobs(ctx context.Context, db *database.Database, h *handler
 	if err != nil {
 		return nil, err
 	}
-	return &fleetJobs{fleets: f, job: fleet.Job(f.worker, "job", func(_ context.Context, e event) (struct{}, error) {
+	return &fleetJobs{fleets: f, kept: s.option != noRecord, job: fleet.Job(f.worker, "job", func(_ context.Context, e event) (struct{}, error) {
 		h.handle(e, state{})
 		return struct{}{}, nil
-	})}, nil
+	}, s.forFleet())}, nil
 }
 
 func (q *fleetJobs) enqueue(ctx context.Context, batch []event) error {
@@ -41,7 +42,11 @@ func (q *fleetJobs) enqueue(ctx context.Context, batch []event) error {
 
 func (q *fleetJobs) verify(ctx context.Context, _ []string) error {
 	done, err := q.number(ctx, "SELECT count(*) FROM executions WHERE definition_id='job' AND quorate_list='DONE'")
-	if want := int(q.sent.Load()); err == nil && done != want {
+	want := 0
+	if q.kept {
+		want = int(q.sent.Load())
+	}
+	if err == nil && done != want {
 		err = fmt.Errorf("verifying: %d jobs are stored as done, not %d", done, want)
 	}
 	return err

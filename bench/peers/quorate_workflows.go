@@ -25,9 +25,10 @@ func (s quorate) openRunner(ctx context.Context, db *database.Database, step ste
 	if err != nil {
 		return nil, err
 	}
+	opt := s.forFleet()
 	workflow := flow.Define(f.worker, "order", func(r *flow.Run, n int) (int, error) {
 		for _, name := range stepNames {
-			out, err := flow.Do(r, name, func(context.Context, string) (output, error) { return step(n), nil })
+			out, err := flow.Do(r, name, func(context.Context, string) (output, error) { return step(n), nil }, opt)
 			if err != nil {
 				return 0, err
 			}

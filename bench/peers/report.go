@@ -71,7 +71,7 @@ func (r *row) cell(column string) string {
 
 func writeTable(w io.Writer, l *load, rows []*row) {
 	line := func(engine, system string, cell func(column string) string) {
-		fmt.Fprintf(w, "| %-8s | %-14s |", engine, system)
+		fmt.Fprintf(w, "| %-8s | %-17s |", engine, system)
 		for _, column := range l.columns {
 			fmt.Fprintf(w, " %13s |", cell(column))
 		}

@@ -126,6 +126,9 @@ func (c calls) measure(ctx context.Context, j job) (_ figures, err error) {
 		return nil, err
 	}
 	return result, inParallel(ctx, someCallers, len(turns), func(ctx context.Context, caller int) error {
+		if turns[caller] == 0 {
+			return nil // a short run has fewer callers
+		}
 		got, err := o.stored(ctx, scatter(caller*each))
 		if want := (turns[caller] + each - 1) / each; err == nil && got != want {
 			err = fmt.Errorf("verifying: an object has stored %d of %d calls", got, want)

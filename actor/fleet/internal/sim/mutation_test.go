@@ -77,7 +77,7 @@ var featureFaults = []fault{
 	{"a follower misses that its stream is gone", "stream/sql.go", "*p = page{gap: true}", "*p = page{}"},
 	{"a unique job leaves its last duplicate", "handlers/unique.go", "s.Commit.Take(d)", ""},
 	{"a run that continues is not woken", "../flow/continue.go", "Wake: time.Now().UnixMicro()", "Wake: 0 * time.Now().UnixMicro()"},
-	{"an erasure leaves children", "erasure/survey.go", "err = s.findChildren(ctx, some)", ""},
+	{"an erasure leaves children", "erasure/sql.go", "v.whole, v.listed = true, true", "_ = v"},
 	{"Check takes Show for a fault", "../flow/check.go", "Show(json.RawMessage) error { return nil }", "Show(json.RawMessage) error { return errNoWorkflow }"},
 }
 

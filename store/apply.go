@@ -388,6 +388,9 @@ func (a *applying) judge(batch []*Write, refusal error) {
 			a.reportUnknown(w, UnknownError{Found: row.version, Seen: true}, errors.Join(refusal, row.back))
 		case row.back != nil:
 			a.report(int(w.at), row.back)
+		case v == verdictUnclear && row.version > w.rows.Base && w.rows.IsAhead() && plan.MayBeRepeated(&a.s.traits):
+			// A first copy may have won, and no event is gone that would keep the step from being made again.
+			a.reportUnknown(w, UnknownError{Found: row.version, Seen: true}, refusal)
 		case v == verdictLost, gone, refusal == nil && !w.rows.Uncertain:
 			// A definite answer that the compare-and-swap was lost stays one, whatever
 			// the row says by now.

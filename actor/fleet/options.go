@@ -202,11 +202,11 @@ func WithTimeout(d time.Duration) Option {
 
 // WithDirectCalls promises that a handler and its middleware have no effect but their step. Then a [Method.Call]
 // without [Once] takes one commit instead of two, if the caller's process has the execution in memory and nothing
-// waits for it. Such a call is handled before it is stored, and keeps its order. For [OnCall]. What you give up:
-//   - The handler may run for a call that is never stored, and so never repeated, if its process dies.
+// waits for it. It is handled before it is stored, in order. For [OnCall]. What you give up:
+//   - If its process dies, the call may be lost although its handler ran. Conflicts on rqlite may leave its outcome unknown.
 //   - A run that fails, conflicts, takes over a second, or uses checkpoints or [Emit] is thrown away. It is no attempt,
-//     though the [Observer] sees it, and the call goes through the inbox. Later sends of this process to that execution wait for this.
-//   - Operators see neither the call nor its reply, and [Fleet.Cancel] of this process does not overtake it.
+//     though the [Observer] sees it, and the call goes through the inbox. This process's later sends and Cancel for that id wait.
+//   - Operators see neither call nor reply. After their Terminate or Erase it may begin the id anew.
 func WithDirectCalls() Option {
 	return func(o *options) { o.at(ofHandler, "WithDirectCalls", true); o.direct = true }
 }

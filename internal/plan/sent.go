@@ -36,6 +36,11 @@ func LeavesTokens(traits *engine.Traits) bool {
 	return traits.Dialect != engine.SQLite || traits.RowsPerStatement > 1
 }
 
+// MayBeRepeated reports whether a request may arrive twice unknown to its sender, as one over HTTP may.
+func MayBeRepeated(traits *engine.Traits) bool {
+	return traits.Dialect == engine.SQLite && LeavesTokens(traits)
+}
+
 // Share lets the events of a batch share a token that were not sent before.
 func Share(batch []*Write) {
 	var first *Write

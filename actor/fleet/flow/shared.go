@@ -12,8 +12,8 @@ import (
 // WithSharedCommit lets a cheap step begin without a commit before it. Such steps in a row are stored together: before
 // the next step without the option, with the run's next wait or its end, and after 100 ms at the latest. For [Do] and [Go].
 //
-// It gives up that a step which has returned never runs again. After a crash, a lost lease, [fleet.Fleet.Suspend] or a commit
-// that is refused, all that were not stored run again, with the same keys. They may return other results then, so one may have
+// It gives up that a step which has returned never runs again. After a crash, a lost lease, [fleet.Fleet.Suspend], Resume or a
+// refused commit, all that were not stored run again, with the same keys. They may return other results then, so one may have
 // acted on a result that the run never keeps. For those 100 ms they may also begin although the run was suspended or
 // terminated, and a run that begins with them is still queued.
 //

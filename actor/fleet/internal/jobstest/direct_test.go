@@ -14,6 +14,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/bubble"
 	"github.com/quorate/quorate/actor/fleet/internal/harness"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -329,6 +330,38 @@ func TestDirectCallLosesItsResponse(t *testing.T) {
 			t.Fatalf("the commit was applied although the call went through the inbox: %v, %v", state, err)
 		}
 		wantCallError(t, call, fleet.ErrNoReply, engine.Unknown)
+	})
+}
+
+// A proxy before rqlite repeats the request, and answers with what became of the second copy.
+func TestDirectCallIsSentTwice(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx := t.Context()
+		eng, err := bubble.Troubled(ctx)
+		must(t, err)
+		t.Cleanup(func() { must(t, eng.Close()) })
+		k, other := openDesk(t, eng), open(t, eng)
+		for _, between := range []int{0, 2} { // commits of others
+			id := k.warm()
+			k.once(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+				answer := func() (results []engine.Result, err error) {
+					until(t, "an answer", func() bool { results, err = send(); return !errors.Is(err, engine.ErrUnavailable) })
+					return results, err
+				}
+				_, _ = answer()
+				for range between {
+					surely(t, func() error {
+						_, err := other.Store().Update(ctx, id, func(*store.Commit) error { return nil }).Await(ctx)
+						return err
+					})
+				}
+				return answer()
+			})
+			if _, err := awaitReply(t, k.call(id, 1)); err != nil && (between == 0 || !errors.Is(err, store.ErrOutcomeUnknown)) {
+				t.Errorf("with %d commits between: %v", between, err)
+			}
+			k.want(id, 0, 1)
+		}
 	})
 }
 

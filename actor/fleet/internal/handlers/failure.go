@@ -44,8 +44,22 @@ func (t *Executor) Parking(e *store.InboxEntry, f attempt.Failure) error {
 	}
 	if t.Def.Halt {
 		return t.halt(e, f.Err)
+	} else if t.Def.Restarts(t.State, e) {
+		return t.noteNextRun(e)
 	}
 	return t.keepParent(e)
+}
+
+// noteNextRun tells readers that a parked event is later than the finished run, where their times say the opposite:
+// it has waited behind that run.
+func (t *Executor) noteNextRun(e *store.InboxEntry) error {
+	if record.ParkedFrom.In(t.State) || !e.Event.CreatedTime.Before(t.State.CreatedAt) {
+		return nil
+	}
+	x := t.State.Clone()
+	record.KeepAsItIs(x)
+	record.ParkedFrom.Set(x, e.Seq)
+	return t.commitBeforeParking(&store.Commit{Execution: x}, "fleet: a parked job may be hidden by the result of the one before it")
 }
 
 // keepParent stores a child whose start is parked, so that it knows its parent if other events let it run.

@@ -63,9 +63,10 @@ func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execu
 	return x, nil
 }
 
-// IsSuperseded reports whether an event is parked, and a run has begun and finished under its id since it was sent.
+// IsSuperseded reports whether an event is parked, and a later run has begun and finished under its id.
 func IsSuperseded(x *store.Execution, e *store.InboxEntry) bool {
-	return e.Parked && x != nil && x.Status.Finished() && e.Event.CreatedTime.Truncate(time.Millisecond).Before(x.CreatedAt.Truncate(time.Millisecond))
+	return e.Parked && x != nil && x.Status.Finished() && !(record.ParkedFrom.In(x) && e.Seq >= record.ParkedFrom.Of(x)) &&
+		e.Event.CreatedTime.Truncate(time.Millisecond).Before(x.CreatedAt.Truncate(time.Millisecond))
 }
 
 // loadOf returns nil if nothing is stored.

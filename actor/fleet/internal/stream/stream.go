@@ -102,8 +102,8 @@ func decode[T any](id string, r row) (Entry[T], error) {
 			e.Attempt = jsontext.Unquote(text)
 		}
 	}
-	if err == nil && (data == "" || e.Attempt == "") {
-		err = errors.New("its data or its attempt is missing")
+	if err == nil && data == "" {
+		err = errors.New("it has no data")
 	}
 	if err != nil {
 		return e, &store.InvalidDataError{ID: id, Reason: fmt.Sprintf("entry %s of its stream: %v", e.Cursor, err)}

@@ -21,6 +21,9 @@ IN_NESTED = set -e; for module in $(NESTED); do ( \
 # Vet compiles what the packages import. For another system nobody runs that, so it need not be optimized.
 VET_SHIPPED = vet -gcflags='all=-N -l -dwarf=false' ./actor/... ./batcher/... ./client/... ./store/...
 
+# It mostly waits for servers, so it starts first instead of running alone in the end.
+SLOWEST = ./store/conformance
+
 .DEFAULT_GOAL := help
 
 .PHONY: help
@@ -39,7 +42,7 @@ test: ## Run go test ./... in every module, with the race detector if there is a
 		echo "note: QUORATE_POSTGRES_URL is not set, so tests on PostgreSQL are skipped; make test-postgres starts a server for them"; fi
 	@race=-race; if [ "$$($(GO) env CGO_ENABLED)" != 1 ]; then \
 		race=; echo "note: no C compiler, so the tests run without the race detector"; fi; \
-	set -x; $(GO) test $$race -timeout 30m $${race:+$(PLAIN_SQLITE)} ./...
+	set -x; $(GO) test $$race -timeout 30m $${race:+$(PLAIN_SQLITE)} $(SLOWEST) ./...
 	@$(call IN_NESTED,$(GO) test $$race $${race:+$(PLAIN_SQLITE)} ./...)
 
 .PHONY: test-postgres

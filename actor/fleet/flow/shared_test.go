@@ -208,7 +208,7 @@ func TestWhatACheapStepWritesTakesEffectOnce(t *testing.T) {
 			_, _ = cheap(r, "b", func(ctx context.Context, key string) (string, error) {
 				return key, errors.Join(s.undo(ctx, key), fleet.Exec(ctx, insert, "b"))
 			})
-			if !mended.Load() {
+			if !mended.Load() { //quoratevet:ignore stands for a deployment that mends the code
 				r.Exec("bad", insert, nil)
 			}
 			_, err := flow.Do(r, "c", func(ctx context.Context, key string) (string, error) {

@@ -20,6 +20,7 @@ type token struct {
 }
 
 // streams compares entries with plain events, for as many executions on one database. Each stream has a follower in this process.
+// The events are sent in two ways: in bulk, so that several of one execution share a commit, and each awaited, as an entry is.
 func streams(ctx context.Context, t *trial) error {
 	many, each := t.scaled(1000), t.scaled(100)
 	f, err := t.open(ctx, fleet.WithConcurrency(many))
@@ -28,7 +29,7 @@ func streams(ctx context.Context, t *trial) error {
 	}
 	handled := make(signals, many)
 	fleet.On(fleet.Define[counter](f, jobs), jobKind, func(_ context.Context, s *fleet.Step[counter], _ job) error {
-		if s.State.count(); s.State.N == each {
+		if s.State.count(); s.State.N%each == 0 {
 			handled.give()
 		}
 		return nil
@@ -44,20 +45,41 @@ func streams(ctx context.Context, t *trial) error {
 		return err
 	}
 
-	events, err := t.measure(ctx, func() error {
-		if err := sendJobs(ctx, f, many*each, many, 0); err != nil {
-			return err
+	handle := func(column string, send func() error) (span, error) {
+		s, err := t.measure(ctx, func() error {
+			if err := send(); err != nil {
+				return err
+			}
+			if err := handled.take(ctx, many); err != nil {
+				return err
+			}
+			return t.drain(ctx)
+		})
+		if err == nil {
+			t.column(column).cost(s, many*each)
 		}
-		if err := handled.take(ctx, many); err != nil {
-			return err
+		return s, err
+	}
+	events, err := handle("events", func() error { return sendJobs(ctx, f, many*each, many, 0) })
+	if err != nil {
+		return err
+	}
+	awaited, err := handle("awaited events", func() error {
+		var senders errgroup.Group
+		for i := range many {
+			senders.Go(func() (err error) {
+				for n := 0; n < each && err == nil; n++ {
+					_, err = f.Send(ctx, jobs, id(i), jobKind, job{}).Await(ctx)
+				}
+				return err
+			})
 		}
-		return t.drain(ctx)
+		return senders.Wait()
 	})
 	if err != nil {
 		return err
 	}
-	t.column("events").cost(events, many*each)
-	if err := t.verify(ctx, many*each); err != nil {
+	if err := t.verify(ctx, 2*many*each); err != nil {
 		return err
 	}
 
@@ -76,6 +98,7 @@ func streams(ctx context.Context, t *trial) error {
 	}
 	t.column(fmt.Sprint("streams=", many)).cost(entries, many*each)
 	t.column("ratio").quotient("per_s", events.took.Seconds(), entries.took.Seconds())
+	t.column("ratio to awaited").quotient("per_s", awaited.took.Seconds(), entries.took.Seconds())
 	return streamDelay(ctx, t, f, speak)
 }
 

@@ -44,7 +44,9 @@ func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 		}
 	})
 	for _, v := range some {
-		v.occupied = v.row != nil && s.covers(v.row.parent)
+		if v.occupied = v.row != nil && s.covers(v.row.parent); v.row != nil && !v.occupied && s.noted[v.id] == nil {
+			s.Log.Warn("fleet: another execution has the id of an erased child, so labels, a timeline, a journal, messages and children may stay there; erase that id to remove them", "execution", v.id)
+		}
 		if v.shared = v.shared || v.row != nil && !v.occupied; v.shared {
 			v.events = slices.DeleteFunc(v.events, func(e event) bool { return !s.covers(e.parent) && !(v.occupied && forRow[e.Seq]) })
 		}

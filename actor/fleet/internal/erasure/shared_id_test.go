@@ -3,6 +3,7 @@ package erasure_test
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -180,6 +181,42 @@ func TestParentsThatWaitAtAnErasedIDHearOfTheEnd(t *testing.T) {
 			if _, err := flow.Result(t.Context(), w, id); !errors.Is(err, flow.ErrCancelled) {
 				t.Error(err)
 			}
+		}
+	})
+}
+
+// lines is a log that drops what nobody has room for.
+type lines chan string
+
+func (l lines) Write(line []byte) (int, error) {
+	select {
+	case l <- string(line):
+	default:
+	}
+	return len(line), nil
+}
+
+func TestEraseSaysWhatMayStayAtAReusedID(t *testing.T) {
+	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
+		ctx, log := t.Context(), make(lines, 100)
+		f := open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+		job := fleet.Job(f, "job", func(ctx context.Context, name string) (string, error) { return name, fleet.Label(ctx, name, "yes") })
+		parent := flow.Define(f, "parent", func(r *flow.Run, at string) (string, error) { return flow.SpawnAs(r, "job", job, at, "alice").Await() })
+		run(t, f)
+		for _, at := range []string{"own", "reused"} {
+			_, err := parent.Call(ctx, "alice/"+at, at).Await(ctx)
+			must(t, err)
+		}
+		_, err := job.Call(ctx, "reused", "bob").Await(ctx)
+		must(t, err)
+		_, err = f.ErasePrefix(ctx, "alice/")
+		must(t, err)
+		var said string
+		for len(log) > 0 {
+			said += <-log
+		}
+		if !strings.Contains(said, "execution=reused") || strings.Contains(said, "execution=own") {
+			t.Errorf("the log has %q", said)
 		}
 	})
 }

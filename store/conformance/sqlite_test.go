@@ -41,6 +41,9 @@ func TestSQLiteMemory(t *testing.T) {
 	storetest.Run(t, storetest.Harness{Open: inMemory})
 }
 
-// The suite on a file is the example of package storetest, and runs there.
+func TestSQLiteFile(t *testing.T) {
+	t.Parallel()
+	storetest.Run(t, storetest.Harness{Open: inFile})
+}
 
 func BenchmarkSQLite(b *testing.B) { storetest.Benchmark(b, storetest.Harness{Open: inFile}) }

@@ -4,8 +4,13 @@ import (
 	"testing"
 
 	"go.uber.org/goleak"
+
+	"github.com/quorate/quorate/internal/testkit"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-func TestExample(t *testing.T) { testEngine(t) }
+func TestExample(t *testing.T) {
+	testkit.LongOnly(t) // package conformance runs the same suite, beside others that mostly wait
+	testEngine(t)
+}

@@ -35,14 +35,19 @@ func TestFirstEventThatComesToNothingLeavesNoExecution(t *testing.T) {
 				}
 			}
 		}
+		resume := func(id string) { // after a lost response the execution may be gone, so that nothing tells
+			if err := f.Resume(ctx, id); !errors.Is(err, store.ErrOutcomeUnknown) {
+				must(t, err)
+			}
+		}
 		call, _ := suspendBefore(t, f, add, "rejected")
-		must(t, f.Resume(ctx, "rejected"))
+		resume("rejected")
 		wantOverdrawn(t, call)
 		wantNothing("rejected")
 
 		_, seq := suspendBefore(t, f, add, "discarded")
 		surely(t, func() error { return f.Discard(ctx, seq) })
-		must(t, f.Resume(ctx, "discarded"))
+		resume("discarded")
 		wantNothing("discarded")
 
 		wantCallError(t, brittle.Call(ctx, "halted", 5), fleet.ErrParked, engine.Unknown)

@@ -44,14 +44,28 @@ func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 		}
 	})
 	for _, v := range some {
-		if v.occupied = v.row != nil && s.covers(v.row.parent); v.row != nil && !v.occupied && s.noted[v.id] == nil {
-			s.Log.Warn("fleet: another execution has the id of an erased child, so labels, a timeline, a journal, messages and children may stay there; erase that id to remove them", "execution", v.id)
-		}
+		v.occupied = v.row != nil && s.covers(v.row.parent)
 		if v.shared = v.shared || v.row != nil && !v.occupied; v.shared {
 			v.events = slices.DeleteFunc(v.events, func(e event) bool { return !s.covers(e.parent) && !(v.occupied && forRow[e.Seq]) })
 		}
 	}
 	return err
+}
+
+// warnOfReused names the ids at which another execution has replaced a child, since nothing tells what that has left there.
+func (s *survey) warnOfReused(ctx context.Context) error {
+	for some := range slices.Chunk(s.named, idsAtOnce) {
+		rows, err := s.readRows(ctx, some)
+		if err != nil {
+			return err
+		}
+		for id, row := range rows {
+			if !s.covers(row.parent) {
+				s.Log.Warn("fleet: another execution has the id of an erased child, whose labels, timeline, journal, messages and children may stay there; erase that id to remove them", "execution", id)
+			}
+		}
+	}
+	return nil
 }
 
 // vacate empties the child that is stored at a shared id. Deleting it would take the others' entries of the stream

@@ -42,8 +42,9 @@ type survey struct {
 	*Erasure
 	victims []*victim // parents before their children
 	byID    map[string]*victim
-	roots   int  // victims that the target covers
-	full    bool // more is left for the next pass
+	named   []string // the ids that parents have chosen for their children
+	roots   int      // victims that the target covers
+	full    bool     // more is left for the next pass
 }
 
 // maxRoots bounds the memory of a pass, and idsAtOnce its requests.
@@ -111,7 +112,7 @@ func (s *survey) take(ctx context.Context) ([]*victim, error) {
 			return nil, err
 		}
 	}
-	return ready, nil
+	return ready, s.warnOfReused(ctx)
 }
 
 func (s *survey) addScanned(e event) {
@@ -188,6 +189,8 @@ func (s *survey) claim(children ...string) {
 	for _, id := range children {
 		if len(id) == 32 && strings.Trim(id, "0123456789abcdef") == "" {
 			s.add(id)
+		} else if !s.Target.covers(id) {
+			s.named = append(s.named, id)
 		}
 	}
 }

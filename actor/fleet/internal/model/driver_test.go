@@ -37,6 +37,8 @@ type transaction struct {
 	step
 	epoch      int
 	statements []engine.Statement
+	// passed tells that a unique job was sent to its id since. The times of the sends order those two, and the model has none.
+	passed bool
 }
 
 type pendingCall struct {
@@ -244,7 +246,7 @@ func (d *driver) do(st step) (a action, happens bool) {
 	f, isUp := d.client, d.worker.stop != nil
 	switch st.verb {
 	case commit:
-		if len(d.open) == 0 || d.overlaps(d.open[0]) {
+		if len(d.open) == 0 || d.open[0].passed || d.overlaps(d.open[0]) {
 			return a, false
 		}
 		get(d.db.Exec(d.ctx, d.open[0].statements))
@@ -396,12 +398,15 @@ func (d *driver) send(st step) bool {
 	}
 	if d.isUnique(st) {
 		opts = append(opts, fleet.Unique())
+		for i := range d.open {
+			d.open[i].passed = d.open[i].passed || d.open[i].id == st.id
+		}
 	}
 	m, ctx := fleet.NewMethod[payload, any](d.client.Fleet, definition, kind), fleet.Carry(d.ctx, "event", name(st.n))
 	switch st.verb {
 	case begin:
 		statements := get(m.SendStatements(ctx, id, payloadOf(st), opts...))
-		d.open = append(d.open, transaction{st, d.epoch, statements})
+		d.open = append(d.open, transaction{st, d.epoch, statements, false})
 		return false
 	case call:
 		d.calls[st.id] = append(d.calls[st.id], pendingCall{st.n, m.Call(ctx, id, payloadOf(st), opts...)})

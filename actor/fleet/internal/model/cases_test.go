@@ -27,6 +27,15 @@ var cases = map[string]script{
 		{verb: cancel, id: "a"},
 		{verb: send, id: "a", n: 5},
 	}},
+	"a replayed job overtakes a suspended child, and is not taken for it": {rules{shape: handlers, child: job, chosen: true}, []step{
+		{verb: send, id: "a", n: 2, do: spawn, slow: true, in: 2},
+		{verb: send, id: "c2", n: 3, do: reject},
+		{verb: wait},
+		{verb: wait},
+		{verb: mend},
+		{verb: suspend, id: "c2"},
+		{verb: release},
+	}},
 	"a step that shares its commit is retried, suspended and cancelled": {rules{shape: workflow, child: job, reuse: true, shared: true}, []step{
 		{verb: call, id: "a", n: 1, do: flaky},
 		{verb: wait},

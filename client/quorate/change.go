@@ -183,7 +183,7 @@ func purge(c *call) error {
 	if total.N == 0 {
 		return c.noneChanged("There is no such execution to purge.")
 	}
-	if err := c.confirm(fmt.Sprintf("Permanently delete %s that finished before %s?", words.Number(total, "execution"), stamp(q.FinishedBefore))); err != nil {
+	if err := c.confirm(fmt.Sprintf("Permanently delete %s that finished before %s?", words.Number(total, "execution"), words.Stamp(q.FinishedBefore))); err != nil {
 		return err
 	}
 	c.beginChange(nil, nil)

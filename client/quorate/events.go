@@ -61,7 +61,7 @@ func (c *call) showFailed(first bool) error {
 	case c.by != "":
 		return c.showGroups(firstGroups(c, groups))
 	}
-	seqs := seqsOf(groups)
+	seqs := selection.Seqs(groups)
 	t := newTable("", " SEQ", "DEFINITION", "EXECUTION", "KIND", " WAITS SINCE", " FAILED", "LAST ERROR")
 	for part := range slices.Chunk(seqs[:min(c.limit, len(seqs))], eventsPerRequest) {
 		entries, err := c.Store().Inbox(c, store.InboxQuery{Parked: !c.retrying, Seqs: part, Limit: len(part)}).Await(c)
@@ -140,14 +140,6 @@ func entriesJSON(entries []store.InboxEntry) (out []any) {
 		}
 	}
 	return out
-}
-
-func seqsOf(groups []store.FailedGroup) (seqs []int64) {
-	for _, g := range groups {
-		seqs = append(seqs, g.Seqs...)
-	}
-	slices.Sort(seqs)
-	return seqs
 }
 
 func replay(c *call) error  { return c.eachFailed("To be handled again", c.Replay) }
@@ -236,6 +228,6 @@ func (c *call) selectedEvents() ([]int64, error) {
 		return nil, err
 	}
 	c.nameErrors(selection.EventTexts(groups))
-	seqs := seqsOf(groups)
+	seqs := selection.Seqs(groups)
 	return seqs, c.confirm(fmt.Sprintf("%s %s%s?", capitalize(c.name), number(len(seqs), "event"), c.rate.For(len(seqs))))
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -35,7 +34,7 @@ func status(c *call) error {
 			return err
 		}
 	} else {
-		resting, err := c.countResting(c)
+		resting, err := oncall.CountResting(c, c.Fleet)
 		if err != nil {
 			return err
 		}
@@ -45,11 +44,6 @@ func status(c *call) error {
 		return errAlarm
 	}
 	return nil
-}
-
-// countResting counts the executions that may wait for a message that never comes.
-func (c *call) countResting(ctx context.Context) (store.Count, error) {
-	return c.Count(ctx, store.ListQuery{NotMovedSince: time.Now().Add(-24 * time.Hour)})
 }
 
 func printStatus(out io.Writer, self string, all []fleet.Status, resting store.Count, late time.Duration) {
@@ -287,7 +281,7 @@ func show(c *call) error {
 	} else if x != nil {
 		fmt.Fprintf(c.out, "%s %s: %s", x.DefinitionID, line(id, idWidth), standing)
 		if !x.CreatedAt.IsZero() {
-			fmt.Fprintf(c.out, ", created %s (%s)", stamp(x.CreatedAt), words.Ago(x.CreatedAt))
+			fmt.Fprintf(c.out, ", created %s (%s)", words.Stamp(x.CreatedAt), words.Ago(x.CreatedAt))
 		}
 		fmt.Fprintf(c.out, ", %s\n", words.Number(store.Count{N: int(x.Version)}, "commit"))
 		if x.ParentID != "" {

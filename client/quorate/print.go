@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"time"
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
@@ -180,5 +179,3 @@ func number(n int, thing string) string { return words.Number(store.Count{N: n},
 func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
 
 func statusName(s store.Status) string { return cmp.Or(strings.ToLower(string(s)), "unreadable") }
-
-func stamp(t time.Time) string { return t.UTC().Format("2006-01-02 15:04:05 MST") }

@@ -13,11 +13,10 @@ import (
 
 // retryingRuns returns the runs with a step that is tried again, as far as the filters for events select them.
 func (c *call) retryingRuns() (runs []standing.Run, err error) {
-	s, names, limit := c.Store().Sync(), []string{c.definition}, max(searchedToShow, c.limit)
-	if c.definition == "" {
-		if names, err = standing.Definitions(c, s); err != nil {
-			return nil, err
-		}
+	s, limit := c.Store().Sync(), max(searchedToShow, c.limit)
+	names, err := standing.Definitions(c, s, c.definition)
+	if err != nil {
+		return nil, err
 	}
 	runs, more, err := standing.HeldUp(c, s, names, limit)
 	if more {

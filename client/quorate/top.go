@@ -12,6 +12,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/store"
 )
 
@@ -84,7 +85,7 @@ func (c *call) look(ctx context.Context) (l look, err error) {
 	if l.all, err = c.Status(ctx); err != nil {
 		return l, err
 	}
-	if l.resting, err = c.countResting(ctx); err != nil {
+	if l.resting, err = oncall.CountResting(ctx, c.Fleet); err != nil {
 		return l, err
 	}
 	l.sent, err = c.Store().Sync().Accepted(ctx)

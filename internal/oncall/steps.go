@@ -44,24 +44,25 @@ func (s Stand) Cells() []string {
 		words.Short(time.Since(s.Oldest)), words.Short(time.Since(s.Median)), s.Error}
 }
 
-const (
-	// SampleOfAll and SampleOfOne are how many runs of a workflow are read from each end, for all workflows and for one.
-	SampleOfAll, SampleOfOne = 1000, 5000
-	samplePage               = 500
-)
+// Sample returns how many runs of a workflow are read from each end, for all workflows or for one.
+func (q Query) Sample() int {
+	if q.Definition == "" {
+		return 1000
+	}
+	return 5000
+}
+
+const samplePage = 500
 
 // stands finds the runs that retry, hang or are parked by indexes, however many others there are. No index has the
 // step of a run that is well, since each step would have to write it. So of those it reads the ones that have stood longest,
 // and the ones that have moved last.
 func stands(ctx context.Context, s *store.Store, q Query) (all []Stand, err error) {
-	names, size := []string{q.Definition}, SampleOfOne
-	if q.Definition == "" {
-		size = SampleOfAll
-		if names, err = standing.Definitions(ctx, s); err != nil {
-			return nil, err
-		}
+	names, err := standing.Definitions(ctx, s, q.Definition)
+	if err != nil {
+		return nil, err
 	}
-	held, _, err := standing.HeldUp(ctx, s, names, size)
+	held, _, err := standing.HeldUp(ctx, s, names, q.Sample())
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +74,7 @@ func stands(ctx context.Context, s *store.Store, q Query) (all []Stand, err erro
 			}
 		}
 		for _, status := range []store.Status{store.StatusSuspended, store.StatusRunning} {
-			if err := t.sample(ctx, s, status, size); err != nil {
+			if err := t.sample(ctx, s, status, q.Sample()); err != nil {
 				return nil, err
 			}
 		}

@@ -1,6 +1,7 @@
 package oncall
 
 import (
+	"context"
 	"fmt"
 	"time"
 
@@ -10,6 +11,11 @@ import (
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
+
+// CountResting counts the executions that have not moved for a day. They may wait for a message that never comes.
+func CountResting(ctx context.Context, f *fleet.Fleet) (store.Count, error) {
+	return f.Count(ctx, store.ListQuery{NotMovedSince: time.Now().Add(-24 * time.Hour)})
+}
 
 // StateOf returns the state by which a filter finds the runs of a failing step.
 func StateOf(s fleet.FailingStep) record.StepState {

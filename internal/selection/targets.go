@@ -100,12 +100,7 @@ func (q Executions) withFailedEvents(ctx context.Context, f *fleet.Fleet) (found
 		if more = more || cut; err != nil {
 			return nil, false, err
 		}
-		var seqs []int64
-		for _, g := range groups {
-			seqs = append(seqs, g.Seqs...)
-		}
-		slices.Sort(seqs)
-		for part := range slices.Chunk(seqs, 250) {
+		for part := range slices.Chunk(Seqs(groups), 250) {
 			entries, err := f.Store().Inbox(ctx, store.InboxQuery{Parked: !retrying, Seqs: part, Limit: len(part)}).Await(ctx)
 			if err != nil {
 				return nil, false, err

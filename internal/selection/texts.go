@@ -53,5 +53,14 @@ func (t Texts) Frequent() []string {
 	return lines
 }
 
+// Seqs returns the events of some groups, in order.
+func Seqs(groups []store.FailedGroup) (seqs []int64) {
+	for _, g := range groups {
+		seqs = append(seqs, g.Seqs...)
+	}
+	slices.Sort(seqs)
+	return seqs
+}
+
 // ErrorFilter returns the filter that selects a group. An empty one would select every group.
 func ErrorFilter(g store.FailedGroup) string { return cmp.Or(g.Error, " ") }

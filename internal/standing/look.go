@@ -28,8 +28,11 @@ type Report struct {
 	Ended, Failed int
 }
 
-// Definitions returns those that have executions, by one look into an index for each.
-func Definitions(ctx context.Context, s *store.Store) (names []string, _ error) {
+// Definitions returns the one that a filter names, or else those that have executions, by one look into an index for each.
+func Definitions(ctx context.Context, s *store.Store, filter string) (names []string, _ error) {
+	if filter != "" {
+		return []string{filter}, nil
+	}
 	rows, err := query.Rows(ctx, s, "definitions", `WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM executions UNION ALL`+
 		` SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x<>''`)
 	for _, row := range rows {

@@ -65,6 +65,9 @@ func Ago(t time.Time) string {
 	return Short(time.Since(t)) + " ago"
 }
 
+// Stamp returns a time in UTC, to the second.
+func Stamp(t time.Time) string { return t.UTC().Format("2006-01-02 15:04:05 MST") }
+
 // Indent returns JSON in lines, its numbers and texts as they are written, and whether it was cut
 // after the given number of bytes. Lines of what is nested deeply would be thousands of times as long
 // as the JSON, so no more is made than is returned. What is no JSON is not changed.

@@ -1,7 +1,6 @@
 package monitor
 
 import (
-	"cmp"
 	"errors"
 	"net/http"
 	"net/url"
@@ -95,10 +94,8 @@ func (r *request) failedEvents(limit int) (seqs []int64, texts selection.Texts, 
 	}
 	q.Limit, q.ByText = limit, true
 	groups, more, err := r.h.fleet.Store().Sync().FailedEvents(r.Context(), q)
-	for _, g := range groups {
-		seqs = append(seqs, g.Seqs...)
-	}
-	slices.SortFunc(seqs, func(a, b int64) int { return cmp.Compare(b, a) })
+	seqs = selection.Seqs(groups)
+	slices.Reverse(seqs)
 	return seqs, selection.EventTexts(groups), more, err
 }
 

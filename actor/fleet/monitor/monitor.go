@@ -17,7 +17,6 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
@@ -296,5 +295,3 @@ func link(pairs ...any) template.URL {
 	}
 	return template.URL("?" + strings.ReplaceAll(v.Encode(), "+", "%20"))
 }
-
-func stamp(t time.Time) string { return t.UTC().Format("2006-01-02 15:04:05 MST") }

@@ -27,8 +27,6 @@ const (
 	mostErrors = 15
 	// mostFailingSteps is how many it lists of the steps and errors of one workflow.
 	mostFailingSteps = 5
-	// restAfter is how long an execution may stand still before the first view mentions it.
-	restAfter = 24 * time.Hour
 )
 
 // overview is the first view.
@@ -40,7 +38,7 @@ type overview struct {
 	MoreFailing   int
 	Stuck         []stuck
 	MoreSuspended bool
-	Resting       store.Count // executions that have not moved for restAfter
+	Resting       store.Count // executions that have not moved for a day
 	Cleanup       []oncall.Finding
 	Traffic       chart
 	Headline      string
@@ -132,7 +130,7 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 		return err
 	})
 	g.Go(func() (err error) {
-		o.Resting, err = h.fleet.Count(beside, store.ListQuery{NotMovedSince: o.at.Add(-restAfter)})
+		o.Resting, err = oncall.CountResting(beside, h.fleet)
 		return err
 	})
 	if err := g.Wait(); err != nil {

@@ -38,11 +38,9 @@ func (r *request) steps(w http.ResponseWriter) error {
 	if err := r.checkFilters([]string{"definition"}); err != nil {
 		return err
 	}
-	p := picture{About: oncall.Steps.About, Empty: oncall.Steps.Empty, Sample: oncall.SampleOfAll}
-	if r.Get("definition") != "" {
-		p.Sample = oncall.SampleOfOne
-	}
-	stands, _, err := oncall.Steps.Read(r.Context(), r.h.fleet.Store().Sync(), oncall.Query{Definition: r.Get("definition"), Limit: 1 << 30})
+	q := oncall.Query{Definition: r.Get("definition"), Limit: 1 << 30}
+	p := picture{About: oncall.Steps.About, Empty: oncall.Steps.Empty, Sample: q.Sample()}
+	stands, _, err := oncall.Steps.Read(r.Context(), r.h.fleet.Store().Sync(), q)
 	if err != nil {
 		return err
 	}

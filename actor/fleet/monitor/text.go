@@ -20,7 +20,7 @@ import (
 // functions are those of the templates.
 var functions = template.FuncMap{
 	"count": words.Count, "number": words.Number, "thousands": words.Thousands[int], "thousands64": words.Thousands[int64], "ago": words.Ago, "short": words.Short,
-	"link": link, "stamp": stamp, "version": func() string { return version },
+	"link": link, "stamp": words.Stamp, "version": func() string { return version },
 	"kind":       func(e store.InboxEntry) string { return words.Kind(&e) },
 	"lower":      func(s any) string { return strings.ToLower(fmt.Sprint(s)) },
 	"waitsSince": func(e store.InboxEntry) time.Time { return words.WaitsSince(&e) },

@@ -14,25 +14,19 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-func cancel(c *call) error    { return c.each(fleet.ActionCancel, "Asked to end") }
-func terminate(c *call) error { return c.each(fleet.ActionTerminate, "Terminated") }
-func suspend(c *call) error   { return c.each(fleet.ActionSuspend, "Suspended") }
-func resume(c *call) error    { return c.each(fleet.ActionResume, "Resumed") }
-func remove(c *call) error    { return c.each(fleet.ActionDelete, "Deleted") }
-func mend(c *call) error      { return c.each(fleet.ActionMend, "To be retried") }
-func restart(c *call) error   { return c.each(fleet.ActionRestart, "Restarted") }
-
-// each applies an action to the executions that were named, or to those that the filters select.
-func (c *call) each(a fleet.Action, done string) error {
-	switch {
-	case len(c.args) > 0 && c.filtered():
-		return usageError("give ids or filters, not both")
-	case len(c.args) > 0:
-		return c.eachNamed(a, done)
-	case c.filtered():
-		return c.eachSelected(a, done)
+// each returns the command that applies an action to the executions that were named, or to those that the filters select.
+func each(a fleet.Action, done string) func(*call) error {
+	return func(c *call) error {
+		switch {
+		case len(c.args) > 0 && c.filtered():
+			return usageError("give ids or filters, not both")
+		case len(c.args) > 0:
+			return c.eachNamed(a, done)
+		case c.filtered():
+			return c.eachSelected(a, done)
+		}
+		return usagef(`%s what? Give ids, filters, or -all: see "quorate help %s"`, a, a)
 	}
-	return usagef(`%s what? Give ids, filters, or -all: see "quorate help %s"`, a, a)
 }
 
 // eachNamed checks every id before it changes anything.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/words"
 )
@@ -70,21 +71,21 @@ var commands = []command{
 		more: "It lists those that were used recently, by group, with how many wait. A worker may hold\nmore permits than it uses."},
 	{name: "audit", does: "who changed what with the CLI or the web UI, and when", flags: "execution limit", run: showList(oncall.Audit),
 		more: "The CLI records you as $QUORATE_OPERATOR, or as user@host.\nThe log keeps the latest 1,000 changes, each with its first 100 ids; purge records no\nids. Refused commands leave no entry, nor do migrate, copy and backup. An entry is\nwritten after its change, so a killed process leaves none; only the web UI also logs\nwhen a change with a rate begins. If the write fails, you get a warning and the change\nstands."},
-	{name: "mend", args: "[ID...]", does: "retry whatever is stuck: parked, in backoff, hung, or failed at a step", flags: filters + " rate yes", max: many, writes: true, run: mend,
+	{name: "mend", args: "[ID...]", does: "retry whatever is stuck: parked, in backoff, hung, or failed at a step", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionMend, "To be retried"),
 		more: "What has succeeded does not run again, and idempotency keys stay. With filters it\ncounts only what can be mended; -error and -contains also match events and steps."},
-	{name: "restart", args: "[ID...]", does: "begin failed runs of workflows anew, with their input", flags: filters + " rate yes", max: many, writes: true, run: restart,
+	{name: "restart", args: "[ID...]", does: "begin failed runs of workflows anew, with their input", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionRestart, "Restarted"),
 		more: "They may have been compensated. All steps run again, with new idempotency keys."},
 	{name: "replay", args: "[SEQ...]", does: "retry parked events, or skip the backoff of retrying ones", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: replay},
 	{name: "retry", args: "[SEQ...]", does: "the same as replay", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: replay},
-	{name: "retry-step", args: "[ID...]", does: "continue the runs of workflows from the step that failed", flags: filters + " rate yes", max: many, writes: true, run: retryStep,
+	{name: "retry-step", args: "[ID...]", does: "continue the runs of workflows from the step that failed", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionRetryStep, "To be retried"),
 		more: "The step may be in backoff, or have parked or failed its run. Steps that have\nsucceeded do not run again. A run that was compensated cannot be retried."},
 	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: discard},
-	{name: "cancel", args: "[ID...]", does: "ask executions to end, and their children", flags: filters + " rate yes", max: many, writes: true, run: cancel},
-	{name: "terminate", args: "[ID...]", does: "end executions at once, without cleanup", flags: filters + " rate yes", max: many, writes: true, run: terminate,
+	{name: "cancel", args: "[ID...]", does: "ask executions to end, and their children", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionCancel, "Asked to end")},
+	{name: "terminate", args: "[ID...]", does: "end executions at once, without cleanup", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionTerminate, "Terminated"),
 		more: "By id, it also ends an execution during its first event, or one whose JSON is broken."},
-	{name: "suspend", args: "[ID...]", does: "hold the events and timers of executions", flags: filters + " rate yes", max: many, writes: true, run: suspend},
-	{name: "resume", args: "[ID...]", does: "continue suspended executions, and retry their failed events now", flags: filters + " rate yes", max: many, writes: true, run: resume},
-	{name: "delete", args: "[ID...]", does: "delete finished executions with their events and history", flags: filters + " rate yes", max: many, writes: true, run: remove,
+	{name: "suspend", args: "[ID...]", does: "hold the events and timers of executions", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionSuspend, "Suspended")},
+	{name: "resume", args: "[ID...]", does: "continue suspended executions, and retry their failed events now", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionResume, "Resumed")},
+	{name: "delete", args: "[ID...]", does: "delete finished executions with their events and history", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionDelete, "Deleted"),
 		more: "With -status queued, or by id, it deletes those that have not begun.\nBy id, it also deletes one whose JSON is broken. It asks first in both cases."},
 	{name: "purge", does: "delete old finished executions at a throttled rate: -finished 30d", flags: filters + " yes", writes: true, run: purge,
 		more: "Their parked events stay. It refuses -contains, -step and -state. It cannot separate\nerrors that differ only in a number, and refers you to delete where that matters."},

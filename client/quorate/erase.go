@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -59,11 +58,10 @@ func (c *call) describeErasure(targets []string, byPrefix bool) (string, error) 
 		return fmt.Sprintf("every id that begins with %q (%s so far)", c.prefix, words.Number(n, "stored execution")), err
 	}
 	for _, id := range targets {
-		var own error
 		if id == record.SettingsID {
-			own = usagef("%s holds the fleet's own settings", id)
+			return "", usagef("%s holds the fleet's own settings", id)
 		}
-		if err := cmp.Or(own, names.Check("id", id, 1300)); err != nil {
+		if err := names.Check("id", id, 1300); err != nil {
 			return "", err
 		}
 	}

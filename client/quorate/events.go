@@ -69,7 +69,7 @@ func (c *call) showFailed(first bool) error {
 			return err
 		}
 		if c.json {
-			if err := c.print(entriesJSON(entries)...); err != nil {
+			if err := printEach(c, entriesJSON(entries)); err != nil {
 				return err
 			}
 			continue

@@ -11,8 +11,6 @@ import (
 	"github.com/quorate/quorate/internal/selection"
 )
 
-func retryStep(c *call) error { return c.each(fleet.ActionRetryStep, "To be retried") }
-
 // suggest prints the command that lets an execution go on, if it needs one.
 func (c *call) suggest(id string, in *fleet.Inspection) error {
 	if x := in.Execution; in.Definition.Paused && (x == nil || !x.Status.Finished() || in.Restarts()) {

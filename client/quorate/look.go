@@ -25,10 +25,7 @@ func status(c *call) error {
 	if err != nil {
 		return err
 	}
-	late := false
-	for i := range all {
-		late = late || c.late > 0 && all[i].Late() > c.late
-	}
+	late := c.late > 0 && slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Late() > c.late })
 	if c.json {
 		if err := printEach(c, all); err != nil {
 			return err
@@ -283,7 +280,7 @@ func show(c *call) error {
 		if !x.CreatedAt.IsZero() {
 			fmt.Fprintf(c.out, ", created %s (%s)", words.Stamp(x.CreatedAt), words.Ago(x.CreatedAt))
 		}
-		fmt.Fprintf(c.out, ", %s\n", words.Number(store.Count{N: int(x.Version)}, "commit"))
+		fmt.Fprintf(c.out, ", %s\n", number(int(x.Version), "commit"))
 		if x.ParentID != "" {
 			fmt.Fprintf(c.out, "Its parent: %s show %s\n", c.self, argument(x.ParentID))
 		}
@@ -298,16 +295,10 @@ func show(c *call) error {
 	if len(in.Waiting) > 0 {
 		fmt.Fprintln(c.out, "\nWaiting")
 		t := newTable("  ", " SEQ", "KIND", "DUE", " FAILED", "NEXT TRY", "LAST ERROR")
-		for i, e := range in.Waiting {
-			if i == 50 {
-				break
-			}
-			due, next := "now", "-"
-			if !e.At.IsZero() && e.At.After(time.Now()) {
+		for _, e := range in.Waiting[:min(len(in.Waiting), 50)] {
+			due, next := "now", words.Ago(e.RetryAt)
+			if e.At.After(time.Now()) {
 				due = words.Ago(e.At)
-			}
-			if !e.RetryAt.IsZero() {
-				next = words.Ago(e.RetryAt)
 			}
 			if e.Parked {
 				do := " replay "

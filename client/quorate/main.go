@@ -144,7 +144,7 @@ func (c *call) run(args []string) error {
 		return errWhichDatabase
 	}
 	c.progress.show("connecting")
-	if err := c.open(c.db, k.writes || c.change); err != nil {
+	if err := c.open(k.writes || c.change); err != nil {
 		return err
 	}
 	c.progress.show("%s", k.name)
@@ -157,12 +157,10 @@ func complain(to io.Writer, self string, err error) int {
 		return 0
 	}
 	code, next := exitFailed, ""
-	var usage usageError
-	var missing *store.NotFoundError
 	switch {
 	case errors.Is(err, errAlarm):
 		return exitAlarm // it was printed
-	case errors.As(err, &usage):
+	case errors.As(err, new(usageError)):
 		code = exitUsage
 	case errors.Is(err, errUnconfirmed):
 		code = exitUnconfirmed
@@ -170,7 +168,7 @@ func complain(to io.Writer, self string, err error) int {
 		code, next = exitMissing, "check the path; a fleet makes the file when it starts for the first time"
 	case errors.Is(err, fs.ErrExist):
 		next = "give a new name: no file is replaced"
-	case errors.As(err, &missing):
+	case errors.As(err, new(*store.NotFoundError)):
 		code, next = exitMissing, "find its id with: "+self+" list"
 	case errors.Is(err, migration.ErrInUse):
 		next = "see to what it names, and run it again"

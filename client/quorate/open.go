@@ -18,18 +18,18 @@ import (
 func noDatabase(db string) error { return fmt.Errorf("%w at %s", errNoDatabase, withoutPassword(db)) }
 
 // open opens the database. A command that only reads needs no right to write.
-func (c *call) open(db string, writes bool) error {
+func (c *call) open(writes bool) error {
 	a := reading
 	if writes {
 		a = writing
 	}
-	source, err := sourceOf(db, a)
+	source, err := sourceOf(c.db, a)
 	if err != nil {
 		return err
 	}
 	err = c.openSource(source)
-	if named, _ := parseDatabase(db); named.file != "" && errors.Is(err, fs.ErrNotExist) { // a server's socket can be missing too
-		return noDatabase(db)
+	if named, _ := parseDatabase(c.db); named.file != "" && errors.Is(err, fs.ErrNotExist) { // a server's socket can be missing too
+		return noDatabase(c.db)
 	}
 	return err
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -12,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 )
@@ -120,16 +120,11 @@ func line(text string, n int) string {
 	return text
 }
 
-// print prints values as JSON, one a line.
-func (c *call) print(values ...any) error {
+// print prints a value as JSON, in one line.
+func (c *call) print(v any) error {
 	e := json.NewEncoder(escaped{c.out})
 	e.SetEscapeHTML(false)
-	for _, v := range values {
-		if err := e.Encode(v); err != nil {
-			return err
-		}
-	}
-	return nil
+	return e.Encode(v)
 }
 
 // done says what was done.
@@ -178,4 +173,4 @@ func number(n int, thing string) string { return words.Number(store.Count{N: n},
 
 func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
 
-func statusName(s store.Status) string { return cmp.Or(strings.ToLower(string(s)), "unreadable") }
+func statusName(s store.Status) string { return selection.Standing{Status: s}.String() }

@@ -10,45 +10,30 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// migrate creates or upgrades all tables.
+// migrate creates or upgrades all tables. With -down it returns them to the format of the previous release.
 func migrate(c *call) error {
 	if c.db == "" {
 		return errWhichDatabase
 	}
+	a, change, done := creating, store.Migrate, "The tables are up to date."
 	if c.down {
-		return migrateDown(c)
+		a, change, done = writing, store.MigrateDown, "Release "+migration.Previous+" can open the tables."
 	}
-	source, err := sourceOf(c.db, creating)
+	source, err := sourceOf(c.db, a)
 	if err != nil {
 		return err
 	}
 	eng, err := source(c)
-	if err != nil {
-		return err
-	}
-	if err := errors.Join(store.Migrate(c, eng), eng.Close()); err != nil {
-		return err
-	}
-	return c.done("The tables are up to date.")
-}
-
-// migrateDown returns all tables to the format of the previous release.
-func migrateDown(c *call) error {
-	source, err := sourceOf(c.db, writing)
-	if err != nil {
-		return err
-	}
-	eng, err := source(c)
-	if errors.Is(err, fs.ErrNotExist) {
+	if c.down && errors.Is(err, fs.ErrNotExist) {
 		return noDatabase(c.db)
 	}
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(store.MigrateDown(c, eng), eng.Close()); err != nil {
+	if err := errors.Join(change(c, eng), eng.Close()); err != nil {
 		return err
 	}
-	return c.done("Release " + migration.Previous + " can open the tables.")
+	return c.done("%s", done)
 }
 
 // printSchema prints the SQL that creates all tables.

@@ -24,12 +24,9 @@ func send(c *call) error {
 		return usageError(`send needs DEFINITION ID KIND [JSON], or filters and KIND [JSON]: see "quorate help send"`)
 	}
 	definition, id, kind := c.args[0], c.args[1], c.args[2]
-	var data store.Object
-	if len(c.args) == 4 {
-		var err error
-		if data, err = c.eventData(c.args[3]); err != nil {
-			return err
-		}
+	data, err := c.eventData(c.args[3:])
+	if err != nil {
+		return err
 	}
 	if err := c.checkReceiver(definition, id); err != nil {
 		return err
@@ -49,16 +46,12 @@ func sendToSelected(c *call) error {
 		return usageError("with filters, send takes KIND [JSON]")
 	case c.definition == "":
 		return usageError("with filters, send needs -definition, since a kind of event belongs to one")
+	case len(c.args) == 2 && c.args[1] == "-" && !c.yes:
+		return usageError("standard input cannot bring both the data and your answer: add -yes")
 	}
-	var data store.Object
-	if len(c.args) == 2 {
-		if c.args[1] == "-" && !c.yes {
-			return usageError("standard input cannot bring both the data and your answer: add -yes")
-		}
-		var err error
-		if data, err = c.eventData(c.args[1]); err != nil {
-			return err
-		}
+	data, err := c.eventData(c.args[1:])
+	if err != nil {
+		return err
 	}
 	targets, err := c.query().Receivers(c, c.Fleet, many)
 	if err != nil {
@@ -72,8 +65,12 @@ func sendToSelected(c *call) error {
 // leave room for indentation.
 const maxInput = 64 << 20
 
-// eventData returns the JSON object in text, or for "-" the one on standard input.
-func (c *call) eventData(text string) (store.Object, error) {
+// eventData returns the JSON object in the argument behind the kind, if there is one, or for "-" the one on standard input.
+func (c *call) eventData(rest []string) (store.Object, error) {
+	if len(rest) == 0 {
+		return store.Object{}, nil
+	}
+	text := rest[0]
 	if text == "-" {
 		c.progress.hide()
 		// Windows tools write a byte order mark, and PowerShell writes UTF-16.

@@ -37,8 +37,10 @@ func top(c *call) error {
 		defer func() { _ = term.Restore(int(in.Fd()), before) }()
 		go untilQuit(in, stop) // a read of a terminal cannot be ended, so it lasts as long as the program
 	}
-	s.begin()
-	defer s.end()
+	if !s.dumb {
+		fmt.Fprint(out, "\x1b[?1049h\x1b[?25l") // its second screen, without a cursor
+		defer fmt.Fprint(out, "\x1b[?25h\x1b[?1049l")
+	}
 	var last, shown look
 	for next := time.NewTicker(topInterval); ; {
 		now, err := c.look(ctx)
@@ -133,18 +135,6 @@ type screen struct {
 	dumb bool // it knows no control sequences, so pictures follow each other
 }
 
-func (s *screen) begin() {
-	if !s.dumb {
-		fmt.Fprint(s.out, "\x1b[?1049h\x1b[?25l") // its second screen, without a cursor
-	}
-}
-
-func (s *screen) end() {
-	if !s.dumb {
-		fmt.Fprint(s.out, "\x1b[?25h\x1b[?1049l")
-	}
-}
-
 func (s *screen) draw(picture func(io.Writer)) {
 	var text bytes.Buffer
 	picture(visible{&text})
@@ -157,15 +147,9 @@ func (s *screen) draw(picture func(io.Writer)) {
 	if err != nil || width <= 0 || height <= 0 {
 		width, height = 80, 24
 	}
-	var out strings.Builder
-	out.WriteString("\x1b[H")
-	for i, l := range lines[:min(len(lines), height)] {
-		if i > 0 {
-			out.WriteString("\r\n")
-		}
-		out.WriteString(line(l, width))
-		out.WriteString("\x1b[K") // the rest of the line
+	lines = lines[:min(len(lines), height)]
+	for i, l := range lines {
+		lines[i] = line(l, width) + "\x1b[K" // erases the rest of the line
 	}
-	out.WriteString("\x1b[J") // and what is below
-	fmt.Fprint(s.out, out.String())
+	fmt.Fprint(s.out, "\x1b[H", strings.Join(lines, "\r\n"), "\x1b[J") // and what is below
 }

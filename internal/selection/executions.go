@@ -139,7 +139,7 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 	}
 	kept := page.Items[:0]
 	for _, it := range page.Items {
-		if !q.isAt(&it) {
+		if !q.selectsPosition(record.PositionOf(&it)) {
 			continue
 		}
 		text := it.Error
@@ -182,7 +182,7 @@ func (q Executions) stillSelects(listed *store.Summary, x *store.Execution) bool
 	if q.hasPosition() && at.Since.After(record.PositionOf(listed).Since) { // it has left, and come back in a loop
 		return false
 	}
-	return q.NotMovedSince.IsZero() && (q.Status == nil || slices.Contains(q.Status, x.Status)) && q.selectsPosition(at) &&
+	return q.NotMovedSince.IsZero() && q.allows(x.Status) && q.selectsPosition(at) &&
 		(q.Error == "" || store.ErrorGroup(q.Error) == store.ErrorGroup(x.Error) || q.seeksCauses() && record.Causes(x.Error) != nil) && q.keepsError(x.Error)
 }
 

@@ -48,21 +48,12 @@ func (q Executions) At(step string, state record.StepState) Executions {
 	case record.StepFailed:
 		statuses[0] = store.StatusFailed
 	}
-	if q.Status != nil {
-		statuses = slices.DeleteFunc(statuses, func(s store.Status) bool { return !slices.Contains(q.Status, s) })
-	}
+	statuses = slices.DeleteFunc(statuses, func(s store.Status) bool { return !q.allows(s) })
 	q.Status, q.onlyHeldUp = statuses, state.HoldsUp()
 	return q
 }
 
 func (q Executions) hasPosition() bool { return q.step != "" || q.state != "" }
-
-func (q Executions) isAt(it *store.Summary) bool {
-	if !q.hasPosition() {
-		return true
-	}
-	return q.selectsPosition(record.PositionOf(it))
-}
 
 func (q Executions) selectsPosition(p record.Position) bool {
 	return (q.step == "" || p.IsAt(q.step)) && (q.state == "" || q.state == p.State)

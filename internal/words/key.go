@@ -1,9 +1,6 @@
 package words
 
-import (
-	"fmt"
-	"strings"
-)
+import "strings"
 
 // Key shortens an idempotency key to the name of its step or checkpoint, or else to the end of its event's id.
 func Key(key string) string {
@@ -11,5 +8,5 @@ func Key(key string) string {
 		return name
 	}
 	runes := []rune(key)
-	return fmt.Sprint("event …", string(runes[max(0, len(runes)-6):]))
+	return "event …" + string(runes[max(0, len(runes)-6):])
 }

@@ -35,8 +35,6 @@ func Follow(path, id string, f *fleet.Fleet) Route {
 // eventSource is the result of a route that answers with server-sent events.
 type eventSource iter.Seq2[fleet.Entry[json.RawMessage], error]
 
-var errAnswered = errors.New("the response is written")
-
 // serveEvents returns when the stream, the client or the request's context has ended.
 func (c *Config) serveEvents(w http.ResponseWriter, r *http.Request, route Route, events eventSource) {
 	w.Header().Set("Content-Type", "text/event-stream")

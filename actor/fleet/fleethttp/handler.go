@@ -85,11 +85,8 @@ func (res *resource) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		refusal(http.StatusMethodNotAllowed, "the route has no such method").write(w)
 		return
 	}
-	text, err := res.config.serve(w, r, route)
-	if errors.Is(err, errAnswered) {
-		return
-	} else if err == nil {
-		respond(w, route.status, "application/json", text)
+	err := res.config.serve(w, r, route)
+	if err == nil {
 		return
 	}
 	p := problemOf(err)
@@ -102,34 +99,38 @@ func (res *resource) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.write(w)
 }
 
-// serve returns the body of a successful response.
-func (c *Config) serve(w http.ResponseWriter, r *http.Request, route Route) (string, error) {
+// serve writes the response, unless it returns an error.
+func (c *Config) serve(w http.ResponseWriter, r *http.Request, route Route) error {
 	id, err := route.execution(r)
 	if err != nil {
-		return "", err
+		return err
 	}
 	body, err := io.ReadAll(http.MaxBytesReader(w, cmp.Or[io.ReadCloser](r.Body, http.NoBody), c.MaxBody))
 	if _, large := errors.AsType[*http.MaxBytesError](err); large {
-		return "", refusal(http.StatusRequestEntityTooLarge, fmt.Sprintf("the body has more than %d bytes", c.MaxBody))
+		return refusal(http.StatusRequestEntityTooLarge, fmt.Sprintf("the body has more than %d bytes", c.MaxBody))
 	} else if err != nil {
-		return "", refusal(http.StatusBadRequest, "the body cannot be read")
+		return refusal(http.StatusBadRequest, "the body cannot be read")
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), c.Timeout)
 	defer cancel()
 	r = r.Clone(ctx)
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	if !c.Authorize(r, id) {
-		return "", refusal(http.StatusForbidden, "access is denied")
+		return refusal(http.StatusForbidden, "access is denied")
 	}
 	result, err := route.serve(ctx, request{id: id, header: r.Header, query: r.URL.RawQuery, body: body, allowUnknown: c.AllowUnknownFields})
 	if err != nil {
-		return "", err
+		return err
 	}
 	if events, ok := result.(eventSource); ok {
 		c.serveEvents(w, r, route, events)
-		return "", errAnswered
+		return nil
 	}
-	return strictjson.Marshal(result)
+	text, err := strictjson.Marshal(result)
+	if err == nil {
+		respond(w, route.status, "application/json", text)
+	}
+	return err
 }
 
 func respond(w http.ResponseWriter, status int, contentType, body string) {

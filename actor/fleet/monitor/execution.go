@@ -103,9 +103,7 @@ func (r *request) execution(w http.ResponseWriter) error {
 	v.MoreWaiting = max(0, len(in.Waiting)-mostWaiting)
 	v.Waiting = in.Waiting[:len(in.Waiting)-v.MoreWaiting]
 	v.flatten(in.Children, 0)
-	if values := record.ValuesFor(in.Execution, in.Waiting); len(values) > 0 {
-		v.Carried = r.visible(in.Definition.DefinitionID, values)
-	}
+	v.Carried = r.visible(in.Definition.DefinitionID, record.ValuesFor(in.Execution, in.Waiting))
 	v.Stream = r.stream(in.Definition.DefinitionID, in.Stream)
 	if x := in.Execution; x != nil {
 		data := r.h.data(r.Request, x.DefinitionID, x.Context.Raw())
@@ -117,9 +115,11 @@ func (r *request) execution(w http.ResponseWriter) error {
 		if v.Parents, err = r.parents(x); err != nil {
 			return err
 		}
-		if v.Labels, err = r.labels(x); err != nil {
+		labels, err := oncall.Labels(r.Context(), r.h.fleet.Store().Sync(), x.ID)
+		if err != nil {
 			return err
 		}
+		v.Labels = r.visible(x.DefinitionID, labels)
 		if err := r.readTimeline(v); err != nil {
 			return err
 		}

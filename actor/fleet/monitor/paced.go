@@ -2,6 +2,7 @@ package monitor
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"strconv"
 	"sync"
@@ -90,14 +91,10 @@ func (p *pacer) begin(what string, rate selection.Rate, do func(context.Context,
 	return nil
 }
 
-// stopped is why a change was ended early.
-type stopped string
-
-func (s stopped) Error() string { return string(s) }
-
-func (p *paced) end(why stopped) {
+// end ends a change early, and waits for that.
+func (p *paced) end(why string) {
 	if p != nil {
-		p.stop(why)
+		p.stop(errors.New(why))
 		<-p.ended
 	}
 }
@@ -131,7 +128,7 @@ func (r *request) beginPaced(w http.ResponseWriter, d *deed, t *target, rate sel
 // stopPaced ends the change that the form names, unless it has ended.
 func (r *request) stopPaced(w http.ResponseWriter) error {
 	if p := r.h.pacer.last(); p != nil && p.ID == r.Get("change") {
-		p.end(stopped("stopped by " + r.operator()))
+		p.end("stopped by " + r.operator())
 	}
 	return r.goTo(w, nil)
 }

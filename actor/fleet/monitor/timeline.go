@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"html/template"
+	"maps"
 
-	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/timeline"
 	"github.com/quorate/quorate/store"
 )
@@ -44,25 +44,15 @@ func (r *request) Payload(definition, data string) template.HTML {
 	return text
 }
 
-// labels returns those that WithData leaves as they are, since each becomes a link to its filter.
-func (r *request) labels(x *store.Execution) (map[string]string, error) {
-	labels, err := oncall.Labels(r.Context(), r.h.fleet.Store().Sync(), x.ID)
-	if err != nil || len(labels) == 0 {
-		return nil, err
-	}
-	return r.visible(x.DefinitionID, labels), nil
-}
-
-// visible removes the texts that may not be shown as they are.
+// visible returns the texts that WithData leaves as they are. A label may not be shown changed, since each becomes a link to its filter.
 func (r *request) visible(definition string, labels map[string]string) map[string]string {
+	if len(labels) == 0 {
+		return nil
+	}
 	encoded, _ := json.Marshal(labels) // strings always encode
 	var shown map[string]string
 	_ = json.Unmarshal([]byte(r.h.data(r.Request, definition, string(encoded))), &shown) // what does not decode stays hidden
-	for name, value := range labels {
-		if shown[name] != value {
-			delete(labels, name)
-		}
-	}
+	maps.DeleteFunc(labels, func(name, value string) bool { return shown[name] != value })
 	return labels
 }
 

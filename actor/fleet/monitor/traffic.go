@@ -74,7 +74,6 @@ type chart struct {
 	Width     int
 	Bars      []bar
 	Now, Most string // a second
-	Since     time.Duration
 	Known     bool
 }
 
@@ -86,7 +85,7 @@ type bar struct {
 func (t *traffic) chart() chart {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	c := chart{Width: trafficKept * 5, Known: len(t.bars) > 0, Since: time.Duration(len(t.bars)) * trafficInterval}
+	c := chart{Width: trafficKept * 5, Known: len(t.bars) > 0}
 	most, now := 0.0, 0.0
 	for _, rate := range t.bars {
 		most, now = max(most, rate), max(0, rate)

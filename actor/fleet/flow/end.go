@@ -70,6 +70,7 @@ func (m *machine) conclude() (finished bool, err error) {
 		return false, nil
 	}
 	if !r.concluded {
+		m.warnOfMissedResults()
 		if err := m.cancelOpen(); err != nil {
 			return false, err
 		}

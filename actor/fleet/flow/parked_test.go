@@ -1,6 +1,7 @@
 package flow_test
 
 import (
+	"cmp"
 	"context"
 	"sync/atomic"
 	"testing"
@@ -245,4 +246,38 @@ func TestFlowUndoBehindAnAddedStepSeesLaterResults(t *testing.T) {
 		wantRunError(t, w, "x", errSoldOut, "")
 		s.want(t, "a a#undo=a")
 	})
+}
+
+// The function returns before it has set the variable that an Undo above the added step reads.
+func TestFlowReportsAnUndoThatMissesStoredResults(t *testing.T) {
+	for _, c := range []struct{ after, logged string }{
+		{"~a !b a w", "compensation=a#undo step=a"},
+		{"~a ~b !b a w", "compensation=a#undo step=a"},
+		{"~a a !b w", ""},
+		{"!b ~a a w", ""}, // a dry run finds that Undo, and sets the variable
+	} {
+		inMemory(t, func(t *testing.T, eng engine.Engine) {
+			var log service
+			ids := []string{"x", "y"}
+			for i, words := range []string{"~a a w", c.after} {
+				f := open(t, eng, log.logTo())
+				w := new(script).define(f, func() string { return words })
+				stop := run(t, f)
+				for _, id := range ids {
+					if i == 0 {
+						startRun(t, w, id, "")
+					} else {
+						must(t, f.Resume(t.Context(), id))
+					}
+				}
+				time.Sleep(4 * time.Second)
+				stop()
+			}
+			for _, id := range ids {
+				if log.hasLogged("execution="+id+" "+cmp.Or(c.logged, "compensation=")) != (c.logged != "") {
+					t.Errorf("%s: for %s the log has %q", c.after, id, log.calls())
+				}
+			}
+		})
+	}
 }

@@ -99,3 +99,16 @@ func (m *machine) reopen(obstacles []*operation, undo *runlog.Entry) (reopened b
 	}
 	return reopened
 }
+
+// warnOfMissedResults names each run that compensates although its function has returned before a step that took effect.
+// Nothing tells whether a compensation reads what is set there, so parking would stop right programs. Nor can a dry
+// run stand in: its compensations would not see the function's error.
+func (m *machine) warnOfMissedResults() {
+	r := m.run
+	undo := slices.IndexFunc(r.undos, func(o *operation) bool { return o.run == r && o.Open() })
+	missed := slices.IndexFunc(m.log.entries, func(e *runlog.Entry) bool { return hasEffect(e) && r.declared[e.Name] == nil })
+	if undo >= 0 && missed >= 0 {
+		m.process.Log.Warn("flow: a run has returned before a step that it has stored, so its compensations read zero from variables that are set there; check what they have undone",
+			"definition", m.name, "execution", m.id, "compensation", r.undos[undo].Name, "step", m.log.entries[missed].Name)
+	}
+}

@@ -126,7 +126,13 @@ const AnyKind = "*"
 func Define[S any](f *Fleet, name string, opts ...Option) *Definition[S] {
 	o, err := f.options.with(ofDefinition, opts)
 	must("define "+name, err)
-	return &Definition[S]{f, f.define(f.newDefinition(name, o)), statejson.New(reflect.TypeFor[S]())}
+	codec, news := statejson.New(reflect.TypeFor[S]()), new(process.News)
+	codec.OnLoss = func(field string) {
+		if news.IsNews(field) {
+			f.options.log.Warn("fleet: a state's type drops stored digits or elements; widen it, or add a migration", "definition", name, "field", field)
+		}
+	}
+	return &Definition[S]{f, f.define(f.newDefinition(name, o)), codec}
 }
 
 // mustNotRun panics if something is defined that Run would not see. It is called with the lock held.

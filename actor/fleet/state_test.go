@@ -3,6 +3,7 @@ package fleet_test
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"math/big"
 	"strings"
 	"testing"
@@ -10,6 +11,8 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/harness"
+	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -135,6 +138,38 @@ func TestEventWaitsForAProgramThatKnowsTheState(t *testing.T) {
 					t.Errorf("%s, outcome %q", x.Context.Raw(), x.Outcome)
 				}
 			})
+		})
+	}
+}
+
+func TestTypeThatHoldsLessThanIsStoredIsReported(t *testing.T) {
+	type item struct {
+		Qty   int
+		ID    float64
+		Price float32
+		Sizes [1]int
+	}
+	for stored, field := range map[string]string{
+		`{"ID":9007199254740993}`:                            "Items.ID",
+		`{"Price":0.123456789}`:                              "Items.Price",
+		`{"Sizes":[1,2]}`:                                    "Items.Sizes",
+		`{"ID":0.10000000000000001,"Price":1.10,"Sizes":[]}`: "",
+	} {
+		onSQLite(t, func(t *testing.T, eng engine.Engine) {
+			var log testkit.Buffer
+			f := harness.Open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+			cartProgram(func(i *item) { i.Qty++ })(f)
+			harness.Run(t, f)
+			x := store.NewExecution("order")
+			x.ID, x.Status = "a", store.StatusRunning
+			must(t, x.Context.UnmarshalJSON([]byte(`{"Items":[`+stored+`]}`)))
+			_, err := f.Store().Save(t.Context(), x).Await(t.Context())
+			must(t, err)
+			send(t, f, "a", "go", nil)
+			time.Sleep(5 * time.Second)
+			if strings.Contains(log.String(), "definition=order field="+field) != (field != "") || len(inbox(t, f)) > 0 {
+				t.Errorf("%s: waiting are %v, and the log has %s", stored, inbox(t, f), log.String())
+			}
 		})
 	}
 }

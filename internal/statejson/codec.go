@@ -21,6 +21,10 @@ import (
 // Codec handles the states of one Go type. All texts are valid compact JSON, and all states are
 // pointers to that type. Apart from Retire its methods are safe for concurrent use.
 type Codec struct {
+	// OnLoss, if set, hears from Encode of each field that was decoded with fewer digits or elements than are stored.
+	// That is no error, since the type may have been narrowed on purpose.
+	OnLoss func(field string)
+
 	root    *jsontype.Type
 	retired map[member]bool
 }
@@ -103,6 +107,9 @@ func (c *Codec) merge(stored, next string) (string, error) {
 	root := place{t: c.root}
 	if err := checkSpellings(stored, root); err != nil {
 		return "", err
+	}
+	if c.OnLoss != nil {
+		findLosses(stored, root, c.OnLoss)
 	}
 	m := merger{written: make(map[*jsontype.Type]map[string]bool)}
 	merged, err := m.merge(stored, base, next, root)

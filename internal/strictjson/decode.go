@@ -74,7 +74,7 @@ func restoreFloats(v reflect.Value, t *jsontype.Type) {
 func withFloats(v any) any {
 	switch v := v.(type) {
 	case json.Number:
-		if f, ok := exactFloat(string(v)); ok {
+		if f, ok := ExactFloat(string(v)); ok {
 			return f
 		}
 	case []any:
@@ -89,9 +89,9 @@ func withFloats(v any) any {
 	return v
 }
 
-// exactFloat accepts an integer that prints the same again, and a fraction of up to 17 digits,
+// ExactFloat accepts an integer that prints the same again, and a fraction of up to 17 digits,
 // which is how other languages print a float64.
-func exactFloat(literal string) (float64, bool) {
+func ExactFloat(literal string) (float64, bool) {
 	f, err := strconv.ParseFloat(literal, 64)
 	if err != nil {
 		return 0, false

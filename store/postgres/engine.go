@@ -30,6 +30,8 @@ type Engine struct {
 	numbered   atomic.Pointer[string] // the serverID whose sequences were last found in order
 	unsynced   sync.Once              // for the warning that commits do not wait for the disk
 
+	functionsDue atomic.Int64 // the second at which warnOfSettings looks again
+
 	mu   sync.Mutex
 	open map[*tx]struct{}
 }

@@ -63,6 +63,9 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	var results []engine.Result
 	tries := 0
 	err := e.do(ctx, "exec", m, func(c *conn) (f *failure) {
+		if f = e.warnOfSettings(c, stmts); f != nil {
+			return f
+		}
 		allowed = e.lanes.now(allowed)
 		limited := allowed
 		if allowed == firstTry && e.pool.servers[0].local["lock_timeout"] != "" {

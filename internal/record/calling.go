@@ -8,13 +8,10 @@ import "github.com/quorate/quorate/store"
 const ReplyKind = "fleet:reply"
 
 const (
-	callerMeta  = "quorate_calling_run"  // in the Meta of a call
-	repliesMeta = "quorate_replies_to"   // in the Meta of a reply: the id of the call
-	callingRuns = "quorate_calling_runs" // in History: those among the callers of a run, by the ids of their calls
+	CallingRunKey  = "quorate_calling_run"  // in the Meta of a call; for SQL
+	repliesMeta    = "quorate_replies_to"   // in the Meta of a reply: the id of the call
+	CallingRunsKey = "quorate_calling_runs" // in History: those among the callers of a run, by the ids of their calls; for SQL
 )
-
-// CallingRunKey and CallingRunsKey are for SQL.
-const CallingRunKey, CallingRunsKey = callerMeta, callingRuns
 
 // CallingRun is a run that waits for a reply.
 type CallingRun struct{ Definition, ID string }
@@ -22,17 +19,13 @@ type CallingRun struct{ Definition, ID string }
 // AskForReplyTo makes an event the call of a run. A reply that is stored instead of sent lasts as with a key.
 func AskForReplyTo(e *store.Event, run CallingRun) error {
 	AskForReply(e, true)
-	return e.Meta.Set(callerMeta, run)
+	return e.Meta.Set(CallingRunKey, run)
 }
 
 // CallingRunOf returns the run that has sent a call, if one has.
 func CallingRunOf(call *store.Event) (CallingRun, bool) {
-	if !call.Meta.Has(callerMeta) || !IsCall(call) {
-		return CallingRun{}, false
-	}
-	var run CallingRun
-	_, err := call.Meta.Get(callerMeta, &run)
-	return run, err == nil && run.Definition != "" && run.ID != ""
+	run := get[CallingRun](call.Meta, CallingRunKey)
+	return run, run.Definition != "" && run.ID != "" && IsCall(call)
 }
 
 // MarkReply makes an event the reply to a call.
@@ -46,21 +39,21 @@ func RepliedCall(e *store.Event) string {
 	if e.Kind != ReplyKind {
 		return ""
 	}
-	return textOf(e.Meta, repliesMeta)
+	return get[string](e.Meta, repliesMeta)
 }
 
 // CallingRuns returns the runs among the [Callers] of a run, by the ids of their calls.
 func CallingRuns(x *store.Execution) map[string]CallingRun {
 	runs := make(map[string]CallingRun)
-	_, _ = x.History.Get(callingRuns, &runs) // those of a broken list find a stored reply
+	_, _ = x.History.Get(CallingRunsKey, &runs) // those of a broken list find a stored reply
 	return runs
 }
 
 // SetCallingRuns replaces them.
 func SetCallingRuns(x *store.Execution, runs map[string]CallingRun) error {
 	if len(runs) == 0 {
-		x.History.Delete(callingRuns)
+		x.History.Delete(CallingRunsKey)
 		return nil
 	}
-	return x.History.Set(callingRuns, runs)
+	return x.History.Set(CallingRunsKey, runs)
 }

@@ -12,14 +12,7 @@ const (
 )
 
 // ValuesOf returns the application's values that an event carries.
-func ValuesOf(e *store.Event) store.Object {
-	if !e.Meta.Has(valuesMeta) {
-		return store.Object{}
-	}
-	var values store.Object
-	_, _ = e.Meta.Get(valuesMeta, &values)
-	return values
-}
+func ValuesOf(e *store.Event) store.Object { return get[store.Object](e.Meta, valuesMeta) }
 
 // SetValues replaces them.
 func SetValues(e *store.Event, values store.Object) {
@@ -42,12 +35,8 @@ type Carried struct {
 
 // CarriedBy returns what a run has kept from its start.
 func CarriedBy(run *store.Execution) Carried {
-	if !run.History.Has(runCarries) {
-		return Carried{}
-	}
-	var e store.Event
-	_, _ = run.History.Get(runCarries, &e.Meta)
-	return Carried{Values: ValuesOf(&e), Span: TraceOf(&e)}
+	meta := get[store.Object](run.History, runCarries)
+	return Carried{Values: get[store.Object](meta, valuesMeta), Span: get[string](meta, traceparent)}
 }
 
 // Keep lets a run keep it.

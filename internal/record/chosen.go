@@ -32,15 +32,6 @@ const Taken = "taken"
 // ErrTaken is flow.ErrTaken. Errors are stored by their texts, so this one must never change.
 var ErrTaken = errors.New("the id is taken by another execution")
 
-func textOf(o store.Object, key string) string {
-	if !o.Has(key) {
-		return ""
-	}
-	var text string
-	_, _ = o.Get(key, &text)
-	return text
-}
-
 // ClaimsID reports whether an event starts a child at a chosen id, and x is not that child.
 func ClaimsID(x *store.Execution, e *store.InboxEntry) bool {
 	p, ok := ParentIn(&e.Event)
@@ -48,7 +39,7 @@ func ClaimsID(x *store.Execution, e *store.InboxEntry) bool {
 }
 
 // HasMark reports whether an execution is the child with that mark.
-func HasMark(x *store.Execution, mark string) bool { return textOf(x.History, parentMark) == mark }
+func HasMark(x *store.Execution, mark string) bool { return get[string](x.History, parentMark) == mark }
 
 // AddressEnd notes on the end of a child its mark, if it has one.
 func AddressEnd(end *store.Event, p Parent) {
@@ -59,7 +50,7 @@ func AddressEnd(end *store.Event, p Parent) {
 
 // IsEndOf reports false if an event is the end of an earlier child with the same id.
 func IsEndOf(child *store.Child, end *store.Event) bool {
-	mark := textOf(end.Meta, parentMark)
+	mark := get[string](end.Meta, parentMark)
 	return mark == "" || mark == child.Key
 }
 
@@ -72,11 +63,7 @@ func SignCancel(cancel *store.Event, p Parent) {
 
 // Cancels reports whether a request to cancel is meant for an execution that has this parent, or none.
 func Cancels(cancel *store.Event, parent Parent) bool {
-	var sender Parent
-	if found, _ := cancel.Meta.Get(parentMeta, &sender); !found {
-		return true
-	}
-	return sender.Mark == parent.Mark
+	return !IsSigned(cancel) || get[Parent](cancel.Meta, parentMeta).Mark == parent.Mark
 }
 
 // IsSigned reports whether a request to cancel is that of a parent which has chosen the id.

@@ -17,12 +17,11 @@ func NameParent(start *store.Event, p Parent) error { return start.Meta.Set(pare
 
 // ParentIn returns the parent that has sent an event, if it starts a child.
 func ParentIn(e *store.Event) (Parent, bool) {
-	if e.Kind != StartKind || !e.Meta.Has(parentMeta) {
+	if e.Kind != StartKind {
 		return Parent{}, false
 	}
-	var p Parent
-	_, err := e.Meta.Get(parentMeta, &p)
-	return p, err == nil && p.Definition != "" && p.ID != ""
+	p := get[Parent](e.Meta, parentMeta)
+	return p, p.Definition != "" && p.ID != ""
 }
 
 // StartsChild reports whether an event names a parent.
@@ -51,8 +50,7 @@ func SetParent(x *store.Execution, p Parent) {
 
 // ParentOf returns the parent of an execution, if it has one in a fleet.
 func ParentOf(x *store.Execution) (Parent, bool) {
-	p := Parent{ID: x.ParentID, Mark: textOf(x.History, parentMark)}
-	_, _ = x.History.Get(parentDefinition, &p.Definition)
+	p := Parent{Definition: get[string](x.History, parentDefinition), ID: x.ParentID, Mark: get[string](x.History, parentMark)}
 	return p, p.Definition != "" && p.ID != ""
 }
 
@@ -94,17 +92,10 @@ func EndOf(x *store.Execution) Child {
 // EndedChild returns the id of the child whose end an event reports, or "" if it is another event.
 func EndedChild(e *store.Event) string {
 	definition, ok := strings.CutPrefix(e.Kind, ChildPrefix)
-	if !ok {
+	if !ok || !get[bool](e.Data, "Finished") || get[string](e.Data, "Definition") != definition {
 		return ""
 	}
-	var c Child // a field that is missing or of another type stays zero
-	_, _ = e.Data.Get("ID", &c.ID)
-	_, _ = e.Data.Get("Definition", &c.Definition)
-	_, _ = e.Data.Get("Finished", &c.Finished)
-	if !c.Finished || c.Definition != definition {
-		return ""
-	}
-	return c.ID
+	return get[string](e.Data, "ID")
 }
 
 // Awaits reports whether a program that handles the ends of such children has spawned one.

@@ -38,6 +38,18 @@ const (
 	unreadable       = "unreadable"        // the broken JSON of an execution that was ended
 )
 
+// get returns the value of a key, such as one of History or Meta: the zero value if it is missing or broken.
+func get[T any](o store.Object, key string) (zero T) {
+	if !o.Has(key) { // as most of the time; it spares an allocation
+		return zero
+	}
+	var value T
+	if _, err := o.Get(key, &value); err != nil {
+		return zero
+	}
+	return value
+}
+
 // Number is a key whose value is a number.
 type Number string
 
@@ -55,10 +67,7 @@ func (n Number) Read(x *store.Execution) (int64, error) {
 }
 
 // Of is Read that takes a broken number for 0.
-func (n Number) Of(x *store.Execution) int64 {
-	value, _ := n.Read(x)
-	return value
-}
+func (n Number) Of(x *store.Execution) int64 { return get[int64](x.History, string(n)) }
 
 // Set sets the number.
 func (n Number) Set(x *store.Execution, value int64) { _ = x.History.Set(string(n), value) }
@@ -73,10 +82,7 @@ func SetWithdrawnParked(x *store.Execution, ids []string) {
 	}
 }
 
-func withdrawnParkedOf(x *store.Execution) (ids []string) {
-	_, _ = x.History.Get(withdrawnParked, &ids)
-	return ids
-}
+func withdrawnParkedOf(x *store.Execution) []string { return get[[]string](x.History, withdrawnParked) }
 
 // IsWithdrawn reports whether an event was cancelled with the execution. One that a request to cancel has
 // left to OnFailure is not, until its run has ended.

@@ -20,23 +20,13 @@ const (
 )
 
 // TraceOf returns the span that has sent an event, or "".
-func TraceOf(e *store.Event) string {
-	if !e.Meta.Has(traceparent) {
-		return ""
-	}
-	var span string
-	_, _ = e.Meta.Get(traceparent, &span)
-	return span
-}
+func TraceOf(e *store.Event) string { return get[string](e.Meta, traceparent) }
 
 // NameFirst lets a request to cancel name the event that begins its execution, which saves a search.
 func NameFirst(cancel *store.Event, seq int64) { _ = cancel.Meta.Set(firstMeta, seq) }
 
 // NamedFirst returns the number that [NameFirst] has set, or 0.
-func NamedFirst(cancel *store.Event) (seq int64) {
-	_, _ = cancel.Meta.Get(firstMeta, &seq)
-	return seq
-}
+func NamedFirst(cancel *store.Event) int64 { return get[int64](cancel.Meta, firstMeta) }
 
 // SetTrace sets it.
 func SetTrace(e *store.Event, span string) error { return e.Meta.Set(traceparent, span) }
@@ -124,8 +114,7 @@ func CallID(e *store.Event) string { return e.ID[:CallIDLength] }
 // ReplyExpiry returns when the reply to a call expires, if it is given now.
 func ReplyExpiry(e *store.Event) time.Time {
 	expires := time.Now().Add(ReplyLife)
-	var meta string
-	if _, _ = e.Meta.Get(callMeta, &meta); meta == onceCall && e.CreatedTime.Add(onceLife).After(expires) {
+	if meta := get[string](e.Meta, callMeta); meta == onceCall && e.CreatedTime.Add(onceLife).After(expires) {
 		return e.CreatedTime.Add(onceLife)
 	}
 	return expires
@@ -159,11 +148,6 @@ func SetCallers(x *store.Execution, all Callers) error { return x.History.Set(ca
 
 // TakeCallers removes and returns them. Those of a broken list get no reply.
 func TakeCallers(x *store.Execution) Callers {
-	if !x.History.Has(callers) {
-		return nil
-	}
-	var all Callers
-	_, _ = x.History.Get(callers, &all)
-	x.History.Delete(callers)
-	return all
+	defer x.History.Delete(callers)
+	return get[Callers](x.History, callers)
 }

@@ -122,12 +122,7 @@ func HaltReason(x *store.Execution) (reason string, halted bool) {
 
 // IsHaltedBy reports whether an execution is halted because this event was parked.
 func IsHaltedBy(x *store.Execution, e *store.InboxEntry) bool {
-	if x.Status != store.StatusSuspended { // as most of the time
-		return false
-	}
-	var id string
-	found, _ := x.History.Get(HaltedByKey, &id)
-	return found && id == e.Event.ID
+	return x.Status == store.StatusSuspended && x.History.Has(HaltedByKey) && get[string](x.History, HaltedByKey) == e.Event.ID
 }
 
 // GoOn ends a suspension or a halt, in a commit that handles an event.

@@ -1,6 +1,10 @@
 package record
 
-import "github.com/quorate/quorate/store"
+import (
+	"cmp"
+
+	"github.com/quorate/quorate/store"
+)
 
 const (
 	// UniqueKey is in the Meta of a job's start that others like it may stand for; for SQL.
@@ -22,11 +26,7 @@ const firstSeq = "quorate_first_seq"
 func KeepSeq(e *store.InboxEntry) { _ = e.Event.Meta.Set(firstSeq, SeqOf(e)) }
 
 // SeqOf returns the number that an event got when it was first sent, by which a request to cancel covers it.
-func SeqOf(e *store.InboxEntry) int64 {
-	seq := e.Seq
-	_, _ = e.Event.Meta.Get(firstSeq, &seq)
-	return seq
-}
+func SeqOf(e *store.InboxEntry) int64 { return cmp.Or(get[int64](e.Event.Meta, firstSeq), e.Seq) }
 
 // Cover tells for which other event a unique job runs.
 type Cover struct {

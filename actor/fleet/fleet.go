@@ -53,7 +53,7 @@ func Open(ctx context.Context, source engine.Source, opts ...Option) (*Fleet, er
 	}
 	defaults := []actor.Option{actor.WithLogger(o.log)}
 	if o.isObserved() {
-		defaults = append(defaults, actor.WithStore(store.WithOnRequest(o.observer.Request)))
+		defaults = append(defaults, actor.WithStore(store.WithOnRequest(o.guarded.Request)))
 	}
 	s, err := actor.Open(ctx, source, append(defaults, o.store...)...)
 	if err != nil {
@@ -79,14 +79,8 @@ func New(s *actor.Store, opts ...Option) (*Fleet, error) {
 
 func newFleet(s *actor.Store, o options, owned bool) *Fleet {
 	f := &Fleet{options: o, store: s, owned: owned, definitions: make(map[string]*definition)}
-	f.process = process.Process{
-		Store: s, Log: o.log, Observer: handlingObserver{o.observer}, Observed: o.isObserved(),
-		Defines: func(name string) bool { return f.definition(name) != nil }, Reject: Reject, Rejected: rejection,
-		Reuses:  func(name string) bool { r := f.rulesOf(name); return r != nil && r.Reuse },
-		IsNoJob: func(name string) bool { d := f.definition(name); return d != nil && !d.job },
-	}
-	f.control.Process, hidden.Of(&f.inside).f = &f.process, f
-	f.queued = queued.Reader{Process: &f.process, Rules: f.rulesOf}
+	f.process = process.Process{Store: s, Log: o.log, Observer: o.guarded, Observed: o.isObserved(), Rules: f.rulesOf, Reject: Reject, Rejected: rejection}
+	f.control.Process, f.queued.Process, hidden.Of(&f.inside).f = &f.process, &f.process, f
 	return f
 }
 
@@ -172,14 +166,12 @@ func Traceparent(span string) SendOption {
 // data is encoded as a JSON object; nil means {}. Send blocks only while the store is full, until
 // ctx ends. The errors are those of [actor.Store.Send].
 func (f *Fleet) Send(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) *actor.DoneFuture {
-	if err := process.ErrIfReserved(kind); err != nil {
-		return f.store.RejectSend(ctx, err)
-	}
-	return f.sendEvent(ctx, definition, id, kind, data, opts...)
+	s, err := f.newSending(ctx, definition, id, kind, data, opts)
+	return f.send(ctx, &s, err)
 }
 
-func (f *Fleet) sendEvent(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) *actor.DoneFuture {
-	s, err := f.newSending(ctx, definition, id, kind, data, opts)
+// send sends what newSending has returned.
+func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFuture {
 	if err != nil {
 		return f.store.RejectSend(ctx, err)
 	}
@@ -200,7 +192,7 @@ func (f *Fleet) sendEvent(ctx context.Context, definition, id, kind string, data
 
 func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, data any, opts []SendOption) (sending, error) {
 	send, err := process.NewSend(definition, id, kind, data)
-	if err != nil {
+	if err = cmp.Or(process.ErrIfReserved(kind), err); err != nil {
 		return sending{}, err
 	}
 	s := sending{Send: send}

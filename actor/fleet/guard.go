@@ -25,10 +25,10 @@ func (g *guardedObserver) survive() {
 	}
 }
 
-func (g *guardedObserver) Begin(ctx context.Context, e Handling) (next context.Context) {
+func (g *guardedObserver) Begin(ctx context.Context, e process.Handling) (next context.Context) {
 	defer g.survive()
 	next = ctx
-	if made := g.to.Begin(ctx, e); made != nil {
+	if made := g.to.Begin(ctx, Handling(e)); made != nil {
 		next = made
 	}
 	return next
@@ -39,31 +39,22 @@ func (g *guardedObserver) Traceparent(ctx context.Context) string {
 	return g.to.Traceparent(ctx)
 }
 
-func (g *guardedObserver) End(ctx context.Context, e Handling) { defer g.survive(); g.to.End(ctx, e) }
-func (g *guardedObserver) Failed(e Handling, parked bool)      { defer g.survive(); g.to.Failed(e, parked) }
-func (g *guardedObserver) Request(r store.Request)             { defer g.survive(); g.to.Request(r) }
-func (g *guardedObserver) Status(all []Status)                 { defer g.survive(); g.to.Status(all) }
-func (g *guardedObserver) Lost(definition string)              { defer g.survive(); g.to.Lost(definition) }
+func (g *guardedObserver) End(ctx context.Context, e process.Handling) {
+	defer g.survive()
+	g.to.End(ctx, Handling(e))
+}
+func (g *guardedObserver) Failed(e process.Handling, parked bool) {
+	defer g.survive()
+	g.to.Failed(Handling(e), parked)
+}
+func (g *guardedObserver) Request(r store.Request) { defer g.survive(); g.to.Request(r) }
+func (g *guardedObserver) Status(all []Status)     { defer g.survive(); g.to.Status(all) }
+func (g *guardedObserver) Lost(definition string)  { defer g.survive(); g.to.Lost(definition) }
 
 // aroundSteps returns the middleware of a workflow's steps, within that by which package telemetry makes their spans.
 func (o *options) aroundSteps() []invoke.Middleware {
-	if g, ok := o.observer.(*guardedObserver); ok {
-		if tracer, ok := g.to.(hidden.Holder[invoke.Middleware]); ok {
-			return append([]invoke.Middleware{*hidden.Of(tracer)}, o.middleware...)
-		}
+	if tracer, ok := o.observer.(hidden.Holder[invoke.Middleware]); ok {
+		return append([]invoke.Middleware{*hidden.Of(tracer)}, o.middleware...)
 	}
 	return o.middleware
-}
-
-// handlingObserver is an Observer as the worker calls it.
-type handlingObserver struct{ Observer }
-
-func (o handlingObserver) Begin(ctx context.Context, e process.Handling) context.Context {
-	return o.Observer.Begin(ctx, Handling(e))
-}
-func (o handlingObserver) End(ctx context.Context, e process.Handling) {
-	o.Observer.End(ctx, Handling(e))
-}
-func (o handlingObserver) Failed(e process.Handling, parked bool) {
-	o.Observer.Failed(Handling(e), parked)
 }

@@ -94,12 +94,8 @@ func OnJobFailure[In, Out any](job *Method[In, Out], handle func(ctx context.Con
 
 // Send sends the event without asking for a reply: see [Fleet.Send].
 func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...SendOption) *actor.DoneFuture {
-	to := hidden.Of(m)
-	data, err := packPayload(in)
-	if err != nil {
-		return to.Fleet.store.RejectSend(ctx, err)
-	}
-	return to.Fleet.sendEvent(ctx, to.Definition, id, to.Kind, data, opts...)
+	s, err := m.newSending(ctx, id, in, opts)
+	return hidden.Of(m).Fleet.send(ctx, &s, err)
 }
 
 // Load tells how the job or the workflow's run stands that was last sent to an id, without waiting for it. The

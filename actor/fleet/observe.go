@@ -106,11 +106,11 @@ func (f *Fleet) reportStatus(ctx context.Context, p *coordination.Provider) {
 	election, err := p.Election("fleet-status", coordination.ElectionOptions{Lease: 4 * statusInterval, RenewDeadline: 3 * statusInterval, RetryInterval: statusInterval})
 	if err == nil {
 		err = election.Lead(ctx, func(ctx context.Context, _ coordination.Term) error {
-			defer f.options.observer.Status(nil)
+			defer f.options.guarded.Status(nil)
 			for retry.Sleep(ctx, statusInterval) { // at first, perhaps no process owns anything yet
 				all, err := f.Status(ctx)
 				if err == nil {
-					f.options.observer.Status(all)
+					f.options.guarded.Status(all)
 				} else if ctx.Err() == nil && news.IsNews("status") {
 					f.options.log.Warn("fleet: the observer cannot be told how the definitions stand", "error", err)
 				}

@@ -25,6 +25,7 @@ type options struct {
 
 	log      *slog.Logger
 	observer Observer
+	guarded  *guardedObserver // by which it is called
 	lease    time.Duration
 	grace    time.Duration
 	store    []actor.Option
@@ -243,8 +244,8 @@ func (o *options) with(l level, opts []Option) (options, error) {
 	}
 	preset(&next.log, slog.Default())
 	preset(&next.observer, Observer(NoObserver{}))
-	if l == ofFleet && next.isObserved() {
-		next.observer = &guardedObserver{to: next.observer, log: next.log}
+	if l == ofFleet {
+		next.guarded = &guardedObserver{to: next.observer, log: next.log}
 	}
 	preset(&next.grace, 20*time.Second)
 	preset(&next.maxAttempts, o.maxAttempts)

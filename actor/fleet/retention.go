@@ -43,7 +43,7 @@ type Cleanup struct {
 func (f *Fleet) tables() cleanup.DB {
 	s := f.store.Sync()
 	return cleanup.Over(s.Engine(), s.TimeLimit(), func(writes bool, took time.Duration, err error) {
-		f.options.observer.Request(store.Request{Engine: s.Traits().Name, Writes: writes, Took: took, Err: err})
+		f.options.guarded.Request(store.Request{Engine: s.Traits().Name, Writes: writes, Took: took, Err: err})
 	})
 }
 

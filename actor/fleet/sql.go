@@ -1,13 +1,11 @@
 package fleet
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"iter"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -24,7 +22,7 @@ func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 // [Fleet.SendStatements]. [Try] has no effect. Roll tx back after an error: see [store.Store.SendTx].
 func (f *Fleet) SendTx(ctx context.Context, tx engine.Execer, definition, id, kind string, data any, opts ...SendOption) error {
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
-	if err = cmp.Or(process.ErrIfReserved(kind), err); err != nil {
+	if err != nil {
 		return err
 	}
 	return f.sendTx(ctx, tx, s.once, []store.Send{s.Send})
@@ -45,7 +43,7 @@ func (f *Fleet) sendTx(ctx context.Context, tx engine.Execer, once string, sends
 // application's own in one [engine.Engine.Exec]. Running them again within 24 hours sends nothing.
 func (f *Fleet) SendStatements(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) ([]engine.Statement, error) {
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
-	if err = cmp.Or(process.ErrIfReserved(kind), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	stmts, err := f.store.Sync().SendStatements(ctx, s.once, s.Send)

@@ -25,7 +25,7 @@ func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) er
 	f, began, search, children := b.f, time.Now(), time.Time{}, time.Time{}
 	_, hasDeadline := ctx.Deadline()
 	for {
-		x, err := runs.Load(ctx, &f.process, definition, id)
+		x, err := f.process.LoadOf(ctx, definition, id)
 		if err == nil && (x == nil || x.Status.Finished() && record.IsReusable(x)) {
 			x = nil
 			if !time.Now().Before(search) { // rarely, since that goes through the backlog
@@ -80,7 +80,7 @@ func (f *Fleet) unlessStarting(ctx context.Context, definition, id string) (*sto
 	if start != nil || err != nil {
 		return nil, err
 	}
-	switch x, err := runs.Load(ctx, &f.process, definition, id); { // the event may have been handled meanwhile
+	switch x, err := f.process.LoadOf(ctx, definition, id); { // the event may have been handled meanwhile
 	case err != nil, x != nil && (parked == nil || !f.queued.Begins(x, parked) || queued.IsSuperseded(x, parked)):
 		return x, err
 	case parked != nil:

@@ -18,15 +18,15 @@ import (
 // Definition is what a process knows of a kind of execution.
 type Definition struct {
 	lifecycle.Rules
-	Policy                attempt.Policy // of events without a handler
-	Priority              int
-	Job, Halt, ParkStrays bool
-	Periodic, Unrecorded  bool
-	Trace, Payloads       bool
-	HasDirect             bool                // one of its handlers
-	Handlers              map[string]*Handler // by the kind of event
-	OnFailure             *Handler            // or nil
-	AroundSteps           []invoke.Middleware // of a workflow
+	Policy               attempt.Policy // of events without a handler
+	Priority             int
+	Halt, ParkStrays     bool
+	Periodic, Unrecorded bool
+	Trace, Payloads      bool
+	HasDirect            bool                // one of its handlers
+	Handlers             map[string]*Handler // by the kind of event
+	OnFailure            *Handler            // or nil
+	AroundSteps          []invoke.Middleware // of a workflow
 }
 
 // Handler handles an event: it changes the step's execution and says what else shall happen.

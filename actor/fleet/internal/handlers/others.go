@@ -40,16 +40,10 @@ func (t *Executor) answerDelayedCalls() error {
 	if x.Status != store.StatusCancelled {
 		return nil
 	}
-	var seqs []int64
 	isDelayed := func(e *store.InboxEntry) bool {
 		return record.IsCall(&e.Event) && !e.Parked && e.At.After(time.Now()) && (!t.Def.Reuse || record.IsWithdrawn(x, e))
 	}
-	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		if isDelayed(e) {
-			seqs = append(seqs, e.Seq)
-		}
-		return false
-	})
+	seqs, err := t.Events().Lasting(t.Ctx, isDelayed)
 	for ; len(seqs) > 0 && err == nil; seqs = seqs[min(len(seqs), duplicatesPage):] {
 		var entries []store.InboxEntry
 		if entries, err = t.Entries(t.Ctx, seqs[:min(len(seqs), duplicatesPage)], false); err != nil {

@@ -26,9 +26,9 @@ const AnyKind = "*"
 
 // Rules are what a definition says about the life of its executions.
 type Rules struct {
-	Name            string
-	Reuse, Workflow bool
-	CreatedBy       []string
+	Name                 string
+	Reuse, Job, Workflow bool
+	CreatedBy            []string
 	// Knows reports whether this program has a handler for a kind of event.
 	Knows func(kind string) bool
 }

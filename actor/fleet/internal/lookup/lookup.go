@@ -47,6 +47,17 @@ func (q Events) FindLasting(ctx context.Context, match func(*store.InboxEntry) b
 	return q.find(ctx, condition, "seq+0", page, match)
 }
 
+// Lasting returns the numbers of all that FindLasting could find.
+func (q Events) Lasting(ctx context.Context, match func(*store.InboxEntry) bool) (seqs []int64, err error) {
+	_, err = q.FindLasting(ctx, func(e *store.InboxEntry) bool {
+		if match(e) {
+			seqs = append(seqs, e.Seq)
+		}
+		return false
+	})
+	return seqs, err
+}
+
 const (
 	byDefinition = "definition_id,seq"
 

@@ -83,27 +83,19 @@ func (m Mender) readEvents(ctx context.Context, subjects []*Subject) error {
 			ids[g] = append(ids[g], s.ID)
 		}
 	}
-	seqs := make(map[bool][]int64) // by whether they are parked
+	events := make(map[[2]string][]*store.InboxEntry)
 	for g, ids := range ids {
 		refs, err := lookup.OfMany{Store: m.Store.Sync(), Definition: g.definition, IDs: ids, Failed: g.failed}.Find(ctx)
 		if err != nil {
 			return err
 		}
-		for _, ref := range refs {
-			seqs[ref.Parked] = append(seqs[ref.Parked], ref.Seq)
+		entries, err := m.EntriesOf(ctx, refs)
+		if err != nil {
+			return err
 		}
-	}
-	events := make(map[[2]string][]*store.InboxEntry)
-	for parked, seqs := range seqs {
-		for part := range slices.Chunk(seqs, batch) {
-			entries, err := m.Entries(ctx, part, parked)
-			if err != nil {
-				return err
-			}
-			for _, e := range entries {
-				of := [2]string{e.DefinitionID, e.ExecutionID}
-				events[of] = append(events[of], &e)
-			}
+		for _, e := range entries {
+			of := [2]string{e.DefinitionID, e.ExecutionID}
+			events[of] = append(events[of], e)
 		}
 	}
 	for _, s := range subjects {

@@ -80,6 +80,28 @@ func (p *Process) Entries(ctx context.Context, seqs []int64, parked bool) ([]sto
 	return source.New(ctx, p.Store).Inbox(store.InboxQuery{Seqs: seqs, Parked: parked, Limit: len(seqs)})
 }
 
+// EntriesOf reads those of some events that are still there, and returns them by their numbers.
+func (p *Process) EntriesOf(ctx context.Context, refs []lookup.Ref) (map[int64]*store.InboxEntry, error) {
+	const batch = 250
+	seqs := make(map[bool][]int64) // by whether they are parked
+	for _, ref := range refs {
+		seqs[ref.Parked] = append(seqs[ref.Parked], ref.Seq)
+	}
+	found := make(map[int64]*store.InboxEntry, len(refs))
+	for parked, seqs := range seqs {
+		for part := range slices.Chunk(seqs, batch) {
+			entries, err := p.Entries(ctx, part, parked)
+			if err != nil {
+				return nil, err
+			}
+			for _, e := range entries {
+				found[e.Seq] = &e
+			}
+		}
+	}
+	return found, nil
+}
+
 // Drop removes events without a commit. answers has a reply for each call among them, in order.
 func (p *Process) Drop(ctx context.Context, events []*store.InboxEntry, answers []store.Reply) error {
 	var writes []*actor.DoneFuture

@@ -4,15 +4,19 @@ package process
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"log/slog"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/stream"
 	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
 )
 
 // Process is one fleet's share of the world. Its fields are set before it is used.
@@ -22,10 +26,8 @@ type Process struct {
 	Observer Observer
 	Observed bool // the Observer is the application's
 
-	// Defines reports whether the fleet has a definition, and Reuses whether it has one with WithReuse.
-	Defines, Reuses func(definition string) bool
-	// IsNoJob reports whether it has one that is not a job.
-	IsNoJob func(definition string) bool
+	// Rules returns those of a definition, or nil if the fleet does not have it.
+	Rules func(definition string) *lifecycle.Rules
 	// Reject is fleet.Reject, and Rejected finds what it made in an error, or returns nil.
 	Reject   func(code, message string) error
 	Rejected func(error) *Rejection
@@ -37,6 +39,27 @@ type Process struct {
 	Streams stream.Hub
 	Answers atomic.Bool // it has handlers for calls, or has answered one
 	upgrade upgradeWatch
+}
+
+// Defines reports whether the fleet has a definition.
+func (p *Process) Defines(definition string) bool { return p.Rules(definition) != nil }
+
+// Reuses reports whether it has one with WithReuse.
+func (p *Process) Reuses(definition string) bool {
+	r := p.Rules(definition)
+	return r != nil && r.Reuse
+}
+
+// LoadOf returns an execution of a definition, or nil if nothing is stored under its id.
+func (p *Process) LoadOf(ctx context.Context, definition, id string) (*store.Execution, error) {
+	x, err := p.Store.Load(ctx, id).Await(ctx)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		return nil, nil
+	case err == nil && x.DefinitionID != definition:
+		return nil, fmt.Errorf("the execution %q is of another definition, %q: %w", id, x.DefinitionID, store.ErrNotFound)
+	}
+	return x, err
 }
 
 // Observer is the part of fleet.Observer that hears of events and leases.

@@ -2,7 +2,6 @@ package queued
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -39,14 +38,14 @@ func (r Reader) PhaseOf(x *store.Execution, waiting []store.InboxEntry) (definit
 // Latest returns the run of an id that was accepted last. If that is queued, it has [record.StatusQueued] and no
 // state. Unless the stored one rules that out, it goes through the definition's backlog.
 func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execution, error) {
-	x, err := r.loadOf(ctx, definition, id)
+	x, err := r.LoadOf(ctx, definition, id)
 	for err == nil && (x == nil || r.mayBegin(x)) {
 		var first *store.InboxEntry
 		if first, err = r.EventsOf(definition, id).Find(ctx, func(e *store.InboxEntry) bool { return r.Begins(x, e) && !IsSuperseded(x, e) }); err != nil {
 			break
 		}
 		before := x
-		if x, err = r.loadOf(ctx, definition, id); err != nil || first == nil { // the event may have been handled meanwhile
+		if x, err = r.LoadOf(ctx, definition, id); err != nil || first == nil { // the event may have been handled meanwhile
 			break
 		}
 		if x == nil && before == nil || x != nil && before != nil && x.Version == before.Version {
@@ -67,18 +66,6 @@ func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execu
 func IsSuperseded(x *store.Execution, e *store.InboxEntry) bool {
 	return e.Parked && x != nil && x.Status.Finished() && !(record.ParkedFrom.In(x) && e.Seq >= record.ParkedFrom.Of(x)) &&
 		e.Event.CreatedTime.Truncate(time.Millisecond).Before(x.CreatedAt.Truncate(time.Millisecond))
-}
-
-// loadOf returns nil if nothing is stored.
-func (r Reader) loadOf(ctx context.Context, definition, id string) (*store.Execution, error) {
-	x, err := r.Store.Load(ctx, id).Await(ctx)
-	switch {
-	case errors.Is(err, store.ErrNotFound):
-		return nil, nil
-	case err == nil && x.DefinitionID != definition:
-		return nil, fmt.Errorf("the execution %q is of another definition, %q: %w", id, x.DefinitionID, store.ErrNotFound)
-	}
-	return x, err
 }
 
 // ErrQueued is what a definition's Load returns for a queued execution, if it was asked to by [Tell].

@@ -26,11 +26,7 @@ import (
 )
 
 // Reader reads through one process.
-type Reader struct {
-	*process.Process
-	// Rules returns nil for a definition that the process does not know.
-	Rules func(definition string) *lifecycle.Rules
-}
+type Reader struct{ *process.Process }
 
 // Execution is one that is queued.
 type Execution struct {
@@ -122,7 +118,7 @@ func sortRefs(refs []lookup.Ref) {
 	slices.SortFunc(refs, func(a, b lookup.Ref) int { return cmp.Or(strings.Compare(a.ID, b.ID), cmp.Compare(a.Seq, b.Seq)) })
 }
 
-// batch is how many executions or events are read at a time.
+// batch is how many executions, or events of each, are read at a time.
 const batch = 250
 
 // each visits the executions that some of the events begin, by id, for as long as visit returns true.
@@ -191,7 +187,7 @@ func (r Reader) findFirst(ctx context.Context, some []*Execution) error {
 		if len(open) == 0 {
 			break
 		}
-		entries, err := r.entries(ctx, refs)
+		entries, err := r.EntriesOf(ctx, refs)
 		if err != nil {
 			return err
 		}
@@ -216,25 +212,4 @@ func (r Reader) findFirst(ctx context.Context, some []*Execution) error {
 		}
 	}
 	return nil
-}
-
-// entries reads those of the events that are still there, by their numbers.
-func (r Reader) entries(ctx context.Context, refs []lookup.Ref) (map[int64]*store.InboxEntry, error) {
-	seqs := make(map[bool][]int64) // by whether they are parked
-	for _, ref := range refs {
-		seqs[ref.Parked] = append(seqs[ref.Parked], ref.Seq)
-	}
-	found := make(map[int64]*store.InboxEntry, len(refs))
-	for parked, seqs := range seqs {
-		for part := range slices.Chunk(seqs, batch) {
-			entries, err := r.Entries(ctx, part, parked)
-			if err != nil {
-				return nil, err
-			}
-			for _, e := range entries {
-				found[e.Seq] = &e
-			}
-		}
-	}
-	return found, nil
 }

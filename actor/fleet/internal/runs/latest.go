@@ -3,7 +3,6 @@ package runs
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
@@ -27,18 +26,6 @@ func IfReplicated(ctx context.Context, p *process.Process, x *store.Execution) (
 	return kept, err
 }
 
-// Load returns the execution of a run, or nil if there is none.
-func Load(ctx context.Context, p *process.Process, definition, id string) (*store.Execution, error) {
-	x, err := p.Store.Load(ctx, id).Await(ctx)
-	switch {
-	case errors.Is(err, store.ErrNotFound):
-		return nil, nil
-	case err == nil && x.DefinitionID != definition:
-		return nil, fmt.Errorf("the execution is of another definition, %q: %w", x.DefinitionID, store.ErrNotFound)
-	}
-	return x, err
-}
-
 // UnlessResuming returns the latest state of a run, or nil if it has failed or is parked, and a request
 // waits that lets it go on.
 func UnlessResuming(ctx context.Context, p *process.Process, x *store.Execution) (*store.Execution, error) {
@@ -53,5 +40,5 @@ func UnlessResuming(ctx context.Context, p *process.Process, x *store.Execution)
 	if request, err := p.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, resumes); request != nil || err != nil {
 		return nil, err
 	}
-	return Load(ctx, p, x.DefinitionID, x.ID) // the request may have been handled meanwhile
+	return p.LoadOf(ctx, x.DefinitionID, x.ID) // the request may have been handled meanwhile
 }

@@ -23,7 +23,7 @@ var errNotStarted = fmt.Errorf("%w: the run has not started", turn.ErrRefused)
 var errNotBegun = fmt.Errorf("%w; it gets the message after %q was sent", errNotStarted, record.StartKind)
 
 func (t *runTurn) Early() ([]turn.Event, error) {
-	seqs, err := t.task.parked(func(*store.InboxEntry) bool { return true })
+	seqs, err := t.task.Events().Lasting(t.task.Ctx, func(e *store.InboxEntry) bool { return e.Parked })
 	for more := true; more && err == nil; {
 		var rows []store.InboxEntry
 		rows, more, err = t.readUnseen(slices.Clone(seqs), true)
@@ -35,17 +35,6 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 		}
 	}
 	return nil, fault.Unreachable(err)
-}
-
-// parked returns the numbers of the parked events that match.
-func (t *executor) parked(match func(*store.InboxEntry) bool) (seqs []int64, err error) {
-	_, err = t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		if e.Parked && match(e) {
-			seqs = append(seqs, e.Seq)
-		}
-		return false
-	})
-	return seqs, err
 }
 
 func (t *runTurn) Overtakes(e turn.Event) (bool, error) {

@@ -77,13 +77,7 @@ func (t *executor) retryRun(e *store.InboxEntry) error {
 
 // withdrawRetry discards the requests to retry a failed run that a request to cancel has overtaken.
 func (t *executor) withdrawRetry(cancel *store.InboxEntry) error {
-	var seqs []int64
-	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		if lifecycle.IsRetryRequest(e) && e.Seq < cancel.Seq {
-			seqs = append(seqs, e.Seq)
-		}
-		return false
-	})
+	seqs, err := t.Events().Lasting(t.Ctx, func(e *store.InboxEntry) bool { return lifecycle.IsRetryRequest(e) && e.Seq < cancel.Seq })
 	if err == nil {
 		err = t.Control.Discard(t.Ctx, seqs...)
 	}
@@ -172,7 +166,7 @@ func (t *executor) causeOf(e *store.InboxEntry) turn.Cause {
 
 // replayChildEnds replays the parked ends of children, for which a cancelled run would wait in vain.
 func (t *executor) replayChildEnds() error {
-	seqs, err := t.parked(func(e *store.InboxEntry) bool { return record.EndedChild(&e.Event) != "" })
+	seqs, err := t.Events().Lasting(t.Ctx, func(e *store.InboxEntry) bool { return e.Parked && record.EndedChild(&e.Event) != "" })
 	if err != nil {
 		return err
 	}

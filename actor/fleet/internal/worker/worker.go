@@ -76,34 +76,27 @@ func newWorker(ctx context.Context, p *process.Process, leases *coordination.Pro
 }
 
 // Run handles events until ctx ends, and returns its cause or why it could not go on.
-func Run(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) error {
+func Run(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) (err error) {
+	slots := make(map[*Definition]*coordination.Slots)
+	for name, d := range definitions {
+		if slots[d], err = leases.Slots(record.SlotsOf(name), store.Slots, coordination.SlotsOptions{Lease: cfg.Lease, Split: true}); err != nil {
+			return err
+		}
+	}
 	w := newWorker(ctx, p, leases, cfg, definitions)
 	defer w.Drops.Flush()
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	var pauses pauses
-	pauses.follow(ctx, w)
 	w.startDriver(ctx)
 	defer w.Store.WatchSends(w.sent)()
 	for _, loop := range cfg.Beside {
 		w.tasks.Go(func() { loop(ctx) })
 	}
-	var serving sync.WaitGroup
-	for name, d := range definitions {
-		slots, err := leases.Slots(record.SlotsOf(name), store.Slots, coordination.SlotsOptions{Lease: w.Lease, Split: true})
-		if err != nil {
+	w.serveUnlessPaused(ctx, func(ctx context.Context, d *Definition) {
+		if err := w.serve(ctx, d, slots[d]); ctx.Err() == nil {
 			stop(err)
-			break
 		}
-		serving.Go(func() {
-			err := pauses.whileNotPaused(ctx, name, func(ctx context.Context) error { return w.serve(ctx, d, slots) })
-			if err != nil && ctx.Err() == nil {
-				stop(err)
-			}
-		})
-	}
-	serving.Wait()
-	stop(nil)
+	})
 	w.stopDriver()
 	w.tasks.Wait()
 	return context.Cause(ctx)

@@ -180,3 +180,40 @@ func MarkReusable(x *store.Execution) {
 		_ = x.History.Set(reusable, true)
 	}
 }
+
+// runParkedBy is the id of the event that has parked a workflow's run. Unlike [HaltedByKey] it outlasts a
+// suspension, and marks a run that has no journal yet.
+const runParkedBy = "run_parked_by"
+
+// ParkRun follows [Halt] for the run of a workflow.
+func ParkRun(x *store.Execution, e *store.InboxEntry) {
+	_ = x.History.Set(runParkedBy, e.Event.ID)
+	if x.ActivePath == "" { // before its first step, so that a filter by state finds it
+		x.ActivePath = "/;is=" + string(StepParked)
+	}
+}
+
+// RunParkedBy returns the id of the event that has parked a run which is suspended, or "".
+func RunParkedBy(x *store.Execution) (id string) {
+	if x.Status == store.StatusSuspended && (IsRun(x) || x.History.Has(runParkedBy)) {
+		_, _ = x.History.Get(runParkedBy, &id)
+		_, _ = x.History.Get(HaltedByKey, &id) // release 4af4767 writes only this
+	}
+	return id
+}
+
+// StatusQueued is what lists show of an execution in the phase [Queued]. It is never stored.
+const StatusQueued store.Status = "QUEUED"
+
+// StoredStatuses are all others.
+var StoredStatuses = []store.Status{
+	store.StatusPending, store.StatusRunning, store.StatusSuspended, store.StatusCancelling, store.StatusDone, store.StatusFailed, store.StatusCancelled,
+}
+
+// Cancelling is what operators see in place of a phase while a request to cancel waits.
+const Cancelling = "cancelling"
+
+// IsHalted tells from a summary whether an execution is in the phase [Halted].
+func IsHalted(it *store.Summary) bool {
+	return it.Status == store.StatusSuspended && strings.HasPrefix(it.Error, haltPrefix)
+}

@@ -1,15 +1,20 @@
 package invoke
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/internal/names"
 	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/statejson"
+	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 )
 
@@ -231,4 +236,47 @@ func (j *Journal) reserve(name string, size int) error {
 func (j *Journal) resize(name string, size int) {
 	j.bytes += size - j.sizes[name]
 	j.sizes[name] = size
+}
+
+// Cursors keep how far code has come: in the [Journal] of a handler, or in the entry of a workflow's step.
+type Cursors interface {
+	RestartTimeout()
+	SaveCursor(name, text string) error
+	LookUp(name string) (store.Checkpoint, bool)
+}
+
+// CursorsKey is the key of a step's Cursors in its context.
+type CursorsKey struct{}
+
+// CursorsOf is [JournalOf] that also serves the steps of workflows.
+func CursorsOf(ctx context.Context, name string) (Cursors, error) {
+	if c, ok := ctx.Value(CursorsKey{}).(Cursors); ok && CallOf(ctx).InRun {
+		return c, fault.Permanent(names.Check("name", name, maxCheckpointName))
+	}
+	return JournalOf(ctx, name)
+}
+
+// EncodeCheckpoint refuses a value that would not decode to the same again.
+func EncodeCheckpoint[T any](value T) (string, error) {
+	text, err := statejson.New(reflect.TypeFor[T]()).Encode("{}", new(string), &value)
+	return text, fault.Permanent(err)
+}
+
+// DecodeCheckpoint returns the value of a stored one.
+func DecodeCheckpoint[T any](name, text string) (T, error) {
+	var value, zero T
+	var compact bytes.Buffer
+	err := json.Compact(&compact, []byte(text)) // anybody may have written the row
+	if err == nil {
+		err = strictjson.Unmarshal(compact.String(), &value)
+	}
+	if err != nil {
+		return zero, CheckpointError(name, fault.Permanent(fmt.Errorf("the stored value does not fit %s: %w", reflect.TypeFor[T](), err)))
+	}
+	return value, nil
+}
+
+// CheckpointError adds the name to an error.
+func CheckpointError(name string, err error) error {
+	return fmt.Errorf("checkpoint %.200q: %w", name, err)
 }

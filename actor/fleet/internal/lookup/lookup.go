@@ -5,11 +5,13 @@ package lookup
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/query"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -135,4 +137,60 @@ type Row struct {
 func Execution(ctx context.Context, s *store.Store, id string) (Row, error) {
 	row, err := query.First(ctx, s, "raw execution", `SELECT definition_id,version,data FROM executions WHERE id=?`, engine.Text(id))
 	return Row{Definition: row.Text(0), Version: row.Int(1), Data: row.Text(2)}, err
+}
+
+// laterPage is how many plain events of a definition one request goes through.
+const laterPage = 1000
+
+// Later returns the numbers of the execution's events that are due, without timers, and without plain ones up
+// to after. Unless thorough is set it gives up after a page of the definition's events, and all is false.
+func (q Events) Later(ctx context.Context, after int64, thorough bool) (seqs []int64, all bool, err error) {
+	const own, pageEnd, timed = 0, 1, 2
+	sql := `WITH page AS (SELECT seq,execution_id FROM quorate_inbox WHERE ` + plain + ` AND ` +
+		plan.BehindInDefinition(q.Store.Traits().Dialect, "?2", "?3") + ` ORDER BY ` + byDefinition + ` LIMIT ?4)` +
+		` SELECT seq,0 AS part FROM page WHERE execution_id=?1 UNION ALL SELECT max(seq),1 FROM page HAVING count(*)=?4` +
+		` UNION ALL SELECT seq,2 FROM quorate_inbox WHERE execution_id=?1 AND ` + lasting +
+		` AND definition_id=?2 AND parked+0=0 AND coalesce(name,'')='' AND due+0<=?5`
+	for {
+		rows, err := query.Rows(ctx, q.Store, "later events", sql,
+			engine.Text(q.ID), engine.Text(q.Definition), engine.Int(after), engine.Int(laterPage), engine.Int(time.Now().UnixMilli()))
+		if err != nil {
+			return nil, false, err
+		}
+		var parts [timed + 1][]int64
+		for _, row := range rows {
+			part, ok := row.At(1).Int()
+			if !ok || part < own || part > timed {
+				return nil, false, engine.ErrProtocol
+			}
+			parts[part] = append(parts[part], row.Int(0))
+		}
+		if seqs, all = append(seqs, parts[own]...), parts[pageEnd] == nil; all {
+			seqs = append(seqs, parts[timed]...)
+		}
+		if all || !thorough {
+			slices.Sort(seqs)
+			return seqs, all, nil
+		}
+		after = parts[pageEnd][0]
+	}
+}
+
+// MayDuplicate returns the numbers of the execution's other events that may be unique and have no checkpoint, up to
+// limit. There are none if the event with the number seq has a checkpoint, or is gone. begun has when the others are due,
+// which have one.
+func (q Events) MayDuplicate(ctx context.Context, seq int64, limit int) (seqs []int64, begun map[int64]time.Time, err error) {
+	rows, err := query.Rows(ctx, q.Store, "duplicates", `SELECT seq AS seq,checkpoints AS checkpoints,due AS due FROM quorate_inbox WHERE execution_id=?1 AND `+lasting+
+		` AND definition_id||''=?2 AND parked+0=0 AND seq+0<>?3 AND event LIKE '%"`+record.UniqueKey+`"%'`+
+		` AND (SELECT own.checkpoints FROM quorate_inbox own WHERE own.seq=?3)=0 LIMIT ?4`,
+		engine.Text(q.ID), engine.Text(q.Definition), engine.Int(seq), engine.Int(int64(limit)))
+	begun = make(map[int64]time.Time)
+	for _, row := range rows {
+		if seq := row.Int(0); row.Int(1) == 0 {
+			seqs = append(seqs, seq)
+		} else {
+			begun[seq] = time.UnixMilli(row.Int(2))
+		}
+	}
+	return seqs, begun, err
 }

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
@@ -116,3 +118,28 @@ func (t *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) e
 type refused struct{ error }
 
 func (r refused) Unwrap() []error { return []error{r.error, store.ErrInvalid} }
+
+// hangs are the steps of a turn that ignore their timeout.
+type hangs struct {
+	mu      sync.Mutex
+	giveUp  []func()
+	granted int64 // the last request, which stays in the inbox until the turn ends
+}
+
+func (t *runTurn) Hangs(giveUp func()) {
+	t.hangs.mu.Lock()
+	defer t.hangs.mu.Unlock()
+	t.hangs.giveUp = append(t.hangs.giveUp, giveUp)
+}
+
+// see gives them up if an event asks for that.
+func (h *hangs) see(e *store.InboxEntry) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if e.Seq > h.granted && record.GivesUpHung(e) {
+		for _, giveUp := range h.giveUp {
+			go giveUp()
+		}
+		h.giveUp, h.granted = nil, e.Seq
+	}
+}

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -71,6 +72,8 @@ const (
 		` AND NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+'))`
 )
 
+var definitionsOfDue = engine.Statement{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "quorate_inbox n WHERE n.due=0 AND n.parked=0")}
+
 // Backlogs returns what waits for each definition that has executions or events, by name. It
 // blocks for three or four reads. On rqlite, which cannot stamp the arrival of other services' events,
 // it stamps those that it finds without a time, if it may write. The errors are those of [Store.List].
@@ -79,9 +82,8 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	until := engine.Text(inboxrow.Until(clock.Now(s.eng)))
 	others, lasting := engine.Int(maxCounted+1), engine.Int(maxLasting+1)
 	all := make(map[string]*Backlog)
-	urgent := make(map[string]engine.Value) // the first event of those that go before all others
-	of := func(v engine.Value) *Backlog {
-		name, _ := v.Bytes()
+	urgent := make(map[string]int64) // the first event of those that go before all others
+	of := func(name string) *Backlog {
 		if all[name] == nil {
 			all[name] = &Backlog{DefinitionID: name}
 		}
@@ -89,7 +91,7 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	}
 	res, err := s.query(ctx, Linearizable, []engine.Statement{
 		{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "executions n WHERE true")},
-		{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "quorate_inbox n WHERE n.due=0 AND n.parked=0")},
+		definitionsOfDue,
 		{Name: "overdue events", SQL: overdueEvents, Args: []engine.Value{now, now, now, until, now, until, now, others}},
 		{Name: "delayed events", SQL: delayedEvents, Args: []engine.Value{now, lasting}},
 		{Name: "parked events", SQL: parkedEvents, Args: []engine.Value{lasting}},
@@ -97,38 +99,32 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	if err != nil {
 		return nil, fmt.Errorf("look at the inbox: %w", err)
 	}
-	for _, names := range res[:2] {
-		for i := range names.Len() {
-			of(names.Row(i)[0])
-		}
+	for _, row := range query.RowsOf(res[:2]...) {
+		of(row.Text(0))
 	}
 	overdue := 0
-	for i := range res[2].Len() {
-		row := res[2].Fields(i, 6)
-		b, n, held, retrying := of(row[0]), intOf(row[1]), intOf(row[2]), intOf(row[3])
+	for _, row := range query.RowsOf(res[2]) {
+		b, n, held, retrying := of(row.Text(0)), intOf(row.At(1)), intOf(row.At(2)), intOf(row.At(3))
 		overdue += n
-		b.Due.N, b.Retrying.N, b.Delayed.N, b.DueSince = n-held, retrying, held-retrying, fromMillis(row[4])
-		urgent[b.DefinitionID] = row[5]
+		b.Due.N, b.Retrying.N, b.Delayed.N, b.DueSince = n-held, retrying, held-retrying, fromMillis(row.At(4))
+		urgent[b.DefinitionID] = row.Int(5)
 	}
 	for i, count := range []func(*Backlog) *Count{func(b *Backlog) *Count { return &b.Delayed }, func(b *Backlog) *Count { return &b.Parked }} {
-		groups, total := &res[3+i], 0
-		for k := range groups.Len() {
-			row := groups.Fields(k, 2)
-			n := intOf(row[1])
+		total := 0
+		for _, row := range query.RowsOf(res[3+i]) {
+			n := intOf(row.At(1))
 			total += n
-			count(of(row[0])).N += n
+			count(of(row.Text(0))).N += n
 		}
 		for _, b := range all {
 			c := count(b)
 			c.N, c.More = min(c.N, maxCounted), total > maxLasting || c.N > maxCounted
 		}
 	}
-	for _, b := range all {
-		b.Due.More = overdue > maxCounted
-	}
 
 	out := make([]Backlog, 0, len(all))
 	for _, b := range all {
+		b.Due.More = overdue > maxCounted
 		out = append(out, *b)
 	}
 	slices.SortFunc(out, func(a, b Backlog) int { return strings.Compare(a.DefinitionID, b.DefinitionID) })
@@ -188,47 +184,42 @@ func (s *Store) countTimers(ctx context.Context, all []Backlog) error {
 		return fmt.Errorf("look at the inbox: %w", err)
 	}
 	for i, c := range counts {
-		c.N = max(c.N, intOf(res[i].Fields(0, 1)[0]))
+		c.N = max(c.N, intOf(query.FirstOf(res[i]).At(0)))
 	}
 	return nil
 }
 
 // prompt adds the events that were sent to be handled at once.
-func (s *Store) prompt(ctx context.Context, all []Backlog, urgent map[string]engine.Value, now, until engine.Value) error {
+func (s *Store) prompt(ctx context.Context, all []Backlog, urgent map[string]int64, now, until engine.Value) error {
 	var stmts []engine.Statement
 	for _, b := range all {
 		of := []engine.Value{engine.Text(b.DefinitionID), engine.Text(b.DefinitionID), engine.Int(maxCounted + 1)}
-		first, _ := urgent[b.DefinitionID].Int()
 		stmts = append(stmts,
 			engine.Statement{Name: "due events", SQL: `SELECT count(*) AS n,` + heldEvents + promptEvents, Args: append([]engine.Value{now, now}, of...)},
-			engine.Statement{Name: "oldest event", SQL: firstEvent, Args: slices.Concat([]engine.Value{engine.Int(first)}, of, []engine.Value{now, until, engine.Int(maxCounted)}, of, of, []engine.Value{now, until})})
+			engine.Statement{Name: "oldest event", SQL: firstEvent, Args: slices.Concat([]engine.Value{engine.Int(urgent[b.DefinitionID])}, of, []engine.Value{now, until, engine.Int(maxCounted)}, of, of, []engine.Value{now, until})})
 	}
 	res, err := s.query(ctx, Linearizable, stmts)
 	if err != nil {
 		return fmt.Errorf("look at the inbox: %w", err)
 	}
 	for i := range all {
-		b, counts, first := &all[i], res[2*i].Fields(0, 3), &res[2*i+1]
+		b, counts := &all[i], res[2*i].Fields(0, 3)
 		n, held, retrying := intOf(counts[0]), intOf(counts[1]), intOf(counts[2])
 		more := n > maxCounted
 		b.Due = Count{N: min(b.Due.N+n-held, maxCounted), More: more || b.Due.More}
 		b.Retrying = Count{N: min(b.Retrying.N+retrying, maxCounted), More: more && retrying > 0}
 		b.Delayed.N = min(b.Delayed.N+held-retrying, maxCounted)
-		for k := range first.Len() {
+		for _, row := range query.RowsOf(res[2*i+1]) {
 			var e Event
-			row := first.Fields(k, 5)
-			text, _ := row[1].Bytes()
-			since := cmp.Or(fromMillis(row[0]), arrival(row[4]))
-			if e.UnmarshalJSON([]byte(text)) == nil && since.IsZero() {
+			since := cmp.Or(fromMillis(row.At(0)), arrival(row.At(4)))
+			if e.UnmarshalJSON([]byte(row.Text(1))) == nil && since.IsZero() {
 				since = e.CreatedTime
 			}
 			if since.IsZero() && s.traits.Name == "rqlite" {
 				s.stampArrivals(ctx, b.DefinitionID, now)
 			}
 			if b.DueSince.IsZero() || !since.IsZero() && since.Before(b.DueSince) {
-				b.DueSince = since
-				b.DueExecution, _ = row[2].Bytes()
-				b.DueError, _ = row[3].Bytes()
+				b.DueSince, b.DueExecution, b.DueError = since, row.Text(2), row.Text(3)
 			}
 		}
 	}
@@ -247,15 +238,11 @@ func (s *Store) Accepted(ctx context.Context) (int64, error) {
 	if err != nil {
 		return 0, fmt.Errorf("count events: %w", err)
 	}
-	if res[0].Len() == 0 {
-		return 0, nil
-	}
-	n, _ := res[0].Row(0)[0].Int()
-	return n, nil
+	return query.FirstOf(res[0]).Int(0), nil
 }
 
 // isLasting selects the events that are in the index by execution, as it says itself.
-const isLasting = `(name IS NOT NULL OR due>0 OR parked=1)`
+const isLasting = inboxrow.SQLLasting
 
 const (
 	// backlogPage is how many due events of a definition one statement goes through.
@@ -290,12 +277,11 @@ func (s *Store) dueFor(ctx context.Context, id engine.Value, definitions []strin
 		}
 		var longer []string
 		for i, name := range definitions {
-			for k := range results[2*i+1].Len() {
-				seq, _ := results[2*i+1].Fields(k, 1)[0].Int()
-				seqs = append(seqs, seq)
+			for _, row := range query.RowsOf(results[2*i+1]) {
+				seqs = append(seqs, row.Int(0))
 			}
-			if read := results[2*i].Fields(0, 2); intOf(read[0]) == backlogPage {
-				after[name], _ = read[1].Int()
+			if read := query.FirstOf(results[2*i]); intOf(read.At(0)) == backlogPage {
+				after[name] = read.Int(1)
 				longer = append(longer, name)
 			}
 		}
@@ -319,12 +305,8 @@ func (s *Store) waiting(ctx context.Context, executionID string, definitionIDs [
 	if err != nil {
 		return nil, fmt.Errorf("events of execution %q: %w", executionID, err)
 	} else if len(due) > 0 {
-		args := make([]engine.Value, len(due))
-		for i, seq := range due {
-			args[i] = engine.Int(seq)
-		}
-		stmts = append(stmts, engine.Statement{Name: "due events", Args: args,
-			SQL: selectEntries + ` WHERE seq IN (?` + strings.Repeat(",?", len(due)-1) + `) AND due+0=0 AND parked+0=0 ORDER BY seq`})
+		stmts = append(stmts, engine.Statement{Name: "due events", Args: query.Args(engine.Int, due...),
+			SQL: selectEntries + ` WHERE seq IN (` + query.Marks(len(due)) + `) AND due+0=0 AND parked+0=0 ORDER BY seq`})
 	}
 	results, err := s.queryInParts(ctx, inboxEvents, 1000, stmts)
 	if err != nil {

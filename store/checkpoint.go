@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -60,10 +61,7 @@ func (s *Store) Checkpoints(ctx context.Context, e InboxEntry, name string) ([]C
 	if err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.text("name", name)); err != nil {
 		return nil, err
 	}
-	contains, filter := "instr", "name>?4"
-	if s.traits.Dialect == engine.PostgreSQL {
-		contains = "strpos"
-	}
+	filter := "name>?4"
 	if name != "" {
 		filter = "name=?4"
 	}
@@ -73,7 +71,7 @@ func (s *Store) Checkpoints(ctx context.Context, e InboxEntry, name string) ([]C
 		`(SELECT c.data FROM quorate_checkpoints c WHERE c.execution_id=?2 AND c.scope=i.scope AND c.name=p.name) AS data`+
 		` FROM i LEFT JOIN (SELECT name,revision,bytes,CAST(sum(bytes) OVER (ORDER BY name) AS BIGINT)-bytes AS earlier`+
 		` FROM (SELECT name,revision,bytes FROM quorate_checkpoints WHERE execution_id=?2 AND scope=(SELECT scope FROM i) AND %s ORDER BY name LIMIT %d) q) p`+
-		` ON p.earlier<%d ORDER BY p.name`, contains, filter, checkpointPageRows, checkpointPageBytes)
+		` ON p.earlier<%d ORDER BY p.name`, query.Instr(s.traits.Dialect), filter, checkpointPageRows, checkpointPageBytes)
 	var all []Checkpoint
 	for from := name; ; from = all[len(all)-1].Name {
 		args := []engine.Value{engine.Int(e.Seq), engine.Text(e.ExecutionID), engine.Text(e.fingerprint), engine.Text(from)}
@@ -84,20 +82,14 @@ func (s *Store) Checkpoints(ctx context.Context, e InboxEntry, name string) ([]C
 		if err != nil {
 			return nil, fmt.Errorf("checkpoints of event %d: %w", e.Seq, err)
 		}
-		var bytes int64
-		for i := range results[0].Len() {
-			row := results[0].Fields(i, 4)
-			if row[0].IsNull() {
+		rows := query.RowsOf(results...)
+		for _, row := range rows {
+			if row.At(0).IsNull() {
 				return all, nil
 			}
-			var c Checkpoint
-			c.Name, _ = row[0].Bytes()
-			c.Revision, _ = row[1].Int()
-			bytes, _ = row[2].Int()
-			c.Value, _ = row[3].Bytes()
-			all = append(all, c)
+			all = append(all, Checkpoint{Name: row.Text(0), Revision: row.Int(1), Value: row.Text(3)})
 		}
-		if name != "" || results[0].Len() < checkpointPageRows && bytes < checkpointPageBytes {
+		if bytes := rows[len(rows)-1].Int(2); name != "" || len(rows) < checkpointPageRows && bytes < checkpointPageBytes {
 			return all, nil
 		}
 	}

@@ -78,22 +78,19 @@ func (s *Store) Children(ctx context.Context, q ChildQuery) ([]ChildRow, error) 
 	if err != nil {
 		return nil, fmt.Errorf("children of execution %q: %w", q.ParentID, err)
 	}
-	cols, err := columns(&results[0], "place", "id", "data")
+	rows, err := checkedRows(results[0], "place", "id", "data")
 	if err != nil {
 		return nil, err
 	}
-	rows := make([]ChildRow, results[0].Len())
-	for i := range rows {
-		values, row := results[0].Row(i), &rows[i]
-		row.Position, _ = values[cols[0]].Int()
-		row.ID, _ = values[cols[1]].Bytes()
-		data, _ := values[cols[2]].Bytes()
-		var invalid *InvalidDataError
-		if row.Child, invalid = parseChild(data); invalid != nil {
-			return nil, &InvalidDataError{ID: q.ParentID, Reason: fmt.Sprintf("child %q: %s", row.ID, invalid.Reason)}
+	children := make([]ChildRow, len(rows))
+	for i, row := range rows {
+		child, invalid := parseChild(row.Text(2))
+		if invalid != nil {
+			return nil, &InvalidDataError{ID: q.ParentID, Reason: fmt.Sprintf("child %q: %s", row.Text(1), invalid.Reason)}
 		}
+		children[i] = ChildRow{Position: row.Int(0), ID: row.Text(1), Child: child}
 	}
-	return rows, nil
+	return children, nil
 }
 
 // encodeChildren validates the rows of a commit, keeps the last one for each position, and returns

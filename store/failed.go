@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/errortext"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -74,10 +75,8 @@ func (s *Store) failedEvents(ctx context.Context, q FailedQuery, condition strin
 		return nil, false, fmt.Errorf("failed events: %w", err)
 	}
 	var found []failedEvent
-	for i := range results {
-		for k := range results[i].Len() {
-			found = appendFailed(found, results[i].Fields(k, 4))
-		}
+	for _, row := range query.RowsOf(results...) {
+		found = appendFailed(found, row)
 	}
 	slices.SortFunc(found, func(a, b failedEvent) int { return cmp.Compare(b.seq, a.seq) })
 	wanted := errortext.Kind(q.Error)
@@ -112,15 +111,11 @@ type failedEvent struct {
 }
 
 // appendFailed appends the events of a row, which holds those with the same text.
-func appendFailed(found []failedEvent, row []engine.Value) []failedEvent {
-	seqs, _ := row[0].Bytes()
-	definition, _ := row[1].Bytes()
-	text, _ := row[2].Bytes()
-	execution, _ := row[3].Bytes()
-	group := errortext.Kind(text)
-	for seq := range strings.SplitSeq(seqs, ",") {
-		n, _ := strconv.ParseInt(seq, 10, 64)
-		found = append(found, failedEvent{n, definition, text, group, execution})
+func appendFailed(found []failedEvent, row query.Row) []failedEvent {
+	e := failedEvent{definition: row.Text(1), error: row.Text(2), group: errortext.Kind(row.Text(2)), execution: row.Text(3)}
+	for seq := range strings.SplitSeq(row.Text(0), ",") {
+		e.seq, _ = strconv.ParseInt(seq, 10, 64)
+		found = append(found, e)
 	}
 	return found
 }
@@ -149,7 +144,7 @@ func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Val
 	if q.Exact && q.Error != "" {
 		// The dash keeps rqlite from taking the parameter for a blob.
 		from += ` AND ? IN ('-'||` + text + `,'-'||` + line + `)`
-		args = append(args, engine.Text("-"+strings.Trim(q.Error, errortext.Blank)))
+		args = append(args, query.Bound(strings.Trim(q.Error, errortext.Blank)))
 	}
 	id := `''`
 	if q.IDPrefix != "" {
@@ -164,14 +159,13 @@ func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Val
 func (s *Store) retrying(ctx context.Context, q FailedQuery, condition string, limit int) ([]engine.Statement, error) {
 	names := []string{q.DefinitionID}
 	if q.DefinitionID == "" {
-		res, err := s.query(ctx, Linearizable, []engine.Statement{{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "quorate_inbox n WHERE n.due=0 AND n.parked=0")}})
+		res, err := s.query(ctx, Linearizable, []engine.Statement{definitionsOfDue})
 		if err != nil {
 			return nil, err
 		}
 		names = names[:0]
-		for i := range res[0].Len() {
-			name, _ := res[0].Row(i)[0].Bytes()
-			names = append(names, name)
+		for _, row := range query.RowsOf(res...) {
+			names = append(names, row.Text(0))
 		}
 	}
 	most := engine.Int(int64(limit))

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -69,11 +70,9 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 			return nil, nil
 		}
 		// Those of an execution are few, so no other index than theirs may be used.
-		sql += " AND " + isLasting + " AND execution_id IN (?" + strings.Repeat(",?", len(q.Executions)-1) + ") AND due+0>0"
+		sql += " AND " + isLasting + " AND execution_id IN (" + query.Marks(len(q.Executions)) + ") AND due+0>0"
 		order = "due+0,seq"
-		for _, id := range q.Executions {
-			args = append(args, engine.Text(id))
-		}
+		args = query.Args(engine.Text, q.Executions...)
 	} else if q.Delayed {
 		sql += " AND due>0"
 		order = "due,seq"
@@ -99,10 +98,8 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 		if len(q.Seqs) == 0 {
 			return nil, nil
 		}
-		sql += " AND seq IN (?" + strings.Repeat(",?", len(q.Seqs)-1) + ")"
-		for _, seq := range q.Seqs {
-			args = append(args, engine.Int(seq))
-		}
+		sql += " AND seq IN (" + query.Marks(len(q.Seqs)) + ")"
+		args = append(args, query.Args(engine.Int, q.Seqs...)...)
 	}
 	if bySlot {
 		sql, args = slotBySlot(sql, args, &q)
@@ -114,7 +111,7 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 		sql += " AND " + condition
 		args = append(args, masks...)
 	}
-	res, _, err := s.scanLarge(ctx, inboxEvents, "inbox", q.Limit, sql+" ORDER BY "+order+" LIMIT ?", args)
+	res, err := s.scan(ctx, inboxEvents, "inbox", q.Limit, sql+" ORDER BY "+order+" LIMIT ?", args)
 	if err != nil {
 		return nil, err
 	}
@@ -184,11 +181,8 @@ const fewSlots = 9
 
 // slotBySlot has PostgreSQL run a query for each slot, so that it fetches no rows of other slots.
 func slotBySlot(sql string, args []engine.Value, q *InboxQuery) (string, []engine.Value) {
-	var slots []engine.Value
-	for _, slot := range slices.Compact(slices.Sorted(slices.Values(q.Slots))) {
-		slots = append(slots, engine.Int(slot))
-	}
-	sql = "SELECT e.* FROM unnest(ARRAY[?" + strings.Repeat(",?", len(slots)-1) + "]) s(n),LATERAL (" +
+	slots := query.Args(engine.Int, slices.Compact(slices.Sorted(slices.Values(q.Slots)))...)
+	sql = "SELECT e.* FROM unnest(ARRAY[" + query.Marks(len(slots)) + "]) s(n),LATERAL (" +
 		sql + " AND slot=s.n AND seq+0>? ORDER BY seq+0 LIMIT ?) e"
 	return sql, append(append(slots, args...), engine.Int(q.After), engine.Int(int64(cmp.Or(q.Limit, 100))))
 }
@@ -332,11 +326,8 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	if len(seqs) == 0 {
 		return nil
 	}
-	args := make([]engine.Value, len(seqs))
-	for i, seq := range seqs {
-		args[i] = engine.Int(seq)
-	}
-	parked := ` FROM quorate_inbox WHERE parked=1 AND seq IN (?` + strings.Repeat(",?", len(seqs)-1) + `)`
+	args := query.Args(engine.Int, seqs...)
+	parked := ` FROM quorate_inbox WHERE parked=1 AND seq IN (` + query.Marks(len(seqs)) + `)`
 	// They are due since long ago, so they go before all others of their executions.
 	// They arrive anew, or they would count as late for the time in which they were parked.
 	const insert = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by)` +

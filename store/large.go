@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -188,16 +189,13 @@ func (s *Store) readValues(ctx context.Context, col *largeColumn, unread []large
 		for _, v := range part {
 			args = append(args, engine.Int(v.key))
 		}
-		sql := fmt.Sprintf("SELECT %[1]s,octet_length(%[2]s),%[2]s FROM %[3]s %[1]s IN (?%[4]s)", col.key, col.expr, col.from, strings.Repeat(",?", len(part)-1))
+		sql := fmt.Sprintf("SELECT %[1]s,octet_length(%[2]s),%[2]s FROM %[3]s %[1]s IN (%[4]s)", col.key, col.expr, col.from, query.Marks(len(part)))
 		results, err := s.queryLarge(ctx, size, []engine.Statement{{Name: "large values", SQL: sql, Args: args}})
 		if err != nil {
 			return err
 		}
-		for i := range results[0].Len() {
-			row := results[0].Fields(i, 3)
-			key, _ := row[0].Int()
-			size, _ := row[1].Int()
-			values[largeValue{key, size}] = row[2]
+		for _, row := range query.RowsOf(results...) {
+			values[largeValue{key: row.Int(0), size: row.Int(1)}] = row.At(2)
 		}
 	}
 	return nil

@@ -17,6 +17,7 @@ import (
 
 	"github.com/quorate/quorate/internal/ids"
 	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -94,43 +95,33 @@ func (s *Store) list(ctx context.Context, q ListQuery) (Page, *listed, error) {
 	if err != nil {
 		return Page{}, nil, fmt.Errorf("list: %w", err)
 	}
-	res := &results[0]
-	cols, err := columns(res, "id", "definition_id", "version", "list", "summary", "created", "moved", "token")
+	rows, err := checkedRows(results[0], "id", "definition_id", "version", "list", "summary", "created", "moved", "token")
 	if err != nil {
 		return Page{}, nil, err
 	}
-	n := min(res.Len(), l.limit)
-	page, tokens := Page{Items: make([]Summary, n)}, make([]string, n)
-	rows := &listed{tokens, make([]int64, n)}
-	var moved int64
-	for i := range page.Items {
-		row, it := res.Row(i), &page.Items[i]
-		it.ID, _ = row[cols[0]].Bytes()
-		it.DefinitionID, _ = row[cols[1]].Bytes()
-		it.Version, _ = row[cols[2]].Int()
-		key, _ := row[cols[3]].Bytes()
-		it.Status = Status(strings.TrimSuffix(key, childMark))
-		summary, _ := row[cols[4]].Bytes()
-		it.readSummary(summary)
-		created, _ := row[cols[5]].Int()
-		moved, _ = row[cols[6]].Int()
-		rows.moved[i] = moved
-		tokens[i], _ = row[cols[7]].Bytes()
-		it.CreatedAt = fromMicros(created)
+	n := min(len(rows), l.limit)
+	page, tokens, moved := Page{Items: make([]Summary, n)}, make([]string, n), make([]int64, n)
+	for i, row := range rows[:n] {
+		it := &page.Items[i]
+		it.ID, it.DefinitionID, it.Version = row.Text(0), row.Text(1), row.Int(2)
+		it.Status = Status(strings.TrimSuffix(row.Text(3), childMark))
+		it.readSummary(row.Text(4))
+		it.CreatedAt = fromMicros(row.Int(5))
+		moved[i], tokens[i] = row.Int(6), row.Text(7)
 		if it.Status.Finished() {
-			it.MovedAt, it.FinishedAt = fromMicros(moved), fromMicros(moved)
+			it.MovedAt, it.FinishedAt = fromMicros(moved[i]), fromMicros(moved[i])
 		} else {
-			it.MovedAt = fromMicros(lastMoved(moved, tokens[i]))
+			it.MovedAt = fromMicros(lastMoved(moved[i], tokens[i]))
 		}
 	}
-	if res.Len() > l.limit {
+	if len(rows) > l.limit {
 		last := page.Items[n-1].ID
 		if q.NewestFirst && len(last) > maxCursorID { // makeCursor would round it up, and repeat it
 			last = strings.ToValidUTF8(last[:maxCursorID], "")
 		}
-		page.Next = makeCursor(moved, last, l.filter)
+		page.Next = makeCursor(moved[n-1], last, l.filter)
 	}
-	return page, rows, nil
+	return page, &listed{tokens, moved}, nil
 }
 
 // maxCounted is where counting stops, unless a query says otherwise.
@@ -187,7 +178,7 @@ func (s *Store) counts(ctx context.Context, queries ...ListQuery) ([]Count, erro
 		return nil, fmt.Errorf("count: %w", err)
 	}
 	for i, c := range of {
-		n := intOf(results[i].Fields(0, 1)[0])
+		n := intOf(query.FirstOf(results[i]).At(0))
 		c.N, c.More = min(n, c.N), n > c.N
 	}
 	return counts, nil
@@ -211,17 +202,15 @@ const errorCounts = `WITH RECURSIVE g(error) AS (SELECT min(value) FROM quorate_
 // looked at. The errors are those of [Store.List].
 func (s *Store) Errors(ctx context.Context, q ListQuery) ([]ErrorCount, error) {
 	q.Limit, q.Cursor = 1000, ""
-	few := false
+	count := s.countErrors
 	if filterHash(&q) != filterHash(&ListQuery{}) { // for all there is a quicker way
 		n, err := s.Count(ctx, q)
 		if err != nil {
 			return nil, err
 		}
-		few = !n.More
-	}
-	count := s.countErrors
-	if few {
-		count = s.countListed
+		if !n.More {
+			count = s.countListed
+		}
 	}
 	found, err := count(ctx, q)
 	if err != nil {
@@ -256,8 +245,8 @@ func (s *Store) countListed(ctx context.Context, q ListQuery) (map[string]Count,
 		return nil, fmt.Errorf("errors: %w", err)
 	}
 	groups := make(map[string]Count)
-	for i := range results[0].Len() {
-		if group, _ := results[0].Fields(i, 1)[0].Bytes(); group != "" {
+	for _, row := range query.RowsOf(results...) {
+		if group := row.Text(0); group != "" {
 			groups[group] = Count{N: groups[group].N + 1}
 		}
 	}
@@ -266,17 +255,15 @@ func (s *Store) countListed(ctx context.Context, q ListQuery) (map[string]Count,
 
 // countErrors counts errors by the labels, group by group if q has filters.
 func (s *Store) countErrors(ctx context.Context, q ListQuery) (map[string]Count, error) {
-	res, cols, err := s.scan(ctx, "errors", 1000, errorCounts, nil, "error", "n")
+	rows, err := s.scanRows(ctx, nil, "errors", 1000, errorCounts, nil, "error", "n")
 	if err != nil {
 		return nil, err
 	}
 	all := filterHash(&q) == filterHash(&ListQuery{})
-	groups := make(map[string]Count, res.Len())
-	for i := range res.Len() {
-		row := res.Row(i)
-		text, _ := row[cols[0]].Bytes()
+	groups := make(map[string]Count, len(rows))
+	for _, row := range rows {
+		text, n := row.Text(0), row.Int(1)
 		if all {
-			n, _ := row[cols[1]].Int()
 			groups[text] = Count{N: min(int(n), 1000), More: n > 1000}
 			continue
 		}
@@ -410,7 +397,7 @@ func (l *listing) with() {
 		l.add("WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM executions UNION ALL" +
 			" SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL),")
 	}
-	l.add("k(y) AS (VALUES (?)"+strings.Repeat(",(?)", len(l.keys)-1)+") ", texts(l.keys)...)
+	l.add("k(y) AS (VALUES (?)"+strings.Repeat(",(?)", len(l.keys)-1)+") ", query.Args(engine.Text, l.keys...)...)
 }
 
 // from appends where the executions e come from.
@@ -428,7 +415,7 @@ func (l *listing) from(limit engine.Value) {
 			l.add(" AND e.definition_id=?", engine.Text(l.query.DefinitionID))
 		}
 		if l.keys != nil {
-			l.add(" AND e.quorate_list IN (?"+strings.Repeat(",?", len(l.keys)-1)+")", texts(l.keys)...)
+			l.add(" AND e.quorate_list IN ("+query.Marks(len(l.keys))+")", query.Args(engine.Text, l.keys...)...)
 		}
 		l.behind("e")
 	case !l.byKey():
@@ -511,7 +498,7 @@ func (l *listing) behind(table string) {
 func (l *listing) addID(sql, id string) {
 	if l.dialect == engine.SQLite && names.IsBlobLiteral(id) {
 		// rqlite would take it for a blob, behind which there is no text.
-		l.add(sql+"substr(?,2)", engine.Text("-"+id))
+		l.add(sql+"substr(?,2)", query.Bound(id))
 	} else {
 		l.add(sql+"?", engine.Text(id))
 	}
@@ -538,20 +525,7 @@ func (l *listing) idOf(table string) string {
 }
 
 // id is the column in the byte order of its texts.
-func (l *listing) id(column string) string {
-	if l.dialect == engine.PostgreSQL {
-		return column + ` COLLATE "C"`
-	}
-	return column
-}
-
-func texts(list []string) []engine.Value {
-	values := make([]engine.Value, len(list))
-	for i, text := range list {
-		values[i] = engine.Text(text)
-	}
-	return values
-}
+func (l *listing) id(column string) string { return query.InByteOrder(l.dialect, column) }
 
 // maxCursorID is the size of the longest id in a cursor, far above what this library gives
 // an execution.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -79,26 +80,22 @@ func (s *Store) PendingOutbox(ctx context.Context, q OutboxQuery) ([]OutboxEntry
 		sql = `SELECT seq AS seq,target_id AS target,event AS event FROM outbox WHERE target_id=? AND seq>? ORDER BY seq LIMIT ?`
 		args = []engine.Value{engine.Text(q.Target), engine.Int(q.After)}
 	}
-	res, cols, err := s.scanLarge(ctx, outboxEvents, "pending outbox", q.Limit, sql, args, "seq", "target", "event")
+	rows, err := s.scanRows(ctx, outboxEvents, "pending outbox", q.Limit, sql, args, "seq", "target", "event")
 	if err != nil {
 		return nil, err
 	}
-	out := make([]OutboxEntry, 0, res.Len())
+	out := make([]OutboxEntry, 0, len(rows))
 	var invalid []error
-	for i := range res.Len() {
-		row := res.Row(i)
-		var e OutboxEntry
-		e.Seq, _ = row[cols[0]].Int()
-		e.Target, _ = row[cols[1]].Bytes()
-		event, _ := row[cols[2]].Bytes()
-		if err := e.Event.UnmarshalJSON([]byte(event)); err != nil {
+	for _, row := range rows {
+		e := OutboxEntry{Seq: row.Int(0), Target: row.Text(1)}
+		if err := e.Event.UnmarshalJSON([]byte(row.Text(2))); err != nil {
 			invalid = append(invalid, &InvalidDataError{ID: fmt.Sprintf("outbox/%d", e.Seq), Reason: "not an event: " + reason(err)})
 			continue
 		}
 		out = append(out, e)
 	}
-	if len(out) == 0 && res.Len() == cmp.Or(q.Limit, 100) {
-		q.After, _ = res.Row(res.Len() - 1)[cols[0]].Int()
+	if len(out) == 0 && len(rows) == cmp.Or(q.Limit, 100) {
+		q.After = rows[len(rows)-1].Int(0)
 		next, err := s.PendingOutbox(ctx, q)
 		return next, errors.Join(append(invalid, err)...)
 	}
@@ -120,28 +117,22 @@ type SpawnQuery struct {
 // [Store.PendingOutbox].
 func (s *Store) PendingSpawns(ctx context.Context, q SpawnQuery) ([]SpawnEntry, error) {
 	const sql = `SELECT seq AS seq,parent_id AS parent,child_id AS child,root_path AS root_path,context AS context FROM spawns WHERE seq>? ORDER BY seq LIMIT ?`
-	res, cols, err := s.scanLarge(ctx, spawnContexts, "pending spawns", q.Limit, sql, []engine.Value{engine.Int(q.After)}, "seq", "parent", "child", "root_path", "context")
+	rows, err := s.scanRows(ctx, spawnContexts, "pending spawns", q.Limit, sql, []engine.Value{engine.Int(q.After)}, "seq", "parent", "child", "root_path", "context")
 	if err != nil {
 		return nil, err
 	}
-	out := make([]SpawnEntry, 0, res.Len())
+	out := make([]SpawnEntry, 0, len(rows))
 	var invalid []error
-	for i := range res.Len() {
-		row := res.Row(i)
-		var e SpawnEntry
-		e.Seq, _ = row[cols[0]].Int()
-		e.ParentID, _ = row[cols[1]].Bytes()
-		e.ChildID, _ = row[cols[2]].Bytes()
-		e.RootPath, _ = row[cols[3]].Bytes()
-		raw, _ := row[cols[4]].Bytes()
-		if e.Context, err = ParseObject(raw); err != nil {
+	for _, row := range rows {
+		e := SpawnEntry{Seq: row.Int(0), ParentID: row.Text(1), Spawn: Spawn{ChildID: row.Text(2), RootPath: row.Text(3)}}
+		if e.Context, err = ParseObject(row.Text(4)); err != nil {
 			invalid = append(invalid, &InvalidDataError{ID: fmt.Sprintf("spawns/%d", e.Seq), Reason: "context: " + reason(err)})
 			continue
 		}
 		out = append(out, e)
 	}
-	if len(out) == 0 && res.Len() == cmp.Or(q.Limit, 100) {
-		q.After, _ = res.Row(res.Len() - 1)[cols[0]].Int()
+	if len(out) == 0 && len(rows) == cmp.Or(q.Limit, 100) {
+		q.After = rows[len(rows)-1].Int(0)
 		next, err := s.PendingSpawns(ctx, q)
 		return next, errors.Join(append(invalid, err)...)
 	}
@@ -180,19 +171,16 @@ func (s *Store) DueTimers(ctx context.Context, q TimerQuery) ([]Timer, error) {
 		sql = `SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE fire_at<=? AND (fire_at,execution_id,path)>(?,?,?) ORDER BY fire_at,execution_id,path LIMIT ?`
 		args = append(args, engine.Float(after.At), engine.Text(q.After.ExecutionID), engine.Text(after.Path))
 	}
-	res, cols, err := s.scan(ctx, "due timers", q.Limit, sql, args, "id", "path", "fire_at")
+	rows, err := s.scanRows(ctx, nil, "due timers", q.Limit, sql, args, "id", "path", "fire_at")
 	if err != nil {
 		return nil, err
 	}
-	out := make([]Timer, 0, res.Len())
+	out := make([]Timer, 0, len(rows))
 	var invalid []error
-	for i := range res.Len() {
-		row := res.Row(i)
-		var t Timer
-		t.ExecutionID, _ = row[cols[0]].Bytes()
-		t.Path, _ = row[cols[1]].Bytes()
+	for _, row := range rows {
+		t := Timer{ExecutionID: row.Text(0), Path: row.Text(1)}
 		var ok bool
-		if t.seconds, ok = row[cols[2]].Float(); !ok {
+		if t.seconds, ok = row.At(2).Float(); !ok {
 			invalid = append(invalid, &InvalidDataError{ID: t.ExecutionID, Reason: fmt.Sprintf("timer %q: fire_at is not a number", t.Path)})
 			continue
 		}
@@ -212,19 +200,15 @@ func (s *Store) ReadTrace(ctx context.Context, id string) ([]TraceStep, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read trace of execution %q: %w", id, err)
 	}
-	res := &results[0]
-	cols, err := columns(res, "idx", "entry")
+	rows, err := checkedRows(results[0], "idx", "entry")
 	if err != nil {
 		return nil, err
 	}
-	out := make([]TraceStep, 0, res.Len())
+	out := make([]TraceStep, 0, len(rows))
 	var invalid []error
-	for i := range res.Len() {
-		row := res.Row(i)
-		var step TraceStep
-		step.Index, _ = row[cols[0]].Int()
-		raw, _ := row[cols[1]].Bytes()
-		if step.Entry, err = ParseObject(raw); err != nil {
+	for _, row := range rows {
+		step := TraceStep{Index: row.Int(0)}
+		if step.Entry, err = ParseObject(row.Text(1)); err != nil {
 			invalid = append(invalid, &InvalidDataError{ID: id, Reason: fmt.Sprintf("trace step %d: %s", step.Index, reason(err))})
 			continue
 		}
@@ -242,22 +226,25 @@ func reason(err error) string {
 	return err.Error()
 }
 
-// scan runs one bounded query whose last parameter is the limit.
-func (s *Store) scan(ctx context.Context, what string, limit int, sql string, args []engine.Value, names ...string) (*engine.Result, [9]int, error) {
-	return s.scanLarge(ctx, nil, what, limit, sql, args, names...)
-}
-
-// scanLarge is scan for rows with a column of large values.
-func (s *Store) scanLarge(ctx context.Context, col *largeColumn, what string, limit int, sql string, args []engine.Value, names ...string) (*engine.Result, [9]int, error) {
+// scan runs one bounded query whose last parameter is the limit. Col is its column of large values, or nil.
+func (s *Store) scan(ctx context.Context, col *largeColumn, what string, limit int, sql string, args []engine.Value) (*engine.Result, error) {
 	limit = cmp.Or(limit, 100)
 	if limit < 0 {
-		return nil, [9]int{}, &InvalidError{Field: "Limit", Reason: "is negative"}
+		return nil, &InvalidError{Field: "Limit", Reason: "is negative"}
 	}
 	args = append(args, engine.Int(int64(limit)))
 	results, err := s.queryInParts(ctx, col, limit, []engine.Statement{{Name: what, SQL: sql, Args: args}})
 	if err != nil {
-		return nil, [9]int{}, fmt.Errorf("%s: %w", what, err)
+		return nil, fmt.Errorf("%s: %w", what, err)
 	}
-	cols, err := columns(&results[0], names...)
-	return &results[0], cols, err
+	return &results[0], nil
+}
+
+// scanRows is scan for rows that must begin with these columns.
+func (s *Store) scanRows(ctx context.Context, col *largeColumn, what string, limit int, sql string, args []engine.Value, names ...string) ([]query.Row, error) {
+	res, err := s.scan(ctx, col, what, limit, sql, args)
+	if err != nil {
+		return nil, err
+	}
+	return checkedRows(*res, names...)
 }

@@ -315,14 +315,13 @@ func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
 	if err != nil {
 		return catalog{}, err
 	}
-	col, err := columns(&results[0], "name")
+	rows, err := checkedRows(results[0], "name")
 	if err != nil {
 		return catalog{}, err
 	}
 	there := make(map[string]bool)
-	for i := range results[0].Len() {
-		name, _ := results[0].Row(i)[col[0]].Bytes()
-		there[name] = true
+	for _, row := range rows {
+		there[row.Text(0)] = true
 	}
 	for _, column := range required {
 		if table, name, _ := strings.Cut(column, "."); there[table] && !there[column] {

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/option"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/turns"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -175,10 +176,24 @@ func columns(res *engine.Result, names ...string) ([9]int, error) {
 	var at [9]int
 	for i, name := range names {
 		if at[i] = res.Column(name); at[i] < 0 {
-			return at, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: fmt.Errorf("column %q is missing", name)}
+			return at, missingColumn(name)
 		}
 	}
 	return at, nil
+}
+
+// checkedRows returns the rows of a result that must begin with these columns.
+func checkedRows(res engine.Result, names ...string) ([]query.Row, error) {
+	for i, name := range names {
+		if res.Column(name) != i {
+			return nil, missingColumn(name)
+		}
+	}
+	return query.RowsOf(res), nil
+}
+
+func missingColumn(name string) error {
+	return &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: fmt.Errorf("column %q is missing", name)}
 }
 
 // Request is what a store has asked of its database: a batch of writes, or a read. One that had

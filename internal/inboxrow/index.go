@@ -1,6 +1,9 @@
 package inboxrow
 
-import "github.com/quorate/quorate/store/engine"
+import (
+	"github.com/quorate/quorate/internal/query"
+	"github.com/quorate/quorate/store/engine"
+)
 
 // The conditions of the indexes by which operators find rows among a million timers. A query has to repeat one to the
 // letter. They imply that of no other index, which leaves the planner no choice.
@@ -16,11 +19,7 @@ const SQLAside = `name IS NULL AND due+parked>0`
 
 // SQLTick selects the timers that may be the tick of a schedule.
 func SQLTick(d engine.Dialect) string {
-	find := "instr"
-	if d == engine.PostgreSQL {
-		find = "strpos"
-	}
-	return `name IS NOT NULL AND ` + find + `(event,'"` + TickKey + `"')>0`
+	return `name IS NOT NULL AND ` + query.Instr(d) + `(event,'"` + TickKey + `"')>0`
 }
 
 // TickKey is in the Meta of a tick.

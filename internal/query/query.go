@@ -1,4 +1,5 @@
-// Package query runs the reads that are no part of the store's API, and gives their rows.
+// Package query runs the reads that are no part of the store's API. It gives the rows of any read, and the
+// pieces of SQL that many share.
 package query
 
 import (
@@ -48,9 +49,6 @@ func FirstOf(result engine.Result) Row {
 	}
 	return result.Row(0)
 }
-
-// Bound is the argument for substr(?,2). Without the dash, rqlite takes some texts for blobs.
-func Bound(text string) engine.Value { return engine.Text("-" + text) }
 
 // Store is what a read needs of a store.Store.
 type Store interface {

@@ -6,8 +6,7 @@ import "github.com/quorate/quorate/internal/hidden"
 // A trigger removes it with the execution, whoever deletes that.
 
 const (
-	journalTable         = `CREATE TABLE IF NOT EXISTS quorate_journal(execution_id TEXT NOT NULL,place INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,place))`
-	journalTablePostgres = `CREATE TABLE IF NOT EXISTS quorate_journal(execution_id text COLLATE "C" NOT NULL,place bigint NOT NULL,data text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,place))`
+	journalTable = `CREATE TABLE IF NOT EXISTS quorate_journal(execution_id TEXT NOT NULL,place INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,place))`
 
 	whenDeleted            = ` quorate_executions_deleted AFTER DELETE ON executions `
 	deletedTrigger         = `CREATE TRIGGER IF NOT EXISTS` + whenDeleted + `BEGIN DELETE FROM quorate_journal WHERE execution_id=old.id; END`

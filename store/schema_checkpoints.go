@@ -7,8 +7,6 @@ package store
 const (
 	checkpointsTable = `CREATE TABLE IF NOT EXISTS quorate_checkpoints(execution_id TEXT NOT NULL,scope INTEGER NOT NULL,name TEXT NOT NULL,` +
 		`revision INTEGER NOT NULL,stored_at INTEGER NOT NULL,bytes INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,scope,name))`
-	checkpointsTablePostgres = `CREATE TABLE IF NOT EXISTS quorate_checkpoints(execution_id text COLLATE "C" NOT NULL,scope bigint NOT NULL,name text COLLATE "C" NOT NULL,` +
-		`revision bigint NOT NULL,stored_at bigint NOT NULL,bytes bigint NOT NULL,data text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,scope,name))`
 
 	dropCheckpoints = `DELETE FROM quorate_checkpoints WHERE execution_id=old.execution_id AND scope=old.checkpoints AND ` + isLastOfScope + `;`
 	isLastOfScope   = `(old.parked=0 OR NOT EXISTS(` +

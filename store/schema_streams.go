@@ -12,8 +12,6 @@ import (
 const (
 	streamsTable = `CREATE TABLE IF NOT EXISTS quorate_streams(execution_id TEXT NOT NULL,place INTEGER NOT NULL,next_place INTEGER NOT NULL,` +
 		`scope INTEGER NOT NULL,token TEXT NOT NULL,parent TEXT,entry TEXT NOT NULL,PRIMARY KEY(execution_id,place))`
-	streamsTablePostgres = `CREATE TABLE IF NOT EXISTS quorate_streams(execution_id text COLLATE "C" NOT NULL,place bigint NOT NULL,next_place bigint NOT NULL,` +
-		`scope bigint NOT NULL,token text COLLATE "C" NOT NULL,parent text COLLATE "C",entry text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,place))`
 	streamsByParent = `CREATE INDEX IF NOT EXISTS quorate_streams_parent ON quorate_streams(parent,execution_id) WHERE parent IS NOT NULL`
 
 	whenEnded            = ` quorate_streams_ended AFTER DELETE ON executions `
@@ -49,10 +47,7 @@ END$do$`
 )
 
 // quorate_erasing has the descendants that an erasure has found, until it is complete: see cleanup.Erasure.
-const (
-	erasingTable         = `CREATE TABLE IF NOT EXISTS quorate_erasing(target TEXT NOT NULL,execution_id TEXT NOT NULL,chosen INTEGER NOT NULL DEFAULT 0,PRIMARY KEY(target,execution_id)) WITHOUT ROWID`
-	erasingTablePostgres = `CREATE TABLE IF NOT EXISTS quorate_erasing(target text COLLATE "C" NOT NULL,execution_id text COLLATE "C" NOT NULL,chosen bigint NOT NULL DEFAULT 0,PRIMARY KEY(target,execution_id))`
-)
+const erasingTable = `CREATE TABLE IF NOT EXISTS quorate_erasing(target TEXT NOT NULL,execution_id TEXT NOT NULL,chosen INTEGER NOT NULL DEFAULT 0,PRIMARY KEY(target,execution_id)) WITHOUT ROWID`
 
 var streamObstacles = []migration.Obstacle{
 	{Table: "quorate_streams", Where: "true", Name: "DISTINCT execution_id", What: "streams, which the previous release does not keep; to give them up, run DELETE FROM quorate_streams"},

@@ -49,11 +49,19 @@ func (db DB) now() time.Time { return clock.Now(db.Engine) }
 
 func (db DB) isPostgres() bool { return db.Engine.Traits().Dialect == engine.PostgreSQL }
 
-// rows runs one query.
-func (db DB) rows(ctx context.Context, name, sql string, args ...engine.Value) ([]query.Row, error) {
-	results, err := db.Query(ctx, []engine.Statement{{Name: name, SQL: sql, Args: args}})
+// AllRows runs queries in one request, if there are any, and returns the rows of all.
+func (db DB) AllRows(ctx context.Context, stmts ...engine.Statement) ([]query.Row, error) {
+	if len(stmts) == 0 {
+		return nil, nil
+	}
+	results, err := db.Query(ctx, stmts)
 	if err != nil {
 		return nil, err
 	}
 	return query.RowsOf(results...), nil
+}
+
+// Rows runs one query.
+func (db DB) Rows(ctx context.Context, name, sql string, args ...engine.Value) ([]query.Row, error) {
+	return db.AllRows(ctx, engine.Statement{Name: name, SQL: sql, Args: args})
 }

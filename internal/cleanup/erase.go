@@ -80,32 +80,25 @@ var sendWakes = plan.NewText("send", `INSERT INTO quorate_inbox(definition_id,ex
 
 // Erase carries it out. notify is the statement that wakes the readers of the inbox, if there is one.
 func Erase(ctx context.Context, db DB, e Erasure, notify ...engine.Statement) (Removed, error) {
-	traits, victims := db.Engine.Traits(), e.IDs
+	traits := db.Engine.Traits()
 	rows := func(of dialects, args []engine.Value) *plan.Rows {
 		return &plan.Rows{Text: of[traits.Dialect], Args: args}
 	}
-	executions, links, tokens := rows(eraseExecutions, nil), rows(anyLinksOf, nil), &plan.Rows{Text: eraseTokens}
+	executions := rows(eraseExecutions, nil)
+	var erased []string
 	var ids []engine.Value
-	for _, v := range slices.SortedFunc(slices.Values(victims), func(v, w Erased) int { return strings.Compare(v.ID, w.ID) }) { // as commits lock them
+	for _, v := range slices.SortedFunc(slices.Values(e.IDs), func(v, w Erased) int { return strings.Compare(v.ID, w.ID) }) { // as commits lock them
+		erased = append(erased, v.ID)
 		id := engine.Text(v.ID)
 		if ids = append(ids, id, id); v.Created != nil {
 			executions.Args = append(executions.Args, id, engine.Int(*v.Created))
 		}
-		for _, r := range plan.OnceLinks(db.now(), v.ID) {
-			links.Args = append(links.Args, id, engine.Text(r.From), engine.Text(r.To))
-		}
 	}
-	if len(victims) > 0 {
-		results, err := db.Query(ctx, links.Emit(nil, &traits))
-		if err != nil {
-			return Removed{}, err
-		}
-		for _, link := range query.RowsOf(results...) {
-			for _, token := range plan.LinkedTokens(link.Text(0)) {
-				tokens.Args = append(tokens.Args, engine.Text(token))
-			}
-		}
+	linked, err := findTokens(ctx, db, anyLinksOf, erased...)
+	if err != nil {
+		return Removed{}, err
 	}
+	tokens := &plan.Rows{Text: eraseTokens, Args: query.Args(engine.Text, linked...)}
 	counted, replies := rows(eraseEvents, argsOf(e.Events)), rows(deleteReplies, ids)
 	entries := &plan.Rows{Text: emptyEntries}
 	for _, of := range e.Entries {

@@ -116,6 +116,10 @@ func findAll(ctx context.Context, db DB, victims []*Victim) error {
 			return err
 		}
 	}
+	return findAllButDue(ctx, db, victims)
+}
+
+func findAllButDue(ctx context.Context, db DB, victims []*Victim) error {
 	if err := findChildren(ctx, db, victims); err != nil {
 		return err
 	}
@@ -141,7 +145,7 @@ var (
 		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND `+isReusable+`) WHEN name IS NULL THEN`+
 		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND `+hasWithdrawn+`) END AS restarts,`+
 		`CASE WHEN name IS NULL AND parked=0 THEN 1 END AS sent FROM quorate_inbox WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate_inbox.execution_id)`+
-		` AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN ({?})`)
+		` AND `+inboxrow.SQLLasting+` AND execution_id IN ({?})`)
 	reusableOf = plan.NewText("reusable executions", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
 		` WHERE (SELECT 1 FROM executions e WHERE e.id=w.id AND `+isReusable+` LIMIT 1)=1`)
 	// If there is no execution yet, its events stay, and so does what keeps them from being repeated.
@@ -190,21 +194,18 @@ func findIndexed(ctx context.Context, db DB, victims []*Victim) error {
 	return nil
 }
 
-// findTokens looks for the tokens of the events that an execution has accepted once.
-func findTokens(ctx context.Context, db DB, v *Victim) error {
+// findTokens returns the tokens of the events that executions have accepted once. of is linksOf or anyLinksOf.
+func findTokens(ctx context.Context, db DB, of dialects, ids ...string) (tokens []string, _ error) {
 	traits := db.Engine.Traits()
-	links := plan.Rows{Text: linksOf[traits.Dialect]}
-	for _, r := range plan.OnceLinks(db.now(), v.ID) {
-		links.Args = append(links.Args, engine.Text(v.ID), engine.Text(r.From), engine.Text(r.To))
-	}
-	results, err := db.Query(ctx, links.Emit(nil, &traits))
-	if err != nil {
-		return err
-	}
-	for i := range results {
-		for _, row := range query.RowsOf(results[i]) {
-			v.tokens = append(v.tokens, plan.LinkedTokens(row.Text(0))...)
+	links := plan.Rows{Text: of[traits.Dialect]}
+	for _, id := range ids {
+		for _, r := range plan.OnceLinks(db.now(), id) {
+			links.Args = append(links.Args, engine.Text(id), engine.Text(r.From), engine.Text(r.To))
 		}
 	}
-	return nil
+	rows, err := db.AllRows(ctx, links.Emit(nil, &traits)...)
+	for _, row := range rows {
+		tokens = append(tokens, plan.LinkedTokens(row.Text(0))...)
+	}
+	return tokens, err
 }

@@ -44,8 +44,8 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 	}
 	now, report := db.now(), Report{Definitions: make([]Definition, len(definitions))}
 	var stmts []engine.Statement
-	var readers []func(*engine.Result)
-	ask := func(stmt engine.Statement, read func(*engine.Result)) {
+	var readers []func(query.Row) // of the first row, which may be nil
+	ask := func(stmt engine.Statement, read func(query.Row)) {
 		stmts, readers = append(stmts, stmt), append(readers, read)
 	}
 	for i, name := range definitions {
@@ -56,14 +56,14 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 		for _, ending := range []Ending{Done, Failed} {
 			if p, ok := posted[noticeKey(name, ending)]; ok {
 				expiry := now.UnixMicro() - p.keep
-				ask(finished(name, ending, p.through, expiry, 1), func(res *engine.Result) {
-					if oldest := query.FirstOf(*res).Int(1); oldest > 0 {
+				ask(finished(name, ending, p.through, expiry, 1), func(row query.Row) {
+					if oldest := row.Int(1); oldest > 0 {
 						d.Late = max(d.Late, time.Duration(expiry-oldest)*time.Microsecond)
 					}
 				})
 			} else {
-				ask(finished(name, ending, 0, now.Add(-keptFor).UnixMicro(), Many+1), func(res *engine.Result) {
-					d.Kept = min(d.Kept+int(query.FirstOf(*res).Int(0)), Many+1)
+				ask(finished(name, ending, 0, now.Add(-keptFor).UnixMicro(), Many+1), func(row query.Row) {
+					d.Kept = min(d.Kept+int(row.Int(0)), Many+1)
 				})
 			}
 		}
@@ -71,25 +71,25 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 	var unswept []string
 	for _, e := range allExpiring {
 		from, to := e.expired(now.Add(-e.grace))
-		ask(e.look(db, from, to, Many+1), func(res *engine.Result) {
-			if query.FirstOf(*res).Int(0) > Many {
+		ask(e.look(db, from, to, Many+1), func(row query.Row) {
+			if row.Int(0) > Many {
 				unswept = append(unswept, e.name)
 			}
 		})
 	}
 	switch {
 	case db.isPostgres():
-		ask(engine.Statement{Name: "oldest snapshot", SQL: oldestSnapshot}, func(res *engine.Result) { report.Pinned = pinnedSnapshot(res) })
+		ask(engine.Statement{Name: "oldest snapshot", SQL: oldestSnapshot}, func(row query.Row) { report.Pinned = pinnedSnapshot(row) })
 	case db.Engine.Traits().Name == "sqlite":
 		ask(engine.Statement{Name: "database file", SQL: `SELECT file AS file FROM pragma_database_list WHERE name='main'`},
-			func(res *engine.Result) { report.Pinned = pinnedLog(query.FirstOf(*res).Text(0)) })
+			func(row query.Row) { report.Pinned = pinnedLog(row.Text(0)) })
 	}
 	results, err := db.Query(ctx, stmts)
 	if err != nil {
 		return Report{}, err
 	}
 	for i, read := range readers {
-		read(&results[i])
+		read(query.FirstOf(results[i]))
 	}
 	report.Unswept = strings.Join(unswept, ", ")
 	return report, nil
@@ -117,11 +117,10 @@ const oldestSnapshot = `SELECT who AS who,behind::bigint AS behind FROM (` +
 	` UNION ALL SELECT 'the prepared transaction '||transaction,age(transaction),true,prepared FROM pg_prepared_xacts` +
 	`) q WHERE behind>=100000 OR behind>=1000 AND since<now()-interval '5 minutes' ORDER BY behind DESC,writes DESC LIMIT 1`
 
-func pinnedSnapshot(res *engine.Result) string {
-	if res.Len() == 0 {
+func pinnedSnapshot(row query.Row) string {
+	if row == nil {
 		return ""
 	}
-	row := query.FirstOf(*res)
 	return fmt.Sprintf("%s has held back vacuum for %d transactions", row.Text(0), row.Int(1))
 }
 

@@ -71,7 +71,7 @@ func (n *notice) post(ctx context.Context, db DB, r *Retention) error {
 	}
 	stmt := post(noticeKey(r.Definition, r.Ending), r.Keep, max(0, r.through().UnixMicro()), noticeLife)
 	if r.Keep == 0 {
-		if found, err := db.rows(ctx, stmt.Name, findNotice, stmt.Args[0]); len(found) == 0 {
+		if found, err := db.Rows(ctx, stmt.Name, findNotice, stmt.Args[0]); len(found) == 0 {
 			return err
 		}
 		stmt.SQL, stmt.Args = removeNotice, stmt.Args[:1]
@@ -88,7 +88,7 @@ type posting struct{ keep, through int64 }
 
 // postings returns all notices by their keys.
 func postings(ctx context.Context, db DB) (map[string]posting, error) {
-	rows, err := db.rows(ctx, "retention notices", readNotices, engine.Now(0))
+	rows, err := db.Rows(ctx, "retention notices", readNotices, engine.Now(0))
 	if failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized) {
 		return nil, nil // no fleet has made the table yet
 	}

@@ -1,7 +1,6 @@
 package cleanup
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -37,30 +37,29 @@ func (v *Victim) at() string {
 
 // Delete removes an execution with all that is its own, and reports whether it was still as expected.
 func Delete(ctx context.Context, db DB, v Victim) (bool, error) {
-	found, err := db.rows(ctx, "definition", `SELECT definition_id AS definition FROM executions WHERE id=?`, engine.Text(v.ID))
+	found, err := db.Rows(ctx, "definition", `SELECT definition_id AS definition FROM executions WHERE id=?`, engine.Text(v.ID))
 	if err != nil {
 		return false, fmt.Errorf("delete execution %q: %w", v.ID, err)
 	} else if len(found) > 0 {
 		v.Definition = found[0].Text(0)
 	}
-	victims := []*Victim{&v}
-	if err = findAll(ctx, db, victims); err == nil {
-		err = findTokens(ctx, db, &v)
-	}
-	if err != nil {
-		return false, fmt.Errorf("delete execution %q: %w", v.ID, err)
-	}
-	n, err := remove(ctx, db, victims, deleting)
-	return n > 0, err
+	return deleteOne(ctx, db, &v, findAll)
 }
 
 // DeleteWith is Delete for a caller that knows the numbers of the due events.
 func DeleteWith(ctx context.Context, db DB, v Victim, events []int64) (bool, error) {
-	for _, seq := range events {
-		v.events = append(v.events, engine.Int(seq))
+	v.events = query.Args(engine.Int, events...)
+	return deleteOne(ctx, db, &v, findAllButDue)
+}
+
+// deleteOne removes a victim with its tokens, and with what find gives it.
+func deleteOne(ctx context.Context, db DB, v *Victim, find func(context.Context, DB, []*Victim) error) (bool, error) {
+	victims := []*Victim{v}
+	err := find(ctx, db, victims)
+	if err == nil {
+		v.tokens, err = findTokens(ctx, db, linksOf, v.ID)
 	}
-	victims := []*Victim{&v}
-	if err := cmp.Or(findChildren(ctx, db, victims), findIndexed(ctx, db, victims), findTokens(ctx, db, &v)); err != nil {
+	if err != nil {
 		return false, fmt.Errorf("delete execution %q: %w", v.ID, err)
 	}
 	n, err := remove(ctx, db, victims, deleting)
@@ -166,9 +165,5 @@ func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, 
 	if err != nil {
 		return 0, fmt.Errorf("delete execution %q: %w", victims[0].ID, err)
 	}
-	removed := 0
-	for _, res := range results[:executions.Count] {
-		removed += int(res.RowsAffected)
-	}
-	return removed, nil
+	return affected(results, &executions), nil
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -165,17 +166,14 @@ type position struct {
 
 // page returns the next executions that finished before a time, the oldest first.
 func (r *Retention) page(ctx context.Context, db DB, after position, before time.Time, size int) ([]*Victim, error) {
-	id, behind := "id", "substr(?3,2)" // rqlite would take some ids for blobs
-	if db.isPostgres() {
-		id += ` COLLATE "C"` // another service may have made the table
-	}
+	id, behind := query.InByteOrder(db.Engine.Traits().Dialect, "id"), "substr(?3,2)" // rqlite would take some ids for blobs
 	var parts []string
 	for _, list := range lists[r.Ending] {
 		parts = append(parts, `SELECT * FROM (SELECT `+id+` AS id,version AS version,commit_token AS token,quorate_moved AS moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
 			`' AND (quorate_moved,`+id+`)>(?2,`+behind+`) AND quorate_moved<?4 ORDER BY quorate_moved,`+id+` LIMIT ?5) q`)
 	}
-	rows, err := db.rows(ctx, "expired executions", strings.Join(parts, " UNION ALL ")+` ORDER BY moved,id LIMIT ?5`,
-		engine.Text(r.Definition), engine.Int(after.moved), engine.Text("-"+after.id), engine.Int(before.UnixMicro()), engine.Int(int64(size)))
+	rows, err := db.Rows(ctx, "expired executions", strings.Join(parts, " UNION ALL ")+` ORDER BY moved,id LIMIT ?5`,
+		engine.Text(r.Definition), engine.Int(after.moved), query.Bound(after.id), engine.Int(before.UnixMicro()), engine.Int(int64(size)))
 	victims := make([]*Victim, len(rows))
 	for i, row := range rows {
 		victims[i] = &Victim{ID: row.Text(0), Definition: r.Definition, Version: row.Int(1), Token: new(row.Text(2)), moved: row.Int(3)}

@@ -28,11 +28,9 @@ type note struct {
 // readNotes returns the descendants that an earlier call has left.
 func (e *Erasure) readNotes(ctx context.Context) (map[string]*note, error) {
 	noted := make(map[string]*note)
+	sql := fmt.Sprint(`SELECT execution_id AS id,chosen AS chosen FROM quorate_erasing WHERE target=? AND execution_id>substr(?,2) ORDER BY execution_id LIMIT `, page)
 	for after := ""; ; {
-		rows, err := e.query(ctx, engine.Statement{
-			Name: "unfinished erasure", Args: []engine.Value{e.Target.key(), query.Bound(after)},
-			SQL: fmt.Sprintf(`SELECT execution_id AS id,chosen AS chosen FROM quorate_erasing WHERE target=? AND execution_id>substr(?,2) ORDER BY execution_id LIMIT %d`, page),
-		})
+		rows, err := e.db.Rows(ctx, "unfinished erasure", sql, e.Target.key(), query.Bound(after))
 		for _, row := range rows {
 			after = row.Text(0)
 			noted[after] = &note{chosen: row.Int(1) == 1}

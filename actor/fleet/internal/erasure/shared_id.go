@@ -19,7 +19,7 @@ var writersOf = plan.NewText("erased streams", `SELECT DISTINCT execution_id AS 
 func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 	some = slices.DeleteFunc(slices.Clone(some), func(v *victim) bool { return !v.chosen || s.Target.covers(v.id) })
 	for some := range slices.Chunk(some, 32) { // streams may be long
-		rows, err := s.query(ctx, s.forIDs(writersOf, idsOf(some))...)
+		rows, err := s.db.AllRows(ctx, s.forIDs(writersOf, idsOf(some))...)
 		if err != nil {
 			return err
 		}

@@ -22,15 +22,6 @@ const page = 1000
 
 func (e *Erasure) dialect() engine.Dialect { return e.db.Engine.Traits().Dialect }
 
-// query returns the rows of all statements.
-func (e *Erasure) query(ctx context.Context, stmts ...engine.Statement) ([]query.Row, error) {
-	if len(stmts) == 0 {
-		return nil, nil
-	}
-	results, err := e.db.Query(ctx, stmts)
-	return query.RowsOf(results...), err
-}
-
 // forIDs returns the statements of a text whose rows are an id, behind the values in front.
 func (e *Erasure) forIDs(t *plan.Text, ids []string, front ...engine.Value) []engine.Statement {
 	traits, rows := e.db.Engine.Traits(), plan.Rows{Text: t}
@@ -51,8 +42,8 @@ var owners = []struct{ table, id, where string }{
 func (s *survey) listCovered(ctx context.Context) error {
 	for _, o := range owners {
 		id := o.id
-		if s.dialect() == engine.PostgreSQL && s.Target.Prefix {
-			id += ` COLLATE "C"` // another service may have made the table
+		if s.Target.Prefix {
+			id = query.InByteOrder(s.dialect(), id)
 		}
 		for from, more := s.Target.Text, true; more; {
 			stmt := engine.Statement{Name: "erased ids", SQL: fmt.Sprintf(`SELECT %s AS id FROM %s WHERE %s AND %s=? LIMIT 1`, id, o.table, o.where, id), Args: []engine.Value{engine.Text(from)}}
@@ -60,7 +51,7 @@ func (s *survey) listCovered(ctx context.Context) error {
 				stmt.SQL = fmt.Sprintf(`SELECT %s AS id FROM %s WHERE %s AND %[1]s>=substr(?,2) AND %[1]s<substr(?,2) ORDER BY %[1]s LIMIT %[4]d`, id, o.table, o.where, page)
 				stmt.Args = []engine.Value{query.Bound(from), query.Bound(s.Target.end())}
 			}
-			rows, err := s.query(ctx, stmt)
+			rows, err := s.db.AllRows(ctx, stmt)
 			if err != nil {
 				return err
 			}
@@ -74,14 +65,12 @@ func (s *survey) listCovered(ctx context.Context) error {
 			}
 		}
 	}
-	rows, err := s.query(ctx, engine.Statement{
-		Name: "erased children", Args: []engine.Value{query.Bound(s.Target.Text), query.Bound(s.Target.end())},
-		SQL: fmt.Sprintf(`SELECT execution_id AS id FROM quorate_labels WHERE `+isParent+` AND value>=substr(?,2) AND value<substr(?,2) ORDER BY value,execution_id LIMIT %d`, maxChildren),
-	})
+	covered := query.Args(query.Bound, s.Target.Text, s.Target.end())
+	rows, err := s.db.Rows(ctx, "erased children", selectLabelled(`value>=substr(?,2) AND value<substr(?,2)`), covered...)
 	if s.addChildren(rows); err != nil {
 		return err
 	}
-	return s.findWriters(ctx, engine.Statement{Name: "erased streams", SQL: selectWritten(`parent>=substr(?,2) AND parent<substr(?,2)`), Args: []engine.Value{query.Bound(s.Target.Text), query.Bound(s.Target.end())}})
+	return s.findWriters(ctx, engine.Statement{Name: "erased streams", SQL: selectWritten(`parent>=substr(?,2) AND parent<substr(?,2)`), Args: covered})
 }
 
 const (
@@ -98,7 +87,7 @@ var written = plan.NewText("erased streams", selectWritten(`parent IN ({?})`))
 
 // findWriters adds the chosen ids at which children have emitted. Others may have followed them there.
 func (s *survey) findWriters(ctx context.Context, stmts ...engine.Statement) error {
-	rows, err := s.query(ctx, stmts...)
+	rows, err := s.db.AllRows(ctx, stmts...)
 	var entries int64
 	for _, row := range rows {
 		s.add(row.Text(0)).chosen = true
@@ -108,12 +97,16 @@ func (s *survey) findWriters(ctx context.Context, stmts ...engine.Statement) err
 	return err
 }
 
-var labelled = plan.NewText("erased children", fmt.Sprintf(`SELECT execution_id AS id FROM quorate_labels WHERE `+isParent+` AND value IN ({?}) ORDER BY value,execution_id LIMIT %d`, maxChildren))
+func selectLabelled(by string) string {
+	return fmt.Sprintf(`SELECT execution_id AS id FROM quorate_labels WHERE `+isParent+` AND %s ORDER BY value,execution_id LIMIT %d`, by, maxChildren)
+}
+
+var labelled = plan.NewText("erased children", selectLabelled(`value IN ({?})`))
 
 // findChildren adds those that have begun.
 func (s *survey) findChildren(ctx context.Context, of []*victim) error {
 	parents := slices.DeleteFunc(slices.Clone(of), func(v *victim) bool { return !v.whole || s.Target.covers(v.id) }) // listCovered has those
-	rows, err := s.query(ctx, s.forIDs(labelled, idsOf(parents))...)
+	rows, err := s.db.AllRows(ctx, s.forIDs(labelled, idsOf(parents))...)
 	if s.addChildren(rows); err != nil {
 		return err
 	}
@@ -130,11 +123,9 @@ func (s *survey) addChildren(rows []query.Row) {
 
 // claimRows claims the children that a parent has in rows of their own.
 func (s *survey) claimRows(ctx context.Context, parent string) error {
+	sql := fmt.Sprint(`SELECT child_id AS id,place AS place FROM quorate_children WHERE parent_id=? AND place>? ORDER BY place LIMIT `, page)
 	for after := int64(0); ; {
-		rows, err := s.query(ctx, engine.Statement{
-			Name: "erased children", Args: []engine.Value{engine.Text(parent), engine.Int(after)},
-			SQL: fmt.Sprintf(`SELECT child_id AS id,place AS place FROM quorate_children WHERE parent_id=? AND place>? ORDER BY place LIMIT %d`, page),
-		})
+		rows, err := s.db.Rows(ctx, "erased children", sql, engine.Text(parent), engine.Int(after))
 		for _, row := range rows {
 			s.claim(row.Text(0))
 			after = row.Int(1)
@@ -163,7 +154,7 @@ var rowsOf = plan.NewText("erased executions", `SELECT id AS id,definition_id AS
 	has("data", record.ParentMarkKey)+` AS chosen,`+has("data", record.CallingRunsKey)+` AS called FROM executions WHERE id IN ({?})`)
 
 func (e *Erasure) readRows(ctx context.Context, ids []string) (map[string]*row, error) {
-	found, err := e.query(ctx, e.forIDs(rowsOf, ids)...)
+	found, err := e.db.AllRows(ctx, e.forIDs(rowsOf, ids)...)
 	rows := make(map[string]*row)
 	for _, values := range found {
 		rows[values.Text(0)] = &row{
@@ -217,7 +208,7 @@ func (e *Erasure) visitEntries(ctx context.Context, events []event, visit func(*
 }
 
 func (e *Erasure) lastingOf(ctx context.Context, ids []string) (events []event, _ error) {
-	rows, err := e.query(ctx, e.forIDs(plan.NewText("erased events", selectEvents(e.dialect())+lasting+` AND execution_id IN ({?})`), ids)...)
+	rows, err := e.db.AllRows(ctx, e.forIDs(plan.NewText("erased events", selectEvents(e.dialect())+lasting+` AND execution_id IN ({?})`), ids)...)
 	for _, values := range rows {
 		events = append(events, eventOf(values))
 	}
@@ -227,11 +218,9 @@ func (e *Erasure) lastingOf(ctx context.Context, ids []string) (events []event, 
 // scanInbox visits the events that are due or parked, in the order in which an event goes from one kind to the
 // next. No index has the plain ones by execution, nor any by the parent that it names.
 func (e *Erasure) scanInbox(ctx context.Context, visit func(event)) error {
+	const next = `SELECT definition_id AS definition FROM quorate_inbox WHERE ` + plain + ` AND definition_id>substr(?,2) ORDER BY definition_id,seq LIMIT 1`
 	for definition := ""; ; {
-		rows, err := e.query(ctx, engine.Statement{
-			Name: "erased events", Args: []engine.Value{query.Bound(definition)},
-			SQL: `SELECT definition_id AS definition FROM quorate_inbox WHERE ` + plain + ` AND definition_id>substr(?,2) ORDER BY definition_id,seq LIMIT 1`,
-		})
+		rows, err := e.db.Rows(ctx, "erased events", next, query.Bound(definition))
 		if err != nil {
 			return err
 		} else if len(rows) == 0 || rows[0].Text(0) <= definition {
@@ -258,7 +247,7 @@ func (e *Erasure) scanInbox(ctx context.Context, visit func(event)) error {
 func (e *Erasure) scan(ctx context.Context, where string, visit func(event), args ...engine.Value) error {
 	sql := fmt.Sprint(selectEvents(e.dialect()), where, ` LIMIT `, page)
 	for after := int64(0); ; {
-		rows, err := e.query(ctx, engine.Statement{Name: "erased events", SQL: sql, Args: append([]engine.Value{engine.Int(after)}, args...)})
+		rows, err := e.db.Rows(ctx, "erased events", sql, append([]engine.Value{engine.Int(after)}, args...)...)
 		for _, values := range rows {
 			visit(eventOf(values))
 			after = values.Int(0)

@@ -58,7 +58,7 @@ func (s *Prober) probe(q feed.Question) (*feed.Probe, error) {
 		if err := s.surveyFor(q.Spans); err != nil {
 			return nil, err
 		}
-		stmts[0].SQL, stmts[0].Args = headPostgres, numbers(q.After)
+		stmts[0].SQL, stmts[0].Args = headPostgres, query.Args(engine.Int, q.After)
 	}
 	if q.Writers {
 		stmts = append(stmts, s.survey.writers())
@@ -70,7 +70,7 @@ func (s *Prober) probe(q feed.Question) (*feed.Probe, error) {
 			return nil, err
 		}
 		p.Plain = append(p.Plain, feed.Found{Upto: upto})
-		stmts = append(stmts, engine.Statement{Name: "audit", SQL: plainRows, Args: numbers(span.After, upto, int64(span.Limit))})
+		stmts = append(stmts, engine.Statement{Name: "audit", SQL: plainRows, Args: query.Args(engine.Int, span.After, upto, int64(span.Limit))})
 	}
 	results, err := query.All(s.ctx, s.store.Sync(), stmts...)
 	if err != nil {
@@ -109,16 +109,9 @@ func (s *Prober) reach(span feed.Span) (int64, error) {
 	case s.survey.cluttered: // no LIMIT counts dead rows
 		return span.After + auditRows, nil
 	}
-	row, err := query.First(s.ctx, s.store.Sync(), "audit", nthRow, numbers(span.After, span.Upto, auditRows-1)...)
+	row, err := query.First(s.ctx, s.store.Sync(), "audit", nthRow, query.Args(engine.Int, span.After, span.Upto, auditRows-1)...)
 	if row == nil {
 		return span.Upto, err
 	}
 	return row.Int(0), nil
-}
-
-func numbers(ns ...int64) (values []engine.Value) {
-	for _, n := range ns {
-		values = append(values, engine.Int(n))
-	}
-	return values
 }

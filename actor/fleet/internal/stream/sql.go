@@ -114,13 +114,9 @@ type end struct {
 // readEnd returns the end of an event's stream, and the token of the row at a place. The error is
 // [store.ErrGone] if the event is not in the inbox.
 func readEnd(ctx context.Context, s *store.Store, e *store.InboxEntry, place int64) (_ end, token string, _ error) {
-	contains := "instr"
-	if s.Traits().Dialect == engine.PostgreSQL {
-		contains = "strpos"
-	}
 	const last = ` FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1)`
 	values, err := query.First(replicated.Require(ctx), s, "end of stream",
-		`SELECT (SELECT CASE WHEN CAST(execution_id AS TEXT)=?2 THEN `+contains+`(event,?3) END FROM quorate_inbox WHERE seq=?1) AS found,(SELECT next_place`+last+` AS place,`+
+		`SELECT (SELECT CASE WHEN CAST(execution_id AS TEXT)=?2 THEN `+query.Instr(s.Traits().Dialect)+`(event,?3) END FROM quorate_inbox WHERE seq=?1) AS found,(SELECT next_place`+last+` AS place,`+
 			`(SELECT token`+last+` AS behind,(SELECT token FROM quorate_streams WHERE execution_id=?2 AND place=?4) AS token`,
 		engine.Int(e.Seq), engine.Text(e.ExecutionID), engine.Text(hidden.Of(s).Fingerprint(e)), engine.Int(place))
 	if err == nil && values.Int(0) == 0 {

@@ -51,13 +51,11 @@ func (w *worker) wakeChanged(ctx context.Context) (int, error) {
 	for definition := range w.definitions {
 		labels = append(labels, engine.Text(record.ChangedPrefix+definition))
 	}
-	eng, idColumn := w.Store.Sync().Engine(), "e.id"
-	if eng.Traits().Dialect == engine.PostgreSQL {
-		idColumn += ` COLLATE "C"` // another service may have made the table
-	}
+	eng := w.Store.Sync().Engine()
+	idColumn := query.InByteOrder(eng.Traits().Dialect, "e.id")
 	rows, err := query.Rows(ctx, w.Store.Sync(), "changed executions",
 		`SELECT l.execution_id AS id,l.name AS name,l.value AS version,(SELECT rtrim(e.quorate_list,'+') FROM executions e WHERE `+idColumn+`=l.execution_id) AS status`+
-			` FROM quorate_labels l WHERE l.name IN (?`+strings.Repeat(",?", len(labels)-1)+`) ORDER BY l.name,l.value LIMIT ?`, append(labels, engine.Int(changedPage))...)
+			` FROM quorate_labels l WHERE l.name IN (`+query.Marks(len(labels))+`) ORDER BY l.name,l.value LIMIT ?`, append(labels, engine.Int(changedPage))...)
 	if len(rows) == 0 {
 		return 0, err
 	}

@@ -29,18 +29,16 @@ func awaitAnchors(ctx context.Context, eng engine.Engine) error {
 	var first map[string]int64 // versions, by token
 	var since time.Time
 	for {
-		rows, err := query(ctx, eng, statement(sql, engine.Now(0)))
+		rows, err := read(ctx, eng, sql, engine.Now(0))
 		if err != nil {
 			return err
 		}
 		versions := make(map[string]int64)
 		var workers []string
 		renewed := false
-		for i := range rows.Len() {
-			row := rows.Fields(i, 3)
-			token := text(row[0])
-			versions[token], _ = row[1].Int()
-			leaseMicros, _ := row[2].Int()
+		for _, row := range rows {
+			token, leaseMicros := row.Text(0), row.Int(2)
+			versions[token] = row.Int(1)
 			changed := first != nil && first[token] != versions[token]
 			if first == nil || changed || time.Since(since).Microseconds() < leaseMicros {
 				workers = append(workers, cmp.Or(lease.Worker(token)))

@@ -119,15 +119,15 @@ func planDown(ctx context.Context, eng engine.Engine, all []Versioned) ([]string
 
 // recorded returns the version on record, 0 if there is none.
 func (v Versioned) recorded(ctx context.Context, eng engine.Engine) (int, error) {
-	res, err := query(ctx, eng, statement(`SELECT coalesce(max(version),0) AS version FROM `+v.Table+` WHERE `+v.Where))
+	rows, err := read(ctx, eng, `SELECT coalesce(max(version),0) AS version FROM `+v.Table+` WHERE `+v.Where)
 	if isMissing(err) && !engine.HeldUp(err) {
 		return 0, nil
 	}
 	if err != nil {
 		return 0, err
 	}
-	if res.Len() == 1 {
-		if at, ok := res.Fields(0, 1)[0].Int(); ok {
+	if len(rows) == 1 {
+		if at, ok := rows[0].At(0).Int(); ok {
 			return int(at), nil
 		}
 	}
@@ -138,13 +138,13 @@ func (v Versioned) recorded(ctx context.Context, eng engine.Engine) (int, error)
 func (s *Step) check(ctx context.Context, eng engine.Engine) error {
 	var reasons []error
 	for _, o := range s.Obstacles {
-		res, err := query(ctx, eng, statement(fmt.Sprintf(`SELECT %s AS name FROM %s WHERE %s LIMIT %d`, o.Name, o.Table, o.Where, maxNamed+1)))
+		rows, err := read(ctx, eng, fmt.Sprintf(`SELECT %s AS name FROM %s WHERE %s LIMIT %d`, o.Name, o.Table, o.Where, maxNamed+1))
 		if err != nil {
 			return fmt.Errorf("look into %s: %w", o.Table, err)
 		}
 		var names []string
-		for _, name := range res.Values {
-			names = append(names, text(name))
+		for _, row := range rows {
+			names = append(names, row.Text(0))
 		}
 		if len(names) > 0 {
 			reasons = append(reasons, InUse(o.Table+" has "+o.What, names))

@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -132,8 +133,7 @@ func look(ctx context.Context, eng engine.Engine, component string, ddl []string
 	if len(results) == 0 || results[0].Len() != 1 {
 		return 0, false, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("no single row of an aggregate")}
 	}
-	n, _ := results[0].Row(0)[0].Int()
-	return int(n), complete, nil
+	return int(query.FirstOf(results[0]).Int(0)), complete, nil
 }
 
 // isMissing tells a table that is not there from one that the user may not read.
@@ -147,14 +147,14 @@ func skipTablesOnPath(ctx context.Context, eng engine.Engine, ddl []string) ([]s
 	if eng.Traits().Dialect != engine.PostgreSQL {
 		return ddl, nil
 	}
-	found, err := query(ctx, eng, statement(`SELECT c.relname::text AS name FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace`+
-		` WHERE c.relname LIKE 'quorate%' AND n.nspname<>current_schema() AND pg_table_is_visible(c.oid)`))
+	found, err := read(ctx, eng, `SELECT c.relname::text AS name FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace`+
+		` WHERE c.relname LIKE 'quorate%' AND n.nspname<>current_schema() AND pg_table_is_visible(c.oid)`)
 	if err != nil {
 		return nil, err
 	}
 	return slices.DeleteFunc(ddl, func(sql string) bool {
 		m := created.FindStringSubmatch(sql)
-		return m != nil && slices.ContainsFunc(found.Values, func(name engine.Value) bool { return text(name) == m[1] })
+		return m != nil && slices.ContainsFunc(found, func(row query.Row) bool { return row.Text(0) == m[1] })
 	}), nil
 }
 

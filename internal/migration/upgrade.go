@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -31,8 +32,8 @@ func hasColumn(ctx context.Context, eng engine.Engine, table, column string) (bo
 	if eng.Traits().Dialect == engine.PostgreSQL {
 		sql = `SELECT 1 AS one FROM pg_attribute WHERE attrelid=to_regclass(?1) AND attname=?2 AND NOT attisdropped`
 	}
-	found, err := query(ctx, eng, statement(sql, engine.Text(table), engine.Text(column)))
-	return found.Len() > 0, err
+	found, err := read(ctx, eng, sql, engine.Text(table), engine.Text(column))
+	return len(found) > 0, err
 }
 
 // pageSize is how many rows a conversion handles in one transaction.
@@ -42,16 +43,15 @@ const pageSize = 256
 type conversion struct {
 	// page selects up to ?4 rows whose key is greater than (?1,?2,?3), in the order of that key,
 	// which is their first three columns.
-	page    string
-	columns int
+	page string
 	// convert returns the statements for one row.
-	convert func(row []engine.Value) ([]engine.Statement, error)
+	convert func(query.Row) ([]engine.Statement, error)
 }
 
 // run converts all rows. Each transaction begins with guard, which must fail once the upgrade is
 // over: otherwise a slow process could overwrite what programs have stored since.
 func (c conversion) run(ctx context.Context, eng engine.Engine, guard string) error {
-	after := []engine.Value{engine.Text(""), engine.Text(""), engine.Text("")}
+	after := query.Row{engine.Text(""), engine.Text(""), engine.Text("")}
 	for size := pageSize; ; {
 		last, err := c.runPage(ctx, eng, guard, after, size)
 		switch {
@@ -65,22 +65,22 @@ func (c conversion) run(ctx context.Context, eng engine.Engine, guard string) er
 	}
 }
 
-// runPage returns the key of the last row that it converted, or nil if there was none.
-func (c conversion) runPage(ctx context.Context, eng engine.Engine, guard string, after []engine.Value, size int) ([]engine.Value, error) {
-	rows, err := query(ctx, eng, statement(c.page, after[0], after[1], after[2], engine.Int(int64(size))))
-	if err != nil || rows.Len() == 0 {
+// runPage returns the last row that it converted, or nil if there was none.
+func (c conversion) runPage(ctx context.Context, eng engine.Engine, guard string, after query.Row, size int) (query.Row, error) {
+	rows, err := read(ctx, eng, c.page, after.At(0), after.At(1), after.At(2), engine.Int(int64(size)))
+	if err != nil || len(rows) == 0 {
 		return nil, err
 	}
 	stmts := []engine.Statement{{SQL: guard}}
-	for i := range rows.Len() {
-		more, err := c.convert(rows.Fields(i, c.columns))
+	for _, row := range rows {
+		more, err := c.convert(row)
 		if err != nil {
 			return nil, err
 		}
 		stmts = append(stmts, more...)
 	}
 	_, err = eng.Exec(ctx, stmts)
-	return rows.Fields(rows.Len()-1, 3), err
+	return rows[len(rows)-1], err
 }
 
 // define runs statements in one transaction, as Define does on all of Quorate's engines.
@@ -88,19 +88,14 @@ func define(ctx context.Context, eng engine.Engine, ddl ...string) error {
 	return eng.Define(ctx, forDialect(eng.Traits().Dialect, slices.Clone(ddl)))
 }
 
-func query(ctx context.Context, eng engine.Engine, stmt engine.Statement) (engine.Result, error) {
-	results, err := eng.Query(ctx, engine.Linearizable, []engine.Statement{stmt})
+func read(ctx context.Context, eng engine.Engine, sql string, args ...engine.Value) ([]query.Row, error) {
+	results, err := eng.Query(ctx, engine.Linearizable, []engine.Statement{statement(sql, args...)})
 	if err != nil {
-		return engine.Result{}, err
+		return nil, err
 	}
-	return results[0], nil
+	return query.RowsOf(results[0]), nil
 }
 
 func statement(sql string, args ...engine.Value) engine.Statement {
 	return engine.Statement{SQL: sql, Args: args}
-}
-
-func text(v engine.Value) string {
-	s, _ := v.Text()
-	return s
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -71,22 +72,21 @@ var finishWorkspaces = []string{
 var oldEvents = conversion{
 	page: `SELECT tenant_id,workspace_id,event_id,ts,clock,entry FROM quorate_ws_events` +
 		` WHERE (tenant_id,workspace_id,event_id)>(?1,?2,?3) AND headers='' ORDER BY 1,2,3 LIMIT ?4`,
-	columns: 6,
-	convert: func(row []engine.Value) ([]engine.Statement, error) {
-		headers, err := convertEntry(text(row[5]))
+	convert: func(row query.Row) ([]engine.Statement, error) {
+		headers, err := convertEntry(row.Text(5))
 		if err != nil {
 			return nil, unreadable("event", row, err)
 		}
-		written, err := time.Parse(time.RFC3339, text(row[4]))
+		written, err := time.Parse(time.RFC3339, row.Text(4))
 		if err != nil {
 			return nil, unreadable("event", row, err)
 		}
 		zone := 0
-		if ts, _ := row[3].Int(); ts == written.UnixMicro() { // otherwise the event has its predecessor's time, in UTC
+		if row.Int(3) == written.UnixMicro() { // otherwise the event has its predecessor's time, in UTC
 			_, zone = written.Zone()
 		}
 		return []engine.Statement{statement(`UPDATE quorate_ws_events SET headers=?4,zone=?5 WHERE tenant_id=?1 AND workspace_id=?2 AND event_id=?3`,
-			row[0], row[1], row[2], engine.Text(headers), engine.Int(int64(zone)))}, nil
+			row.At(0), row.At(1), row.At(2), engine.Text(headers), engine.Int(int64(zone)))}, nil
 	},
 }
 
@@ -124,10 +124,9 @@ func oldRuns(now time.Time) conversion {
 		page: `SELECT r.tenant_id,r.workspace_id,r.id,r.body,l.expires_at FROM quorate_ws_runs r` +
 			` LEFT JOIN quorate_ws_leases l ON l.tenant_id=r.tenant_id AND l.workspace_id=r.workspace_id AND l.name='run:'||r.id` +
 			` WHERE (r.tenant_id,r.workspace_id,r.id)>(?1,?2,?3) ORDER BY 1,2,3 LIMIT ?4`,
-		columns: 5,
-		convert: func(row []engine.Value) ([]engine.Statement, error) {
+		convert: func(row query.Row) ([]engine.Statement, error) {
 			var run oldRun
-			if err := json.Unmarshal([]byte(text(row[3])), &run); err != nil {
+			if err := json.Unmarshal([]byte(row.Text(3)), &run); err != nil {
 				return nil, unreadable("run", row, err)
 			}
 			if run.Data != nil {
@@ -135,18 +134,18 @@ func oldRuns(now time.Time) conversion {
 			}
 			next := run.NextAttemptAt
 			if run.Status == "running" {
-				if expires, leased := row[4].Int(); leased {
+				if expires, leased := row.At(4).Int(); leased {
 					next = time.UnixMicro(expires).UTC()
 				} else if next.After(now) {
 					next = run.UpdatedAt
 				}
 			}
-			body, err := convertRun(text(row[3]), next)
+			body, err := convertRun(row.Text(3), next)
 			if err != nil {
 				return nil, unreadable("run", row, err)
 			}
 			return []engine.Statement{statement(`UPDATE quorate_ws_runs SET body=?4,next_attempt_at=?5 WHERE tenant_id=?1 AND workspace_id=?2 AND id=?3`,
-				row[0], row[1], row[2], engine.Text(body), engine.Int(next.UnixMicro()))}, nil
+				row.At(0), row.At(1), row.At(2), engine.Text(body), engine.Int(next.UnixMicro()))}, nil
 		},
 	}
 }
@@ -173,20 +172,18 @@ func oldLeases(now time.Time) conversion {
 	return conversion{
 		page: `SELECT tenant_id,workspace_id,name,holder,expires_at FROM quorate_ws_leases` +
 			` WHERE (tenant_id,workspace_id,name)>(?1,?2,?3) ORDER BY 1,2,3 LIMIT ?4`,
-		columns: 5,
-		convert: func(row []engine.Value) ([]engine.Statement, error) {
-			expires, _ := row[4].Int()
-			left := expires - now.UnixMicro()
+		convert: func(row query.Row) ([]engine.Statement, error) {
+			left := row.Int(4) - now.UnixMicro()
 			if left <= 0 {
 				return nil, nil
 			}
 			return []engine.Statement{statement(
 				`INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?2,'',1,1,?3,?4) ON CONFLICT(name) DO NOTHING`,
-				engine.Text(lease.Name(text(row[0]), text(row[1]), text(row[2]))), engine.Text(lease.Token(text(row[3]))), engine.Int(left), row[4])}, nil
+				engine.Text(lease.Name(row.Text(0), row.Text(1), row.Text(2))), engine.Text(lease.Token(row.Text(3))), engine.Int(left), row.At(4))}, nil
 		},
 	}
 }
 
-func unreadable(what string, key []engine.Value, err error) error {
-	return fmt.Errorf("%w: cannot convert %s %q in workspace %q of tenant %q: %w", engine.ErrSchema, what, text(key[2]), text(key[1]), text(key[0]), err)
+func unreadable(what string, key query.Row, err error) error {
+	return fmt.Errorf("%w: cannot convert %s %q in workspace %q of tenant %q: %w", engine.ErrSchema, what, key.Text(2), key.Text(1), key.Text(0), err)
 }

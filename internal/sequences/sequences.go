@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -91,10 +92,9 @@ func Look(run Run) (*State, error) {
 	}
 	s := new(State)
 	var looks []engine.Statement
-	for i := range results[0].Len() {
-		row := results[0].Fields(i, 11)
-		is := func(i int) bool { return row[i] == engine.Int(1) }
-		q := &sequence{table: text(row[0]), column: text(row[1]), name: text(row[2]), maySelect: is(3), mayUse: is(4), mayUpdate: is(5), jumps: is(6)}
+	for _, row := range query.RowsOf(results[0]) {
+		is := func(i int) bool { return row.Int(i) == 1 }
+		q := &sequence{table: row.Text(0), column: row.Text(1), name: row.Text(2), maySelect: is(3), mayUse: is(4), mayUpdate: is(5), jumps: is(6)}
 		if !q.maySelect && !q.mayUse {
 			s.Unreadable = append(s.Unreadable, q.table)
 			continue
@@ -123,9 +123,9 @@ func Look(run Run) (*State, error) {
 		return nil, err
 	}
 	for i, q := range s.sequences {
-		row := results[i].Fields(0, 4)
-		q.last, q.need, s.now = number(row[0]), number(row[1]), number(row[3])
-		s.suspect = s.suspect || number(row[2]) == 1
+		row := query.FirstOf(results[i])
+		q.last, q.need, s.now = row.Int(0), row.Int(1), row.Int(3)
+		s.suspect = s.suspect || row.Int(2) == 1
 	}
 	return s, nil
 }
@@ -196,7 +196,7 @@ func (s *State) refuse(run Run) error {
 			return err
 		}
 		// If it is behind, it must not pass next time for having given out this number.
-		if q.last = number(results[0].Fields(0, 1)[0]); q.isBehind() && s.mayRecord {
+		if q.last = query.FirstOf(results[0]).Int(0); q.isBehind() && s.mayRecord {
 			if _, err := run(record(present)); err != nil {
 				return err
 			}
@@ -208,9 +208,6 @@ func (s *State) refuse(run Run) error {
 func record(number string) engine.Statement {
 	return engine.Statement{SQL: `INSERT INTO quorate_migrations(component,version) VALUES(` + recordPrefix + `||` + number + `,0) ON CONFLICT DO NOTHING`}
 }
-
-func text(v engine.Value) string  { s, _ := v.Text(); return s }
-func number(v engine.Value) int64 { n, _ := v.Int(); return n }
 
 type key struct{}
 

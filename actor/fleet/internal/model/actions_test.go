@@ -98,6 +98,7 @@ func (w *world) actOn(x *execution, a action) {
 			for i := range x.events {
 				if e := &x.events[i]; e.kind == retryStep && e.place == later {
 					x.join(e)
+					e.unheard = !w.live(x)
 				}
 			}
 		}
@@ -175,9 +176,6 @@ func (w *world) discard(x *execution, e event) {
 	}
 	x.take(e, "discarded")
 	x.void = x.void || e.handled
-	if e.place != parked {
-		x.hurry()
-	}
 	switch {
 	case w.claims(x, e):
 		w.decline(x, e, cancelled, "discarded")

@@ -65,5 +65,6 @@ func (w *world) eraseChild(x *execution, root *execution) {
 	}
 	if x.stream = strings.Join(others, " "); stored {
 		x.run, x.label = run{status: cancelled, outcome: "deleted"}, ""
+		x.void, x.emptied = true, x.handler != ""
 	}
 }

@@ -156,6 +156,16 @@ func (w *world) question(x *execution, e *event) {
 	}
 }
 
+// questionBehindStarts returns a question that a run's last turn may have seen, if only starts are before it.
+func (x *execution) questionBehindStarts() *event {
+	order := x.inOrder()
+	i := slices.IndexFunc(order, func(e *event) bool { return e.kind != sent || e.note })
+	if i > 0 && x.awaits == listen && order[i].note && order[i].place == ready && (x.status == running || x.status == done && order[i].joined) {
+		return order[i]
+	}
+	return nil
+}
+
 // Calls from a workflow: docs/calls.md.
 
 func (w *world) call(run *execution, st step) {

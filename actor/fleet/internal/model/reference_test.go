@@ -70,6 +70,9 @@ func (w *world) moves(x *execution) (moves []move) {
 				must(func(w *world, x *execution) { x.void = false; w.complete(x) })
 			}
 		}
+		if x.emptied { // once its owner looks
+			moves = append(moves, move{func(_ *world, x *execution) { x.interrupt() }, true})
+		}
 		onFailure := x.handler[0] == 'f'
 		if (r.shape == job || r.shape == workflow) && !onFailure && slices.ContainsFunc(x.events, func(e event) bool {
 			return e.kind == cancelRequest && (e.mark == 0 || x.current() != nil && e.mark == x.current().n)
@@ -96,6 +99,12 @@ func (w *world) moves(x *execution) (moves []move) {
 		}
 		if i := slices.IndexFunc(x.events, func(o event) bool { return o.kind == retryStep && o.place == ready && o.turn > 0 }); i >= 0 && e.kind == sent {
 			must(func(_ *world, x *execution) { x.events[i].turn = 0 }) // any turn executes a step that is due
+		}
+		if e.unheard { // it may take its place only now
+			must(func(w *world, x *execution) { e := w.next(x); e.unheard = false; x.join(e) })
+		}
+		if r.limit && !held && x.questionBehindStarts() != nil { // it needs no permit of its own
+			must(func(w *world, x *execution) { w.question(x, x.questionBehindStarts()) })
 		}
 		if e.note && e.do == fatal && x.awaits == listen && !e.yields { // later questions may be decided before it is parked
 			must(func(w *world, x *execution) { e := w.next(x); e.yields = true; x.join(e) })
@@ -476,7 +485,7 @@ func (x *execution) interrupt() {
 	if e := x.current(); e != nil {
 		e.handled = false
 	}
-	x.handler, x.slow, x.void, x.hurried, x.traceless = "", false, false, false, false
+	x.handler, x.slow, x.void, x.emptied, x.hurried, x.traceless = "", false, false, false, false, false
 }
 
 // complete lets a handler return.

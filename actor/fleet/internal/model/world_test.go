@@ -43,6 +43,7 @@ type record struct {
 	handler    string
 	slow, void bool
 	traceless  bool   // if it succeeds, only its event is removed
+	emptied    bool   // an erasure has made it void, so it may be interrupted
 	hurried    bool   // its next attempt follows at once
 	withdrew   bool   // it was cancelled with a parked first event, so it remembers which events that covers
 	poked      bool   // a Resume may reach its run only after the next attempt
@@ -107,6 +108,8 @@ type event struct {
 	standsFor string
 	// yields tells that later events do not wait for it once it has failed.
 	yields bool
+	// unheard tells that a Resume has made it due while no worker took the events of its run.
+	unheard bool
 	// exhausted tells that OnFailure has its turn.
 	replayed, mended, exhausted, handled bool
 	// mark is the start of the child whose end it tells, or that its parent cancels at a chosen id.

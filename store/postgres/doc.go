@@ -38,6 +38,8 @@
 //   - A batch waits about 200 ms for a lock, and the application's statements in it get 300 ms together. During the
 //     second after a batch was held up, these limits are 10 ms and 100 ms. A lock_timeout in the connection string
 //     applies to the writes that then wait by themselves.
+//   - An overloaded server keeps batches waiting at locks of its own, as when a table grows. Such a batch is not held up
+//     while no transaction blocks a table: it tries again whole, with limits of 0.4, 0.8 and 1.6 s.
 //   - Writes that wait or are slow get a quarter of the pool, and one more connection to look whether a lock is
 //     free. The parts of batches get an eighth, and interactive transactions three quarters.
 //   - In an actor.Store or actor.Log up to 1,024 writes may wait, and half of actor.WithMaxPending. Further ones

@@ -29,6 +29,8 @@ type failure struct {
 	code    string // the server's SQLSTATE, if it said one
 	again   again
 	full    bool // a limit of the server, role or database allows no further connection
+	// unknownLock tells that nothing points to another transaction as the holder of the lock that was waited for.
+	unknownLock bool
 }
 
 // again says what to do after a failure that was not applied.
@@ -67,7 +69,7 @@ func refused(s *scrub.Scrubber, index int, e *pgconn.PgError) *failure {
 		f.reason, f.again = engine.ErrUnavailable, contended
 		return f
 	case "55P03": // lock_timeout
-		f.reason, f.again = engine.ErrLocked, patiently
+		f.reason, f.again, f.unknownLock = engine.ErrLocked, patiently, e.Where == ""
 		return f
 	case "26000", "42P05": // a pooler gave us a session without, or with, our prepared statement
 		f.reason, f.again = engine.ErrUnavailable, stale

@@ -61,6 +61,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		m |= single
 	}
 	var results []engine.Result
+	var crowdedLock time.Duration
 	tries := 0
 	err := e.do(ctx, "exec", m, func(c *conn) (f *failure) {
 		if f = e.warnOfSettings(c, stmts); f != nil {
@@ -71,9 +72,14 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		if allowed == firstTry && e.pool.servers[0].local["lock_timeout"] != "" {
 			limited.lock = 200 * time.Millisecond // that of the connection string is for writes that wait alone
 		}
+		limited.lock = max(limited.lock, crowdedLock)
 		list := frame(stmts, limited)
 		if results, f = list.unframe(e.runConfirmed(c, list.stmts)); f == nil {
 			return nil
+		}
+		if crowdedLock < maxCrowdedLock && e.wasCrowded(c, stage, f) {
+			crowdedLock, f.again = max(2*crowdedLock, minCrowdedLock), contended
+			return f
 		}
 		// A deadlock may take as long as the wait for a lock, and come back as often.
 		if tries++; stage.State != heldup.Direct && (f.code == "40P01" || f.again == contended && tries > 2) {

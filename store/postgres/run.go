@@ -178,6 +178,7 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 				return nil, f
 			}
 			f := c.failed(i, j.last(), j.lost, err)
+			f.unknownLock = f.unknownLock && !mayTakeAnyLock(&j.stmts[i])
 			if st := &j.stmts[i]; st.Name == appsql.Name && (f.reason == engine.ErrLocked || f.reason == engine.ErrInterrupted) {
 				f.err = &heldup.Statement{SQL: st.SQL, Err: f.err}
 			}

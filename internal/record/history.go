@@ -115,8 +115,12 @@ func RunHeader[H any](x *store.Execution) (h H, err error) {
 func SetRunHeader[H any](x *store.Execution, h H) error { return x.History.Set(runHeader, h) }
 
 // RunBuffer returns the entries of a journal that are kept in its execution.
-func RunBuffer(x *store.Execution) (buffer store.Object, err error) {
-	_, err = x.History.Get(runBuffer, &buffer)
+func RunBuffer(x *store.Execution) (store.Object, error) {
+	if !x.History.Has(runBuffer) {
+		return store.Object{}, nil
+	}
+	var buffer store.Object
+	_, err := x.History.Get(runBuffer, &buffer)
 	return buffer, err
 }
 

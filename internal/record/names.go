@@ -4,6 +4,7 @@
 package record
 
 import (
+	"cmp"
 	"encoding/base64"
 	"strings"
 	"time"
@@ -111,12 +112,14 @@ func Pack(v any) (store.Object, error) {
 
 // Unpack returns the JSON value that an object stands for.
 func Unpack(o store.Object) string {
-	if o.Has(packed) && len(o.Keys()) == 1 {
-		for _, text := range jsontext.Parts(o.Raw()) {
-			return text
+	first := ""
+	for key, text := range jsontext.Parts(o.Raw()) {
+		if !jsontext.Is(key, packed) {
+			return o.Raw()
 		}
+		first = cmp.Or(first, text)
 	}
-	return o.Raw()
+	return cmp.Or(first, o.Raw())
 }
 
 // MaxText is how much of an error is kept. It may quote whatever it likes.

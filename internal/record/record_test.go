@@ -32,3 +32,17 @@ func TestPhasesAsStored(t *testing.T) {
 		}
 	}
 }
+
+func TestUnpackTakesOnlyALoneValue(t *testing.T) {
+	for text, want := range map[string]string{
+		`{"$value":[1]}`:     `[1]`,
+		`{"\u0024value":1}`:  `1`,
+		`{}`:                 `{}`,
+		`{"$value":1,"a":2}`: `{"$value":1,"a":2}`,
+		`{"a":2,"$value":1}`: `{"a":2,"$value":1}`,
+	} {
+		if o, err := store.ParseObject(text); err != nil || Unpack(o) != want {
+			t.Errorf("%s gives %s (%v), want %s", text, Unpack(o), err, want)
+		}
+	}
+}

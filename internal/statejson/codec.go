@@ -37,7 +37,7 @@ type member struct {
 
 // New returns the codec for states of type t.
 func New(t reflect.Type) *Codec {
-	return &Codec{root: jsontype.Of(t), retired: make(map[member]bool)}
+	return &Codec{root: jsontype.Of(t)}
 }
 
 // ErrMismatch says that a stored state needs a program with another version of the type.
@@ -148,6 +148,9 @@ descend:
 				t, name = f.Type, rest
 				continue descend
 			}
+		}
+		if c.retired == nil {
+			c.retired = make(map[member]bool)
 		}
 		c.retired[member{t, name}] = true
 		return nil

@@ -56,7 +56,7 @@ func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.D
 	}
 	o.to.Kind = name
 	o.decide = func(input json.RawMessage) (json.RawMessage, error) {
-		in, err := decode[In](input)
+		in, err := decode[In](string(input))
 		if err = cmp.Or(checkSize(len(input)), err); err != nil {
 			return nil, err
 		}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"runtime"
 	"strings"
+	"sync"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
@@ -76,14 +77,26 @@ func (r *Run) stopIfDoomed() {
 func unwoundBy() (cause, site string) {
 	var stack [64]uintptr
 	for _, pc := range stack[:runtime.Callers(3, stack[:])] {
-		switch f := runtime.FuncForPC(pc - 1); {
-		case f == nil:
-		case f.Name() == "runtime.Goexit", f.Name() == "runtime.gopanic":
-			cause = f.Name()
-		case cause != "" && !strings.HasPrefix(f.Name(), "runtime.") && !strings.HasPrefix(f.Name(), "internal/"):
-			file, line := f.FileLine(pc - 1)
+		switch name := functionAt(pc - 1); {
+		case name == "":
+		case name == "runtime.Goexit", name == "runtime.gopanic":
+			cause = name
+		case cause != "" && !strings.HasPrefix(name, "runtime.") && !strings.HasPrefix(name, "internal/"):
+			file, line := runtime.FuncForPC(pc - 1).FileLine(pc - 1)
 			return cause, fmt.Sprint(file, ":", line)
 		}
 	}
 	return "", ""
+}
+
+// functions holds names by address. Each new step asks for them, and the runtime builds that of a generic function anew each time.
+var functions sync.Map
+
+// functionAt returns the name of a function, or "".
+func functionAt(pc uintptr) string {
+	name, found := functions.Load(pc)
+	if !found {
+		name, _ = functions.LoadOrStore(pc, runtime.FuncForPC(pc).Name())
+	}
+	return name.(string)
 }

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/actor"
@@ -25,8 +24,7 @@ type execution struct {
 	ctx      *stepContext
 	cancel   context.CancelFunc
 	deadline time.Time
-	hung     bool         // it has ignored the deadline
-	ended    *atomic.Bool // whoever sets it sends the outcome: the step, or an operator who gives it up
+	hung     bool // it has ignored the deadline
 }
 
 // outcome is how an attempt has ended.
@@ -78,11 +76,10 @@ func (m *machine) launch() error {
 	for _, o := range due {
 		deadline := time.Now().Add(o.policy.Timeout)
 		ctx, cancel := context.WithDeadlineCause(m.ctx, deadline, fleet.ErrTimeout)
-		x := execution{cancel: cancel, deadline: deadline, ended: new(atomic.Bool)}
+		x := execution{cancel: cancel, deadline: deadline}
 		x.ctx = &stepContext{Context: ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
 		m.executing[o.Entry] = x
-		key := m.keyPrefix + o.KeySuffix()
-		go execute(x.ctx, m.turn.Attempt(runlog.BaseName(o.Name), key, o.Attempts-o.Forgiven+1), o, key, x.ended, m.outcomes)
+		go execute(x.ctx, m.turn.Attempt(runlog.BaseName(o.Name), m.keyPrefix+o.KeySuffix(), o.Attempts-o.Forgiven+1))
 	}
 	return nil
 }
@@ -112,21 +109,14 @@ func (m *machine) isExecuting(o *operation) bool {
 	return found
 }
 
-var errExited = errors.New("the step has ended its goroutine")
+var errExited error = mistake{errors.New("the step has ended its goroutine")}
 
 //go:noinline
-func execute(ctx context.Context, within turn.Attempt, o *operation, key string, ended *atomic.Bool, outcomes chan<- outcome) {
-	out := outcome{step: o, failure: attempt.Failure{Err: mistake{errExited}}}
-	defer func() {
-		if !ended.Swap(true) {
-			outcomes <- out
-		}
-	}()
-	out.failure = turn.Call(o.policy, func() (err error) {
-		out.asked, err = within(ctx, func(ctx context.Context) (err error) {
-			out.value, err = o.do(ctx, key)
-			return err
-		})
+func execute(ctx *stepContext, within turn.Attempt) {
+	out := outcome{step: ctx.step, failure: attempt.Failure{Err: errExited}}
+	defer func() { ctx.end(out) }()
+	out.failure = turn.Call(ctx.step.policy, func() (err error) {
+		out.value, out.asked, err = within(ctx, ctx.step.do)
 		return err
 	})
 	if err := out.failure.Err; err != nil && errors.Is(context.Cause(ctx), fleet.ErrTimeout) {

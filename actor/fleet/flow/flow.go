@@ -120,15 +120,15 @@ func checkSize(bytes int) error {
 	return nil
 }
 
-func decode[T any](text json.RawMessage) (value T, err error) {
-	if err := strictjson.Unmarshal(cmp.Or(string(text), "null"), &value); err != nil {
+func decode[T any](text string) (value T, err error) {
+	if err := strictjson.Unmarshal(cmp.Or(text, "null"), &value); err != nil {
 		return value, fmt.Errorf("the value does not fit %s: %w", reflect.TypeFor[T](), err)
 	}
 	return value, nil
 }
 
 func fits[T any](text json.RawMessage) error {
-	_, err := decode[T](text)
+	_, err := decode[T](string(text))
 	return err
 }
 
@@ -141,7 +141,7 @@ func starts[T any](text json.RawMessage) error {
 // from outside the run may never have had the type's fields, so its entry notes whether it did.
 func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	t, text := reflect.TypeFor[T](), string(e.Value)
-	if value, err = decode[T](e.Value); err != nil || !statejson.HasFields(t) {
+	if value, err = decode[T](text); err != nil || !statejson.HasFields(t) {
 		return value, err
 	}
 	renamed := statejson.CheckRenamed(text, t)

@@ -33,6 +33,7 @@ type journal struct {
 
 func newJournal(entries []*runlog.Entry) *journal {
 	l := &journal{
+		entries: make([]*runlog.Entry, 0, len(entries)+8), sizes: make([]int, 0, len(entries)+8),
 		named: make(map[string]*runlog.Entry, len(entries)), children: make(map[string]*runlog.Entry),
 		unread: make(map[string][]*runlog.Entry), arrived: make(map[[2]string]*runlog.Entry), digests: make(map[string]*runlog.Entry),
 		calls: make(map[string]*runlog.Entry), answered: make(map[string]bool),
@@ -101,6 +102,9 @@ func (l *journal) add(e *runlog.Entry) *runlog.Entry {
 // set gives an entry a state, and has it stored with the next commit.
 func (l *journal) set(e *runlog.Entry, state runlog.State) {
 	e.State = state
+	if l.changed == nil {
+		l.changed = make([]*runlog.Entry, 0, 8) // a step changes its entry several times
+	}
 	l.changed = append(l.changed, e)
 	l.changedBytes += l.measure(e)
 }

@@ -47,6 +47,7 @@ type turnState struct {
 	crowded  map[string]bool // the names of messages that it has refused for lack of room
 	returned bool            // it has sent a message back, which is parked only if the run has not ended by then
 	parking  error           // why the run is parked when its executing steps have ended
+	alarm    *time.Timer     // for all its waits, or nil
 }
 
 // takeTurn handles one event of a run.
@@ -266,7 +267,11 @@ func (m *machine) wait() error {
 	}
 	var alarm <-chan time.Time
 	if at != 0 {
-		alarm = time.After(time.Until(time.UnixMicro(at)))
+		if m.alarm == nil {
+			m.alarm = time.NewTimer(time.Hour)
+		}
+		m.alarm.Reset(time.Until(time.UnixMicro(at)))
+		alarm = m.alarm.C
 	}
 	var cancelled <-chan struct{}
 	if !m.isClosing() {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"maps"
 	"sync"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
@@ -19,6 +20,7 @@ type stepContext struct {
 	step     *operation
 	outcomes chan<- outcome
 	over     chan struct{} // closed when the machine takes no more of its reports
+	ended    atomic.Bool
 
 	mu      sync.Mutex
 	cursors map[string]json.RawMessage // as they are stored; the map is replaced, never changed
@@ -36,6 +38,13 @@ func (c *stepContext) Value(key any) any {
 		return c
 	}
 	return c.Context.Value(key)
+}
+
+// end sends the outcome. Only the first counts: that of the step, or of an operator who gives it up.
+func (c *stepContext) end(o outcome) {
+	if !c.ended.Swap(true) {
+		c.outcomes <- o
+	}
 }
 
 // RestartTimeout does nothing: the context has a deadline, which must not move.

@@ -2,7 +2,6 @@ package flow
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -99,7 +98,7 @@ func Load[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], 
 	}
 	value, err := record.ShownBy(x)
 	if err == nil && value.Len() > 0 {
-		shown, err = decode[T](json.RawMessage(record.Unpack(value)))
+		shown, err = decode[T](record.Unpack(value))
 	}
 	if err != nil {
 		return *new(T), x, fmt.Errorf("what %q shows: %w", id, err)

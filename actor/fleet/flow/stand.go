@@ -84,11 +84,8 @@ func (m *machine) markHung() {
 		if x, executes := m.executing[o.Entry]; executes && !x.hung && time.Now().UnixMicro() >= x.deadline.Add(sched.Patience).UnixMicro() {
 			x.hung = true
 			m.executing[o.Entry], m.unsaved = x, true
-			outcomes := m.outcomes
 			m.turn.Hangs(func() {
-				if !x.ended.Swap(true) {
-					outcomes <- outcome{step: o, failure: attempt.Failure{Err: fleet.ErrTimeout}, interrupted: true}
-				}
+				x.ctx.end(outcome{step: o, failure: attempt.Failure{Err: fleet.ErrTimeout}, interrupted: true})
 			})
 			m.turn.Warn("a step hangs, so its run stands still", fmt.Errorf("step %q: %s", o.Name, ignoresTimeout(o)))
 		}

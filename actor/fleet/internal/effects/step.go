@@ -183,7 +183,13 @@ func (s *Step) HasOldMember() (bool, error) {
 // Aside returns a step that collects the labels, statements and events of one attempt of a workflow's step. It
 // shares nothing with s, so another goroutine may use it. The ids of its events follow from key.
 func (s *Step) Aside(key string) *Step {
-	return &Step{ID: s.ID, Event: store.Event{ID: key, Meta: s.Event.Meta}, Family: &Family{store: s.Family.store}}
+	both := new(struct { // in one allocation
+		step   Step
+		family Family
+	})
+	both.family.store = s.Family.store
+	both.step = Step{ID: s.ID, Event: store.Event{ID: key, Meta: s.Event.Meta}, Family: &both.family}
+	return &both.step
 }
 
 // Checked calls add, and returns the step's error. It finds the labels and events that the store would

@@ -3,6 +3,7 @@ package runs
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"sync"
 
@@ -21,12 +22,16 @@ import (
 
 func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
 	s, call, around := t.step.Aside(key), t.call, t.task.Def.AroundSteps
-	return func(ctx context.Context, do func(context.Context) error) (*store.Commit, error) {
-		err := call.RunStep(ctx, around, name, nth, s, func(ctx context.Context, _ *effects.Step) error { return do(ctx) })
+	return func(ctx context.Context, do func(context.Context, string) (json.RawMessage, error)) (json.RawMessage, *store.Commit, error) {
+		var value json.RawMessage
+		err := call.RunStep(ctx, around, name, nth, s, func(ctx context.Context, _ *effects.Step) (err error) {
+			value, err = do(ctx, key)
+			return err
+		})
 		if err != nil || !s.HasSQL && len(s.Commit.Sends)+len(s.Commit.Labels) == 0 {
-			return nil, err
+			return value, nil, err
 		}
-		return &s.Commit, nil
+		return value, &s.Commit, nil
 	}
 }
 

@@ -138,9 +138,9 @@ type Turn interface {
 // Address is where a method sends to.
 type Address = effects.Address
 
-// Attempt calls a step's function within its middleware, on any goroutine. It returns what that has asked for
+// Attempt calls a step's function within its middleware, on any goroutine. It returns the result, and what that has asked for
 // through its context, or nil.
-type Attempt func(ctx context.Context, do func(context.Context) error) (*store.Commit, error)
+type Attempt func(ctx context.Context, do func(ctx context.Context, key string) (json.RawMessage, error)) (json.RawMessage, *store.Commit, error)
 
 // Effects is what a step that has succeeded has asked for.
 type Effects struct {

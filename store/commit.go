@@ -86,7 +86,7 @@ func (c *Commit) Take(e *InboxEntry) {
 
 func (c *Commit) take(row plan.InboxRow) {
 	if len(c.taken) != len(c.Takes) {
-		c.taken = c.takenRows()
+		c.taken = c.appendTaken(nil)
 	}
 	c.Takes, c.taken = append(c.Takes, row.Seq), append(c.taken, row)
 }
@@ -105,10 +105,10 @@ func (c *Commit) takenRow(i int) plan.InboxRow {
 	return plan.InboxRow{Seq: seq}
 }
 
-func (c *Commit) takenRows() []plan.InboxRow {
-	rows := make([]plan.InboxRow, len(c.Takes))
-	for i := range rows {
-		rows[i] = c.takenRow(i)
+func (c *Commit) appendTaken(rows []plan.InboxRow) []plan.InboxRow {
+	rows = slices.Grow(rows, len(c.Takes))
+	for i := range c.Takes {
+		rows = append(rows, c.takenRow(i))
 	}
 	return rows
 }

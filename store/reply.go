@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/internal/plan"
@@ -25,7 +26,7 @@ func (s *Store) PrepareReply(e *InboxEntry, r Reply) (*Write, error) {
 	if err != nil {
 		return nil, err
 	}
-	rows, size, err := s.limits.encodeReplies([]Reply{r})
+	rows, size, err := s.limits.encodeReplies(nil, []Reply{r})
 	if err = cmp.Or(err, s.limits.name("ExecutionID", e.ExecutionID)); err != nil {
 		return nil, err
 	}
@@ -33,14 +34,15 @@ func (s *Store) PrepareReply(e *InboxEntry, r Reply) (*Write, error) {
 	return w, nil
 }
 
-func (l *Limits) encodeReplies(replies []Reply) (rows []plan.Reply, size int, err error) {
-	rows = make([]plan.Reply, len(replies))
+// encodeReplies validates replies and appends them to rows.
+func (l *Limits) encodeReplies(rows []plan.Reply, replies []Reply) ([]plan.Reply, int, error) {
+	rows, size := slices.Grow(rows, len(replies)), 0
 	for i, r := range replies {
 		if err := cmp.Or(l.name("CallID", r.CallID), document("Data", r.Data.Raw(), l.MaxState)); err != nil {
 			return nil, 0, inList("Replies", i, err)
 		}
-		rows[i] = plan.Reply{Call: r.CallID, Expires: millis(r.Expires), Data: r.Data.Raw()}
-		size += len(r.CallID) + len(rows[i].Data)
+		rows = append(rows, plan.Reply{Call: r.CallID, Expires: millis(r.Expires), Data: r.Data.Raw()})
+		size += len(r.CallID) + len(r.Data.Raw())
 	}
 	return rows, size, nil
 }

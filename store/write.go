@@ -178,8 +178,14 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 	case n == 0 && len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).needs) == 0 && c.ProcessedEvent == "" && c.Trace == nil && hidden.Of(c).ahead == nil:
 		return 0, nil
 	}
-	b := &plan.Beside{SideRows: plan.SideRows{Labels: labels}}
-	w.rows.Beside = b
+	// One allocation for all of it, since most often it takes one event, which may be a call.
+	all := new(struct {
+		plan.Beside
+		take  [1]plan.InboxRow
+		reply [1]plan.Reply
+	})
+	b := &all.Beside
+	b.Labels, w.rows.Beside = labels, b
 	if len(c.Children) > 0 {
 		if b.Children, size, err = l.encodeChildren(c); err != nil {
 			return 0, err
@@ -221,7 +227,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 		size += bytes
 	}
 	if len(c.Replies) > 0 {
-		rows, bytes, err := l.encodeReplies(c.Replies)
+		rows, bytes, err := l.encodeReplies(all.reply[:0], c.Replies)
 		if err != nil {
 			return 0, err
 		}
@@ -232,7 +238,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 			return 0, inList("Stops", i, err)
 		}
 	}
-	b.Takes, b.Stops = c.takenRows(), slices.Clone(c.Stops)
+	b.Takes, b.Stops = c.appendTaken(all.take[:0]), slices.Clone(c.Stops)
 	for i := range b.Takes {
 		size += len(b.Takes[i].Fingerprint)
 	}

@@ -58,17 +58,14 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	f, hub := to.Fleet, &to.Fleet.process.Replies
 	future := &CallFuture[Out]{hub: hub, kind: to.Kind, call: replies.Call{Definition: to.Definition, Execution: id, Starts: to.Kind == Start}}
 	c := &future.call
-	var asked sending
-	asked.apply(opts)
-	c.ID = store.NewID()
-	eventID, once := c.ID, asked.once != ""
-	if once {
-		sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%q/%s", to.Definition, id, to.Kind, asked.once))
+	s, err := m.newSending(ctx, id, in, append(slices.Clip(opts), func(s *sending) { record.AskForReply(&s.Event, s.once != "") }))
+	if c.ID = s.Event.ID; s.once != "" {
+		sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%q/%s", to.Definition, id, to.Kind, s.once))
 		c.ID, c.Since = hex.EncodeToString(sum[:record.CallIDLength/2]), time.Now()
-		eventID = c.ID + ids.Random()[:16] // Step.Key differs when the key is used anew
+		s.Event.ID = ids.RandomAfter(c.ID) // Step.Key differs when the key is used anew
 	}
 	d := f.definition(to.Definition)
-	local := !once && d != nil && d.worker.Owns(id) // a repetition's reply may be stored already
+	local := s.once == "" && d != nil && d.worker.Owns(id) // a repetition's reply may be stored already
 	var sent *actor.DoneFuture
 	switch {
 	case !hub.Add(f.store.Sync(), c):
@@ -76,19 +73,18 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	case invoke.InHandler(ctx):
 		sent = f.store.RejectSend(ctx, errInHandler(ctx))
 	default:
-		sent = m.Send(ctx, id, in, append(slices.Clip(opts), func(s *sending) {
-			s.Event.ID = eventID
-			record.AskForReply(&s.Event, once)
-			if local && d.handlers.TakesDirectly(to.Kind) {
-				s.direct = &d.worker
-			}
-		})...)
+		if err == nil && local && d.handlers.TakesDirectly(to.Kind) {
+			sent = d.worker.CallDirectly(ctx, s.Send)
+		}
+		if sent == nil {
+			sent = f.send(ctx, &s, err)
+		}
 	}
 	if _, _, err := sent.Poll(); err != nil {
 		hub.Abort(c, err)
 		return future
 	}
-	hub.Watch(ctx, c, func(trouble error) error { return unanswered(retry.Ended(ctx), trouble) })
+	hub.Watch(ctx, c, unanswered)
 	go func() {
 		if _, err := sent.Await(context.Background()); err != nil { // within the store's time limit
 			hub.Abort(c, err)

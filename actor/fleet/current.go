@@ -72,5 +72,7 @@ func (m *Method[In, Out]) newSending(ctx context.Context, id string, in In, opts
 		return sending{}, err
 	}
 	to := hidden.Of(m)
-	return to.Fleet.newSending(ctx, to.Definition, id, to.Kind, data, opts)
+	s, err := to.Fleet.newSending(ctx, to.Definition, id, to.Kind, nil, opts)
+	s.Event.Data = data // as an argument it would move to the heap
+	return s, err
 }

@@ -120,17 +120,8 @@ type SendOption func(*sending)
 
 type sending struct {
 	store.Send
-	once   string
-	try    bool
-	direct *worker.Definition // of a call that it may take directly, or nil
-}
-
-func (s *sending) apply(opts []SendOption) {
-	for _, opt := range opts {
-		if opt != nil {
-			opt(s)
-		}
-	}
+	once string
+	try  bool
 }
 
 // At makes an event due later. Until then it holds up no others. A time that has passed means
@@ -175,11 +166,6 @@ func (f *Fleet) send(ctx context.Context, s *sending, err error) *actor.DoneFutu
 	if err != nil {
 		return f.store.RejectSend(ctx, err)
 	}
-	if s.direct != nil {
-		if sent := s.direct.CallDirectly(ctx, s.Send); sent != nil {
-			return sent
-		}
-	}
 	to := f.store
 	if s.try {
 		to = to.Try()
@@ -198,7 +184,11 @@ func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, dat
 	s := sending{Send: send}
 	if len(opts) > 0 {
 		changed := s // options move it to the heap
-		changed.apply(opts)
+		for _, opt := range opts {
+			if opt != nil {
+				opt(&changed)
+			}
+		}
 		s = changed
 	}
 	err = f.process.Complete(ctx, &s.Send)

@@ -17,6 +17,13 @@ func Random() string {
 	return text(b)
 }
 
+// RandomAfter returns a prefix followed by 16 random digits.
+func RandomAfter(prefix string) string {
+	var b [8]byte
+	_, _ = rand.Read(b[:])
+	return prefix + string(hex.AppendEncode(make([]byte, 0, 16), b[:]))
+}
+
 // Ordered returns an identifier that begins with the time in milliseconds, followed
 // by 80 random bits, as UUID version 7 does. Identifiers made about the same time lie
 // side by side in an index, so writing many of them touches few of its pages.

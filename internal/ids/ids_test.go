@@ -23,7 +23,7 @@ func TestOrderedIDsSortByTime(t *testing.T) {
 func TestIDsDiffer(t *testing.T) {
 	seen := make(map[string]bool)
 	for range 1000 {
-		for _, id := range []string{Random(), Ordered()} {
+		for _, id := range []string{Random(), Ordered(), RandomAfter("0123456789abcdef")} {
 			if len(id) != 32 || seen[id] {
 				t.Fatalf("%q is there twice, or too short", id)
 			}

@@ -94,7 +94,7 @@ func (s *Sender) Token(now time.Time, limit time.Duration) (token string, chore 
 		}
 	}
 	s.sends++
-	return s.names[len(s.names)-1].text + ids.Random()[:16], chore
+	return ids.RandomAfter(s.names[len(s.names)-1].text), chore
 }
 
 // AbandonedTokens returns the tokens of requests that are so old that their processes must be gone.

@@ -84,11 +84,15 @@ type Attempt struct {
 	ran    bool // Handle was called
 	sharing
 	marks
-	one [1]*store.InboxEntry // spares most tasks an allocation
+
+	// They spare most tasks an allocation each.
+	one     [1]*store.InboxEntry
+	oneGone [1]int64
 }
 
 // Run handles the task's events, as far as that is possible now.
 func (a *Attempt) Run() {
+	a.result.Gone = a.oneGone[:0]
 	if a.Task.Offer {
 		a.offer()
 		return

@@ -27,6 +27,10 @@ type fold struct {
 
 	family effects.Family
 	tracer *tracer
+
+	// They spare most tasks an allocation each.
+	oneTake  [1]int64
+	oneReply [1]store.Reply
 }
 
 // hasTaken reports whether it has handled the event with a number.
@@ -43,6 +47,7 @@ const maxFoldBytes = 4 << 20
 // Handle lets handlers run, each on the state that the one before it has left.
 func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	t.fold = fold{events: events[:0:0], Next: store.Commit{Execution: t.State}, family: effects.NewFamily(t.Ctx, t.Store.Sync(), t.State)}
+	t.Next.Takes, t.Next.Replies = t.oneTake[:0], t.oneReply[:0]
 	if t.Def.Trace {
 		t.tracer = &tracer{payloads: t.Def.Payloads}
 	}
@@ -115,9 +120,13 @@ func (t *Executor) prefetchChildren(events []*store.InboxEntry) error {
 
 // StepFor begins the step for an event, on the state that the fold has reached.
 func (t *Executor) StepFor(e *store.InboxEntry) *effects.Step {
-	x := t.Next.Execution.Clone()
-	record.Adopt(x, e)
-	return &effects.Step{ID: t.ID, Attempt: e.Attempts + 1, Event: e.Event, Commit: store.Commit{Execution: x}, Memo: &t.memo, Family: &t.family, Rules: &t.Def.Rules}
+	both := &struct { // in one allocation
+		step effects.Step
+		x    store.Execution
+	}{x: *t.Next.Execution}
+	record.Adopt(&both.x, e)
+	both.step = effects.Step{ID: t.ID, Attempt: e.Attempts + 1, Event: e.Event, Commit: store.Commit{Execution: &both.x}, Memo: &t.memo, Family: &t.family, Rules: &t.Def.Rules}
+	return &both.step
 }
 
 // Add adds what a step has made, unless it has failed.
@@ -175,7 +184,9 @@ func (t *Executor) endHalt() {
 // gets a commit for that.
 func (t *Executor) markReusable() {
 	if x := t.Next.Execution; !record.IsReusable(x) && x.DefinitionID == t.Def.Name && (t.ran || x.Status.Finished()) {
-		t.Next.Execution, t.ran = x.Clone(), true
+		if t.ran = true; x == t.State { // any other is the fold's own
+			t.Next.Execution = x.Clone()
+		}
 		record.MarkReusable(t.Next.Execution)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 )
 
@@ -105,12 +106,12 @@ func (h *Hub) Add(s *store.Store, c *Call) bool {
 	return true
 }
 
-// Watch aborts a call when ctx ends, with what explain makes of the last poll's error.
-func (h *Hub) Watch(ctx context.Context, c *Call, explain func(trouble error) error) {
+// Watch aborts a call when ctx ends, with what explain makes of that and the last poll's error.
+func (h *Hub) Watch(ctx context.Context, c *Call, explain func(why, trouble error) error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if c.result.State == Waiting && ctx.Done() != nil {
-		c.stop = context.AfterFunc(ctx, func() { h.Abort(c, explain(h.Trouble())) })
+		c.stop = context.AfterFunc(ctx, func() { h.Abort(c, explain(retry.Ended(ctx), h.Trouble())) })
 	}
 }
 

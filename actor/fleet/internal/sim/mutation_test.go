@@ -45,7 +45,7 @@ var faults = []fault{
 // stormFaults are in code for which this package has models. TestJobsInAStorm has to find them.
 var stormFaults = []fault{
 	{"the statements of a repeated commit are applied", "../../../internal/plan/application.go", "if guard.Text != nil {", "if false {"},
-	{"calls with different keys share a reply", "../caller.go", "to.Kind, asked.once))", `to.Kind, ""))`},
+	{"calls with different keys share a reply", "../caller.go", "to.Kind, s.once))", `to.Kind, ""))`},
 	{"a reply expires before its key", "../../../internal/record/meta.go", "meta == onceCall &&", "false &&"},
 	{"stored checkpoints are not read", "invoke/checkpoints.go", "j.remember(c)", "_ = c"},
 	{"a replaced schedule keeps its tick", "effects/schedule.go", "s.Stop(name)", ""},

@@ -90,11 +90,11 @@
 // log long, so one commit in many pays for the others. Here a goroutine with its own
 // connection does it, beside readers and the writer. Under a write load without
 // pauses such a checkpoint always leaves a remainder, and the log would grow without
-// bound. So beyond 8 MiB the goroutine holds the writer back for the short time that
+// bound. So beyond 16 MiB the goroutine holds the writer back for the short time that
 // the remainder takes and running queries need to end, and the log starts over.
 //
 // The log thus stays below 64 MiB, unless a single transaction is larger, a query
-// outlasts the writer's pause (0.1 s for a log of 8 MiB, more for a longer one, 1 s
+// outlasts the writer's pause (0.1 s for a log of 16 MiB, more for a longer one, 1 s
 // at most), or another program keeps a read transaction open.
 //
 // # Why github.com/ncruces/go-sqlite3

@@ -26,7 +26,7 @@ import (
 //	a      a step; a=fee has the name a and the effect fee
 //	w      a wait for a message
 //	?m     a marker; +a and -a stand in its new and its old branch
-//	~a     an Undo; &a a Finally; !a a step that fails; %a a sleep; @a=x a child with the input x
+//	~a     an Undo; &a a Finally; !a a step that fails, with a result type in !a=result; %a a sleep; @a=x a child with the input x
 //	$a     a step whose result has other fields in $a=renamed, $a=more and $a=fewer
 //	^a=x   a step that fails with the sentinel x, which the function expects
 //	*a,b   a loop of two rounds over a, b and a wait
@@ -71,6 +71,10 @@ func (s *script) say(r *flow.Run, child *textFlow, word string) (err error) {
 	case '&':
 		r.Finally(name, func(context.Context, string) error { s.note(word); return nil })
 	case '!':
+		if effect == "result" {
+			_, err = flow.Do(r, name, func(context.Context, string) (int, error) { return 0, fleet.Permanent(errSoldOut) })
+			return err
+		}
 		_, err = flow.Do(r, name, func(context.Context, string) (struct{}, error) { return struct{}{}, fleet.Permanent(errSoldOut) })
 	case '^':
 		_, err = flow.Do(r, name, func(context.Context, string) (int, error) { return 0, fleet.Permanent(errors.New(effect)) })
@@ -145,6 +149,7 @@ var codeChanges = map[string][][3]string{
 	"rename a field":                {{"$a w | $a=renamed w", "", "parked: .Cents but no Amount"}, {"$a w | $a=other w", "", "parked: .none of its fields"}},
 	"change a name's kind":          {{"a w | %a w", "a", `parked: .sleep "a"`}},
 	"remove an `Undo`":              {{"~a a w !b | a w !b", "a", `parked: ."a#undo"`}},
+	"add a step above an `Undo`":    {{"a ~a w | !b=result a ~a w", "a", `parked: ."a#undo"`}, {"a ~a w | !b a ~a w", "a ~a", "failed"}},
 	"remove a `Finally`":            {{"&a a w !b | a w !b", "a", `parked: ."a#undo"`}, {"&a a w | a w", "a", `left: ."a#undo"`}, {"&a a w | ~a a w", "a", "done"}},
 	"move a repeated name": {
 		{"c t=payout w | t=fee c t=payout w", "c payout", `parked: .step "t#2"`},

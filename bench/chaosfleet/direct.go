@@ -79,11 +79,14 @@ func (w *worker) visit(ctx context.Context, second *actor.Store, id string, n in
 			sent := method.Send(ctx, id, item{n})
 			awaits = append(awaits, func() { _, err := sent.Await(ctx); note(this, err) })
 		} else {
+			began := time.Now()
 			call := method.Call(ctx, id, item{n})
 			awaits = append(awaits, func() {
 				got, err := call.Await(ctx)
-				if note(this, err); err == nil && got != this || errors.Is(err, fleet.ErrNoReply) {
-					w.tell(line{Kind: "wrong", Text: fmt.Sprintf("call %d of %s was answered with %d, %v", this, id, got, err)})
+				if note(this, err); err == nil && got != this {
+					w.tell(line{Kind: "wrong", Text: fmt.Sprintf("call %d of %s was answered with %d", this, id, got)})
+				} else if errors.Is(err, fleet.ErrNoReply) {
+					w.tell(line{Kind: unreplied, Missed: missedReply{id, this, span{From: began, To: time.Now()}}})
 				}
 			})
 		}

@@ -34,6 +34,8 @@ type run struct {
 	limited  map[string][]span // by kind
 	sending  []bool            // by worker
 	answers  []answer
+	missed   []missedReply
+	sweeps   []time.Time
 	memos    []memoCall
 	whispers []whispered
 	steps    map[string][]stepCall // by run
@@ -89,6 +91,7 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 		judgeCalls(r.answers, left.rows, r.report)
 		r.report.Require(1, callsRepeated)
 		judgeTellers(r.told, left, r.report)
+		judgeMissedReplies(r.missed, r.sweeps, left.rows, r.report)
 		if err := r.checkErrands(context.WithoutCancel(ctx), left.rows); err != nil {
 			return nil, err
 		}
@@ -265,6 +268,11 @@ func (r *run) spawn(i, life int, until time.Time) (*trouble.Process, error) {
 			r.trials[l.Execution].died(l.Execution, r.report)
 		case "answered":
 			r.answers = append(r.answers, l.Answer)
+		case unreplied:
+			r.missed = append(r.missed, l.Missed)
+		case swept:
+			r.sweeps = append(r.sweeps, l.Span.From)
+			r.report.Count(swept, 1)
 		case "cut":
 			r.report.Fault(r.workers.Progress, "process cut off from the database", nil)
 		case "idle":

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/bench/internal/trouble"
+	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -55,7 +56,8 @@ type line struct {
 	Memo memoCall `json:",omitzero"`
 	Step stepCall `json:",omitzero"`
 
-	Whisper whispered `json:",omitzero"`
+	Whisper whispered   `json:",omitzero"`
+	Missed  missedReply `json:",omitzero"`
 }
 
 func work(ctx context.Context, j job) error { return (&worker{job: j}).run(ctx) }
@@ -85,7 +87,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 		if err != nil || !w.Jumps {
 			return eng, err
 		}
-		return trouble.Clock{Every: w.Lease, Seed: w.Seed}.On(eng), nil
+		return jumping{clock.Engine{Engine: eng, Own: trouble.Clock{Every: w.Lease, Seed: w.Seed}}, w}, nil
 	}
 	for {
 		w.f, err = fleet.Open(ctx, source, fleet.WithLease(w.Lease), fleet.WithStore(actor.WithStore(store.WithTimeLimit(w.Limit))))

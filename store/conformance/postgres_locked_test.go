@@ -101,16 +101,23 @@ func TestPostgresOneLockedRowHoldsUpNobodyElse(t *testing.T) {
 // A statement that the server breaks off, because it takes too long, fails its own commit
 // and no other one of the batch.
 func TestPostgresOneSlowStatementHoldsUpNobodyElse(t *testing.T) {
-	eng := openPostgres(t, postgrestest.Schema(t)+"&statement_timeout=200ms")
-	defer eng.Close()
-	st, err := store.New(t.Context(), eng, store.WithLogger(slog.New(slog.DiscardHandler)), store.WithTimeLimit(5*time.Second))
-	if err != nil {
+	// Changes of the schema queue behind those of other tests, so they are made without the limit.
+	url := postgrestest.Schema(t)
+	setUp := openPostgres(t, url)
+	defer setUp.Close()
+	if _, err := store.New(t.Context(), setUp); err != nil {
 		t.Fatal(err)
 	}
-	if err := eng.Define(t.Context(), []string{
-		`CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN PERFORM pg_sleep(10); RETURN NEW; END$$`,
+	if err := setUp.Define(t.Context(), []string{
+		`CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN PERFORM pg_sleep(60); RETURN NEW; END$$`,
 		`CREATE TRIGGER slow BEFORE INSERT ON executions FOR EACH ROW WHEN (NEW.id='x7') EXECUTE FUNCTION slow()`,
 	}); err != nil {
+		t.Fatal(err)
+	}
+	eng := openPostgres(t, url+"&statement_timeout=1s")
+	defer eng.Close()
+	st, err := store.New(t.Context(), eng, store.WithLogger(slog.New(slog.DiscardHandler)))
+	if err != nil {
 		t.Fatal(err)
 	}
 	writes := make([]*store.Write, 16)

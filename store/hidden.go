@@ -9,6 +9,8 @@ import (
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/query"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // What the fleet reaches through [hidden.Of]. It is no part of the API.
@@ -95,6 +97,19 @@ func (j *journalWrite) Set(rows []plan.JournalRow, needs *InboxEntry) {
 	if j.rows = rows; needs != nil {
 		j.needs = []plan.InboxRow{needs.row()}
 	}
+}
+
+// Entries returns the events, parked or not, that a condition selects. It may end in an order and a limit.
+func (b bridge) Entries(ctx context.Context, name, where string, args ...engine.Value) ([]InboxEntry, error) {
+	results, err := query.All(ctx, b.s, engine.Statement{Name: name, SQL: `SELECT parked AS parked,` + entryColumns + ` FROM quorate_inbox WHERE ` + where, Args: args})
+	if err != nil {
+		return nil, err
+	}
+	entries, err := entriesIn(&results[0], false)
+	for i := range entries {
+		entries[i].Parked = query.Row(results[0].Row(i)).Int(0) == 1
+	}
+	return entries, err
 }
 
 // CanSearch reports whether the inbox has the indexes with the conditions of package inboxrow.

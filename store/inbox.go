@@ -118,9 +118,11 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 	return entriesIn(res, q.Parked)
 }
 
-const selectEntries = `SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,` +
+const selectEntries = `SELECT ` + entryColumns + ` FROM quorate_inbox`
+
+const entryColumns = `seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,` +
 	`CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,` +
-	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error FROM quorate_inbox`
+	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error`
 
 // entriesIn returns the rows of selectEntries.
 func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {

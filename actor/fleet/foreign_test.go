@@ -2,6 +2,7 @@ package fleet_test
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -78,6 +79,31 @@ func TestForeignTerminationReachesTheParent(t *testing.T) {
 		time.Sleep(20 * time.Second)
 		if x := f.Execution("a"); x.Outcome != "heard" {
 			t.Errorf("the parent is %s", x.Status)
+		}
+	})
+}
+
+// Such an event has no time of its own, so it must not seem older than the job before it.
+func TestParkedForeignJobHidesTheResultBeforeIt(t *testing.T) {
+	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		job := fleet.Job(f.Fleet, "report", func(_ context.Context, in struct{ Broken bool }) (string, error) {
+			if in.Broken {
+				return "", fleet.Permanent(errors.New("broken"))
+			}
+			return "old", nil
+		})
+		f.Send("report", "a", fleet.Start, nil)
+		f.Advance(time.Second)
+		execute(t, f.Fleet, engine.Statement{
+			SQL:  `INSERT INTO quorate_inbox(definition_id,execution_id,arrived,event) VALUES('report','a',?,'{"id":"1","kind":"start","data":{"Broken":true}}')`,
+			Args: []engine.Value{engine.Int(time.Now().UnixMilli())}})
+		f.Advance(5 * time.Second)
+		if w := f.Waiting("a"); len(w) != 1 || !w[0].Parked {
+			t.Fatalf("waiting: %v", w)
+		}
+		result, x, err := job.Load(t.Context(), "a")
+		if must(t, err); x.Status != fleet.StatusQueued || result != "" {
+			t.Errorf("%s with the result %q", x.Status, result)
 		}
 	})
 }

@@ -84,11 +84,7 @@ func (f *Fleet) unlessStarting(ctx context.Context, definition, id string) (*sto
 	case err != nil, x != nil && (parked == nil || !f.queued.Begins(x, parked) || queued.IsSuperseded(x, parked)):
 		return x, err
 	case parked != nil:
-		rows, err := f.process.Entries(ctx, []int64{parked.Seq}, true) // with its error
-		if len(rows) == 0 {
-			return nil, err
-		}
-		return nil, decodeResult(replies.Result{State: replies.Parked, Text: rows[0].Error}, nil)
+		return nil, decodeResult(replies.Result{State: replies.Parked, Text: parked.Error}, nil)
 	}
 	return nil, store.ErrNotFound
 }

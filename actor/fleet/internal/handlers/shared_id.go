@@ -16,23 +16,16 @@ import (
 // with its mark. A job that overtakes that start has no parent.
 
 // startFor returns the waiting start of the child that a parent asks to cancel, or nil. likely, if not nil, may be it.
-func (t *Executor) startFor(cancel, likely *store.InboxEntry) (start *store.InboxEntry, err error) {
+func (t *Executor) startFor(cancel, likely *store.InboxEntry) (*store.InboxEntry, error) {
 	isIt := func(e *store.InboxEntry) bool {
 		parent, ok := record.ParentIn(&e.Event)
 		return ok && record.Cancels(&cancel.Event, parent) && !t.hasTaken(e.Seq)
 	}
-	if start = likely; start == nil || !isIt(start) {
-		if start, err = t.Events().Find(t.Ctx, isIt); start == nil {
-			return nil, fault.Unreachable(err)
-		}
+	if likely != nil && isIt(likely) {
+		return likely, nil
 	}
-	entries, err := t.Entries(t.Ctx, []int64{start.Seq}, start.Parked) // with what removing it needs
-	if err != nil {
-		return nil, fault.Unreachable(err)
-	} else if len(entries) == 0 || !isIt(&entries[0]) {
-		return nil, fault.Unreachable(store.ErrConflict) // the next task reads again
-	}
-	return &entries[0], nil
+	start, err := t.Events().Find(t.Ctx, isIt)
+	return start, fault.Unreachable(err)
 }
 
 // cancelWaitingChild removes the start of a child while its id is another's. The request to cancel goes last, so a

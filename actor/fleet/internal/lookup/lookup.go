@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/query"
@@ -18,8 +19,7 @@ import (
 
 const plain, lasting = inboxrow.SQLPlain, inboxrow.SQLLasting
 
-// Events selects the events that wait for one execution. The entries that it finds say nothing
-// about attempts, but for ExhaustedAfter.
+// Events selects the events that wait for one execution.
 type Events struct {
 	Store *store.Store
 	// Definition is "" for all definitions.
@@ -29,11 +29,11 @@ type Events struct {
 // Find returns an event that matches, or nil. Plain events have no index by execution, so it may
 // go through the whole backlog of the definition.
 func (q Events) Find(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
-	condition, order := plain, "seq+0" // the primary key would lead through all timers
+	order := "seq+0" // the primary key would lead through all timers
 	if q.Definition != "" {
-		condition, order = plain, byDefinition
+		order = byDefinition
 	}
-	if e, err := q.find(ctx, condition, order, 1, match); e != nil || err != nil {
+	if e, err := q.find(ctx, plain, order, 1, match); e != nil || err != nil {
 		return e, err
 	}
 	// In this order, an event that is parked or replayed meanwhile is not missed.
@@ -62,9 +62,7 @@ func (q Events) Lasting(ctx context.Context, match func(*store.InboxEntry) bool)
 
 const (
 	byDefinition = "definition_id,seq"
-
-	page   = 32
-	passed = 2 // the due time of an event that is for any process
+	page         = 32
 )
 
 func (q Events) find(ctx context.Context, condition, order string, limit int, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
@@ -72,14 +70,13 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 	if order == byDefinition {
 		behind = plan.BehindInDefinition(q.Store.Traits().Dialect, "?4", "?2")
 	}
-	sql := `SELECT seq,definition_id,due,name,parked,event,replayed,exhausted_after FROM quorate_inbox WHERE execution_id=?1 AND ` + condition +
-		` AND ` + behind + ` ORDER BY ` + order + ` LIMIT ?3`
+	where := `execution_id=?1 AND ` + condition + ` AND ` + behind + ` ORDER BY ` + order + ` LIMIT ?3`
 	for after := int64(0); ; {
 		args := []engine.Value{engine.Text(q.ID), engine.Int(after), engine.Int(int64(limit))}
 		if q.Definition != "" {
 			args = append(args, engine.Text(q.Definition))
 		}
-		rows, err := query.Rows(ctx, q.Store, "find event", sql, args...)
+		rows, err := hidden.Of(q.Store).Entries(ctx, "find event", where, args...)
 		if errors.Is(err, store.ErrTooLarge) && limit > 1 {
 			limit = 1
 			continue
@@ -87,28 +84,16 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 		if err != nil {
 			return nil, err
 		}
-		for _, row := range rows {
-			e := q.entry(row)
-			if match(e) {
-				return e, nil
+		for _, e := range rows {
+			if after = e.Seq; match(&e) {
+				return &e, nil
 			}
-			after = e.Seq
 		}
 		if len(rows) < limit {
 			return nil, nil
 		}
 		limit = min(2*limit, page)
 	}
-}
-
-func (q Events) entry(row query.Row) *store.InboxEntry {
-	e := &store.InboxEntry{Seq: row.Int(0), Send: store.Send{DefinitionID: row.Text(1), ExecutionID: q.ID, Name: row.Text(3)},
-		Passed: row.Int(2) == passed, Parked: row.Int(4) == 1, Replayed: row.Int(6) == 1, ExhaustedAfter: int(row.Int(7))}
-	if due := row.Int(2); due > 0 && !e.Passed {
-		e.At = time.UnixMilli(due)
-	}
-	e.Err = e.Event.UnmarshalJSON([]byte(row.Text(5)))
-	return e
 }
 
 // MayBeDue reports whether a plain event waits for any execution of the definition, or another one

@@ -51,11 +51,10 @@ func parkedAt(ctx context.Context, s *store.Store, parent, id string, generation
 	if e == nil {
 		return ""
 	}
-	rows, _ := s.Inbox(ctx, store.InboxQuery{Seqs: []int64{e.Seq}, Parked: true}) // with its error
-	if x.DefinitionID = e.DefinitionID; len(rows) == 0 || !standsStill(ctx, s, x) {
+	if x.DefinitionID = e.DefinitionID; !standsStill(ctx, s, x) {
 		return ""
 	}
-	return fmt.Sprintf("the run waits for the child %s %s, whose event %d is parked: %s", e.DefinitionID, id, e.Seq, rows[0].Error)
+	return fmt.Sprintf("the run waits for the child %s %s, whose event %d is parked: %s", e.DefinitionID, id, e.Seq, e.Error)
 }
 
 // standsStill reports whether x is as it was read, and nobody has asked to cancel it.

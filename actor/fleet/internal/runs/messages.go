@@ -1,7 +1,6 @@
 package runs
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -23,13 +22,12 @@ var errNotStarted = fmt.Errorf("%w: the run has not started", turn.ErrRefused)
 var errNotBegun = fmt.Errorf("%w; it gets the message after %q was sent", errNotStarted, record.StartKind)
 
 func (t *runTurn) Early() ([]turn.Event, error) {
-	seqs, err := t.task.Events().Lasting(t.task.Ctx, func(e *store.InboxEntry) bool { return e.Parked })
+	seqs, err := t.task.Events().Lasting(t.task.Ctx, func(e *store.InboxEntry) bool {
+		return e.Parked && strings.HasPrefix(e.Error, errNotStarted.Error()) && t.task.causeOf(e) == turn.Messaged
+	})
 	for more := true; more && err == nil; {
 		var rows []store.InboxEntry
 		rows, more, err = t.readUnseen(slices.Clone(seqs), true)
-		rows = slices.DeleteFunc(rows, func(e store.InboxEntry) bool {
-			return !strings.HasPrefix(e.Error, errNotStarted.Error()) || t.task.causeOf(&e) != turn.Messaged
-		})
 		if events := t.forRun(rows); len(events) > 0 {
 			return events, nil
 		}
@@ -38,17 +36,11 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 }
 
 func (t *runTurn) Overtakes(e turn.Event) (bool, error) {
-	var failure error
 	earlier, err := t.task.Events().FindLasting(t.task.Ctx, func(other *store.InboxEntry) bool {
-		// A replay gives a new number, so only the times tell then.
-		if !other.Parked || other.Event.Kind != e.Event.Kind || e.Replayed && !other.Event.CreatedTime.Before(e.Event.CreatedTime) {
-			return false
-		}
-		var rows []store.InboxEntry
-		rows, failure = t.task.Entries(t.task.Ctx, []int64{other.Seq}, true) // with its error
-		return failure != nil || len(rows) > 0 && strings.HasPrefix(rows[0].Error, turn.ErrNoRoom.Error())
+		return other.Parked && other.Event.Kind == e.Event.Kind && strings.HasPrefix(other.Error, turn.ErrNoRoom.Error()) &&
+			(!e.Replayed || other.Event.CreatedTime.Before(e.Event.CreatedTime)) // a replay gives a new number, so only the times tell then
 	})
-	return earlier != nil, fault.Unreachable(cmp.Or(err, failure))
+	return earlier != nil, fault.Unreachable(err)
 }
 
 func (t *runTurn) Return(message *runlog.Entry) {

@@ -94,24 +94,3 @@ func (c Columns) Row() Row {
 
 // Due reports whether the row may be handled now.
 func (r Row) Due(now time.Time) bool { return r.NotBefore <= now.UnixMicro() }
-
-// Discarded is the data of a wake event that only tells which events are gone. A wake event without it
-// also ends the backoff of the execution's events.
-type Discarded struct {
-	Seqs []int64 `json:"discarded"`
-	// Handled tells that another process has handled or parked them, so that nothing is missed.
-	Handled bool `json:"handled,omitempty"`
-	// Deleted tells that their execution went with them, so that a handler which runs for one is interrupted.
-	Deleted bool `json:"deleted,omitempty"`
-}
-
-// Cancelled is the data of the wake event that follows a request to cancel. The id's next run may have begun
-// before it is read, so it ends only the backoff of events that the request has covered.
-type Cancelled struct {
-	UpTo int64 `json:"cancelled_up_to"`
-}
-
-// GivenUp is the data of a wake event that lets the owner stop waiting for the handler of an event, if that hangs.
-type GivenUp struct {
-	Seq int64 `json:"given_up"`
-}

@@ -6,6 +6,7 @@ package record
 import (
 	"cmp"
 	"encoding/base64"
+	"slices"
 	"strings"
 	"time"
 
@@ -61,9 +62,31 @@ func DefinitionOf(slots string) string {
 	return name
 }
 
-// ChangedOutside is what a wake event carries after another service has changed the status.
-type ChangedOutside struct {
-	Outside bool `json:"outside"`
+// Wake is the data of a wake event. Unless it names events that are gone, it ends the backoff of the execution's events.
+type Wake struct {
+	Discarded []int64 `json:"discarded,omitempty"`
+	// Handled tells that another process has handled or parked those, so that nothing is missed.
+	Handled bool `json:"handled,omitempty"`
+	// Deleted tells that their execution went with them, so that a handler which runs for one is interrupted.
+	Deleted bool `json:"deleted,omitempty"`
+	// CancelledUpTo is the request to cancel that it follows. The id's next run may have begun before it is read,
+	// so it ends only the backoff of events that the request has covered.
+	CancelledUpTo int64 `json:"cancelled_up_to,omitempty"`
+	// GivenUp is an event whose handler is called again if it hangs. Hung asks the same for the steps of a run.
+	// Release 4af4767 ignores both.
+	GivenUp int64 `json:"given_up,omitempty"`
+	Hung    bool  `json:"give_up_hung,omitempty"`
+	// Outside tells that another service has changed the status.
+	Outside bool `json:"outside,omitempty"`
+}
+
+// WakeIn returns the data of a wake event. If that is broken it is zero, after which all rows are read again.
+func WakeIn(e *store.InboxEntry) (w Wake) {
+	if e.Event.Data.Decode(&w) != nil {
+		return Wake{}
+	}
+	w.Discarded = slices.DeleteFunc(w.Discarded, func(seq int64) bool { return seq >= e.Seq }) // from before a rollback
+	return w
 }
 
 // IsOwn reports whether the fleet itself has sent an event. The kind alone does not tell: an
@@ -131,16 +154,4 @@ func Storable(text string, limit int) string {
 		return strings.ToValidUTF8(text[:limit], "") + "..."
 	}
 	return text
-}
-
-// GiveUp is what a wake event carries to have the steps of a run tried again that are hung. To release
-// 4af4767, which marks none as hung, it is a plain wake event.
-type GiveUp struct {
-	Hung bool `json:"give_up_hung"`
-}
-
-// GivesUpHung reports whether an event is such a one.
-func GivesUpHung(e *store.InboxEntry) bool {
-	var g GiveUp
-	return e.Event.Kind == WakeKind && e.Event.Data.Decode(&g) == nil && g.Hung
 }

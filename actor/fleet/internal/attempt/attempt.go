@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -229,8 +230,8 @@ func (a *Attempt) owns(e *store.InboxEntry) bool {
 func (a *Attempt) endBackoffs() bool {
 	var upTo int64
 	for _, wake := range a.events {
-		if len(sched.Discarded(wake)) == 0 {
-			upTo = max(upTo, cmp.Or(sched.CancelledUpTo(wake), math.MaxInt64))
+		if w := record.WakeIn(wake); len(w.Discarded) == 0 {
+			upTo = max(upTo, cmp.Or(w.CancelledUpTo, math.MaxInt64))
 		}
 	}
 	if upTo == 0 {

@@ -10,7 +10,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
-	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -22,7 +21,7 @@ func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
 		if err != nil {
 			return err
 		}
-		if err := o.tellOwners(ctx, waiting, func([]int64) any { return nil }); err != nil {
+		if err := o.tellOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
 		}
 		if err := o.dropWithdrawn(ctx, part); err != nil {
@@ -95,7 +94,7 @@ func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
 		if err := o.Drop(ctx, all, answers); err != nil {
 			return err
 		}
-		return o.tellOwners(ctx, append(waiting, o.ofPlaceholders(ctx, parked)...), func(seqs []int64) any { return inboxrow.Discarded{Seqs: seqs} })
+		return o.tellOwners(ctx, append(waiting, o.ofPlaceholders(ctx, parked)...), func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs} })
 	})
 }
 
@@ -201,7 +200,7 @@ func (o Operator) SkipTick(ctx context.Context, e *store.InboxEntry) (*effects.S
 
 // tellOwners wakes the executions that events are for, with data that follows from the numbers of their
 // events.
-func (o Operator) tellOwners(ctx context.Context, events []store.InboxEntry, data func(seqs []int64) any) error {
+func (o Operator) tellOwners(ctx context.Context, events []store.InboxEntry, data func(seqs []int64) record.Wake) error {
 	seqs := make(map[[2]string][]int64)
 	for _, e := range events {
 		if e.Event.Kind != record.WakeKind {

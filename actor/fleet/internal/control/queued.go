@@ -105,7 +105,7 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 		for i, seq := range seqs {
 			events[i] = store.InboxEntry{Seq: seq, Send: store.Send{DefinitionID: x.DefinitionID, ExecutionID: x.ID}}
 		}
-		err = o.tellOwners(ctx, events, func(seqs []int64) any { return inboxrow.Discarded{Seqs: seqs, Deleted: true} })
+		err = o.tellOwners(ctx, events, func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs, Deleted: true} })
 	}
 	if err != nil {
 		// Not wrapped: it must not read as "nothing has happened".

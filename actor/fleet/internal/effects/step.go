@@ -66,7 +66,7 @@ func (s *Step) SendUrgent(definition, id, kind string) {
 
 // WakeAfterCancel ends the backoff of the events that a request to cancel covers.
 func (s *Step) WakeAfterCancel(request int64) {
-	s.send(inboxrow.UrgentAt, "", s.Commit.Execution.DefinitionID, s.ID, record.WakeKind, inboxrow.Cancelled{UpTo: request})
+	s.send(inboxrow.UrgentAt, "", s.Commit.Execution.DefinitionID, s.ID, record.WakeKind, record.Wake{CancelledUpTo: request})
 }
 
 func (s *Step) send(at time.Time, name, definition, id, kind string, data any) {

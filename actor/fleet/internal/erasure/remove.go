@@ -129,7 +129,7 @@ func (r *removal) removeAndWake(ctx context.Context, victims []*victim, events [
 		} else if !runs {
 			continue
 		}
-		wake, err := store.NewEvent(record.WakeKind, inboxrow.Discarded{Seqs: seqs, Deleted: deleted[at.id]})
+		wake, err := store.NewEvent(record.WakeKind, record.Wake{Discarded: seqs, Deleted: deleted[at.id]})
 		if err != nil {
 			return err
 		}

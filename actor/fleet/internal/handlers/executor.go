@@ -14,7 +14,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
-	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -191,8 +190,7 @@ func (t *Executor) Interrupt() error {
 func (t *Executor) InterruptDeleted() error {
 	c := t.Call()
 	wake, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		var d inboxrow.Discarded
-		return e.Event.Kind == record.WakeKind && e.Event.Data.Decode(&d) == nil && d.Deleted && (c == nil || slices.Contains(d.Seqs, c.Event.Seq))
+		return e.Event.Kind == record.WakeKind && record.WakeIn(e).Deleted && (c == nil || slices.Contains(record.WakeIn(e).Discarded, c.Event.Seq))
 	})
 	if wake != nil {
 		t.Cancel()

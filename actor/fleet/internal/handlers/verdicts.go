@@ -192,8 +192,7 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 		return fault.Unreachable(err)
 	}
 	s := t.StepFor(e)
-	var changed record.ChangedOutside
-	if e.Event.Data.Decode(&changed) == nil && changed.Outside {
+	if record.WakeIn(e).Outside {
 		s.Ended()
 	} else if effects.HasChildrenToCancel(s.Commit.Execution) {
 		s.CancelChildren()

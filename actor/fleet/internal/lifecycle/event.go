@@ -111,7 +111,7 @@ func (r *Rules) forRun(x *store.Execution, e *store.InboxEntry) Verdict {
 		return ""
 	}
 	switch kind, begun, finished := e.Event.Kind, record.IsRun(x), x.Status.Finished(); {
-	case kind == record.WakeKind && begun && x.Status == store.StatusRunning && !reportsHandled(e) && !followsCancel(e):
+	case kind == record.WakeKind && begun && x.Status == store.StatusRunning && needsTurn(record.WakeIn(e)):
 		return Poke
 	case kind == record.RetryKind:
 		return Retry
@@ -158,18 +158,9 @@ func sentBefore(x *store.Execution, e *store.InboxEntry) bool {
 	return x.Status != store.StatusCancelled && x.FinishedAt.Sub(e.Event.CreatedTime) > time.Millisecond && !e.At.After(x.FinishedAt)
 }
 
-// reportsHandled reports whether a wake event only tells of a turn in another process. It needs no turn
-// itself, which might be stolen and reported in the same way, without end.
-func reportsHandled(wake *store.InboxEntry) bool {
-	var d inboxrow.Discarded
-	return wake.Event.Data.Decode(&d) == nil && d.Handled
-}
-
-// followsCancel reports whether a wake event is for a run that was cancelled, and so for no later one.
-func followsCancel(wake *store.InboxEntry) bool {
-	var c inboxrow.Cancelled
-	return wake.Event.Data.Decode(&c) == nil && c.UpTo > 0
-}
+// needsTurn reports whether a wake event is news to a run. One that only tells of a turn in another process is not: its
+// own turn might be stolen and reported in the same way, without end. One that follows a cancellation is for no later run.
+func needsTurn(w record.Wake) bool { return !w.Handled && w.CancelledUpTo == 0 }
 
 // IsUrgent reports whether an event has priority.
 func IsUrgent(e *store.InboxEntry) bool { return feed.RowOf(e).Class <= inboxrow.Urgent }

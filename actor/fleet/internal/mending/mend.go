@@ -72,10 +72,15 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 
 // giveUp lets the turn of a run stop waiting for its hung steps, and try them again.
 func (m Mender) giveUp(x *store.Execution, at record.Position) Plan {
-	return Plan{Trouble: hung, Cause: `step "` + at.Step + `": ` + at.Error, do: func(ctx context.Context) error {
-		_, err := m.SendUrgent(ctx, x.DefinitionID, x.ID, record.WakeKind, record.GiveUp{Hung: true}).Await(ctx)
+	return Plan{Trouble: hung, Cause: `step "` + at.Step + `": ` + at.Error, do: m.sending(x.DefinitionID, x.ID, record.WakeKind, record.Wake{Hung: true})}
+}
+
+// sending returns what sends an event. It is urgent like a replayed one, so that an index finds it.
+func (m Mender) sending(definition, id, kind string, data any) func(context.Context) error {
+	return func(ctx context.Context) error {
+		_, err := m.SendUrgent(ctx, definition, id, kind, data).Await(ctx)
 		return err
-	}}
+	}
 }
 
 func isHung(e *store.InboxEntry) bool {
@@ -90,10 +95,8 @@ func noteOf(e *store.InboxEntry) string {
 
 // abandon lets the owner stop waiting for the hung handler of an event, and call it again.
 func (m Mender) abandon(e *store.InboxEntry) Plan {
-	return Plan{Trouble: hung, Cause: `the handler of "` + words.Kind(e) + `" goes on after its timeout`, do: func(ctx context.Context) error {
-		_, err := m.SendUrgent(ctx, e.DefinitionID, e.ExecutionID, record.WakeKind, inboxrow.GivenUp{Seq: e.Seq}).Await(ctx)
-		return err
-	}}
+	return Plan{Trouble: hung, Cause: `the handler of "` + words.Kind(e) + `" goes on after its timeout`,
+		do: m.sending(e.DefinitionID, e.ExecutionID, record.WakeKind, record.Wake{GivenUp: e.Seq})}
 }
 
 // beginning keeps the events that begin an execution, and those that were parked behind them. Any other would
@@ -142,7 +145,7 @@ func (m Mender) retry(s *Subject) Plan {
 	x := s.x
 	if !s.hasFailed() {
 		// Resume would commit, and so interrupt a step that is running beside this one.
-		p := Plan{Trouble: retrying, do: func(ctx context.Context) error { return m.Wake(ctx, x.DefinitionID, x.ID) }}
+		p := Plan{Trouble: retrying, do: m.sending(x.DefinitionID, x.ID, record.WakeKind, nil)}
 		if i := slices.IndexFunc(s.run.Entries, func(e *runlog.Entry) bool { return e.Name == s.run.RetryFrom && e.Error != nil }); i >= 0 {
 			p.Cause = `step "` + s.run.RetryFrom + `": ` + s.run.Entries[i].Error.Text
 		}
@@ -153,11 +156,7 @@ func (m Mender) retry(s *Subject) Plan {
 	case record.IsReusable(x) && s.awaits(record.StartKind):
 		p.Err = refusal{x.ID, "retried", "a new run is about to reuse its id"}
 	case request == nil:
-		p.do = func(ctx context.Context) error {
-			// Urgent like a replayed event, so that an index finds it.
-			_, err := m.SendUrgent(ctx, x.DefinitionID, x.ID, record.RetryKind, nil).Await(ctx)
-			return err
-		}
+		p.do = m.sending(x.DefinitionID, x.ID, record.RetryKind, nil)
 	case request.Parked || !request.RetryAt.IsZero():
 		p.replay = []int64{request.Seq}
 	}

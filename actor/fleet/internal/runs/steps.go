@@ -141,7 +141,7 @@ func (t *runTurn) Hangs(giveUp func()) {
 func (h *hangs) see(e *store.InboxEntry) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if e.Seq > h.granted && record.GivesUpHung(e) {
+	if e.Seq > h.granted && e.Event.Kind == record.WakeKind && record.WakeIn(e).Hung {
 		for _, giveUp := range h.giveUp {
 			go giveUp()
 		}

@@ -11,7 +11,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
-	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
@@ -150,7 +149,7 @@ func (t *executor) causeOf(e *store.InboxEntry) turn.Cause {
 		return turn.Woken
 	case kind == record.RetryKind:
 		return turn.Retried
-	case kind == record.ResumeKind && len(sched.Discarded(e)) == 0:
+	case kind == record.ResumeKind && len(record.WakeIn(e).Discarded) == 0:
 		return turn.Resumed
 	case kind == record.ResumeKind:
 		return turn.Disturbed

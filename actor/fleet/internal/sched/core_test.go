@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -312,7 +313,7 @@ func TestWakeFromBeforeARollback(t *testing.T) {
 	r := newRig(t, 0, order)
 	wake := event(2, "order", "a")
 	wake.At, wake.Event.Kind = inboxrow.UrgentAt, inboxrow.WakeKind
-	wake.Event.Data, _ = store.NewObject(inboxrow.Discarded{Seqs: []int64{1, 2}})
+	wake.Event.Data, _ = store.NewObject(record.Wake{Discarded: []int64{1, 2}})
 	r.send(event(1, "order", "a"), wake)
 	r.holds(t, 2)
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -58,11 +59,9 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	m.shared = m.shared || e.Passed
 	class := c.add(m, e, stale)
 	if class == inboxrow.Wake {
-		for _, seq := range Discarded(e) {
-			c.feed.Gone(seq)
-			c.remove(m, seq)
-		}
-		if m.state == stuck && givesUp(e, m.task) {
+		wake := record.WakeIn(e)
+		c.forget(m, wake.Discarded)
+		if m.state == stuck && slices.ContainsFunc(m.task.Events, func(e Event) bool { return e.Seq == wake.GivenUp }) {
 			m.task.stopAt = c.now
 		}
 	}
@@ -74,28 +73,6 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	if d := s.def; !d.full && c.room(d) == feed.Full {
 		d.full, c.full = true, append(c.full, d)
 	}
-}
-
-// Discarded returns the events that a wake event reports as gone.
-func Discarded(wake *store.InboxEntry) []int64 {
-	var d inboxrow.Discarded
-	if wake.Event.Data.Decode(&d) != nil {
-		return nil // it counts as a plain wake event, after which all rows are read again
-	}
-	return slices.DeleteFunc(d.Seqs, func(seq int64) bool { return seq >= wake.Seq }) // from before a rollback
-}
-
-// CancelledUpTo returns the number of the request to cancel that a wake event follows, or 0.
-func CancelledUpTo(wake *store.InboxEntry) int64 {
-	var c inboxrow.Cancelled
-	_ = wake.Event.Data.Decode(&c) // otherwise it is a plain wake event
-	return c.UpTo
-}
-
-// givesUp reports whether a wake event asks to abandon a task.
-func givesUp(wake *store.InboxEntry, t *Task) bool {
-	var g inboxrow.GivenUp
-	return wake.Event.Data.Decode(&g) == nil && slices.ContainsFunc(t.Events, func(e Event) bool { return e.Seq == g.Seq })
 }
 
 func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
@@ -118,6 +95,14 @@ func (c *Core) remove(m *mailbox, seq int64) bool {
 	it, found := m.events.Remove(seq)
 	c.bytes -= it.Value.size()
 	return found
+}
+
+// forget removes events whose rows are gone.
+func (c *Core) forget(m *mailbox, seqs []int64) {
+	for _, seq := range seqs {
+		c.feed.Gone(seq)
+		c.remove(m, seq)
+	}
 }
 
 func (c *Core) empty(m *mailbox) {

@@ -239,10 +239,7 @@ func (c *Core) Finish(t *Task, res *Result) {
 
 // settle applies a result to the events of a mailbox.
 func (c *Core) settle(m *mailbox, res *Result) {
-	for _, seq := range res.Gone {
-		c.feed.Gone(seq)
-		c.remove(m, seq)
-	}
+	c.forget(m, res.Gone)
 	if len(res.Stopped) > 0 {
 		var timers []int64 // those without a body are read before they run
 		for it := range m.events.Special {

@@ -43,12 +43,8 @@ func (c *Core) Watch(t *Task) Outlook {
 
 // Taken tells that a task has removed events that waited behind its own.
 func (c *Core) Taken(t *Task, seqs []int64) {
-	if !t.hasMailbox() {
-		return // whoever has it reads the rows again, under the execution's lock
-	}
-	for _, seq := range seqs {
-		c.feed.Gone(seq)
-		c.remove(t.mailbox, seq)
+	if t.hasMailbox() { // otherwise whoever has it reads the rows again, under the execution's lock
+		c.forget(t.mailbox, seqs)
 	}
 }
 

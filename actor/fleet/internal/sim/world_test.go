@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -168,7 +169,7 @@ func (w *world) newRow(id, kind string, created time.Time, s *script) row {
 func (w *world) wakeRow(id string, gone ...int64) row {
 	r := w.newRow(id, inboxrow.WakeKind, w.clock(), nil)
 	if len(gone) > 0 {
-		r.Event.Data, _ = store.NewObject(inboxrow.Discarded{Seqs: gone})
+		r.Event.Data, _ = store.NewObject(record.Wake{Discarded: gone})
 	}
 	return r
 }

@@ -63,7 +63,7 @@ func (w *worker) wakeChanged(ctx context.Context) (int, error) {
 	var removals []engine.Statement
 	for _, row := range rows {
 		if row.Text(3) != "" {
-			woken = append(woken, w.SendUrgent(ctx, strings.TrimPrefix(row.Text(1), record.ChangedPrefix), row.Text(0), record.WakeKind, record.ChangedOutside{Outside: true}))
+			woken = append(woken, w.SendUrgent(ctx, strings.TrimPrefix(row.Text(1), record.ChangedPrefix), row.Text(0), record.WakeKind, record.Wake{Outside: true}))
 		}
 		removals = append(removals, engine.Statement{Name: "changed executions", Args: []engine.Value{row.At(0), row.At(1), row.At(2)},
 			SQL: `DELETE FROM quorate_labels WHERE execution_id=? AND name=? AND value=?`})

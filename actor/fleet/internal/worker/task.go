@@ -13,7 +13,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/source"
-	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -117,7 +116,7 @@ func (t *task) Defer(e store.InboxEntry) error {
 func (t *task) TellOwner(gone []int64) {
 	// If the last process stops, a wake event would wait and count as late.
 	if t.Scheduled.Guest || t.Stopping.Err() == nil {
-		t.SendUrgent(t.Ctx, t.def.Name, t.ID, record.WakeKind, inboxrow.Discarded{Seqs: gone, Handled: true})
+		t.SendUrgent(t.Ctx, t.def.Name, t.ID, record.WakeKind, record.Wake{Discarded: gone, Handled: true})
 	}
 }
 

@@ -54,7 +54,7 @@ func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
 	}
 	s.At = inboxrow.UrgentAt
 	record.NameFirst(&s.Event, q.First.Seq)
-	o.Trace(ctx, &s.Event)
+	_ = o.Complete(ctx, &s) // as for any request to cancel
 	_, err = o.Store.Send(ctx, s).Await(ctx)
 	return err
 }

@@ -50,8 +50,7 @@ func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, 
 		return p.Store.RejectSend(ctx, err)
 	}
 	if s.At = at; kind == record.CancelKind { // the only one that reaches the application's code
-		values, _ := ValuesIn(ctx) // a value that was refused must not keep anybody from cancelling
-		record.SetValues(&s.Event, values)
+		_ = p.Complete(ctx, &s) // a value that was refused must not keep anybody from cancelling
 	}
 	if p.Trace(ctx, &s.Event); once != "" {
 		return p.Store.SendOnce(ctx, once, s)

@@ -107,3 +107,23 @@ func TestCancelledSendOfALateTransactionIsLogged(t *testing.T) {
 		t.Errorf("%q ran, and the log has: %s", r.runs(), log.String())
 	}
 }
+
+func TestCancellingWhatIsQueuedCarriesValues(t *testing.T) {
+	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
+		ctx, f := t.Context(), harness.Open(t, eng)
+		orders, who := fleet.Define[struct{}](f, "order"), make(chan string, 1)
+		fleet.On(orders, "place", func(context.Context, *fleet.Step[struct{}], struct{}) error { return nil })
+		fleet.OnCancel(orders, func(ctx context.Context, s *fleet.Step[struct{}]) error {
+			s.Cancel("withdrawn")
+			who <- fleet.Carried(ctx, "operator")
+			return nil
+		})
+		_, err := f.Send(ctx, "order", "a", "place", nil).Await(ctx)
+		must(t, err)
+		must(t, f.Do(fleet.Carry(ctx, "operator", "night shift"), fleet.ActionCancel, store.Summary{ID: "a", DefinitionID: "order", Status: fleet.StatusQueued}))
+		harness.Run(t, f)
+		if got := <-who; got != "night shift" {
+			t.Errorf("OnCancel gets %q", got)
+		}
+	})
+}

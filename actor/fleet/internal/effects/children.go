@@ -39,6 +39,16 @@ func (s *Step) Keyed(key string) (restore func()) {
 // Running returns how many children have not ended.
 func (s *Step) Running() (n int) { return int(record.RunningChildren.Of(s.Commit.Execution)) }
 
+// AllRunning returns them.
+func (s *Step) AllRunning() []store.ChildRow {
+	if s.Running() == 0 {
+		return nil
+	}
+	running, err := s.Family.FirstRunning(0, s.Running(), s.Changed)
+	s.Check(err)
+	return running
+}
+
 // Spawned returns how many children the execution has had, with those of this step.
 func (s *Step) Spawned() int64 {
 	n := s.Family.size()

@@ -111,12 +111,7 @@ func (s *Step) ForgetEndedChildren() {
 	if s.Spawned() == 0 {
 		return
 	}
-	var running []store.ChildRow
-	if s.Running() > 0 {
-		var err error
-		running, err = s.Family.FirstRunning(0, s.Running(), s.Changed)
-		s.Check(err)
-	}
+	running := s.AllRunning()
 	for i := range running {
 		running[i].Position = int64(i + 1)
 	}

@@ -5,8 +5,8 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"iter"
 	"maps"
+	"math"
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
@@ -78,43 +78,35 @@ func (f *Family) Apply(changes []store.ChildRow) {
 	}
 }
 
-// read yields the rows of the table that q selects, and an error last if there is one.
-func (f *Family) read(q store.ChildQuery) iter.Seq2[store.ChildRow, error] {
-	return func(yield func(store.ChildRow, error) bool) {
-		q.ParentID = f.parent.ID
-		for found := 0; q.After < f.stored && (q.IDs == nil || found < len(q.IDs)); {
-			rows, err := f.store.Children(f.ctx, q)
-			if err != nil {
-				if !errors.Is(err, store.ErrInvalidData) && !errors.Is(err, store.ErrInvalid) {
-					err = fault.Unreachable(err)
-				}
-				yield(store.ChildRow{}, err)
-			}
-			if len(rows) == 0 {
-				return
-			}
-			for _, row := range rows {
-				if row.Position > f.stored || !yield(row, nil) {
-					return
-				}
-				q.After, found = row.Position, found+1
-			}
+// read returns the rows of the table that q selects, a page at a time until it has enough.
+func (f *Family) read(q store.ChildQuery, enough int) (all []store.ChildRow, _ error) {
+	for q.ParentID = f.parent.ID; q.After < f.stored && len(all) < enough; {
+		rows, err := f.store.Children(f.ctx, q)
+		if errors.Is(err, store.ErrInvalidData) || errors.Is(err, store.ErrInvalid) {
+			return nil, err
+		} else if err != nil {
+			return nil, fault.Unreachable(err)
+		} else if len(rows) == 0 {
+			break
 		}
+		q.After = rows[len(rows)-1].Position
+		all = append(all, slices.DeleteFunc(rows, func(row store.ChildRow) bool { return row.Position > f.stored })...)
 	}
+	return all, nil
 }
 
 // Prefetch looks up running children with one read.
 func (f *Family) Prefetch(ids ...string) error {
 	f.open()
-	found := make(map[string]store.ChildRow, len(ids))
-	for row, err := range f.read(store.ChildQuery{IDs: ids, Running: true}) {
-		if err != nil {
-			return err
-		}
-		found[row.ID] = row
+	rows, err := f.read(store.ChildQuery{IDs: ids, Running: true}, len(ids))
+	if err != nil {
+		return err
 	}
 	for _, id := range ids {
-		f.running[id] = found[id]
+		f.running[id] = store.ChildRow{}
+	}
+	for _, row := range rows {
+		f.running[row.ID] = row
 	}
 	return nil
 }
@@ -133,16 +125,11 @@ func (f *Family) FindRunning(id string) (row store.ChildRow, found bool, err err
 }
 
 // All returns the children by position, with the changes of a step.
-func (f *Family) All(changes []store.ChildRow) ([]store.ChildRow, error) {
+func (f *Family) All(changes []store.ChildRow) (_ []store.ChildRow, err error) {
 	if f.open(); f.rows == nil {
-		var rows []store.ChildRow
-		for row, err := range f.read(store.ChildQuery{}) {
-			if err != nil {
-				return nil, err
-			}
-			rows = append(rows, row)
+		if f.rows, err = f.read(store.ChildQuery{}, math.MaxInt); err != nil {
+			return nil, err
 		}
-		f.rows = rows
 	}
 	return f.overlay(f.rows, changes), nil
 }
@@ -151,14 +138,9 @@ func (f *Family) All(changes []store.ChildRow) ([]store.ChildRow, error) {
 // of a step.
 func (f *Family) FirstRunning(after int64, limit int, changes []store.ChildRow) ([]store.ChildRow, error) {
 	f.open()
-	var rows []store.ChildRow
-	for row, err := range f.read(store.ChildQuery{Running: true, After: after}) {
-		if err != nil {
-			return nil, err
-		}
-		if rows = append(rows, row); len(rows) >= limit+len(f.inline)+len(f.earlier)+len(changes) { // so many may have ended since
-			break
-		}
+	rows, err := f.read(store.ChildQuery{Running: true, After: after}, limit+len(f.inline)+len(f.earlier)+len(changes)) // so many may have ended since
+	if err != nil {
+		return nil, err
 	}
 	rows = slices.DeleteFunc(f.overlay(rows, changes), func(row store.ChildRow) bool { return row.Child.Finished || row.Position <= after })
 	return rows[:min(len(rows), limit)], nil

@@ -121,30 +121,19 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 			h.RetryFrom = "" // the parent acts on the failure
 		}
 	}
-	if t.task.Def.Reuse && !h.Cancelled { // a start that follows a request to cancel is meant for a new run
-		if err = cmp.Or(err, t.joinStarts(&h)); fault.IsUnreachable(err) {
-			return err
+	// The starts that were stored so far join the run. One that follows a request to cancel is meant for a new run.
+	if t.task.Def.Reuse && !h.Cancelled && err == nil {
+		if h.JoinedUpTo, err = lookup.LastSeq(t.task.Ctx, t.task.Store.Sync()); err != nil {
+			return fault.Unreachable(err)
 		}
 	}
 	h.Wake = 0
 	return cmp.Or(fault.Permanent(err), t.Suspend(h, changed))
 }
 
-// joinStarts lets the starts that were stored so far join the run, although they are handled after its end.
-func (t *runTurn) joinStarts(h *runlog.Header) (err error) {
-	h.JoinedUpTo, err = lookup.LastSeq(t.task.Ctx, t.task.Store.Sync())
-	return fault.Unreachable(err)
-}
-
 func (t *runTurn) CancelChildren() {
-	s := t.step
-	if s.Running() == 0 {
-		return
-	}
-	running, err := s.Family.FirstRunning(0, s.Running(), s.Changed)
-	s.Check(err)
-	for _, row := range running {
-		s.CancelChild(row)
+	for _, row := range t.step.AllRunning() {
+		t.step.CancelChild(row)
 	}
 }
 

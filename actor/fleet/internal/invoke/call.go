@@ -32,7 +32,6 @@ type Call struct {
 	task    *Task
 	cancel  context.CancelCauseFunc
 	shown   *process.Handling // to the observer, if there is one
-	scope   handlerContext
 	code    Code
 	expired atomic.Bool             // it goes on well after its timeout
 	rowless atomic.Bool             // it has asked for the row that a direct call lacks
@@ -43,21 +42,7 @@ type Call struct {
 	timer *time.Timer
 }
 
-// handlerContext leads from a handler's context to its call. It is part of the call, which spares
-// the allocation of [context.WithValue].
-type handlerContext struct {
-	context.Context
-	call *Call
-}
-
 type callKey struct{}
-
-func (c *handlerContext) Value(key any) any {
-	if key == (callKey{}) {
-		return c.call
-	}
-	return c.Context.Value(key)
-}
 
 // CallOf returns the call of a handler that ctx is derived from, or nil. It may have ended.
 func CallOf(ctx context.Context) *Call {
@@ -97,10 +82,7 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 }
 
 // Scope returns Ctx with a way back to the call: see [CallOf].
-func (c *Call) Scope() context.Context {
-	c.scope = handlerContext{c.Ctx, c}
-	return &c.scope
-}
+func (c *Call) Scope() context.Context { return context.WithValue(c.Ctx, callKey{}, c) }
 
 // HasCheckpoints reports whether the handler has used any.
 func (c *Call) HasCheckpoints() bool { return c.journal.Load() != nil }

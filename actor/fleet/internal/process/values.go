@@ -12,33 +12,23 @@ import (
 // maxValues is the size of the values of one event, as a JSON object.
 const maxValues = 4 << 10
 
-// valuesContext holds the values that events carry which are sent under it.
-type valuesContext struct {
-	context.Context
+// carried is what events carry that are sent under a context.
+type carried struct {
 	values store.Object
 	err    error // why a value was refused
 }
 
-type valuesKey struct{}
-
-func (c *valuesContext) Value(key any) any {
-	if key == (valuesKey{}) {
-		return c
-	}
-	return c.Context.Value(key)
-}
+type carriedKey struct{}
 
 // WithValues returns a context with these values in place of all others.
 func WithValues(ctx context.Context, values store.Object) context.Context {
-	return &valuesContext{Context: ctx, values: values}
+	return context.WithValue(ctx, carriedKey{}, carried{values: values})
 }
 
 // ValuesIn returns the values of a context. With an error, it has refused one.
 func ValuesIn(ctx context.Context) (store.Object, error) {
-	if c, ok := ctx.Value(valuesKey{}).(*valuesContext); ok {
-		return c.values, c.err
-	}
-	return store.Object{}, nil
+	c, _ := ctx.Value(carriedKey{}).(carried)
+	return c.values, c.err
 }
 
 // Carry is fleet.Carry.
@@ -59,7 +49,7 @@ func Carry(ctx context.Context, name, value string) context.Context {
 		err = &store.InvalidError{Field: field(), Reason: fmt.Sprintf("makes all values %d bytes, above the limit of %d", len(next.Raw()), maxValues), TooLarge: true}
 	}
 	if err != nil {
-		return &valuesContext{ctx, values, err}
+		return context.WithValue(ctx, carriedKey{}, carried{values, err})
 	}
 	return WithValues(ctx, next)
 }

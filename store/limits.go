@@ -29,8 +29,8 @@ type Limits struct {
 
 // complete checks the limits and gives those that are 0 their defaults.
 func (l *Limits) complete() error {
-	if l.MaxName > 1300 {
-		return tooLarge("Limits.MaxName", l.MaxName, 1300)
+	if l.MaxName > names.Longest {
+		return tooLarge("Limits.MaxName", l.MaxName, names.Longest)
 	}
 	return cmp.Or(
 		option.Default("Limits.MaxName", &l.MaxName, 1024),

@@ -64,14 +64,11 @@ func (f *Fleet) Discard(ctx context.Context, seqs ...int64) error {
 // the definition is "publisher:" with the target's name. It blocks until that is stored. The
 // errors are those of [actor.Store.Update].
 func (f *Fleet) Pause(ctx context.Context, definition string) error {
-	if err := names.Check("definition", definition, longestName); err != nil {
+	if err := names.Check("definition", definition, names.Longest); err != nil {
 		return err
 	}
 	return f.process.SetPaused(ctx, definition, true)
 }
-
-// longestName is the most that [store.Limits] allows. The processes of a definition may have other limits than this one.
-const longestName = 1300
 
 // Unpause lets a definition go on that was paused. The rest is as for [Fleet.Pause].
 func (f *Fleet) Unpause(ctx context.Context, definition string) error {

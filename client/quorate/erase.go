@@ -61,7 +61,7 @@ func (c *call) describeErasure(targets []string, byPrefix bool) (string, error) 
 		if id == record.SettingsID {
 			return "", usagef("%s holds the fleet's own settings", id)
 		}
-		if err := names.Check("id", id, 1300); err != nil {
+		if err := names.Check("id", id, names.Longest); err != nil {
 			return "", err
 		}
 	}

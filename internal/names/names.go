@@ -10,6 +10,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// Longest is the most that store.Limits allows. Other processes may have other limits than this one.
+const Longest = 1300
+
 // Check returns an [*engine.InvalidError] for field if name is empty, longer than limit
 // bytes, or a text that some engine would refuse or change.
 func Check(field, name string, limit int) error {

@@ -22,6 +22,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/auditlog"
 	"github.com/quorate/quorate/internal/cleanup"
+	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/names"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -36,11 +37,10 @@ type Target struct {
 
 // Check refuses a target that names no execution of the application, or all.
 func (t Target) Check() error {
-	const longestID = 1300 // that store.Limits allows
 	if !t.Prefix {
-		return cmp.Or(names.Check("id", t.Text, longestID), process.ErrIfOwn(t.Text))
+		return cmp.Or(names.Check("id", t.Text, names.Longest), process.ErrIfOwn(t.Text))
 	}
-	if err := names.Check("prefix", t.Text, longestID); err != nil || names.PrefixEnd(t.Text) != "" {
+	if err := names.Check("prefix", t.Text, names.Longest); err != nil || names.PrefixEnd(t.Text) != "" {
 		return err
 	}
 	return &store.InvalidError{Field: "prefix", Reason: "has only the last of all characters"}
@@ -121,19 +121,12 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 	e.db, e.pace = db.Throttled(share), minPace
 	err := e.run(ctx)
 	if err != nil && e.removed != (cleanup.Removed{}) && errors.Is(err, engine.ErrNotApplied) {
-		err = partly{err}
+		err = failure.Why(err) // it must not read as "nothing has happened"
 	}
 	if err != nil {
 		err = fmt.Errorf("erase %s: %w", e.Target, err)
 	}
 	return e.removed, err
-}
-
-// partly is the failure of a later request, which must not read as "nothing has happened".
-type partly struct{ error }
-
-func (p partly) Is(target error) bool {
-	return target != engine.ErrNotApplied && errors.Is(p.error, target)
 }
 
 func (e *Erasure) run(ctx context.Context) (err error) {

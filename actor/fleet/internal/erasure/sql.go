@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
@@ -187,24 +188,11 @@ func eventOf(values query.Row) event {
 
 // visitEntries reads those of some events that are still as they were found.
 func (e *Erasure) visitEntries(ctx context.Context, events []event, visit func(*store.InboxEntry)) error {
-	seqs, ids := make(map[bool][]int64), make(map[int64]string)
-	for _, ev := range events {
-		seqs[ev.parked], ids[ev.Seq] = append(seqs[ev.parked], ev.Seq), ev.ID
+	refs := make([]lookup.Ref, len(events))
+	for i, ev := range events {
+		refs[i] = lookup.Ref{ID: ev.ID, Seq: ev.Seq, Parked: ev.parked}
 	}
-	for parked, seqs := range seqs {
-		for some := range slices.Chunk(seqs, idsAtOnce) {
-			entries, err := e.Entries(ctx, some, parked)
-			if err != nil {
-				return err
-			}
-			for i := range entries {
-				if entries[i].ExecutionID == ids[entries[i].Seq] {
-					visit(&entries[i])
-				}
-			}
-		}
-	}
-	return nil
+	return e.VisitEntries(ctx, refs, visit)
 }
 
 func (e *Erasure) lastingOf(ctx context.Context, ids []string) (events []event, _ error) {

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/internal/record"
@@ -163,6 +164,15 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 		}
 	}
 	return t.Next.Stops, set, nil
+}
+
+// dropWaiting is Drop for events that wait behind the task's own, which the scheduler then has to forget.
+func (t *Executor) dropWaiting(events []*store.InboxEntry, answers []store.Reply) error {
+	err := t.Drop(t.Ctx, events, answers)
+	if err == nil {
+		t.Host.Taken(process.Seqs(events))
+	}
+	return err
 }
 
 func (t *Executor) Current() (bool, error) {

@@ -50,17 +50,14 @@ func (t *Executor) answerDelayedCalls() error {
 			break
 		}
 		var calls []*store.InboxEntry
-		var gone []int64
 		before := len(t.Next.Replies)
 		for i := range entries {
 			e, n := &entries[i], len(t.Next.Replies)
 			if v := t.Def.Decide(x, false, nil, e); e.ExecutionID == t.ID && isDelayed(e) && t.answer(e, v, n, t.variant.Apply(v, e)) == nil { // or it is parked when it is due
-				calls, gone = append(calls, e), append(gone, e.Seq)
+				calls = append(calls, e)
 			}
 		}
-		if err = t.Drop(t.Ctx, calls, t.Next.Replies[before:]); err == nil {
-			t.Host.Taken(gone)
-		}
+		err = t.dropWaiting(calls, t.Next.Replies[before:])
 		t.Next.Replies = t.Next.Replies[:before]
 	}
 	return err

@@ -45,11 +45,7 @@ func (t *Executor) cancelWaitingChild(cancel *store.InboxEntry) error {
 	if _, err := t.Store.SendOnce(t.Ctx, start.Event.ID, s.Commit.Sends[0]).Await(t.Ctx); err != nil {
 		return fault.Unreachable(err)
 	}
-	if err := t.Drop(t.Ctx, []*store.InboxEntry{start}, nil); err != nil {
-		return fault.Unreachable(err)
-	}
-	t.Host.Taken([]int64{start.Seq})
-	return nil
+	return fault.Unreachable(t.dropWaiting([]*store.InboxEntry{start}, nil))
 }
 
 // cancelChildJob ends a job that is a child at a chosen id, and removes only its own start.

@@ -101,14 +101,9 @@ func (t *Executor) dropAllButLast(e *store.InboxEntry) (last *store.InboxEntry, 
 		if last, found = found[0], found[1:]; len(found) == 0 {
 			break
 		}
-		if err := t.Drop(t.Ctx, found, nil); err != nil {
+		if err := t.dropWaiting(found, nil); err != nil {
 			return nil, err
-		}
-		gone := make([]int64, len(found))
-		for i, d := range found {
-			gone[i] = d.Seq
-		}
-		if t.Host.Taken(gone); len(seqs) < duplicatesPage {
+		} else if len(seqs) < duplicatesPage {
 			break
 		}
 	}

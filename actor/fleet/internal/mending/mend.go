@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
@@ -113,12 +114,9 @@ func (m Mender) beginning(x *store.Execution, events []*store.InboxEntry) (kept 
 }
 
 func replay(events []*store.InboxEntry) Plan {
-	p := Plan{Trouble: retrying}
+	p := Plan{Trouble: retrying, replay: process.Seqs(events)}
 	if p.Cause, _ = inboxrow.SplitNote(events[0].Error); events[0].Parked {
 		p.Trouble = parked
-	}
-	for _, e := range events {
-		p.replay = append(p.replay, e.Seq)
 	}
 	return p
 }

@@ -86,16 +86,14 @@ func (m Mender) readEvents(ctx context.Context, subjects []*Subject) error {
 	events := make(map[[2]string][]*store.InboxEntry)
 	for g, ids := range ids {
 		refs, err := lookup.OfMany{Store: m.Store.Sync(), Definition: g.definition, IDs: ids, Failed: g.failed}.Find(ctx)
+		if err == nil {
+			err = m.VisitEntries(ctx, refs, func(e *store.InboxEntry) {
+				of := [2]string{e.DefinitionID, e.ExecutionID}
+				events[of] = append(events[of], e)
+			})
+		}
 		if err != nil {
 			return err
-		}
-		entries, err := m.EntriesOf(ctx, refs)
-		if err != nil {
-			return err
-		}
-		for _, e := range entries {
-			of := [2]string{e.DefinitionID, e.ExecutionID}
-			events[of] = append(events[of], e)
 		}
 	}
 	for _, s := range subjects {

@@ -79,26 +79,35 @@ func (p *Process) Entries(ctx context.Context, seqs []int64, parked bool) ([]sto
 	return source.New(ctx, p.Store).Inbox(store.InboxQuery{Seqs: seqs, Parked: parked, Limit: len(seqs)})
 }
 
-// EntriesOf reads those of some events that are still there, and returns them by their numbers.
-func (p *Process) EntriesOf(ctx context.Context, refs []lookup.Ref) (map[int64]*store.InboxEntry, error) {
+// VisitEntries reads those of some events that are still as they were found. A failover may have given a number to another.
+func (p *Process) VisitEntries(ctx context.Context, refs []lookup.Ref, visit func(*store.InboxEntry)) error {
 	const batch = 250
-	seqs := make(map[bool][]int64) // by whether they are parked
+	seqs, ids := make(map[bool][]int64), make(map[int64]string, len(refs)) // the first by whether they are parked
 	for _, ref := range refs {
-		seqs[ref.Parked] = append(seqs[ref.Parked], ref.Seq)
+		seqs[ref.Parked], ids[ref.Seq] = append(seqs[ref.Parked], ref.Seq), ref.ID
 	}
-	found := make(map[int64]*store.InboxEntry, len(refs))
 	for parked, seqs := range seqs {
 		for part := range slices.Chunk(seqs, batch) {
 			entries, err := p.Entries(ctx, part, parked)
 			if err != nil {
-				return nil, err
+				return err
 			}
 			for _, e := range entries {
-				found[e.Seq] = &e
+				if e.ExecutionID == ids[e.Seq] {
+					visit(&e)
+				}
 			}
 		}
 	}
-	return found, nil
+	return nil
+}
+
+// Seqs returns the numbers of events.
+func Seqs(events []*store.InboxEntry) (seqs []int64) {
+	for _, e := range events {
+		seqs = append(seqs, e.Seq)
+	}
+	return seqs
 }
 
 // Drop removes events without a commit. answers has a reply for each call among them, in order.

@@ -6,10 +6,10 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/names"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -215,7 +215,7 @@ func (l *listing) queued(ctx context.Context, end *place) (items []item, reused 
 	if len(l.q.Labels) > 0 || !l.q.FinishedBefore.IsZero() {
 		return nil, reused, nil
 	}
-	ids := lookup.Unstarted{Store: l.Store.Sync(), Definition: l.q.DefinitionID, First: l.q.IDPrefix, Last: behindPrefix(l.q.IDPrefix)}
+	ids := lookup.Unstarted{Store: l.Store.Sync(), Definition: l.q.DefinitionID, First: l.q.IDPrefix, Last: names.PrefixEnd(l.q.IDPrefix)}
 	if end != nil {
 		ids.Last = end.id
 	}
@@ -285,15 +285,4 @@ func lowest(ctx context.Context, ids lookup.Unstarted, most int64) (refs []looku
 		}
 	})
 	return refs, ids.Last, err
-}
-
-// behindPrefix returns the first text after all that begin with prefix, or "" if there is none.
-func behindPrefix(prefix string) string {
-	runes := []rune(strings.TrimRight(prefix, string(utf8.MaxRune)))
-	if last := len(runes) - 1; last >= 0 {
-		for runes[last]++; !utf8.ValidRune(runes[last]); {
-			runes[last]++
-		}
-	}
-	return string(runes)
 }

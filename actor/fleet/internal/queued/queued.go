@@ -187,13 +187,13 @@ func (r Reader) findFirst(ctx context.Context, some []*Execution) error {
 		if len(open) == 0 {
 			break
 		}
-		entries, err := r.EntriesOf(ctx, refs)
-		if err != nil {
+		entries := make(map[int64]*store.InboxEntry, len(refs))
+		if err := r.VisitEntries(ctx, refs, func(e *store.InboxEntry) { entries[e.Seq] = e }); err != nil {
 			return err
 		}
 		for _, q := range open {
 			for _, ref := range q.Events[from:min(from+n, len(q.Events))] {
-				if e := entries[ref.Seq]; e == nil || e.ExecutionID != ref.ID {
+				if e := entries[ref.Seq]; e == nil {
 					gone[q] = true
 				} else if q.First == nil && r.Begins(q.Stored, e) {
 					q.First = e

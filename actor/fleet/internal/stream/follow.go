@@ -26,9 +26,8 @@ var errImpatient = errors.New("fleettest: the stream has neither gone on nor end
 
 // Check refuses an id or a cursor that no stream can have. One such id would fail a read for all followers.
 func Check(id, after string) error {
-	const longestID = 1300 // that store.Limits allows
 	_, err := parseCursor(after)
-	return cmp.Or(names.Check("id", id, longestID), err)
+	return cmp.Or(names.Check("id", id, names.Longest), err)
 }
 
 // Follow is fleet.Follow.

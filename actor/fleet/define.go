@@ -135,11 +135,13 @@ func Define[S any](f *Fleet, name string, opts ...Option) *Definition[S] {
 	return &Definition[S]{f, f.define(f.newDefinition(name, o)), codec}
 }
 
-// mustNotRun panics if something is defined that Run would not see. It is called with the lock held.
-func (f *Fleet) mustNotRun(name string) {
-	if f.life != nil {
+// defining takes the lock for a change of a definition. It panics if Run would not see that.
+func (f *Fleet) defining(name string) (unlock func()) {
+	if f.mu.Lock(); f.life != nil {
+		f.mu.Unlock()
 		panic(fmt.Sprintf("fleet: %s is defined while Run is under way; define all before", name))
 	}
+	return f.mu.Unlock
 }
 
 func mustHaveFunction(definition string, has bool) {
@@ -149,9 +151,7 @@ func mustHaveFunction(definition string, has bool) {
 }
 
 func (f *Fleet) define(d *definition) *definition {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.mustNotRun(d.name)
+	defer f.defining(d.name)()
 	if d.name == "" || f.definitions[d.name] != nil {
 		panic(fmt.Sprintf("fleet: %q is empty or defined twice", d.name))
 	}
@@ -213,9 +213,7 @@ func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.C
 	mustHaveFunction(d.d.name, handle != nil)
 	o, err := d.d.options.with(ofHandler, opts)
 	must(fmt.Sprintf("handler of %s for %q", d.d.name, kind), errors.Join(err, process.ErrIfReserved(kind)))
-	d.f.mu.Lock()
-	defer d.f.mu.Unlock()
-	d.f.mustNotRun(d.d.name)
+	defer d.f.defining(d.d.name)()
 	if d.d.handlers.Handlers[kind] != nil {
 		panic(fmt.Sprintf("fleet: %s has two handlers for %q", d.d.name, kind))
 	}

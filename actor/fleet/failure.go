@@ -42,9 +42,7 @@ func OnFailure[S any](d *Definition[S], handle func(ctx context.Context, s *Step
 		err = &store.InvalidError{Field: "WithLimit", Reason: "means nothing here: the limits of the event's handler apply"}
 	}
 	must("OnFailure of "+d.d.name, err)
-	d.f.mu.Lock()
-	defer d.f.mu.Unlock()
-	d.f.mustNotRun(d.d.name)
+	defer d.f.defining(d.d.name)()
 	if d.d.handlers.OnFailure != nil {
 		panic(fmt.Sprintf("fleet: %s has two OnFailure handlers", d.d.name))
 	}

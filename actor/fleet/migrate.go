@@ -31,9 +31,7 @@ type migrations struct {
 // Call Migrate right after [Define]. It panics unless the versions are 1, 2, 3 and so on, in that
 // order, or if [Fleet.Run] is under way.
 func (d *Definition[S]) Migrate(version int, change func(state *store.Object) error) {
-	d.f.mu.Lock()
-	defer d.f.mu.Unlock()
-	d.f.mustNotRun(d.d.name)
+	defer d.f.defining(d.d.name)()
 	m := &d.d.migrations
 	if want := len(m.steps) + 1; version != want {
 		must("migrate "+d.d.name, &store.InvalidError{Field: "version", Reason: fmt.Sprintf("is %d, but the next is %d", version, want)})

@@ -20,9 +20,7 @@ import (
 // Call RetireFields right after Define. It panics if the type still declares the field, the path
 // leads to no struct, or [Fleet.Run] is under way.
 func (d *Definition[S]) RetireFields(paths ...string) {
-	d.f.mu.Lock()
-	defer d.f.mu.Unlock()
-	d.f.mustNotRun(d.d.name)
+	defer d.f.defining(d.d.name)()
 	for _, path := range paths {
 		must("retire a field of "+d.d.name, d.codec.Retire(path))
 	}

@@ -104,26 +104,17 @@ func (f *Fleet) standing(ctx context.Context) ([]Status, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := make([]Status, 0, len(backlogs))
-	add := func(b store.Backlog) {
-		share := shares[record.SlotsOf(b.DefinitionID)]
-		all = append(all, Status{Backlog: b, Processes: share.Processes, Slots: share.Taken, Paused: slices.Contains(paused, b.DefinitionID)})
-	}
-	known := make(map[string]bool)
-	for _, b := range backlogs {
-		if known[b.DefinitionID] = true; b.DefinitionID != record.SettingsID {
-			add(b)
-		}
-	}
-	for _, share := range shares {
-		if name := record.DefinitionOf(share.Name); !known[name] {
-			known[name] = true
-			add(store.Backlog{DefinitionID: name})
-		}
+	for slots := range shares {
+		backlogs = append(backlogs, store.Backlog{DefinitionID: record.DefinitionOf(slots)})
 	}
 	for _, name := range paused {
-		if !known[name] {
-			add(store.Backlog{DefinitionID: name})
+		backlogs = append(backlogs, store.Backlog{DefinitionID: name})
+	}
+	all, listed := make([]Status, 0, len(backlogs)), map[string]bool{record.SettingsID: true}
+	for _, b := range backlogs {
+		if name := b.DefinitionID; !listed[name] {
+			share := shares[record.SlotsOf(name)]
+			listed[name], all = true, append(all, Status{Backlog: b, Processes: share.Processes, Slots: share.Taken, Paused: slices.Contains(paused, name)})
 		}
 	}
 	slices.SortFunc(all, func(a, b Status) int { return strings.Compare(a.DefinitionID, b.DefinitionID) })

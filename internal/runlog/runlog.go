@@ -182,6 +182,11 @@ func (e *Entry) encode() string {
 			b = strconv.AppendInt(append(b, member...), value, 10)
 		}
 	}
+	flag := func(member string, set bool) {
+		if set {
+			b = append(b, member...)
+		}
+	}
 	text(`,"kind":`, string(e.Kind))
 	text(`,"state":`, string(e.State))
 	number(`,"began":`, e.Began)
@@ -197,18 +202,10 @@ func (e *Entry) encode() string {
 	number(`,"after":`, int64(e.After))
 	text(`,"key":`, e.Key)
 	text(`,"digest":`, e.Digest)
-	if e.Missed {
-		b = append(b, `,"missed":true`...)
-	}
-	if e.Fitted {
-		b = append(b, `,"fitted":true`...)
-	}
-	if e.Final {
-		b = append(b, `,"final":true`...)
-	}
-	if e.Withdrawn {
-		b = append(b, `,"withdrawn":true`...)
-	}
+	flag(`,"missed":true`, e.Missed)
+	flag(`,"fitted":true`, e.Fitted)
+	flag(`,"final":true`, e.Final)
+	flag(`,"withdrawn":true`, e.Withdrawn)
 	if len(e.Cursors) > 0 {
 		encoded, _ := json.Marshal(e.Cursors) // they are valid
 		b = append(append(b, `,"cursors":`...), encoded...)

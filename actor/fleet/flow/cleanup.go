@@ -65,7 +65,7 @@ func (r *Run) stopIfDoomed() {
 	case "runtime.Goexit":
 		r.abort(fleet.Permanent(errors.New("the workflow has ended its goroutine")))
 	case "runtime.gopanic": // the stack does not tell whether it is recovered, but a dry run does
-		fault := r.m.dryRun(nil).fault
+		fault := r.m.dryRun(nil, nil).fault
 		if panicked, ok := errors.AsType[*actor.PanicError](fault); ok && bytes.Contains(panicked.Stack, []byte(site)) {
 			r.abort(fault)
 		}

@@ -149,7 +149,7 @@ func (r *Run) mayRepeat(name string) bool {
 
 // retry lets a failed run go on from a step, and from those that have failed together with it.
 func (m *machine) retry(from *runlog.Entry) {
-	dry := m.dryRun(nil)
+	dry := m.dryRun(nil, nil)
 	if len(dry.declared) == len(m.log.named) { // otherwise the code has changed, and does not tell
 		for name, o := range dry.declared {
 			if dry.mayRepeat(name) {

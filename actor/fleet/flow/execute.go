@@ -247,11 +247,15 @@ func ifRefused(e runlog.Entry, p attempt.Policy) func(error) (*runlog.Entry, err
 	}
 }
 
-// stopSteps cancels the executing steps and waits for them. One that succeeds all the same is done.
-func (m *machine) stopSteps() error {
+func (m *machine) cancelSteps() {
 	for _, x := range m.executing {
 		x.cancel()
 	}
+}
+
+// stopSteps cancels the executing steps and waits for them. One that succeeds all the same is done.
+func (m *machine) stopSteps() error {
+	m.cancelSteps()
 	for len(m.executing) > 0 {
 		m.extendTimeout()
 		if err := m.collect(<-m.outcomes); err != nil {
@@ -267,9 +271,7 @@ func (m *machine) windDown(why error) {
 	mayFinish, cancelled := m.turn.Rescue(why, m.log.takeChanged()), m.turn.Cancelled()
 	for len(m.executing) > 0 {
 		if !mayFinish {
-			for _, x := range m.executing {
-				x.cancel()
-			}
+			m.cancelSteps()
 		}
 		m.extendTimeout()
 		select {
@@ -288,9 +290,7 @@ func (m *machine) windDown(why error) {
 
 // abandonSteps is stopSteps for a turn that can store nothing more.
 func (m *machine) abandonSteps() {
-	for _, x := range m.executing {
-		x.cancel()
-	}
+	m.cancelSteps()
 	for len(m.executing) > 0 {
 		if o := <-m.outcomes; o.report != nil {
 			m.refuseCursor(o.report)

@@ -106,9 +106,9 @@ func (r *Run) NextKey(step string) string {
 // replay calls the function from its first line, until it pauses.
 func (m *machine) replay() *Run { return m.start(new(Run)) }
 
-// dryRun is a replay that changes nothing, and does not go on. search may be nil.
-func (m *machine) dryRun(search *undoSearch) *Run {
-	r := m.start(&Run{dry: true, search: search})
+// dryRun is a replay that changes nothing, and does not go on. search and scout may be nil.
+func (m *machine) dryRun(search *undoSearch, scout *scout) *Run {
+	r := m.start(&Run{dry: true, search: search, scout: scout})
 	r.unwind()
 	return r
 }

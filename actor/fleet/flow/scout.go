@@ -23,11 +23,7 @@ type scout struct {
 // collects reports whether it goes on beyond the journal, to see the inputs of children. s may be nil.
 func (s *scout) collects() bool { return s != nil && s.inputs != nil }
 
-func (m *machine) explore(denied *runlog.Entry) *Run {
-	r := m.start(&Run{dry: true, scout: &scout{denied: denied}})
-	r.unwind()
-	return r
-}
+func (m *machine) explore(denied *runlog.Entry) *Run { return m.dryRun(nil, &scout{denied: denied}) }
 
 // lookAhead returns the operations that a scout comes to, by name.
 func (r *Run) lookAhead() map[string]*operation {
@@ -40,8 +36,7 @@ func (r *Run) lookAhead() map[string]*operation {
 // lookAtInputs returns the dry run of a scout that collects.
 func (r *Run) lookAtInputs() *Run {
 	if r.collector == nil {
-		r.collector = r.m.start(&Run{dry: true, scout: &scout{inputs: make(map[string]bool)}})
-		r.collector.unwind()
+		r.collector = r.m.dryRun(nil, &scout{inputs: make(map[string]bool)})
 	}
 	return r.collector
 }

@@ -61,7 +61,7 @@ func (m *machine) recoverUndos() bool {
 		return true
 	}
 	r, search := m.run, &undoSearch{missing: slices.Clone(missing)}
-	dry := m.dryRun(search)
+	dry := m.dryRun(search, nil)
 	switch reached := len(search.missing) == 0; {
 	case reached && !search.invented: // a compensation must never act on an invented result
 		for _, e := range missing {

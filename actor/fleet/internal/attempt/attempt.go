@@ -82,9 +82,9 @@ type Attempt struct {
 
 	events []*store.InboxEntry
 	result sched.Result
-	ran    bool // Handle was called
+	ran    bool                // Handle was called
+	marked []*store.InboxEntry // rows that say that their handlers run, as they are now
 	sharing
-	marks
 
 	// They spare most tasks an allocation each.
 	one     [1]*store.InboxEntry

@@ -1,6 +1,7 @@
 package attempt
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -122,7 +123,7 @@ func (a *Attempt) record(e *store.InboxEntry, f Failure) {
 	if f.Kind == Unhandled { // also if the response is lost
 		a.result.Sharing, a.result.Hold = sched.Shared, sched.Delegated
 	}
-	a.forget(e)
+	a.marked = slices.DeleteFunc(a.marked, func(row *store.InboxEntry) bool { return row.Seq == e.Seq }) // this write replaces its marks
 	if !a.write(&next) {
 		next.RetryAt = a.Host.Now() // it keeps its place, and the next task reads what was stored
 		a.result.Changed = append(a.result.Changed, &next)

@@ -9,11 +9,6 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// marks is what a task has written into rows for the time in which their handlers run.
-type marks struct {
-	marked []*store.InboxEntry // as they are now
-}
-
 // ErrCrashed is why an event is given up during whose handler too many processes have died.
 var ErrCrashed = errors.New("the process crashed or was killed each time the handler of this event ran")
 
@@ -66,11 +61,6 @@ func (a *Attempt) mark(e *store.InboxEntry, change func(*store.InboxEntry)) erro
 	}
 	change(a.marked[i])
 	return a.Host.Defer(*a.marked[i])
-}
-
-// forget leaves a row to a write that replaces its marks.
-func (m *marks) forget(e *store.InboxEntry) {
-	m.marked = slices.DeleteFunc(m.marked, func(row *store.InboxEntry) bool { return row.Seq == e.Seq })
 }
 
 // unmark says in the rows that stay that no handler runs, and that the process has survived.

@@ -46,7 +46,7 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		return t.stray(x, e)
 	case lifecycle.Ignore:
 		if record.IsWithdrawn(x, e) {
-			t.Drops.AddCancelled(t.Log, e)
+			t.Drops.Add(t.Log, e, true)
 		}
 		return nil
 	case lifecycle.Wait:
@@ -181,7 +181,7 @@ func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
 			return fault.Permanent(fault.ErrFirstParked)
 		}
 	}
-	t.Drops.Add(t.Log, e)
+	t.Drops.Add(t.Log, e, false)
 	return nil
 }
 

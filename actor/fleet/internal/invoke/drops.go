@@ -35,17 +35,9 @@ type dropped struct {
 	execution, event string
 }
 
-// Add counts a stray.
-func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry) {
-	d.add(log, dropKey{e.DefinitionID, false}, e)
-}
-
-// AddCancelled counts an event that was cancelled with its execution.
-func (d *DropLog) AddCancelled(log *slog.Logger, e *store.InboxEntry) {
-	d.add(log, dropKey{e.DefinitionID, true}, e)
-}
-
-func (d *DropLog) add(log *slog.Logger, of dropKey, e *store.InboxEntry) {
+// Add counts a stray, or an event that was cancelled with its execution.
+func (d *DropLog) Add(log *slog.Logger, e *store.InboxEntry, cancelled bool) {
+	of := dropKey{e.DefinitionID, cancelled}
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	w, open := d.windows[of]

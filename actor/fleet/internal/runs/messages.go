@@ -58,7 +58,7 @@ func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
 		t.Return(message)
 	} else {
 		event := store.Event{ID: message.Event, Kind: message.Name}
-		task.Drops.Add(task.Log, &store.InboxEntry{Send: store.Send{DefinitionID: task.Def.Name, ExecutionID: task.ID, Event: event}})
+		task.Drops.Add(task.Log, &store.InboxEntry{Send: store.Send{DefinitionID: task.Def.Name, ExecutionID: task.ID, Event: event}}, false)
 	}
 	return task.Def.ParkStrays
 }

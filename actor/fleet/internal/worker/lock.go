@@ -17,8 +17,7 @@ import (
 // Two executions that share one wait for each other. If that, or an unreachable database, prevents a handover, the
 // slot waits for the handler, which is cancelled after the grace.
 
-// lockNames is how many locks there are for all executions, since their rows are never deleted.
-// Executions that share one wait for each other, which is rare. All releases must agree on the names.
+// lockNames is so few since the rows of locks are never deleted. All releases must agree on the names.
 const lockNames = 1 << 20
 
 // executionLocks are the locks of executions that several processes may handle.

@@ -26,7 +26,8 @@ func (e *Engine) defineConcurrently(ctx context.Context, sql string) error {
 		_, f := e.runAfter(c, nil, []engine.Statement{{SQL: sql}}, engine.Unknown)
 		if f != nil {
 			// It commits several times, so a failure may leave an invalid index, which another try would accept.
-			if f.outcome, f.again = engine.Unknown, never; f.code == "40P01" {
+			// Of two sessions at one index, the server ends one with a deadlock, or with "tuple concurrently updated".
+			if f.outcome, f.again = engine.Unknown, never; f.code == "40P01" || f.code == "XX000" {
 				f.reason = engine.ErrLocked
 			}
 		}

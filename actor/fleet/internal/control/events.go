@@ -16,15 +16,11 @@ import (
 
 // Replay lets parked events be handled again.
 func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
-	return inParts(seqs, func(part []int64) error {
-		waiting, err := o.Entries(ctx, part, false)
-		if err != nil {
-			return err
-		}
+	return o.inParts(ctx, seqs, func(part []int64, waiting, parked []store.InboxEntry) error {
 		if err := o.tellOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
 		}
-		if err := o.dropWithdrawn(ctx, part); err != nil {
+		if err := o.dropWithdrawn(ctx, parked); err != nil {
 			return err
 		}
 		return untilKnown(ctx, func() error { return o.Store.Sync().Replay(ctx, part...) })
@@ -33,11 +29,7 @@ func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
 
 // dropWithdrawn removes the parked events that were cancelled with their executions, while their numbers
 // still tell. Earlier releases have not named them.
-func (o Operator) dropWithdrawn(ctx context.Context, seqs []int64) error {
-	parked, err := o.Entries(ctx, seqs, true)
-	if err != nil {
-		return err
-	}
+func (o Operator) dropWithdrawn(ctx context.Context, parked []store.InboxEntry) error {
 	var gone []*store.InboxEntry
 	var answers []store.Reply
 	for i, load := range o.loadAll(ctx, parked) {
@@ -66,15 +58,7 @@ func isObsolete(x *store.Execution, e *store.InboxEntry) bool {
 
 // Discard removes events.
 func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
-	return inParts(seqs, func(part []int64) error {
-		waiting, err := o.Entries(ctx, part, false)
-		if err != nil {
-			return err
-		}
-		parked, err := o.Entries(ctx, part, true)
-		if err != nil {
-			return err
-		}
+	return o.inParts(ctx, seqs, func(_ []int64, waiting, parked []store.InboxEntry) error {
 		var all []*store.InboxEntry
 		var answers []store.Reply
 		for _, e := range slices.Concat(waiting, parked) {
@@ -223,11 +207,19 @@ func (o Operator) tellOwners(ctx context.Context, events []store.InboxEntry, dat
 	return err
 }
 
-// inParts hands numbers of events to do, some at a time, so that none of its transactions is long.
-func inParts(seqs []int64, do func(part []int64) error) error {
+// inParts reads events and hands them to do, some at a time, so that none of its transactions is long.
+func (o Operator) inParts(ctx context.Context, seqs []int64, do func(part []int64, waiting, parked []store.InboxEntry) error) error {
 	n := 0
 	for part := range slices.Chunk(seqs, 500) {
-		if err := do(part); err != nil && n > 0 {
+		waiting, err := o.Entries(ctx, part, false)
+		var parked []store.InboxEntry
+		if err == nil {
+			parked, err = o.Entries(ctx, part, true) // second, so that one which is parked meanwhile is not missed
+		}
+		if err == nil {
+			err = do(part, waiting, parked)
+		}
+		if err != nil && n > 0 {
 			return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
 		} else if err != nil {
 			return err

@@ -76,15 +76,13 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 	s.Abort(record.Deleted, true)
 	s.Ended()
 	s.Commit.Sends = append(s.Commit.Sends, replies.LoseCall(&q.First.Event)...)
-	for _, parked := range []bool{false, true} {
-		s.Check(inParts(slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return seq == q.First.Seq }), func(part []int64) error {
-			others, err := o.Entries(ctx, part, parked)
-			for i := range others {
-				s.Commit.Sends = append(s.Commit.Sends, o.wordOfDeletion(ctx, x, &others[i])...)
-			}
-			return err
-		}))
-	}
+	others := slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return seq == q.First.Seq })
+	s.Check(o.inParts(ctx, others, func(_ []int64, waiting, parked []store.InboxEntry) error {
+		for _, e := range slices.Concat(waiting, parked) {
+			s.Commit.Sends = append(s.Commit.Sends, o.wordOfDeletion(ctx, x, &e)...)
+		}
+		return nil
+	}))
 	s.Commit.Take(q.First) // else it would not notice that another has deleted it
 	if err := o.commitStep(ctx, s); err != nil {
 		return err

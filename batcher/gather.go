@@ -3,6 +3,8 @@ package batcher
 import (
 	"runtime"
 	"time"
+
+	"github.com/quorate/quorate/internal/bell"
 )
 
 // Gathering is what a worker does between two batches: it waits a moment, so that
@@ -170,10 +172,7 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 func (b *Batcher[T]) gathered() {
 	for _, f := range b.gatherers {
 		if b.classes[f.class].queue.len >= f.target || b.closed || b.full(f.class) {
-			select {
-			case f.wake <- struct{}{}:
-			default:
-			}
+			bell.Ring(f.wake)
 		}
 	}
 }

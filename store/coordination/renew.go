@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/bell"
 	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -54,10 +55,7 @@ func (p *Provider) keep(h *hold, sent time.Time) {
 // wakeBy makes sure that the goroutine looks no later than at. Each look goes through all holds.
 func (r *renewer) wakeBy(at time.Time) {
 	if at.Before(r.next) {
-		select {
-		case r.wake <- struct{}{}:
-		default:
-		}
+		bell.Ring(r.wake)
 	}
 }
 

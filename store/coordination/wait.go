@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/bell"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -48,10 +49,7 @@ func (p *Provider) wakeFirst(key string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if q := p.waiting[key]; q != nil {
-		select {
-		case q.turns[0].wake <- struct{}{}:
-		default:
-		}
+		bell.Ring(q.turns[0].wake)
 	}
 }
 

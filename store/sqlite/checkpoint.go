@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/ncruces/go-sqlite3"
+
+	"github.com/quorate/quorate/internal/bell"
 )
 
 // Sizes of the write-ahead log, in pages of 4 KiB.
@@ -56,10 +58,7 @@ func (k *checkpoints) consider() {
 	if !k.due() {
 		return
 	}
-	select {
-	case k.wake <- struct{}{}:
-	default:
-	}
+	bell.Ring(k.wake)
 }
 
 // due reports whether the log has grown enough since the last attempt.

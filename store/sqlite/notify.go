@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/bell"
 	"github.com/quorate/quorate/internal/topic"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -48,12 +49,7 @@ type listener struct {
 	bell    chan struct{} // capacity 1
 }
 
-func (l *listener) ring() {
-	select {
-	case l.bell <- struct{}{}:
-	default:
-	}
-}
+func (l *listener) ring() { bell.Ring(l.bell) }
 
 // Listen calls wake when it begins to listen to a channel and after each notification,
 // until ctx ends or the engine closes, and returns why.

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/bell"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -215,10 +216,7 @@ func (s *Store) listen(ctx context.Context) {
 
 // kick makes the poller look soon.
 func (s *Store) kick() {
-	select {
-	case s.watch.kick <- struct{}{}:
-	default:
-	}
+	bell.Ring(s.watch.kick)
 }
 
 // outagePause is the pause after a failure that may pass.

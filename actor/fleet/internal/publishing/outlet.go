@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/internal/bell"
 )
 
 // Partial is an error of a publisher that has delivered the first N messages.
@@ -114,7 +115,7 @@ func (o *outlet[M]) callFor(ctx context.Context, batch []*parcel[M], call int) {
 			if n -= p.sent; p.sent < len(p.messages) {
 				p.err = err
 			}
-			ring(p.wake)
+			bell.Ring(p.wake)
 		}
 	}()
 	err = fault.Safely(func() error { return o.send(ctx, all) })
@@ -151,13 +152,6 @@ func (o *outlet[M]) pass(call int) {
 	}
 	o.busy = false
 	if len(o.waiting) > 0 {
-		ring(o.waiting[0].wake)
-	}
-}
-
-func ring(bell chan struct{}) {
-	select {
-	case bell <- struct{}{}:
-	default:
+		bell.Ring(o.waiting[0].wake)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/bell"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -29,13 +30,6 @@ type listener struct {
 	next  time.Time      // when to look again although the bell is silent, or zero
 	asked time.Time      // the database, last
 	seen  map[int64]bool // were read by this turn
-}
-
-func (l *listener) ring() {
-	select {
-	case l.bell <- struct{}{}:
-	default:
-	}
 }
 
 func (t *runTurn) Arrived() (<-chan struct{}, time.Time) { return t.bell, t.next }
@@ -67,7 +61,7 @@ func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) 
 	if t.bell == nil {
 		t.bell, t.asked = make(chan struct{}, 1), time.Now()
 	}
-	outlook := t.task.Host.Watch(t.ring)
+	outlook := t.task.Host.Watch(func() { bell.Ring(t.bell) })
 	if look != turn.Glance || !outlook.Watched && time.Since(t.asked) >= pollInterval {
 		t.asked = time.Now()
 		seqs, all, err = t.task.Events().Later(t.task.Ctx, outlook.UpTo, look == turn.Search)

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/permit"
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/bell"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -166,7 +167,7 @@ func (w *worker) perform(e sched.Effect) {
 	case sched.Release:
 		close(w.tenures[e.Slot].released)
 		delete(w.tenures, e.Slot)
-		w.slotMoved()
+		bell.Ring(w.slotsMoved)
 	case sched.Rollback:
 		w.tasks.Go(func() {
 			w.Log.Warn("fleet: the database may have been rolled back, so the inbox is read again", "reason", e.Text)
@@ -187,7 +188,7 @@ func (w *worker) gain(d *Definition, lease *coordination.Slot) (slot *sched.Slot
 		slot = c.Gain(d.Name, slotOf(d.Name, lease.Number), lease.Has, lease.Abandoned)
 		w.tenures[slot] = tenure{lease, released}
 	})
-	w.slotMoved()
+	bell.Ring(w.slotsMoved)
 	return slot, released
 }
 

@@ -89,11 +89,3 @@ func (w *worker) topics() (topics []topic.Topic) {
 	slices.Sort(topics)
 	return slices.Compact(topics)
 }
-
-// slotMoved tells the listener that a slot was gained or released.
-func (w *worker) slotMoved() {
-	select {
-	case w.slotsMoved <- struct{}{}:
-	default:
-	}
-}

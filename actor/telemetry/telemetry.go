@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/option"
 	"github.com/quorate/quorate/store"
 )
 
@@ -49,11 +50,7 @@ const scope = "github.com/quorate/quorate/actor/telemetry"
 // OpenTelemetry refuses is reported to its own error handler.
 func New(opts ...Option) *Observer {
 	var o options
-	for _, opt := range opts {
-		if opt != nil {
-			opt(&o)
-		}
-	}
+	option.Apply(&o, opts)
 	if o.meters == nil {
 		o.meters = otel.GetMeterProvider()
 	}

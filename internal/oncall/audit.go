@@ -5,10 +5,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/quorate/quorate/internal/auditlog"
 	"github.com/quorate/quorate/internal/query"
+	"github.com/quorate/quorate/internal/words"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -37,7 +37,7 @@ func (c Change) Cells() []string {
 	} else if c.Error != "" {
 		result += ", then failed: " + c.Error
 	}
-	return []string{c.At.Format(stamp), c.Who + " (" + c.Via + ")", c.Action + " " + c.Target, result}
+	return []string{words.Stamp(c.At), c.Who + " (" + c.Via + ")", c.Action + " " + c.Target, result}
 }
 
 // Record is [auditlog.Record].
@@ -58,11 +58,8 @@ func Receivers(ctx context.Context, s *store.Store, seqs []int64) (ids []string,
 	if len(seqs) == 0 {
 		return nil, nil
 	}
-	var args []engine.Value
-	for _, seq := range seqs[:min(len(seqs), maxIDs)] {
-		args = append(args, engine.Int(seq))
-	}
-	rows, err := query.Rows(ctx, s, statement, `SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?`+strings.Repeat(",?", len(args)-1)+`) ORDER BY 1`, args...)
+	args := query.Args(engine.Int, seqs[:min(len(seqs), maxIDs)]...)
+	rows, err := query.Rows(ctx, s, statement, `SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (`+query.Marks(len(args))+`) ORDER BY 1`, args...)
 	for _, row := range rows {
 		ids = append(ids, row.Text(0))
 	}
@@ -73,7 +70,7 @@ func changes(ctx context.Context, s *store.Store, q Query) (found []Change, err 
 	sql, args := `SELECT idx,entry FROM trace WHERE execution_id=?`, []engine.Value{engine.Text(auditlog.ID)}
 	if q.Execution != "" {
 		quoted, _ := json.Marshal(q.Execution) // a string always encodes
-		sql, args = sql+" AND "+contains("entry", "?"), append(args, engine.Text(string(quoted)))
+		sql, args = sql+" AND "+query.Instr(s.Traits().Dialect)+"(entry,?)>0", append(args, engine.Text(string(quoted)))
 		q.Limit = auditlog.MaxChanges // the text may be in another field
 	}
 	rows, err := query.Rows(ctx, s, statement, sql+` ORDER BY idx DESC LIMIT ?`, append(args, engine.Int(int64(q.Limit)))...)

@@ -73,10 +73,3 @@ func queryOptional(ctx context.Context, s *store.Store, table, sql string, args 
 	}
 	return query.Rows(ctx, s, statement, sql, args...) // it may have been created meanwhile
 }
-
-// contains is the condition, in every dialect, that a column has a text in it.
-func contains(column, part string) string {
-	return "replace(" + column + "," + part + ",'')<>" + column
-}
-
-const stamp = "2006-01-02 15:04:05 MST"

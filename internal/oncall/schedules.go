@@ -33,7 +33,7 @@ type Schedule struct {
 // Cells implements [Row].
 func (s Schedule) Cells() []string {
 	return []string{s.ExecutionID, s.DefinitionID, s.Timer, strings.TrimSpace(cmp.Or(s.Expr, "unreadable") + " " + s.Zone),
-		s.Next.Format(stamp) + " (" + words.Ago(s.Next) + ")"}
+		words.Stamp(s.Next) + " (" + words.Ago(s.Next) + ")"}
 }
 
 func schedules(ctx context.Context, s *store.Store, q Query) (found []Schedule, err error) {

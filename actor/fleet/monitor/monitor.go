@@ -20,6 +20,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/option"
 	"github.com/quorate/quorate/store"
 )
 
@@ -70,11 +71,7 @@ func New(f *fleet.Fleet, opts ...Option) (*Handler, error) {
 		return nil, &store.InvalidError{Field: "fleet", Reason: "is nil"}
 	}
 	h := &Handler{fleet: f, recent: recent{turn: make(chan struct{}, 1)}}
-	for _, opt := range opts {
-		if opt != nil {
-			opt(&h.options)
-		}
-	}
+	option.Apply(&h.options, opts)
 	if h.access == nil {
 		h.access = readOnLoopback
 	}

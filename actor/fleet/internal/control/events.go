@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -95,11 +96,7 @@ func (o Operator) ofPlaceholders(ctx context.Context, events []store.InboxEntry)
 
 // loadAll loads the execution of each event.
 func (o Operator) loadAll(ctx context.Context, events []store.InboxEntry) []*actor.Future[*store.Execution] {
-	loads := make([]*actor.Future[*store.Execution], len(events))
-	for i := range events {
-		loads[i] = o.Store.Load(ctx, events[i].ExecutionID)
-	}
-	return loads
+	return process.LoadAll(ctx, o.Store, events, func(e store.InboxEntry) string { return e.ExecutionID })
 }
 
 // discardForChild removes the start or the end of a child with a commit that keeps the parent from

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/store"
 )
 
@@ -165,11 +165,7 @@ func (s *survey) examine(ctx context.Context, some []*victim) error {
 		v.examined = v.whole
 	}
 	for some := range slices.Chunk(parents, 16) { // states may be large
-		var loads []*actor.Future[*store.Execution]
-		for _, v := range some {
-			loads = append(loads, s.Store.Load(ctx, v.id))
-		}
-		for i, load := range loads {
+		for i, load := range process.LoadAll(ctx, s.Store, some, func(v *victim) string { return v.id }) {
 			if x, err := load.Await(ctx); err == nil {
 				s.claim(x.Children.Keys()...)
 			} else if !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {

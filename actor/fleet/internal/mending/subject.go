@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -41,10 +41,7 @@ func (s *Subject) awaits(kind string) bool {
 }
 
 func (m Mender) read(ctx context.Context, list []store.Summary) ([]*Subject, error) {
-	loads := make([]*actor.Future[*store.Execution], len(list))
-	for i, it := range list {
-		loads[i] = m.Store.Load(ctx, it.ID)
-	}
+	loads := process.LoadAll(ctx, m.Store, list, func(it store.Summary) string { return it.ID })
 	subjects := make([]*Subject, len(list))
 	var journals errgroup.Group
 	journals.SetLimit(8)

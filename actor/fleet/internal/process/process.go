@@ -63,6 +63,15 @@ func (p *Process) LoadOf(ctx context.Context, definition, id string) (*store.Exe
 	return x, err
 }
 
+// LoadAll begins to load the execution of each item, so that the loads share requests.
+func LoadAll[T any](ctx context.Context, s *actor.Store, items []T, id func(T) string) []*actor.Future[*store.Execution] {
+	loads := make([]*actor.Future[*store.Execution], len(items))
+	for i, it := range items {
+		loads[i] = s.Load(ctx, id(it))
+	}
+	return loads
+}
+
 // Observer is the part of fleet.Observer that hears of events and leases.
 type Observer interface {
 	Begin(context.Context, Handling) context.Context

@@ -15,7 +15,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
@@ -151,10 +150,7 @@ func (r Reader) each(ctx context.Context, refs []lookup.Ref, visit func(*Executi
 
 // load sets what is stored of executions, and leaves out those that no event can begin.
 func (r Reader) load(ctx context.Context, some []*Execution) (kept []*Execution, _ error) {
-	loads := make([]*actor.Future[*store.Execution], len(some))
-	for i, q := range some {
-		loads[i] = r.Store.Load(ctx, q.Events[0].ID)
-	}
+	loads := process.LoadAll(ctx, r.Store, some, func(q *Execution) string { return q.Events[0].ID })
 	for i, q := range some {
 		switch x, err := loads[i].Await(ctx); {
 		case errors.Is(err, store.ErrInvalid), errors.Is(err, store.ErrInvalidData): // no handler could get it either

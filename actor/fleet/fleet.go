@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
 	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/option"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
@@ -184,11 +185,7 @@ func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, dat
 	s := sending{Send: send}
 	if len(opts) > 0 {
 		changed := s // options move it to the heap
-		for _, opt := range opts {
-			if opt != nil {
-				opt(&changed)
-			}
-		}
+		option.Apply(&changed, opts)
 		s = changed
 	}
 	err = f.process.Complete(ctx, &s.Send)

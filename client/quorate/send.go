@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/selection"
 	"github.com/quorate/quorate/store"
@@ -53,7 +54,7 @@ func sendToSelected(c *call) error {
 	if err != nil {
 		return err
 	}
-	targets, err := c.query().Receivers(c, c.Fleet, many)
+	targets, err := c.query().Targets(c, c.Fleet, fleet.ActionCancel, many) // those that have not ended
 	if err != nil {
 		return err
 	}

@@ -64,11 +64,6 @@ func OnEvents(do func(context.Context, ...int64) error) Change[int64] {
 	}
 }
 
-// Receivers returns up to limit of the executions that q selects and that have not ended.
-func (q Executions) Receivers(ctx context.Context, f *fleet.Fleet, limit int) (*Targets, error) {
-	return q.Targets(ctx, f, fleet.ActionCancel, limit)
-}
-
 // stillOpen leaves out the executions that have ended since they were listed, which at a low rate was long ago.
 // Their ids may belong to other runs by now, and an event might begin one. It also leaves out those that have
 // moved out of q, such as a run that has recovered, or has got its message from somebody else.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/hidden"
@@ -65,7 +66,7 @@ func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.M
 	} else if err == nil {
 		r.checkInput(o, name+"\x00"+id, input)
 	}
-	o.to = turn.Address{Definition: to.Definition, ID: id, Kind: to.Kind}
+	o.to = effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}
 	if o.State == runlog.Waiting || o.State == runlog.Cancelled && o.Event == "" { // see reopenLosers
 		o.input = input
 	}

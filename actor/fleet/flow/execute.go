@@ -115,10 +115,10 @@ var errExited error = mistake{errors.New("the step has ended its goroutine")}
 func execute(ctx *stepContext, within turn.Attempt) {
 	out := outcome{step: ctx.step, failure: attempt.Failure{Err: errExited}}
 	defer func() { ctx.end(out) }()
-	out.failure = turn.Call(ctx.step.policy, func() (err error) {
+	out.failure = fault.Classify(fault.Safely(func() (err error) {
 		out.value, out.asked, err = within(ctx, ctx.step.do)
 		return err
-	})
+	}), ctx.step.policy)
 	if err := out.failure.Err; err != nil && errors.Is(context.Cause(ctx), fleet.ErrTimeout) {
 		out.failure.Err = fmt.Errorf("%w: %w", fleet.ErrTimeout, err)
 	} else {

@@ -11,7 +11,8 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/internal/names"
 	"github.com/quorate/quorate/internal/runlog"
 )
@@ -69,7 +70,7 @@ type operation struct {
 	message string // of a receive
 	accepts func(json.RawMessage) error
 
-	to     turn.Address // of a child or call; of an answer, the kind
+	to     effects.Address // of a child or call; of an answer, the kind
 	input  json.RawMessage
 	digest string // of this replay's input
 
@@ -124,16 +125,16 @@ func (m *machine) start(r *Run) *Run {
 
 //go:noinline
 func (r *Run) call() {
-	fault := errors.New("the workflow has ended its goroutine")
+	broken := errors.New("the workflow has ended its goroutine")
 	defer func() {
 		if !r.unwinding {
-			r.fault = fleet.Permanent(fault)
+			r.fault = fleet.Permanent(broken)
 		}
 		r.executing.Store(false)
 		close(r.paused)
 	}()
 	r.executing.Store(true)
-	fault = turn.Call(attempt.Policy{}, func() (err error) {
+	broken = fault.Safely(func() (err error) {
 		r.result, err = r.m.workflow.run(r, r.m.log.entries[0])
 		if c, ok := errors.AsType[continuation](err); ok {
 			r.next = c.input
@@ -147,7 +148,7 @@ func (r *Run) call() {
 		r.checkMarkers()
 		r.checkEnd()
 		return nil
-	}).Err
+	})
 }
 
 // proceed lets the waiting function go on until it pauses again.

@@ -38,7 +38,7 @@ func (r *request) receivers(d *deed) (*target, error) {
 		if err != nil {
 			return nil, err
 		}
-		targets, err := q.Receivers(r.Context(), f, mostAtOnce)
+		targets, err := q.Targets(r.Context(), f, fleet.ActionCancel, mostAtOnce) // those that have not ended
 		if err != nil {
 			return nil, err
 		}

@@ -9,9 +9,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
-	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/runlog"
@@ -90,11 +88,11 @@ type Turn interface {
 	// CheckID returns why an id cannot be called or spawned.
 	CheckID(id string) error
 	// Call sends a call, whose id follows from key. LookUp reads how calls stand: see [replies.Find].
-	Call(key string, to Address, input json.RawMessage) (id string)
+	Call(key string, to effects.Address, input json.RawMessage) (id string)
 	LookUp(calls []*runlog.Entry, audit bool) ([]replies.Result, error)
 
 	// Spawn starts a child. If it has no id, that follows from key. The errors are those of [effects.Step.SpawnAs].
-	Spawn(key string, to Address, input json.RawMessage) (id string, err error)
+	Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error)
 	CancelChild(id string)
 	CancelChildren()
 	// EndedChildren returns the end that the event reports, and any whose events were discarded.
@@ -134,9 +132,6 @@ type Turn interface {
 	// Retrying tells operators of a step's failed attempt that is not its last.
 	Retrying(attempt int, err error)
 }
-
-// Address is where a method sends to.
-type Address = effects.Address
 
 // Attempt calls a step's function within its middleware, on any goroutine. It returns the result, and what that has asked for
 // through its context, or nil.
@@ -190,9 +185,4 @@ type Settings struct {
 // Option returns a fleet.Option that changes the settings.
 func Option[F ~func(O), O hidden.Holder[Settings]](change func(*Settings)) F {
 	return func(o O) { change(hidden.Of[Settings](o)) }
-}
-
-// Call calls a function of the application, and classifies its error or panic. Err is nil without one.
-func Call(p attempt.Policy, do func() error) attempt.Failure {
-	return fault.Classify(fault.Safely(do), p)
 }

@@ -21,3 +21,7 @@ func Worker(token string) (name, identity string) {
 	_, name, _ = strings.Cut(token, "~")
 	return name, identity
 }
+
+// TokenPrefix begins the tokens of package coordination since store schema 4. During a rolling
+// upgrade it tells the processes of earlier releases apart, whose tokens have none.
+const TokenPrefix = "v2."

@@ -2,10 +2,34 @@ package handlers
 
 import (
 	"slices"
+	"time"
 
+	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
+
+// TakesDirectly reports whether a call may be handled before it is stored. A slow handler would gain
+// little, and hold up the sends behind its call.
+func (d *Definition) TakesDirectly(kind string) bool {
+	if !d.HasDirect {
+		return false
+	}
+	h := d.handler(kind)
+	return h != nil && h.Direct.Load() && time.Duration(h.took.Load()) < maxWait
+}
+
+// store commits what the fold has made.
+func (t *Executor) store() (store.Committed, error) {
+	call := t.Scheduled.Direct
+	if call == nil {
+		return t.CommitHandled(&t.Next)
+	}
+	c := t.Next
+	c.Takes, c.Replies = nil, nil // the call has no row, and only this process can ask for its reply
+	hidden.Of(&c).GoAhead(call.Known, call.Entry.Event.CreatedTime)
+	return call.Send.Commit(t.Ctx, t.State, &c)
+}
 
 // Removing an event is not fenced as a commit is: no version or token tells who has done it. So it takes the place of a
 // commit only where that would store nothing but the job's success, and the reply, which depends on the event's row.

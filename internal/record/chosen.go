@@ -12,15 +12,12 @@ import (
 // child has a mark: the id of the event that starts it. The parent keeps it as the child's Key, and it goes with the
 // start, the end and the request to cancel.
 
-// parentMark is in the child's History, and in the Meta of its end.
-const parentMark = "quorate_parent_mark"
-
-// ParentMarkKey is for SQL.
-const ParentMarkKey = parentMark
+// ParentMarkKey is in the child's History, and in the Meta of its end. It is exported for SQL.
+const ParentMarkKey = "quorate_parent_mark"
 
 // ChosenBy returns the parent of an execution if that has chosen its id, or else "".
 func ChosenBy(x *store.Execution) string {
-	if x.ParentID == "" || !x.History.Has(parentMark) {
+	if x.ParentID == "" || !x.History.Has(ParentMarkKey) {
 		return ""
 	}
 	return x.ParentID
@@ -39,18 +36,20 @@ func ClaimsID(x *store.Execution, e *store.InboxEntry) bool {
 }
 
 // HasMark reports whether an execution is the child with that mark.
-func HasMark(x *store.Execution, mark string) bool { return get[string](x.History, parentMark) == mark }
+func HasMark(x *store.Execution, mark string) bool {
+	return get[string](x.History, ParentMarkKey) == mark
+}
 
 // AddressEnd notes on the end of a child its mark, if it has one.
 func AddressEnd(end *store.Event, p Parent) {
 	if p.Mark != "" {
-		_ = end.Meta.Set(parentMark, p.Mark)
+		_ = end.Meta.Set(ParentMarkKey, p.Mark)
 	}
 }
 
 // IsEndOf reports false if an event is the end of an earlier child with the same id.
 func IsEndOf(child *store.Child, end *store.Event) bool {
-	mark := get[string](end.Meta, parentMark)
+	mark := get[string](end.Meta, ParentMarkKey)
 	return mark == "" || mark == child.Key
 }
 
@@ -72,7 +71,7 @@ func IsSigned(cancel *store.Event) bool { return cancel.Meta.Has(parentMeta) }
 // Overtakes reports whether an event starts another job than the child at a chosen id for which x was stored.
 func Overtakes(x *store.Execution, e *store.InboxEntry) bool {
 	runs := x.Status == store.StatusRunning || x.Status == store.StatusSuspended && e.Replayed // a suspension holds no replay
-	if x.ParentID == "" || !runs || e.Event.Kind != StartKind || !x.History.Has(parentMark) {
+	if x.ParentID == "" || !runs || e.Event.Kind != StartKind || !x.History.Has(ParentMarkKey) {
 		return false
 	}
 	p, _ := ParentIn(&e.Event)
@@ -84,7 +83,7 @@ func WithoutParent(x *store.Execution) *store.Execution {
 	x = x.Clone()
 	x.ParentID, x.ChildID = "", ""
 	x.History.Delete(parentDefinition)
-	x.History.Delete(parentMark)
+	x.History.Delete(ParentMarkKey)
 	return x
 }
 

@@ -45,13 +45,13 @@ func Adopt(x *store.Execution, e *store.InboxEntry) {
 func SetParent(x *store.Execution, p Parent) {
 	x.ParentID, x.ChildID = p.ID, x.ID
 	if _ = x.History.Set(parentDefinition, p.Definition); p.Mark != "" {
-		_ = x.History.Set(parentMark, p.Mark)
+		_ = x.History.Set(ParentMarkKey, p.Mark)
 	}
 }
 
 // ParentOf returns the parent of an execution, if it has one in a fleet.
 func ParentOf(x *store.Execution) (Parent, bool) {
-	p := Parent{Definition: get[string](x.History, parentDefinition), ID: x.ParentID, Mark: get[string](x.History, parentMark)}
+	p := Parent{Definition: get[string](x.History, parentDefinition), ID: x.ParentID, Mark: get[string](x.History, ParentMarkKey)}
 	return p, p.Definition != "" && p.ID != ""
 }
 

@@ -71,13 +71,7 @@ func (a *Append) Envelopes() []Envelope {
 	return out
 }
 
-func (a *Append) ids() []engine.Value {
-	out := make([]engine.Value, len(a.records))
-	for i := range a.records {
-		out[i] = engine.Text(a.records[i].entry.ID)
-	}
-	return out
-}
+func (r record) id() engine.Value { return engine.Text(r.entry.ID) }
 
 // Append adds entries to the end of a log, in order and all or none, and returns them as
 // they are there. It is one request and never conflicts. All entries get the same time.

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/heldup"
 	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -170,10 +171,7 @@ func (a *applying) batch(groups []*group) []engine.Statement {
 	now, zone := a.s.now()
 	for _, g := range groups {
 		token := ids.Random()
-		eventIDs := make([]engine.Value, len(g.events))
-		for i, e := range g.events {
-			eventIDs[i] = engine.Text(e.entry.ID)
-		}
+		eventIDs := query.Args(logged.id, g.events...)
 		over := ""
 		if h := a.holds[g.ref]; h != nil {
 			over = h.over
@@ -296,7 +294,7 @@ func (a *applying) judge(groups []*group) (again []int) {
 	for _, g := range groups {
 		stmts = append(stmts, engine.Statement{SQL: sqlRow, Args: args(g.ref)})
 		for _, at := range g.members {
-			stmts = append(stmts, byID(g.ref, a.all[at].ids())...)
+			stmts = append(stmts, byID(g.ref, query.Args(record.id, a.all[at].records...))...)
 		}
 	}
 	results, err := a.s.query(a.ctx, engine.Linearizable, stmts...)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/replicated"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
@@ -74,11 +75,7 @@ func (t *Tx) commit(locked bool) *commit {
 		c.add(sqlIfMoved, engine.Int(t.base.revision), engine.Int(end))
 		for part := range slices.Chunk(t.log, maxList) {
 			a := args(t.ref)
-			eventIDs := make([]engine.Value, len(part))
-			for i := range part {
-				eventIDs[i] = engine.Text(part[i].entry.ID)
-			}
-			cond := oneOf(&a, eventIDs)
+			cond := oneOf(&a, query.Args(record.id, part...))
 			c.stmts = append(c.stmts, engine.Statement{SQL: sqlIfThere + cond + ")", Args: a})
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -82,11 +83,7 @@ func byID(ref Ref, eventIDs []engine.Value) []engine.Statement {
 }
 
 func bySeq(ref Ref, seqs []int64) []engine.Statement {
-	values := make([]engine.Value, len(seqs))
-	for i, seq := range seqs {
-		values[i] = engine.Int(seq)
-	}
-	return byList(ref, "seq", values)
+	return byList(ref, "seq", query.Args(engine.Int, seqs...))
 }
 
 func byList(ref Ref, column string, values []engine.Value) (stmts []engine.Statement) {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -129,10 +130,4 @@ func param(args *[]engine.Value, v engine.Value) string {
 	return "?" + strconv.Itoa(len(*args))
 }
 
-func texts(values []string) []engine.Value {
-	out := make([]engine.Value, len(values))
-	for i, v := range values {
-		out[i] = engine.Text(v)
-	}
-	return out
-}
+func texts(values []string) []engine.Value { return query.Args(engine.Text, values...) }

@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -27,9 +28,9 @@ func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) er
 	for {
 		x, err := f.process.LoadOf(ctx, definition, id)
 		if err == nil && (x == nil || x.Status.Finished() && record.IsReusable(x)) {
-			x = nil
-			if !time.Now().Before(search) { // rarely, since that goes through the backlog
-				x, err = f.unlessStarting(ctx, definition, id)
+			before := cmp.Or(x, record.New(definition, id))
+			if x = nil; !time.Now().Before(search) { // rarely, since that goes through the backlog
+				x, err = f.unlessStarting(ctx, before)
 				search = time.Now().Add(min(time.Since(began), time.Minute))
 			}
 		}
@@ -68,14 +69,15 @@ func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) er
 	}
 }
 
-// unlessStarting returns the latest run of an id, or nil while an event waits that begins a new one.
-func (f *Fleet) unlessStarting(ctx context.Context, definition, id string) (*store.Execution, error) {
+// unlessStarting returns the latest run of an id, or nil while an event waits that begins a new one. before is its last as it was read.
+func (f *Fleet) unlessStarting(ctx context.Context, before *store.Execution) (*store.Execution, error) {
+	definition, id := before.DefinitionID, before.ID
 	var parked *store.InboxEntry
 	start, err := f.process.EventsOf(definition, id).Find(ctx, func(e *store.InboxEntry) bool {
 		if e.Event.Kind == Start && e.Parked {
 			parked = e
 		}
-		return e.Event.Kind == Start && !e.Parked
+		return e.Event.Kind == Start && !e.Parked && !record.IsWithdrawn(before, e)
 	})
 	if start != nil || err != nil {
 		return nil, err

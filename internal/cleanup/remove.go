@@ -76,7 +76,7 @@ func Uncreate(ctx context.Context, db DB, v Victim) (bool, error) {
 type extent uint8
 
 const (
-	purging  extent = iota // its parked events and its replies stay
+	purging  extent = iota // its replies stay, and its parked events but for timers
 	deleting               // they go too
 )
 
@@ -103,7 +103,7 @@ var (
 	// the planner from finding the rows by that condition.
 	deleteEvents = [...]dialects{
 		deleting: deleteGoneIf("quorate_inbox", "seq", `(execution_id IN (SELECT w.id FROM w)) IS TRUE`),
-		purging:  deleteGoneIf("quorate_inbox", "seq", `(execution_id IN (SELECT w.id FROM w) AND parked=0) IS TRUE`),
+		purging:  deleteGoneIf("quorate_inbox", "seq", `(execution_id IN (SELECT w.id FROM w) AND (parked=0 OR name<>'')) IS TRUE`),
 	}
 	deleteSpawns = deleteGoneIf("spawns", "seq", `(parent_id IN (SELECT w.id FROM w)) IS TRUE`)
 )

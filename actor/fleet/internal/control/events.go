@@ -17,49 +17,74 @@ import (
 
 // Replay lets parked events be handled again.
 func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
-	return o.inParts(ctx, seqs, func(part []int64, waiting, parked []store.InboxEntry) error {
+	return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) error {
 		if err := o.tellOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
 		}
-		if err := o.dropWithdrawn(ctx, parked); err != nil {
+		kept, err := o.dropObsolete(ctx, parked) // one that was parked since has had its attempt, and is not replayed unseen
+		if err != nil {
 			return err
 		}
-		return untilKnown(ctx, func() error { return o.Store.Sync().Replay(ctx, part...) })
+		return untilKnown(ctx, func() error { return o.Store.Sync().Replay(ctx, kept...) })
 	})
 }
 
-// dropWithdrawn removes the parked events that were cancelled with their executions, while their numbers
-// still tell. Earlier releases have not named them.
-func (o Operator) dropWithdrawn(ctx context.Context, parked []store.InboxEntry) error {
+// dropObsolete removes the parked events of runs that are over, while their numbers and names still tell. It returns the others.
+func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry) (kept []int64, _ error) {
 	var gone []*store.InboxEntry
 	var answers []store.Reply
 	for i, load := range o.loadAll(ctx, parked) {
-		switch x, err := load.Await(ctx); {
-		case errors.Is(err, store.ErrNotFound), errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
-		case err != nil:
-			return err
-		case x.DefinitionID == parked[i].DefinitionID && record.IsReusable(x) && isObsolete(x, &parked[i]):
-			if gone = append(gone, &parked[i]); record.IsCall(&parked[i].Event) {
-				answers = append(answers, replies.CallDiscarded.To(&parked[i].Event))
-			}
+		e, obsolete := &parked[i], false
+		x, err := load.Await(ctx)
+		switch {
+		case errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
+			err = nil
+		case errors.Is(err, store.ErrNotFound):
+			obsolete, err = o.isObsolete(ctx, record.New(e.DefinitionID, e.ExecutionID), e)
+		case err == nil && x.DefinitionID == e.DefinitionID && record.IsReusable(x):
+			obsolete, err = o.isObsolete(ctx, x, e)
+		}
+		if err != nil {
+			return nil, err
+		} else if !obsolete {
+			kept = append(kept, e.Seq)
+		} else if gone = append(gone, e); record.IsCall(&e.Event) {
+			answers = append(answers, replies.CallDiscarded.To(&e.Event))
 		}
 	}
 	if len(gone) == 0 {
-		return nil
+		return kept, nil
 	}
 	o.Log.Warn("fleet: parked events are dropped instead of replayed, since they were cancelled or their runs have ended", "count", len(gone), "definition", gone[0].DefinitionID, "execution", gone[0].ExecutionID)
-	return o.Drop(ctx, gone, answers)
+	return kept, o.Drop(ctx, gone, answers)
 }
 
-// isObsolete reports whether a parked event belongs to a run that is over. A replay takes a timer's name, so
-// that it would count as an event that begins the next run.
-func isObsolete(x *store.Execution, e *store.InboxEntry) bool {
-	return record.IsWithdrawn(x, e) && !record.StartsChild(e) || x.Status.Finished() && e.Name != "" && !record.IsTick(&e.Event)
+// isObsolete reports whether a parked event belongs to a run that is over. A replay takes a timer's name, so that it would
+// begin the next run, and gives a request to cancel a higher number, so that it would end that run.
+func (o Operator) isObsolete(ctx context.Context, x *store.Execution, e *store.InboxEntry) (bool, error) {
+	switch over := x.Version == 0 || x.Status.Finished(); {
+	case over && e.Event.Kind == record.CancelKind:
+		return o.CancelsNothing(ctx, x, e)
+	case over && e.Name != "" && !record.IsTick(&e.Event) && (x.Version > 0 || record.IsOwn(e)):
+		return true, nil
+	}
+	return record.IsWithdrawn(x, e) && !record.StartsChild(e), nil // earlier releases have not named such events
+}
+
+// CancelsNothing reports whether a parked request to cancel covers no event that waits for the next run of x.
+func (o Operator) CancelsNothing(ctx context.Context, x *store.Execution, cancel *store.InboxEntry) (bool, error) {
+	if cancel.Seq <= record.WithdrawnUpTo.Of(x) {
+		return true, nil
+	}
+	covered, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
+		return (e.Seq < cancel.Seq || e.Replayed) && !record.IsOwn(e) && !record.IsWithdrawn(x, e)
+	})
+	return covered == nil && err == nil, err
 }
 
 // Discard removes events.
 func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
-	return o.inParts(ctx, seqs, func(_ []int64, waiting, parked []store.InboxEntry) error {
+	return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) error {
 		var all []*store.InboxEntry
 		var answers []store.Reply
 		for _, e := range slices.Concat(waiting, parked) {
@@ -205,7 +230,7 @@ func (o Operator) tellOwners(ctx context.Context, events []store.InboxEntry, dat
 }
 
 // inParts reads events and hands them to do, some at a time, so that none of its transactions is long.
-func (o Operator) inParts(ctx context.Context, seqs []int64, do func(part []int64, waiting, parked []store.InboxEntry) error) error {
+func (o Operator) inParts(ctx context.Context, seqs []int64, do func(waiting, parked []store.InboxEntry) error) error {
 	n := 0
 	for part := range slices.Chunk(seqs, 500) {
 		waiting, err := o.Entries(ctx, part, false)
@@ -214,7 +239,7 @@ func (o Operator) inParts(ctx context.Context, seqs []int64, do func(part []int6
 			parked, err = o.Entries(ctx, part, true) // second, so that one which is parked meanwhile is not missed
 		}
 		if err == nil {
-			err = do(part, waiting, parked)
+			err = do(waiting, parked)
 		}
 		if err != nil && n > 0 {
 			return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)

@@ -77,7 +77,7 @@ func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *que
 	s.Ended()
 	s.Commit.Sends = append(s.Commit.Sends, replies.LoseCall(&q.First.Event)...)
 	others := slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return seq == q.First.Seq })
-	s.Check(o.inParts(ctx, others, func(_ []int64, waiting, parked []store.InboxEntry) error {
+	s.Check(o.inParts(ctx, others, func(waiting, parked []store.InboxEntry) error {
 		for _, e := range slices.Concat(waiting, parked) {
 			s.Commit.Sends = append(s.Commit.Sends, o.wordOfDeletion(ctx, x, &e)...)
 		}

@@ -115,7 +115,7 @@ func (t *Executor) halt(e *store.InboxEntry, why error) error {
 	}
 	s := effects.New(t.Ctx, t.Store.Sync(), x)
 	if !record.HasStarted(x) { // Resume may begin the run without a first step
-		if err := t.stopOldTimers(s); err != nil {
+		if err := t.leaveEarlierRun(s); err != nil {
 			return err
 		}
 	}

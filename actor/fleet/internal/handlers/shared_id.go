@@ -1,6 +1,8 @@
 package handlers
 
 import (
+	"cmp"
+
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
@@ -38,6 +40,27 @@ func (t *Executor) cancelWaitingChild(cancel *store.InboxEntry) error {
 	if start == nil || awaitsOnFailure(start) {
 		return err
 	}
+	return t.declineWaiting(start)
+}
+
+// declineParkedChildren tells the parents of the parked children that were cancelled with all jobs of their id.
+func (t *Executor) declineParkedChildren() error {
+	x := t.State
+	if !record.WithdrawnUpTo.In(x) {
+		return nil
+	}
+	var failed error
+	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+		if e.Parked && record.ClaimsID(x, e) && record.IsWithdrawn(x, e) {
+			failed = t.declineWaiting(e)
+		}
+		return failed != nil
+	})
+	return cmp.Or(failed, fault.Unreachable(err))
+}
+
+// declineWaiting tells a parent that its child is cancelled, and then removes the start.
+func (t *Executor) declineWaiting(start *store.InboxEntry) error {
 	s := t.StepFor(start)
 	if s.Decline(start, record.Cancelled); s.Err != nil {
 		return s.Err

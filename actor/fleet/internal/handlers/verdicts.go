@@ -65,7 +65,7 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 	if s.First = first; first {
 		x.Priority = t.Def.Priority
 		record.Begin(x)
-		if err := t.stopOldTimers(s); err != nil {
+		if err := t.leaveEarlierRun(s); err != nil {
 			return err
 		}
 	}
@@ -150,17 +150,26 @@ func (t *Executor) startCall(name string, h *Handler, s *effects.Step, e *store.
 	return c
 }
 
-// stopOldTimers keeps the timers of an earlier run from firing in the one that a step begins.
-func (t *Executor) stopOldTimers(s *effects.Step) error {
+// leaveEarlierRun keeps the timers of an earlier run, and its parked requests to cancel, from acting on the one that a step begins.
+func (t *Executor) leaveEarlierRun(s *effects.Step) error {
 	if !t.Def.Reuse || t.Def.Job || t.State.Version == 0 {
 		return nil
 	}
+	var cancels []*store.InboxEntry
 	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		if e.Name != "" && !e.Parked {
+		if e.Name != "" {
 			s.Stop(e.Name)
+		} else if e.Parked && e.Event.Kind == record.CancelKind {
+			cancels = append(cancels, e)
 		}
 		return false
 	})
+	for i, moot := 0, false; i < len(cancels) && err == nil; i++ {
+		if moot, err = t.Control.CancelsNothing(t.Ctx, t.State, cancels[i]); moot {
+			t.Drops.Add(t.Log, cancels[i], true)
+			err = t.dropWaiting(cancels[i:i+1], nil)
+		}
+	}
 	return fault.Unreachable(err)
 }
 
@@ -190,6 +199,8 @@ func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
 func (t *Executor) completeEnd(e *store.InboxEntry) error {
 	if err := t.answerDelayedCalls(); err != nil {
 		return fault.Unreachable(err)
+	} else if err := t.declineParkedChildren(); err != nil {
+		return err
 	}
 	s := t.StepFor(e)
 	if record.WakeIn(e).Outside {

@@ -41,11 +41,14 @@ func parkedAt(ctx context.Context, s *store.Store, parent, id string, generation
 		x = record.New("", id)
 	case err != nil:
 		return ""
-	case record.PhaseOf(x) != record.Halted && record.PhaseOf(x) != record.Queued:
+	case record.PhaseOf(x) == record.Running, record.PhaseOf(x) == record.Suspended:
 		return parkedBelow(ctx, s, x, generations-1)
 	}
 	e, _ := Events{Store: s, ID: id}.FindLasting(ctx, func(e *store.InboxEntry) bool {
 		p, _ := record.ParentIn(&e.Event) // at a chosen id it may be another's child
+		if x.Status.Finished() {
+			return e.Parked && p.ID == parent && record.ClaimsID(x, e) && !record.IsWithdrawn(x, e)
+		}
 		return e.Parked && (record.IsHaltedBy(x, e) || p.ID == parent && !record.HasStarted(x))
 	})
 	if e == nil {

@@ -75,6 +75,17 @@ var cases = map[string]script{
 		{verb: cancel, id: "a"},
 		{verb: mend},
 	}},
+	"retention removes a parked timer": {rules{shape: debounce, retention: true}, []step{
+		{verb: send, id: "a", n: 1, do: fatal},
+		{verb: wait},
+		{verb: cancel, id: "a"},
+		{verb: wait},
+	}},
+	"each parent hears that its parked child was cancelled with the id": {rules{shape: workflow, child: job, chosen: true}, []step{
+		{verb: send, id: "a", n: 1, do: spawn, then: fatal, common: true},
+		{verb: send, id: "b", n: 2, do: spawn, then: fatal, common: true},
+		{verb: cancel, id: "c0"},
+	}},
 	"a child that is done stays so though its start is parked": {rules{shape: workflow, child: job}, []step{
 		{verb: send, id: "a", n: 1, do: spawn, then: fatal},
 		{verb: send, id: "c1", n: 2},

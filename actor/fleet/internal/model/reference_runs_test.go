@@ -135,7 +135,12 @@ func (w *world) waitsForParkedChild(x *execution) bool {
 	}
 	id, _, _ := strings.Cut(x.children, "/")
 	child := w.of(id)
-	return !child.begun && !child.finished() && slices.ContainsFunc(child.events, func(e event) bool { return e.place == parked && child.startsChild(e) })
+	return slices.ContainsFunc(child.events, func(e event) bool {
+		if child.finished() {
+			return e.place == parked && w.claims(child, e) && !e.withdrawn
+		}
+		return e.place == parked && !child.begun && child.startsChild(e)
+	})
 }
 
 // question decides about a call of the run's question, which is not kept for later.

@@ -55,6 +55,11 @@ func (w *world) moves(x *execution) (moves []move) {
 			moves = append(moves, move{func(_ *world, x *execution) { x.join(&x.events[i]); x.events[i].turn = 0 }, true})
 		}
 	}
+	for i, e := range x.events { // nor need a parent wait for the replay of a child that was cancelled with the id
+		if x.finished() && e.place == parked && e.withdrawn && w.claims(x, e) {
+			moves = append(moves, move{func(w *world, x *execution) { w.claim(x, &x.events[i]) }, e.accepted > x.abortedUpTo})
+		}
+	}
 	if w.hasExpired(x) && !slices.ContainsFunc(x.events, func(e event) bool {
 		return e.place == ready || e.place == backoff || e.place == later && e.kind == sent && r.reuse
 	}) {
@@ -142,7 +147,7 @@ func (w *world) expire(x *execution) {
 	for _, e := range x.events {
 		x.answer(e.n, "no reply")
 	}
-	x.events = slices.DeleteFunc(x.events, func(e event) bool { return e.place != parked })
+	x.events = slices.DeleteFunc(x.events, func(e event) bool { return e.place != parked || e.kind == timer && !e.replayed })
 }
 
 // unstore removes an execution with what goes with it.
@@ -386,6 +391,7 @@ func (w *world) abort(x *execution, outcome string, upTo int) {
 	w.cancelChildren(x)
 	w.findParent(x)
 	w.end(x, cancelled, outcome)
+	x.abortedUpTo = upTo
 }
 
 func (w *world) cover(x *execution, upTo int) {

@@ -70,6 +70,7 @@ type run struct {
 	spawned                string // the ids of all its children
 	awaits                 deed   // what a workflow does after its step, once it has come to that
 	cancelledIn            int    // the step, if a workflow was cancelled and waits for its child
+	abortedUpTo            int    // the last step that its Cancel or Terminate covers
 }
 
 const (

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/harness"
+	"github.com/quorate/quorate/actor/fleet/internal/stream"
 	"github.com/quorate/quorate/internal/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -184,6 +185,29 @@ func TestWorkerThatLostItsLeaseCannotMixIn(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A process whose clock is ahead takes a lease that its holder still counts on.
+func TestWriterThatWasFollowedStopsDespiteItsLease(t *testing.T) {
+	t.Parallel()
+	everywhere(t, func(t *testing.T, eng engine.Engine) {
+		f, ctx := open(t, eng), t.Context()
+		send(t, fleet.Job(f, "job", func(context.Context, none) (none, error) { return none{}, nil }), "x", none{})
+		waiting, err := f.Store().Sync().Inbox(ctx, store.InboxQuery{})
+		harness.Must(t, err)
+		var hub stream.Hub
+		first, second := &stream.Writer{Store: f.Store(), Hub: &hub, Event: waiting[0]}, &stream.Writer{Store: f.Store(), Hub: &hub, Event: waiting[0]}
+		try := func(w *stream.Writer) error {
+			return w.Try(ctx, &stream.Append{Entry: "{}", Entitled: func() bool { return true }})
+		}
+		harness.Must(t, errors.Join(try(first), try(second)))
+		for range 2 {
+			if err := try(first); !errors.Is(err, stream.ErrSuperseded) {
+				t.Errorf("the first writer got %v", err)
+			}
+		}
+		harness.Must(t, try(second))
+	})
 }
 
 // If that commit won, the stream would end in the middle of the successor's attempt, which readers take for the one that counts.

@@ -3,6 +3,7 @@ package stream
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/hidden"
@@ -25,6 +26,9 @@ type Writer struct {
 
 	end    *end // nil if it has to be read
 	marked bool
+	// stored is the place behind the last row that it knows to be its own, and unsure are the tokens of those that it has sent since.
+	stored int64
+	unsure []string
 }
 
 // ExpectEmpty spares the read before the first row. If the stream has rows after all, that row is refused and sent again.
@@ -67,11 +71,13 @@ func (w *Writer) Try(ctx context.Context, a *Append) error {
 		if w.end == nil {
 			end, token, err := readEnd(ctx, w.Store.Sync(), &w.Event, a.sent.Place)
 			if a.Uncertain() && token == a.sent.Token {
-				w.Hub.deliver(w.Event.ExecutionID, a.sent)
+				w.confirm(a.sent)
 				return nil
 			}
 			if err != nil {
 				return err
+			} else if w.stored > 0 && end.place > w.stored && !slices.Contains(w.unsure, end.behind) {
+				return ErrSuperseded // whatever its lease says: a process whose clock is ahead takes that too early
 			}
 			if w.end = &end; end.behind != a.sent.Behind { // so that row will never be written
 				a.sent = plan.StreamRow{}
@@ -100,11 +106,20 @@ func (w *Writer) send(ctx context.Context, a *Append) (bool, error) {
 	switch err = hidden.Of(w.Store).Write(ctx, "emit", write); {
 	case err == nil && written():
 		w.end, w.marked = &end{row.Next, row.Token}, true
-		w.Hub.deliver(w.Event.ExecutionID, row)
+		w.confirm(row)
 		return true, nil
 	case err == nil, engine.OutcomeOf(err) != engine.NotApplied: // an earlier copy of the request may have written it
+		if !a.Uncertain() {
+			w.unsure = append(w.unsure, row.Token)
+		}
 		a.sent = row
 	}
 	w.end = nil
 	return false, err
+}
+
+// confirm notes that a row of its own is stored, and gives it to the followers in this process.
+func (w *Writer) confirm(row plan.StreamRow) {
+	w.stored, w.unsure = row.Next, nil
+	w.Hub.deliver(w.Event.ExecutionID, row)
 }

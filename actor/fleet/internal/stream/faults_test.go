@@ -119,6 +119,30 @@ func TestFollowerWaitsThroughAnOutage(t *testing.T) {
 	})
 }
 
+func TestOutageWhileAskingForTheEndDoesNotDelayIt(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		wire := &harness.Wire{Engine: eng}
+		f, other := open(t, eng), open(t, wire)
+		job := fleet.Job(f, "job", func(ctx context.Context, _ none) (none, error) { return none{}, fleet.Emit(ctx, "a") })
+		run(t, f)
+		var failed atomic.Bool
+		wire.OnRead(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
+			if harness.Has(stmts, "find event") && !failed.Swap(true) {
+				time.Sleep(10 * time.Second)
+				return nil, harness.ErrNotTaken
+			}
+			return send()
+		})
+		began := time.Now()
+		send(t, job, "x", none{})
+		r := follow(t, other, "x", "")
+		<-r.done
+		if wantData(t, r.all(t), "a"); !failed.Load() || time.Since(began) > 20*time.Second {
+			t.Errorf("the stream ended after %v; the read failed: %t", time.Since(began), failed.Load())
+		}
+	})
+}
+
 // A worker stalls with a row on its way, and loses its lease. The row arrives before the first one of its successor, or after it.
 func TestWorkerThatLostItsLeaseCannotMixIn(t *testing.T) {
 	for name, want := range map[string][]string{

@@ -86,8 +86,12 @@ func (f Follower) follow(ctx context.Context, id, after string, yield func(row) 
 				return err
 			} else if isOver {
 				over = p.finished
-			} else { // asking may go through a backlog
-				w.notOver, w.recheck = p.finished, time.Now().Add(max(min(time.Since(w.since), 5*time.Second), 20*time.Since(w.due), minPause))
+			} else {
+				pause := max(min(time.Since(w.since), 5*time.Second), minPause)
+				if err == nil { // asking may go through a backlog, but how long an outage took says nothing about that
+					pause = max(pause, min(20*time.Since(w.due), time.Minute))
+				}
+				w.notOver, w.recheck = p.finished, time.Now().Add(pause)
 			}
 		}
 	}

@@ -87,7 +87,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 		if err != nil || !w.Jumps {
 			return eng, err
 		}
-		return jumping{clock.Engine{Engine: eng, Own: trouble.Clock{Every: w.Lease, Seed: w.Seed}}, w}, nil
+		return jumping{clock.Engine{Engine: eng, Own: trouble.Clock{Every: w.Lease, Seed: w.Seed, Until: w.Until}}, w}, nil
 	}
 	for {
 		w.f, err = fleet.Open(ctx, source, fleet.WithLease(w.Lease), fleet.WithStore(actor.WithStore(store.WithTimeLimit(w.Limit))))

@@ -13,12 +13,14 @@ import (
 type Clock struct {
 	Every time.Duration
 	Seed  uint64
+	// Until, if it is not zero, is when it becomes right for good.
+	Until time.Time
 }
 
 // TimeOfDay returns what the process takes for the present.
 func (c Clock) TimeOfDay() time.Time {
 	now := time.Now()
-	if c.Every == 0 {
+	if c.Every == 0 || !c.Until.IsZero() && now.After(c.Until) {
 		return now
 	}
 	rng := rand.New(rand.NewPCG(c.Seed, uint64(now.UnixNano()/int64(c.Every))))

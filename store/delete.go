@@ -70,9 +70,10 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 // share is the part of the time that it may keep the database busy, 0.1 if it is 0, and 1 at
 // most. Each call goes through the due events of the definitions concerned, so beside a large
 // backlog give it a large Limit. FinishedBefore is required. An execution stays if nothing says when it finished.
-// Parked events but for timers stay in the inbox, since nobody has decided about them yet, and the keys of
+// Parked events other than timers stay in the inbox, since nobody has decided about them yet, and the keys of
 // [Store.PrepareSendOnce] last, since their senders may still repeat; so do replies, until they
-// expire. An execution that a fleet may start again stays while an event waits for it.
+// expire. An execution that a fleet may start again stays while an event waits for it, and so does
+// one with a parked request to cancel.
 //
 // If the database refuses to remove an execution, the others go all the same. The error names
 // it, and the number is still right. Other errors are as for [Store.Delete].

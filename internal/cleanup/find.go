@@ -134,6 +134,7 @@ const (
 	isThere      = `(SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1`
 	isReusable   = `(CAST(e.data AS TEXT) LIKE '%"` + inboxrow.Reusable + `"%' OR ` + hasWithdrawn + `)`
 	hasWithdrawn = `CAST(e.data AS TEXT) LIKE '%"` + inboxrow.Withdrawn + `"%'`
+	isCancel     = `CAST(quorate_inbox.event AS TEXT) LIKE '%"kind":"` + inboxrow.CancelKind + `"%'`
 
 	selectLinks = `WITH w(id,a,b) AS (VALUES {(?,?,?)}) SELECT s.token AS token FROM w CROSS JOIN `
 )
@@ -143,7 +144,7 @@ var (
 	// published; these are not its own.
 	lastingOf = plan.NewText("waiting events", `SELECT execution_id AS id,seq AS seq,CASE WHEN parked=0 THEN due END AS due,CASE WHEN name IS NULL AND parked=0 THEN`+
 		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND `+isReusable+`) WHEN name IS NULL THEN`+
-		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND `+hasWithdrawn+`) END AS restarts,`+
+		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND (`+hasWithdrawn+` OR `+isCancel+`)) END AS restarts,`+
 		`CASE WHEN name IS NULL AND parked=0 THEN 1 END AS sent FROM quorate_inbox WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate_inbox.execution_id)`+
 		` AND `+inboxrow.SQLLasting+` AND execution_id IN ({?})`)
 	reusableOf = plan.NewText("reusable executions", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+

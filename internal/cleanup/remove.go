@@ -25,7 +25,7 @@ type Victim struct {
 	received       bool           // it has rows in quorate_received
 	due            bool           // an event waits that could be handled now
 	sent           bool           // an event waits that is neither a timer nor parked
-	restarts       bool           // an event waits that may start it again, or a cancelled one would once it is gone
+	restarts       bool           // an event waits that may start it again, or a parked one would start or cancel another once it is gone
 }
 
 func (v *Victim) at() string {
@@ -76,7 +76,7 @@ func Uncreate(ctx context.Context, db DB, v Victim) (bool, error) {
 type extent uint8
 
 const (
-	purging  extent = iota // its replies stay, and its parked events but for timers
+	purging  extent = iota // its replies and parked events stay, except timers
 	deleting               // they go too
 )
 

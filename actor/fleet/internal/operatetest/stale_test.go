@@ -160,6 +160,23 @@ func TestParkedTimerOfAFinishedExecutionDoesNotFireAfterRetention(t *testing.T) 
 	})
 }
 
+// Once the id is free, a replay of the request would cancel another execution.
+func TestRetentionWaitsForAParkedCancel(t *testing.T) {
+	harness.Fleets(t, func(t *testing.T, f *fleettest.Fleet) {
+		d := defineSessions(f.Fleet, func() error { return nil }, fleet.WithRetention(time.Minute, time.Minute))
+		fleet.OnCancel(d, func(context.Context, *fleet.Step[none]) error { return errBroken })
+		f.Send("session", "a", "open", nil)
+		stops["cancel"](t, f, "session", "a")
+		f.Advance(5 * time.Second)
+		f.Send("session", "a", "close", nil)
+		time.Sleep(5 * time.Minute)
+		parked(t, f, 1)
+		f.Execution("a") // is still there
+		replayAll(t, f)
+		awaitRemoval(t, f, "a")
+	})
+}
+
 // The retention of release 4af4767 leaves such a timer.
 func TestParkedTimerWithoutAnExecutionIsNotReplayed(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {

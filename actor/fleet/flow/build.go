@@ -56,6 +56,12 @@ func (m *machine) claim() {
 	}
 	if h.OrderFrom == 0 {
 		h.OrderFrom = len(m.log.entries)
+		// Release 4af4767 has written last, which does not note that it has lacked a marker.
+		for _, marker := range m.log.markers {
+			if isTrue(marker) {
+				m.log.miss(marker)
+			}
+		}
 	}
 }
 

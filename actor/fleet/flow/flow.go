@@ -34,6 +34,8 @@ type workflow struct {
 	policy  func([]fleet.Option) (attempt.Policy, error)
 	accepts func(input json.RawMessage) error
 	run     func(r *Run, input *runlog.Entry) (json.RawMessage, error)
+
+	seenMarkers markerSet
 }
 
 // Define adds a workflow to a fleet. Send of the returned method starts a run, and Call also gets its

@@ -25,7 +25,7 @@ func (f *Future[T]) Await() (value T, err error) {
 func (f *Future[T]) await() (value T, err error) {
 	r := f.o.run
 	if r.search.skips(f.o, reflect.TypeFor[T]().Size() > 0) || r.scout.skips(f.o) {
-		return value, nil
+		return invented[T](r.scout), nil
 	}
 	if err := r.await(f.o); err != nil {
 		return value, err

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/runlog"
@@ -17,21 +18,16 @@ import (
 // come to. So delete the call only when no run in flight has such a step.
 //
 // Two more edits look like old code, so that the run waits for another program. One is to delete a marker together
-// with a later step: keep the call of Changed then. The other is to add a step directly before a marker, if the way
-// to the marker depends on that step's result: give the step a marker of its own.
+// with a later step: keep the call of Changed then. The other is to add a step above a marker, if only a particular
+// result of that step leads to the marker. Give the step a marker of its own then. [Check] finds both.
 func (r *Run) Changed(name string) bool {
 	o, isNew := r.declare(runlog.Change, name)
+	r.m.seenMarkers.add(runlog.Name(runlog.Change, name, 1))
 	switch {
 	case r.scout != nil && r.scout.denied == o.Entry:
 		return false
 	case isNew:
-		for _, before := range slices.Backward(r.trail) {
-			if isStep(before.Entry) {
-				o.After = before.Place
-				break
-			}
-		}
-		r.m.log.succeed(o.Entry, strconv.AppendBool(nil, !r.hasPassed(o.Entry)))
+		r.decide(o.Entry)
 	case o.Missed && !r.dry:
 		r.revise(o.Entry)
 	}
@@ -40,65 +36,184 @@ func (r *Run) Changed(name string) bool {
 
 func isTrue(marker *runlog.Entry) bool { return string(marker.Value) == "true" }
 
-// hasPassed reports whether the run may have gone past the place of a new marker: it is at its end, or has
-// steps that the function has not come to, and that are not known to have been removed from the code.
-func (r *Run) hasPassed(marker *runlog.Entry) bool {
-	if r.m.hasReturned() {
-		return true
-	} else if r.lastUnreached() == 0 {
-		return false
+// markerSet holds the names of the markers that a workflow's function has come to in this process.
+type markerSet struct {
+	mu    sync.Mutex
+	names map[string]bool
+}
+
+// maxSeenMarkers bounds the set for a function that makes the names from data.
+const maxSeenMarkers = 1000
+
+func (s *markerSet) add(name string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.names == nil {
+		s.names = make(map[string]bool)
 	}
-	ahead := r.m.explore(marker).declared
-	return slices.ContainsFunc(r.m.log.entries[:r.lastUnreached()+1], func(e *runlog.Entry) bool {
-		if !isStep(e) || r.declared[e.Name] != nil {
-			return false
+	if len(s.names) < maxSeenMarkers {
+		s.names[name] = true
+	}
+}
+
+func (s *markerSet) has(name string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.names[name]
+}
+
+// decide gives a new marker its answer. One that is true needs no [runlog.Entry.After], since its branch follows it.
+func (r *Run) decide(marker *runlog.Entry) {
+	from, passed := r.oldBranchFrom(marker)
+	if passed {
+		marker.After = r.lastStepBefore(from)
+	}
+	r.m.log.succeed(marker, strconv.AppendBool(nil, !passed))
+}
+
+// oldBranchFrom reports whether the run may have gone past the place of a new marker, and the first place that
+// may belong to the old branch. The run has gone past if it is at its end, or has steps that the function has not come to,
+// and that are not known to have been removed from the code.
+func (r *Run) oldBranchFrom(marker *runlog.Entry) (place int, passed bool) {
+	if r.lastUnreached() > 0 {
+		ahead := r.m.explore(marker).declared
+		for _, e := range r.m.log.entries[:r.lastUnreached()+1] {
+			if !isStep(e) || r.declared[e.Name] != nil {
+				continue
+			}
+			// The scout may have gone astray, so an effect counts as removed only if it came before the marker.
+			if ahead[e.Name] != nil || hasEffect(e) && !r.hasLeftBehind(e) {
+				return e.Place, true
+			}
 		}
-		// The scout may have gone astray, so an effect counts as removed only if it came before the marker.
-		return ahead[e.Name] != nil || hasEffect(e) && !slices.ContainsFunc(r.trail, func(o *operation) bool {
-			return isStep(o.Entry) && o.Skips < e.Place && e.Place < o.Place
-		})
+	}
+	return marker.Place, r.m.hasReturned()
+}
+
+// hasLeftBehind reports whether the function has come to a step that followed an entry in the code that stored both.
+func (r *Run) hasLeftBehind(e *runlog.Entry) bool {
+	return slices.ContainsFunc(r.trail, func(o *operation) bool {
+		return isStep(o.Entry) && o.Skips < e.Place && e.Place < o.Place
 	})
 }
 
-// lacks reports whether the function has come to the place of a marker, and does not have it.
-func (r *Run) lacks(marker *runlog.Entry) bool {
-	if r.declared[marker.Name] != nil || !r.m.knowsOrder(marker) {
-		return false
+// lastStepBefore returns the highest place below a limit that the function has come to, or 0.
+func (r *Run) lastStepBefore(limit int) (place int) {
+	for _, o := range r.trail {
+		if isStep(o.Entry) && o.Place < limit {
+			place = max(place, o.Place)
+		}
 	}
-	hasCome := marker.After == 0 || r.furthest > marker.Place || slices.ContainsFunc(r.trail, func(o *operation) bool { return o.Place == marker.After })
-	return r.lastUnreached() == 0 || hasCome && r.lookAhead()[marker.Name] == nil
+	return place
 }
 
-// checkMarkers stops code that is about to leave the journal, and lacks a marker and steps of the run: it
-// would take the other branch as well.
+// lacks reports whether nothing shows that the code has a marker. Its steps do not tell whether the function has
+// come to the marker's place, since the steps around it may be as new as the marker.
+func (r *Run) lacks(marker *runlog.Entry) bool {
+	if r.declared[marker.Name] != nil {
+		return false
+	}
+	// A build that has stored the marker and now goes another way has switched it off.
+	if !r.m.isOwn(marker) && r.m.seenMarkers.has(marker.Name) {
+		return false
+	}
+	return !r.mayComeTo(marker)
+}
+
+// checkMarkers stops code that is about to leave the journal, and might take the other branch of a marker as well.
 func (r *Run) checkMarkers() {
 	if r.dry || r.lastUnreached() == 0 {
 		return
 	}
-	log := r.m.log
-	for _, marker := range log.markers {
-		if r.declared[marker.Name] != nil {
+	for _, marker := range r.m.log.markers {
+		if next := r.skippedStepAfter(marker); next != nil {
+			r.abort(fmt.Errorf("%w: it has %q and then %q; a new step directly before that marker needs a marker of its own", turn.ErrOtherCode, marker.Name, next.Name))
+		}
+	}
+	r.checkBranches()
+}
+
+// skippedStepAfter returns the step that follows a marker in the journal, if the function stands at the marker's place and
+// is about to do something else without asking the marker. Otherwise it returns nil.
+func (r *Run) skippedStepAfter(marker *runlog.Entry) *runlog.Entry {
+	if r.declared[marker.Name] != nil {
+		return nil
+	}
+	next := r.m.log.neighbour(marker, 1)
+	if next == nil || r.declared[next.Name] != nil {
+		return nil
+	}
+	if r.lacks(marker) {
+		if r.standsAt(marker) {
+			return next
+		}
+		return nil
+	}
+	if r.standsAt(marker) && !r.mayComeTo(next) && r.asksLate(marker) {
+		return next
+	}
+	return nil
+}
+
+// standsAt reports whether the function has come to the last step before a marker that this code has.
+func (r *Run) standsAt(marker *runlog.Entry) bool {
+	for e := r.m.log.neighbour(marker, -1); e != nil; e = r.m.log.neighbour(e, -1) {
+		if r.declared[e.Name] != nil {
+			return true
+		}
+		if r.mayComeTo(e) {
+			return false
+		}
+	}
+	return true
+}
+
+// asksLate reports whether the code comes to a marker only after a step that followed the marker in the journal.
+func (r *Run) asksLate(marker *runlog.Entry) bool {
+	ahead := r.lookAhead()
+	asked := ahead[marker.Name]
+	if asked == nil {
+		return false
+	}
+	for _, o := range ahead {
+		if isStep(o.Entry) && o.index < asked.index && r.m.preceded(marker, o.Entry) && o.Skips == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// checkBranches stops code that lacks a marker, and also a step which may be of the branch that the run has taken.
+// Such code must not even wait, since it would set no timer for the steps that it does not know.
+func (r *Run) checkBranches() {
+	if r.dry || len(r.m.log.markers) == 0 {
+		return
+	}
+	for _, marker := range r.m.log.markers {
+		after, known := r.m.branchAfter(marker)
+		if !known || after >= r.lastUnreached() || !r.lacks(marker) {
 			continue
 		}
-		before, after := log.neighbour(marker, -1), log.neighbour(marker, 1)
-		if after != nil && r.declared[after.Name] == nil && (before == nil || r.declared[before.Name] != nil) {
-			if ahead := r.lookAhead(); ahead[marker.Name] == nil || ahead[after.Name] == nil {
-				r.abort(fmt.Errorf("%w: it has %q and then %q; a new step directly before that marker needs a marker of its own", turn.ErrOtherCode, marker.Name, after.Name))
-			}
-		}
-		from := marker.Place
-		if !isTrue(marker) { // it was added after the steps of the old branch
-			from = min(max(marker.After, 0), from)
-		}
-		if from >= r.lastUnreached() || !r.lacks(marker) {
-			continue
-		}
-		for _, e := range log.entries[from+1 : r.lastUnreached()+1] {
-			if isStep(e) && r.declared[e.Name] == nil && r.lookAhead()[e.Name] == nil {
+		for _, e := range r.m.log.entries[after+1 : r.lastUnreached()+1] {
+			if isStep(e) && r.declared[e.Name] == nil && !r.mayComeTo(e) {
 				r.abort(fmt.Errorf("%w: it has the marker %q and the %s %q, and this code comes to neither; if the step was removed, keep the call of Run.Changed", turn.ErrOtherCode, marker.Name, e.Kind, e.Name))
 			}
 		}
 	}
+}
+
+// branchAfter returns the place beyond which steps may be of the branch that a marker has chosen.
+func (m *machine) branchAfter(marker *runlog.Entry) (place int, known bool) {
+	if isTrue(marker) {
+		return marker.Place, true
+	}
+	// A marker that is false was added after the steps of the old branch.
+	place = min(max(marker.After, 0), marker.Place)
+	if place == marker.Place-1 && m.log.entries[place].Skips > 0 {
+		// Release 1d8a329 names the step before the marker, even if that too was added after the old branch.
+		place = 0
+	}
+	return place, m.knowsOrder(marker)
 }
 
 // missMarkers notes that code without a marker adds to the journal. It is older than the marker, or has
@@ -106,18 +221,27 @@ func (r *Run) checkMarkers() {
 func (r *Run) missMarkers() {
 	for _, marker := range r.m.log.markers {
 		if isTrue(marker) && !marker.Missed && r.lacks(marker) {
-			marker.Missed = true
-			r.m.log.touch(marker)
+			r.m.log.miss(marker)
 		}
 	}
 }
 
+func (l *journal) miss(marker *runlog.Entry) {
+	marker.Missed = true
+	l.touch(marker)
+}
+
 // revise makes a marker false if the journal fits the old branch better.
 func (r *Run) revise(marker *runlog.Entry) {
-	yes, no := r.m.explore(nil), r.m.explore(marker)
-	if more := len(no.declared) - len(yes.declared); more > 0 || more == 0 && no.scout.added < yes.scout.added {
+	yes, no := r.m.exploreFurthest(nil), r.m.exploreFurthest(marker)
+	more := len(no.declared) - len(yes.declared)
+	// Release 4af4767 may have had the marker. Then a step that the journal lacks was added to the new branch since.
+	lacksFewer := no.scout.added < yes.scout.added && r.m.knowsOrder(marker)
+	if more > 0 || more == 0 && lacksFewer {
 		marker.Value = []byte("false")
+		marker.After = r.lastStepBefore(marker.Place)
 	}
-	marker.Missed, r.ahead = false, nil
+	marker.Missed = false
+	r.ahead, r.aheadFilled = nil, nil
 	r.m.log.touch(marker)
 }

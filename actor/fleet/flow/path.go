@@ -16,13 +16,14 @@ import (
 
 // path is the way that a call of the function has taken through the journal.
 type path struct {
-	trail      []*operation // in the order of their declaration
-	unreached  int          // it has come to all entries beyond this place
-	furthest   int          // the highest place that it has come to
-	disordered bool         // it has come to an entry after a later one
-	sites      map[site]string
-	ahead      map[string]*operation // see lookAhead
-	collector  *Run                  // see lookAtInputs
+	trail       []*operation // in the order of their declaration
+	unreached   int          // it has come to all entries beyond this place
+	furthest    int          // the highest place that it has come to
+	disordered  bool         // it has come to an entry after a later one
+	sites       map[site]string
+	ahead       map[string]*operation // see lookAhead
+	aheadFilled map[string]*operation // see mayComeTo
+	collector   *Run                  // see lookAtInputs
 }
 
 func newPath(l *journal) path {

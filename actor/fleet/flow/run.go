@@ -250,6 +250,7 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 // await pauses the function until an operation has ended, and returns its error.
 func (r *Run) await(o *operation) error {
 	if r.reopenLosers(o); o.Open() {
+		r.checkBranches()
 		r.awaited = o
 		r.executing.Store(false)
 		r.paused <- struct{}{}

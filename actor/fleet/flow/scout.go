@@ -11,6 +11,7 @@ import (
 // wait or execute a step, it goes on with a zero value. That may lead it astray, so it can miss entries.
 type scout struct {
 	denied *runlog.Entry   // a marker that it takes for false, or nil
+	fills  bool            // it invents other values than zero, also for the steps that were added behind the run
 	added  int             // operations that the journal lacks, before the last that it has
 	inputs map[string]bool // the digests of children, if it collects those
 
@@ -24,6 +25,30 @@ type scout struct {
 func (s *scout) collects() bool { return s != nil && s.inputs != nil }
 
 func (m *machine) explore(denied *runlog.Entry) *Run { return m.dryRun(nil, &scout{denied: denied}) }
+
+// exploreFurthest is explore by the scout that comes to more entries.
+func (m *machine) exploreFurthest(denied *runlog.Entry) *Run {
+	plain := m.explore(denied)
+	if len(plain.declared) == len(m.log.named) {
+		return plain
+	}
+	filled := m.dryRun(nil, &scout{denied: denied, fills: true})
+	if len(filled.declared) > len(plain.declared) {
+		return filled
+	}
+	return plain
+}
+
+// mayComeTo reports whether a scout comes to an entry, with zero values or with others.
+func (r *Run) mayComeTo(e *runlog.Entry) bool {
+	if r.lookAhead()[e.Name] != nil {
+		return true
+	}
+	if r.aheadFilled == nil {
+		r.aheadFilled = r.m.dryRun(nil, &scout{fills: true}).declared
+	}
+	return r.aheadFilled[e.Name] != nil
+}
 
 // lookAhead returns the operations that a scout comes to, by name.
 func (r *Run) lookAhead() map[string]*operation {
@@ -44,11 +69,14 @@ func (r *Run) lookAtInputs() *Run {
 // skips reports whether the function is kept from waiting for an operation, or from seeing the error of
 // one that was added behind the run. s may be nil.
 func (s *scout) skips(o *operation) bool {
-	if s == nil || o.State == runlog.Done {
+	if s == nil {
 		return false
 	}
-	r := o.run
-	return o.Open() || o.isDetached || o.Skips > 0 && r.lastUnreached() >= o.Skips
+	addedBehind := o.Skips > 0 && o.run.lastUnreached() >= o.Skips
+	if o.State == runlog.Done {
+		return s.fills && addedBehind && o.Kind != runlog.First
+	}
+	return o.Open() || o.isDetached || addedBehind
 }
 
 // pass is called for each operation that the journal lacks. s may be nil.

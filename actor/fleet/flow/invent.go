@@ -1,0 +1,40 @@
+package flow
+
+import "reflect"
+
+// invented returns what a dry run gets in place of a result. s may be nil.
+func invented[T any](s *scout) (value T) {
+	if s != nil && s.fills {
+		fill(reflect.ValueOf(&value).Elem(), 3)
+	}
+	return value
+}
+
+// fill gives a value, and its exported fields down to a depth, something other than zero. Code commonly gives up on a
+// result that is false, empty or nil.
+func fill(v reflect.Value, depth int) {
+	switch {
+	case !v.CanSet():
+	case v.Kind() == reflect.Bool:
+		v.SetBool(true)
+	case v.Kind() == reflect.String:
+		v.SetString("1")
+	case v.CanInt():
+		v.SetInt(1)
+	case v.CanUint():
+		v.SetUint(1)
+	case v.CanFloat():
+		v.SetFloat(1)
+	case depth == 0:
+	case v.Kind() == reflect.Pointer:
+		v.Set(reflect.New(v.Type().Elem()))
+		fill(v.Elem(), depth-1)
+	case v.Kind() == reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+		fill(v.Index(0), depth-1)
+	case v.Kind() == reflect.Struct:
+		for i := range v.NumField() {
+			fill(v.Field(i), depth-1)
+		}
+	}
+}

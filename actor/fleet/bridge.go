@@ -23,7 +23,8 @@ type (
 type address struct {
 	Fleet            *Fleet
 	Definition, Kind string
-	Workflow         any // what package flow has defined, if the method is from there
+	Workflow         any  // what package flow has defined, if the method is from there
+	Question         bool // flow.Question has returned the method
 }
 
 type bridge struct{ f *Fleet }

@@ -48,7 +48,8 @@ func errInHandler(ctx context.Context) error {
 }
 
 // Call sends the event, and returns a future that resolves with the handler's reply once that is durable.
-// Calls with the same [Once] key get the same reply, in any process, for 24 hours after the first.
+// Calls with the same [Once] key get the same reply, in any process, for 24 hours after the first. Only a workflow's
+// "too_early" and "too_late" are not kept: a repetition is decided anew.
 //
 // When ctx ends or the fleet closes, the future fails with [store.ErrOutcomeUnknown], and the event stays.
 // The other errors are a [*RejectedError], [ErrStray], [ErrDiscarded], [ErrFailed], [ErrParked],
@@ -65,6 +66,14 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 		s.Event.ID = ids.RandomAfter(c.ID) // Step.Key differs when the key is used anew
 	}
 	d := f.definition(to.Definition)
+	// A workflow answers no message, so a call that expects a value can only be for a question.
+	_, expectsNothing := any((*Out)(nil)).(*struct{})
+	if !expectsNothing && !to.Question && to.Kind != Start && (d == nil || d.handlers.Workflow) {
+		record.MarkQuestion(&s.Event)
+	}
+	if s.once != "" {
+		c.Event, c.Repeat = s.Event.ID, f.repetition(ctx, s, c)
+	}
 	local := s.once == "" && d != nil && d.worker.Owns(id) // a repetition's reply may be stored already
 	var sent *actor.DoneFuture
 	switch {
@@ -93,6 +102,24 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 		}
 	}()
 	return future
+}
+
+var errKeyNotFreed = errors.New("the call has come at the wrong time before, and cannot be repeated now")
+
+// repetition returns [replies.Call.Repeat].
+func (f *Fleet) repetition(ctx context.Context, s sending, c *replies.Call) func(rejection string) {
+	return func(rejection string) {
+		hub := &f.process.Replies
+		if err := hidden.Of(f.store.Sync()).FreeKey(ctx, s.once, &s.Send, c.ID, rejection); err != nil {
+			hub.Abort(c, unanswered(errKeyNotFreed, err))
+			return
+		}
+		if _, err := f.send(ctx, &s, nil).Await(context.Background()); err != nil { // within the store's time limit
+			hub.Abort(c, err)
+			return
+		}
+		hub.Sent(c, false)
+	}
 }
 
 func unanswered(why, trouble error) error {

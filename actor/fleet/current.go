@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/record"
 )
 
 // Work is one attempt of a handler, a job or a workflow's step.
@@ -74,5 +75,8 @@ func (m *Method[In, Out]) newSending(ctx context.Context, id string, in In, opts
 	to := hidden.Of(m)
 	s, err := to.Fleet.newSending(ctx, to.Definition, id, to.Kind, nil, opts)
 	s.Event.Data = data // as an argument it would move to the heap
+	if to.Question {
+		record.MarkQuestion(&s.Event)
+	}
 	return s, err
 }

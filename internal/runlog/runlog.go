@@ -53,6 +53,8 @@ type Header struct {
 	// Holding is the id of a message or question that the run has taken in, and whose turn has not ended. It outlasts
 	// the journal, which tells the same until the run continues as new.
 	Holding string `json:"holding,omitempty"`
+	// HeldUntil is when the calls are due that wait for the run, or 0. Earlier releases drop it, and decide those calls then.
+	HeldUntil int64 `json:"held_until,omitempty"`
 	// Looked is when it last looked for the replies to its calls.
 	Looked int64 `json:"looked,omitempty"`
 	// Position is written beside the header, and not read back.

@@ -9,37 +9,44 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 )
 
-// A question is decided in its own turn, by where the function waits then, so no question is stored for later. An
-// acceptance goes with the next commit. A rejection goes only with the commit that takes the event, since another
-// attempt of the turn might accept the question.
+// A call is decided by where the function waits, once the run is not busy: see waiting.go. After an acceptance the run takes no
+// other event until it has stored the reply, together with all that the function does up to its next step or wait.
 
 // Question declares a method of a workflow that its runs serve with [Answer]. Call it before [fleet.Fleet.Run] in each
 // process that defines the workflow; others may use [fleet.NewMethod]. It panics if a name is empty, or reserved as for a [Message].
+//
+// During a rollout, a call waits for a process that has declared its question. If Out is struct{}, use Question in the caller too:
+// from NewMethod such a call looks like a message, which an old process acknowledges and keeps for the run's Answer.
 func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[In, Out] {
 	if err := Message[In](name).check(); err != nil {
 		panic(fmt.Sprintf("flow: the question %q of %q: %v", name, workflow, err))
 	}
 	hidden.Of(f).Process().Questions.Declare(workflow, name)
-	return fleet.NewMethod[In, Out](f, workflow, name)
+	question := fleet.NewMethod[In, Out](f, workflow, name)
+	hidden.Of(question).Question = true
+	return question
 }
 
-// Answer waits for a call of a [Question] that decide accepts, and returns its input. The caller gets the reply with
-// the run's next commit. The error matches [ErrTimeout] if no call is accepted within timeout, or [ErrCancelled].
+// Answer waits for a call of a [Question] that decide accepts, and returns its input. The error matches [ErrTimeout] if
+// no call is accepted within timeout, or [ErrCancelled].
+//
+// The reply is stored in one commit with all that the function does next, up to its next step or wait. If the database refuses
+// that commit, or the function panics on the way, the caller gets no reply until the run is mended.
 //
 // If decide returns [fleet.Reject], the caller gets that, the journal gets nothing, and the run goes on waiting. So it does
 // after any other error or a panic, which park the call. Replays skip decide, so it must not use r nor change
 // variables; and it may run again for the same call, so it should only compute.
 //
-// Unlike a message, a call is not kept. One that finds the run waiting for something else is rejected with the code
-// "too_early" if the run has yet to come to its first Answer, and otherwise with "too_late".
-//
-// A call to an id without a run is "too_early".
+// A call that comes while the function waits for a step, also for its next attempt, is decided at the function's next other wait.
+// If that is not an Answer to its question, the call is rejected: with the code "too_early" if the run has yet to come to its
+// first such Answer, and otherwise with "too_late". A call to an id without a run is "too_early".
 func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.Duration, decide func(in In) (Out, error)) (In, error) {
 	name := ""
 	if question != nil {
@@ -69,43 +76,128 @@ func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.D
 	return (&Future[In]{o}).Await()
 }
 
-// errParking leaves a question in the inbox, since the run cannot tell what it would say.
-var errParking = fmt.Errorf("%w: the run is about to be parked", turn.ErrRefused)
-
-// answer replies to a question, unless the journal has it.
-func (m *machine) answer(e turn.Event) error {
+// takeCall adds a question to those that wait, unless the journal has it. It reports whether it has.
+func (m *machine) takeCall(e turn.Event) (waits bool) {
 	if m.log.answered[e.Event.ID] {
-		return nil
+		return false
 	}
-	m.heard = max(m.heard, arrival(e)-1) // events come in order
-	if err := m.advance(); err != nil {
-		return err
-	} else if m.parking != nil {
-		return errParking
-	}
-	o, name := m.run.awaited, e.Event.Kind
-	if o == nil || o.Kind != runlog.Answer || o.to.Kind != name {
-		if m.log.named[runlog.Name(runlog.Answer, name, 1)] == nil && o != nil && !m.isClosing() {
-			return m.turn.Reject(e, fleet.Reject(turn.TooEarly, "the run does not take this call yet"))
+	m.waiting = append(m.waiting, e)
+	return true
+}
+
+// maxRejections is how many share a commit.
+const maxRejections = 100
+
+// decideCalls decides the calls that wait, until it has accepted one. It reports whether the run has news other than that.
+func (m *machine) decideCalls() (news bool, err error) {
+	for decided := 0; m.hasCallsToDecide(); decided++ {
+		if decided == maxRejections {
+			return true, m.saveOutcomes()
 		}
-		return m.turn.Reject(e, fleet.Reject(turn.TooLate, "the run has stopped waiting for this call"))
+		e, awaited := m.waiting[0], m.run.awaited
+		m.heard = max(m.heard, arrival(e)-1) // events come in order
+		if err := m.advance(); err != nil {
+			return false, err
+		}
+		if m.run.awaited != awaited || m.parking != nil {
+			return true, nil
+		}
+		answer := m.awaitedAnswer()
+		isWanted := answer != nil && answer.to.Kind == e.Event.Kind
+		if isWanted && !m.ownWaits() && len(m.executing) == 0 {
+			break // it gets a turn of its own, so that it is the event to be parked if what follows from it fails
+		}
+		m.waiting = m.waiting[1:]
+		if isWanted {
+			err = m.offer(answer, e)
+		} else {
+			err = m.reject(e, m.whyNotNow(e.Event.Kind))
+		}
+		if errors.Is(err, turn.ErrRefused) {
+			err = m.leaveUnfit(e, err)
+		}
+		if err != nil {
+			return false, err
+		}
+		news = true
 	}
+	return news && !m.answering, nil
+}
+
+// whyNotNow returns the rejection of a question that the function does not wait for.
+func (m *machine) whyNotNow(question string) error {
+	hasAsked := m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil
+	if hasAsked || m.run.awaited == nil || m.isClosing() {
+		return replies.Passing(fleet.Reject(turn.TooLate, "the run has stopped waiting for this call"))
+	}
+	return replies.Passing(fleet.Reject(turn.TooEarly, "the run does not take this call yet"))
+}
+
+// offer lets the function of an answer decide about a call. If that accepts it, the run goes on to its next wait.
+func (m *machine) offer(answer *operation, e turn.Event) error {
 	input := json.RawMessage(record.Unpack(e.Event.Data))
 	var reply json.RawMessage
 	err := fault.Safely(func() (err error) {
-		reply, err = o.decide(input)
+		reply, err = answer.decide(input)
 		return err
 	})
 	if m.misused.Load() {
-		m.parking = fleet.Permanent(fmt.Errorf("answer %q: its function uses the Run", o.Name))
-		return errParking
-	} else if err != nil {
-		return m.turn.Reject(e, err)
-	} else if err := m.turn.Answer(e, reply); err != nil {
-		return m.turn.Reject(e, err)
+		m.parking = fleet.Permanent(fmt.Errorf("answer %q: its function uses the Run", answer.Name))
+		return nil
 	}
-	o.Event, o.Order = e.Event.ID, m.log.nextOrder()
-	m.log.succeed(o.Entry, input)
-	m.log.answered[o.Event], m.unsaved = true, true
+	if err != nil {
+		return m.reject(e, err)
+	}
+	if err := m.saveOutcomes(); err != nil { // what came before must not be lost with the answer
+		return err
+	}
+	if err := m.turn.Answer(e, reply); err != nil {
+		return m.reject(e, err)
+	}
+	m.noteDecided(e)
+	answer.Event, answer.Order = e.Event.ID, m.log.nextOrder()
+	m.log.succeed(answer.Entry, input)
+	m.log.answered[answer.Event] = true
+	m.answering = true
+	return m.advance()
+}
+
+func (m *machine) reject(e turn.Event, why error) error {
+	if err := m.turn.Reject(e, why); err != nil {
+		return err
+	}
+	m.noteDecided(e)
 	return nil
+}
+
+// noteDecided lets the commit with a call's reply keep it from being decided again.
+func (m *machine) noteDecided(e turn.Event) {
+	if e.Event.ID != m.event {
+		m.turn.Take(e)
+	} else if m.header.Holding == "" {
+		m.header.Holding = m.event
+	}
+	m.unsaved = true
+}
+
+// leaveUnfit has a call parked that can get no reply. Only a turn that has done nothing else can park its event, so any
+// other leaves the call for a turn of its own.
+func (m *machine) leaveUnfit(e turn.Event, refusal error) error {
+	if e.Event.ID != m.event {
+		return nil
+	}
+	if m.ownCall == ownFresh {
+		return refusal
+	}
+	m.ownCall, m.unfit = ownUnfit, e
+	return nil
+}
+
+// completeAnswer prepares a commit that has a reply. It returns why the run is parked if what follows from the answer has
+// failed, since the reply must not be stored then.
+func (m *machine) completeAnswer() error {
+	if m.parking == nil && m.run != nil && !m.run.presented {
+		m.parking, m.run.presented = m.present(), true
+	}
+	return m.parking
 }

@@ -38,6 +38,37 @@ func (m *machine) awaitedChildren() (ids []string) {
 	return ids
 }
 
+// attend takes events and decides calls, and reports whether the function's wait may be over. It reports false after it has
+// accepted a call, since the function has gone on then, and the run has to store that first.
+func (m *machine) attend() (news bool, err error) {
+	if m.parking != nil || m.answering {
+		return false, nil
+	}
+	if !m.isBusy() {
+		if err := m.recallHeld(); err != nil {
+			return false, err
+		}
+	}
+	if answer := m.awaitedAnswer(); answer != nil {
+		if err := m.recallMistaken(answer); err != nil {
+			return false, err
+		}
+		news, err := m.decideCalls()
+		hasSteps := slices.ContainsFunc(m.run.queue, func(o *operation) bool { return o.Open() && isCall(o.Entry) })
+		if news || err != nil || m.answering || !hasSteps { // without steps the turn ends, and each call gets its own
+			return news, err
+		}
+	}
+	// A message may be all that keeps the function from an answer, so calls are rejected only after a look for messages.
+	if news, err = m.listen(); news || err != nil {
+		m.noteOutrun()
+		return news, err
+	}
+	news, err = m.decideCalls()
+	m.noteOutrun()
+	return news, err
+}
+
 // listen takes the events that wait behind the turn's own, and reports whether the function's wait may be
 // over. A step or a deadline wins against an event only when none can have been stored before it.
 func (m *machine) listen() (news bool, err error) {
@@ -63,13 +94,17 @@ func (m *machine) listen() (news bool, err error) {
 	return all || len(events) > 0, err
 }
 
-// take stores events that are not the turn's own. One that the run refuses stays for a turn of its own.
+// take stores events that are not the turn's own, and lets calls wait. One that the run refuses stays for a turn of its own.
 func (m *machine) take(events []turn.Event) error {
 	for _, e := range events {
 		var err error
 		switch e.Cause {
-		case turn.Messaged, turn.Asked:
-			err = m.takeIn(e)
+		case turn.Asked:
+			if !m.isHolding(e) && m.takeCall(e) {
+				continue
+			}
+		case turn.Messaged:
+			err = m.takeMessage(e)
 		case turn.Replied:
 			m.takeReply(e)
 		default:
@@ -92,7 +127,7 @@ func (m *machine) take(events []turn.Event) error {
 			return err
 		}
 	}
-	if len(events) == 0 {
+	if len(events) == 0 || m.answering {
 		return nil
 	}
 	return m.saveOutcomes()

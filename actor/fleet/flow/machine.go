@@ -38,7 +38,8 @@ type machine struct {
 type turnState struct {
 	turn  turn.Turn
 	ctx   context.Context
-	event string    // its id
+	event string // its id
+	began time.Time
 	since time.Time // when its first step started
 	// heard is the time up to which all events of the run are known to have been delivered, or 0.
 	heard    int64
@@ -48,6 +49,7 @@ type turnState struct {
 	returned bool            // it has sent a message back, which is parked only if the run has not ended by then
 	parking  error           // why the run is parked when its executing steps have ended
 	alarm    *time.Timer     // for all its waits, or nil
+	questions
 }
 
 // takeTurn handles one event of a run.
@@ -59,7 +61,7 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 			return err
 		}
 	}
-	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx, event: e.Event.ID}
+	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx, event: e.Event.ID, began: time.Now()}
 	kept := false
 	defer func() {
 		if !kept {
@@ -119,12 +121,14 @@ func (m *machine) deliver(e turn.Event) error {
 		if e.Preceded {
 			return m.takeEarly()
 		}
-	case turn.Messaged, turn.Asked:
-		err := m.takeIn(e)
-		if err == nil && m.header.Holding == "" && (e.Cause == turn.Messaged || m.log.answered[m.event]) {
-			m.header.Holding = m.event
-		} else if err != errParking { // then it is the event that parks the run
+	case turn.Messaged:
+		if err := m.takeMessage(e); err != nil {
 			return err
+		}
+		m.header.Holding = cmp.Or(m.header.Holding, m.event)
+	case turn.Asked:
+		if !m.isHolding(e) && !m.takeCall(e) {
+			m.header.Holding = cmp.Or(m.header.Holding, m.event)
 		}
 	case turn.Replied:
 		m.takeReply(e)
@@ -149,13 +153,14 @@ func (m *machine) deliver(e turn.Event) error {
 	return nil
 }
 
-// takeIn delivers a message or question.
-func (m *machine) takeIn(e turn.Event) error {
-	switch {
-	case e.Event.ID == m.header.Holding && m.log.arrived[[2]string{e.Event.Kind, e.Event.ID}] == nil:
+// isHolding reports whether a turn that was cut short has taken an event in, although the journal does not show that.
+func (m *machine) isHolding(e turn.Event) bool {
+	return e.Event.ID == m.header.Holding && m.log.arrived[[2]string{e.Event.Kind, e.Event.ID}] == nil
+}
+
+func (m *machine) takeMessage(e turn.Event) error {
+	if m.isHolding(e) {
 		return nil
-	case e.Cause == turn.Asked:
-		return m.answer(e)
 	}
 	return m.keepMessage(e)
 }
@@ -185,16 +190,17 @@ func (m *machine) drive() error {
 				return err
 			}
 		}
-		if news, err := m.listen(); err != nil {
+		if news, err := m.attend(); err != nil {
 			return err
 		} else if news {
 			continue
 		}
+		answered := m.answering
 		if m.parking == nil && m.run.awaited == nil {
 			if finished, err := m.conclude(); err != nil {
 				return err
 			} else if finished {
-				return m.finish()
+				return m.finishTurn()
 			} else if m.run == nil {
 				continue
 			}
@@ -211,17 +217,51 @@ func (m *machine) drive() error {
 					return err
 				}
 			}
+			if answered || m.hasCallsToDecide() {
+				continue
+			}
 			if err := m.wait(); err != nil {
 				return err
 			}
 		case m.parking != nil:
 			return cmp.Or(m.saveOutcomes(), m.parking)
 		default:
-			m.header.Wake, m.header.Awaits = m.nextWake(), m.awaitedChildren()
-			m.header.Stamp = m.stampIfWorthKeeping()
-			return m.turn.Suspend(m.lastHeader(), m.log.takeChanged())
+			return m.suspend()
 		}
 	}
+}
+
+// suspend ends the turn of a run that has to wait.
+func (m *machine) suspend() error {
+	wake := m.nextWake()
+	until := m.holdUntil(wake)
+	if until != m.header.HeldUntil { // held calls are all due together, which keeps their order
+		if err := m.recallHeld(); err != nil {
+			return err
+		}
+	}
+	if m.ownWaits() {
+		m.header.HeldUntil = until
+	}
+	m.header.Wake, m.header.Awaits = wake, m.awaitedChildren()
+	m.header.Stamp = m.stampIfWorthKeeping()
+	if err := m.turn.Suspend(m.lastHeader(), m.log.takeChanged()); err != nil {
+		return err
+	}
+	m.keepOwnCall(until) // behind the timer
+	return nil
+}
+
+// finishTurn ends the turn of a run that ends, or continues as new.
+func (m *machine) finishTurn() error {
+	if err := m.recallHeld(); err != nil {
+		return err
+	}
+	if err := m.finish(); err != nil {
+		return err
+	}
+	m.keepOwnCall(0)
+	return nil
 }
 
 // advance lets the function go on until it has returned, or waits for something that takes time.
@@ -305,7 +345,12 @@ func (m *machine) lastHeader() runlog.Header {
 
 // save commits the run. After an error the turn must end without another commit.
 func (m *machine) save() error {
-	m.unsaved, m.commitBy = false, 0
+	if m.answering {
+		if err := m.completeAnswer(); err != nil {
+			return err
+		}
+	}
+	m.unsaved, m.commitBy, m.answering = false, 0, false
 	return m.turn.Save(m.currentHeader(), m.log.takeChanged())
 }
 

@@ -89,7 +89,7 @@ func (m *machine) settle(o *operation) bool {
 		return true
 	}
 	winner, _, certain := m.firstChoice(o)
-	if !certain {
+	if !certain || o.Kind == runlog.Answer && m.mayHaveCall(o) {
 		return false
 	}
 	if winner.Open() {

@@ -149,7 +149,7 @@ func (t *Executor) answer(e *store.InboxEntry, verdict lifecycle.Verdict, before
 	switch rejected, stepped := t.Rejected(err), verdict == lifecycle.Handle || verdict == lifecycle.Collect; {
 	case rejected != nil:
 		t.tracer.rejected(rejected)
-		r, err = replies.CallRejected.Encode(&e.Event, rejected.Storable())
+		r, err = replies.Rejection(&e.Event, rejected.Storable(), err)
 		// Only a commit finds out whether the handler saw the newest state.
 		t.ran = t.ran || isRemembered(t.State) && record.HasStarted(t.State)
 		if err == nil && record.IsHaltedBy(t.Next.Execution, e) {

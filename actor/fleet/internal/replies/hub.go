@@ -43,6 +43,11 @@ type Call struct {
 	Since time.Time
 	// Starts tells that it may start the run of a workflow.
 	Starts bool
+	// Event is the id of the event of a call with a key, and empty for others.
+	Event string
+	// Repeat is called once, in a goroutine of its own, if the key of such a call has the passing rejection of another
+	// event. It sends the event again, and ends with [Hub.Sent] or [Hub.Abort].
+	Repeat func(rejection string)
 
 	done     chan struct{}
 	result   Result
@@ -148,7 +153,11 @@ func (h *Hub) Deliver(replies []store.Reply) {
 	defer h.mu.Unlock()
 	for _, r := range replies {
 		for _, c := range slices.Backward(h.calls[r.CallID]) { // end removes them
-			if c.early = (Result{State: Answered, Text: r.Data.Raw()}); !c.sent.IsZero() {
+			result := Result{State: Answered, Text: r.Data.Raw()}
+			if c.isForEarlierTry(result) { // the key may have been freed since, which only a read tells
+				continue
+			}
+			if c.early = result; !c.sent.IsZero() {
 				h.end(c, c.early)
 			}
 		}
@@ -250,7 +259,10 @@ func (h *Hub) poll() {
 		h.mu.Lock()
 		h.trouble = err
 		for i, c := range calls {
-			if err == nil {
+			if err == nil && c.mustRepeat(results[i]) {
+				go c.Repeat(results[i].Text)
+				c.Repeat, c.sent, c.next = nil, time.Time{}, time.Time{}
+			} else if err == nil {
 				if results[i].State == Answered {
 					h.prompt = began.Sub(c.sent) < 2*minPause
 				}

@@ -61,7 +61,11 @@ func (t *runTurn) CancelChild(id string) {
 
 func (t *runTurn) Call(key string, to effects.Address, input json.RawMessage) string {
 	defer t.step.Keyed(key)()
-	return t.step.Call(to.Definition, to.ID, to.Kind, t.pack(input))
+	id := t.step.Call(to.Definition, to.ID, to.Kind, t.pack(input))
+	if sends := t.step.Commit.Sends; id != "" && t.task.Questions.Has(to.Definition, to.Kind) {
+		record.MarkQuestion(&sends[len(sends)-1].Event)
+	}
+	return id
 }
 
 func (t *runTurn) LookUp(entries []*runlog.Entry, audit bool) ([]replies.Result, error) {
@@ -89,7 +93,7 @@ func (t *runTurn) Reject(e turn.Event, why error) error {
 	if rejection == nil || !record.IsCall(&e.Event) {
 		return refusal(why)
 	}
-	r, err := replies.CallRejected.Encode(&e.Event, rejection.Storable())
+	r, err := replies.Rejection(&e.Event, rejection.Storable(), why)
 	if e.Seq == t.call.Event.Seq {
 		t.last = append(t.last, r)
 	} else {
@@ -108,7 +112,7 @@ func (t *executor) rejectUnasked(e *store.InboxEntry, code, message string) erro
 	if !record.IsCall(&e.Event) {
 		return refusal(errors.New(message))
 	}
-	return t.Reject(code, message)
+	return replies.Passing(t.Reject(code, message))
 }
 
 func (t *runTurn) Continue(h runlog.Header, entries []*runlog.Entry) error {

@@ -42,6 +42,7 @@ type executor struct {
 	unsaved  []*runlog.Entry                // what a turn has put into its latest commit, until that is stored
 	asked    map[*runlog.Entry]turn.Effects // by steps, with their outcomes
 	blamed   bool                           // what they have asked for may be why a commit was refused
+	others   []int64                        // the events beside its own that a turn's last commit takes
 	parking  error                          // why the run is parked for such a refusal
 }
 
@@ -58,6 +59,8 @@ func (t *executor) Commit() (stopped, set []string, err error) {
 		err = t.keepOutcomes(err)
 	} else if errors.Is(err, store.ErrConflict) {
 		t.rescue(nil)
+	} else if err == nil && len(t.others) > 0 {
+		t.Host.Taken(t.others)
 	}
 	return stopped, set, err
 }

@@ -101,7 +101,7 @@ func (t *runTurn) forRun(rows []store.InboxEntry) (events []turn.Event) {
 	task := t.task
 	for i := range rows {
 		e := &rows[i]
-		if cause := task.causeOf(e); e.DefinitionID == task.Def.Name && e.ExecutionID == task.ID && isNews(cause) {
+		if cause := task.causeOf(e); e.DefinitionID == task.Def.Name && e.ExecutionID == task.ID && isNews(cause) && !task.isForNewerCode(e) {
 			switch task.Def.Decide(t.step.Commit.Execution, false, nil, e) {
 			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // early only until the turn's first commit
 				events = append(events, turn.Event{Cause: cause, InboxEntry: e})

@@ -49,6 +49,9 @@ func (t *runTurn) Return(message *runlog.Entry) {
 	// Urgent, so that it does not come after the start of another run with this id.
 	send := store.Send{DefinitionID: t.task.Def.Name, ExecutionID: t.task.ID, At: inboxrow.UrgentAt}
 	send.Event = store.Event{ID: message.Event, Kind: message.Name, Data: data, CreatedTime: time.UnixMicro(message.Began).UTC()}
+	if t.task.Questions.Has(t.task.Def.Name, message.Name) {
+		record.MarkQuestion(&send.Event)
+	}
 	t.step.Commit.Sends = append(t.step.Commit.Sends, send)
 }
 

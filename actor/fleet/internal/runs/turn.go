@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
@@ -57,6 +58,12 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	}
 	if s.Check(t.write(h, changed, needs)); s.Err != nil {
 		return s.Err
+	}
+	if h.Holding == t.call.Event.Event.ID { // no other attempt will decide the question
+		for _, r := range t.last {
+			replies.Add(&s.Commit, &t.call.Event.Event, r)
+		}
+		t.last = nil
 	}
 	s.Family.Apply(s.Changed)
 	task.SaveFamily(&s.Commit)

@@ -36,7 +36,7 @@ func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		}
 	case lifecycle.Stray:
 		if t.causeOf(e) == turn.Asked && record.IsCall(&e.Event) {
-			return t.Reject(turn.TooLate, "the run has ended")
+			return t.rejectUnasked(e, turn.TooLate, "the run has ended")
 		}
 	case lifecycle.Early:
 		if t.causeOf(e) == turn.Asked {
@@ -97,6 +97,8 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 		return nil
 	case !begun && cause != turn.Started:
 		return fault.Permanent(errNotBegun)
+	case t.isForNewerCode(c.Event):
+		return leaveToNewerCode(s, header, c.Event)
 	case cause == turn.Cancelled && (header.Cancelled || header.Failure != nil) && x.Status == store.StatusSuspended && !record.IsHaltedBy(x, c.Event):
 		return nil // it is being compensated already
 	case cause == turn.Cancelled, record.IsHaltedBy(x, c.Event):
@@ -136,6 +138,9 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 	case err == nil && cause != turn.Started && record.IsCall(&s.Event):
 		s.Commit.Replies = append(s.Commit.Replies, replies.CallHandled.To(&s.Event))
 	}
+	if err == nil {
+		t.others = s.Commit.Takes
+	}
 	return err
 }
 
@@ -157,7 +162,7 @@ func (t *executor) causeOf(e *store.InboxEntry) turn.Cause {
 		return turn.ChildEnded
 	case record.RepliedCall(&e.Event) != "":
 		return turn.Replied
-	case t.Questions.Has(t.Def.Name, kind):
+	case t.Questions.Has(t.Def.Name, kind), record.IsQuestion(&e.Event):
 		return turn.Asked
 	}
 	return turn.Messaged

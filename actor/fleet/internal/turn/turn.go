@@ -81,9 +81,13 @@ type Turn interface {
 
 	// Answer replies to a question with the next commit.
 	Answer(e Event, value json.RawMessage) error
-	// Reject lets the commit that takes a question reply with a rejection. If why is none, or nobody waits for
-	// a reply, it returns an error that matches ErrRefused.
+	// Reject lets the commit that takes a question, or names it in [runlog.Header.Holding], reply with a rejection. If why
+	// is none, or nobody waits for a reply, it returns an error that matches ErrRefused.
 	Reject(e Event, why error) error
+	// Hold lets the next commit, which has to take a question, send it again.
+	Hold(e Event, until time.Time)
+	// Held passes the questions that are held beyond a time to a function, some at a time.
+	Held(after time.Time, each func([]Event) error) error
 
 	// CheckID returns why an id cannot be called or spawned.
 	CheckID(id string) error

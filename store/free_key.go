@@ -1,0 +1,30 @@
+package store
+
+import (
+	"context"
+	"errors"
+
+	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// FreeKey removes the reply to a call, and lets its key of [Store.PrepareSendOnce] be used again. It does neither unless the
+// reply is there with this very data, so several processes may do it at once.
+func (b bridge) FreeKey(ctx context.Context, key string, call *Send, callID, reply string) (err error) {
+	const theReply = `quorate_replies WHERE execution_id=?1 AND call_id=?2 AND data=?3`
+	token, other := plan.OnceTokens(clock.Now(b.s.eng), onceKey(call, key))
+	args := []engine.Value{engine.Text(call.ExecutionID), engine.Text(callID), engine.Text(reply), engine.Text(token), engine.Text(other)}
+	stmts := []engine.Statement{
+		{Name: "free key", SQL: `DELETE FROM quorate_sent WHERE EXISTS(SELECT 1 FROM ` + theReply + `) AND token IN (?4,?5)`, Args: args},
+		{Name: "free key", SQL: `DELETE FROM ` + theReply, Args: args[:3]},
+	}
+	const attempts = 5
+	for range attempts {
+		_, err = b.s.observe(true, func() ([]engine.Result, error) { return b.s.eng.Exec(ctx, stmts) })
+		if mayPass := errors.Is(err, ErrOutcomeUnknown) || errors.Is(err, ErrUnavailable); !mayPass || ctx.Err() != nil {
+			break
+		}
+	}
+	return err
+}

@@ -6,7 +6,7 @@
 //
 // The form with go vet caches the results of unchanged packages. The check looks at each function that has a
 // *flow.Run, outside its steps, and at the functions of your module that it calls. With -shallow it stays within
-// each package, which is faster.
+// each package, which is faster. Package [github.com/quorate/quorate/client/quoratevet/analyzer] has it for other drivers.
 //
 // # What it reports
 //
@@ -31,33 +31,9 @@
 package main
 
 import (
-	"strconv"
-
-	"golang.org/x/tools/go/analysis"
 	"golang.org/x/tools/go/analysis/singlechecker"
+
+	"github.com/quorate/quorate/client/quoratevet/analyzer"
 )
 
-func main() { singlechecker.Main(newAnalyzer()) }
-
-func newAnalyzer() *analysis.Analyzer {
-	a := &analysis.Analyzer{
-		Name: "quoratevet",
-		Doc: `find code that makes the replay of a workflow differ
-
-In each function that has a *flow.Run, outside its steps, it reports steps under
-one name in the order of a map, clocks, random numbers, the environment, I/O,
-goroutines and select, deferred steps, and steps that set the workflow's variables.
-The comment ` + ignoreComment + ` silences its line, or the next if it stands alone.`,
-		Run:       run,
-		FactTypes: []analysis.Fact{new(summary)},
-	}
-	// For facts, the driver type-checks all dependencies from their source.
-	a.Flags.BoolFunc("shallow", "do not follow calls into other packages, which is faster", func(value string) error {
-		shallow, err := strconv.ParseBool(value)
-		if shallow {
-			a.FactTypes = nil
-		}
-		return err
-	})
-	return a
-}
+func main() { singlechecker.Main(analyzer.New()) }

@@ -16,7 +16,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/client/quoratevet/testdata/helpers"
+	"github.com/quorate/quorate/client/quoratevet/analyzer/testdata/helpers"
 )
 
 var now = Now

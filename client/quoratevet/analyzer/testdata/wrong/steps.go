@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/client/quoratevet/testdata/helpers"
+	"github.com/quorate/quorate/client/quoratevet/analyzer/testdata/helpers"
 )
 
 func lock(r *flow.Run) (unlock func(), err error) {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/client/quoratevet/testdata/helpers"
+	"github.com/quorate/quorate/client/quoratevet/analyzer/testdata/helpers"
 )
 
 func pay(who string) func(context.Context, string) (int, error) {

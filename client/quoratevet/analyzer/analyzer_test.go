@@ -1,8 +1,9 @@
-package main
+package analyzer
 
 import (
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,11 +12,11 @@ import (
 
 // The cases are compiled against the real package flow. One run loads it for all of them.
 func TestReports(t *testing.T) {
-	root, err := filepath.Abs("../..")
+	root, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, result := range analysistest.Run(t, root, newAnalyzer(), "./client/quoratevet/testdata/wrong", "./client/quoratevet/testdata/right") {
+	for _, result := range analysistest.Run(t, root, New(), "./client/quoratevet/analyzer/testdata/wrong", "./client/quoratevet/analyzer/testdata/right") {
 		if result.Action.Package.IllTyped {
 			t.Errorf("%s does not compile: %v", result.Action.Package, result.Action.Package.Errors)
 		}
@@ -33,7 +34,7 @@ func TestOnlyTheCheckImportsTheTools(t *testing.T) {
 			importers = append(importers, name)
 		}
 	}
-	if len(importers) != 1 || importers[0] != module+"/client/quoratevet" {
+	if !slices.Equal(importers, []string{module + "/client/quoratevet", module + "/client/quoratevet/analyzer"}) {
 		t.Errorf("golang.org/x/tools is compiled for %q", importers)
 	}
 }

@@ -37,6 +37,8 @@ type checker struct {
 	namings   memo[[]naming]
 	unsorted  memo[bool]
 	writings  memo[[]write]
+
+	unsortedIterators memo[bool]
 }
 
 type line struct {

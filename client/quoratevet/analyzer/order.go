@@ -116,14 +116,18 @@ func (c *checker) isUnsorted(e ast.Expr, at cursor) bool {
 		return c.isUnsorted(e.X, at)
 	case *ast.CallExpr:
 		callee := c.resolve(e.Fun)
-		if c.builtin(e) == "append" || orderKeepers.MatchString(fullName(callee.object)) {
-			return slices.ContainsFunc(e.Args, func(arg ast.Expr) bool { return c.isUnsorted(arg, at) })
-		}
 		s, _ := c.summaryOf(callee)
-		return s.Unsorted || mapReaders.MatchString(fullName(callee.object)) || c.returnsUnsorted(callee.source)
+		if s.Unsorted || mapReaders.MatchString(fullName(callee.object)) || c.returnsUnsorted(callee.source) {
+			return true
+		}
+		isKnownKeeper := c.builtin(e) == "append" || c.info.Types[e.Fun].IsType() || orderKeepers.MatchString(fullName(callee.object))
+		keepsOrder := isKnownKeeper || s.KeepsOrder || c.keepsOrder(callee.source)
+		return keepsOrder && slices.ContainsFunc(e.Args, func(arg ast.Expr) bool { return c.isUnsorted(arg, at) })
 	}
-	v := c.variable(e)
-	return v != nil && c.holdsUnsorted(v, at)
+	if v := c.variable(e); v != nil {
+		return c.holdsUnsorted(v, at)
+	}
+	return c.isUnsortedIterator(e)
 }
 
 func (c *checker) returnsUnsorted(fn cursor) bool {

@@ -10,6 +10,9 @@ type summary struct {
 	Effect     effect
 	Unsorted   bool // it returns a list in the order of a map
 	Steps      []stepSummary
+
+	YieldsUnsorted bool // it is an iterator in the order of a map
+	KeepsOrder     bool // it returns an iterator in the order of one that it is given
 }
 
 // stepSummary is a [naming] as callers see it.
@@ -29,9 +32,19 @@ func (c *checker) exportSummaries() {
 		if !fn.Exported() {
 			continue
 		}
+		s := summary{
+			IsWorkflow:     c.isWorkflow(source),
+			Effect:         c.effectIn(source),
+			Unsorted:       c.returnsUnsorted(source),
+			Steps:          c.stepsOf(source),
+			YieldsUnsorted: c.yieldsUnsorted(source),
+			KeepsOrder:     c.keepsOrder(source),
+		}
+		tellsOfOrder := s.Unsorted || s.YieldsUnsorted || s.KeepsOrder
+		isEmpty := !s.IsWorkflow && s.Effect.Source == "" && !tellsOfOrder
 		// An empty summary only matters where callers would guess otherwise.
-		s, signature := summary{c.isWorkflow(source), c.effectIn(source), c.returnsUnsorted(source), c.stepsOf(source)}, fn.Signature()
-		if s.IsWorkflow || s.Effect.Source != "" || s.Unsorted || has(signature.Params(), isContext) || fn.Name() == "Now" {
+		invitesGuess := has(fn.Signature().Params(), isContext) || fn.Name() == "Now"
+		if !isEmpty || invitesGuess {
 			c.pass.ExportObjectFact(fn, &s)
 		}
 	}

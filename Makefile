@@ -126,8 +126,8 @@ simulate: ## Simulate the scheduler with SEEDS (default 10000) seeds from FROM o
 	$(GO) test ./actor/fleet/internal/model -count 1 -timeout 0 -run Seeds -from $${FROM:-1} -seeds $${SCRIPTS:-2000}
 
 .PHONY: simulate-faults
-simulate-faults: ## Put known faults into the fleet, one at a time, and see the simulation find each
-	$(GO) test ./actor/fleet/internal/sim -count 1 -timeout 0 -v -run Faults -mutate
+simulate-faults: ## Put known faults into the fleet, one at a time, and see the simulation find each; FAULTS is a pattern for their names
+	$(GO) test ./actor/fleet/internal/sim -count 1 -timeout 0 -v -run 'Faults/($(FAULTS))' -mutate
 
 .PHONY: fuzz
 fuzz: ## Fuzz every decoder, FUZZTIME (default 10s) each

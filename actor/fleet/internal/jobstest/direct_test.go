@@ -283,8 +283,10 @@ func TestDirectCallMeetsAnOperator(t *testing.T) {
 		_, call := race(func(id string) error { return other.Terminate(ctx, id) })
 		wantCallError(t, call, fleet.ErrStray, engine.NotApplied)
 
-		_, call = race(func(id string) error { _, err := other.Erase(ctx, id); return err })
-		wantReply(t, call, []int{2}) // nothing of the erased state comes back
+		// The erasure waits for the handler. The call goes to the inbox meanwhile, and is erased like any other.
+		id, call = race(func(id string) error { _, err := other.Erase(ctx, id); return err })
+		wantCallError(t, call, fleet.ErrNoReply, engine.Unknown)
+		k.want(id, 3, 3) // nothing of the erased state comes back
 
 		id, call = race(func(id string) error { return other.Suspend(ctx, id) })
 		time.Sleep(time.Second)

@@ -45,7 +45,8 @@ func (c *Core) StartDirect(call *Direct) bool {
 	}
 	e.Seq, call.Known = math.MaxInt64, c.feed.Delivered(s.id) // it comes after all that is stored
 	t := &Task{Definition: d.Name, Execution: m.id, Slot: s, Class: inboxrow.Plain, Cache: m.cache, Direct: call, mailbox: m}
-	t.right, t.stopAt = byLease, c.now.Add(directTime)
+	t.right = byLease
+	t.giveWayAt = c.now.Add(directTime)
 	s.tasks++
 	d.started++
 	c.enter(m, preparing) // while the mailbox has the state that the cache has counted

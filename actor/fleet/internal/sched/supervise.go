@@ -26,6 +26,9 @@ type supervision struct {
 	// The task is cancelled at stopAt, or at evictAt if it still runs under its slot's lease.
 	stopAt, evictAt time.Time
 	abandonAt       time.Time // after it was cancelled
+	// A direct call is cancelled at giveWayAt, and goes to the inbox. Its task is not abandoned for that, since the
+	// repetition has to wait until the handler has returned.
+	giveWayAt time.Time
 }
 
 const (
@@ -47,6 +50,10 @@ func (c *Core) supervise(t *Task) {
 			next = at
 		}
 		return !at.IsZero() && !at.After(c.now)
+	}
+	if due(t.giveWayAt) {
+		t.giveWayAt = time.Time{}
+		c.emit(Effect{Action: Cancel, Task: t})
 	}
 	if t.abandonAt.IsZero() && (due(t.stopAt) || t.right == byLease && due(t.evictAt)) {
 		t.abandonAt = c.now.Add(Patience)

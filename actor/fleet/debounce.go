@@ -13,7 +13,7 @@ import (
 // quiet, with the last payload. One that is sent during or after the run begins a new wait. A
 // [Method.Call] is answered when the wait has begun. A run that has failed is replaced by the next payload.
 //
-// The options and panics are those of [Define]; it also panics unless quiet is positive.
+// The options and panics are those of [Define]; it also panics unless quiet is positive. [WithLimit] counts only the runs.
 func Debounce[In any](f *Fleet, name string, quiet time.Duration, run func(ctx context.Context, last In) error, opts ...Option) *Method[In, struct{}] {
 	if quiet <= 0 {
 		must("define "+name, &store.InvalidError{Field: "quiet", Reason: "is not positive"})

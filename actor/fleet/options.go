@@ -212,8 +212,11 @@ func WithDirectCalls() Option {
 	return func(o *options) { o.at(ofHandler, "WithDirectCalls", true); o.direct = true }
 }
 
-// unwrapped is for a handler that runs none of the application's code.
-func unwrapped(o *options) { o.middleware = nil }
+// unwrapped is for a handler that runs none of the application's code, so that neither middleware nor limits apply to it.
+func unwrapped(o *options) {
+	o.middleware = nil
+	o.limits = nil
+}
 
 const anywhere = ofFleet | ofDefinition | ofHandler | ofPublisher | ofStep
 

@@ -20,7 +20,7 @@ import (
 //
 // A sender cannot drop a duplicate: the waiting job may begin before the sender's transaction commits, or be
 // cancelled, or run in a release that records no start. So each send is stored, and a unique job stands for
-// those that it finds before its first attempt.
+// those that it finds before its first attempt, unless they ask for another time: see reach.
 //
 // It removes all of them but the last, which goes with its own commit. If that never comes, because the job is parked,
 // discarded or cancelled, the last one runs; and a request to cancel that covers the last one covers the others too.
@@ -83,8 +83,9 @@ func (t *Executor) covered(e *store.InboxEntry) (*store.InboxEntry, error) {
 
 // dropAllButLast removes the duplicates of an event that has not begun, and returns the one that stays, or nil.
 func (t *Executor) dropAllButLast(e *store.InboxEntry) (last *store.InboxEntry, _ error) {
+	reach := reachOf(e, time.Now())
 	for page := 0; page < duplicatesPages && isUntried(e); page++ {
-		seqs, begun, err := t.Events().MayDuplicate(t.Ctx, e.Seq, duplicatesPage)
+		seqs, begun, err := t.Events().MayDuplicate(t.Ctx, e.Seq, reach.end(), duplicatesPage)
 		for seq, due := range begun {
 			if !slices.Contains(t.Next.Takes, seq) {
 				return nil, t.sendBehind(e, due)
@@ -94,6 +95,7 @@ func (t *Executor) dropAllButLast(e *store.InboxEntry) (last *store.InboxEntry, 
 			return nil, err
 		}
 		found, err := t.duplicatesAmong(seqs)
+		found = slices.DeleteFunc(found, reach.excludes)
 		if len(found) == 0 {
 			return nil, err
 		}
@@ -108,6 +110,32 @@ func (t *Executor) dropAllButLast(e *store.InboxEntry) (last *store.InboxEntry, 
 		}
 	}
 	return last, nil
+}
+
+// reach tells for which sends a unique job stands. Those are the ones that are due, and the ones with the job's own
+// delay, by which senders ask for one run in that time. Any other send asks for a run at a time of its own.
+type reach struct {
+	now   time.Time
+	delay time.Duration
+	// slack allows for the time between a sender's look at the clock and its send.
+	slack time.Duration
+}
+
+func reachOf(job *store.InboxEntry, now time.Time) reach {
+	delay := delayOf(job)
+	return reach{now: now, delay: delay, slack: min(delay/2, time.Second)}
+}
+
+// delayOf returns for how much later an event was sent.
+func delayOf(e *store.InboxEntry) time.Duration { return max(0, e.At.Sub(e.Event.CreatedTime)) }
+
+// end returns a time by which all sends within the reach are due. It allows for a sender's clock that is ahead.
+func (r reach) end() time.Time { return r.now.Add(r.delay).Add(time.Minute) }
+
+func (r reach) excludes(send *store.InboxEntry) bool {
+	isDue := !send.At.After(r.now.Add(r.slack))
+	hasSameDelay := (delayOf(send) - r.delay).Abs() <= r.slack
+	return !isDue && !hasSameDelay
 }
 
 // sendBehind sends an event again, to be due after a time. A send that commits late is due before a job that has begun

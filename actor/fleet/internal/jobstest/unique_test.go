@@ -145,7 +145,7 @@ func TestUniqueWithDelayAndOnce(t *testing.T) {
 		}
 		enqueue(t, ctx, again, "a", 7)
 		f.Wait()
-		j.expect(t, "2", "7")
+		j.expect(t, "2", "1", "7")
 	})
 }
 

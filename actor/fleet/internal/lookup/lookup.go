@@ -112,6 +112,16 @@ func LastSeq(ctx context.Context, s *store.Store) (int64, error) {
 	return row.Int(0), err
 }
 
+// LastSeqAndSnapshot is LastSeq with the snapshot that tells which events below that number are not committed yet.
+func LastSeqAndSnapshot(ctx context.Context, s *store.Store) (int64, record.Snapshot, error) {
+	if s.Traits().Dialect != engine.PostgreSQL {
+		seq, err := LastSeq(ctx, s)
+		return seq, "", err
+	}
+	row, err := query.First(ctx, s, "last event", `SELECT coalesce(max(seq),0) AS seq,`+plan.SQLSnapshot+` AS snapshot FROM quorate_inbox`)
+	return row.Int(0), record.Snapshot(row.Text(1)), err
+}
+
 // Row is an execution as it is stored, whether or not its JSON is valid.
 type Row struct {
 	Definition string
@@ -163,14 +173,14 @@ func (q Events) Later(ctx context.Context, after int64, thorough bool) (seqs []i
 	}
 }
 
-// MayDuplicate returns the numbers of the execution's other events that may be unique and have no checkpoint, up to
-// limit. There are none if the event with the number seq has a checkpoint, or is gone. begun has when the others are due,
-// which have one.
-func (q Events) MayDuplicate(ctx context.Context, seq int64, limit int) (seqs []int64, begun map[int64]time.Time, err error) {
+// MayDuplicate returns the numbers of the execution's other events that may be unique, have no checkpoint and are due by
+// a time, up to limit. There are none if the event with the number seq has a checkpoint, or is gone. begun has when the
+// others are due, which have one.
+func (q Events) MayDuplicate(ctx context.Context, seq int64, dueBy time.Time, limit int) (seqs []int64, begun map[int64]time.Time, err error) {
 	rows, err := query.Rows(ctx, q.Store, "duplicates", `SELECT seq AS seq,checkpoints AS checkpoints,due AS due FROM quorate_inbox WHERE execution_id=?1 AND `+lasting+
 		` AND definition_id||''=?2 AND parked+0=0 AND seq+0<>?3 AND event LIKE '%"`+record.UniqueKey+`"%'`+
-		` AND (SELECT own.checkpoints FROM quorate_inbox own WHERE own.seq=?3)=0 LIMIT ?4`,
-		engine.Text(q.ID), engine.Text(q.Definition), engine.Int(seq), engine.Int(int64(limit)))
+		` AND (due+0<=?5 OR checkpoints<>0) AND (SELECT own.checkpoints FROM quorate_inbox own WHERE own.seq=?3)=0 LIMIT ?4`,
+		engine.Text(q.ID), engine.Text(q.Definition), engine.Int(seq), engine.Int(int64(limit)), engine.Int(dueBy.UnixMilli()))
 	begun = make(map[int64]time.Time)
 	for _, row := range rows {
 		if seq := row.Int(0); row.Int(1) == 0 {

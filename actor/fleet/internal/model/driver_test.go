@@ -241,6 +241,9 @@ func (d *driver) do(st step) (a action, happens bool) {
 		if isChild(st.id) && !d.chosen && d.seen[st.id] == nil {
 			return a, false
 		}
+		if d.mayShareADelay(st) {
+			return a, false
+		}
 		return d.doTo(st)
 	}
 	f, isUp := d.client, d.worker.stop != nil
@@ -382,6 +385,26 @@ func (d *driver) hasOrphan() (found bool) {
 	return found
 }
 
+// dueOf returns when a send for a later time is due.
+func (d *driver) dueOf(st step) time.Time {
+	return d.at(time.Duration(st.in-1)*epoch + sendDue + time.Duration(st.n)*time.Millisecond)
+}
+
+// mayShareADelay reports whether a unique send has about the delay of one that waits for another epoch. Then the exact times
+// of the sends decide whether they become one run, and the model has none.
+func (d *driver) mayShareADelay(st step) bool {
+	const about = 2 * time.Second
+	in := d.seen[st.id]
+	if in == nil || st.in == 0 || !d.isUnique(st) {
+		return false
+	}
+	due := d.dueOf(st)
+	return slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool {
+		delay := e.At.Sub(e.Event.CreatedTime)
+		return (delay-time.Until(due)).Abs() < about && e.At.Sub(due).Abs() > about
+	})
+}
+
 // send reports whether the event is accepted now.
 func (d *driver) send(st step) bool {
 	definition, id := d.address(st.id)
@@ -394,7 +417,7 @@ func (d *driver) send(st step) bool {
 		opts = append(opts, fleet.Once("key"))
 	}
 	if st.in > 0 {
-		opts = append(opts, fleet.At(d.at(time.Duration(st.in-1)*epoch+sendDue+time.Duration(st.n)*time.Millisecond)))
+		opts = append(opts, fleet.At(d.dueOf(st)))
 	}
 	if d.isUnique(st) {
 		opts = append(opts, fleet.Unique())

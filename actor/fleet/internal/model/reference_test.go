@@ -94,7 +94,8 @@ func (w *world) moves(x *execution) (moves []move) {
 	}
 	switch e := w.next(x); {
 	case e != nil:
-		held := r.limit && e.kind != cancelRequest && slices.ContainsFunc(w.executions, func(o execution) bool {
+		isCounted := e.kind != cancelRequest && !(r.shape == debounce && e.kind == sent)
+		held := r.limit && isCounted && slices.ContainsFunc(w.executions, func(o execution) bool {
 			return !isChild(o.id) && o.handler != "" && o.handler != "cancel"
 		})
 		if !held {
@@ -470,7 +471,11 @@ func (w *world) write(x *execution, name string) {
 
 // merge lets a unique job stand for its duplicates. The last one stays until it has succeeded.
 func (w *world) merge(x *execution, e *event) {
-	isDuplicate := func(o event) bool { return w.isUnique(o.step) && !o.merged && o.place != parked && !o.replayed }
+	job := *e
+	isDuplicate := func(o event) bool {
+		hasOwnTime := o.place == later && (job.in == 0 || o.due.epoch != job.due.epoch)
+		return w.isUnique(o.step) && !o.merged && o.place != parked && !o.replayed && !hasOwnTime
+	}
 	e.merged = true
 	for _, o := range x.events {
 		if isDuplicate(o) && !e.replayed {

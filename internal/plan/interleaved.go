@@ -22,6 +22,9 @@ import (
 // same token, but was another transaction; so a request that is sent twice does
 // nothing the second time.
 //
+// A dump keeps the transaction ids that rows name, and another cluster gives them out again. So such a row
+// counts only if its xmin is no older than the transaction, which also holds within a savepoint.
+//
 // Everything that can make a transaction wait for another is done in one order, the
 // same in every batch, so that no two wait for each other: acknowledged numbers in
 // their order, locks on traces and calls, executions that are created, and then those that are
@@ -40,7 +43,7 @@ const (
 
 	// Not EXISTS, which the planner may turn into a join that goes through all executions: a
 	// plan outlives the time when there were few. The same holds for sent tokens.
-	isWinner = `(SELECT 1 FROM executions e WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() LIMIT 1)=1`
+	isWinner = `(SELECT 1 FROM executions e WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0 LIMIT 1)=1`
 
 	// Not =, for which the planner may go through the whole table in the order of its index, as it
 	// would for a merge. It does so where it takes the table for empty, since it was when it was last
@@ -118,10 +121,10 @@ var interleaved = form{
 	// Of two copies of a request the second waits at the token for the end of the first.
 	sent: NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).token(),
 	sendOnce: NewText("send", `WITH w(n,token,definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
-		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w`+
+		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,`+stampedEvent+` FROM w`+
 		// Most events share one token, which is looked up once.
 		` WHERE (w.token IN (SELECT t.token FROM (SELECT DISTINCT token FROM w OFFSET 0) t`+
-		` WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=t.token AND s.tx=pg_current_xact_id() LIMIT 1)=1)) IS TRUE ORDER BY w.n RETURNING seq`).number().token(),
+		` WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=t.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0 LIMIT 1)=1)) IS TRUE ORDER BY w.n RETURNING seq`).number().token(),
 	markEvent:  markEventPostgres,
 	checkpoint: checkpointPostgres,
 	journal:    journalInterleaved,

@@ -28,7 +28,7 @@ var optimistic = func() form {
 	f[take] = NewText("take", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox i USING w`+
 		` WHERE i.seq=ANY(ARRAY[w.seq]) AND i.execution_id=w.id AND strpos(i.event,w.fingerprint)>0`)
 	f[sendAlone] = NewText("send", `WITH w(definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?)})`+
-		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT * FROM w RETURNING seq`)
+		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,`+stampedEvent+` FROM w RETURNING seq`)
 	return f.withArrays()
 }()
 

@@ -16,10 +16,12 @@ const FindSendTables = `SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS
 // SendWithin returns the statements that send the one event of w in a transaction of the application.
 // If w has tokens, the event is accepted once, also within that transaction. mark begins a parameter.
 func SendWithin(w *Write, dialect engine.Dialect, tables SendTables, mark string) []engine.Statement {
-	const (
-		insert = `INSERT INTO {inbox}(definition_id,execution_id,slot,due,name,event) SELECT ?1,?2,?3,?4,?5,?6`
-		notify = ` SELECT pg_notify('quorate_inbox','')`
-	)
+	const notify = ` SELECT pg_notify('quorate_inbox','')`
+	event := `?6`
+	if dialect == engine.PostgreSQL {
+		event = stampedWithTransaction(`?6::text`)
+	}
+	insert := `INSERT INTO {inbox}(definition_id,execution_id,slot,due,name,event) SELECT ?1,?2,?3,?4,?5,` + event
 	statement := func(sql string, args []engine.Value) engine.Statement {
 		return engine.Statement{Name: "send", Args: args, SQL: strings.NewReplacer("{inbox}", tables.Inbox, "{sent}", tables.Sent, "?", mark).Replace(sql)}
 	}

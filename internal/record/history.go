@@ -73,7 +73,10 @@ func (n Number) Of(x *store.Execution) int64 { return get[int64](x.History, stri
 func (n Number) Set(x *store.Execution, value int64) { _ = x.History.Set(string(n), value) }
 
 // Withdraw notes that the events up to a number were cancelled with the execution.
-func Withdraw(x *store.Execution, upTo int64) { WithdrawnUpTo.Set(x, max(upTo, WithdrawnUpTo.Of(x))) }
+func Withdraw(x *store.Execution, upTo int64) {
+	WithdrawnUpTo.Set(x, max(upTo, WithdrawnUpTo.Of(x)))
+	x.History.Delete(withdrawnSnapshot)
+}
 
 // SetWithdrawnParked replaces the ids of the cancelled events that are parked or were replayed.
 func SetWithdrawnParked(x *store.Execution, ids []string) {
@@ -90,7 +93,8 @@ func IsWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
 	if !WithdrawnUpTo.In(x) || IsOwn(e) || e.ExhaustedAfter > 0 && !x.Status.Finished() && x.History.Has(lastFailure) {
 		return false
 	}
-	return SeqOf(e) <= WithdrawnUpTo.Of(x) || e.Replayed && slices.Contains(withdrawnParkedOf(x), e.Event.ID)
+	isEarlier := SeqOf(e) <= WithdrawnUpTo.Of(x) && !WithdrawnAt(x).Misses(&e.Event)
+	return isEarlier || e.Replayed && slices.Contains(withdrawnParkedOf(x), e.Event.ID)
 }
 
 // LeaveToOnFailure prepares a run for a commit that withdraws all its events but the one that was given up.

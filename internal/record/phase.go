@@ -57,6 +57,7 @@ func Restarted(x *store.Execution) *store.Execution {
 	unstartedAt.Set(next, x.Version)
 	if WithdrawnUpTo.In(x) {
 		Withdraw(next, WithdrawnUpTo.Of(x))
+		SpareUncommitted(next, WithdrawnAt(x))
 		SetWithdrawnParked(next, withdrawnParkedOf(x))
 	}
 	MarkReusable(next)

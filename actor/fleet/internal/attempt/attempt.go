@@ -70,8 +70,9 @@ type Outcome struct {
 	// Err is why the next event failed. Suspended tells that it has to wait.
 	Err       error
 	Suspended bool
-	// Withdrawn is [sched.Result.Withdrawn], once the commit has succeeded.
-	Withdrawn int64
+	// Withdrawn and WithdrawnAt are those of [sched.Result], once the commit has succeeded.
+	Withdrawn   int64
+	WithdrawnAt record.Snapshot
 }
 
 // Attempt is a task under way. Set the exported fields, call Run, and then Close.
@@ -123,6 +124,7 @@ func (a *Attempt) Run() {
 		return
 	}
 	a.result.Withdrawn = out.Withdrawn
+	a.result.WithdrawnAt = out.WithdrawnAt
 	switch {
 	case out.Handled > 0 && a.handedOver: // with the delegated event gone, the others are the new owner's
 	case out.Err != nil:

@@ -168,11 +168,24 @@ func (o Operator) withdrawAll(ctx context.Context, x *store.Execution) error {
 	if record.HasStarted(x) && !record.IsReusable(x) && !record.WithdrawnUpTo.In(x) { // before its first step, nothing tells
 		return nil
 	}
-	last, err := lookup.LastSeq(ctx, o.Store.Sync())
+	last, snapshot, err := lookup.LastSeqAndSnapshot(ctx, o.Store.Sync())
 	if err != nil {
 		return err
 	}
-	return o.Withdraw(ctx, x, last)
+	err = o.Withdraw(ctx, x, last)
+	record.SpareUncommitted(x, snapshot)
+	return err
+}
+
+// WithdrawBefore cancels the events that were accepted before a request to cancel.
+func (o Operator) WithdrawBefore(ctx context.Context, x *store.Execution, cancel *store.InboxEntry) error {
+	snapshot, err := o.SnapshotOf(ctx, cancel)
+	if err != nil {
+		return err
+	}
+	err = o.Withdraw(ctx, x, cancel.Seq)
+	record.SpareUncommitted(x, snapshot)
+	return err
 }
 
 // Withdraw cancels the events up to a number for good. A replay gives an event a higher one, so those

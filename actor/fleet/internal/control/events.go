@@ -77,7 +77,8 @@ func (o Operator) CancelsNothing(ctx context.Context, x *store.Execution, cancel
 		return true, nil
 	}
 	covered, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
-		return (e.Seq < cancel.Seq || e.Replayed) && !record.IsOwn(e) && !record.IsWithdrawn(x, e)
+		isEarlier := e.Seq < cancel.Seq && !record.SnapshotOf(&cancel.Event).Misses(&e.Event)
+		return (isEarlier || e.Replayed) && !record.IsOwn(e) && !record.IsWithdrawn(x, e)
 	})
 	return covered == nil && err == nil, err
 }

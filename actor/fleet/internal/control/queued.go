@@ -55,6 +55,7 @@ func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
 	s.At = inboxrow.UrgentAt
 	record.NameFirst(&s.Event, q.First.Seq)
 	_ = o.Complete(ctx, &s) // as for any request to cancel
+	o.AskForSnapshot(&s)
 	_, err = o.Store.Send(ctx, s).Await(ctx)
 	return err
 }

@@ -92,6 +92,7 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		t.markReusable()
 		if kind := events[0].Event.Kind; kind == record.CancelKind || kind == record.WakeKind {
 			out.Withdrawn = record.WithdrawnUpTo.Of(t.Next.Execution)
+			out.WithdrawnAt = record.WithdrawnAt(t.Next.Execution)
 		}
 	}
 	t.SaveFamily(&t.Next)

@@ -222,8 +222,13 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 
 // creatorBefore returns an event that would create x and was sent before a request to cancel, or nil.
 func (t *Executor) creatorBefore(x *store.Execution, cancel *store.InboxEntry) (*store.InboxEntry, error) {
+	snapshot, err := t.SnapshotOf(t.Ctx, cancel)
+	if err != nil {
+		return nil, err
+	}
 	creates := func(e *store.InboxEntry) bool {
-		return (e.Seq < cancel.Seq || lifecycle.IsUrgent(e)) && // a replay gives a new number
+		isEarlier := e.Seq < cancel.Seq && !snapshot.Misses(&e.Event)
+		return (isEarlier || lifecycle.IsUrgent(e)) && // a replay gives a new number
 			t.Def.MayCreate(e) && !record.IsWithdrawn(x, e) && (!t.State.Status.Finished() || lifecycle.MayRestart(t.State, e))
 	}
 	if seq := record.NamedFirst(&cancel.Event); seq > 0 {
@@ -276,7 +281,7 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 		}
 		if failed != nil && x.Status == store.StatusRunning {
 			record.LeaveToOnFailure(x)
-			s.Check(fault.Unreachable(t.Control.Withdraw(t.Ctx, x, e.Seq)))
+			s.Check(fault.Unreachable(t.Control.WithdrawBefore(t.Ctx, x, e)))
 			return t.Add(s)
 		}
 	}
@@ -301,7 +306,7 @@ func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
 		withdraws = parked != nil
 	}
 	if withdraws && (x.Status.Finished() || t.Def.Workflow) { // a run may end in a later turn, after its children or compensations
-		s.Check(fault.Unreachable(t.Control.Withdraw(t.Ctx, x, e.Seq)))
+		s.Check(fault.Unreachable(t.Control.WithdrawBefore(t.Ctx, x, e)))
 	}
 	if x.Status.Finished() && (t.Def.Reuse || t.Answers.Load()) {
 		s.WakeAfterCancel(e.Seq) // an event in backoff would hold up callers and the next run

@@ -150,7 +150,8 @@ func beganRun(x *store.Execution, e *store.InboxEntry) bool {
 // joins reports whether an event was stored, and due, before a run with WithReuse ended.
 func joins(x *store.Execution, e *store.InboxEntry) bool {
 	h, _, _ := runlog.HeaderOf(x)
-	return e.Seq <= h.JoinedUpTo && h.JoinedUpTo > 0 && !e.At.After(x.FinishedAt)
+	wasStored := e.Seq <= h.JoinedUpTo && h.JoinedUpTo > 0 && !record.JoinedAt(x, h.JoinedUpTo).Misses(&e.Event)
+	return wasStored && !e.At.After(x.FinishedAt)
 }
 
 // sentBefore is joins by the sender's clock. That will do where it only decides whether an event is reported.

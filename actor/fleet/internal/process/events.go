@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // ErrIfOwn refuses the id of the settings where an execution of the application is expected.
@@ -51,11 +52,39 @@ func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, 
 	}
 	if s.At = at; kind == record.CancelKind { // the only one that reaches the application's code
 		_ = p.Complete(ctx, &s) // a value that was refused must not keep anybody from cancelling
+		p.AskForSnapshot(&s)
 	}
 	if p.Trace(ctx, &s.Event); once != "" {
 		return p.Store.SendOnce(ctx, once, s)
 	}
 	return p.Store.Send(ctx, s)
+}
+
+// AskForTransaction prepares an event for the application's transaction, as the last change to it: see [record.Snapshot].
+func (p *Process) AskForTransaction(e *store.Event) {
+	if p.Store.Sync().Traits().Dialect == engine.PostgreSQL {
+		record.AskForTransaction(e)
+	}
+}
+
+// AskForSnapshot lets a request to cancel spare the events whose transactions are open when it is stored.
+func (p *Process) AskForSnapshot(cancel *store.Send) {
+	if p.Store.Sync().Traits().Dialect == engine.PostgreSQL && cancel.At.Equal(inboxrow.UrgentAt) {
+		record.AskForSnapshot(&cancel.Event)
+	}
+}
+
+// SnapshotOf returns the snapshot of a request to cancel. A process hands itself its own sends as it made them, so the
+// row may have to be read.
+func (p *Process) SnapshotOf(ctx context.Context, cancel *store.InboxEntry) (record.Snapshot, error) {
+	if !record.LacksSnapshot(&cancel.Event) {
+		return record.SnapshotOf(&cancel.Event), nil
+	}
+	stored, err := p.Entries(ctx, []int64{cancel.Seq}, false)
+	if len(stored) == 0 {
+		return "", err
+	}
+	return record.SnapshotOf(&stored[0].Event), err
 }
 
 // SendUrgent sends one that goes before all others.

@@ -130,9 +130,12 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 	}
 	// The starts that were stored so far join the run. One that follows a request to cancel is meant for a new run.
 	if t.task.Def.Reuse && !h.Cancelled && err == nil {
-		if h.JoinedUpTo, err = lookup.LastSeq(t.task.Ctx, t.task.Store.Sync()); err != nil {
+		last, snapshot, err := lookup.LastSeqAndSnapshot(t.task.Ctx, t.task.Store.Sync())
+		if err != nil {
 			return fault.Unreachable(err)
 		}
+		h.JoinedUpTo = last
+		record.SetJoinedAt(x, last, snapshot)
 	}
 	h.Wake = 0
 	return cmp.Or(fault.Permanent(err), t.Suspend(h, changed))

@@ -86,6 +86,7 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	}
 	if needs := m.slot.def.Needs; needs != nil && row.Class != inboxrow.Wake {
 		b.needs = needs(e)
+		m.events.stamped = m.events.stamped || record.HasTransaction(&e.Event)
 	}
 	c.bytes += m.events.Add(item{Row: row, Value: b})
 	return row.Class

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 )
 
 type item = inboxrow.Item[body]
@@ -14,6 +15,8 @@ type item = inboxrow.Item[body]
 type queue struct {
 	inboxrow.Queue[body]
 	pile pile
+	// stamped tells that one of the events under a limit has named its transaction.
+	stamped bool
 }
 
 // Len returns the number of events.
@@ -76,12 +79,18 @@ func (q *queue) pack() (bytes int) {
 	return bytes
 }
 
-// withdraw exempts the events up to a number from limits, since no handler will run for them.
-func (q *queue) withdraw(upto int64) {
+// withdraw exempts the events up to a number from limits, since no handler will run for them. An event that the
+// snapshot misses does run, so it keeps its needs, and so does each one that might be such an event.
+func (q *queue) withdraw(upto int64, at record.Snapshot) {
+	needsBody := q.stamped && at != ""
 	for it := range q.All {
-		if it.Seq <= upto {
+		mayRun := needsBody && (it.Value.entry == nil || at.Misses(&it.Value.entry.Event))
+		if it.Seq <= upto && !mayRun {
 			it.Value.needs = nil
 		}
+	}
+	if needsBody {
+		return
 	}
 	for i, c := range q.pile {
 		if c.first > upto || len(c.needs) == 0 {

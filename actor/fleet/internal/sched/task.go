@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -71,8 +72,10 @@ type Result struct {
 	Changed []*store.InboxEntry
 	// Stopped names the timers that the commit stopped, and Set the ids of the events that it sent.
 	Stopped, Set []string
-	// Withdrawn is the number up to which events were cancelled with the execution, or 0.
-	Withdrawn int64
+	// Withdrawn is the number up to which events were cancelled with the execution, or 0. Those that WithdrawnAt
+	// misses were not.
+	Withdrawn   int64
+	WithdrawnAt record.Snapshot
 	// Doubt tells that any row of the execution may have changed.
 	Doubt bool
 	// Hold is why the first event that is left has to wait, besides its backoff.
@@ -263,7 +266,7 @@ func (c *Core) settle(m *mailbox, res *Result) {
 		}
 	}
 	if res.Withdrawn > 0 {
-		m.events.withdraw(res.Withdrawn)
+		m.events.withdraw(res.Withdrawn, res.WithdrawnAt)
 	}
 	if res.Sharing != SharingUnknown {
 		m.shared = res.Sharing == Shared

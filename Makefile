@@ -80,7 +80,7 @@ baseline: ## Record this tree as the release RELEASE, for make compat (needs RQL
 	@test -n "$(RELEASE)" && test -n "$$QUORATE_POSTGRES_URL" || { echo "set RELEASE and QUORATE_POSTGRES_URL"; exit 2; }
 	mkdir internal/compat/testdata/$(RELEASE)
 	GO=$(GO) .ci/api record $(RELEASE)
-	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Orders)$$)' ./internal/compat ./examples/order ./client/quorate ./bench/...
+	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Orders)$$)' ./internal/compat ./examples/order ./client/quorate ./bench/...
 
 .PHONY: vuln
 vuln: ## Look for known vulnerabilities in what the code uses

@@ -1,0 +1,350 @@
+-- Written at 2026-12-26T21:15:29Z
+CREATE TABLE quorate_schema(id INTEGER NOT NULL PRIMARY KEY CHECK(id=1),version INTEGER NOT NULL);
+
+CREATE TABLE executions(id TEXT NOT NULL PRIMARY KEY,definition_id TEXT NOT NULL,version INTEGER NOT NULL,commit_token TEXT NOT NULL DEFAULT '',quorate_before TEXT NOT NULL DEFAULT '',quorate_created INTEGER NOT NULL DEFAULT 0,quorate_moved INTEGER NOT NULL DEFAULT 0,quorate_list TEXT NOT NULL DEFAULT '',quorate_listed INTEGER NOT NULL DEFAULT -1,quorate_summary TEXT NOT NULL DEFAULT '',data TEXT NOT NULL);
+
+CREATE TABLE outbox(seq INTEGER PRIMARY KEY AUTOINCREMENT,target_id TEXT,event TEXT NOT NULL);
+
+CREATE TABLE processed_events(execution_id TEXT NOT NULL,event_id TEXT NOT NULL,quorate_at INTEGER NOT NULL DEFAULT 0,PRIMARY KEY(execution_id,event_id)) WITHOUT ROWID;
+
+CREATE TABLE timers(execution_id TEXT NOT NULL,path TEXT NOT NULL,fire_at REAL NOT NULL,PRIMARY KEY(execution_id,path)) WITHOUT ROWID;
+
+CREATE TABLE spawns(seq INTEGER PRIMARY KEY AUTOINCREMENT,parent_id TEXT NOT NULL,child_id TEXT NOT NULL,root_path TEXT NOT NULL,context TEXT NOT NULL);
+
+CREATE TABLE trace(execution_id TEXT NOT NULL,idx INTEGER NOT NULL,entry TEXT NOT NULL,token TEXT,PRIMARY KEY(execution_id,idx)) WITHOUT ROWID;
+
+CREATE TABLE quorate_inbox(seq INTEGER PRIMARY KEY AUTOINCREMENT,definition_id TEXT NOT NULL,execution_id TEXT NOT NULL,slot INTEGER NOT NULL DEFAULT -1,due INTEGER NOT NULL DEFAULT 0,name TEXT,event TEXT NOT NULL,attempts INTEGER NOT NULL DEFAULT 0,retry_at INTEGER NOT NULL DEFAULT 0,parked INTEGER NOT NULL DEFAULT 0,error TEXT,crashes INTEGER NOT NULL DEFAULT 0,replayed INTEGER NOT NULL DEFAULT 0,arrived INTEGER NOT NULL DEFAULT 0,checkpoints INTEGER NOT NULL DEFAULT 0,exhausted_after INTEGER NOT NULL DEFAULT 0,exhausted_by TEXT);
+
+CREATE TABLE quorate_checkpoints(execution_id TEXT NOT NULL,scope INTEGER NOT NULL,name TEXT NOT NULL,revision INTEGER NOT NULL,stored_at INTEGER NOT NULL,bytes INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,scope,name));
+
+CREATE TABLE quorate_journal(execution_id TEXT NOT NULL,place INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,place));
+
+CREATE TABLE quorate_streams(execution_id TEXT NOT NULL,place INTEGER NOT NULL,next_place INTEGER NOT NULL,scope INTEGER NOT NULL,token TEXT NOT NULL,parent TEXT,entry TEXT NOT NULL,PRIMARY KEY(execution_id,place));
+
+CREATE TABLE quorate_erasing(target TEXT NOT NULL,execution_id TEXT NOT NULL,chosen INTEGER NOT NULL DEFAULT 0,PRIMARY KEY(target,execution_id)) WITHOUT ROWID;
+
+CREATE TABLE quorate_received(n INTEGER PRIMARY KEY,execution_id TEXT NOT NULL,event_key TEXT,UNIQUE(execution_id,event_key));
+
+CREATE TABLE quorate_replies(execution_id TEXT NOT NULL,call_id TEXT NOT NULL,expires INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,call_id,expires));
+
+CREATE TABLE quorate_labels(execution_id TEXT NOT NULL,name TEXT NOT NULL,value TEXT NOT NULL,PRIMARY KEY(execution_id,name)) WITHOUT ROWID;
+
+CREATE TABLE quorate_children(parent_id TEXT NOT NULL,place INTEGER NOT NULL,child_id TEXT NOT NULL,finished INTEGER NOT NULL,bytes INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(parent_id,place));
+
+CREATE TABLE quorate_sent(token TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID;
+
+CREATE TABLE quorate_lost(id TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID;
+
+CREATE TABLE quorate_migrations(component TEXT NOT NULL,version BIGINT NOT NULL,PRIMARY KEY(component,version));
+
+CREATE TABLE quorate_locks (
+	name TEXT NOT NULL PRIMARY KEY,
+	token TEXT NOT NULL,
+	released TEXT NOT NULL,
+	fence BIGINT NOT NULL,
+	version BIGINT NOT NULL,
+	lease_us BIGINT NOT NULL,
+	deadline_us BIGINT NOT NULL);
+
+CREATE TABLE quorate_rwlocks (
+	name TEXT NOT NULL PRIMARY KEY,
+	writer TEXT NOT NULL,
+	released TEXT NOT NULL,
+	version BIGINT NOT NULL,
+	lease_us BIGINT NOT NULL,
+	deadline_us BIGINT NOT NULL,
+	generation BIGINT NOT NULL,
+	poisoned BIGINT NOT NULL);
+
+CREATE TABLE quorate_rwlock_holders (
+	name TEXT NOT NULL,
+	kind TEXT NOT NULL,
+	token TEXT NOT NULL,
+	version BIGINT NOT NULL,
+	lease_us BIGINT NOT NULL,
+	deadline_us BIGINT NOT NULL,
+	generation BIGINT NOT NULL,
+	PRIMARY KEY (name, kind, token));
+
+CREATE TABLE quorate_elections (
+	name TEXT PRIMARY KEY,
+	holder TEXT NOT NULL,
+	lease BIGINT NOT NULL,
+	acquired BIGINT NOT NULL,
+	renewed BIGINT NOT NULL,
+	expires BIGINT NOT NULL,
+	transitions BIGINT NOT NULL,
+	term BIGINT NOT NULL,
+	version BIGINT NOT NULL,
+	metadata TEXT NOT NULL);
+
+CREATE TABLE quorate_schedules (
+	name TEXT PRIMARY KEY,
+	fired BIGINT NOT NULL,
+	claimed_by TEXT NOT NULL);
+
+CREATE TABLE quorate_cache (
+	space TEXT NOT NULL,
+	key TEXT NOT NULL,
+	value TEXT NOT NULL,
+	expires BIGINT NOT NULL,
+	until BIGINT NOT NULL,
+	took BIGINT NOT NULL,
+	version BIGINT NOT NULL,
+	written BIGINT NOT NULL,
+	PRIMARY KEY (space, key));
+
+CREATE TABLE quorate_cache_tags (
+	space TEXT NOT NULL,
+	tag TEXT NOT NULL,
+	key TEXT NOT NULL,
+	mark BIGINT NOT NULL,
+	until BIGINT NOT NULL,
+	PRIMARY KEY (space, tag, key));
+
+CREATE TABLE quorate_limits (
+	name TEXT NOT NULL,
+	key TEXT NOT NULL,
+	tat BIGINT NOT NULL,
+	stamp BIGINT NOT NULL,
+	granted BIGINT NOT NULL,
+	PRIMARY KEY (name, key));
+
+CREATE TABLE quorate_permits (
+	definition_id TEXT NOT NULL,
+	name TEXT NOT NULL,
+	group_id TEXT NOT NULL,
+	version TEXT NOT NULL,
+	ledger TEXT NOT NULL,
+	until BIGINT NOT NULL,
+	PRIMARY KEY (definition_id, name, group_id));
+
+INSERT INTO quorate_schema VALUES
+(1,6);
+
+INSERT INTO executions VALUES
+('unmailed','order',2,'01a2b4355f68758fa4875edb07f3ce7f','01a2b4355f0b320e098cdb5e4fecd37a',1798319726347429,1798319726440138,'DONE',2,'["paid","",""]','{"id":"unmailed","definition_id":"order","definition_fqn":null,"root_path":"","status":"DONE","outcome":"paid","error":null,"active_path":null,"history":{},"context":{"item":"teapot","to":"ann@example.com","paid":"2026-12-26T21:15:24.916108031Z"},"processed_events":0,"version":2,"priority":0,"parent_id":null,"child_id":null,"deferred":[],"children":{},"invoke_seq":{},"created_at":1798319726.3473141,"finished_at":1798319726.440116}'),
+('paying','order',1,'01a2b4355f39a3b0f234eef9ec09d612','',1798319726393956,1798319726393956,'RUNNING',1,'','{"id":"paying","definition_id":"order","definition_fqn":null,"root_path":"","status":"RUNNING","outcome":null,"error":null,"active_path":null,"history":{},"context":{"item":"teapot","to":"ann@example.com"},"processed_events":0,"version":1,"priority":0,"parent_id":null,"child_id":null,"deferred":[],"children":{},"invoke_seq":{},"created_at":1798319726.3938167}'),
+('open','order',1,'01a2b4355f3a018756441bff275c3436','',1798319726394270,1798319726394270,'RUNNING',1,'','{"id":"open","definition_id":"order","definition_fqn":null,"root_path":"","status":"RUNNING","outcome":null,"error":null,"active_path":null,"history":{},"context":{"item":"teapot","to":"ann@example.com"},"processed_events":0,"version":1,"priority":0,"parent_id":null,"child_id":null,"deferred":[],"children":{},"invoke_seq":{},"created_at":1798319726.394235}'),
+('overdue','order',1,'01a2b435678e28945f32cdc1a5e001e9','',1798319728526774,1798319728526774,'RUNNING',1,'','{"id":"overdue","definition_id":"order","definition_fqn":null,"root_path":"","status":"RUNNING","outcome":null,"error":null,"active_path":null,"history":{},"context":{"item":"teapot","to":"ann@example.com"},"processed_events":0,"version":1,"priority":0,"parent_id":null,"child_id":null,"deferred":[],"children":{},"invoke_seq":{},"created_at":1798319728.5264435}');
+
+INSERT INTO quorate_inbox VALUES
+(6,'order','paying',494660523799,4951919726394,'expire','{"id":"d79f5aa11d605c3fdd2872e6001b5900","kind":"timer:expire","created_time":"2026-12-26T21:15:26.393921426Z","received_time":null,"data":{}}',0,0,0,NULL,0,0,0,0,0,NULL),
+(7,'order','open',494660523785,4951919726395,'expire','{"id":"80f455018dfa47f7cdb9712619d9c9d5","kind":"timer:expire","created_time":"2026-12-26T21:15:26.394257098Z","received_time":null,"data":{}}',0,0,0,NULL,0,0,0,0,0,NULL),
+(8,'publisher:mail','unmailed',1029580924944,0,NULL,'{"id":"681050b447f49d09bebf73e33b12471b","kind":"mail","created_time":"2026-12-26T21:15:26.44010094Z","received_time":null,"data":{"Order":"unmailed","To":"ann@example.com"}}',1,1798319726714,0,'the mail server is down',0,0,0,0,0,''),
+(10,'order','overdue',494660523787,1798319788527,'expire','{"id":"8204986734fb22cb3ed6ff7d6456fef2","kind":"timer:expire","created_time":"2026-12-26T21:15:28.526734878Z","received_time":null,"data":{}}',0,0,0,NULL,0,0,0,0,0,NULL),
+(11,'order','paying',494660523799,0,NULL,'{"id":"01a2b43569f26ca3d63cccf78380d852","kind":"paid","created_time":"2026-12-26T21:15:29.138105685Z","received_time":null,"data":{"At":"2026-12-26T21:15:29.138099923Z"}}',0,0,0,NULL,0,0,0,0,0,NULL),
+(12,'order','accepted',494660523776,0,NULL,'{"id":"01a2b4356a28242e65e4190a492fe253","kind":"placed","created_time":"2026-12-26T21:15:29.192483528Z","received_time":null,"data":{"item":"teapot","to":"ann@example.com"}}',0,0,0,NULL,0,0,0,0,0,NULL),
+(13,'order','accepted',494660523776,0,NULL,'{"id":"01a2b4356a7d557a13bea39af84dcf4f","kind":"paid","created_time":"2026-12-26T21:15:29.277256344Z","received_time":null,"data":{"At":"2026-12-26T21:15:29.277249353Z"}}',0,0,0,NULL,0,0,0,0,0,NULL);
+
+INSERT INTO quorate_sent VALUES
+('01a2b43558a355af1010746abbe3383a06f4'),
+('01a2b43558a355af1010919e6a86d7745338'),
+('01a2b43558a355af1010a014d8586f4c0a45'),
+('01a2b43558a355af1010d98aaf9e2d49191e'),
+('01a2b4356238c204f4dc405553c55377237e'),
+('01a2b4356a0bf0010153165639fc60db7798'),
+('01a2b4356a0bf00101535a730b8d4c6640e7'),
+('01a2b4356a0bf00101536b3609c4460ef375');
+
+INSERT INTO quorate_migrations VALUES
+('coordination',3);
+
+INSERT INTO quorate_locks VALUES
+('~','','',0,8,0,0),
+('~fleet/publisher:mail/41','','v2.R2V55C6FZTR7XONIGRA2S4XL7L/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/0','','v2.5H6ZVYVKCWPQ7PRPFLP6TW7E4N/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/1','','v2.ORLLTNVMYOD5RV7IQXDLNQZBI4/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/10','','v2.TMYUUQFRMQHTBD3FQUNUDVOBCE/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/11','','v2.VH435SYWBO3TJJZ2R6PMBOAT6Y/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/15','','v2.UBTELW2WM6MIOI7YYN5PODLLYR/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/16','','v2.2TXBW7LDH7LLPAKDTA7BZV6N2Q/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/18','','v2.GOJ6XVUXP7M6CPNTCGWLFHATT2/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/19','','v2.A3POAVKRTI7C3KSVPR443RYPT6/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/2','','v2.QQO2DZMQJU5FSVEQXIVASOMVQX/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/20','','v2.3YLQ7YWCAPGDMF7BQA5GSJXPE6/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/21','','v2.KFCXFJ7GX4KUBU6MD5D2CKKO6V/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/22','','v2.QS6OCA7IREHEOFXYE4VH63NAXC/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/23','','v2.MHDKWIRVSY7FE2NGAQ57K2XHC7/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/24','','v2.2HUML227EHYDNZBEBQPL2W2N62/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/25','','v2.2DXDYJNBUB6Z7ANLIAQXIRX3FN/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/27','','v2.FZ2N47CXW4SYV4LJMUXNRAFK7R/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/28','','v2.4V3YO6AGARKIW37VXXMPIZXDBA/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/29','','v2.YF5OJJFQ5CPOFHLYPF47WVHKSQ/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/3','','v2.3MM47JEW4ZBILYW5BZDJLGC2WX/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/30','','v2.44XEFIWEPY7M73XKGCLHKUEZ2L/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/31','','v2.ML3OLKVNH6T4VS4RUSRC5HQOHU/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/32','','v2.OTPD4ZM36UUYWMJUBKPZ2VWUJ3/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/34','','v2.HVFLESMZORCHDE7POJ4YR3HVED/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/36','','v2.7SO5SQ5YU3ECJUNEOO4YTGNMGI/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/37','','v2.TLRJGZWM2SMK7TASW6ANDZTXXS/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/38','','v2.D5LHRFGFK4BJRTR4K4Y6SJLKMT/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/39','','v2.DK6E225TMU2RS3W2EHYKFALSEK/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/4','','v2.D6F76TXMT5Z2WGPDOKPGDGKGXO/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/40','','v2.JEDD4RYWAXGII2J4GZS5E4NBM7/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/41','','v2.EUAV5N26U4GVUGVGT7U5T4RVC3/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/45','','v2.QQWBS3DB2CCPJL37RH2WZAXQC3/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/46','','v2.AYPGRQQICHKJOOH34OYJ63EOFY/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/47','','v2.PTGCW42MVRBSVDNPXK5GGRRKX6/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/48','','v2.NJF2RK55KGXSQFQJ33P4M55PFH/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/49','','v2.HPP4ERWZU55EPWHKQTDPCKK2YV/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/5','','v2.FEBQUBYXTWEHPLLNHTZ7VBVCIF/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/51','','v2.A6DKH77JPZ7JBU5TDLT24VOURO/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/52','','v2.JCS72W3RSO7EMYV6I3PXXCYJZG/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/53','','v2.Q7VVJ3Z6MYI55L52RNGD5I45PZ/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/56','','v2.6EL64AAM4R7FY2THDROPM6PK7C/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/57','','v2.GBVHTZTWZ3YXAKIDZZ2OIANXAR/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/59','','v2.BW225GMXLKAWZNT3O6FELY3YLS/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/6','','v2.DOG5AULVM6BSWPHX5MTJAWPHXC/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/60','','v2.JNKRRRVWUYYCL3AKZNYWJIJATN/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/61','','v2.STDMAVATVXEBUSSQUXVXPCFXQQ/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/62','','v2.5FF6QIEOYT5MQLRV6TULZVKJ4F/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/63','','v2.XHBV3SFKRZUWGOXYKWMPDOOVRO/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/8','','v2.32V2LG2HUYXKRAUBZFFAEUEOTE/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/0','','v2.ZZBSHNHVERXRO63U6YSX7WJXZV/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/1','','v2.T5IJRCDLBVTMTALQHMYCQYPXXY/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/10','','v2.S2JUQQEY3LHBKE6GF27H4K3EZH/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/11','','v2.LYYUBKW4CH7NPPYH6PIUFPUE7F/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/12','','v2.WA7ODQYIFM75N3D7W5F3NPOGWH/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/13','','v2.I5RNVUC5HNT53Y5W3M2MSXFEP4/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/14','','v2.XLQHEWK7Y4LRGBPO7P2VLTSDDF/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/15','','v2.VUL4BJ3N7YLRJQ7SG2B6L43KTX/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/16','','v2.ZU5NOYFJ3XZAETZENLMHGUVRYF/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/17','','v2.I4IALS4SNJQA7CF66KA6PNDPIB/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/18','','v2.5IFMGDEXCY7STCDXYJZAEC3EXQ/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/19','','v2.BMGKGK2PG4OANA35VP2C3DV2VA/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/2','','v2.RTZBXNS6ONES2XUHQCOF2K63C5/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/20','','v2.B4ZWWRVIWH7IJGO4CUGHKVDQD4/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/21','','v2.QXD3IJ3PLZHWQEJGUT3T2662B6/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/22','','v2.UKHZSM62MDZQXB5SDVOB7XD22B/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/23','','v2.6RLPQFQAL323OLWPIZSYKIKPI2/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/24','','v2.GQHO27SUQ6DJJUQJSTYKBYZC2L/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/25','','v2.W74IVJF6ODLA3QSSAJ4D2E77UY/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/26','','v2.35RAZV7VBZWYNPVJ2MN3AGGMJD/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/27','','v2.SWVSMWQ7W34TS2ZILPYUT7FDVK/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/28','','v2.X2DDU4NCOJDKFOKAVI77UOPKOP/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/29','','v2.BDM6JXEALE7ZMY4Z46RFBNR6JY/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/3','','v2.VW7NTPJBVJKLO7LM6ZBP7CQNOK/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/30','','v2.IN7W5XVP2NZA6MRCNGHJZVEXTY/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/31','','v2.4NRRS6DC6GM4GNJEWOTYQ4RHKT/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/32','','v2.KM6OGWEGDVY6U4ATU73PHBZAYS/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/33','','v2.RPZXOCEENWRP5A2ZFRGHJ5MCEP/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/34','','v2.ZXZQ3B5Y4U2LAUAZYWPMCOZVFE/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/35','','v2.CEBSNXHLP3FMKG5YNOE7DN57WQ/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/36','','v2.H4B6PT6V5Z7N5ORTVQ2VILBXLG/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/37','','v2.C3P7SXC2HN7MXZGWLQNYUYX55O/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/38','','v2.ZZAWI4RHZ7DS3CMOJD4SNGIRJ6/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/39','','v2.XITG7AMD2G766VPW7SWAML7NIP/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/4','','v2.GVKLMVSFNB6Z36R5NHOVE2DXNH/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/40','','v2.BY2ZPVFQ3AAJH7TUWHKTR3GKCQ/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/42','','v2.MABDHU4JCNYYM7VFG4VKGPITO3/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/43','','v2.DULT4IJGYCG6BX2TBNQINKBWCA/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/44','','v2.XHWEHWOUF2AXP2Y7NHFC75WXSI/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/45','','v2.OLGWBI24JOGFCJLMBSEKGIGVR3/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/46','','v2.OQC335YKBMBYG6JHFUUAJQFQER/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/47','','v2.IDQXRRZNCM55H7DUVWWNGEFXZI/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/48','','v2.34ADOLTS56UQ7UFOKXFXYS25DN/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/49','','v2.HNU6QG5TLHR7NUPQWSEOOGUKRZ/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/5','','v2.5VLHCHMNPGEC7O4KRVCV4NITHF/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/50','','v2.4FSYUA2LDAXMKSHQCUZONH7KEO/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/51','','v2.VKGM64VAI3PVYEJDNXBRFFE64Z/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/52','','v2.GYYBRCPRBFKOMUMEVLEPL6KL4J/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/53','','v2.UDRVKLVT6XPBYAAHRV23RYBYT4/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/54','','v2.TOP5QIBJ7X5POQFPTPB6UJSN3P/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/55','','v2.FQK7GG4I445NRWSBIRMW6DNAPD/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/56','','v2.PJTAFTXDFAVPWV2ZSEGDHL7YYR/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/57','','v2.JSQHVGHEBEPGPLDSWTVRGFJXQC/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/58','','v2.YFNOJYR4RH2J3NBMBNP3NGNUNG/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/59','','v2.NQOY7SSYLHK53PLAZJSEQHBT5L/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/6','','v2.CNIVSWAVBTYZRGSSKBDODHYVQD/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/60','','v2.Q6WRK3QMGA4UYV4FSZHZYOMPVS/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/61','','v2.DIGADDMKBCS44HAACKMRYU5QMU/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/62','','v2.5IQUVVUBZJLDLFY2OLK5FLZN5P/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/63','','v2.JCZBVRMGJAVBC5YUWQW7VJBY5T/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/7','','v2.26VG6MTLGFA5EU7B6VEQ6BYNPK/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/8','','v2.Y5YQQYNC2XAHKVEUG5F44EXGL2/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/publisher:mail/9','','v2.HXE56EBW266I4HJJWBGIKNRKCL/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/12','','v2.IJA4MI2KGBMJLGMIF65BSE7B4Y/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/13','','v2.CCZSXGH2JUB4W4ZS3IMFGITJL4/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/14','','v2.XYCAD573WNYXR7KYWOSRAIXXI6/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/17','','v2.2JV5UIVTKVOXETUMT3CUELTRHV/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/26','','v2.N663QPNGD22TBLJ7V6BCP2VHY2/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/33','','v2.VCUV5A7VIP43TKGEATMFPEWGJL/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/35','','v2.M7NMDL3FISGSBRYV6CIM5MENTB/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/42','','v2.M27YJD6XWDLTEGUWZOLZRQH4MW/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/43','','v2.4HOS6BTGAOYDCBBSO56SWFAP5V/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/44','','v2.O7OVGKQUDIKYL6AC5KW2X4HT7K/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/50','','v2.IQ24WMUISAHWP3JGQXMS6MUFLO/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/54','','v2.XYVFR5A2RFLRUDE6E6RBPSAADI/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/55','','v2.7M3TWQC5D6QF2ICPHZSL6PHW3P/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/58','','v2.EBER3TDSR6B4MDQV6LVXXMGSOK/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/7','','v2.W6U7ZLWAV3JF7BZUS3U3B4IPRP/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0),
+('~fleet/order/9','','v2.CRZ6LUZBZ5Y4QONUHW622X5L74/v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,4,15000000,0);
+
+INSERT INTO quorate_rwlocks VALUES
+('~','','',1,0,0,0,0),
+('~fleet/publisher:mail','','',1,0,0,0,0),
+('~fleet/order','','',1,0,0,0,0);
+
+INSERT INTO quorate_rwlock_holders VALUES
+('~','x','v2.AIWVGP7UW2GC2KL47RF6UDWJH5+a-2pv4akmei8lb3~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,15000000,1798319741989437,0),
+('~fleet/publisher:mail','x','v2.XWDKRSZ4FSGKTYL6WWCRCCELAL+a-2pv4akmei8lb3~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,15000000,1798319741742580,0),
+('~fleet/order','x','v2.WWUOBDU25EUHPJEPCMA2B4L7XG+a-2pv4akmei8lb3~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,15000000,1798319741742580,0),
+('~','x','v2.DBFQC2JDDFTIA6GBRVZG3XPM3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,15000000,1798319743904022,0),
+('~fleet/order','x','v2.BERP2UMWQHFIYODBDJPXIUOXGQ+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,15000000,1798319743638178,0),
+('~fleet/publisher:mail','x','v2.FLNMPXLSPNIRY5WH3NGFJHCX3K+a-1mjm1b7fz9lgf~vm:2395@652912c737306f5a-8f9a894da4b1.2395.146773',2,15000000,1798319743638178,0);
+
+DELETE FROM sqlite_sequence;
+
+INSERT INTO sqlite_sequence VALUES
+('quorate_inbox',13);
+
+CREATE INDEX quorate_executions_definition_list ON executions(definition_id,quorate_list,id);
+
+CREATE INDEX quorate_executions_moved ON executions(definition_id,quorate_list,quorate_moved,id);
+
+CREATE INDEX quorate_labels_value ON quorate_labels(name,value,execution_id);
+
+CREATE INDEX quorate_children_id ON quorate_children(child_id);
+
+CREATE INDEX quorate_processed_at ON processed_events(quorate_at);
+
+CREATE INDEX quorate_replies_expires ON quorate_replies(expires);
+
+CREATE INDEX quorate_streams_parent ON quorate_streams(parent,execution_id) WHERE parent IS NOT NULL;
+
+CREATE INDEX quorate_timers_due ON timers(fire_at,execution_id,path);
+
+CREATE INDEX quorate_inbox_parked ON quorate_inbox(seq) WHERE parked=1;
+
+CREATE INDEX quorate_inbox_due ON quorate_inbox(due,seq) WHERE due>0 AND parked=0;
+
+CREATE INDEX quorate_inbox_now ON quorate_inbox(definition_id,seq) WHERE due=0 AND parked=0;
+
+CREATE INDEX quorate_inbox_name ON quorate_inbox(execution_id,name) WHERE name IS NOT NULL OR due>0 OR parked=1;
+
+CREATE TRIGGER quorate_others_inserted AFTER INSERT ON executions WHEN new.quorate_listed<>new.version BEGIN UPDATE executions SET (quorate_listed,quorate_created,quorate_moved,quorate_list,quorate_summary)=(SELECT new.version,CASE WHEN new.quorate_created=0 AND d.created BETWEEN 0 AND 1e11 THEN CAST(d.created*1000000 AS INTEGER) ELSE new.quorate_created END,CASE WHEN new.quorate_listed<0 AND new.quorate_moved>0 THEN new.quorate_moved WHEN d.moved BETWEEN 0 AND 1e11 THEN CAST(d.moved*1000000 AS INTEGER) WHEN d.moved IS NULL AND d.status IN ('DONE','CANCELLED','FAILED') AND d.status=rtrim(new.quorate_list,'+') THEN new.quorate_moved ELSE 0 END,CASE WHEN d.status IN ('PENDING','RUNNING','DONE','CANCELLED','SUSPENDED','CANCELLING','FAILED') THEN d.status ELSE '' END||CASE WHEN d.parent<>'' THEN '+' ELSE '' END,json_array(json_extract(d.j,'$.outcome'),json_extract(d.j,'$.active_path'),d.parent,substr(json_extract(d.j,'$.error'),1,200)) FROM (SELECT j,json_extract(j,'$.status') AS status,json_extract(j,'$.parent_id') AS parent,json_extract(j,'$.created_at') AS created,nullif(json_extract(j,CASE WHEN json_extract(j,'$.status') IN ('DONE','CANCELLED','FAILED') THEN '$.finished_at' ELSE '$.updated_at' END),1) AS moved FROM (SELECT CASE WHEN json_valid(new.data) THEN new.data ELSE '{}' END AS j) LIMIT 1 OFFSET 0) d) WHERE id=new.id; DELETE FROM quorate_labels WHERE execution_id=new.id AND name IN ('.parent','.error'); INSERT INTO quorate_labels(execution_id,name,value) SELECT e.id,n.name,CASE WHEN n.path<>'' THEN json_extract(e.quorate_summary,n.path) WHEN new.commit_token<>'' AND new.quorate_listed>0 AND e.quorate_list<>new.quorate_list THEN new.version END AS label FROM executions e,(SELECT '.parent' AS name,'$[2]' AS path UNION ALL SELECT '.error','$[3]' UNION ALL SELECT '.changed:'||new.definition_id,'') n WHERE e.id=new.id AND label<>'' ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value; END;
+
+CREATE TRIGGER quorate_others_updated AFTER UPDATE ON executions WHEN new.quorate_listed<>new.version BEGIN UPDATE executions SET (quorate_listed,quorate_created,quorate_moved,quorate_list,quorate_summary)=(SELECT new.version,CASE WHEN new.quorate_created=0 AND d.created BETWEEN 0 AND 1e11 THEN CAST(d.created*1000000 AS INTEGER) ELSE new.quorate_created END,CASE WHEN new.quorate_listed<0 AND new.quorate_moved>0 THEN new.quorate_moved WHEN d.moved BETWEEN 0 AND 1e11 THEN CAST(d.moved*1000000 AS INTEGER) WHEN d.moved IS NULL AND d.status IN ('DONE','CANCELLED','FAILED') AND d.status=rtrim(new.quorate_list,'+') THEN new.quorate_moved ELSE 0 END,CASE WHEN d.status IN ('PENDING','RUNNING','DONE','CANCELLED','SUSPENDED','CANCELLING','FAILED') THEN d.status ELSE '' END||CASE WHEN d.parent<>'' THEN '+' ELSE '' END,json_array(json_extract(d.j,'$.outcome'),json_extract(d.j,'$.active_path'),d.parent,substr(json_extract(d.j,'$.error'),1,200)) FROM (SELECT j,json_extract(j,'$.status') AS status,json_extract(j,'$.parent_id') AS parent,json_extract(j,'$.created_at') AS created,nullif(json_extract(j,CASE WHEN json_extract(j,'$.status') IN ('DONE','CANCELLED','FAILED') THEN '$.finished_at' ELSE '$.updated_at' END),1) AS moved FROM (SELECT CASE WHEN json_valid(new.data) THEN new.data ELSE '{}' END AS j) LIMIT 1 OFFSET 0) d) WHERE id=new.id; DELETE FROM quorate_labels WHERE execution_id=new.id AND name IN ('.parent','.error'); INSERT INTO quorate_labels(execution_id,name,value) SELECT e.id,n.name,CASE WHEN n.path<>'' THEN json_extract(e.quorate_summary,n.path) WHEN new.commit_token<>'' AND new.quorate_listed>0 AND e.quorate_list<>new.quorate_list THEN new.version END AS label FROM executions e,(SELECT '.parent' AS name,'$[2]' AS path UNION ALL SELECT '.error','$[3]' UNION ALL SELECT '.changed:'||new.definition_id,'') n WHERE e.id=new.id AND label<>'' ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value; END;
+
+CREATE TRIGGER quorate_inbox_received AFTER INSERT ON quorate_inbox WHEN (new.slot<0 AND new.due<>1) BEGIN UPDATE quorate_inbox SET definition_id=CAST(definition_id AS TEXT),execution_id=CAST(execution_id AS TEXT),due=CASE WHEN typeof(due)='real' AND due>1e11 THEN CAST(due AS INTEGER)+1 ELSE due END WHERE seq=new.seq; UPDATE quorate_inbox SET parked=1,due=0,error=CASE WHEN definition_id='' THEN 'definition_id is empty' WHEN execution_id='' THEN 'execution_id is empty' WHEN due<>0 AND due NOT BETWEEN 100000000000 AND 253402300799999 THEN 'due is not a time in milliseconds since 1970: '||due END WHERE CASE WHEN definition_id='' THEN 'definition_id is empty' WHEN execution_id='' THEN 'execution_id is empty' WHEN due<>0 AND due NOT BETWEEN 100000000000 AND 253402300799999 THEN 'due is not a time in milliseconds since 1970: '||due END IS NOT NULL AND seq=new.seq; INSERT INTO quorate_received(execution_id,event_key) SELECT execution_id,CASE WHEN NOT json_valid(j) THEN NULL WHEN json_type(j,'$.id')='text' AND json_extract(j,'$.id')<>'' THEN printf('%s|%s|%s|%d|%s',definition_id,json_extract(j,'$.kind'),json_type(j,'$.data')='object',parked,json_extract(j,'$.id')) END FROM (SELECT definition_id,execution_id,parked,CAST(event AS TEXT) AS j FROM quorate_inbox WHERE seq=new.seq) WHERE true ON CONFLICT(execution_id,event_key) DO NOTHING; DELETE FROM quorate_inbox WHERE seq=new.seq AND changes()=0; DELETE FROM quorate_received WHERE n<=(SELECT max(n) FROM quorate_received)-1000000; END;
+
+CREATE TRIGGER quorate_inbox_removed AFTER DELETE ON quorate_inbox FOR EACH ROW WHEN (old.checkpoints>0) BEGIN DELETE FROM quorate_checkpoints WHERE execution_id=old.execution_id AND scope=old.checkpoints AND (old.parked=0 OR NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.execution_id=old.execution_id AND (name IS NOT NULL OR due>0 OR parked=1) AND i.checkpoints=old.checkpoints)); END;
+
+CREATE TRIGGER quorate_executions_deleted AFTER DELETE ON executions BEGIN DELETE FROM quorate_journal WHERE execution_id=old.id; END;
+
+CREATE TRIGGER quorate_streams_ended AFTER DELETE ON executions BEGIN DELETE FROM quorate_streams WHERE execution_id=old.id; END;
+
+CREATE TRIGGER quorate_streams_abandoned AFTER DELETE ON quorate_inbox FOR EACH ROW WHEN (old.checkpoints>0) BEGIN DELETE FROM quorate_streams WHERE execution_id=(SELECT old.execution_id WHERE (SELECT scope FROM quorate_streams WHERE execution_id=old.execution_id ORDER BY place DESC LIMIT 1)=old.checkpoints AND NOT EXISTS(SELECT 1 FROM executions WHERE id=old.execution_id) AND (old.parked=0 OR NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.execution_id=old.execution_id AND (name IS NOT NULL OR due>0 OR parked=1) AND i.checkpoints=old.checkpoints))); END;
+
+CREATE INDEX quorate_inbox_aside ON quorate_inbox(definition_id,seq) WHERE name IS NULL AND due+parked>0;
+
+CREATE INDEX quorate_inbox_ticks ON quorate_inbox(due,seq) WHERE name IS NOT NULL AND instr(event,'"cron_tick"')>0;
+
+CREATE INDEX quorate_cache_until ON quorate_cache (until);
+
+CREATE INDEX quorate_cache_tags_key ON quorate_cache_tags (space, key);
+
+CREATE INDEX quorate_cache_tags_until ON quorate_cache_tags (until);
+
+CREATE INDEX quorate_limits_tat ON quorate_limits (tat);

@@ -52,7 +52,8 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 // Job defines executions that run one function and finish, with its result as their state and as what
 // a parent gets. An id may be used again, as with [WithReuse]: a job that is sent while its id runs, runs
 // afterwards. [Fleet.Cancel] cancels the function's context. A job is parked if In is a struct that knows none
-// of its payload's fields. The options and panics are those of [Define].
+// of its payload's fields, and one of their values suits a field that is not optional: no pointer or interface, and without
+// omitempty or omitzero. The options and panics are those of [Define].
 func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(name, run != nil)
 	d := Define[store.Object](f, name, append([]Option{WithReuse(), func(o *options) { o.job = true }}, opts...)...)

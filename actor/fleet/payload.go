@@ -2,9 +2,12 @@ package fleet
 
 import (
 	"fmt"
+	"reflect"
+	"slices"
 	"sync"
 
 	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/internal/strictjson"
 	"github.com/quorate/quorate/store"
 )
@@ -25,30 +28,58 @@ func unpack(o store.Object, v any) error {
 }
 
 // unpackInput is unpack for a function that has nothing else to work on, so that it must not run on a
-// value of which all was lost.
+// value whose fields were renamed.
 func unpackInput[T any](o store.Object, in *T) error {
 	if err := unpack(o, in); err != nil {
 		return err
 	}
-	return record.ErrIfAllLost(o, in)
+	if lost := record.ErrIfAllLost(o, in); lost != nil && missesRequiredField[T](o) {
+		return lost
+	}
+	return nil
 }
 
-// payloadReader returns what decodes the events of one handler. One with a state may not need their data, so
-// it only warns, once, if all of that is lost.
+// missesRequiredField reports whether data that T knows nothing of was meant for a field that T cannot do without.
+func missesRequiredField[T any](o store.Object) bool {
+	return statejson.CheckKnown(o.Raw(), reflect.TypeFor[T]()) != nil
+}
+
+// payloadReader returns what decodes the events of one handler. One with a state or with optional fields may not
+// need their data, so it only warns if all of that is lost.
 func payloadReader[T, S any](d *Definition[S], read func(store.Object, any) error) func(e *store.Event, v *T) error {
-	var warned sync.Once
+	var warned firstTimes
 	return func(e *store.Event, v *T) error {
 		if err := read(e.Data, v); err != nil {
 			return Permanent(fmt.Errorf("the event's data: %w", err))
 		}
 		lost := record.ErrIfAllLost(e.Data, v)
-		if lost != nil && d.d.job {
+		if lost == nil {
+			return nil
+		}
+		if d.d.job && missesRequiredField[T](e.Data) {
 			return Permanent(fmt.Errorf("the event's data: %w", lost))
-		} else if lost != nil {
-			warned.Do(func() {
-				d.f.options.log.Warn("fleet: a handler gets nothing of its event's data", "definition", d.d.name, "kind", e.Kind, "error", lost)
-			})
+		}
+		if warned.isFirst(lost.Error()) {
+			d.f.options.log.Warn("fleet: a handler gets nothing of its event's data", "definition", d.d.name, "kind", e.Kind, "error", lost)
 		}
 		return nil
 	}
+}
+
+// firstTimes lets each of a few warnings through once, so that a harmless one does not hide the others.
+type firstTimes struct {
+	mu   sync.Mutex
+	seen []string
+}
+
+const maxFirstTimes = 16
+
+func (f *firstTimes) isFirst(warning string) bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if len(f.seen) == maxFirstTimes || slices.Contains(f.seen, warning) {
+		return false
+	}
+	f.seen = append(f.seen, warning)
+	return true
 }

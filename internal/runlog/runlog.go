@@ -152,8 +152,10 @@ type Entry struct {
 	Key string `json:"key,omitempty"`
 	// Digest stands for a child's name and input.
 	Digest string `json:"digest,omitempty"`
-	// Fitted tells that a value from outside the run had the fields of the type that first read it.
-	Fitted bool `json:"fitted,omitempty"`
+	// Fitted tells that a value from outside the run had the fields of the type that first read it. Otherwise Declared has
+	// the paths of that type's fields. Release 1d8a329 drops those, and sets Fitted unless the value looks renamed.
+	Fitted   bool     `json:"fitted,omitempty"`
+	Declared []string `json:"declared,omitempty"`
 	// Final tells that an Undo also follows success.
 	Final bool `json:"final,omitempty"`
 	// Withdrawn tells that the function has cancelled it.
@@ -208,6 +210,10 @@ func (e *Entry) encode() string {
 	flag(`,"fitted":true`, e.Fitted)
 	flag(`,"final":true`, e.Final)
 	flag(`,"withdrawn":true`, e.Withdrawn)
+	if len(e.Declared) > 0 {
+		encoded, _ := json.Marshal(e.Declared) // texts always encode
+		b = append(append(b, `,"declared":`...), encoded...)
+	}
 	if len(e.Cursors) > 0 {
 		encoded, _ := json.Marshal(e.Cursors) // they are valid
 		b = append(append(b, `,"cursors":`...), encoded...)

@@ -3,6 +3,7 @@ package runlog
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"reflect"
 	"slices"
 
@@ -102,7 +103,7 @@ func (e *Error) rebuild(of reflect.Type) (v reflect.Value, found bool) {
 		return v, false
 	}
 	t, p := e.Typed[i], reflect.New(of)
-	if len(t.Value) == 0 || strictjson.Unmarshal(string(t.Value), p.Interface()) != nil || statejson.CheckRenamed(string(t.Value), of) != nil {
+	if len(t.Value) == 0 || t.decode(p) != nil {
 		return v, false
 	}
 	for name, field := range errorFields(reflect.Indirect(p.Elem())) {
@@ -111,6 +112,23 @@ func (e *Error) rebuild(of reflect.Type) (v reflect.Value, found bool) {
 		}
 	}
 	return p.Elem(), reflect.Indirect(p.Elem()).IsValid()
+}
+
+// Misfit returns an error if a cause has the name of a type, and its stored fields do not fit that type any more.
+func (e *Error) Misfit(of reflect.Type) error {
+	i := slices.IndexFunc(e.Typed, func(t Typed) bool { return t.Type == typeName(of) })
+	if i < 0 || len(e.Typed[i].Value) == 0 {
+		return nil
+	}
+	return e.Typed[i].decode(reflect.New(of))
+}
+
+// decode sets what a pointer points to.
+func (t Typed) decode(p reflect.Value) error {
+	if err := strictjson.Unmarshal(string(t.Value), p.Interface()); err != nil {
+		return fmt.Errorf("the value does not fit %s: %w", p.Type().Elem(), err)
+	}
+	return statejson.CheckRenamed(string(t.Value), p.Type().Elem())
 }
 
 // As finds a cause that is among Typed.

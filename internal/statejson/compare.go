@@ -44,7 +44,7 @@ func compare(v, back reflect.Value, t *jsontype.Type) error {
 			return nil
 		}
 		if !encodeAlike(v, back) {
-			return differs(t)
+			return compareDecoded(v, back, t)
 		}
 		// A type with both methods decides what is equal: 1.50 may come back as 1.5. Methods
 		// that are promoted from an embedded field know nothing of the other fields.
@@ -91,6 +91,61 @@ func compare(v, back reflect.Value, t *jsontype.Type) error {
 		return differs(t)
 	}
 	return nil
+}
+
+// compareDecoded is for a value whose text differs from that of back. That means nothing if its method writes another
+// text each time, as with a nonce. Such a value is kept if back has all of its parts, and decodes to itself again.
+func compareDecoded(v, back reflect.Value, t *jsontype.Type) error {
+	if !t.Is(jsontype.Unmarshaler) || encodeAlike(v, v) || hasLostAPart(v, back) {
+		return differs(t)
+	}
+	again, decoded := roundTrip(back)
+	if !decoded {
+		return differs(t)
+	}
+	if reflect.DeepEqual(back.Interface(), again) {
+		return nil
+	}
+	// If one value decodes to two, the type keeps its nonce, and a difference tells nothing.
+	if once, _ := roundTrip(back); reflect.DeepEqual(again, once) {
+		return differs(t)
+	}
+	return nil
+}
+
+// roundTrip returns what the encoding of a value decodes to.
+func roundTrip(v reflect.Value) (back any, decoded bool) {
+	text, err := strictjson.Marshal(v.Interface())
+	p := reflect.New(v.Type())
+	if err != nil || strictjson.Unmarshal(text, p.Interface()) != nil {
+		return nil, false
+	}
+	return p.Elem().Interface(), true
+}
+
+// hasLostAPart reports whether a value, or one of its exported fields, has come back as zero.
+func hasLostAPart(v, back reflect.Value) bool {
+	v, back = reflect.Indirect(v), reflect.Indirect(back)
+	if isEmpty(v) {
+		return false
+	}
+	if isEmpty(back) {
+		return true
+	}
+	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
+		f := v.Type().Field(i)
+		if f.IsExported() && f.Tag.Get("json") != "-" && !isEmpty(v.Field(i)) && isEmpty(back.Field(i)) {
+			return true
+		}
+	}
+	return false
+}
+
+func isEmpty(v reflect.Value) bool {
+	if v.Kind() == reflect.Slice || v.Kind() == reflect.Map {
+		return v.Len() == 0
+	}
+	return !v.IsValid() || v.IsZero()
 }
 
 func compareMaps(v, back reflect.Value, t *jsontype.Type) error {

@@ -88,7 +88,7 @@ func (r *Run) checkEnd() {
 	var dropped *runlog.Entry // by a deployment
 	for _, e := range r.m.log.entries[:r.lastUnreached()+1] {
 		if e.Final && e.Open() && e.Forgiven == 0 && r.declared[e.Name] == nil {
-			r.abort(fmt.Errorf("%w: it has %q from Run.Finally, which this code does not come to; to drop that step, give it an empty function", turn.ErrOtherCode, e.Name))
+			r.abort(errLacksFinally(e))
 		}
 		if !hasEffect(e) || r.declared[e.Name] != nil {
 			continue
@@ -104,6 +104,10 @@ func (r *Run) checkEnd() {
 			return
 		}
 	}
+}
+
+func errLacksFinally(e *runlog.Entry) error {
+	return fmt.Errorf("%w: it has %q from Run.Finally, which this code does not come to; to drop that step, give it an empty function", turn.ErrOtherCode, e.Name)
 }
 
 // checkInput parks a run that would take a child for another one. An input that merely differs from the stored

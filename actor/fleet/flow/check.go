@@ -9,8 +9,10 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
@@ -25,10 +27,12 @@ type Finding struct {
 	Anew []string
 }
 
-// Check replays each unfinished run of a workflow against this program's code, and returns those that would be parked or
-// execute steps anew, by id. It only reads, and no step executes; the fleet need not run. workflow comes from [Define].
+// Check replays each unfinished run of a workflow against this program's code, and returns those that would be parked, be left to
+// another program or execute steps anew, by id. It only reads, and no step executes; the fleet need not run. workflow comes from [Define].
 //
-// It sees a run as far as it has come, and assumes that new steps return zero values. The error is that of a read.
+// That includes what would happen later: a compensation or [Run.Finally] that the code has lost, a stored result or message
+// that it cannot read, the input of a run that is queued. Beyond the place where a run waits, Check assumes that steps
+// return zero values, so it sees one way of several. The error is that of a read.
 func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (findings []Finding, err error) {
 	if workflow == nil {
 		return nil, errNoWorkflow
@@ -37,21 +41,32 @@ func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (f
 	if w == nil {
 		return nil, &store.InvalidError{Field: "workflow", Reason: "is not from flow.Define"}
 	}
-	for q := (store.ListQuery{DefinitionID: w.name, Status: []store.Status{store.StatusRunning, store.StatusSuspended}}); ; {
+	q := store.ListQuery{DefinitionID: w.name, Status: []store.Status{fleet.StatusQueued, store.StatusRunning, store.StatusSuspended}}
+	for {
 		page, err := w.fleet.List(ctx, q)
 		if err != nil {
 			return nil, fmt.Errorf("check %q: %w", w.name, err)
 		}
+		starts, err := queued.Reader{Process: w.process}.Among(ctx, page.Items)
+		if err != nil {
+			return nil, fmt.Errorf("check %q: %w", w.name, err)
+		}
 		for _, it := range page.Items {
-			if found, err := w.check(ctx, it.ID); err != nil {
+			found, err := w.check(ctx, it.ID)
+			if err != nil {
 				return nil, fmt.Errorf("check %q: %w", it.ID, err)
-			} else if found.Err != nil || len(found.Anew) > 0 {
+			}
+			if start := starts[it.ID]; start != nil && start.First.Event.Kind == fleet.Start {
+				found = Finding{ID: it.ID, Err: w.accepts(json.RawMessage(record.Unpack(start.First.Event.Data)))}
+			}
+			if found.Err != nil || len(found.Anew) > 0 {
 				findings = append(findings, found)
 			}
 		}
-		if q.Cursor = page.Next; q.Cursor == "" {
+		if page.Next == "" {
 			return findings, nil
 		}
+		q.Cursor = page.Next
 	}
 }
 
@@ -88,6 +103,7 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 	if found.Err == nil && m.run.awaited == nil && m.run.failure != nil && !m.recoverUndos() {
 		found.Err = m.parking
 	}
+	waits := m.run.awaited != nil
 	m.run.unwind()
 	for _, e := range m.log.entries[len(entries):] {
 		if e.Skips > 0 && isStep(e) && e.Kind != runlog.Undo && e.State != runlog.Cancelled {
@@ -102,6 +118,9 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 				found.Anew = append(found.Anew, name)
 			}
 		}
+	}
+	if found.Err == nil && waits {
+		found.Err = foresee(m.run, newMachine())
 	}
 	return found, nil
 }

@@ -51,9 +51,17 @@ type storedError struct {
 func (e *storedError) Error() string { return e.seen.Text }
 func (e *storedError) Unwrap() error { return e.seen }
 
-// As only warns of a type that the journal lacks. The error that it wraps finds the others.
+// As finds nothing itself: the error that it wraps does. It warns of a type that the journal lacks, and parks the run if
+// the type has changed, since the function would take another branch than before.
 func (e *storedError) As(target any) bool {
-	if t, r := reflect.TypeOf(target).Elem(), e.of.run; e.seen.HasLost(t) && isCalledBy((*Run).call) && r.executing.Load() && !r.dry && !r.unwinding {
+	t, r := reflect.TypeOf(target).Elem(), e.of.run
+	if !isCalledBy((*Run).call) || !r.executing.Load() || r.unwinding {
+		return false
+	}
+	if err := e.seen.Misfit(t); err != nil {
+		r.requireFit(e.of.Kind, e.of.Name, fmt.Errorf("its error: %w", err))
+	}
+	if !r.dry && e.seen.HasLost(t) {
 		r.m.turn.Warn("errors.As misses a type that the journal cannot hold", fmt.Errorf("step %q has failed with a %s; look for it inside the step", e.of.Name, t))
 	}
 	return false

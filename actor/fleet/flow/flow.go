@@ -35,6 +35,7 @@ type workflow struct {
 	accepts func(input json.RawMessage) error
 	run     func(r *Run, input *runlog.Entry) (json.RawMessage, error)
 
+	sameResult  func(a, b json.RawMessage) bool // although their texts differ
 	seenMarkers markerSet
 }
 
@@ -56,10 +57,12 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 		if err != nil {
 			return nil, err
 		}
+		r.returned = &out
 		result, err := encode(out)
 		r.require("the result of", name, err)
 		return result, nil
 	}}
+	w.sameResult = decodeAlike[Out]
 	w.Settings, w.policy = hidden.Of(f).DefineWorkflow(name, opts, w.takeTurn)
 	w.MaxSteps, w.MaxBytes = cmp.Or(w.MaxSteps, 10_000), cmp.Or(w.MaxBytes, 16<<20)
 	start := fleet.NewMethod[In, Out](f, name, fleet.Start)
@@ -134,30 +137,53 @@ func fits[T any](text json.RawMessage) error {
 	return err
 }
 
-// starts refuses an input that would start a run on zero values.
+// starts refuses an input that would start a run on zero values, because its fields have other names.
 func starts[T any](text json.RawMessage) error {
 	return cmp.Or(fits[T](text), statejson.CheckKnown(string(text), reflect.TypeFor[T]()))
 }
 
 // read decodes an entry's value, unless a field seems to have been renamed since it was stored. A value
-// from outside the run may never have had the type's fields, so its entry notes whether it did.
+// from outside the run may never have had the type's fields, so its entry notes those of the type that first reads it.
 func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	t, text := reflect.TypeFor[T](), string(e.Value)
 	if value, err = decode[T](text); err != nil || !statejson.HasFields(t) {
 		return value, err
 	}
-	renamed := statejson.CheckRenamed(text, t)
-	switch {
-	case e.Kind == runlog.Step || e.Fitted:
-		err = renamed
-	case renamed == nil && !r.dry:
-		e.Fitted = true
-		r.m.log.touch(e)
-	case isRequest(e):
+	renamed := statejson.CheckRenamedSince(text, t, e.Declared)
+	if e.Kind == runlog.Step || e.Declared != nil || e.Fitted && renamed != nil {
+		return value, renamed
+	}
+	if renamed != nil && isRequest(e) {
 		err = statejson.CheckKnown(text, t)
 	}
-	if err == nil && renamed != nil && !r.dry {
+	if err != nil || r.dry {
+		return value, err
+	}
+	if renamed != nil {
 		r.m.turn.Warn("a run takes a value whose sender may have other names for its fields", fmt.Errorf("%s %q: %w", e.Kind, e.Name, renamed))
 	}
-	return value, err
+	r.m.log.noteFields(e, statejson.Declared(text, t))
+	return value, nil
+}
+
+// maxDeclared bounds what an entry notes of a type. Beyond it, a renamed field is only logged.
+const maxDeclared = 200
+
+// noteFields takes the result of [statejson.Declared].
+func (l *journal) noteFields(e *runlog.Entry, declared []string) {
+	switch {
+	case declared == nil && !e.Fitted:
+		e.Fitted = true
+		l.touch(e)
+	case declared != nil && len(declared) <= maxDeclared:
+		e.Declared = declared
+		l.touch(e)
+	}
+}
+
+// decodeAlike reports whether two texts stand for the same value.
+func decodeAlike[T any](a, b json.RawMessage) bool {
+	x, errX := decode[T](string(a))
+	y, errY := decode[T](string(b))
+	return errX == nil && errY == nil && reflect.DeepEqual(x, y)
 }

@@ -92,7 +92,7 @@ func isLandmark(o *operation) bool { return isStep(o.Entry) && o.Kind != runlog.
 // among the others. e is nil if the operation is new.
 func (r *Run) place(u use, e *runlog.Entry) position {
 	p := position{index: len(r.trail)}
-	if r.dry || u.kind == runlog.Change {
+	if r.dry && !r.scout.foresees() || u.kind == runlog.Change {
 		return p
 	}
 	if e != nil {
@@ -118,7 +118,7 @@ func (r *Run) place(u use, e *runlog.Entry) position {
 // It reports whether that is so, but only because the steps of a loop have changed their order.
 func (r *Run) checkGap(u use, e *runlog.Entry, at site) (reordered bool) {
 	m, before := r.m, r.declared[u.plus(-1).entryName()]
-	if u.nth == 1 || before.Kind != u.kind {
+	if before == nil || u.nth == 1 || before.Kind != u.kind { // a scout declares only what the journal has
 		return false
 	}
 	gap := r.trail[before.index+1:]
@@ -189,5 +189,5 @@ func (r *Run) checkLastUse(u use, e *runlog.Entry, at site) {
 }
 
 func (r *Run) refuseMove(u use, crossed *runlog.Entry) {
-	r.require(string(u.kind), u.entryName(), fmt.Errorf("this repeated name has changed its place beside %q, so its uses would get each other's results; use distinct names or Run.Changed", crossed.Name))
+	r.requireFit(u.kind, u.entryName(), fmt.Errorf("this repeated name has changed its place beside %q, so its uses would get each other's results; use distinct names or Run.Changed", crossed.Name))
 }

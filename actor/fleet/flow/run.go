@@ -47,6 +47,8 @@ type Run struct {
 	failure *runlog.Error
 	culprit string // the step whose error it returned, or else the last whose failure it saw
 
+	returned any // a pointer to what result encodes, or nil
+
 	concluded bool // what was open at its return has been ended
 
 	dry     bool // it must not change the journal
@@ -204,6 +206,9 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 		}
 	}
 	if !found && r.dry {
+		if r.scout.foresees() {
+			r.place(u, nil)
+		}
 		r.scout.pass(kind, name)
 		if r.unknown++; r.unknown > closingSteps {
 			r.abort(errors.New("the dry run has left the journal"))

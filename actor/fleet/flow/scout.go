@@ -19,6 +19,8 @@ type scout struct {
 	passed []string // the steps that the journal lacks
 	behind int      // how many of those came before the last entry that it has
 	misfit error    // a stored entry that the code cannot read, whatever has led to it
+
+	received map[string]int // how many unread messages of each name it has passed, if it foresees
 }
 
 // collects reports whether it goes on beyond the journal, to see the inputs of children. s may be nil.
@@ -71,6 +73,9 @@ func (r *Run) lookAtInputs() *Run {
 func (s *scout) skips(o *operation) bool {
 	if s == nil {
 		return false
+	}
+	if s.foresees() && o.Kind == runlog.Receive && (o.Open() || o.isDetached) {
+		s.receive(o)
 	}
 	addedBehind := o.Skips > 0 && o.run.lastUnreached() >= o.Skips
 	if o.State == runlog.Done {

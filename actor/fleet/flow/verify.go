@@ -2,6 +2,7 @@ package flow
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strconv"
 
@@ -40,10 +41,23 @@ func (m *machine) verify() error {
 			return nil
 		}
 	}
+	onlyPausesDiffer := was == pause && is == m.run.describePause()
+	if onlyPausesDiffer && m.returnAlike(first, m.run) {
+		return nil
+	}
 	if was != is {
 		return fleet.Permanent(fmt.Errorf("the workflow is not deterministic: after %d steps it %.300s, but its replay %.300s", i, was, is))
 	}
 	return nil
+}
+
+// returnAlike reports whether two calls of the function have returned the same value. Their texts may differ, since a
+// type's own method may write a nonce.
+func (m *machine) returnAlike(a, b *Run) bool {
+	if a.returned == nil || b.returned == nil {
+		return false
+	}
+	return reflect.DeepEqual(a.returned, b.returned) || m.sameResult(a.result, b.result)
 }
 
 // reaches reports whether the code can come to all these operations.

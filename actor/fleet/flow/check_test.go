@@ -1,0 +1,85 @@
+package flow_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// wantFinding expects that Check gives the run "x" an error with a text in it, or finds no error if that is empty.
+func wantFinding[In any](t *testing.T, w *fleet.Method[In, string], text string) {
+	t.Helper()
+	findings, err := flow.Check(t.Context(), w)
+	must(t, err)
+	got := ""
+	for _, found := range findings {
+		if found.Err != nil {
+			got += fmt.Sprint(found.ID, ": ", found.Err)
+		}
+	}
+	if text == "" && got != "" || text != "" && !(strings.HasPrefix(got, "x: ") && strings.Contains(got, text)) {
+		t.Errorf("found %q, want %q", got, text)
+	}
+}
+
+func TestCheckLooksBeyondTheWait(t *testing.T) {
+	for _, c := range []struct{ before, after, text string }{
+		{"&a a w", "a w", `"a#undo" from Run.Finally`},
+		{"~a a w", "a w", `"a#undo"`},
+		{"~a a w", "b a w", `"a#undo"`},
+		{"?m -card +invoice b w", "b w", `"invoice"`},
+		{"c log w", "log c w log", `"log#2"`},
+		{"~a a w", "a w ~a", ""},
+		{"~a a w", "b ~a a w", ""},
+		{"&a a w", "~a a w", ""},
+		{"*a,b", "*b,a", ""},
+		{"?m -card +invoice w", "invoice w", ""},
+	} {
+		t.Run(c.before+" to "+c.after, func(t *testing.T) {
+			inMemory(t, func(t *testing.T, eng engine.Engine) {
+				takeTurns(t, eng, c.before)
+				wantFinding(t, new(script).define(open(t, eng), func() string { return c.after }), c.text)
+			})
+		})
+	}
+}
+
+// readsLate has a step's result and a message in its journal that it reads only after a wait.
+func readsLate[Result, Text any](r *flow.Run, _ string) (string, error) {
+	early := flow.Go(r, "early", func(context.Context, string) (Result, error) { return *new(Result), nil })
+	if err := flow.Sleep(r, "nap", time.Hour); err != nil {
+		return "", err
+	}
+	_, _ = early.Await()
+	_, err := flow.Expect(r, flow.Message[Text](note)).Await()
+	return "", err
+}
+
+func TestCheckFindsWhatIsReadAfterTheWait(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		_, w, stop := deploy(t, eng, readsLate[string, string])
+		startRun(t, w, "x", "")
+		sendNote(t, w, "x", "text")
+		time.Sleep(4 * time.Second)
+		stop()
+		wantFinding(t, flow.Define(open(t, eng), "w", readsLate[string, string]), "")
+		wantFinding(t, flow.Define(open(t, eng), "w", readsLate[int, string]), `step "early"`)
+		wantFinding(t, flow.Define(open(t, eng), "w", readsLate[string, int]), `message "note"`)
+		wantFinding(t, flow.Define(open(t, eng), "w", readsLate[string, string], flow.WithJournalLimit(2, 0)), "the journal is full")
+	})
+}
+
+func TestCheckFindsAQueuedRunWhoseInputDoesNotFit(t *testing.T) {
+	everywhere(t, func(t *testing.T, eng engine.Engine) {
+		w := flow.Define(open(t, eng), "w", func(*flow.Run, string) (string, error) { return "", nil })
+		startRun(t, w, "x", "text")
+		wantFinding(t, w, "")
+		wantFinding(t, flow.Define(open(t, eng), "w", func(*flow.Run, int) (string, error) { return "", nil }), "does not fit int")
+	})
+}

@@ -1,0 +1,48 @@
+package flow
+
+import (
+	"fmt"
+
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// A replay ends where the run waits. This file lets [Check] look beyond that, for stored things that the code will trip over.
+
+// foresee returns why a paused run will be parked or left to another program later on, or nil. stored is a machine
+// with the same journal that no replay has changed.
+func foresee(paused *Run, stored *machine) error {
+	ahead := stored.dryRun(nil, &scout{inputs: make(map[string]bool), received: make(map[string]int)})
+	if ahead.scout.misfit != nil {
+		return ahead.scout.misfit
+	}
+	for _, e := range stored.log.entries {
+		owed := e.Kind == runlog.Undo && e.Open()
+		if !owed || paused.declared[e.Name] != nil || ahead.mayComeTo(e) {
+			continue
+		}
+		if e.Final {
+			return errLacksFinally(e)
+		}
+		return fmt.Errorf("the run has registered %q, which this code does not come to, so it is parked if it fails or is cancelled", e.Name)
+	}
+	isFull := len(stored.log.named) >= stored.MaxSteps || stored.log.bytes >= stored.MaxBytes
+	if isFull && ahead.unknown > 0 && !stored.isClosing() {
+		return stored.log.errFull()
+	}
+	return nil
+}
+
+// foresees reports whether the scout is that of [foresee]. s may be nil.
+func (s *scout) foresees() bool { return s != nil && s.received != nil }
+
+// receive notes if the message that an open receive would take does not decode.
+func (s *scout) receive(o *operation) {
+	unread, taken := o.run.m.log.unread[o.message], s.received[o.message]
+	if taken == len(unread) {
+		return
+	}
+	s.received[o.message]++
+	if err := o.accepts(unread[taken].Value); err != nil && s.misfit == nil {
+		s.misfit = fmt.Errorf("its message %q would be parked: %w", o.message, err)
+	}
+}

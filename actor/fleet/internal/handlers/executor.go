@@ -142,10 +142,15 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 	if t.needsNoRecord() {
 		return nil, nil, t.dropUnrecorded()
 	}
+	lostTicks, err := t.ticksToLose()
+	if err != nil {
+		return nil, nil, err
+	}
 	committed, err := t.store()
 	if err != nil {
 		return nil, nil, err
 	}
+	t.reportLostTicks(lostTicks)
 	*t.State = *committed.Execution()                   // steps work on copies, so it is the task's alone
 	if t.Def.Job && len(t.Next.Takes) > len(t.events) { // see takeDuplicate
 		t.Host.Taken(slices.DeleteFunc(t.Next.Takes, t.hasTaken))

@@ -9,23 +9,18 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/clock"
-	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/migration"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // stepDown leads to the version of the release [migration.Previous].
-var stepDown = &migration.Step{To: 5, Obstacles: append(streamObstacles, newerRuns), SQL: func(traits engine.Traits) []string {
+var stepDown = &migration.Step{To: 5, Obstacles: slices.Concat(streamObstacles, runObstacles), SQL: func(traits engine.Traits) []string {
 	return append(dropStreams(traits.Dialect),
 		`DROP INDEX IF EXISTS `+indexAside,
 		`DROP INDEX IF EXISTS `+indexTicks,
 	)
 }}
-
-var newerRuns = migration.Obstacle{Table: "executions", Name: "id",
-	Where: `rtrim(quorate_list,'+') IN ('RUNNING','SUSPENDED') AND CAST(data AS TEXT) LIKE '%"` + inboxrow.RunFormat + `":%'`,
-	What:  "runs of workflows with a call, an answer, an Exec or a Publish, which the previous release cannot go on with; let them finish, or terminate them"}
 
 // repairedVersion is the first whose rows need no repair, which reads whole tables.
 const repairedVersion = 5

@@ -3,6 +3,7 @@ package runlog
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/jsontext"
@@ -19,15 +20,17 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 		return err
 	}
 	record.Stand(c.Execution, h.Position)
-	for _, e := range changed {
-		if e.Kind == Call || e.Kind == Answer || e.Kind == Exec || e.Kind == Publish {
-			record.RunFormat.Set(c.Execution, 6)
-			break
-		}
+	if slices.ContainsFunc(changed, needsVersion6) {
+		record.RunFormat.Set(c.Execution, 6)
 	}
 	rows, err := addToBuffer(c.Execution, changed, bufferLimit(s))
 	hidden.Of(c).Set(rows, needs)
 	return err
+}
+
+// needsVersion6 reports whether release 4af4767 would refuse an entry, give its step another key, or execute it after all.
+func needsVersion6(e *Entry) bool {
+	return e.Kind == Call || e.Kind == Answer || e.Kind == Exec || e.Kind == Publish || e.Key != "" || e.Withdrawn
 }
 
 // A page ends after pageRows rows, or with the row that reaches 4 Mi characters.

@@ -240,6 +240,7 @@ func TestCallsAreAnsweredOnceAcrossACrash(t *testing.T) {
 						r.Exec("row", insert, strconv.Itoa(n))
 						story = append(story, strconv.Itoa(n))
 					}
+					slices.Sort(story) // calls may change places if an outage outlasts a backoff
 					return strings.Join(story, " "), nil
 				})
 				go func() { _ = f.Run(t.Context()) }() // a dead process has an error of its own
@@ -264,4 +265,50 @@ func TestCallsAreAnsweredOnceAcrossACrash(t *testing.T) {
 			t.Fatal("at point", point)
 		}
 	}
+}
+
+func TestCallToARunThatSleepsBesideAStep(t *testing.T) {
+	for name, failing := range map[string][]int32{"executes": nil, "backs off": {1}} {
+		t.Run(name, func(t *testing.T) {
+			inMemory(t, func(t *testing.T, eng engine.Engine) {
+				f := open(t, eng)
+				bid := flow.Question[int, int](f, "w", "bid")
+				takes := 10 * time.Second
+				if failing != nil {
+					takes = 0
+				}
+				work := flaky(takes, failing...)
+				w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
+					flow.Go(r, "work", work, fleet.WithRetryPause(time.Minute))
+					_ = flow.Sleep(r, "rest", 5*time.Second)
+					_, err := flow.Answer(r, bid, 0, double)
+					return "", err
+				})
+				run(t, f)
+				startRun(t, w, "x", "")
+				time.Sleep(time.Second)
+				want(t, "the reply", heard(t, bid.Call(t.Context(), "x", 4), 6*time.Second), "8")
+			})
+		})
+	}
+}
+
+func TestCallDuringACompensationIsTooLate(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var s service
+		f := open(t, eng)
+		bid := flow.Question[int, int](f, "w", "bid")
+		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
+			r.Undo("refund", func(context.Context, string) error { return fleet.Again(time.Hour) })
+			if _, err := flow.Do(r, "work", s.fail, fleet.WithMaxAttempts(2), fleet.WithRetryPause(4*time.Second)); err != nil {
+				return "", err
+			}
+			_, err := flow.Answer(r, bid, time.Hour, double)
+			return "", err
+		})
+		run(t, f)
+		startRun(t, w, "x", "")
+		want(t, "one that has waited", heard(t, bid.Call(t.Context(), "x", 1), 10*time.Second), "too_late")
+		want(t, "a later one", heard(t, bid.Call(t.Context(), "x", 2), time.Second), "too_late")
+	})
 }

@@ -35,7 +35,7 @@ func (m *machine) continueAsNew() error {
 		return err
 	}
 	old, next := m.lastHeader(), newJournal(nil)
-	next.succeed(next.add(&runlog.Entry{Kind: runlog.Input}), m.run.next)
+	next.succeed(next.add(&runlog.Entry{Kind: runlog.Input, Digest: runlog.StartDigest(m.log.entries[0])}), m.run.next)
 	for _, e := range m.log.entries {
 		if e.Kind == runlog.Message && e.Open() {
 			next.add(new(*e))

@@ -54,8 +54,7 @@ func (m *machine) attend() (news bool, err error) {
 			return false, err
 		}
 		news, err := m.decideCalls()
-		hasSteps := slices.ContainsFunc(m.run.queue, func(o *operation) bool { return o.Open() && isCall(o.Entry) })
-		if news || err != nil || m.answering || !hasSteps { // without steps the turn ends, and each call gets its own
+		if news || err != nil || m.answering || !m.hasOpenSteps() { // without steps the turn ends, and each call gets its own
 			return news, err
 		}
 	}

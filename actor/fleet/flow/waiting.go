@@ -34,15 +34,21 @@ const (
 	ownUnfit                 // it was outrun and is to be parked, which takes another turn
 )
 
-// isBusy reports whether the function waits for a step, or is about to begin again.
+// isBusy reports whether the function waits for a step, only sleeps beside one, or is about to begin again.
 func (m *machine) isBusy() bool {
 	switch {
 	case m.isClosing():
 		return false
 	case m.run.awaited == nil:
 		return m.run.next != nil
+	case !m.run.awaited.awaitsEvents() && m.hasOpenSteps(): // a step that executes would keep the call waiting too
+		return true
 	}
 	return slices.ContainsFunc(m.run.awaited.choices(), func(o *operation) bool { return o.Kind == runlog.Step })
+}
+
+func (m *machine) hasOpenSteps() bool {
+	return slices.ContainsFunc(m.run.queue, func(o *operation) bool { return o.Open() && isCall(o.Entry) })
 }
 
 // awaitedAnswer returns the [Answer] in which the function waits, or nil.

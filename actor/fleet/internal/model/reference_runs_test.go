@@ -58,6 +58,7 @@ func (w *world) deliverToRun(x *execution, e *event) {
 }
 
 func (w *world) failStep(x *execution, e event, last bool) {
+	x.recallQuestions()
 	if x.take(e, ""); last {
 		w.end(x, failed, "failed")
 		return
@@ -66,6 +67,7 @@ func (w *world) failStep(x *execution, e event, last bool) {
 }
 
 func (w *world) passStep(x *execution, e event) {
+	x.recallQuestions()
 	x.take(e, "")
 	if x.state, x.awaits = "waits", e.do; e.do.goesOn() {
 		w.perform(x, e.step)
@@ -143,11 +145,32 @@ func (w *world) waitsForParkedChild(x *execution) bool {
 	})
 }
 
-// question decides about a call of the run's question, which is not kept for later.
+// holdQuestion lets a question wait behind the next attempt of the run's step.
+func (x *execution) holdQuestion(e event, until due) {
+	x.events = slices.DeleteFunc(x.events, func(o event) bool { return o.name == e.name })
+	e.place, e.due, e.replayed, e.attempts = later, until, false, 0
+	x.events = append(x.events, e)
+}
+
+// recallQuestions gives those that wait for an attempt their places back, once that has ended.
+func (x *execution) recallQuestions() {
+	for i := range x.events {
+		if e := &x.events[i]; e.note && e.place == later && e.turn > 0 {
+			e.place, e.due = ready, due{}
+		}
+	}
+}
+
+// question decides about a call of the run's question, unless the run is busy with its step.
 func (w *world) question(x *execution, e *event) {
+	attempt := slices.IndexFunc(x.events, func(o event) bool { return o.kind == retryStep })
 	switch {
 	case x.finished(), x.cancelledIn > 0, x.state == "timeout":
 		x.take(*e, "too_late")
+	case attempt >= 0 && x.events[attempt].place == ready:
+		w.deliverToRun(x, &x.events[attempt])
+	case attempt >= 0:
+		x.holdQuestion(*e, x.events[attempt].due)
 	case x.awaits != listen:
 		x.take(*e, "too_early")
 	case e.do == reject && !e.mended:

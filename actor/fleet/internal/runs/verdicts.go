@@ -18,6 +18,9 @@ import (
 )
 
 func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
+	if v == lifecycle.Handle || v == lifecycle.Join || v == lifecycle.Ignore {
+		t.warnOfIgnoredInput(e)
+	}
 	switch v {
 	case lifecycle.Poke: // not by a commit, which would defeat a turn that the last owner is finishing
 		_, err := t.Send(t.Ctx, time.Time{}, "", t.Def.Name, t.ID, record.ResumeKind, e.Event.Data).Await(t.Ctx)

@@ -132,6 +132,11 @@ func Define[S any](f *Fleet, name string, opts ...Option) *Definition[S] {
 			f.options.log.Warn("fleet: a state's type drops stored digits or elements; widen it, or add a migration", "definition", name, "field", field)
 		}
 	}
+	codec.OnDrop = func(of reflect.Type) {
+		if news.IsNews("type " + of.String()) {
+			f.options.log.Warn("fleet: a type's own JSON methods drop a stored field; unless that is meant, let them keep fields that they do not know", "definition", name, "type", of.String())
+		}
+	}
 	return &Definition[S]{f, f.define(f.newDefinition(name, o)), codec}
 }
 

@@ -24,6 +24,9 @@ type Codec struct {
 	// OnLoss, if set, hears from Encode of each field that was decoded with fewer digits or elements than are stored.
 	// That is no error, since the type may have been narrowed on purpose.
 	OnLoss func(field string)
+	// OnDrop, if set, hears from Encode of each type with JSON methods of its own that does not write a stored field again.
+	// That is no error either, since its methods may have read the field as an old form of another.
+	OnDrop func(of reflect.Type)
 
 	root    *jsontype.Type
 	retired map[member]bool
@@ -116,7 +119,15 @@ func (c *Codec) merge(stored, next string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return merged, m.checkMoves()
+	if err := m.checkMoves(); err != nil {
+		return "", err
+	}
+	for _, t := range m.dropping {
+		if c.OnDrop != nil {
+			c.OnDrop(t)
+		}
+	}
+	return merged, nil
 }
 
 // reencode returns what t understands of text.

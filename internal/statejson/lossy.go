@@ -2,6 +2,7 @@ package statejson
 
 import (
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -32,4 +33,27 @@ func (p place) rounds(literal string) bool {
 	f, exact := strictjson.ExactFloat(literal)
 	written, err := strconv.ParseFloat(strconv.FormatFloat(f, 'g', -1, t.Bits()), 64)
 	return !exact || err != nil || written != f
+}
+
+// hasMoreFields reports whether an object, or one that is nested in its fields, has data under a name that its
+// re-encoding lacks.
+func hasMoreFields(stored, base string) bool {
+	if stored[0] != '{' || base[0] != '{' {
+		return false
+	}
+	written := make(map[string]string)
+	for key, part := range jsontext.Parts(base) {
+		written[strings.ToLower(jsontext.Unquote(key))] = part
+	}
+	for key, part := range jsontext.Parts(stored) {
+		again, found := written[strings.ToLower(jsontext.Unquote(key))]
+		if !found && hasData(part) || found && hasMoreFields(part, again) {
+			return true
+		}
+	}
+	return false
+}
+
+func hasData(value string) bool {
+	return !slices.Contains([]string{"null", "false", "0", `""`, "[]", "{}"}, value)
 }

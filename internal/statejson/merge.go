@@ -18,6 +18,7 @@ import (
 type merger struct {
 	removed, changed []holder
 	written          map[*jsontype.Type]map[string]bool // the new and changed containers in next
+	dropping         []reflect.Type                     // see [Codec.OnDrop]
 }
 
 // holder is a stored container with an unknown field somewhere inside.
@@ -33,6 +34,9 @@ func (m *merger) merge(stored, base, next string, p place) (string, error) {
 	case next == base:
 		return stored, nil
 	case p.t.Is(custom | jsontype.Interface):
+		if p.t.Is(custom) && hasMoreFields(stored, base) {
+			m.dropping = append(m.dropping, p.t.Type)
+		}
 		return next, nil
 	case stored[0] == '{' && next[0] == '{':
 		return m.mergeObject(stored, base, next, p)

@@ -116,10 +116,9 @@ func compareFields(object string, p place, declared []string) fields {
 			break
 		}
 		name := jsontext.Unquote(key)
-		hasData := !slices.Contains([]string{"null", "false", "0", `""`, "[]", "{}"}, value)
 		if f := p.t.Member(name); f != nil {
 			c.found = append(c.found, f)
-		} else if hasData && (declared == nil || wasDeclared(name)) {
+		} else if hasData(value) && (declared == nil || wasDeclared(name)) {
 			c.lost = append(c.lost, lostField{name, value})
 		}
 	}

@@ -35,7 +35,7 @@ type Event struct {
 }
 
 // NewEvent returns an event with a new ID, created now (UTC). data is encoded as
-// [NewObject] does; nil means {}.
+// [NewObject] does; nil means {}. The error matches [ErrInvalid].
 func NewEvent(kind string, data any) (Event, error) {
 	e := Event{ID: NewID(), Kind: kind, CreatedTime: time.Now().UTC().Round(0)}
 	if data == nil {

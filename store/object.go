@@ -38,19 +38,29 @@ func ParseObject(raw string) (Object, error) {
 }
 
 // NewObject encodes v as JSON, as [Object.Set] does, and returns the Object it
-// makes. v must encode to a JSON object: a struct or a map, for example.
+// makes. v must encode to a JSON object: a struct or a map, for example. The error
+// matches [ErrInvalid].
 func NewObject(v any) (Object, error) {
 	if o, ok := v.(Object); ok {
 		return o, nil
 	}
 	text, err := textOf(v, maxValueDepth)
 	if err != nil {
-		return Object{}, err
+		return Object{}, encodingError{err}
 	}
 	if text[0] != '{' {
-		return Object{}, fmt.Errorf("store: %T does not encode to a JSON object", v)
+		return Object{}, encodingError{fmt.Errorf("store: %T does not encode to a JSON object", v)}
 	}
 	return makeObject(text), nil
+}
+
+// encodingError is why a value cannot become JSON. It is an [*InvalidError] too.
+type encodingError struct{ cause error }
+
+func (e encodingError) Error() string { return e.cause.Error() }
+
+func (e encodingError) Unwrap() []error {
+	return []error{e.cause, &InvalidError{Field: "value", Reason: "cannot be encoded: " + e.cause.Error()}}
 }
 
 // makeObject wraps valid compact text.
@@ -116,7 +126,7 @@ func (o Object) Has(key string) bool {
 //
 // v is encoded as encoding/json does, but without HTML escaping. A
 // json.RawMessage is checked and then kept literally, apart from white space
-// between tokens. Set fails, and changes nothing, if v cannot be encoded, is nested
+// between tokens. Set fails with [ErrInvalid], and changes nothing, if v cannot be encoded, is nested
 // too deep, or holds a text that is not UTF-8, as a key or a value.
 //
 // Unlike encoding/json, it calls a marshal method with a pointer receiver wherever
@@ -124,7 +134,7 @@ func (o Object) Has(key string) bool {
 func (o *Object) Set(key string, v any) error {
 	raw, err := o.with(key, v)
 	if err != nil {
-		return fmt.Errorf("store: set key %q: %w", key, err)
+		return fmt.Errorf("store: set key %.200q: %w", key, encodingError{err})
 	}
 	o.raw = raw
 	return nil
@@ -300,7 +310,7 @@ func (l *List) Append(v any) error {
 	}
 	buf, err := appendValue(buf, v, maxValueDepth-1)
 	if err != nil {
-		return fmt.Errorf("store: append to a list: %w", err)
+		return fmt.Errorf("store: append to a list: %w", encodingError{err})
 	}
 	l.raw = head + string(append(buf, ']'))
 	return nil

@@ -7,8 +7,8 @@ import "errors"
 var ErrInvalid = errors.New("invalid input")
 
 // InvalidError says which input was refused and why. All packages of this module
-// report invalid arguments and options with it. It matches [ErrInvalid], and
-// [ErrTooLarge] where a limit was exceeded.
+// report invalid arguments and options with it. It matches [ErrInvalid] and
+// [ErrNotApplied], and [ErrTooLarge] where a limit was exceeded.
 type InvalidError struct {
 	// Field is the input's name, such as "Execution.ID" or "WithMaxConns".
 	Field string
@@ -21,7 +21,7 @@ type InvalidError struct {
 // Error returns the field and the reason.
 func (e *InvalidError) Error() string { return "invalid input: " + e.Field + " " + e.Reason }
 
-// Is reports whether target is ErrInvalid, or ErrTooLarge for a limit.
+// Is reports whether target is ErrInvalid or ErrNotApplied, or ErrTooLarge for a limit.
 func (e *InvalidError) Is(target error) bool {
-	return target == ErrInvalid || e.TooLarge && target == ErrTooLarge
+	return target == ErrInvalid || target == ErrNotApplied || e.TooLarge && target == ErrTooLarge
 }

@@ -175,7 +175,7 @@ func (f *CallFuture[T]) Await(ctx context.Context) (reply T, err error) {
 		}
 	}
 	if err != nil {
-		return *new(T), fmt.Errorf("call %q of %q: %w", f.kind, f.call.Execution, err)
+		return *new(T), fmt.Errorf("call %.200q of %.1300q: %w", f.kind, f.call.Execution, err)
 	}
 	return reply, nil
 }

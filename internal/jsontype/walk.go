@@ -145,7 +145,7 @@ func InField(name string, err error) error { return within("."+name, err) }
 func AtIndex(i int, err error) error { return within(fmt.Sprintf("[%d]", i), err) }
 
 // AtKey puts a map key in front of the path of err.
-func AtKey(key string, err error) error { return within(fmt.Sprintf("[%q]", key), err) }
+func AtKey(key string, err error) error { return within(fmt.Sprintf("[%.100q]", key), err) }
 
 func within(step string, err error) error {
 	if inner, ok := err.(*pathError); ok {

@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -26,8 +27,11 @@ var outcomes = map[engine.Outcome]string{engine.NotApplied: notApplied, engine.A
 
 func (p problem) Error() string { return p.Detail }
 
+// maxDetail bounds the text of a refusal, since decoders quote their input, some of them twice.
+const maxDetail = 500
+
 func refusal(status int, detail string) problem {
-	return problem{Status: status, Detail: detail, Outcome: notApplied}
+	return problem{Status: status, Detail: record.Storable(detail, maxDetail), Outcome: notApplied}
 }
 
 // callErrors are shown without the handler's own error, which may hold anything.

@@ -21,6 +21,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/option"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -163,6 +164,13 @@ func serveFile(w http.ResponseWriter, name string) error {
 	return nil
 }
 
+const (
+	// maxQuery is more than any link of a page has. Each link repeats the filters of its page.
+	maxQuery = 64 << 10
+	// maxErrorText bounds what a page shows of an error, which may quote the request.
+	maxErrorText = 4 << 10
+)
+
 // answer finds what the request is for. All is under one path, so that no link can be wrong.
 func (r *request) answer(w http.ResponseWriter) error {
 	switch r.Method {
@@ -172,6 +180,9 @@ func (r *request) answer(w http.ResponseWriter) error {
 	default:
 		w.Header().Set("Allow", "GET, HEAD, POST")
 		return &refusal{http.StatusMethodNotAllowed, "This page takes GET and POST."}
+	}
+	if len(r.URL.RawQuery) > maxQuery {
+		return &refusal{http.StatusRequestURITooLong, "The address is too long."}
 	}
 	var err error
 	if r.values, err = url.ParseQuery(r.URL.RawQuery); err != nil {
@@ -242,7 +253,7 @@ func (e *refusal) Error() string { return e.text }
 
 // fail shows an error.
 func (r *request) fail(w http.ResponseWriter, err error) {
-	status, text := http.StatusInternalServerError, err.Error()
+	status, text := http.StatusInternalServerError, record.Storable(err.Error(), maxErrorText)
 	var refused *refusal
 	switch {
 	case errors.As(err, &refused):

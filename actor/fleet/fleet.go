@@ -81,6 +81,7 @@ func New(s *actor.Store, opts ...Option) (*Fleet, error) {
 func newFleet(s *actor.Store, o options, owned bool) *Fleet {
 	f := &Fleet{options: o, store: s, owned: owned, definitions: make(map[string]*definition)}
 	f.process = process.Process{Store: s, Log: o.log, Observer: o.guarded, Observed: o.isObserved(), Rules: f.rulesOf, Reject: Reject, Rejected: rejection}
+	f.process.Successes = cleanup.NewSuccesses()
 	f.control.Process, f.queued.Process, hidden.Of(&f.inside).f = &f.process, &f.process, f
 	return f
 }
@@ -226,6 +227,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 		return cmp.Or(context.Cause(ctx), fmt.Errorf("run fleet: %w", err))
 	}
 	cfg := worker.Config{Lease: f.options.lease, Grace: f.options.grace, Concurrency: f.options.concurrency}
+	cfg.Beside = append(cfg.Beside, f.reportSuccesses)
 	if f.process.Observed {
 		cfg.Beside = append(cfg.Beside, func(ctx context.Context) { f.reportStatus(ctx, p) })
 	}
@@ -234,6 +236,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 		definitions[name] = &d.worker
 	}
 	err = worker.Run(ctx, &f.process, p, cfg, definitions)
+	f.reportLastSuccesses(ctx)
 	return errors.Join(err, p.Close(context.WithoutCancel(ctx)))
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -34,9 +35,18 @@ func (g *guardedObserver) Begin(ctx context.Context, e process.Handling) (next c
 	return next
 }
 
-func (g *guardedObserver) Traceparent(ctx context.Context) string {
+// tracestater is the method that an [Observer] may have beside Traceparent.
+type tracestater interface {
+	Tracestate(ctx context.Context) string
+}
+
+func (g *guardedObserver) Span(ctx context.Context) (span record.Span) {
 	defer g.survive()
-	return g.to.Traceparent(ctx)
+	span.Parent = g.to.Traceparent(ctx)
+	if tracer, ok := g.to.(tracestater); ok && span.Parent != "" {
+		span.State = tracer.Tracestate(ctx)
+	}
+	return span
 }
 
 func (g *guardedObserver) End(ctx context.Context, e process.Handling) {

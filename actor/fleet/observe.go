@@ -28,7 +28,7 @@ type Observer interface {
 	Failed(e Handling, parked bool)
 	// Traceparent returns the span of a context, as W3C Trace Context writes it, or "". Events
 	// that are sent under that context carry it: by [Fleet.Send], or by the handler that got it
-	// from Begin.
+	// from Begin. If the Observer has a method Tracestate of the same form, they carry its result too.
 	Traceparent(ctx context.Context) string
 	// Request is called after each request to the database, as [store.WithOnRequest] says. A
 	// store that was given to [New] needs that option itself.
@@ -65,6 +65,8 @@ type Handling struct {
 	Final bool
 	// Within is the span of the first turn of a workflow's run, for Begin of its later ones. Otherwise it is "".
 	Within string
+	// Tracestate goes with Traceparent, and WithinTracestate with Within, as W3C Trace Context writes it.
+	Tracestate, WithinTracestate string
 }
 
 // IsTimer reports whether the event is a timer.

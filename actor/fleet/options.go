@@ -157,7 +157,7 @@ func WithReuse() Option {
 }
 
 // WithoutRecord lets a [Job] that succeeds store no execution: only its event is removed, and a caller gets its reply.
-// [Method.Load], lists and the share of failures in [Status] do not know it afterwards. It has no stream: [Emit] fails, and [Follow] waits
+// [Method.Load] and lists do not know it afterwards; the share of failures in [Status] counts it. It has no stream: [Emit] fails, and [Follow] waits
 // in vain. An operator who acts while it runs may come too late, and record its id as cancelled or suspended although it succeeds.
 //
 // A job is recorded as usual if it fails, is interrupted, is a child or called by a run, or writes with its end, as by [Exec].

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/standing"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -47,26 +48,27 @@ func (f *Fleet) tables() cleanup.DB {
 	})
 }
 
-// lookAtCleanup fills in Cleanup, and returns up to when retention has removed the executions of each definition.
-func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status, names []string) (map[string]time.Time, error) {
+// lookAtCleanup fills in Cleanup, and returns what is known of each definition's endings that are not stored.
+func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status, names []string) (map[string]standing.Unstored, error) {
 	report, err := cleanup.Look(ctx, f.tables(), names)
 	if err != nil && !failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized) {
 		return nil, fmt.Errorf("look at the clean-up: %w", err)
 	}
-	removed := make(map[string]time.Time)
+	unstored := make(map[string]standing.Unstored)
 	for i := range all {
 		if err != nil {
 			all[i].Cleanup.Error = err.Error()
 			continue
 		}
 		d := report.Definitions[i]
-		removed[names[i]] = d.Removed
+		succeeded := append(d.Unrecorded, f.process.Successes.Unposted(names[i])...)
+		unstored[names[i]] = standing.Unstored{Removed: d.Removed, Succeeded: succeeded}
 		all[i].Cleanup = Cleanup{
 			RetentionLate: d.Late, Kept: store.Count{N: min(d.Kept, cleanup.Many), More: d.Kept > cleanup.Many},
 			Unswept: report.Unswept, Pinned: report.Pinned,
 		}
 	}
-	return removed, nil
+	return unstored, nil
 }
 
 // cleanUp is the work of the process that owns the first slot of a definition, until ctx ends.

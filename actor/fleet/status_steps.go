@@ -45,11 +45,11 @@ func (f *Fleet) lookAtTrouble(ctx context.Context, all []Status) error {
 	for i := range all {
 		names[i] = all[i].DefinitionID
 	}
-	removed, err := f.lookAtCleanup(ctx, all, names)
+	unstored, err := f.lookAtCleanup(ctx, all, names)
 	if err != nil {
 		return err
 	}
-	reports, err := standing.Look(ctx, f.store.Sync(), names, removed)
+	reports, err := standing.Look(ctx, f.store.Sync(), names, unstored)
 	for i := 0; i < len(all) && err == nil; i++ {
 		s, r := &all[i], reports[names[i]]
 		r.AddTo(&s.Backlog)

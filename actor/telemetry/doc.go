@@ -53,7 +53,7 @@
 // Each run of a handler is the root span of a trace, named by definition and handler. It has an error if the
 // handler fails, or ends its execution as failed. It links to the span that has sent the event, and is no
 // child of it, since a timer may come months later. Events carry their sender's span as
-// traceparent: that of the context given to Fleet.Send, or the handler's. Ids of executions and
+// traceparent and tracestate: that of the context given to Fleet.Send, or the handler's. Ids of executions and
 // events are attributes of spans only.
 //
 // The run of a workflow is one trace: its later turns are children of its first, until it continues as new. Each attempt

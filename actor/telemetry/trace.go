@@ -15,7 +15,10 @@ import (
 	"github.com/quorate/quorate/internal/record"
 )
 
-const traceparent = "traceparent"
+const (
+	traceparent = "traceparent"
+	tracestate  = "tracestate"
+)
 
 func (t *Observer) beginSpan(ctx context.Context, e *fleet.Handling) context.Context {
 	opts := []trace.SpanStartOption{
@@ -28,20 +31,20 @@ func (t *Observer) beginSpan(ctx context.Context, e *fleet.Handling) context.Con
 			attribute.Int("quorate.event.attempt", e.Attempt),
 		),
 	}
-	if sender := parse(e.Traceparent); sender.IsValid() {
+	if sender := parse(e.Traceparent, e.Tracestate); sender.IsValid() {
 		opts = append(opts, trace.WithLinks(trace.Link{SpanContext: sender}))
 	}
 	// Without the span of Run's context, each is a trace of its own, or a part of its run's. Names must be few, whatever kinds are sent.
-	ctx, _ = t.tracer.Start(trace.ContextWithSpanContext(ctx, parse(e.Within)), valid(e.Definition+" "+cmp.Or(e.Handler, e.Kind)), opts...)
+	ctx, _ = t.tracer.Start(trace.ContextWithSpanContext(ctx, parse(e.Within, e.WithinTracestate)), valid(e.Definition+" "+cmp.Or(e.Handler, e.Kind)), opts...)
 	return ctx
 }
 
-// parse returns the span of a traceparent, or the zero value.
-func parse(span string) trace.SpanContext {
+// parse returns the span of a traceparent and its tracestate, or the zero value.
+func parse(span, state string) trace.SpanContext {
 	if span == "" {
 		return trace.SpanContext{}
 	}
-	return trace.SpanContextFromContext(propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{traceparent: span}))
+	return trace.SpanContextFromContext(propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{traceparent: span, tracestate: state}))
 }
 
 // aroundSteps is where a fleet finds traceStep. Begin and End would not do: observers count turns by them.
@@ -89,4 +92,9 @@ func (t *Observer) Traceparent(ctx context.Context) string {
 	carrier := propagation.MapCarrier{}
 	propagation.TraceContext{}.Inject(ctx, carrier)
 	return carrier[traceparent]
+}
+
+// Tracestate returns the state of the span that [Observer.Traceparent] returns, or "".
+func (t *Observer) Tracestate(ctx context.Context) string {
+	return trace.SpanContextFromContext(ctx).TraceState().String()
 }

@@ -29,6 +29,8 @@ type Definition struct {
 	Kept int
 	// Removed is when the latest one finished that retention has removed; zero if that was not [Lately].
 	Removed time.Time
+	// Unrecorded is when the latest jobs succeeded that have left no record.
+	Unrecorded []time.Time
 }
 
 // Many is the number of rows from which on they are worth an operator's attention.
@@ -50,6 +52,7 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 	}
 	for i, name := range definitions {
 		d := &report.Definitions[i]
+		d.Unrecorded = posted[successesKey(name)].successes
 		if removed := max(posted[removedKey(name, Done)].through, posted[removedKey(name, Failed)].through); removed > 0 {
 			d.Removed = time.UnixMicro(removed)
 		}

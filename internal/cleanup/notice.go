@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/failure"
@@ -83,8 +84,11 @@ func (n *notice) post(ctx context.Context, db DB, r *Retention) error {
 	return nil
 }
 
-// posting is what a notice says, in microseconds.
-type posting struct{ keep, through int64 }
+// posting is what a notice says.
+type posting struct {
+	keep, through int64       // in microseconds
+	successes     []time.Time // see [Successes]
+}
 
 // postings returns all notices by their keys.
 func postings(ctx context.Context, db DB) (map[string]posting, error) {
@@ -97,6 +101,8 @@ func postings(ctx context.Context, db DB) (map[string]posting, error) {
 		var p posting
 		if _, err := fmt.Sscanf(row.Text(1), noticeFormat, &p.keep, &p.through); err == nil {
 			all[row.Text(0)] = p
+		} else if strings.HasPrefix(row.Text(0), successesKey("")) {
+			all[row.Text(0)] = posting{successes: decodeTimes(row.Text(1))}
 		}
 	}
 	return all, err

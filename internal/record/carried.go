@@ -29,14 +29,14 @@ func SetValues(e *store.Event, values store.Object) {
 // Carried is what code runs under.
 type Carried struct {
 	Values store.Object
-	// Span is that of a run's first turn, within which the later ones are. It is "" for other code.
-	Span string
+	// Span is that of a run's first turn, within which the later ones are. It is zero for other code.
+	Span Span
 }
 
 // CarriedBy returns what a run has kept from its start.
 func CarriedBy(run *store.Execution) Carried {
-	meta := get[store.Object](run.History, runCarries)
-	return Carried{Values: get[store.Object](meta, valuesMeta), Span: get[string](meta, traceparent)}
+	kept := store.Event{Meta: get[store.Object](run.History, runCarries)}
+	return Carried{Values: ValuesOf(&kept), Span: SpanOf(&kept)}
 }
 
 // Keep lets a run keep it.
@@ -46,8 +46,9 @@ func (c Carried) Keep(run *store.Execution) {
 		return
 	}
 	var e store.Event
-	if SetValues(&e, c.Values); c.Span != "" {
-		_ = SetTrace(&e, c.Span)
+	SetValues(&e, c.Values)
+	if c.Span.Parent != "" {
+		_ = SetSpan(&e, c.Span)
 	}
 	_ = run.History.Set(runCarries, e.Meta)
 }

@@ -14,22 +14,43 @@ const (
 	parentMeta  = "parent"
 	firstMeta   = "quorate_first"
 	traceparent = "traceparent"  // the span that sent it, as W3C Trace Context writes it
+	tracestate  = "tracestate"   // what goes with that span
 	callMeta    = "quorate_call" // asks for a reply: plainCall or onceCall
 
 	TickKey = inboxrow.TickKey // the time of its tick
 )
 
-// TraceOf returns the span that has sent an event, or "".
+// Span is the two headers of W3C Trace Context. The zero value is no span.
+type Span struct{ Parent, State string }
+
+// SpanOf returns the span that has sent an event.
+func SpanOf(e *store.Event) Span {
+	return Span{Parent: TraceOf(e), State: get[string](e.Meta, tracestate)}
+}
+
+// SetSpan replaces it.
+func SetSpan(e *store.Event, s Span) error {
+	if err := e.Meta.Set(traceparent, s.Parent); err != nil {
+		return err
+	}
+	if s.State == "" {
+		e.Meta.Delete(tracestate)
+		return nil
+	}
+	return e.Meta.Set(tracestate, s.State)
+}
+
+// TraceOf returns the traceparent of that span, or "".
 func TraceOf(e *store.Event) string { return get[string](e.Meta, traceparent) }
+
+// SetTrace is SetSpan for a span of which only the traceparent is known.
+func SetTrace(e *store.Event, parent string) error { return SetSpan(e, Span{Parent: parent}) }
 
 // NameFirst lets a request to cancel name the event that begins its execution, which saves a search.
 func NameFirst(cancel *store.Event, seq int64) { _ = cancel.Meta.Set(firstMeta, seq) }
 
 // NamedFirst returns the number that [NameFirst] has set, or 0.
 func NamedFirst(cancel *store.Event) int64 { return get[int64](cancel.Meta, firstMeta) }
-
-// SetTrace sets it.
-func SetTrace(e *store.Event, span string) error { return e.Meta.Set(traceparent, span) }
 
 // MarkReplaceable tells of a timer that each plain event of its execution replaces it.
 func MarkReplaceable(timer *store.Event) error { return timer.Meta.Set(inboxrow.Replaceable, true) }

@@ -3,6 +3,7 @@ package standing
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,7 +18,7 @@ const (
 	counted   = 1000 // runs with one error
 	mostSteps = 20   // groups of a definition
 	// The sample of endings is the latest of a definition, within a time.
-	endings, endedWithin = 200, cleanup.Lately
+	endings, endedWithin = cleanup.Endings, cleanup.Lately
 )
 
 // Report is how the executions of a definition stand.
@@ -41,9 +42,17 @@ func Definitions(ctx context.Context, s *store.Store, filter string) (names []st
 	return names, err
 }
 
-// Look returns a report for each definition. removed has when the latest execution finished that retention has removed.
-func Look(ctx context.Context, s *store.Store, definitions []string, removed map[string]time.Time) (map[string]*Report, error) {
-	reports, err := lookAtEndings(ctx, s, definitions, removed)
+// Unstored is what is known of the endings of a definition that no execution shows.
+type Unstored struct {
+	// Removed is when the latest execution finished that retention has removed.
+	Removed time.Time
+	// Succeeded is when the latest jobs did that have left no record.
+	Succeeded []time.Time
+}
+
+// Look returns a report for each definition.
+func Look(ctx context.Context, s *store.Store, definitions []string, unstored map[string]Unstored) (map[string]*Report, error) {
+	reports, err := lookAtEndings(ctx, s, definitions, unstored)
 	if err != nil {
 		return nil, fmt.Errorf("look at the latest endings: %w", err)
 	}
@@ -69,19 +78,17 @@ func (r *Report) AddTo(b *store.Backlog) {
 	}
 }
 
-func lookAtEndings(ctx context.Context, s *store.Store, definitions []string, removed map[string]time.Time) (map[string]*Report, error) {
+func lookAtEndings(ctx context.Context, s *store.Store, definitions []string, unstored map[string]Unstored) (map[string]*Report, error) {
 	var latest []string
 	for _, list := range []string{"DONE", "DONE+", "FAILED", "FAILED+"} {
 		latest = append(latest, `SELECT * FROM (SELECT quorate_list,quorate_moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
 			`' AND quorate_moved>?2 ORDER BY quorate_moved DESC LIMIT ?3) p`)
 	}
-	sql := `SELECT count(*) AS n,count(CASE WHEN quorate_list LIKE 'F%' THEN 1 END) AS failed FROM (` + strings.Join(latest, ` UNION ALL `) + ` ORDER BY quorate_moved DESC LIMIT ?3) q`
+	sql := `SELECT quorate_list AS list,quorate_moved AS moved FROM (` + strings.Join(latest, ` UNION ALL `) + ` ORDER BY quorate_moved DESC LIMIT ?3) q`
+	now := clock.Now(s.Engine())
 	stmts := make([]engine.Statement, len(definitions))
 	for i, name := range definitions {
-		since := engine.Now(-endedWithin)
-		if t := removed[name]; clock.Now(s.Engine()).Sub(t) < endedWithin { // before it, one kind of ending may be all that is left
-			since = engine.Int(t.UnixMicro())
-		}
+		since := engine.Int(unstored[name].sampleStart(now).UnixMicro())
 		stmts[i] = engine.Statement{Name: "latest endings", SQL: sql, Args: []engine.Value{engine.Text(name), since, engine.Int(endings)}}
 	}
 	results, err := query.All(ctx, s, stmts...)
@@ -90,8 +97,42 @@ func lookAtEndings(ctx context.Context, s *store.Store, definitions []string, re
 	}
 	reports := make(map[string]*Report)
 	for i, name := range definitions {
-		row := query.FirstOf(results[i])
-		reports[name] = &Report{Ended: int(row.Int(0)), Failed: int(row.Int(1))}
+		var all []ending
+		since := unstored[name].sampleStart(now)
+		for _, t := range unstored[name].Succeeded {
+			if t.After(since) {
+				all = append(all, ending{at: t})
+			}
+		}
+		for _, row := range query.RowsOf(results[i]) {
+			all = append(all, ending{at: time.UnixMicro(row.Int(1)), failed: strings.HasPrefix(row.Text(0), "FAILED")})
+		}
+		reports[name] = countLatest(all)
 	}
 	return reports, nil
+}
+
+// sampleStart returns after when endings count. Before a removal, one kind of ending may be all that is left.
+func (u Unstored) sampleStart(now time.Time) time.Time {
+	if now.Sub(u.Removed) < endedWithin {
+		return u.Removed
+	}
+	return now.Add(-endedWithin)
+}
+
+type ending struct {
+	at     time.Time
+	failed bool
+}
+
+// countLatest returns the report on the latest of some endings.
+func countLatest(all []ending) *Report {
+	slices.SortStableFunc(all, func(a, b ending) int { return b.at.Compare(a.at) })
+	r := &Report{Ended: min(len(all), endings)}
+	for _, e := range all[:r.Ended] {
+		if e.failed {
+			r.Failed++
+		}
+	}
+	return r
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/clock"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -43,13 +44,17 @@ func (t *Executor) needsNoRecord() bool {
 
 // dropUnrecorded removes the fold's events, and the one that a unique job stands for.
 func (t *Executor) dropUnrecorded() error {
-	d := t.duplicate
-	if d == nil || !slices.Contains(t.Next.Takes, d.Seq) {
-		return t.Drop(t.Ctx, t.events, t.Next.Replies)
+	events, d := t.events, t.duplicate
+	takesDuplicate := d != nil && slices.Contains(t.Next.Takes, d.Seq)
+	if takesDuplicate {
+		events = append(slices.Clip(events), d)
 	}
-	err := t.Drop(t.Ctx, append(slices.Clip(t.events), d), t.Next.Replies)
-	if err == nil {
+	if err := t.Drop(t.Ctx, events, t.Next.Replies); err != nil {
+		return err
+	}
+	if takesDuplicate {
 		t.Host.Taken([]int64{d.Seq})
 	}
-	return err
+	t.Successes.Add(t.Def.Name, clock.Now(t.Store.Sync().Engine()))
+	return nil
 }

@@ -140,11 +140,11 @@ func (t *Executor) startCall(name string, h *Handler, s *effects.Step, e *store.
 	c := t.Start(name, h.Timeout, e, under)
 	c.Creates = x.Version == 0
 	c.ChosenBy = record.ChosenBy(x)
-	span := t.Observer.Traceparent(c.Ctx)
-	if span != "" {
-		s.Check(record.SetTrace(&s.Event, span))
+	span := t.Observer.Span(c.Ctx)
+	if span.Parent != "" {
+		s.Check(record.SetSpan(&s.Event, span))
 	}
-	if t.Def.Workflow && (!begun || under.Span == "" && span != "") {
+	if t.Def.Workflow && (!begun || under.Span.Parent == "" && span.Parent != "") {
 		record.Carried{Values: under.Values, Span: span}.Keep(x)
 	}
 	return c

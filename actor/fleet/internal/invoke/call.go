@@ -71,7 +71,9 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 	}
 	if t.Observed {
 		c.shown = new(t.Handling(&e.Event, e.Attempts+1, nil))
-		c.shown.Handler, c.shown.Within = handler, under.Span
+		c.shown.Handler = handler
+		c.shown.Within = under.Span.Parent
+		c.shown.WithinTracestate = under.Span.State
 		c.shown.First = e.Attempts == 0 && (e.RetryAt.IsZero() || e.Passed) // or it waited for a process that knows its kind
 		if since := time.UnixMicro(feed.RowOf(e).Since); c.shown.First && since.After(inboxrow.DelegatedAt) {
 			c.shown.Waited = max(0, c.Began.Sub(since))

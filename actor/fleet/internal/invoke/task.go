@@ -93,5 +93,9 @@ func (t *Task) Events() lookup.Events { return t.EventsOf(t.Scheduled.Definition
 
 // Handling describes an attempt to the observer.
 func (t *Task) Handling(e *store.Event, attempt int, err error) process.Handling {
-	return process.Handling{Definition: t.Scheduled.Definition, Execution: t.ID, Kind: e.Kind, Key: e.ID, Attempt: attempt, Traceparent: record.TraceOf(e), Err: err}
+	sender := record.SpanOf(e)
+	return process.Handling{
+		Definition: t.Scheduled.Definition, Execution: t.ID, Kind: e.Kind, Key: e.ID, Attempt: attempt,
+		Traceparent: sender.Parent, Tracestate: sender.State, Err: err,
+	}
 }

@@ -39,8 +39,8 @@ func NewSend(definition, id, kind string, data any) (store.Send, error) {
 
 // Trace gives an event the span of its sender, unless it has one.
 func (p *Process) Trace(ctx context.Context, e *store.Event) {
-	if span := p.Observer.Traceparent(ctx); span != "" && record.TraceOf(e) == "" {
-		_ = record.SetTrace(e, span)
+	if span := p.Observer.Span(ctx); span.Parent != "" && record.TraceOf(e) == "" {
+		_ = record.SetSpan(e, span)
 	}
 }
 

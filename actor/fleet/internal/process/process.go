@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/stream"
+	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -35,6 +36,9 @@ type Process struct {
 
 	Questions       Questions
 	withoutPrevious sync.Map // by definition, when HasPreviousRelease last found none
+
+	// Successes are those of jobs without a record.
+	Successes *cleanup.Successes
 
 	Replies replies.Hub
 	Streams stream.Hub
@@ -77,7 +81,7 @@ type Observer interface {
 	Begin(context.Context, Handling) context.Context
 	End(context.Context, Handling)
 	Failed(e Handling, parked bool)
-	Traceparent(context.Context) string
+	Span(context.Context) record.Span
 	Lost(definition string)
 }
 
@@ -91,6 +95,7 @@ type Handling struct {
 	Err                                       error
 	Final                                     bool
 	Within                                    string
+	Tracestate, WithinTracestate              string
 }
 
 // Rejection converts to fleet.RejectedError.

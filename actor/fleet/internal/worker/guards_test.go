@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -29,7 +30,7 @@ import (
 
 type silent struct{ process.Observer }
 
-func (silent) Traceparent(context.Context) string { return "" }
+func (silent) Span(context.Context) record.Span { return record.Span{} }
 
 // rig is a worker with one slot, whose lease nobody renews.
 type rig struct {

@@ -228,7 +228,8 @@ func (t *Executor) interruptJob() error {
 			return lifecycle.IsCancelRequest(e)
 		}
 		parent, _ := record.ParentIn(&c.Event.Event)
-		return lifecycle.IsCancelRequest(e) && e.Seq > c.Event.Seq && record.Cancels(&e.Event, parent)
+		isLater := e.Seq > c.Event.Seq && !record.SnapshotOf(&e.Event).Misses(&c.Event.Event)
+		return lifecycle.IsCancelRequest(e) && isLater && record.Cancels(&e.Event, parent)
 	})
 	if cancel != nil {
 		t.Cancel()

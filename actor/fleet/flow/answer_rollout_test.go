@@ -31,7 +31,7 @@ func deployConfirm(t *testing.T, eng engine.Engine, isNew bool) (f *fleet.Fleet,
 }
 
 func TestQuestionWaitsForCodeThatHasIt(t *testing.T) {
-	for _, caller := range []string{"Question", "a method with a reply", "a run"} {
+	for _, caller := range []string{"Question", "a method with a reply", "a run", "a run that expects a reply"} {
 		for _, old := range []string{"stops", "stays"} {
 			t.Run(caller+", the old process "+old, func(t *testing.T) {
 				inMemory(t, func(t *testing.T, eng engine.Engine) {
@@ -49,6 +49,10 @@ func TestQuestionWaitsForCodeThatHasIt(t *testing.T) {
 						hear = func(d time.Duration) string { return heard(t, call, d) }
 					default:
 						asker := flow.Define(outside, "asker", func(r *flow.Run, _ string) (struct{}, error) {
+							if caller != "a run" {
+								_, err := flow.Call(r, "call", fleet.NewMethod[int, any](outside, "w", "confirm"), "x", 7).Await()
+								return struct{}{}, err
+							}
 							return flow.Call(r, "call", confirm, "x", 7).Await()
 						})
 						run(t, outside)
@@ -84,5 +88,21 @@ func TestQuestionThatWasKeptAsAMessageIsAnswered(t *testing.T) {
 		_, w, _ = deployConfirm(t, eng, true)
 		sendNote(t, w, "x", "")
 		wantResult(t, w, "x", "7")
+	})
+}
+
+func TestUnknownQuestionHoldsUpNoTimeout(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		bid := flow.Question[int, int](f, "w", "bid")
+		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
+			n, _ := flow.Answer(r, bid, 20*time.Second, double)
+			return fmt.Sprint(n), nil
+		})
+		run(t, f)
+		startRun(t, w, "x", "")
+		call := fleet.NewMethod[int, int](f, "w", "misspelt").Call(t.Context(), "x", 7)
+		want(t, "the reply", heard(t, call, time.Minute), "too_late")
+		wantResult(t, w, "x", "0")
 	})
 }

@@ -67,6 +67,8 @@ func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.M
 		r.checkInput(o, name+"\x00"+id, input)
 	}
 	o.to = effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}
+	_, expectsNothing := any((*Out)(nil)).(*struct{})
+	o.mayAsk = to.Question || !expectsNothing && to.Kind != fleet.Start
 	if o.State == runlog.Waiting || o.State == runlog.Cancelled && o.Event == "" { // see reopenLosers
 		o.input = input
 	}
@@ -83,7 +85,7 @@ func isRequest(e *runlog.Entry) bool { return e.Kind == runlog.Child || e.Kind =
 func (m *machine) sendRequest(o *operation) error {
 	key := m.keyPrefix + o.Name
 	if o.Kind == runlog.Call {
-		o.Definition, o.Child, o.Event = o.to.Definition, o.to.ID, m.turn.Call(key, o.to, o.input)
+		o.Definition, o.Child, o.Event = o.to.Definition, o.to.ID, m.turn.Call(key, o.to, o.input, o.mayAsk)
 		m.log.calls[o.Event] = o.Entry
 	} else if id, err := m.turn.Spawn(key, o.to, o.input); errors.Is(err, ErrTaken) {
 		m.turn.Warn("a child does not start, since its id is taken", fmt.Errorf("child %q: the run has one at %q", o.Name, o.to.ID))

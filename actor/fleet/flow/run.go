@@ -75,6 +75,7 @@ type operation struct {
 	to     effects.Address // of a child or call; of an answer, the kind
 	input  json.RawMessage
 	digest string // of this replay's input
+	mayAsk bool   // a call is for a question, if it goes to a workflow
 
 	decide func(input json.RawMessage) (reply json.RawMessage, err error) // of an answer
 

@@ -59,10 +59,10 @@ func (t *runTurn) CancelChild(id string) {
 	}
 }
 
-func (t *runTurn) Call(key string, to effects.Address, input json.RawMessage) string {
+func (t *runTurn) Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) string {
 	defer t.step.Keyed(key)()
 	id := t.step.Call(to.Definition, to.ID, to.Kind, t.pack(input))
-	if sends := t.step.Commit.Sends; id != "" && t.task.Questions.Has(to.Definition, to.Kind) {
+	if sends := t.step.Commit.Sends; id != "" && mayAsk {
 		record.MarkQuestion(&sends[len(sends)-1].Event)
 	}
 	return id

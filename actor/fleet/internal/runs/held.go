@@ -22,7 +22,7 @@ func (t *runTurn) Hold(e turn.Event, until time.Time) {
 
 func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 	seqs, err := t.task.Events().Lasting(t.task.Ctx, func(e *store.InboxEntry) bool {
-		return !e.Parked && e.At.After(after) && !record.HeldUntil(&e.Event).IsZero()
+		return !e.Parked && e.At.After(after) && !record.HeldUntil(&e.Event).IsZero() && !t.task.isForNewerCode(e)
 	})
 	if err != nil {
 		return fault.Unreachable(err)

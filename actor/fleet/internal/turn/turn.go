@@ -86,13 +86,14 @@ type Turn interface {
 	Reject(e Event, why error) error
 	// Hold lets the next commit, which has to take a question, send it again.
 	Hold(e Event, until time.Time)
-	// Held passes the questions that are held beyond a time to a function, some at a time.
+	// Held passes the declared questions that are held beyond a time to a function, some at a time.
 	Held(after time.Time, each func([]Event) error) error
 
 	// CheckID returns why an id cannot be called or spawned.
 	CheckID(id string) error
 	// Call sends a call, whose id follows from key. LookUp reads how calls stand: see [replies.Find].
-	Call(key string, to effects.Address, input json.RawMessage) (id string)
+	// mayAsk tells that a workflow must not take it for a message.
+	Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) (id string)
 	LookUp(calls []*runlog.Entry, audit bool) ([]replies.Result, error)
 
 	// Spawn starts a child. If it has no id, that follows from key. The errors are those of [effects.Step.SpawnAs].

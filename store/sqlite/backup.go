@@ -8,6 +8,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/ncruces/go-sqlite3"
+
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -19,6 +21,10 @@ const backupPages = 1024
 // database that can be opened like this one. It is complete and on disk when Backup
 // returns nil. Until then it has another name in the same folder, which is removed if
 // Backup fails.
+//
+// The copy is built from the rows, so it has nothing of those that were deleted. That is
+// impossible if the application's tables need a function or collation of its own. Then
+// the file's pages are copied as they are, and a warning is logged.
 //
 // The log cannot start over while the copy is made, so it grows under load.
 //
@@ -42,6 +48,9 @@ func (e *Engine) Backup(ctx context.Context, path string) error {
 	err = f.Close()
 	if err == nil {
 		err = e.copyTo(ctx, partial)
+	}
+	if err == nil {
+		err = syncFile(partial)
 	}
 	if err == nil {
 		err = publish(partial, path)
@@ -79,12 +88,46 @@ func (e *Engine) copyTo(ctx context.Context, path string) (err error) {
 	if err != nil {
 		return err
 	}
-	// An open transaction keeps all steps on one snapshot.
-	err = c.patiently(func() error { return c.db.Exec("BEGIN; SELECT 1 FROM sqlite_schema") })
+	uri := fileURI(abs, e.opts.vfs)
+	err = c.patiently(func() error { return c.copyRows(uri) })
+	if codeOf(err) == sqlite3.ERROR { // the schema names something that this connection lacks
+		e.opts.logger.Warn("sqlite: the backup is a copy of the file's pages, so it may hold deleted and erased rows; "+
+			"to remove those, VACUUM it with a program that has the application's functions and collations", "cause", err)
+		if err = os.Truncate(path, 0); err == nil {
+			err = c.copyPages(uri)
+		}
+	}
+	if c.resting == nil || c.resting.still(e.target) {
+		return err
+	}
+	// A writer has come, so what was read without locks may be torn.
+	if err := os.Truncate(path, 0); err != nil {
+		return err
+	}
+	return e.copyTo(ctx, path)
+}
+
+// copyRows builds the database anew in an empty file. That leaves out free pages, and the free room within pages.
+func (c *conn) copyRows(uri string) error {
+	s, _, err := c.db.Prepare("VACUUM INTO ?")
 	if err != nil {
 		return err
 	}
-	b, err := c.db.BackupInit("main", fileURI(abs, e.opts.vfs)+"&_pragma=fullfsync(ON)")
+	defer s.Close()
+	if err := s.BindText(1, uri); err != nil {
+		return err
+	}
+	return s.Exec()
+}
+
+// copyPages copies the pages as they are.
+func (c *conn) copyPages(uri string) error {
+	// An open transaction keeps all steps on one snapshot.
+	err := c.patiently(func() error { return c.db.Exec("BEGIN; SELECT 1 FROM sqlite_schema") })
+	if err != nil {
+		return err
+	}
+	b, err := c.db.BackupInit("main", uri)
 	if err != nil {
 		return err
 	}
@@ -96,10 +139,16 @@ func (e *Engine) copyTo(ctx context.Context, path string) (err error) {
 	if cerr := b.Close(); err == nil {
 		err = cerr
 	}
-	if err = errors.Join(err, c.db.Exec("COMMIT")); err == nil && c.resting != nil && !c.resting.still(e.target) {
-		return e.copyTo(ctx, path)
+	return errors.Join(err, c.db.Exec("COMMIT"))
+}
+
+// syncFile brings a file to disk, whatever the durability of the connection that wrote it. On macOS that is a full sync.
+func syncFile(path string) error {
+	f, err := os.OpenFile(path, os.O_RDWR, 0)
+	if err != nil {
+		return err
 	}
-	return err
+	return errors.Join(f.Sync(), f.Close())
 }
 
 // publish gives a complete file its name, unless there is one with that name.

@@ -61,8 +61,9 @@ var memorySerial atomic.Int64
 // with reason [engine.ErrReadOnly] if the file or its folder cannot be written,
 // [engine.ErrProtocol] if the file is not a SQLite database, and
 // [engine.ErrUnavailable] otherwise: a missing folder, a path that is a folder, a file
-// that stays locked, that is mounted without its folder, or that another SQLite driver in
-// this process has locked (see the package's documentation).
+// that stays locked, that is mounted without its folder, that is a backup beside the log
+// of another file, or that another SQLite driver in this process
+// has locked (see the package's documentation).
 func Open(path string, opts ...Option) (*Engine, error) {
 	o, err := newOptions(path, opts)
 	if err != nil {
@@ -166,6 +167,9 @@ func (e *Engine) locate() error {
 	}
 	if isMount(e.target) && !(isMount(e.target+"-wal") && isMount(e.target+"-shm")) {
 		return errMountedAlone
+	}
+	if hasForeignLog(e.target) {
+		return errForeignLog
 	}
 	return nil
 }

@@ -164,16 +164,17 @@ type position struct {
 	id    string
 }
 
-// page returns the next executions that finished before a time, the oldest first.
+// page returns the next executions that finished before a time, the oldest first. They have to be old enough by the
+// database's clock too, so that a process whose clock is ahead removes nothing early.
 func (r *Retention) page(ctx context.Context, db DB, after position, before time.Time, size int) ([]*Victim, error) {
 	id, behind := query.InByteOrder(db.Engine.Traits().Dialect, "id"), "substr(?3,2)" // rqlite would take some ids for blobs
 	var parts []string
 	for _, list := range lists[r.Ending] {
 		parts = append(parts, `SELECT * FROM (SELECT `+id+` AS id,version AS version,commit_token AS token,quorate_moved AS moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
-			`' AND (quorate_moved,`+id+`)>(?2,`+behind+`) AND quorate_moved<?4 ORDER BY quorate_moved,`+id+` LIMIT ?5) q`)
+			`' AND (quorate_moved,`+id+`)>(?2,`+behind+`) AND quorate_moved<?4 AND quorate_moved<?6 ORDER BY quorate_moved,`+id+` LIMIT ?5) q`)
 	}
 	rows, err := db.Rows(ctx, "expired executions", strings.Join(parts, " UNION ALL ")+` ORDER BY moved,id LIMIT ?5`,
-		engine.Text(r.Definition), engine.Int(after.moved), query.Bound(after.id), engine.Int(before.UnixMicro()), engine.Int(int64(size)))
+		engine.Text(r.Definition), engine.Int(after.moved), query.Bound(after.id), engine.Int(before.UnixMicro()), engine.Int(int64(size)), engine.Now(-r.Keep))
 	victims := make([]*Victim, len(rows))
 	for i, row := range rows {
 		victims[i] = &Victim{ID: row.Text(0), Definition: r.Definition, Version: row.Int(1), Token: new(row.Text(2)), moved: row.Int(3)}

@@ -35,9 +35,10 @@ const (
 	ActionTerminate Action = "terminate"
 	ActionSuspend   Action = "suspend"
 	ActionResume    Action = "resume"
-	// ActionDelete removes an execution that has finished: see [store.Store.Delete]. A parent
-	// that still waits for it hears of its end. One that was listed with [StatusQueued] is removed with
-	// its events and the run before it, unless it has begun since.
+	// ActionDelete removes an execution: see [store.Store.Delete]. [Fleet.Do] removes it in any status, also
+	// while it runs, without cleanup or compensation. [Fleet.DoAll], the CLI and the web UI remove only those that have
+	// finished or are queued. A parent that still waits for it hears of its end.
+	// One that was listed with [StatusQueued] is removed with its events and the run before it, unless it has begun since.
 	ActionDelete Action = "delete"
 	// ActionRetryStep lets the run of a workflow go on from the step that failed, whether that waits for
 	// another attempt, has parked the run or has failed it. Steps that have succeeded do not run again.
@@ -57,7 +58,7 @@ const (
 
 var unfinished = []store.Status{store.StatusPending, store.StatusRunning, store.StatusSuspended, store.StatusCancelling}
 
-// actions says what each applies to. With a plan, the status does not tell all.
+// actions says what DoAll applies each to. With a plan, the status does not tell all.
 var actions = map[Action]struct {
 	statuses []store.Status
 	queued   bool
@@ -73,11 +74,12 @@ var actions = map[Action]struct {
 	ActionRestart:   {[]store.Status{store.StatusFailed}, false, mending.Restart},
 }
 
-// Statuses returns in which stored statuses executions are that the action can change. It is empty for
+// Statuses returns in which stored statuses executions are that [Fleet.DoAll] can change with the action. So for
+// [ActionDelete] it has those that have finished, although [Fleet.Do] deletes in any. It is empty for
 // an action that does not exist.
 func (a Action) Statuses() []store.Status { return slices.Clone(actions[a].statuses) }
 
-// Narrow returns q without the statuses in which the action can change nothing. If q names [StatusQueued],
+// Narrow returns q without the statuses in which [Fleet.DoAll] can change nothing. If q names [StatusQueued],
 // that stays for all actions but [ActionRetryStep] and [ActionRestart].
 func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 	fitting := a.Statuses()
@@ -93,6 +95,7 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 
 // Do does something to one execution, of which it needs the ID, the DefinitionID and the Version, and the Status if
 // that is [StatusQueued]. It blocks until that is stored. The errors are those of the action's method.
+// Unlike [Fleet.DoAll], it applies [ActionDelete] also to an execution that has not finished.
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	if plan := actions[a].plan; plan != nil {
 		return f.mender().Do(ctx, plan, it)

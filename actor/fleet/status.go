@@ -231,7 +231,7 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	} else if run != nil {
 		in.Journal, parked = run.journal(inspectedEntries), replies.DescribeParked(ctx, f.store.Sync(), x, run.entries)
 	}
-	in.Why = in.why(waits, limits, run) + parked + describeSchedules(x) + describeVersion(x)
+	in.Why = in.why(waits, limits, run) + describeAttemptsLeft(x) + parked + describeSchedules(x) + describeVersion(x)
 	return in, nil
 }
 

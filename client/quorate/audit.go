@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/quorate/quorate/internal/auditlog"
 	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -14,7 +15,7 @@ import (
 // beginChange marks the point after the checks and questions. From there on the command is recorded,
 // however it ends; it counts its work in c.audit.Changed.
 func (c *call) beginChange(args, executions []string) {
-	target := c.sameFilters()
+	target := c.filtersToRecord()
 	if c.retrying {
 		target += " -retrying"
 	}
@@ -25,6 +26,22 @@ func (c *call) beginChange(args, executions []string) {
 		target += " " + quote(arg)
 	}
 	c.audit = &oncall.Change{Who: operatorName(), Via: "CLI", Action: c.name, Target: strings.TrimSpace(target), Executions: executions}
+}
+
+// filtersToRecord returns the filters without the texts that may be a customer's.
+func (c *call) filtersToRecord() string {
+	var recorded flags
+	for _, g := range c.given {
+		switch g.name {
+		case "error", "contains":
+			g.value = auditlog.Withheld
+		case "label":
+			name, _, _ := strings.Cut(g.value, "=")
+			g.value = name + "=" + auditlog.Withheld
+		}
+		recorded.given = append(recorded.given, g)
+	}
+	return recorded.sameFilters()
 }
 
 // record writes the audit log and returns outcome: an error of the log must not make a script repeat

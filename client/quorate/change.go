@@ -236,6 +236,9 @@ func (c *call) isKnown(definition, verb string) error {
 	if unknown == "" {
 		return err
 	}
+	if hasStray(definition) { // -yes would hide it
+		return usageError("nothing was changed: " + strayText(definition))
+	}
 	return c.confirm(unknown + " " + verb + " all the same?")
 }
 
@@ -253,7 +256,7 @@ func (c *call) hintDefinition(name string) error {
 
 // noneChanged reports that the filters have selected nothing to change.
 func (c *call) noneChanged(text string) error {
-	return errors.Join(c.done("%s", text), c.hintDefinition(c.definition))
+	return errors.Join(c.done("%s", text), c.hintDefinition(c.definition), c.errIfStrayFilter())
 }
 
 // noneFound reports that the filters have selected nothing to show.
@@ -261,7 +264,7 @@ func (c *call) noneFound(text string) error {
 	if !c.json {
 		fmt.Fprintln(c.out, text)
 	}
-	return c.hintDefinition(c.definition)
+	return errors.Join(c.hintDefinition(c.definition), c.errIfStrayFilter())
 }
 
 func pause(c *call) error {
@@ -280,6 +283,9 @@ func unpause(c *call) error {
 	if paused, err := c.Paused(c); err != nil {
 		return err
 	} else if !slices.Contains(paused, c.args[0]) {
+		if hasStray(c.args[0]) {
+			return fmt.Errorf("%w among the pauses: %s", errNoMatch, strayText(c.args[0]))
+		}
 		return errors.Join(c.done("%s was not paused.", c.args[0]), c.hintDefinition(c.args[0]))
 	}
 	c.beginChange(c.args, nil)

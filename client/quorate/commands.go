@@ -90,7 +90,7 @@ var commands = []command{
 	{name: "purge", does: "delete old finished executions at a throttled rate: -finished 30d", flags: filters + " yes", writes: true, run: purge,
 		more: "Their parked events stay. It refuses -contains, -step and -state. It cannot separate\nerrors that differ only in a number, and refers you to delete where that matters."},
 	{name: "erase", args: "[ID...]", does: "remove executions in any phase, with their descendants and all their data", flags: "prefix yes", max: many, writes: true, run: erase,
-		more: "No cleanup and no compensation runs. It is throttled; if it is interrupted, run it again.\nA prefix should end with a separator: customer/1 also matches customer/17."},
+		more: "No cleanup and no compensation runs. It is throttled; if it is interrupted, run it again.\nA prefix should end with a separator: customer/1 also matches customer/17.\nIds of which nothing is found are named, and the exit code is 3; the others are erased."},
 	{name: "pause", args: "DEFINITION", does: "stop handling a definition, also across restarts", flags: "yes", min: 1, max: 1, writes: true, run: pause},
 	{name: "unpause", args: "DEFINITION", does: "handle it again", min: 1, max: 1, writes: true, run: unpause},
 	{name: "send", args: "DEFINITION ID KIND [JSON]", does: "send an event to an execution", flags: filters + " rate yes", max: 4, writes: true, run: send,

@@ -22,7 +22,7 @@ type database struct {
 	file     string
 	nodes    []string // of rqlite
 	server   string   // a connection string for PostgreSQL
-	readOnly bool     // the file's URI says so
+	readOnly bool     // the name says so, by mode=ro
 }
 
 var (
@@ -32,12 +32,30 @@ var (
 )
 
 // parseDatabase reads the ways in which people name a database. The name of an existing file is
-// always that file. No error contains a password.
+// that file, unless it is surely an address. No error contains a password.
 func parseDatabase(text string) (database, error) {
 	if exists(text) {
-		return database{file: text}, nil
+		return database{file: text}, checkExistingFile(text)
 	}
-	text = strings.TrimSpace(text)
+	text, readOnly := cutReadOnly(strings.TrimSpace(text))
+	db, err := parseName(text)
+	db.readOnly = db.readOnly || readOnly
+	return db, err
+}
+
+var (
+	readOnlyFirst = regexp.MustCompile(`([?&])mode=ro&`)
+	readOnlyLast  = regexp.MustCompile(`(?:[?&]|\s+)mode=ro($|[,\s])`)
+)
+
+// cutReadOnly removes mode=ro from the parameters of a name, since it means nothing to a server.
+func cutReadOnly(text string) (rest string, found bool) {
+	rest = readOnlyFirst.ReplaceAllString(text, "$1")
+	rest = readOnlyLast.ReplaceAllString(rest, "$1")
+	return rest, rest != text
+}
+
+func parseName(text string) (database, error) {
 	scheme, rest := "", text
 	if m := urlScheme.FindStringSubmatch(text); m != nil {
 		scheme, rest = strings.ToLower(m[1]), text[len(m[0]):]
@@ -55,7 +73,7 @@ func parseDatabase(text string) (database, error) {
 		if home, err := os.UserHomeDir(); err == nil && strings.HasPrefix(text, "~/") { // shells leave -db=~/x alone
 			text = filepath.Join(home, text[2:])
 		}
-		return database{file: text}, nil
+		return database{file: text}, checkExistingFile(text)
 	case scheme == "http" || scheme == "https":
 		return database{nodes: strings.FieldsFunc(text, func(r rune) bool { return r == ',' || unicode.IsSpace(r) })}, nil
 	case scheme == "postgres" || scheme == "postgresql":
@@ -116,43 +134,33 @@ const (
 
 // sourceOf returns what opens a database.
 func sourceOf(text string, a access) (engine.Source, error) {
+	return loggingSourceOf(text, a, slog.New(slog.DiscardHandler))
+}
+
+func loggingSourceOf(text string, a access, log *slog.Logger) (engine.Source, error) {
 	db, err := parseDatabase(text)
 	if err != nil {
 		return nil, err
 	}
-	quiet := slog.New(slog.DiscardHandler)
 	switch {
+	case db.readOnly && a != reading:
+		return nil, usageError("this command writes, and the URI of the database says read-only")
 	case db.nodes != nil:
-		return client.Cluster(db.nodes, client.WithLogger(quiet), client.WithConnectAttempts(3)), nil
+		return client.Cluster(db.nodes, client.WithLogger(log), client.WithConnectAttempts(3)), nil
 	case db.server != "":
-		return postgres.Server(db.server, postgres.WithLogger(quiet), postgres.WithRetryTimeout(5*time.Second)), nil
+		return postgres.Server(db.server, postgres.WithLogger(log), postgres.WithRetryTimeout(5*time.Second)), nil
 	case withoutPassword(db.file) != db.file && !exists(db.file):
 		// A mistyped connection string must not reach an error message, or become the name of a file.
 		return nil, noDatabase(db.file)
 	case a == reading:
-		return sqlite.File(db.file, sqlite.WithReadOnly(), sqlite.WithLogger(quiet)), nil
-	case db.readOnly:
-		return nil, usageError("this command writes, and the URI of the database says read-only")
+		return sqlite.File(db.file, sqlite.WithReadOnly(), sqlite.WithLogger(log)), nil
 	case a == writing:
-		return sqlite.File(db.file, sqlite.WithMustExist(), sqlite.WithLogger(quiet)), nil
+		return sqlite.File(db.file, sqlite.WithMustExist(), sqlite.WithLogger(log)), nil
 	}
 	if err := checkNewFile(db.file); err != nil {
 		return nil, err
 	}
-	return sqlite.File(db.file, sqlite.WithLogger(quiet)), nil
-}
-
-var bareAddress = regexp.MustCompile(`^(([\w.-]*|\[[\da-fA-F:]+\]):\d{2,5}|localhost|\d+(\.\d+){3})(,.*|/[\w-]*)?$`)
-
-// checkNewFile refuses a name that hardly means a file to be made.
-func checkNewFile(name string) error {
-	switch {
-	case name == ":memory:":
-		return usageError("an in-memory database ends with this command: give the path of a file")
-	case bareAddress.MatchString(name) && !exists(name):
-		return usageError("this looks like a server's address: begin it with http:// for rqlite, postgres:// for PostgreSQL, or ./ for a file")
-	}
-	return nil
+	return sqlite.File(db.file, sqlite.WithLogger(log)), nil
 }
 
 // isSame reports whether two arguments surely name one database.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -33,22 +34,68 @@ func erase(c *call) error {
 	}
 	c.beginChange(c.args, c.args[:min(len(c.args), 100)])
 	var total fleet.Erased
+	plus := func(n cleanup.Removed) fleet.Erased {
+		return fleet.Erased{Executions: total.Executions + n.Executions, Events: total.Events + n.Events, Replies: total.Replies + n.Replies}
+	}
+	matched := make(map[string]bool) // an id may go as a descendant of another, or be given twice
 	for _, target := range targets {
-		plus := func(n cleanup.Removed) fleet.Erased {
-			return fleet.Erased{Executions: total.Executions + n.Executions, Events: total.Events + n.Events, Replies: total.Replies + n.Replies}
-		}
-		n, err := hidden.Of(c.Fleet).Erase(c, target, byPrefix, func(n cleanup.Removed) { c.progress.show("erase: %s", erasedText(plus(n))) })
+		matched[target] = false
+	}
+	witness := cleanup.Witness{
+		Progress: func(n cleanup.Removed) { c.progress.show("erase: %s", erasedText(plus(n))) },
+		Found: func(id string) {
+			if _, named := matched[id]; named {
+				matched[id] = true
+			}
+		},
+		Left: func(id string) {
+			c.note("Others may have used the id of an erased child, so some of that child's data may stay there. To remove all that the id has: %s erase %s", c.self, argument(id))
+		},
+	}
+	for _, target := range targets {
+		n, err := hidden.Of(c.Fleet).Erase(c, target, byPrefix, witness)
 		total = plus(n)
-		if c.audit.Changed = total.Executions + total.Events + total.Replies; err != nil {
+		c.audit.Changed = total.Executions + total.Events + total.Replies
+		if err != nil {
 			return fmt.Errorf("%w\n  erased so far: %s\n  run the same command again to finish", err, erasedText(total))
 		}
+		if n != (cleanup.Removed{}) {
+			matched[target] = true
+		}
 	}
-	if c.json {
+	if err := c.printErased(total); err != nil {
+		return err
+	}
+	missed := slices.DeleteFunc(slices.Clone(targets), func(target string) bool { return matched[target] })
+	switch {
+	case len(missed) == 0:
+		return nil
+	case byPrefix: // like any filter, it may select nothing
+		return c.errIfStrayFilter()
+	}
+	return errMissedIDs(missed)
+}
+
+func (c *call) printErased(total fleet.Erased) error {
+	switch {
+	case c.json:
 		return c.print(total)
-	} else if total == (fleet.Erased{}) {
+	case total == fleet.Erased{}:
 		return c.done("Nothing was found to erase.")
 	}
 	return c.done("Erased: %s", erasedText(total))
+}
+
+// errMissedIDs names the ids of which an erasure has found nothing.
+func errMissedIDs(ids []string) error {
+	lines := make([]string, len(ids))
+	for i, id := range ids {
+		lines[i] = quote(id)
+		if hasStray(id) {
+			lines[i] = strayText(id)
+		}
+	}
+	return fmt.Errorf("%w %s, mistyped or erased before:\n  %s", errNoMatch, number(len(ids), "id"), strings.Join(lines, "\n  "))
 }
 
 // describeErasure checks all targets before anything is changed.
@@ -65,7 +112,11 @@ func (c *call) describeErasure(targets []string, byPrefix bool) (string, error) 
 			return "", err
 		}
 	}
-	return strings.Join(targets, " "), nil
+	quoted := make([]string, len(targets))
+	for i, id := range targets {
+		quoted[i] = quote(id)
+	}
+	return strings.Join(quoted, " "), nil
 }
 
 func erasedText(n fleet.Erased) string {

@@ -42,8 +42,8 @@ func TestStreamsOfACopyAreShownAndErased(t *testing.T) {
 		{"", exitUsage, "erase -yes -definition export", "means nothing"},
 		{"n\n", exitUnconfirmed, "erase -prefix c/1/", `"c/1/" \(2 stored executions`},
 		{"y\n", 0, "erase -prefix c/1/", "Erased: 2 executions, 0 events, 0 replies"},
-		{"", 0, "erase -yes c/1/a", "Nothing was found"},
-		{"", 0, "erase -yes -json c/2/a c/3/a", `{"Executions":1,"Events":0,"Replies":0}`},
+		{"", exitMissing, "erase -yes c/1/a", "Nothing was found"},
+		{"", exitMissing, "erase -yes -json c/2/a c/3/a", `{"Executions":1,"Events":0,"Replies":0}`},
 		{"", 0, "audit", `(?s)erase c/2/a c/3/a +1 changed.*erase -prefix c/1/ +2 changed`},
 		{"", 0, "show c/17/a", "row 4711"},
 	} {

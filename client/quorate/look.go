@@ -386,10 +386,13 @@ func trace(c *call) error {
 	if unreadable != nil {
 		return unreadable
 	}
-	if len(steps) == 0 && !c.json {
-		if _, err := c.Store().Load(c, c.args[0]).Await(c); err != nil {
-			return err
-		}
+	if len(steps) > 0 {
+		return nil
+	}
+	if _, err := c.Store().Load(c, c.args[0]).Await(c); err != nil {
+		return err
+	}
+	if !c.json {
 		fmt.Fprintln(c.out, "It has no trace: fleet.WithTrace records one.")
 	}
 	return nil

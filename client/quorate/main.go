@@ -10,9 +10,9 @@
 // # Names of databases
 //
 // sqlite:///x.db is /x.db or ./x.db, whichever exists; if both do, it is refused. Driver settings in a SQLite URI,
-// such as _busy_timeout, have no effect. Messages show a name that may hold a password as DATABASE. copy, migrate
-// and backup refuse to make a file that is named like an address, such as localhost:4001, unless the name begins
-// with "./".
+// such as _busy_timeout, have no effect. Messages show a name that may hold a password as DATABASE. A name like
+// localhost:4001 is never taken for a file, even if there is one, unless it begins with "./". Nor do copy, migrate and
+// backup make a file whose name looks like a mistyped URL, or has quotes, a variable or an invisible character around it.
 //
 // # Filters
 //
@@ -97,6 +97,7 @@ const errWhichDatabase = usageError("which database? Give -db, or set QUORATE_DB
 var (
 	errUnconfirmed = errors.New("nothing was changed: answer y, or add -yes")
 	errAlarm       = errors.New("alarm")
+	errNoMatch     = errors.New("nothing matches")
 	errNoDatabase  = errors.New("there is no database")
 )
 
@@ -164,6 +165,8 @@ func complain(to io.Writer, self string, err error) int {
 		code = exitUsage
 	case errors.Is(err, errUnconfirmed):
 		code = exitUnconfirmed
+	case errors.Is(err, errNoMatch):
+		code = exitMissing
 	case errors.Is(err, errNoDatabase):
 		code, next = exitMissing, "check the path; a fleet makes the file when it starts for the first time"
 	case errors.Is(err, fs.ErrExist):

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor"
@@ -15,7 +16,12 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-func noDatabase(db string) error { return fmt.Errorf("%w at %s", errNoDatabase, withoutPassword(db)) }
+func noDatabase(db string) error {
+	if name := strings.TrimSpace(db); sureAddress.MatchString(name) {
+		return fmt.Errorf("%w at %s: %s", errNoDatabase, withoutPassword(db), likelyMeaning(name))
+	}
+	return fmt.Errorf("%w at %s", errNoDatabase, withoutPassword(db))
+}
 
 // open opens the database. A command that only reads needs no right to write.
 func (c *call) open(writes bool) error {
@@ -23,7 +29,11 @@ func (c *call) open(writes bool) error {
 	if writes {
 		a = writing
 	}
-	source, err := sourceOf(c.db, a)
+	log := slog.New(slog.DiscardHandler)
+	if c.name == "backup" { // the engine warns if deleted rows may be in the copy
+		log = slog.New(slog.NewTextHandler(c.stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
+	}
+	source, err := loggingSourceOf(c.db, a, log)
 	if err != nil {
 		return err
 	}

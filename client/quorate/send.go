@@ -25,6 +25,9 @@ func send(c *call) error {
 		return usageError(`send needs DEFINITION ID KIND [JSON], or filters and KIND [JSON]: see "quorate help send"`)
 	}
 	definition, id, kind := c.args[0], c.args[1], c.args[2]
+	if hasStray(kind) {
+		return errStraySend(kind)
+	}
 	data, err := c.eventData(c.args[3:])
 	if err != nil {
 		return err
@@ -49,6 +52,8 @@ func sendToSelected(c *call) error {
 		return usageError("with filters, send needs -definition, since a kind of event belongs to one")
 	case len(c.args) == 2 && c.args[1] == "-" && !c.yes:
 		return usageError("standard input cannot bring both the data and your answer: add -yes")
+	case hasStray(c.args[0]):
+		return errStraySend(c.args[0])
 	}
 	data, err := c.eventData(c.args[1:])
 	if err != nil {
@@ -100,6 +105,9 @@ func (c *call) checkReceiver(definition, id string) error {
 	}
 	in, err := c.Inspect(c, id)
 	if errors.Is(err, store.ErrNotFound) {
+		if hasStray(id) { // it would begin another execution than the one that is meant
+			return errStraySend(id)
+		}
 		return c.isKnown(definition, "Send")
 	}
 	if err != nil {
@@ -120,6 +128,8 @@ func (c *call) checkReceiver(definition, id string) error {
 	}
 	return nil
 }
+
+func errStraySend(word string) error { return usageError("nothing was sent: " + strayText(word)) }
 
 func isPublisher(definition string) bool {
 	return strings.HasPrefix(definition, record.PublisherPrefix)

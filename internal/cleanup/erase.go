@@ -32,6 +32,16 @@ type Entries struct{ ID, Parent string }
 // Removed counts rows.
 type Removed struct{ Executions, Events, Replies int }
 
+// Witness follows an erasure. Each function may be nil.
+type Witness struct {
+	// Progress is called after each transaction, with all that is removed so far.
+	Progress func(Removed)
+	// Found is called, perhaps more than once, for each id of which something is about to be removed.
+	Found func(id string)
+	// Left is called once for each id that others share, and at which something may stay.
+	Left func(id string)
+}
+
 var (
 	eraseExecutions = dialects{
 		engine.SQLite: plan.NewText("erase", `WITH w(id,created) AS (VALUES {(?,?)}) DELETE FROM executions`+

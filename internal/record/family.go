@@ -38,6 +38,7 @@ func Adopt(x *store.Execution, e *store.InboxEntry) {
 	}
 	if p, ok := ParentIn(&e.Event); ok && (p.Mark == "" || !HasStarted(x) && !x.Status.Finished()) { // otherwise the id is taken
 		SetParent(x, p)
+		keepBehalf(x, &e.Event)
 	}
 }
 

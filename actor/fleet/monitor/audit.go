@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/quorate/quorate/internal/auditlog"
 	"github.com/quorate/quorate/internal/oncall"
 )
 
@@ -34,9 +35,24 @@ func (r *request) entry(d *deed, t *target) oncall.Change {
 		what[0] = strconv.Quote(kind) + " to " + t.What
 	}
 	for _, filter := range t.Where {
-		what = append(what, filter.Text+" "+strconv.Quote(filter.Value))
+		what = append(what, filter.Text+" "+strconv.Quote(withheld(filter)))
 	}
 	return oncall.Change{Who: r.operator(), Via: "web UI", Action: d.Do, Target: strings.Join(what, ", "), Executions: t.executions}
+}
+
+// withheld returns the value of a filter without the texts that may be a customer's.
+func withheld(filter choice) string {
+	switch filter.Text {
+	case "error":
+		return auditlog.Withheld
+	case "label":
+		var labels []string
+		for _, label := range parseLabels(filter.Value) {
+			labels = append(labels, label.Name+"="+auditlog.Withheld)
+		}
+		return strings.Join(labels, " ")
+	}
+	return filter.Value
 }
 
 // record adds a change to the audit log, and reports whether that has worked.

@@ -25,6 +25,7 @@ var functions = template.FuncMap{
 	"lower":      func(s any) string { return strings.ToLower(fmt.Sprint(s)) },
 	"waitsSince": func(e store.InboxEntry) time.Time { return words.WaitsSince(&e) },
 	"first":      errortext.FirstLine,
+	"long":       func(text string) bool { return strings.Contains(strings.TrimSpace(text), "\n") },
 	"readable":   inboxrow.Readable,
 	"runs":       func(stored string) bool { _, note := inboxrow.SplitNote(stored); return note != "" },
 	"future":     func(t time.Time) bool { return t.After(time.Now()) },

@@ -4,8 +4,8 @@
 // its events, parents first. A handler that runs can store nothing after that, since its commit needs the
 // execution or the event. What it has stored since the survey, or what others have sent, is found by the next pass.
 //
-// A descendant is noted in the database before its parent goes, and until a later pass has found nothing of
-// it. So the next call finds the rest of a tree that an interrupted one has cut off.
+// A descendant is noted in the database before its parent goes, and until a later pass has found
+// nothing. So the next call finds the rest of a tree that an interrupted one has cut off.
 package erasure
 
 import (
@@ -13,6 +13,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -87,13 +88,16 @@ var errArriving = fmt.Errorf("events or executions keep arriving: stop their sen
 type Erasure struct {
 	control.Operator
 	Target Target
-	// Progress, if set, is called after each transaction.
-	Progress func(cleanup.Removed)
+	cleanup.Witness
 
-	db      cleanup.DB
-	removed cleanup.Removed
-	noted   map[string]*note // the ids in quorate_erasing
-	pace    int              // ids for the next transaction
+	db       cleanup.DB
+	caller   *caller // nil unless the application's code in a fleet has called it
+	removed  cleanup.Removed
+	noted    map[string]*note // the ids in quorate_erasing
+	changes  []logged         // of the audit log
+	left     map[string]bool  // the ids that were reported
+	pace     int              // ids for the next transaction
+	overhead int              // rows that the last pass has read, and that the next may read again
 }
 
 // Audited is Run with an entry in the audit log.
@@ -103,7 +107,7 @@ func (e *Erasure) Audited(ctx context.Context, db cleanup.DB) (cleanup.Removed, 
 	}
 	n, err := e.Run(ctx, db)
 	host, _ := os.Hostname()
-	change := auditlog.Change{Who: filepath.Base(os.Args[0]) + "@" + host, Via: "program", Action: "erase", Target: e.Target.String(), Changed: n.Executions + n.Events + n.Replies}
+	change := auditlog.Change{Who: filepath.Base(os.Args[0]) + "@" + host, Via: "program", Action: auditlog.Erase, Target: e.Target.String(), Changed: n.Executions + n.Events + n.Replies}
 	if !e.Target.Prefix {
 		change.Executions = []string{e.Target.Text}
 	}
@@ -119,6 +123,7 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 		return cleanup.Removed{}, err
 	}
 	e.db, e.pace = db.Throttled(share), minPace
+	e.caller, e.left = callerBehind(ctx), make(map[string]bool)
 	err := e.run(ctx)
 	if err != nil && e.removed != (cleanup.Removed{}) && errors.Is(err, engine.ErrNotApplied) {
 		err = failure.Why(err) // it must not read as "nothing has happened"
@@ -133,6 +138,14 @@ func (e *Erasure) run(ctx context.Context) (err error) {
 	if e.noted, err = e.readNotes(ctx); err != nil {
 		return err
 	}
+	if e.changes, err = e.readChanges(ctx); err != nil {
+		return err
+	}
+	return e.runWithCallerLast(ctx)
+}
+
+// runPasses returns nil once a pass finds nothing, apart from a caller that is spared.
+func (e *Erasure) runPasses(ctx context.Context) error {
 	if !e.Target.Prefix {
 		e.noted[e.Target.Text] = new(note) // its keys and timeline may be all that is left
 	}
@@ -141,7 +154,8 @@ func (e *Erasure) run(ctx context.Context) (err error) {
 		s, err := e.pass(ctx)
 		if err != nil {
 			return err
-		} else if !slices.ContainsFunc(s.victims, (*victim).needsRemoval) && e.removed == before {
+		}
+		if len(s.pending(s.victims)) == 0 && e.removed == before {
 			return cleanup.ForgetLosers(ctx, e.db)
 		}
 		if !s.full || e.removed == before {
@@ -157,25 +171,37 @@ func (e *Erasure) pass(ctx context.Context) (*survey, error) {
 	if err != nil {
 		return s, err
 	}
+	if err := e.caller.notice(s); err != nil {
+		return s, err
+	}
 	var found []*victim
-	var done []string
+	settled := !s.full
 	for _, v := range s.victims {
-		switch noted := e.noted[v.id] != nil; {
-		case !noted && v.whole && !e.Target.covers(v.id):
+		isNew := e.noted[v.id] == nil && v.whole && !e.Target.covers(v.id)
+		if isNew {
 			found = append(found, v)
-		case noted && !v.needsRemoval() && !s.full:
-			done = append(done, v.id)
+		}
+		if isNew || v.needsRemoval() {
+			settled = false
+		}
+		if e.Found != nil && v.hasRows() {
+			e.Found(v.id)
 		}
 	}
 	if err := e.writeNotes(ctx, found); err != nil {
 		return s, err
 	}
-	if err := e.remove(ctx, s, slices.DeleteFunc(ready, func(v *victim) bool { return !v.needsRemoval() })); err != nil {
+	e.overhead = s.scanned + len(e.noted)
+	if err := s.redactChanges(ctx); err != nil {
+		return s, err
+	}
+	if err := e.remove(ctx, s, s.pending(ready)); err != nil {
 		return s, err
 	}
 	n, err := cleanup.EraseQueued(ctx, e.db, s.covers)
-	if e.removed.Events += n; err != nil || len(found) > 0 { // those are known as descendants by their parents
+	e.removed.Events += n
+	if err != nil || !settled { // what is left may be known as a descendant only by its ancestors' notes
 		return s, err
 	}
-	return s, e.dropNotes(ctx, done)
+	return s, e.dropNotes(ctx, slices.Sorted(maps.Keys(e.noted)))
 }

@@ -178,14 +178,16 @@ func (e *Erasure) awaitOwners(ctx context.Context, ids []string) error {
 				return err
 			}
 			var wakes []cleanup.Event
+			worthWaiting := false
 			for _, ev := range events {
 				if ev.wake {
 					wakes = append(wakes, ev.Event)
+					worthWaiting = worthWaiting || !e.caller.holdsUp(ev)
 				}
 			}
 			if len(wakes) == 0 {
 				break
-			} else if time.Since(began) >= patience {
+			} else if !worthWaiting || time.Since(began) >= patience {
 				if err := e.erase(ctx, cleanup.Erasure{Uncounted: wakes}); err != nil {
 					return err
 				}

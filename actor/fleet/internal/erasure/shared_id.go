@@ -10,8 +10,53 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Others may use the id that a parent has chosen for its child: before it, after it, and while it waits. Starts and the
-// rows of streams tell whose they are. All else counts as that of the execution which is stored.
+// Others may use the id that a parent has chosen for its child: before it, after it, and while it waits. Starts, messages,
+// children and the rows of streams tell whose they are. All else counts as that of the execution which is stored.
+
+// origin is what an execution or an event tells of whose it is.
+type origin struct {
+	parent     string // of a child, or of the start of one
+	onBehalfOf string // the parent that has chosen the id of that parent, or of the execution that has published it
+}
+
+// ownsAllChildrenOf reports whether whatever names a parent is to go.
+func (s *survey) ownsAllChildrenOf(parent string) bool {
+	return s.Target.covers(parent) || s.covers(parent) && !s.byID[parent].chosen
+}
+
+// owns reports whether an execution or an event at an id comes from what is erased.
+func (s *survey) owns(id string, o origin) bool {
+	switch {
+	case s.ownsAllChildrenOf(o.parent):
+		return true
+	case o.onBehalfOf != "":
+		return s.covers(o.onBehalfOf)
+	case !s.covers(o.parent):
+		return false
+	}
+	// Its parent was no child, or a process of an earlier release has run that.
+	return s.namedBy[id] == o.parent || s.noted[id] != nil
+}
+
+// reportIfUnknown is for a child or a start that stays. It reports the parent's id if that child may be the erasure's after all.
+func (s *survey) reportIfUnknown(o origin) {
+	if o.onBehalfOf == "" && s.covers(o.parent) {
+		s.reportLeft(o.parent)
+	}
+}
+
+// reportLeft says, once, that something may stay at a shared id.
+func (e *Erasure) reportLeft(id string) {
+	if e.left[id] {
+		return
+	}
+	e.left[id] = true
+	e.Log.Warn("fleet: others may have used the id of an erased child, so labels, timeline, journal, messages or children of that child may stay there; "+
+		"erase that id to remove all that it has", "execution", id)
+	if e.Left != nil {
+		e.Left(id)
+	}
+}
 
 var writersOf = plan.NewText("erased streams", `SELECT DISTINCT execution_id AS id,parent AS parent FROM quorate_streams WHERE execution_id IN ({?}) AND entry<>''`)
 
@@ -33,7 +78,18 @@ func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 	}
 	var unknown []event
 	for _, v := range some {
-		unknown = append(unknown, slices.DeleteFunc(slices.Clone(v.events), func(e event) bool { return e.wake || s.covers(e.parent) })...)
+		for _, e := range v.events {
+			switch {
+			case e.wake || s.owns(v.id, e.origin):
+			case !e.isMessage():
+				unknown = append(unknown, e)
+			case e.onBehalfOf == "": // an execution that is no child has published it, or a process of an earlier release
+				v.shared = true
+				s.reportLeft(v.id)
+			default:
+				v.shared = true
+			}
+		}
 	}
 	forRow := make(map[int64]bool) // the events for whatever execution is stored
 	err := s.visitEntries(ctx, unknown, func(e *store.InboxEntry) {
@@ -44,9 +100,9 @@ func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 		}
 	})
 	for _, v := range some {
-		v.occupied = v.row != nil && s.covers(v.row.parent)
+		v.occupied = v.row != nil && s.owns(v.id, v.row.origin)
 		if v.shared = v.shared || v.row != nil && !v.occupied; v.shared {
-			v.events = slices.DeleteFunc(v.events, func(e event) bool { return !s.covers(e.parent) && !(v.occupied && forRow[e.Seq]) })
+			v.events = slices.DeleteFunc(v.events, func(e event) bool { return !s.owns(v.id, e.origin) && !(v.occupied && forRow[e.Seq]) })
 		}
 	}
 	return err
@@ -60,8 +116,8 @@ func (s *survey) warnOfReused(ctx context.Context) error {
 			return err
 		}
 		for id, row := range rows {
-			if !s.covers(row.parent) {
-				s.Log.Warn("fleet: another execution has the id of an erased child, whose labels, timeline, journal, messages and children may stay there; erase that id to remove them", "execution", id)
+			if !s.owns(id, row.origin) {
+				s.reportLeft(id)
 			}
 		}
 	}

@@ -3,7 +3,6 @@ package erasure
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
@@ -57,27 +56,26 @@ func (s *survey) listCovered(ctx context.Context) error {
 				return err
 			}
 			for _, row := range rows {
-				if id := row.Text(0); s.Target.covers(id) && s.addRoot(id) != nil {
+				if id := row.Text(0); s.Target.covers(id) && s.addRoot(id, s.roomForListed()) != nil {
 					s.byID[id].listed = true
 				}
 			}
-			if more = len(rows) == page && s.roots <= maxRoots; more {
+			more = len(rows) == page && !s.full
+			if more {
 				from = rows[page-1].Text(0) + "\x01"
 			}
 		}
 	}
 	covered := query.Args(query.Bound, s.Target.Text, s.Target.end())
-	rows, err := s.db.Rows(ctx, "erased children", selectLabelled(`value>=substr(?,2) AND value<substr(?,2)`), covered...)
-	if s.addChildren(rows); err != nil {
+	if err := s.findChildrenBetween(ctx, s.Target.Text, s.Target.end()); err != nil {
 		return err
 	}
 	return s.findWriters(ctx, engine.Statement{Name: "erased streams", SQL: selectWritten(`parent>=substr(?,2) AND parent<substr(?,2)`), Args: covered})
 }
 
 const (
-	isParent    = `name='.parent'`
-	maxChildren = 5000 // of one request
-	maxEntries  = 50_000
+	isParent   = `name='.parent'`
+	maxEntries = 50_000
 )
 
 func selectWritten(by string) string {
@@ -98,48 +96,10 @@ func (s *survey) findWriters(ctx context.Context, stmts ...engine.Statement) err
 	return err
 }
 
-func selectLabelled(by string) string {
-	return fmt.Sprintf(`SELECT execution_id AS id FROM quorate_labels WHERE `+isParent+` AND %s ORDER BY value,execution_id LIMIT %d`, by, maxChildren)
-}
-
-var labelled = plan.NewText("erased children", selectLabelled(`value IN ({?})`))
-
-// findChildren adds those that have begun.
-func (s *survey) findChildren(ctx context.Context, of []*victim) error {
-	parents := slices.DeleteFunc(slices.Clone(of), func(v *victim) bool { return !v.whole || s.Target.covers(v.id) }) // listCovered has those
-	rows, err := s.db.AllRows(ctx, s.forIDs(labelled, idsOf(parents))...)
-	if s.addChildren(rows); err != nil {
-		return err
-	}
-	return s.findWriters(ctx, s.forIDs(written, idsOf(parents))...)
-}
-
-func (s *survey) addChildren(rows []query.Row) {
-	for _, row := range rows {
-		v := s.add(row.Text(0))
-		v.whole, v.listed = true, true
-	}
-	s.full = s.full || len(rows) >= maxChildren
-}
-
-// claimRows claims the children that a parent has in rows of their own.
-func (s *survey) claimRows(ctx context.Context, parent string) error {
-	sql := fmt.Sprint(`SELECT child_id AS id,place AS place FROM quorate_children WHERE parent_id=? AND place>? ORDER BY place LIMIT `, page)
-	for after := int64(0); ; {
-		rows, err := s.db.Rows(ctx, "erased children", sql, engine.Text(parent), engine.Int(after))
-		for _, row := range rows {
-			s.claim(row.Text(0))
-			after = row.Int(1)
-		}
-		if len(rows) < page {
-			return err
-		}
-	}
-}
-
 // row is what an erasure needs of an execution. It does not depend on its JSON being valid.
 type row struct {
-	definition, parent    string
+	origin
+	definition            string
 	created               int64
 	finished, hasChildren bool
 	chosen, called        bool // by a parent, and by a run
@@ -150,17 +110,21 @@ func has(column, key string) string {
 	return `CASE WHEN CAST(` + column + ` AS TEXT) LIKE '%"` + key + `"%' THEN 1 END`
 }
 
-var rowsOf = plan.NewText("erased executions", `SELECT id AS id,definition_id AS definition,quorate_created AS created,quorate_list AS list,`+
-	`(SELECT l.value FROM quorate_labels l WHERE l.execution_id=CAST(executions.id AS TEXT) AND l.`+isParent+`) AS parent,`+has("data", string(record.RunningChildren))+` AS children,`+
-	has("data", record.ParentMarkKey)+` AS chosen,`+has("data", record.CallingRunsKey)+` AS called FROM executions WHERE id IN ({?})`)
+func selectRows(d engine.Dialect) *plan.Text {
+	return plan.NewText("erased executions", `SELECT id AS id,definition_id AS definition,quorate_created AS created,quorate_list AS list,`+
+		`(SELECT l.value FROM quorate_labels l WHERE l.execution_id=CAST(executions.id AS TEXT) AND l.`+isParent+`) AS parent,`+has("data", string(record.RunningChildren))+` AS children,`+
+		has("data", record.ParentMarkKey)+` AS chosen,`+has("data", record.CallingRunsKey)+` AS called,`+
+		record.SQLBehalfOfExecution(d)+` AS behalf FROM executions WHERE id IN ({?})`)
+}
 
 func (e *Erasure) readRows(ctx context.Context, ids []string) (map[string]*row, error) {
-	found, err := e.db.AllRows(ctx, e.forIDs(rowsOf, ids)...)
+	found, err := e.db.AllRows(ctx, e.forIDs(selectRows(e.dialect()), ids)...)
 	rows := make(map[string]*row)
 	for _, values := range found {
 		rows[values.Text(0)] = &row{
 			definition: values.Text(1), created: values.Int(2), finished: store.Status(strings.TrimSuffix(values.Text(3), "+")).Finished(),
-			parent: values.Text(4), hasChildren: !values.At(5).IsNull(), chosen: !values.At(6).IsNull(), called: !values.At(7).IsNull(),
+			origin:      origin{parent: values.Text(4), onBehalfOf: values.Text(8)},
+			hasChildren: !values.At(5).IsNull(), chosen: !values.At(6).IsNull(), called: !values.At(7).IsNull(),
 		}
 	}
 	return rows, err
@@ -169,8 +133,8 @@ func (e *Erasure) readRows(ctx context.Context, ids []string) (map[string]*row, 
 // event is a row of the inbox.
 type event struct {
 	cleanup.Event
+	origin
 	definition     string
-	parent         string // if it starts a child
 	parked, wake   bool
 	chosen, called bool // by that parent, and by a run
 }
@@ -179,11 +143,24 @@ func selectEvents(d engine.Dialect) string {
 	return `SELECT seq AS seq,execution_id AS id,definition_id AS definition,` + record.SQLParent(d) + ` AS parent,parked AS parked,` +
 		`CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"` + record.WakeKind + `"%' THEN 1 END AS wake,` +
 		`CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,` + // Spawn takes the start's id, which the store writes first
-		has("event", record.CallingRunKey) + ` AS called FROM quorate_inbox WHERE `
+		has("event", record.CallingRunKey) + ` AS called,` + record.SQLBehalfOfEvent(d) + ` AS behalf FROM quorate_inbox WHERE `
 }
 
 func eventOf(values query.Row) event {
-	return event{cleanup.Event{Seq: values.Int(0), ID: values.Text(1)}, values.Text(2), values.Text(3), values.Int(4) == 1, !values.At(5).IsNull(), !values.At(6).IsNull(), !values.At(7).IsNull()}
+	return event{
+		Event:      cleanup.Event{Seq: values.Int(0), ID: values.Text(1)},
+		origin:     origin{parent: values.Text(3), onBehalfOf: values.Text(8)},
+		definition: values.Text(2),
+		parked:     values.Int(4) == 1,
+		wake:       !values.At(5).IsNull(),
+		chosen:     !values.At(6).IsNull(),
+		called:     !values.At(7).IsNull(),
+	}
+}
+
+// isMessage reports whether the execution has published it, rather than received it.
+func (e event) isMessage() bool {
+	return !e.wake && strings.HasPrefix(e.definition, record.PublisherPrefix)
 }
 
 // visitEntries reads those of some events that are still as they were found.

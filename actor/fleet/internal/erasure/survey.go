@@ -33,28 +33,46 @@ type victim struct {
 
 func (v *victim) goesWhole() bool { return v.whole && !v.shared }
 
-func (v *victim) needsRemoval() bool {
-	return len(v.events)+len(v.writers) > 0 || v.occupied || v.goesWhole() && (v.listed || v.fresh || v.row != nil)
+// hasRows reports whether the survey has seen something that is to go.
+func (v *victim) hasRows() bool {
+	return len(v.events)+len(v.writers) > 0 || v.occupied || v.goesWhole() && (v.listed || v.row != nil)
 }
+
+func (v *victim) needsRemoval() bool { return v.hasRows() || v.goesWhole() && v.fresh }
 
 // survey is what one pass finds.
 type survey struct {
 	*Erasure
 	victims []*victim // parents before their children
 	byID    map[string]*victim
-	named   []string // the ids that parents have chosen for their children
-	roots   int      // victims that the target covers
-	full    bool     // more is left for the next pass
+	named   []string          // the ids that parents have chosen for their children
+	namedBy map[string]string // the parents of the children that those at chosen ids name
+	roots   int               // victims that the target covers
+	scanned int               // events that it has gone through
+	full    bool              // more is left for the next pass
 }
 
-// maxRoots bounds the memory of a pass, and idsAtOnce its requests.
 const (
-	maxRoots  = 10_000
+	// maxRoots bounds the memory of a pass, at about 150 MB.
+	maxRoots = 500_000
+	// idsAtOnce bounds its requests.
 	idsAtOnce = 256
 )
 
+// minRoots is how many ids a pass takes from the indexes at least. Tests lower it.
+var minRoots = 10_000
+
+// roomForListed is how many ids it takes from the indexes. Each pass goes through the inbox and the notes again, so it takes as
+// many ids as those have rows, and the work stays linear. For the same reason it takes all that it meets in the inbox.
+func (s *survey) roomForListed() int { return min(max(minRoots, s.overhead), maxRoots) }
+
+// pending returns those of some victims that are to be removed now.
+func (s *survey) pending(victims []*victim) []*victim {
+	return slices.DeleteFunc(slices.Clone(victims), func(v *victim) bool { return !v.needsRemoval() || s.caller.isSpared(v.id) })
+}
+
 func newSurvey(e *Erasure) *survey {
-	s := &survey{Erasure: e, byID: make(map[string]*victim)}
+	s := &survey{Erasure: e, byID: make(map[string]*victim), namedBy: make(map[string]string)}
 	for _, id := range slices.Sorted(maps.Keys(e.noted)) {
 		v := s.add(id)
 		v.whole, v.fresh, v.chosen = true, !e.noted[id].removed, e.noted[id].chosen
@@ -72,12 +90,13 @@ func (s *survey) add(id string) *victim {
 }
 
 // addRoot returns nil if there is no room for another.
-func (s *survey) addRoot(id string) *victim {
+func (s *survey) addRoot(id string, room int) *victim {
 	if s.byID[id] == nil {
-		if s.roots++; s.roots > maxRoots {
+		if s.roots >= room {
 			s.full = true
 			return nil
 		}
+		s.roots++
 	}
 	v := s.add(id)
 	v.whole = true
@@ -116,13 +135,16 @@ func (s *survey) take(ctx context.Context) ([]*victim, error) {
 }
 
 func (s *survey) addScanned(e event) {
+	s.scanned++
 	v := s.byID[e.ID]
 	switch {
 	case s.Target.covers(e.ID):
-		v = s.addRoot(e.ID)
-	case e.parent != "" && s.covers(e.parent):
+		v = s.addRoot(e.ID, maxRoots)
+	case s.owns(e.ID, e.origin):
 		v = s.add(e.ID)
-		v.chosen = v.chosen || e.chosen
+		v.chosen = v.chosen || e.chosen || e.isMessage()
+	default:
+		s.reportIfUnknown(e.origin)
 	}
 	if v != nil {
 		v.events = append(v.events, e)
@@ -131,15 +153,24 @@ func (s *survey) addScanned(e event) {
 
 // findStored adds the ids that the target covers, and all descendants that have begun or that a parent names.
 func (s *survey) findStored(ctx context.Context) error {
-	err := s.listCovered(ctx)
-	for i := 0; i < len(s.victims) && err == nil; {
+	if err := s.listCovered(ctx); err != nil {
+		return err
+	}
+	for i := 0; i < len(s.victims); {
 		some := s.victims[i:min(i+idsAtOnce, len(s.victims))]
 		i += len(some)
-		if err = s.examine(ctx, some); err == nil {
-			err = s.findChildren(ctx, some)
+		named := len(s.named)
+		if err := s.examine(ctx, some); err != nil {
+			return err
+		}
+		if err := s.findChildren(ctx, some); err != nil {
+			return err
+		}
+		if err := s.findOrphans(ctx, s.named[named:]); err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }
 
 // examine reads the rows of the victims that are new.
@@ -157,7 +188,7 @@ func (s *survey) examine(ctx context.Context, some []*victim) error {
 		case v.row == nil && !v.whole:
 			v.whole, v.fresh = true, true
 		case v.row == nil, !v.row.hasChildren, !v.whole:
-		case v.chosen && !s.covers(v.row.parent) && !s.Target.covers(v.id): // another has followed, and they are its children
+		case v.chosen && !s.owns(v.id, v.row.origin) && !s.Target.covers(v.id): // another has followed, and they are its children
 			v.whole = false
 		default:
 			parents = append(parents, v)
@@ -167,7 +198,7 @@ func (s *survey) examine(ctx context.Context, some []*victim) error {
 	for some := range slices.Chunk(parents, 16) { // states may be large
 		for i, load := range process.LoadAll(ctx, s.Store, some, func(v *victim) string { return v.id }) {
 			if x, err := load.Await(ctx); err == nil {
-				s.claim(x.Children.Keys()...)
+				s.claim(x.ID, x.Children.Keys()...)
 			} else if !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
 				return err
 			}
@@ -181,8 +212,11 @@ func (s *survey) examine(ctx context.Context, some []*victim) error {
 
 // claim adds the children that a parent names. Retention may have removed one, and left its children or its
 // parked events. An id that the application chose may be another's by now, so only those from Spawn count.
-func (s *survey) claim(children ...string) {
+func (s *survey) claim(parent string, children ...string) {
 	for _, id := range children {
+		if s.byID[parent].chosen {
+			s.namedBy[id] = parent
+		}
 		if len(id) == 32 && strings.Trim(id, "0123456789abcdef") == "" {
 			s.add(id)
 		} else if !s.Target.covers(id) {
@@ -199,7 +233,7 @@ func (s *survey) findLasting(ctx context.Context, some []*victim) error {
 		if v.whole {
 			whole = append(whole, v.id)
 		} else {
-			v.events = slices.DeleteFunc(v.events, func(e event) bool { return !s.covers(e.parent) })
+			v.events = slices.DeleteFunc(v.events, func(e event) bool { return !s.owns(e.ID, e.origin) })
 		}
 		for _, e := range v.events {
 			scanned[e.Seq] = true

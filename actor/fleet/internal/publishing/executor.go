@@ -69,7 +69,7 @@ func (t *relay[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	// Each call has its own timeout. This one is for a publisher that ignores it.
 	const year = 365 * 24 * time.Hour
 	c := t.Start(t.outlet.target, max(t.outlet.policy.Timeout, slowCall+time.Duration(len(events)+2)*min(t.outlet.policy.Timeout, year)), events[0], record.Carried{})
-	sent, err := t.outlet.deliver(c.Ctx, messages, events[0].Attempts > 0 || events[0].Crashes > 0)
+	sent, err := t.outlet.deliver(c.Delivery(), messages, events[0].Attempts > 0 || events[0].Crashes > 0)
 	if err = c.End(err); sent == len(events) {
 		err = nil
 	}

@@ -1,0 +1,105 @@
+package erasure
+
+import (
+	"context"
+	"errors"
+
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/store"
+)
+
+// An erasure may cover the execution whose code has called it, and the removal of that ends its context. So the caller
+// goes last: until then it is there to repeat the erasure after an error or a crash. From then on nothing would
+// repeat it, so the rest is done without the caller's context.
+
+// caller is the handler, job, step or publisher that has called the erasure.
+type caller struct {
+	*invoke.Call
+	definition, id string
+	stage          stage
+}
+
+// stage is how far an erasure has come with its caller.
+type stage int
+
+const (
+	callerApart  stage = iota // no survey has found it among the victims
+	callerSpared              // it is a victim, and waits for the others
+	callerGoing               // it is removed like any other
+)
+
+// callerBehind returns nil if ctx is not that of the application's code in a fleet.
+func callerBehind(ctx context.Context) *caller {
+	call := invoke.Behind(ctx)
+	if call == nil {
+		return nil
+	}
+	c := &caller{Call: call}
+	c.definition, c.id = call.Execution()
+	return c
+}
+
+// notice finds out whether the caller is a victim. A direct call is then stopped with an error: nothing of it is
+// stored, so nothing would repeat the erasure, and its commit would begin the id anew.
+func (c *caller) notice(s *survey) error {
+	if c == nil || c.stage != callerApart {
+		return nil
+	}
+	if s.byID[c.id] == nil && !s.Target.covers(c.id) {
+		return nil
+	}
+	c.stage = callerSpared
+	return c.RequireStoredEvent()
+}
+
+// isSpared reports whether an id has to wait for the others.
+func (c *caller) isSpared(id string) bool {
+	return c != nil && c.stage == callerSpared && id == c.id
+}
+
+// isStopped reports whether its owner has interrupted it.
+func (c *caller) isStopped() bool { return errors.Is(context.Cause(c.Ctx), fault.ErrStopped) }
+
+// holdsUp reports whether a wake event has done its work, and only waits for the caller to return.
+func (c *caller) holdsUp(wake event) bool {
+	return c != nil && c.stage == callerGoing && wake.definition == c.definition && wake.ID == c.id && c.isStopped()
+}
+
+// runWithCallerLast runs the passes that spare the caller, and then those that remove it.
+func (e *Erasure) runWithCallerLast(ctx context.Context) error {
+	err := e.runPasses(ctx)
+	if e.caller == nil || e.caller.LackedRow() {
+		return err
+	}
+	detached := context.WithoutCancel(ctx)
+	switch {
+	case err == nil && e.caller.stage == callerApart:
+		return nil
+	case err != nil && !e.hasLostCaller(detached):
+		return err
+	}
+	e.caller.stage = callerGoing
+	if e.noted, err = e.readNotes(detached); err != nil { // a write of them may have been cut off
+		return err
+	}
+	return e.runPasses(detached)
+}
+
+// hasLostCaller reports whether another erasure has removed the caller. That may be one of the same customer, whose own caller
+// this one has removed, so that neither would be repeated. Whatever else stops a caller leaves its execution or its event.
+func (e *Erasure) hasLostCaller(ctx context.Context) bool {
+	c := e.caller
+	mayBeVictim := c.stage == callerSpared || e.Target.covers(c.id) || e.noted[c.id] != nil
+	if !mayBeVictim || !c.isStopped() {
+		return false
+	}
+	var itsEvent event
+	itsEvent.Seq, itsEvent.ID = c.Event.Seq, c.id
+	waits := false
+	if err := e.visitEntries(ctx, []event{itsEvent}, func(*store.InboxEntry) { waits = true }); err != nil || waits {
+		return false
+	}
+	rows, err := e.readRows(ctx, []string{c.id})
+	return err == nil && len(rows) == 0
+}

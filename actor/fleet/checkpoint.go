@@ -12,6 +12,9 @@ import (
 // returned as they are, and not stored. ctx is the handler's, or derived from it; several goroutines
 // of a handler may use it at once.
 //
+// What do asks for, with [Exec], [SendTo] or the methods of a [Step], is stored with the result. An attempt that skips do
+// gets it back, so it takes effect once, with the commit of the attempt that succeeds. Changes of the state are not kept.
+//
 // If the process dies before the result is stored, do runs again. Its key is the same each time, so
 // that another service can tell: [Step.Key], a slash and the name. The first stored result wins.
 //
@@ -31,12 +34,14 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 	}
 	if !found {
 		defer j.ReleaseUnlessStored(name)
-		result, err := do(invoke.WithinMemo(ctx, j.Key(name)), j.Key(name))
+		within, leave := j.Enter(ctx, name)
+		defer leave()
+		result, err := do(within, j.Key(name))
 		if err != nil {
 			return zero, err
 		}
 		if text, err = invoke.EncodeCheckpoint(result); err == nil {
-			text, err = j.SaveResult(name, text)
+			text, err = j.SaveResult(within, name, text)
 		}
 		if err != nil {
 			return zero, invoke.CheckpointError(name, err)
@@ -50,7 +55,11 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 // [Fleet.Inspect]. If ctx has ended, Progress still tries to store the cursor, and returns the
 // context's cause. Limits and other errors are as for [Memo].
 //
+// What the code has asked for since it read the cursor with Recall is stored with it, as for the function of a Memo.
+// So ask before Recall for what each attempt repeats. What it emits next has a new key: see [Entry].
+//
 // In a workflow's step it commits the run. The step's cursors may have 1 MiB in all, and its timeout stays as it is.
+// They keep another 768 KiB of requests. Beyond that a warning is logged, and the stored cursor stays behind.
 func Progress[T any](ctx context.Context, name string, cursor T) error {
 	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
@@ -59,7 +68,7 @@ func Progress[T any](ctx context.Context, name string, cursor T) error {
 	j.RestartTimeout()
 	text, err := invoke.EncodeCheckpoint(cursor)
 	if err == nil {
-		err = j.SaveCursor(name, text)
+		err = j.SaveCursor(ctx, name, text)
 	}
 	if err != nil {
 		return invoke.CheckpointError(name, err)
@@ -68,17 +77,21 @@ func Progress[T any](ctx context.Context, name string, cursor T) error {
 }
 
 // Recall returns what [Progress] or [Memo] has stored under a name for the event that is handled, in
-// this attempt or an earlier one. The errors are as for Memo.
+// this attempt or an earlier one. The attempt gets back the requests that were stored with it, but [OnFailure] none
+// of the handler's. The errors are as for Memo.
 func Recall[T any](ctx context.Context, name string) (value T, found bool, err error) {
 	j, err := invoke.CursorsOf(ctx, name)
 	if err != nil {
 		return value, false, invoke.CheckpointError(name, err)
 	}
-	stored, found := j.LookUp(name)
+	text, found, err := j.Recall(ctx, name)
+	if err != nil {
+		return value, false, invoke.CheckpointError(name, err)
+	}
 	if !found {
 		return value, false, nil
 	}
-	value, err = invoke.DecodeCheckpoint[T](name, stored.Value)
+	value, err = invoke.DecodeCheckpoint[T](name, text)
 	return value, err == nil, err
 }
 

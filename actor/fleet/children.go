@@ -39,7 +39,10 @@ func SpawnAs[S, In, Out any](s *Step[S], child *Method[In, Out], id string, in I
 
 // Running returns how many children have not ended yet. To wait for all of them, go on in the
 // handler of [OnChild] when it is 0.
-func (s step) Running() (n int) { return s.to.Running() }
+func (s step) Running() (n int) {
+	s.to.CatchUp()
+	return s.to.Running()
+}
 
 // Children returns all children, in the order in which they were spawned. Where there are many, it
 // reads them and their results from the database: prefer [Step.Running] to wait for them.
@@ -47,6 +50,7 @@ func (s step) Running() (n int) { return s.to.Running() }
 // Call it on the handler's goroutine. If that read fails, it does not return: the handler is
 // unwound, and runs again when the database answers, which does not count as an attempt.
 func (s step) Children() []Child {
+	s.to.CatchUp()
 	rows, err := s.to.Family.All(s.to.Changed)
 	if err != nil {
 		s.to.Err = err

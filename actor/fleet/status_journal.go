@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -120,7 +121,9 @@ func (r *storedRun) entry(e *runlog.Entry) JournalEntry {
 		out.Error = e.Error.Text
 	}
 	if len(e.Cursors) > 0 {
-		out.Value, _ = json.Marshal(e.Cursors) // they were read from JSON
+		cursors := maps.Clone(e.Cursors)
+		delete(cursors, record.KeptByCursors)
+		out.Value, _ = json.Marshal(cursors) // they were read from JSON
 	}
 	switch {
 	case e.IsUnusedUndo():

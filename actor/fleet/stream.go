@@ -25,6 +25,7 @@ type Entry[T any] struct {
 	Cursor string `json:"cursor"`
 	// Key is the idempotency key of the handler, job, step or [Memo] that has emitted it. Attempt is another text each time
 	// that code runs, also after a crash. When it changes, drop the earlier entries of that Key: no more of them will come.
+	// After [Recall], each stretch up to the next [Progress] has a Key of its own, which begins with that one.
 	Key     string `json:"key"`
 	Attempt string `json:"attempt"`
 	// At is when it was emitted.

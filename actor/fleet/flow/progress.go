@@ -9,12 +9,12 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
-	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/internal/record"
 )
 
 // The cursors of [fleet.Progress] are in their step's entry, since checkpoints end with the event of a turn.
 
-// stepContext is the context of one attempt, and its [invoke.Cursors].
+// stepContext is the context of one attempt, and its [invoke.StepEntry].
 type stepContext struct {
 	context.Context
 	step     *operation
@@ -30,11 +30,12 @@ type stepContext struct {
 type report struct {
 	from       *stepContext
 	name, text string
+	kept       json.RawMessage
 	stored     chan error
 }
 
 func (c *stepContext) Value(key any) any {
-	if key == (invoke.CursorsKey{}) {
+	if key == (invoke.StepEntryKey{}) {
 		return c
 	}
 	return c.Context.Value(key)
@@ -47,18 +48,20 @@ func (c *stepContext) end(o outcome) {
 	}
 }
 
-// RestartTimeout does nothing: the context has a deadline, which must not move.
-func (*stepContext) RestartTimeout() {}
-
-func (c *stepContext) LookUp(name string) (store.Checkpoint, bool) {
+func (c *stepContext) Cursor(name string) (string, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	text, found := c.cursors[name]
-	return store.Checkpoint{Name: name, Value: string(text)}, found
+	return string(text), found
 }
 
-func (c *stepContext) SaveCursor(name, text string) error {
-	r := &report{c, name, text, make(chan error, 1)}
+func (c *stepContext) Kept() json.RawMessage {
+	text, _ := c.Cursor(record.KeptByCursors)
+	return json.RawMessage(text)
+}
+
+func (c *stepContext) SaveCursor(name, text string, kept json.RawMessage) error {
+	r := &report{c, name, text, kept, make(chan error, 1)}
 	select {
 	case c.outcomes <- outcome{step: c.step, report: r}:
 		return <-r.stored
@@ -77,6 +80,7 @@ func (m *machine) saveCursor(r *report) error {
 	next := map[string]json.RawMessage{}
 	maps.Copy(next, e.Cursors)
 	next[r.name] = json.RawMessage(r.text)
+	next[record.KeptByCursors] = r.kept
 	if err := checkSize(sizeOfCursors(next)); err != nil {
 		r.stored <- fleet.Permanent(err)
 		return nil
@@ -104,7 +108,9 @@ func (m *machine) refuseCursor(r *report) {
 
 func sizeOfCursors(cursors map[string]json.RawMessage) (size int) {
 	for name, text := range cursors {
-		size += len(name) + len(text)
+		if name != record.KeptByCursors { // which has a limit of its own
+			size += len(name) + len(text)
+		}
 	}
 	return size
 }

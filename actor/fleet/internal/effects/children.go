@@ -3,6 +3,7 @@ package effects
 import (
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -10,6 +11,10 @@ import (
 
 // Spawn starts a child.
 func (s *Step) Spawn(definition string, data any) (id string) {
+	s.CatchUp()
+	if id, found := s.twin(definition, "", data); found {
+		return id
+	}
 	e, err := s.newEvent(record.StartKind, data)
 	if err != nil {
 		return ""
@@ -19,14 +24,21 @@ func (s *Step) Spawn(definition string, data any) (id string) {
 }
 
 func (s *Step) startChild(definition, id string, p record.Parent, e store.Event) {
-	x := s.Commit.Execution
 	s.Check(record.NameParent(&e, p))
+	start := store.Send{DefinitionID: definition, ExecutionID: id, Event: e}
+	s.addChild(start, p)
+	s.note(asked.Request{Kind: asked.Child, Event: asked.EventOf(start), Chosen: p.Mark != ""})
+}
+
+// addChild sends a start that names its parent.
+func (s *Step) addChild(start store.Send, p record.Parent) {
+	x, definition, id := s.Commit.Execution, start.DefinitionID, start.ExecutionID
 	record.RunningChildren.Set(x, int64(s.Running()+1))
 	if s.Rules != nil && s.Rules.Knows(record.ChildPrefix+definition) {
 		s.Check(record.Await(x, definition))
 	}
 	s.Changed = append(s.Changed, store.ChildRow{Position: s.Spawned() + 1, ID: id, Child: store.Child{RootPath: definition, Submachine: true, Key: p.Mark}})
-	s.Commit.Sends = append(s.Commit.Sends, store.Send{DefinitionID: definition, ExecutionID: id, Event: e})
+	s.Commit.Sends = append(s.Commit.Sends, start)
 }
 
 // Keyed lets the ids of events follow from key, and not from the event that is handled, until restore is called.

@@ -34,6 +34,10 @@ const upgradePause = 10 * time.Second
 // SpawnAs starts a child at an id that [Step.CheckID] accepts. It does nothing if it returns an error: [record.ErrTaken] if a child
 // with that id runs, or one that lets the event wait. Release 4af4767 would let a start at a taken id go unanswered.
 func (s *Step) SpawnAs(p *process.Process, definition, id string, data any) error {
+	s.CatchUp()
+	if _, found := s.twin(definition, id, data); found {
+		return nil
+	}
 	x := s.Commit.Execution
 	for _, name := range [...]string{definition, x.DefinitionID} {
 		if waits, err := p.HasPreviousRelease(s.Family.ctx, name); err != nil {

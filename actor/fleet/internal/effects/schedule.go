@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/internal/cron"
@@ -44,6 +45,12 @@ func NextTick(expr, zone string, t time.Time) (time.Time, error) {
 
 // Cron sets a timer that repeats.
 func (s *Step) Cron(name, expr, zone string) {
+	s.CatchUp()
+	s.cron(name, expr, zone)
+	s.note(asked.Request{Kind: asked.Cron, Name: name, Value: expr, Zone: zone})
+}
+
+func (s *Step) cron(name, expr, zone string) {
 	next, err := NextTick(expr, zone, notBeforeNow(record.TickOf(&s.Event)))
 	if name == "" {
 		err = &store.InvalidError{Field: "name", Reason: "is empty"}
@@ -55,7 +62,7 @@ func (s *Step) Cron(name, expr, zone string) {
 	if old, ok, _ := record.ScheduleOf(s.Commit.Execution, name); ok && old.Expr == expr && old.Zone == zone && !s.hasLostTick(old) {
 		return
 	}
-	s.Stop(name)
+	s.stop(name)
 	s.setTick(name, record.Schedule{Expr: expr, Zone: zone, Tick: next})
 }
 

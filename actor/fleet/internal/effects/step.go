@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
@@ -31,6 +32,10 @@ type Step struct {
 	Err    error        // of a method that cannot return one
 	events int          // that were sent or published
 
+	// Ledger notes what the application's code asks for while that runs, and is otherwise nil.
+	Ledger *asked.Ledger
+	Within *asked.Memo // of the context through which the code is asking, or nil
+
 	Family  *Family          // before this step
 	Changed []store.ChildRow // the children that have changed in it
 
@@ -48,6 +53,9 @@ func New(ctx context.Context, s *store.Store, x *store.Execution) *Step {
 
 // Check keeps the first error of a method that cannot return it, which fails the step.
 func (s *Step) Check(err error) {
+	if err != nil {
+		s.note(asked.Request{Kind: asked.Failed, Err: err})
+	}
 	if s.Err == nil {
 		s.Err = err
 	}
@@ -70,12 +78,26 @@ func (s *Step) WakeAfterCancel(request int64) {
 }
 
 func (s *Step) send(at time.Time, name, definition, id, kind string, data any) {
-	if e, err := s.newEvent(kind, data); err == nil {
-		if definition == "" || id == "" {
-			s.Check(fault.Permanent(fmt.Errorf("an event of the kind %q is sent to nobody: its definition is %q, its id %q", kind, definition, id)))
-		}
-		s.Commit.Sends = append(s.Commit.Sends, store.Send{DefinitionID: definition, ExecutionID: id, Event: e, At: at, Name: name})
+	s.CatchUp()
+	e, err := s.newEvent(kind, data)
+	if err != nil {
+		return
 	}
+	if definition == "" || id == "" {
+		s.Check(fault.Permanent(fmt.Errorf("an event of the kind %q is sent to nobody: its definition is %q, its id %q", kind, definition, id)))
+	}
+	s.addSend(store.Send{DefinitionID: definition, ExecutionID: id, Event: e, At: at, Name: name})
+}
+
+// addSend sends an event. One with a name is a timer, and replaces the last of that name.
+func (s *Step) addSend(send store.Send) {
+	kind := asked.Send
+	if send.Name != "" {
+		kind = asked.Timer
+		s.stop(send.Name)
+	}
+	s.Commit.Sends = append(s.Commit.Sends, send)
+	s.note(asked.Request{Kind: kind, Name: send.Name, Event: asked.EventOf(send)})
 }
 
 // newEvent returns an event whose id follows from the one that is handled, so that a handler
@@ -94,18 +116,25 @@ func (s *Step) newEvent(kind string, data any) (store.Event, error) {
 	}
 	record.SetValues(&e, record.ValuesOf(&s.Event))
 	e.ID = s.nextID()
+	s.Check(s.Err) // the event is not sent after an earlier error, which the ledger has to know
 	return e, s.Err
 }
 
 func (s *Step) nextID() string {
-	s.events++
-	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d", s.Event.ID, s.events))
-	return hex.EncodeToString(sum[:16])
+	for {
+		s.events++
+		sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d", s.Event.ID, s.events))
+		if id := hex.EncodeToString(sum[:16]); !s.Ledger.IsReserved(id) {
+			return id
+		}
+	}
 }
 
 // At sets a timer.
 func (s *Step) At(name string, t time.Time) {
-	s.Stop(name)
+	if name == "" { // the store refuses to stop such a timer, which fails the step
+		s.Stop(name)
+	}
 	s.send(cmp.Or(record.DueAt(t), time.Now()), name, s.Commit.Execution.DefinitionID, s.ID, record.TimerPrefix+name, nil)
 }
 
@@ -118,6 +147,12 @@ func (s *Step) Postpone(name string, d time.Duration) {
 
 // Stop stops a timer.
 func (s *Step) Stop(name string) {
+	s.CatchUp()
+	s.stop(name)
+	s.note(asked.Request{Kind: asked.Stop, Name: name})
+}
+
+func (s *Step) stop(name string) {
 	record.Unschedule(s.Commit.Execution, name)
 	s.Commit.Join(&store.Commit{Execution: s.Commit.Execution, Stops: []string{name}})
 }
@@ -135,24 +170,34 @@ func (s *Step) Exec(sql string, args ...any) {
 		s.Check(fault.Permanent(err))
 		return
 	}
-	s.Commit.Exec(sql, st.Args...)
 	s.HasSQL = true
+	if s.Ledger == nil {
+		s.Commit.Exec(sql, st.Args...)
+		return
+	}
+	s.CatchUp()
+	s.note(asked.Request{Kind: asked.Exec, SQL: sql, Args: st.Args}) // Settle adds it to the commit
 }
 
 // Result sets what the parent gets.
 func (s *Step) Result(v any) {
+	s.CatchUp()
 	result, err := store.NewObject(v)
 	if err == nil {
 		err = record.SetResult(s.Commit.Execution, result)
 	}
 	if err != nil {
 		s.Check(fault.Permanent(fmt.Errorf("the result: %w", err)))
+		return
 	}
+	s.note(asked.Request{Kind: asked.Result, Value: result.Raw()})
 }
 
 // End finishes the execution. [Step.Ended] has to follow.
 func (s *Step) End(status store.Status, outcome, reason string) {
+	s.CatchUp()
 	record.End(s.Commit.Execution, status, outcome, reason)
+	s.note(asked.Request{Kind: asked.End, Status: status, Value: outcome, Reason: reason})
 }
 
 // Abort cancels the execution without a handler. first tells that it has had none.
@@ -195,16 +240,20 @@ func (s *Step) Aside(key string) *Step {
 // Checked calls add, and returns the step's error. It finds the labels and events that the store would
 // refuse, so that the code hears of them before it goes on.
 func (s *Step) Checked(add func(*Step)) error {
+	s.CatchUp()
 	c := &s.Commit
 	labels, sends := len(c.Labels), len(c.Sends)
 	add(s)
+	sends = min(sends, len(c.Sends)) // another goroutine may have restored the stop of a timer meanwhile
 	s.Check(fault.Permanent(hidden.Of(s.Family.store).Check(c.Labels[labels:], c.Sends[sends:])))
 	return s.Err
 }
 
 // Label gives the execution a label.
 func (s *Step) Label(name, value string) {
+	s.CatchUp()
 	s.Commit.Labels = append(s.Commit.Labels, store.Label{Name: name, Value: value})
+	s.note(asked.Request{Kind: asked.Label, Name: name, Value: value})
 }
 
 // Adopt sends an event that was made as for a send without a commit.
@@ -213,5 +262,5 @@ func (s *Step) Adopt(e store.Send) {
 	if trace := record.TraceOf(&s.Event); trace != "" && record.TraceOf(&e.Event) == "" {
 		s.Check(record.SetTrace(&e.Event, trace))
 	}
-	s.Commit.Sends = append(s.Commit.Sends, e)
+	s.addSend(e)
 }

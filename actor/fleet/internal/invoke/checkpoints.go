@@ -7,11 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"strings"
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/internal/strictjson"
@@ -38,13 +40,17 @@ type Journal struct {
 
 	// turn is held to load, and to store a cursor. Waiting for a mutex would stop fake time.
 	turn       chan struct{}
-	superseded bool // a later attempt stores the cursors
+	superseded bool             // a later attempt stores the cursors
+	links      map[string]int64 // of the cursors that this attempt has used, to what it has asked for
+	recalled   map[string]bool
 
 	mu      sync.Mutex
 	stored  map[string]store.Checkpoint // nil until loaded
 	claimed map[string]bool             // by Memo
 	sizes   map[string]int              // of what is stored or on its way
 	bytes   int                         // their sum
+	count   int64                       // the highest of a cursor
+	shelf   *shelf
 }
 
 // JournalOf checks the name of a checkpoint and returns the handler's journal, loaded.
@@ -56,8 +62,8 @@ func JournalOf(ctx context.Context, name string) (*Journal, error) {
 	if c.InRun {
 		return nil, fault.Permanent(&store.InvalidError{Field: "ctx", Reason: "belongs to a workflow's step, which has only cursors; use several steps, or spawn a job"})
 	}
-	if err := names.Check("name", name, maxCheckpointName); err != nil {
-		return nil, fault.Permanent(err)
+	if err := checkName(name); err != nil {
+		return nil, err
 	}
 	if err := c.needRow(); err != nil {
 		return nil, err
@@ -69,25 +75,55 @@ func JournalOf(ctx context.Context, name string) (*Journal, error) {
 	return j, j.load()
 }
 
+func checkName(name string) error {
+	if strings.HasPrefix(name, record.KeptPrefix) {
+		return fault.Permanent(&store.InvalidError{Field: "name", Reason: "is reserved"})
+	}
+	return fault.Permanent(names.Check("name", name, maxCheckpointName))
+}
+
 func (j *Journal) load() error {
 	j.turn <- struct{}{}
 	defer func() { <-j.turn }()
 	if j.stored != nil {
 		return nil
 	}
-	t := j.call.task
-	var rows []store.Checkpoint
-	if err := j.request(func() (err error) {
-		rows, err = t.Store.Sync().Checkpoints(t.Ctx, j.event, "")
-		return err
-	}); err != nil {
+	rows, shelf, err := j.read()
+	if err != nil {
 		return err
 	}
 	j.stored, j.claimed, j.sizes = make(map[string]store.Checkpoint), make(map[string]bool), make(map[string]int)
+	j.links, j.recalled, j.shelf = make(map[string]int64), make(map[string]bool), shelf
 	for _, c := range rows {
 		j.remember(c)
 	}
+	j.call.code.ledger.Track(shelf.allItems())
 	return nil
+}
+
+// read returns the event's checkpoints, and what they keep.
+func (j *Journal) read() (checkpoints []store.Checkpoint, _ *shelf, _ error) {
+	t := j.call.task
+	var rows, kept []store.Checkpoint
+	err := j.request(func() (err error) {
+		rows, err = t.Store.Sync().Checkpoints(t.Ctx, j.event, "")
+		return err
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, row := range rows {
+		if strings.HasPrefix(row.Name, record.KeptPrefix) {
+			kept = append(kept, row)
+		} else {
+			checkpoints = append(checkpoints, row)
+		}
+	}
+	shelf, err := readShelf(kept)
+	if err != nil {
+		return nil, nil, unreadableRequests(err)
+	}
+	return checkpoints, shelf, nil
 }
 
 // request repeats a request while the handler's context lives. The first try is made even after its
@@ -128,11 +164,20 @@ func (j *Journal) remember(c store.Checkpoint) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.stored[c.Name] = c
+	j.count = max(j.count, countOf(c.Revision))
 	j.resize(c.Name, len(c.Value))
 }
 
-// Claim takes a name for Memo and returns its result. If there is none, the function may run.
+// Claim takes a name for Memo, returns its result, and gives back what that keeps. If there is none, the function may run.
 func (j *Journal) Claim(ctx context.Context, name string) (text string, found bool, err error) {
+	text, found, err = j.claim(ctx, name)
+	if found {
+		j.restoreResult(ctx, store.Checkpoint{Name: name, Value: text})
+	}
+	return text, found, err
+}
+
+func (j *Journal) claim(ctx context.Context, name string) (text string, found bool, err error) {
 	if t := j.call.task; !t.Host.Entitled() { // another process may have stored what this journal lacks
 		t.Cancel()
 		return "", false, fault.ErrStopped
@@ -167,27 +212,68 @@ func (j *Journal) ReleaseUnlessStored(name string) {
 	}
 }
 
-// SaveResult returns the result that was stored first.
-func (j *Journal) SaveResult(name, text string) (string, error) {
-	first, err := j.save(store.Checkpoint{Name: name, Value: text})
-	if err == nil && first.Revision > 0 {
-		err = errNameMixed
+// SaveResult returns the result that was stored first. within is the context from [Journal.Enter].
+func (j *Journal) SaveResult(within context.Context, name, text string) (string, error) {
+	kept, err := j.keepForResult(j.call.code.memoOf(within), name, text)
+	if err != nil {
+		return "", err
 	}
-	return first.Value, err
+	first, err := j.save(store.Checkpoint{Name: name, Value: text})
+	switch {
+	case err != nil:
+		return "", err
+	case first.Revision > 0:
+		return "", errNameMixed
+	case first.Value == text:
+		return text, nil
+	case kept: // the step has the requests for a result that has lost, so the next attempt has to begin afresh
+		j.call.task.Cancel()
+		return "", fault.ErrStopped
+	}
+	_, current, err := j.read()
+	if err != nil {
+		j.call.task.Cancel() // the step lacks what the stored result may keep
+		return "", err
+	}
+	j.mu.Lock()
+	j.shelf.byName[name] = current.byName[name]
+	j.mu.Unlock()
+	j.restoreResult(within, first)
+	return first.Value, nil
 }
 
 // SaveCursor replaces the cursor of a name.
-func (j *Journal) SaveCursor(name, text string) error {
+func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 	j.turn <- struct{}{}
 	defer func() { <-j.turn }()
+	ledger, in := &j.call.code.ledger, j.call.code.memoOf(ctx)
+	page, err := ledger.Cover(name, in)
+	if err != nil {
+		return err
+	}
 	for !j.superseded {
 		last, found := j.LookUp(name)
 		if found && last.Revision == 0 {
 			return errNameMixed
 		}
-		next := store.Checkpoint{Name: name, Revision: last.Revision + 1, Value: text}
-		if stored, err := j.save(next); err != nil || stored == next {
+		link, err := j.keepForCursor(last, name, page)
+		if err != nil {
 			return err
+		}
+		page = nil
+		j.mu.Lock()
+		count := j.count + 1
+		j.mu.Unlock()
+		next := store.Checkpoint{Name: name, Revision: revisionOf(link, count), Value: text}
+		stored, err := j.save(next)
+		if err != nil {
+			return err
+		}
+		if stored == next {
+			if j.recalled[name] {
+				ledger.Reach(count, in)
+			}
+			return nil
 		}
 		// Another attempt has written: an earlier one whose request came late, or this one's successor.
 		if t := j.call.task; !t.Host.Entitled() {
@@ -218,19 +304,20 @@ func (j *Journal) save(c store.Checkpoint) (stored store.Checkpoint, err error) 
 
 // reserve makes room for a value. It is called with mu held, and so is resize.
 func (j *Journal) reserve(name string, size int) error {
-	above := func(field string, n, limit int) error {
-		return fault.Permanent(&store.InvalidError{Field: field, Reason: fmt.Sprintf("is %d, above the limit of %d", n, limit), TooLarge: true})
-	}
 	switch before, known := j.sizes[name]; {
 	case size > maxCheckpointBytes:
-		return above("size", size, maxCheckpointBytes)
+		return aboveLimit("size", size, maxCheckpointBytes)
 	case !known && len(j.sizes) >= maxJournalRows:
-		return above("number of the event's checkpoints", len(j.sizes)+1, maxJournalRows)
+		return aboveLimit("number of the event's checkpoints", len(j.sizes)+1, maxJournalRows)
 	case j.bytes-before+size > maxJournalBytes:
-		return above("size of the event's checkpoints", j.bytes-before+size, maxJournalBytes)
+		return aboveLimit("size of the event's checkpoints", j.bytes-before+size, maxJournalBytes)
 	}
 	j.resize(name, size)
 	return nil
+}
+
+func aboveLimit(field string, n, limit int) error {
+	return fault.Permanent(&store.InvalidError{Field: field, Reason: fmt.Sprintf("is %d, above the limit of %d", n, limit), TooLarge: true})
 }
 
 func (j *Journal) resize(name string, size int) {
@@ -241,19 +328,22 @@ func (j *Journal) resize(name string, size int) {
 // Cursors keep how far code has come: in the [Journal] of a handler, or in the entry of a workflow's step.
 type Cursors interface {
 	RestartTimeout()
-	SaveCursor(name, text string) error
-	LookUp(name string) (store.Checkpoint, bool)
+	SaveCursor(ctx context.Context, name, text string) error
+	Recall(ctx context.Context, name string) (text string, found bool, err error)
 }
-
-// CursorsKey is the key of a step's Cursors in its context.
-type CursorsKey struct{}
 
 // CursorsOf is [JournalOf] that also serves the steps of workflows.
 func CursorsOf(ctx context.Context, name string) (Cursors, error) {
-	if c, ok := ctx.Value(CursorsKey{}).(Cursors); ok && CallOf(ctx).InRun {
-		return c, fault.Permanent(names.Check("name", name, maxCheckpointName))
+	entry, inStep := ctx.Value(StepEntryKey{}).(StepEntry)
+	if !inStep || !CallOf(ctx).InRun {
+		return JournalOf(ctx, name)
 	}
-	return JournalOf(ctx, name)
+	if err := checkName(name); err != nil {
+		return nil, err
+	}
+	code := CodeOf(ctx)
+	code.cursorsOnce.Do(func() { code.cursors, code.cursorsErr = newStepCursors(code, entry) })
+	return code.cursors, code.cursorsErr
 }
 
 // EncodeCheckpoint refuses a value that would not decode to the same again.

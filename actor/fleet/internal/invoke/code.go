@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 
+	"github.com/quorate/quorate/actor/fleet/internal/asked"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
@@ -26,6 +27,12 @@ type Code struct {
 	name, key string // the name is a step's
 	attempt   int
 	source    source // of what it emits
+	ledger    asked.Ledger
+
+	// A step's cursors are made when it first uses one.
+	cursorsOnce sync.Once
+	cursors     *stepCursors
+	cursorsErr  error
 
 	mu   sync.Mutex
 	step *effects.Step // takes what it asks for; nil once it has returned
@@ -82,6 +89,16 @@ func (c *Call) RunStep(ctx context.Context, around []Middleware, name string, at
 }
 
 func (c *Code) run(around []Middleware, do Func) error {
+	s := c.step
+	s.Ledger = &c.ledger
+	if err := c.call(around, do); err != nil {
+		return err
+	}
+	c.warnOfGuesses(s.Settle())
+	return nil
+}
+
+func (c *Code) call(around []Middleware, do Func) error {
 	defer func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -107,6 +124,8 @@ func Ask(ctx context.Context, add func(*effects.Step)) error {
 	if c.step == nil {
 		return fault.Permanent(errNoCode)
 	}
+	c.step.Within = c.memoOf(ctx)
+	defer func() { c.step.Within = nil }()
 	return c.step.Checked(add)
 }
 

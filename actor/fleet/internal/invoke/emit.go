@@ -34,20 +34,6 @@ func (s *source) token() string {
 	return s.attempt
 }
 
-// memo is a function of Memo that runs. What it emits is not repeated with the rest of its handler.
-type memo struct {
-	source
-	key  string
-	code *Code
-}
-
-type memoKey struct{}
-
-// WithinMemo returns the context for the function of a checkpoint.
-func WithinMemo(ctx context.Context, key string) context.Context {
-	return context.WithValue(ctx, memoKey{}, &memo{key: key, code: CodeOf(ctx)})
-}
-
 var errUnrecorded = &store.InvalidError{Field: "ctx", Reason: "belongs to a job with WithoutRecord, which has no stream"}
 
 // Emit is fleet.Emit.
@@ -62,11 +48,8 @@ func Emit[T any](ctx context.Context, value T) error {
 	if err := code.Call.needRow(); err != nil {
 		return &engine.Error{Op: "emit", Outcome: engine.NotApplied, Err: err}
 	}
-	key, from := code.key, &code.source
-	if m, _ := ctx.Value(memoKey{}).(*memo); m != nil && m.code == code {
-		key, from = m.key, &m.source
-	}
-	entry, err := stream.Encode(key, from.token(), value)
+	from := code.ledger.Emit(code.memoOf(ctx))
+	entry, err := stream.Encode(code.key+from.Suffix, cmp.Or(from.Token, code.source.token()), value)
 	if err != nil {
 		return fault.Permanent(fmt.Errorf("emit: %w", err))
 	}

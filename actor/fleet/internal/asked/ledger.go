@@ -1,0 +1,291 @@
+package asked
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+)
+
+// Ledger is the requests of one attempt: those that it has made, and those that checkpoints have given back.
+// The zero value is ready, and it is safe for concurrent use.
+//
+// Where a method takes a *Memo, that is the one of the caller's context, or nil.
+type Ledger struct {
+	mu      sync.Mutex
+	entries []*entry // as they came
+	*tracking
+}
+
+type entry struct {
+	Item
+	by       *goroutine // nil before the first checkpoint
+	memo     *Memo      // in whose function it came, or nil
+	restored bool
+	rank     int  // its place in the step
+	twinned  bool // a request of this attempt was taken for this child
+}
+
+// tracking is what a ledger needs once its attempt uses checkpoints.
+type tracking struct {
+	attempt    int64
+	goroutines map[string]*goroutine
+	memos      map[string]*Memo
+	cursors    map[string]*cursor
+	pages      int
+	early      int // the number of entries before the first Recall
+	outermost  positions
+
+	reserved map[string]bool // the ids of events that checkpoints keep
+	taken    map[string]bool // those of the events in the step
+	children map[string]bool // the ids of the children in the step
+	restored map[identity]*entry
+	doubted  map[string][]*entry // restored children that the code may ask for again, by content
+
+	pending []*entry // restored, and not in the step yet
+	applied []*entry // in the step, in its order
+}
+
+// Track prepares for checkpoints. It comes once, before any of the methods for those. stored is all that the event's
+// checkpoints keep, whether or not this attempt reads them.
+func (l *Ledger) Track(stored []Item) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.tracking = &tracking{
+		attempt: time.Now().UnixMicro(), outermost: positions{},
+		goroutines: map[string]*goroutine{}, memos: map[string]*Memo{}, cursors: map[string]*cursor{},
+		reserved: map[string]bool{}, taken: map[string]bool{}, children: map[string]bool{},
+		restored: map[identity]*entry{}, doubted: map[string][]*entry{},
+	}
+	for i := range stored {
+		l.attempt = max(l.attempt, stored[i].Attempt+1)
+		l.reserved[stored[i].Event.ID] = true
+	}
+	for _, e := range l.entries {
+		e.Attempt = l.attempt
+		l.apply(e)
+	}
+}
+
+// Attempt returns [Item.Attempt] of this one.
+func (l *Ledger) Attempt() int64 {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.attempt
+}
+
+// Add notes a request that the code has made.
+func (l *Ledger) Add(r Request, in *Memo) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.add(r, in)
+}
+
+func (l *Ledger) add(r Request, in *Memo) {
+	e := &entry{Item: Item{Request: r, Nth: len(l.entries), At: time.Now().UnixMilli()}}
+	l.entries = append(l.entries, e)
+	if l.tracking != nil {
+		e.Attempt = l.attempt
+		e.by = l.caller()
+		e.memo = e.by.within(in)
+		l.apply(e)
+	}
+}
+
+// apply notes that the step has a request.
+func (t *tracking) apply(e *entry) {
+	e.rank = len(t.applied)
+	t.applied = append(t.applied, e)
+	t.taken[e.Event.ID] = true
+	if e.Kind == Child {
+		t.children[e.Event.Execution] = true
+	}
+}
+
+// IsReserved reports whether a checkpoint keeps an event with this id. l may be nil.
+func (l *Ledger) IsReserved(eventID string) bool {
+	if l == nil {
+		return false
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.tracking != nil && l.reserved[eventID]
+}
+
+// Restore gives back what the result of a Memo keeps.
+func (l *Ledger) Restore(items []Item, in *Memo) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	g := l.caller()
+	g.hadMemo = true
+	l.restore(items, g, g.within(in))
+}
+
+func (l *Ledger) restore(items []Item, by *goroutine, in *Memo) {
+	var fresh []*entry
+	for _, item := range items {
+		// A second entry for the same item lets the checkpoints around this place keep it too.
+		e := &entry{Item: item, by: by, memo: in, restored: true}
+		l.entries = append(l.entries, e)
+		if first := l.restored[item.identity()]; first != nil {
+			if first.Standing == Beside {
+				first.Standing, first.Page = item.Standing, item.Page
+			}
+			continue
+		}
+		l.restored[item.identity()] = e
+		l.reserved[item.Event.ID] = true
+		fresh = append(fresh, e)
+		if item.Kind == Child && item.Standing != Skipped {
+			l.doubted[item.content()] = append(l.doubted[item.content()], e)
+		}
+	}
+	l.pending = merge(l.pending, fresh)
+	for i, e := range l.pending {
+		e.rank = len(l.applied) + i
+	}
+}
+
+// merge keeps the order of each list, and otherwise puts first what was asked for first. Code may read its cursors in
+// another order than it has stored them.
+func merge(a, b []*entry) []*entry {
+	var merged []*entry
+	for len(a) > 0 && len(b) > 0 {
+		if cmp.Or(cmp.Compare(a[0].Attempt, b[0].Attempt), cmp.Compare(a[0].Nth, b[0].Nth)) > 0 {
+			a, b = b, a
+		}
+		merged = append(merged, a[0])
+		a = a[1:]
+	}
+	return slices.Concat(merged, a, b)
+}
+
+// inOrder returns the items of entries in the order of the step.
+func (t *tracking) inOrder(entries []*entry) []Item {
+	rank := func(e *entry) int {
+		if e.restored {
+			return t.restored[e.identity()].rank
+		}
+		return e.rank
+	}
+	slices.SortStableFunc(entries, func(a, b *entry) int { return rank(a) - rank(b) })
+	items := make([]Item, len(entries))
+	for i, e := range entries {
+		items[i] = e.Item
+	}
+	return items
+}
+
+// TakePending returns the requests that were given back since its last call, for the step to make.
+//
+// Checkpoints do not change the step themselves, since any goroutine may use them while the handler uses its step.
+func (l *Ledger) TakePending() (requests []Request) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.tracking == nil {
+		return nil
+	}
+	for _, e := range l.pending {
+		isStarted := e.Kind == Child && l.children[e.Event.Execution]
+		if !isStarted {
+			l.renumberIfTaken(e)
+			requests = append(requests, e.Request)
+		}
+		l.apply(e)
+	}
+	l.pending = nil
+	return requests
+}
+
+// renumberIfTaken gives an event another id if this attempt has used its own before it knew of any checkpoint.
+func (t *tracking) renumberIfTaken(e *entry) {
+	if e.Event.ID == "" || e.Kind == Child || !t.taken[e.Event.ID] {
+		return
+	}
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d/%d", e.Event.ID, e.Attempt, e.Nth))
+	e.Event.ID = hex.EncodeToString(sum[:16])
+}
+
+// MayHaveTwins reports whether [Ledger.Twin] is worth a call.
+func (l *Ledger) MayHaveTwins() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.tracking != nil && len(l.doubted) > 0
+}
+
+// Twin takes a request for a child for the repetition of one that was given back, if it may be that, and returns that
+// child's id. The code needs the id at once, so this cannot wait for [Ledger.Close], which corrects it.
+func (l *Ledger) Twin(r Request, in *Memo) (id string, found bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	twin := l.twinOf(r)
+	if twin == nil {
+		return "", false
+	}
+	l.add(*twin, in)
+	return twin.Event.Execution, true
+}
+
+func (t *tracking) twinOf(r Request) *Request {
+	candidates := t.doubted[r.content()]
+	if len(candidates) == 0 {
+		return nil
+	}
+	first := candidates[0]
+	isAnother := func(e *entry) bool { return e.Event.Execution != first.Event.Execution }
+	if first.twinned || slices.ContainsFunc(candidates, isAnother) {
+		return nil
+	}
+	first.twinned = true
+	return new(first.Request)
+}
+
+// Account is what an attempt has asked for in the end.
+type Account struct {
+	// Requests take effect, in this order. If no checkpoint has given any back, only the statements are listed.
+	Requests []*Request
+	// Repeated are in the step too, but only repeat one of an earlier attempt.
+	Repeated []*Request
+	// Alike may repeat one of an earlier attempt with other values, and is among Requests. It may be nil.
+	Alike *Request
+}
+
+// Close returns the account. The attempt has returned, and nothing is pending.
+func (l *Ledger) Close() Account {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	var a Account
+	if l.tracking == nil || len(l.restored) == 0 {
+		for _, e := range l.entries {
+			if e.Kind == Exec {
+				a.Requests = append(a.Requests, &e.Request)
+			}
+		}
+		return a
+	}
+	for _, e := range l.entries[:l.early] {
+		if e.Standing == Outside && !e.restored {
+			e.Standing = Early
+		}
+	}
+	items := make([]*Item, len(l.applied))
+	for i, e := range l.applied {
+		items[i] = &e.Item
+	}
+	c := takeCensus(items)
+	repeated := c.repetitions()
+	for _, item := range items {
+		if repeated[item] {
+			a.Repeated = append(a.Repeated, &item.Request)
+		} else {
+			a.Requests = append(a.Requests, &item.Request)
+		}
+	}
+	if l.pages > 1 {
+		a.Alike = c.alike(repeated)
+	}
+	return a
+}

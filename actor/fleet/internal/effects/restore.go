@@ -1,0 +1,157 @@
+package effects
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/asked"
+	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// This file connects a step with the ledger of the code that uses it: see package asked.
+
+// note tells the ledger of a request.
+func (s *Step) note(r asked.Request) {
+	if s.Ledger != nil {
+		s.Ledger.Add(r, s.Within)
+	}
+}
+
+// CatchUp makes the requests that checkpoints have given back. It comes before each use of the step by the application.
+func (s *Step) CatchUp() {
+	ledger := s.Ledger
+	if ledger == nil {
+		return
+	}
+	for _, r := range ledger.TakePending() {
+		s.redo(&r)
+	}
+}
+
+// redo makes a request that the ledger knows already. Statements wait for [Step.Settle].
+func (s *Step) redo(r *asked.Request) {
+	switch r.Kind {
+	case asked.Send, asked.Timer, asked.Child:
+		s.resend(r)
+	case asked.Stop:
+		s.stop(r.Name)
+	case asked.Cron:
+		s.cron(r.Name, r.Value, r.Zone)
+	case asked.Label:
+		s.Commit.Labels = append(s.Commit.Labels, store.Label{Name: r.Name, Value: r.Value})
+	case asked.Result:
+		result, err := store.ParseObject(r.Value)
+		if err == nil {
+			err = record.SetResult(s.Commit.Execution, result)
+		}
+		s.Check(fault.Permanent(err))
+	case asked.End:
+		record.End(s.Commit.Execution, r.Status, r.Value, r.Reason)
+	case asked.Exec:
+		s.HasSQL = true
+	}
+}
+
+func (s *Step) resend(r *asked.Request) {
+	send, err := r.Send()
+	if err != nil {
+		s.Check(fault.Permanent(fmt.Errorf("an event that a checkpoint keeps: %w", err)))
+		return
+	}
+	switch r.Kind {
+	case asked.Child:
+		parent, _ := record.ParentIn(&send.Event)
+		s.addChild(send, parent)
+	case asked.Timer:
+		s.stop(r.Name)
+		s.Commit.Sends = append(s.Commit.Sends, send)
+	default:
+		s.Commit.Sends = append(s.Commit.Sends, send)
+	}
+}
+
+// Settle completes the commit when the code has succeeded, and parts the step from its ledger.
+func (s *Step) Settle() asked.Account {
+	s.CatchUp()
+	account := s.Ledger.Close()
+	s.withdraw(account)
+	started := make(map[string]*asked.Request)
+	for _, r := range account.Requests {
+		switch r.Kind {
+		case asked.Exec:
+			s.Commit.Exec(r.SQL, r.Args...)
+		case asked.Child:
+			if first := started[r.Event.Execution]; first != nil {
+				s.startAnother(first, r)
+			}
+			started[r.Event.Execution] = r
+		}
+	}
+	s.Ledger = nil
+	return account
+}
+
+// withdraw takes the repeated requests out of the commit. A repeated child was never put in.
+func (s *Step) withdraw(account asked.Account) {
+	events := make(map[string]bool)
+	hasReplaced := false
+	for _, r := range account.Repeated {
+		if r.Kind == asked.Send {
+			events[r.Event.ID] = true
+		}
+		hasReplaced = hasReplaced || !r.Kind.Adds()
+	}
+	if len(events) > 0 {
+		s.Commit.Sends = slices.DeleteFunc(s.Commit.Sends, func(send store.Send) bool { return events[send.Event.ID] })
+	}
+	if !hasReplaced {
+		return
+	}
+	// A repeated label or timer may have replaced what a skipped page has set.
+	s.Commit.Labels = nil
+	for _, r := range account.Requests {
+		if !r.Kind.Adds() {
+			s.redo(r)
+		}
+	}
+}
+
+var errTwoChildren = errors.New("it is started twice, once by work that a checkpoint has skipped")
+
+// startAnother starts a child that was taken for the first of its id, and has turned out to be a second one.
+func (s *Step) startAnother(first, second *asked.Request) {
+	send, err := second.Send()
+	isAlike := first.Event.Definition == second.Event.Definition && first.Event.Data == second.Event.Data
+	if err == nil && (second.Chosen || !isAlike) {
+		err = errTwoChildren
+	}
+	if err != nil {
+		s.Check(fault.Permanent(fmt.Errorf("the child %.200q: %w", second.Event.Execution, err)))
+		return
+	}
+	send.Event.ID = s.nextID()
+	send.ExecutionID = send.Event.ID
+	parent, _ := record.ParentIn(&send.Event)
+	s.addChild(send, parent)
+}
+
+// twin returns the id of a child that a checkpoint has given back, if the code may be asking for that one again.
+// The id is empty unless the code has chosen it.
+func (s *Step) twin(definition, id string, data any) (twinID string, found bool) {
+	if s.Ledger == nil || !s.Ledger.MayHaveTwins() {
+		return "", false
+	}
+	var object store.Object
+	if data != nil {
+		var err error
+		object, err = store.NewObject(data)
+		if err != nil {
+			return "", false
+		}
+	}
+	event := asked.Event{Definition: definition, Execution: id, Kind: record.StartKind, Data: object.Raw()}
+	return s.Ledger.Twin(asked.Request{Kind: asked.Child, Event: event, Chosen: id != ""}, s.Within)
+}

@@ -3,12 +3,17 @@ package fleet
 import (
 	"context"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"iter"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/stream"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
 )
 
 // Emit appends a value to the stream of the execution whose handler, job or step ctx belongs to, and returns
@@ -31,6 +36,8 @@ type Entry[T any] struct {
 	// At is when it was emitted.
 	At   time.Time `json:"at"`
 	Data T         `json:"data"`
+	// Void tells that a workflow's step has failed for good. The entry has no Data, and only a new Attempt to drop the step's entries.
+	Void bool `json:"void,omitempty"`
 }
 
 // ErrGap tells that [Follow] cannot go on without leaving entries out: the follower is behind what the stream keeps,
@@ -41,13 +48,64 @@ var ErrGap = stream.ErrGap
 // all that are kept. It waits for more, also for an execution that is not there yet, and ends when that has finished.
 // The stream of a reused id goes on through its runs. A slow follower holds up nobody.
 //
-// An error is yielded last: [ErrGap], [store.ErrInvalid], [store.ErrClosed], the context's, or that an entry does not fit T.
+// It ends without an error however the execution has finished: use [Watch] to learn of a failure.
+//
+// An error is yielded last: [ErrParked] if the execution cannot go on before an operator acts, after which you may follow
+// again from the last cursor; [ErrGap], [store.ErrInvalid], [store.ErrClosed], the context's, or that an entry does not fit T.
 // An outage is none. In package fleettest it gives up after a minute without an entry, unless ctx has a deadline.
 func Follow[T any](ctx context.Context, f *Fleet, id, after string) iter.Seq2[Entry[T], error] {
-	from := stream.Follower{Hub: &f.process.Streams, Store: f.store.Sync(), IsOver: f.control.IsOver, Impatient: hidden.Of(&f.options).Verify}
+	from := stream.Follower{Hub: &f.process.Streams, Store: f.store.Sync(), IsOver: f.control.IsOver, Standstill: f.control.Standstill, Impatient: hidden.Of(&f.options).Verify}
 	return func(yield func(Entry[T], error) bool) {
-		stream.Follow(ctx, from, id, after, func(e stream.Entry[T], err error) bool { return yield(Entry[T](e), err) })
+		stream.Follow(ctx, from, id, after, func(e stream.Entry[T], err error) bool {
+			if parked, isParked := errors.AsType[*stream.ParkedError](err); isParked {
+				err = fmt.Errorf("follow %q: %w: %s", id, ErrParked, parked.Why)
+			}
+			return yield(Entry[T](e), err)
+		})
 	}
+}
+
+// Watch is [Follow] that also tells how the execution has finished, as [Method.Call] would. Its last error matches
+// [ErrDiscarded] for a job or another execution that was cancelled or terminated, and [ErrFailed] for one that has failed,
+// or for the run of a workflow that has not succeeded.
+func Watch[T any](ctx context.Context, f *Fleet, id, after string) iter.Seq2[Entry[T], error] {
+	return func(yield func(Entry[T], error) bool) {
+		for cursor := after; ; {
+			for e, err := range Follow[T](ctx, f, id, cursor) {
+				if !yield(e, err) || err != nil {
+					return
+				}
+				cursor = e.Cursor
+			}
+			x, err := f.store.Load(ctx, id).Await(ctx)
+			switch {
+			case errors.Is(err, store.ErrNotFound):
+				err = ErrGap
+			case errors.Is(err, store.ErrInvalidData):
+			case err != nil, !x.Status.Finished(): // Follow waits through an outage, and through the next run
+				continue
+			default:
+				err = failureOf(x)
+			}
+			if err != nil {
+				yield(Entry[T]{}, fmt.Errorf("watch %q: %w", id, err))
+			}
+			return
+		}
+	}
+}
+
+// failureOf returns the error of an execution that has finished, or nil.
+func failureOf(x *store.Execution) error {
+	switch {
+	case x.Status == store.StatusDone:
+		return nil
+	case x.Status == store.StatusFailed:
+		return fmt.Errorf("%w: %s", ErrFailed, x.Error)
+	case record.IsRun(x):
+		return fmt.Errorf("%w: %w", ErrFailed, effects.CancelledAs(x.Outcome))
+	}
+	return fmt.Errorf("%w: %s", ErrDiscarded, x.Outcome)
 }
 
 func (f *Fleet) inspectStream(ctx context.Context, in *Inspection, id string) error {

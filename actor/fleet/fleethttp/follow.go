@@ -20,15 +20,27 @@ import (
 // Last-Event-ID, or else in the parameter "after". The event "end" tells that the execution has finished, and "gap"
 // that the stream cannot go on from there: see [fleet.ErrGap]. Close the EventSource after either.
 //
-// A response ends after the Timeout of [Config]. Browsers then reconnect where they were, and are authorized again.
+// The data of "end" has the "code" "failed" or "discarded" unless the execution has succeeded: see [fleet.Watch]. The event
+// "parked" tells that it cannot go on before an operator acts; a browser then looks again every 5 seconds.
+//
+// A response ends after the Timeout of [Config], or when its server begins to shut down. Browsers then reconnect where they were, and are authorized again.
 func Follow(path, id string, f *fleet.Fleet) Route {
+	servers := new(shutdowns)
 	return Route{http.MethodGet, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {
 		query, err := url.ParseQuery(r.query)
 		if err != nil {
 			return nil, refusal(http.StatusBadRequest, "the query cannot be read")
 		}
 		after := cmp.Or(r.header.Get("Last-Event-ID"), query.Get("after"))
-		return eventSource(fleet.Follow[json.RawMessage](ctx, f, r.id, after)), stream.Check(r.id, after)
+		events := func(yield func(fleet.Entry[json.RawMessage], error) bool) {
+			ctx, release := servers.bind(ctx)
+			defer release()
+			fleet.Watch[json.RawMessage](ctx, f, r.id, after)(yield)
+		}
+		// The server has to know of the route before the client gets a byte, or a shutdown might begin unnoticed.
+		_, release := servers.bind(ctx)
+		release()
+		return eventSource(events), stream.Check(r.id, after)
 	}}
 }
 
@@ -66,9 +78,16 @@ func (c *Config) serveEvents(w http.ResponseWriter, r *http.Request, route Route
 		if err == nil {
 			text, err = json.Marshal(e) // which leaves no line break
 		}
-		if errors.Is(err, fleet.ErrGap) {
+		switch {
+		case errors.Is(err, fleet.ErrGap):
 			send("event: gap\ndata: {}")
-		} else if err != nil && r.Context().Err() == nil {
+		case errors.Is(err, fleet.ErrParked):
+			send("event: parked\ndata: {}\nretry: 5000")
+		case errors.Is(err, fleet.ErrFailed):
+			send("event: end\ndata: %s", `{"code":"failed"}`)
+		case errors.Is(err, fleet.ErrDiscarded):
+			send("event: end\ndata: %s", `{"code":"discarded"}`)
+		case err != nil && r.Context().Err() == nil && !errors.Is(err, context.Canceled):
 			c.Logger.Warn("fleethttp: a stream has failed", "route", route.path, "error", err)
 		}
 		if err != nil || !send("id: %s\ndata: %s", e.Cursor, text) {

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
@@ -79,7 +80,8 @@ func (m *machine) launch() error {
 		x := execution{cancel: cancel, deadline: deadline}
 		x.ctx = &stepContext{Context: ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
 		m.executing[o.Entry] = x
-		go execute(x.ctx, m.turn.Attempt(runlog.BaseName(o.Name), m.keyPrefix+o.KeySuffix(), o.Attempts-o.Forgiven+1))
+		key, nth := m.keyPrefix+o.KeySuffix(), o.Attempts-o.Forgiven+1
+		go execute(x.ctx, key, nth, m.turn.Attempt(runlog.BaseName(o.Name), key, nth))
 	}
 	return nil
 }
@@ -112,7 +114,7 @@ func (m *machine) isExecuting(o *operation) bool {
 var errExited error = mistake{errors.New("the step has ended its goroutine")}
 
 //go:noinline
-func execute(ctx *stepContext, within turn.Attempt) {
+func execute(ctx *stepContext, key string, nth int, within turn.Attempt) {
 	out := outcome{step: ctx.step, failure: attempt.Failure{Err: errExited}}
 	defer func() { ctx.end(out) }()
 	out.failure = fault.Classify(fault.Safely(func() (err error) {
@@ -124,6 +126,14 @@ func execute(ctx *stepContext, within turn.Attempt) {
 	} else {
 		out.interrupted = ctx.Err() != nil
 	}
+	if out.failure.Err != nil && !out.interrupted && failsForGood(ctx.step, nth, out.failure) {
+		invoke.CallOf(ctx).TakeBack(key)
+	}
+}
+
+// failsForGood reports whether the failure of a step's nth attempt is the one that its function gets.
+func failsForGood(o *operation, nth int, f attempt.Failure) bool {
+	return countFailure(&runlog.Entry{Kind: o.Kind, Attempts: nth - 1}, o.policy, f) == runlog.Failed
 }
 
 // extendTimeout leaves the handler's timeout for code that ignores the end of its context.

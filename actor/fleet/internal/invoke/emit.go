@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/stream"
 	"github.com/quorate/quorate/internal/failure"
@@ -63,6 +64,20 @@ func Emit[T any](ctx context.Context, value T) error {
 		outcome = engine.Unknown
 	}
 	return &engine.Error{Op: "emit", Outcome: outcome, Err: failure.Why(err)}
+}
+
+// TakeBack lets readers drop what a step of the call's turn has emitted under its key, since it has failed for good.
+func (c *Call) TakeBack(key string) {
+	t := c.task
+	shows, err := stream.Shows(c.Ctx, t.Store.Sync(), t.ID, key)
+	if shows && err == nil {
+		turn := &Code{Context: c.Ctx, Call: c, step: new(effects.Step)} // the step's own code has returned
+		entitled := func() bool { return c.Ctx.Err() == nil && t.Host.Entitled() }
+		err = turn.emit(c.Ctx, &stream.Append{Entry: stream.EncodeVoid(key), Entitled: entitled})
+	}
+	if err != nil && c.Ctx.Err() == nil {
+		t.Log.Warn("fleet: readers of a stream may keep the entries of a step that has failed", "definition", t.Scheduled.Definition, "execution", t.ID, "error", err)
+	}
 }
 
 func (c *Code) hasReturned() bool {

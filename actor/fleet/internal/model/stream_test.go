@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store"
 )
 
 // emitted is the value of an entry. Each attempt has two parts: before and after its wait.
@@ -43,7 +44,12 @@ func (d *driver) follow(id, real string) (names []string) {
 			check(fmt.Errorf("a follower of %s is told of a gap, and the stream is still there: %v", id, entries))
 		}
 	}
-	if d.followed[id] = entries; !errors.Is(err, context.Canceled) {
+	d.followed[id] = entries
+	isParked := func(e store.InboxEntry) bool { return e.Parked }
+	switch in := d.seen[id]; {
+	case errors.Is(err, context.Canceled):
+	case errors.Is(err, fleet.ErrParked) && (in == nil || slices.ContainsFunc(in.Waiting, isParked)):
+	default:
 		check(err)
 	}
 	checkEntries(entries)
@@ -52,7 +58,7 @@ func (d *driver) follow(id, real string) (names []string) {
 		check(fmt.Errorf("a follower of %s has %v, and Inspect shows %d entries", id, entries, len(in.Stream)))
 	}
 	for _, e := range entries {
-		if !slices.Contains(names, e.Data.Name) {
+		if !e.Void && !slices.Contains(names, e.Data.Name) {
 			names = append(names, e.Data.Name)
 		}
 	}
@@ -89,6 +95,9 @@ func (d *driver) catchUp(real string, entries []fleet.Entry[emitted]) ([]fleet.E
 func checkEntries(entries []fleet.Entry[emitted]) {
 	var last fleet.Entry[emitted]
 	for _, e := range entries {
+		if e.Void {
+			continue
+		}
 		goesOn := e.Data.Attempt == last.Data.Attempt && e.Data.Part == last.Data.Part+1 && e.Attempt == last.Attempt
 		begins := e.Data.Attempt > last.Data.Attempt && e.Data.Part == 1 && e.Attempt != last.Attempt
 		if !goesOn && !begins || e.Key != e.Data.Key {

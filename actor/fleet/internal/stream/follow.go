@@ -18,9 +18,16 @@ type Follower struct {
 	Store *store.Store
 	// IsOver reports whether an execution has finished, and no event waits that begins its next run.
 	IsOver func(ctx context.Context, id string) (bool, error)
+	// Standstill returns a [*ParkedError] if there is one.
+	Standstill func(ctx context.Context, id string) error
 	// Impatient gives up after a minute without news. In fake time, polling would go on for ever.
 	Impatient bool
 }
+
+// ParkedError tells that an execution cannot go on before an operator acts.
+type ParkedError struct{ Why string }
+
+func (e *ParkedError) Error() string { return e.Why }
 
 var errImpatient = errors.New("fleettest: the stream has neither gone on nor ended within a minute; give the context a deadline")
 
@@ -71,6 +78,13 @@ func (f Follower) follow(ctx context.Context, id, after string, yield func(row) 
 			}
 			w.cursor, w.since = r.cursor, time.Now()
 		}
+		if w.shouldExamine(&p) {
+			w.parked, w.examined = p.parked, time.Now()
+			// A read that fails is repeated with the next look.
+			if parked, isParked := errors.AsType[*ParkedError](f.Standstill(ctx, id)); isParked && f.isAtEnd(ctx, w.position) {
+				return parked
+			}
+		}
 		switch w.due = time.Now(); {
 		case p.more:
 		case p.local:
@@ -95,6 +109,12 @@ func (f Follower) follow(ctx context.Context, id, after string, yield func(row) 
 			}
 		}
 	}
+}
+
+// isAtEnd reports whether a stream is known to have nothing behind a position. Rows may have come before a standstill was found.
+func (f Follower) isAtEnd(ctx context.Context, at position) bool {
+	pages, err := read(ctx, f.Store, []position{at})
+	return err == nil && !pages[0].gap && len(pages[0].rows) == 0
 }
 
 func (f Follower) await(ctx context.Context, w wait, fresh bool) (page, error) {

@@ -59,6 +59,9 @@ type wait struct {
 	recheck time.Time
 	// stored tells that a read has found the execution.
 	stored bool
+	// parked is [page.parked] of the last read, and examined when it last looked for a standstill.
+	parked   int64
+	examined time.Time
 
 	done chan struct{}
 	page page
@@ -275,7 +278,29 @@ func (h *Hub) settle(from []position, due map[position][]*wait, pages []page, er
 	}
 }
 
+// The bounds of the pause between two looks for a standstill that nothing in a page points to.
+const (
+	minExamination = 5 * time.Second
+	maxExamination = time.Minute
+)
+
+// shouldExamine reports whether the execution of a page may have come to a standstill.
+func (w *wait) shouldExamine(p *page) bool {
+	if p.local || p.more {
+		return false
+	}
+	if p.parked != 0 && p.parked != w.parked {
+		return true
+	}
+	quiet := time.Since(w.since)
+	isOpen := p.parked != 0 || p.stored && p.finished == 0
+	return isOpen && quiet >= minExamination && time.Since(w.examined) >= min(quiet/2, maxExamination)
+}
+
 func (w *wait) isNews(p *page) bool {
+	if w.shouldExamine(p) {
+		return true
+	}
 	return len(p.rows) > 0 || p.gap || p.stored != w.stored || p.finished > 0 && (p.finished != w.notOver || !time.Now().Before(w.recheck))
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/internal/replicated"
@@ -36,7 +37,8 @@ var (
 		engine.PostgreSQL: plan.NewText("read stream", selectRows+`LATERAL (SELECT s.place,s.token,s.next_place,s.entry FROM quorate_streams s`+isInSpan+` OFFSET 0) s`),
 	}
 	finishedOf = plan.NewText("finished streams", `WITH w(n,id) AS (VALUES {(?,?)}) SELECT w.n AS n,`+
-		`(SELECT CASE WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN e.version ELSE 0 END FROM executions e WHERE e.id=w.id LIMIT 1) AS version FROM w`)
+		`(SELECT CASE WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN e.version ELSE 0 END FROM executions e WHERE e.id=w.id LIMIT 1) AS version,`+
+		`(SELECT seq FROM quorate_inbox WHERE execution_id=w.id AND `+inboxrow.SQLLasting+` AND parked+0=1 LIMIT 1) AS parked FROM w`)
 )
 
 // position is where a follower stands.
@@ -54,6 +56,8 @@ type page struct {
 	finished int64
 	// stored tells that the execution was there. Only a read knows.
 	stored bool
+	// parked is the number of one of its parked events, or 0.
+	parked int64
 	// local tells that the rows come from a writer of this process.
 	local bool
 }
@@ -84,6 +88,7 @@ func read(ctx context.Context, s *store.Store, from []position) ([]page, error) 
 				return nil, fmt.Errorf("read streams: %w", engine.ErrProtocol)
 			case at >= finished.First:
 				pages[n].finished, pages[n].stored = values.Int(1), !values.At(1).IsNull()
+				pages[n].parked = values.Int(2)
 			default:
 				pages[n].rows = append(pages[n].rows, row{cursor{values.Int(1), values.Text(2)}, values.Text(4)})
 				ends[n] = max(ends[n], values.Int(3))

@@ -39,6 +39,7 @@ type Entry[T any] struct {
 	Attempt string    `json:"attempt"`
 	At      time.Time `json:"at"`
 	Data    T         `json:"data"`
+	Void    bool      `json:"void,omitempty"`
 }
 
 // NewToken returns a text that tells rows or attempts apart.
@@ -94,6 +95,8 @@ func decode[T any](id string, r row) (Entry[T], error) {
 		switch {
 		case key == `"data"`:
 			data = text
+		case key == `"void"`:
+			e.Void = text == "true"
 		case key == `"at"`:
 			err = cmp.Or(err, e.At.UnmarshalJSON([]byte(text)))
 		case key == `"key"` && text[0] == '"':
@@ -107,6 +110,9 @@ func decode[T any](id string, r row) (Entry[T], error) {
 	}
 	if err != nil {
 		return e, &store.InvalidDataError{ID: id, Reason: fmt.Sprintf("entry %s of its stream: %v", e.Cursor, err)}
+	}
+	if e.Void {
+		return e, nil
 	}
 	if err := strictjson.Unmarshal(data, &e.Data); err != nil {
 		return e, fmt.Errorf("entry %s of the stream of %q does not fit %s: %w", e.Cursor, id, reflect.TypeFor[T](), err)

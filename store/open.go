@@ -67,6 +67,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 // after its sends. Closing twice is no error.
 func (s *Store) Close() error {
 	s.chores.Close()
+	s.commitWatch.Close()
 	if !s.owned {
 		return nil
 	}

@@ -19,8 +19,11 @@ import (
 // The event is as durable as tx. A SQLite transaction that is less durable than the store's own is
 // logged once: see package sqlite for how to open its database.
 //
-// On SQLite the wake-up is an empty send, which waits for tx. If that fails, it is logged, and the next poll finds
-// the events.
+// A pool is refused with [ErrInvalid], also inside a wrapper. To find that out takes one more statement in tx, unless
+// it is a [*sql.Tx], embeds one, or comes from postgres.Pgx.
+//
+// On PostgreSQL the store wakes the fleets when it sees that tx has ended, or when it closes. On SQLite the wake-up
+// is an empty send, which waits for tx. If either fails, it is logged, and the next poll finds the events.
 func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send) error {
 	return s.sendTx(ctx, tx, key, []Send{e})
 }
@@ -48,6 +51,9 @@ func (s *Store) sendTx(ctx context.Context, tx engine.Execer, key string, sends 
 	if err != nil || len(sends) == 0 {
 		return err
 	}
+	if err := s.requireTransaction(ctx, tx); err != nil {
+		return err
+	}
 	for _, st := range stmts {
 		args := make([]any, len(st.Args))
 		for i, v := range st.Args {
@@ -66,6 +72,8 @@ func (s *Store) sendTx(ctx context.Context, tx engine.Execer, key string, sends 
 	}
 	if s.traits.Dialect == engine.SQLite {
 		s.warnIfLessDurable(ctx, tx)
+	} else if n, ok := s.eng.(engine.Notifier); ok {
+		s.commitWatch.Sent(n, s.log)
 	}
 	return nil
 }

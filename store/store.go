@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/cleanup"
+	"github.com/quorate/quorate/internal/commitwatch"
 	"github.com/quorate/quorate/internal/failure"
 	"github.com/quorate/quorate/internal/option"
 	"github.com/quorate/quorate/internal/plan"
@@ -44,6 +45,7 @@ type Store struct {
 	sendTables atomic.Pointer[plan.SendTables] // nil until they are needed
 
 	sawUnsyncedTx atomic.Bool // see warnIfLessDurable
+	commitWatch   commitwatch.Watcher
 }
 
 type counters struct {

@@ -30,8 +30,8 @@ func SendAllWithin(sends []Send, dialect engine.Dialect, tables SendTables) (stm
 	}
 	// Arrays go as texts, which every driver can bind. The subquery keeps the planner from parsing them too.
 	// Events are compact JSON, so they go as lines, without escapes.
-	sql := `WITH e AS (` + insert + `SELECT $1::text,unnest((SELECT $2::text)::text[]),unnest((SELECT $3::text)::bigint[]),unnest((SELECT $4::text)::bigint[]),` +
-		`unnest(string_to_array((SELECT ` + stampedWithTransaction(`$5::text`) + `),chr(10)))) SELECT pg_notify('quorate_inbox','')`
+	sql := insert + `SELECT $1::text,unnest((SELECT $2::text)::text[]),unnest((SELECT $3::text)::bigint[]),unnest((SELECT $4::text)::bigint[]),` +
+		`unnest(string_to_array((SELECT ` + stampedWithTransaction(`$5::text`) + `),chr(10)))`
 	for len(sends) > 0 {
 		var ids, slots, dues arrayText
 		var events strings.Builder

@@ -15,8 +15,8 @@ const FindSendTables = `SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS
 
 // SendWithin returns the statements that send the one event of w in a transaction of the application.
 // If w has tokens, the event is accepted once, also within that transaction. mark begins a parameter.
+// They wake nobody: see package commitwatch.
 func SendWithin(w *Write, dialect engine.Dialect, tables SendTables, mark string) []engine.Statement {
-	const notify = ` SELECT pg_notify('quorate_inbox','')`
 	event := `?6`
 	if dialect == engine.PostgreSQL {
 		event = stampedWithTransaction(`?6::text`)
@@ -28,15 +28,12 @@ func SendWithin(w *Write, dialect engine.Dialect, tables SendTables, mark string
 	e := &w.Plain.Sends[0]
 	row := []engine.Value{engine.Text(e.Definition), engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Int(e.Due), e.Name, engine.Text(e.Event)}
 	if w.Token == "" {
-		if dialect == engine.PostgreSQL {
-			return []engine.Statement{statement(`WITH e AS (`+insert+`)`+notify, row)}
-		}
 		return []engine.Statement{statement(insert, row)}
 	}
 	tokens := []engine.Value{engine.Text(w.Token), engine.Text(w.Other), engine.Text(w.link())}
 	if dialect == engine.PostgreSQL {
-		return []engine.Statement{statement(`WITH t AS (INSERT INTO {sent}(token) VALUES(?7),(?8),(?9) ON CONFLICT(token) DO NOTHING RETURNING token),`+
-			`e AS (`+insert+` FROM t WHERE t.token=?7)`+notify, append(row, tokens...))}
+		return []engine.Statement{statement(`WITH t AS (INSERT INTO {sent}(token) VALUES(?7),(?8),(?9) ON CONFLICT(token) DO NOTHING RETURNING token) `+
+			insert+` FROM t WHERE t.token=?7`, append(row, tokens...))}
 	}
 	return []engine.Statement{
 		statement(insert+` WHERE NOT EXISTS(SELECT 1 FROM {sent} WHERE token=?7)`, append(row, tokens[0])),

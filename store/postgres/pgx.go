@@ -23,6 +23,9 @@ func Pgx(tx interface {
 
 type pgxExec func(ctx context.Context, sql string, args ...any) (pgconn.CommandTag, error)
 
+// IsPgxTransaction spares the store the statement by which it tells a pool from a transaction.
+func (pgxExec) IsPgxTransaction() {}
+
 func (exec pgxExec) ExecContext(ctx context.Context, query string, args ...any) (sql.Result, error) {
 	tag, err := exec(ctx, query, args...)
 	return driver.RowsAffected(tag.RowsAffected()), err

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/commitwatch"
 	"github.com/quorate/quorate/internal/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -20,18 +21,13 @@ const (
 	// pausePerLock keeps a process from spending more than a few percent of a server's core on pg_locks,
 	// which lists the locks of all databases.
 	pausePerLock = 50 * time.Microsecond
-
-	// These are all transactions of the server that have an id, which an INSERT gets only after its number.
-	// A snapshot lists the open ones below the last one that ended. Those from there up to this query's
-	// own may be open too.
-	openTransactions = `SELECT string_agg(id::text,' ') AS ids FROM (SELECT x::text::bigint AS id FROM pg_snapshot_xip(pg_current_snapshot()) x UNION ALL` +
-		` SELECT generate_series(pg_snapshot_xmax(pg_current_snapshot())::text::bigint,pg_current_xact_id()::text::bigint-1)) t`
 )
 
 // writers returns the query for the transactions that may have numbers whose rows cannot be seen yet.
 func (s survey) writers() engine.Statement {
 	if s.locksHidden {
-		return engine.Statement{Name: "transactions", SQL: openTransactions}
+		// These are all that have an id, which an INSERT gets only after its number.
+		return engine.Statement{Name: "transactions", SQL: commitwatch.OpenTransactions}
 	}
 	return engine.Statement{Name: "writers", SQL: lockHolders}
 }

@@ -51,8 +51,9 @@ const (
 	// retried, or an operator has suspended the execution, the error matches [store.ErrConflict] and says why.
 	ActionMend Action = "mend"
 	// ActionRestart begins a workflow's run that has failed anew, compensated or not: under its id, with its input and
-	// an empty journal. All steps run again, with new idempotency keys. For anything else, for a child, and if the Version
-	// is not the stored one, the error matches [store.ErrConflict] and says why.
+	// an empty journal. All steps run again, with new idempotency keys. It gets the messages that it has not received.
+	// Its finished children at chosen ids are deleted, and so are the runs that only its calls have started. For anything else, for a child,
+	// while a descendant runs at a chosen id, and if the Version is not the stored one, the error matches [store.ErrConflict] and says why.
 	ActionRestart Action = "restart"
 )
 

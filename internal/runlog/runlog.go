@@ -57,9 +57,31 @@ type Header struct {
 	HeldUntil int64 `json:"held_until,omitempty"`
 	// Looked is when it last looked for the replies to its calls.
 	Looked int64 `json:"looked,omitempty"`
+	// Closed is when it was cancelled or failed, if it then had children or calls to wait for.
+	Closed int64 `json:"closed,omitempty"`
+	// AwaitsCalls tells that it has withdrawn its calls then, and compensates only after their replies.
+	AwaitsCalls bool `json:"awaits_calls,omitempty"`
+	// CancelledTwice tells that it was parked after a cancellation, and then got another.
+	CancelledTwice bool `json:"cancelled_twice,omitempty"`
+	// Omits are the effects that it leaves out once it is cancelled, since the database has refused some.
+	Omits Effects `json:"omits,omitempty"`
+	// Dispensable is what Omits becomes if the commit with this header is refused. It is not stored.
+	Dispensable Effects `json:"-"`
+	// LateBytes is the room that messages have taken in its journal since it failed.
+	LateBytes int `json:"late_bytes,omitempty"`
 	// Position is written beside the header, and not read back.
 	Position record.Position `json:"-"`
 }
+
+// Effects selects entries of the kinds Exec and Publish.
+type Effects string
+
+// The selections.
+const (
+	NoEffects      Effects = ""
+	ForwardEffects Effects = "forward" // those that the function comes to before it hears of the cancellation
+	AllEffects     Effects = "all"
+)
 
 // Mail is a state of [Header.Mail].
 type Mail string
@@ -160,6 +182,8 @@ type Entry struct {
 	Final bool `json:"final,omitempty"`
 	// Withdrawn tells that the function has cancelled it.
 	Withdrawn bool `json:"withdrawn,omitempty"`
+	// Settled tells of such a call that its reply has come since.
+	Settled bool `json:"settled,omitempty"`
 	// Cursors are those of a step that has not succeeded, by name.
 	Cursors map[string]json.RawMessage `json:"cursors,omitempty"`
 	// Error is the last one, even if a later attempt has succeeded.
@@ -169,6 +193,11 @@ type Entry struct {
 
 // Open reports whether the entry has not ended.
 func (e *Entry) Open() bool { return e.State == Waiting || e.State == Running || e.State == Parked }
+
+// IsUnanswered reports whether an entry is a call that may yet take effect, although its future may have been cancelled.
+func (e *Entry) IsUnanswered() bool {
+	return e.Kind == Call && e.Event != "" && (e.State == Running || e.Withdrawn && !e.Settled)
+}
 
 // KeySuffix returns what follows [KeyPrefix] in the idempotency key of a step.
 func (e *Entry) KeySuffix() string { return cmp.Or(e.Key, e.Name) }
@@ -210,6 +239,7 @@ func (e *Entry) encode() string {
 	flag(`,"fitted":true`, e.Fitted)
 	flag(`,"final":true`, e.Final)
 	flag(`,"withdrawn":true`, e.Withdrawn)
+	flag(`,"settled":true`, e.Settled)
 	if len(e.Declared) > 0 {
 		encoded, _ := json.Marshal(e.Declared) // texts always encode
 		b = append(append(b, `,"declared":`...), encoded...)

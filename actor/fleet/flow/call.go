@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -22,8 +21,12 @@ import (
 // [fleet.Method.Call], such as a [*fleet.RejectedError]. A job that fails for good is not parked: it ends as failed, and the run
 // gets its error. While any other call is parked, the run waits.
 //
-// A call that was sent is never withdrawn. A run that ends or is cancelled only stops waiting for its reply. One that
-// fails before its next wait sends nothing.
+// A run that fails or is cancelled compensates only after its calls. It withdraws those that wait, are in backoff or are
+// parked, and waits for those whose handlers run. A workflow that the call has begun is cancelled, unless somebody else
+// has started it too: then it is awaited. A withdrawn call gives [ErrCancelled], and one that succeeds all the same its reply.
+//
+// If no compensation could follow, neither of the run nor of one that waits for it, the run only stops waiting, and its
+// calls take effect. So they do after a run that succeeds. One that fails before its next wait sends nothing.
 //
 // If the callee is deleted or erased, the run gets [fleet.ErrNoReply]. Where no fleet did that, it does on [fleet.Fleet.Resume], or when
 // the call's age has doubled, after an hour at the earliest.
@@ -44,7 +47,8 @@ func SpawnAs[In, Out any](r *Run, name string, child *fleet.Method[In, Out], id 
 }
 
 func (r *Run) requireID(kind runlog.Kind, name, id string) {
-	if r.enter() && !r.dry { // a scout may have made it from a zero value
+	// A scout may have made the id from a zero value, and a cancelled run sends nothing to it.
+	if r.enter() && !r.dry && !r.m.header.Cancelled {
 		r.require(string(kind), name, r.m.turn.CheckID(id))
 	}
 }
@@ -105,17 +109,29 @@ func (m *machine) sendRequest(o *operation) error {
 func (m *machine) takeReply(e turn.Event) {
 	if call := m.log.calls[record.RepliedCall(&e.Event)]; call != nil {
 		m.endCall(call, replies.Sent(&e.Event))
-		call.Ended = arrival(e)
+		if !call.Withdrawn {
+			call.Ended = arrival(e)
+		}
 	}
 }
 
 // endCall leaves the value empty if the handler does not reply.
 func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
+	if call.Withdrawn { // the function has had its error
+		call.Settled = true
+		delete(m.log.calls, call.Event)
+		m.log.touch(call)
+		return
+	}
 	var value json.RawMessage
 	err := hidden.Of(m.fleet).DecodeReply(r, &value)
-	if call.Order = m.log.nextOrder(); err == nil || hidden.Of(m.fleet).DecodeReply(r, new(struct{})) == nil {
+	call.Order = m.log.nextOrder()
+	switch {
+	case err == nil || hidden.Of(m.fleet).DecodeReply(r, new(struct{})) == nil:
 		m.log.succeed(call, value)
-	} else {
+	case m.isClosing() && (errors.Is(err, fleet.ErrDiscarded) || errors.Is(err, ErrCancelled)):
+		m.log.end(call, runlog.Cancelled)
+	default:
 		m.log.fail(call, runlog.NewError(err))
 	}
 }
@@ -133,9 +149,11 @@ const (
 // nextLook returns when a run looks for replies, or 0.
 func (m *machine) nextLook() (at int64) {
 	for _, call := range m.log.calls {
-		at = earlier(at, max(call.Began+firstLook.Microseconds(), 2*m.header.Looked-call.Began))
+		if call.Open() {
+			at = earlier(at, max(call.Began+firstLook.Microseconds(), 2*m.header.Looked-call.Began))
+		}
 	}
-	return at
+	return earlier(at, m.nextCheck())
 }
 
 // lookForReplies ends the calls that have a stored reply, or will never get one. An operator's request is thorough.
@@ -145,7 +163,16 @@ func (m *machine) lookForReplies(thorough bool) error {
 		return nil
 	}
 	m.header.Looked = now
-	calls := slices.SortedFunc(maps.Values(m.log.calls), func(a, b *runlog.Entry) int { return a.Place - b.Place })
+	calls := m.awaitedCalls()
+	if m.header.Closed != 0 {
+		thorough = true
+		if err := m.turn.DiscardUnserved(calls); err != nil {
+			return err
+		}
+	}
+	if len(calls) == 0 {
+		return nil
+	}
 	results, err := m.turn.LookUp(calls, thorough || now-calls[0].Began >= auditFrom.Microseconds())
 	if err != nil {
 		return err
@@ -160,13 +187,24 @@ func (m *machine) lookForReplies(thorough bool) error {
 		}
 	}
 	for i, r := range results {
-		if call := calls[i]; call.Open() && (r.State == replies.Answered || r.State == replies.Lost) {
-			m.endCall(call, r)
-			if err := m.saveIfLarge(); err != nil {
-				return err
-			}
-		} else if call.Open() && r.State == replies.Parked {
-			m.turn.Warn("a run waits for a call that is parked", fmt.Errorf("call %q of %q: %s", call.Name, call.Child, r.Text))
+		if err := m.actOnLook(calls[i], r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// actOnLook deals with what a look has found out about a call.
+func (m *machine) actOnLook(call *runlog.Entry, r replies.Result) error {
+	switch {
+	case !call.IsUnanswered(): // its reply has come meanwhile
+	case r.State == replies.Answered, r.State == replies.Lost:
+		m.endCall(call, r)
+		return m.saveIfLarge()
+	case r.State == replies.Parked:
+		m.turn.Warn("a run waits for a call that is parked", fmt.Errorf("call %q of %q: %s", call.Name, call.Child, r.Text))
+		if m.header.AwaitsCalls { // a process of release 1d8a329 may have ignored the withdrawal
+			return m.turn.Withdraw(call)
 		}
 	}
 	return nil

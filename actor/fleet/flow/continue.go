@@ -19,7 +19,7 @@ func (r *Run) ContinueAsNew(in any) error {
 	if err == nil {
 		err = r.m.accepts(input)
 	}
-	if !r.dry {
+	if !r.dry && !r.m.isClosing() {
 		r.require("the next input of", r.m.name, err)
 	}
 	return continuation{input}

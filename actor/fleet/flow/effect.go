@@ -1,6 +1,9 @@
 package flow
 
 import (
+	"errors"
+	"fmt"
+
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/internal/runlog"
 )
@@ -10,7 +13,9 @@ import (
 // the run's event is retried, and parks the run after its last attempt. To act on that error instead, use
 // [fleet.Exec] in a step.
 //
-// Exec and [Run.Publish] also work in a run that was cancelled.
+// Exec and [Run.Publish] also work in a run that was cancelled. But a cancellation goes before SQL that the database
+// refuses: the run leaves out what it has asked for since its last commit, compensates, and ends as cancelled. What the
+// function asks for once it has got [ErrCancelled] counts as a compensation, and is left out only if the run was parked.
 func (r *Run) Exec(name, sql string, args ...any) {
 	r.once(runlog.Exec, name, func(s *effects.Step) { s.Exec(sql, args...) })
 }
@@ -27,8 +32,45 @@ func (r *Run) once(kind runlog.Kind, name string, add func(*effects.Step)) {
 	if o.State == runlog.Done || o.isDetached || r.dry {
 		return
 	}
-	r.require(string(kind), o.Name, r.m.turn.Ask(r.m.keyPrefix+o.Name, add))
-	r.m.log.succeed(o.Entry, nil)
+	m, group := r.m, r.effectsGroup()
+	if o.State == runlog.Failed {
+		r.lacksEffect = true
+		return
+	}
+	if m.header.Cancelled && (m.header.Omits == group || m.header.Omits == runlog.AllEffects) {
+		r.omit(o, errRefusedCommit)
+		return
+	}
+	err := m.turn.Ask(m.keyPrefix+o.Name, add)
+	dispensable := m.header.Cancelled && (group == runlog.ForwardEffects || m.wasParked || m.header.CancelledTwice)
+	if err != nil && dispensable {
+		m.header.Omits = group // what follows may rest on it
+		r.omit(o, err)
+		return
+	}
+	r.require(string(kind), o.Name, err)
+	m.log.succeed(o.Entry, nil)
+	if dispensable && kind == runlog.Exec && m.header.Dispensable == runlog.NoEffects {
+		m.header.Dispensable = group
+	}
+}
+
+var errRefusedCommit = errors.New("the run was cancelled, and this or an effect beside it was refused")
+
+// effectsGroup returns the narrowest selection that has an effect which the function asks for now.
+func (r *Run) effectsGroup() runlog.Effects {
+	last := r.declared[r.culprit] // a child that was cancelled with the run has failed
+	if r.sawCancel || last != nil && !last.Withdrawn && last.Error != nil && errors.Is(last.Error, ErrCancelled) {
+		return runlog.AllEffects
+	}
+	return runlog.ForwardEffects
+}
+
+// omit lets a cancelled run go on without an effect.
+func (r *Run) omit(o *operation, why error) {
+	r.lacksEffect = true
+	r.m.log.fail(o.Entry, runlog.NewError(why))
+	r.m.turn.Warn("a cancelled run leaves out an effect", fmt.Errorf("%s %q: %w", o.Kind, o.Name, why))
 }
 
 // isOwed reports whether entries of a kind take effect also in a run that is cancelled or has failed.

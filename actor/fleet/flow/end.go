@@ -1,8 +1,10 @@
 package flow
 
 import (
+	"errors"
 	"slices"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/runlog"
 )
 
@@ -26,7 +28,7 @@ func (m *machine) cancel() error {
 		m.run.unwind()
 		m.run = nil
 	}
-	if err := m.cancelOpen(); err != nil {
+	if err := m.closeWork(); err != nil {
 		return err
 	}
 	m.header.Cancelled, m.unsaved = true, true
@@ -34,14 +36,25 @@ func (m *machine) cancel() error {
 	return nil
 }
 
-// cancelOpen ends the open entries, except compensations and running children.
+// closeWork ends or withdraws all that a run has under way when it is cancelled or fails.
+func (m *machine) closeWork() error {
+	if err := m.stopSteps(); err != nil {
+		return err
+	}
+	if err := m.withdrawWork(); err != nil {
+		return err
+	}
+	return m.cancelOpen()
+}
+
+// cancelOpen ends the open entries, except compensations, running children and withdrawn calls.
 func (m *machine) cancelOpen() error {
 	if err := m.stopSteps(); err != nil {
 		return err
 	}
 	m.parking = nil // a step that is cancelled needs no operator
 	for _, e := range m.log.named {
-		if e.Open() && e.Kind != runlog.Undo && m.log.children[e.Child] != e {
+		if e.Open() && e.Kind != runlog.Undo && !m.outlastsClosing(e) {
 			m.log.end(e, runlog.Cancelled)
 		}
 	}
@@ -51,7 +64,7 @@ func (m *machine) cancelOpen() error {
 // conclude takes a run towards its end after its function has returned.
 func (m *machine) conclude() (finished bool, err error) {
 	r := m.run
-	if r.next != nil && m.isClosing() {
+	if r.failure == nil && r.lacksEffect || r.next != nil && m.isClosing() {
 		r.next, r.failure = nil, runlog.NewError(ErrCancelled)
 	}
 	if r.failure == nil && m.header.Failure == nil {
@@ -71,7 +84,7 @@ func (m *machine) conclude() (finished bool, err error) {
 	}
 	if !r.concluded {
 		m.warnOfMissedResults()
-		if err := m.cancelOpen(); err != nil {
+		if err := m.closeWork(); err != nil {
 			return false, err
 		}
 		if !m.isClosing() {
@@ -81,7 +94,7 @@ func (m *machine) conclude() (finished bool, err error) {
 			m.header.Failure = r.failure
 		}
 	}
-	if len(m.log.children) > 0 {
+	if m.hasWorkUnderWay() {
 		return false, nil
 	}
 	if r.queueUndo(func(*operation) bool { return true }) || m.returned {
@@ -92,6 +105,13 @@ func (m *machine) conclude() (finished bool, err error) {
 		m.reopenCancelled()
 	}
 	return true, nil
+}
+
+// overlooksPanic reports whether a function that has panicked counts as cancelled. Code behind the panic may register
+// further compensations, so that takes an operator's second request. It must have come to all that is stored.
+func (r *Run) overlooksPanic(fault error) bool {
+	_, panicked := errors.AsType[*actor.PanicError](fault)
+	return panicked && r.m.header.CancelledTwice && r.lastUnreached() == 0
 }
 
 // queueUndo lets the last open compensation that is wanted run next, and reports whether there is one.
@@ -148,7 +168,7 @@ func (r *Run) mayRepeat(name string) bool {
 }
 
 // retry lets a failed run go on from a step, and from those that have failed together with it.
-func (m *machine) retry(from *runlog.Entry) {
+func (m *machine) retry(from *runlog.Entry) error {
 	dry := m.dryRun(nil, nil)
 	if len(dry.declared) == len(m.log.named) { // otherwise the code has changed, and does not tell
 		for name, o := range dry.declared {
@@ -159,6 +179,8 @@ func (m *machine) retry(from *runlog.Entry) {
 	}
 	m.log.forgive(from)
 	m.header.Failure, m.header.RetryFrom = nil, ""
+	m.header.Closed, m.header.AwaitsCalls, m.header.LateBytes = 0, false, 0
+	return m.takeBackDisplay()
 }
 
 // canRetry reports whether the run would be sound if a step had not failed yet.

@@ -59,6 +59,9 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 		}
 		r.returned = &out
 		result, err := encode(out)
+		if err != nil && r.m.header.Cancelled { // it cannot succeed, and must not stay parked
+			return nil, ErrCancelled
+		}
 		r.require("the result of", name, err)
 		return result, nil
 	}}

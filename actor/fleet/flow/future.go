@@ -88,7 +88,7 @@ func First(r *Run, name string, futures ...Awaitable) (int, error) {
 // Cancel cancels one future, unless it has ended. Its error then matches [ErrCancelled], and the run goes on.
 //
 // An executing step has its context cancelled, and a child is asked to end. Await waits for them, and returns the result
-// of one that succeeds all the same. A call that was sent still takes effect.
+// of one that succeeds all the same. A call that was sent still takes effect, and does so before the run compensates.
 func (f *Future[T]) Cancel() {
 	o, r := f.o, f.o.run
 	if !r.enter() || r.dry || !o.Open() {

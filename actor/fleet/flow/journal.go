@@ -18,7 +18,7 @@ type journal struct {
 
 	named    map[string]*runlog.Entry    // all but the input and messages
 	children map[string]*runlog.Entry    // that run, by id
-	calls    map[string]*runlog.Entry    // that wait for their replies, by the ids of their events
+	calls    map[string]*runlog.Entry    // that are unanswered, by the ids of their events
 	answered map[string]bool             // the events of questions
 	unread   map[string][]*runlog.Entry  // messages, by name
 	arrived  map[[2]string]*runlog.Entry // all messages, by name and event id
@@ -65,7 +65,7 @@ func (l *journal) index(e *runlog.Entry) {
 			l.children[e.Child] = e
 		}
 	case runlog.Call:
-		if l.digests[e.Digest] = e; e.State == runlog.Running {
+		if l.digests[e.Digest] = e; e.IsUnanswered() {
 			l.calls[e.Event] = e
 		}
 	case runlog.Answer:
@@ -110,10 +110,11 @@ func (l *journal) set(e *runlog.Entry, state runlog.State) {
 }
 
 func (l *journal) end(e *runlog.Entry, state runlog.State) {
-	if e.Ended = time.Now().UnixMicro(); e.Kind == runlog.Call {
+	e.Ended = time.Now().UnixMicro()
+	l.set(e, state)
+	if e.Kind == runlog.Call && !e.IsUnanswered() {
 		delete(l.calls, e.Event)
 	}
-	l.set(e, state)
 }
 
 func (l *journal) succeed(e *runlog.Entry, value json.RawMessage) {

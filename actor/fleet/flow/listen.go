@@ -29,8 +29,11 @@ func isEvent(e *runlog.Entry) bool {
 // awaitedChildren returns [runlog.Header.Awaits].
 func (m *machine) awaitedChildren() (ids []string) {
 	const most = 16
+	if m.isClosing() {
+		return m.closingChildren(most)
+	}
 	for _, o := range m.run.awaited.choices() {
-		if o.Child == "" || o.Kind != runlog.Child || !o.Open() || len(ids) == most || m.isClosing() {
+		if o.Child == "" || o.Kind != runlog.Child || !o.Open() || len(ids) == most {
 			return nil
 		}
 		ids = append(ids, o.Child)

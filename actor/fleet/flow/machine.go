@@ -49,6 +49,8 @@ type turnState struct {
 	returned bool            // it has sent a message back, which is parked only if the run has not ended by then
 	parking  error           // why the run is parked when its executing steps have ended
 	alarm    *time.Timer     // for all its waits, or nil
+
+	wasParked bool // until the turn's request to cancel
 	questions
 }
 
@@ -136,6 +138,8 @@ func (m *machine) deliver(e turn.Event) error {
 		m.heard = e.At.UnixMicro()
 		return m.lookForReplies(false)
 	case turn.Cancelled:
+		m.wasParked = e.Parked
+		m.header.CancelledTwice = m.header.CancelledTwice || e.Parked && m.header.Cancelled
 		return m.cancel()
 	case turn.Resumed:
 		for _, entry := range m.log.entries {
@@ -147,7 +151,7 @@ func (m *machine) deliver(e turn.Event) error {
 		return m.lookForReplies(true)
 	case turn.Retried:
 		if step := m.log.named[m.header.RetryFrom]; step != nil {
-			m.retry(step)
+			return m.retry(step)
 		}
 	}
 	return nil
@@ -332,7 +336,9 @@ func (m *machine) wait() error {
 
 func (m *machine) currentHeader() runlog.Header {
 	m.header.Entries, m.header.Position = len(m.log.entries), m.standsAt()
-	return m.header
+	h := m.header
+	m.header.Dispensable = runlog.NoEffects // it is for one commit
+	return h
 }
 
 // lastHeader is for the commit that takes the turn's event.

@@ -49,7 +49,9 @@ type Run struct {
 
 	returned any // a pointer to what result encodes, or nil
 
-	concluded bool // what was open at its return has been ended
+	concluded   bool // what was open at its return has been ended
+	compensates bool // it has come to an Undo or Finally
+	lacksEffect bool // the cancelled run has left out an Exec or Publish, so it must not succeed
 
 	dry     bool // it must not change the journal
 	unknown int  // operations of a dry run that the journal lacks
@@ -152,6 +154,9 @@ func (r *Run) call() {
 		r.checkEnd()
 		return nil
 	})
+	if r.overlooksPanic(broken) {
+		broken, r.failure = nil, runlog.NewError(ErrCancelled)
+	}
 }
 
 // proceed lets the waiting function go on until it pauses again.
@@ -190,7 +195,11 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	if !r.enter() {
 		return r.detached(kind, name), false
 	}
-	r.require(string(kind), name, names.Check("name", name, maxName))
+	invalid := names.Check("name", name, maxName)
+	if invalid != nil && r.m.header.Cancelled && !isOwed(kind) && kind != runlog.Change { // it would only get ErrCancelled
+		return r.detached(kind, name), false
+	}
+	r.require(string(kind), name, invalid)
 	base := runlog.Name(kind, name, 1)
 	if kind != runlog.Change {
 		r.uses[base]++

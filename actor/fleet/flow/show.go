@@ -34,7 +34,7 @@ func (r *Run) Label(name, value string) {
 	if r.labels == nil {
 		r.labels = make(map[string]label)
 	}
-	if r.labels[name] = (label{value, r.labels[name].uses + 1}); len(r.labels) > maxLabels {
+	if r.labels[name] = (label{value, r.labels[name].uses + 1}); len(r.labels) > maxLabels && !r.m.header.Cancelled {
 		r.require("label", name, fmt.Errorf("the run has used %d other names", maxLabels))
 	}
 }
@@ -54,8 +54,18 @@ type display struct {
 	presented bool // since the function last paused
 }
 
-// present lets the next commit store the function's display.
+// present lets the next commit store the function's display. A display that cannot be stored does not keep a
+// cancelled run from compensating.
 func (m *machine) present() error {
+	err := m.storeDisplay()
+	if err != nil && m.header.Cancelled {
+		m.turn.Warn("a cancelled run goes on without its status or labels", err)
+		return nil
+	}
+	return err
+}
+
+func (m *machine) storeDisplay() error {
 	r := m.run
 	if r.shown != nil {
 		err := fault.Safely(func() error {
@@ -84,6 +94,24 @@ func (m *machine) present() error {
 	}
 	m.header.Labels = stored
 	return nil
+}
+
+// takeBackDisplay removes what a function has shown only on its way to a failure, which a retry has taken back.
+func (m *machine) takeBackDisplay() error {
+	dry := m.dryRun(nil, nil)
+	for _, name := range slices.Sorted(maps.Keys(m.header.Labels)) {
+		if _, kept := dry.labels[name]; kept {
+			continue
+		}
+		delete(m.header.Labels, name)
+		if err := m.turn.Ask("", func(s *effects.Step) { s.Label(name, "") }); err != nil {
+			return err
+		}
+	}
+	if dry.shown != nil {
+		return nil
+	}
+	return m.turn.Show([]byte("{}"))
 }
 
 // Load returns what a run has given to [Run.Show] last, also after its end, or else the zero value. It needs no

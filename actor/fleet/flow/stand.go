@@ -31,7 +31,7 @@ func (m *machine) standsAt() record.Position {
 	}
 	if at == nil {
 		p := record.Position{Step: runlog.BaseName(m.run.culprit), State: record.StepRunning, Since: time.Now()}
-		if len(m.log.children) > 0 {
+		if m.hasWorkUnderWay() {
 			p.State = record.StepAwaiting
 		}
 		return p

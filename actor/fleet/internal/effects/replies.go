@@ -34,7 +34,7 @@ func (s *Step) AnswerCallers() {
 	s.Check(err)
 	// A large result for many calls would be too much for the commit. A wake event brings on the rest.
 	const maxBytes = 8 << 20
-	runs, bytes := record.CallingRuns(x), 0
+	runs, bytes, before := record.CallingRuns(x), 0, len(s.Commit.Replies)
 	for key, expires := range all {
 		if bytes > maxBytes {
 			s.Check(record.SetCallers(x, all))
@@ -53,6 +53,7 @@ func (s *Step) AnswerCallers() {
 		}
 	}
 	s.Check(record.SetCallingRuns(x, runs))
+	record.NoteTold(x, s.Commit.Replies[before:])
 }
 
 // OutcomeOfRun returns the reply that stands for a finished run.

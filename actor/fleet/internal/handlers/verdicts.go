@@ -31,6 +31,8 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		return t.Add(s)
 	case lifecycle.Cancel:
 		return t.cancelStep(e, t.first)
+	case lifecycle.Withdraw:
+		return t.withdraw(e)
 	case lifecycle.Complete:
 		return t.completeEnd(e)
 	case lifecycle.TellParent:

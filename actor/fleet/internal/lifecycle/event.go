@@ -15,6 +15,7 @@ import (
 const (
 	Unreadable Verdict = "unreadable" // parked
 	Foreign    Verdict = "foreign"    // parked, since the execution is of another definition
+	Withdraw   Verdict = "withdraw"   // the call that it names is removed, unless that has begun
 	Poke       Verdict = "poke"       // the run is sent an event that gives it a turn
 	Retry      Verdict = "retry"      // the run goes on, if it has failed
 	Join       Verdict = "join"       // the call gets the result of the finished run
@@ -47,6 +48,8 @@ func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *stor
 	ours, wake := x.DefinitionID == r.Name, e.Event.Kind == record.WakeKind
 	if e.Err != nil {
 		return Unreadable
+	} else if record.WithdrawnCall(&e.Event) != "" {
+		return Withdraw
 	} else if v := r.forRun(x, e); v != "" {
 		return v
 	}
@@ -80,7 +83,7 @@ func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *stor
 // the definition, since an execution may have finished before it was marked as reusable.
 func (r *Rules) Restarts(x *store.Execution, e *store.InboxEntry) bool {
 	return r.Reuse && x.Status.Finished() && x.DefinitionID == r.Name && table[r.input(x, e)][record.Reusable] == Restart &&
-		!(record.ClaimsID(x, e) && record.IsWithdrawn(x, e))
+		!(record.ClaimsID(x, e) && record.IsWithdrawn(x, e)) && record.WithdrawnCall(&e.Event) == ""
 }
 
 func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
@@ -171,7 +174,7 @@ func IsExhausted(e *store.InboxEntry) bool { return e.ExhaustedAfter > 0 }
 
 // IsCancelRequest reports whether an event asks to cancel before all others.
 func IsCancelRequest(e *store.InboxEntry) bool {
-	return e.Event.Kind == record.CancelKind && !e.Parked && IsUrgent(e)
+	return e.Event.Kind == record.CancelKind && !e.Parked && IsUrgent(e) && record.WithdrawnCall(&e.Event) == ""
 }
 
 // IsRetryRequest reports whether an event is going to let a failed run go on.

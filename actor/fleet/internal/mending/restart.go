@@ -3,17 +3,15 @@ package mending
 import (
 	"context"
 	"strings"
-	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
 
 // Restart begins a failed run anew with its input. One commit makes it queued and sends its start. That event's
-// id is new, and so are the idempotency keys, which follow from it.
-func Restart(m Mender, _ context.Context, s *Subject) Plan {
+// id is new, and so are the idempotency keys, which follow from it. Before that, the ids are freed that the failed try has used.
+func Restart(m Mender, ctx context.Context, s *Subject) Plan {
 	refuse := func(why string) Plan { return Plan{Err: refusal{s.ID, "restarted", why}} }
 	switch x := s.x; {
 	case x == nil && s.Status != record.StatusQueued:
@@ -31,18 +29,18 @@ func Restart(m Mender, _ context.Context, s *Subject) Plan {
 	case x.Version != s.Version: // it may have been restarted, and have failed again
 		return refuse("it has changed since it was listed")
 	}
+	left, err := m.findLeftovers(ctx, s.x, s.run)
+	if err != nil {
+		return Plan{Err: err}
+	}
+	if left.running != "" {
+		return refuse("its descendant " + left.running + " still runs, at an id that a second try may need; cancel that, or wait for its end")
+	}
 	p := Plan{Trouble: "not compensated", Cause: s.x.Error, do: func(ctx context.Context) error {
-		input, err := record.Pack(s.run.Entries[0].Value)
-		if err != nil {
+		if err := left.remove(ctx); err != nil {
 			return err
 		}
-		step := effects.New(ctx, m.Store.Sync(), record.Requeued(s.x))
-		record.SetValues(&step.Event, record.CarriedBy(s.x).Values)
-		if step.SendAt(time.Time{}, s.DefinitionID, s.ID, record.StartKind, input); step.Err != nil {
-			return step.Err
-		}
-		_, err = m.Store.Commit(ctx, &step.Commit).Await(ctx)
-		return err
+		return m.beginAnew(ctx, s)
 	}}
 	// They are named, since they may cover only some steps, and the journal does not tell them from Finally.
 	var undone []string

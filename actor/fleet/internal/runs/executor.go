@@ -44,6 +44,8 @@ type executor struct {
 	blamed   bool                           // what they have asked for may be why a commit was refused
 	others   []int64                        // the events beside its own that a turn's last commit takes
 	parking  error                          // why the run is parked for such a refusal
+
+	dispensable omission // in the latest commit of a turn, until that is stored
 }
 
 func (t *executor) Handle(events []*store.InboxEntry) attempt.Outcome {

@@ -68,6 +68,8 @@ func (t *executor) keepOutcomes(refusal error) error {
 		return refused{t.parking}
 	case t.blamed && err == nil:
 		return fault.Unreachable(store.ErrConflict) // the turn is taken again, and no attempt of its event is counted
+	case t.dispensable.effects != runlog.NoEffects && attempt.Refused(refusal):
+		return t.omitEffects(refusal)
 	}
 	return refusal
 }

@@ -70,6 +70,9 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
 	committed, err := task.Store.Commit(task.Ctx, &s.Commit).Await(task.Ctx)
 	t.Extend(time.Now())
+	if err != nil { // the children that have changed must not get into a commit that only parks the run or keeps outcomes
+		*s.Family = effects.NewFamily(task.Ctx, task.Store.Sync(), task.State)
+	}
 	if attempt.Refused(err) {
 		return err
 	} else if err != nil {
@@ -85,6 +88,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 		delete(task.asked, e)
 	}
 	t.begun, t.counted, task.State, task.unsaved = true, h.Entries, committed.Execution(), nil
+	task.dispensable = omission{}
 	*x = *task.State.Clone() // in place, since the fold holds it
 	s.Commit, s.Changed = store.Commit{Execution: x}, nil
 	*s.Family = effects.NewFamily(task.Ctx, task.Store.Sync(), task.State)
@@ -105,6 +109,7 @@ func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.I
 	// The outcome of a step that began without a commit cannot be stored by itself. changed is in the journal's order.
 	known, _ := slices.BinarySearchFunc(changed, t.counted, func(e *runlog.Entry, place int) int { return e.Place - place })
 	t.task.start, t.task.unsaved = h.Start, changed[:known:known]
+	t.task.dispensable = omission{effects: h.Dispensable, event: t.call.Event.Seq}
 	return fault.Permanent(runlog.Write(t.task.Store.Sync(), &t.step.Commit, h, changed, needs))
 }
 

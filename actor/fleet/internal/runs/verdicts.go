@@ -27,17 +27,20 @@ func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		return fault.Unreachable(err)
 	case lifecycle.Retry:
 		return t.retryRun(e)
-	case lifecycle.Join:
-		data, err := effects.OutcomeOfRun(t.Next.Execution)
-		if err == nil {
-			t.Next.Replies = append(t.Next.Replies, store.Reply{CallID: record.CallID(&e.Event), Expires: record.ReplyExpiry(&e.Event), Data: data})
+	case lifecycle.Withdraw:
+		if x := t.Next.Execution; x.DefinitionID == t.Def.Name && record.IsRun(x) && !x.Status.Finished() {
+			return t.withdraw(e)
 		}
-		return err
+	case lifecycle.Join:
+		return t.join(e)
 	case lifecycle.Complete:
 		if err := t.strayUnread(e); err != nil {
 			return err
 		}
 	case lifecycle.Stray:
+		if t.missesMessage(e) {
+			return t.keepLate(e)
+		}
 		if t.causeOf(e) == turn.Asked && record.IsCall(&e.Event) {
 			return t.rejectUnasked(e, turn.TooLate, "the run has ended")
 		}
@@ -67,6 +70,7 @@ func (t *executor) retryRun(e *store.InboxEntry) error {
 	case x.Status == store.StatusFailed && h.RetryFrom == "":
 		return fault.Permanent(fmt.Errorf("%w: the run has no step to retry from", turn.ErrRefused))
 	case x.Status == store.StatusFailed:
+		s.TakeBackFailure(x)
 		record.Reopen(x)
 	case !begun, x.Status != store.StatusRunning && !record.IsHaltedBy(x, e): // otherwise this event's turn was cut short
 		return nil
@@ -92,6 +96,8 @@ const maxCallers = 1000
 func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) error {
 	x, cause := s.Commit.Execution, t.causeOf(c.Event)
 	header, begun, err := runlog.HeaderOf(x)
+	heldByOther := x.Status == store.StatusSuspended && !record.IsHaltedBy(x, c.Event)
+	parked := heldByOther && record.PhaseOf(x) == record.Halted
 	switch {
 	case err != nil:
 		return fault.Permanent(err)
@@ -102,15 +108,18 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 		return fault.Permanent(errNotBegun)
 	case t.isForNewerCode(c.Event):
 		return leaveToNewerCode(s, header, c.Event)
-	case cause == turn.Cancelled && (header.Cancelled || header.Failure != nil) && x.Status == store.StatusSuspended && !record.IsHaltedBy(x, c.Event):
+	case cause == turn.Cancelled && heldByOther && (header.Failure != nil || header.Cancelled && !parked):
 		return nil // it is being compensated already
 	case cause == turn.Cancelled, record.IsHaltedBy(x, c.Event):
 		record.GoOn(x)
 	}
-	if cause == turn.Cancelled && s.Running() > 0 {
-		if err := t.replayChildEnds(); err != nil {
+	if cause == turn.Cancelled && (s.Running() > 0 || heldByOther) {
+		if err := t.replayEnds(); err != nil {
 			return fault.Unreachable(err)
 		}
+	}
+	if cause == turn.Started {
+		record.NoteStart(x, &s.Event, begun)
 	}
 	// A call that starts a run outlives its event: the commit that ends the run replies.
 	if cause == turn.Started && record.IsCall(&s.Event) {
@@ -133,7 +142,7 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 	c.InRun = true
 	t.turn.Store(now)
 	defer t.turn.Store(nil)
-	switch err = t.takeTurn(c.Scope(), now, turn.Event{Cause: cause, InboxEntry: c.Event, Header: header, Preceded: !begun && t.sawEarly.Load()}); {
+	switch err = t.takeTurn(c.Scope(), now, turn.Event{Cause: cause, InboxEntry: c.Event, Header: header, Parked: parked, Preceded: !begun && t.sawEarly.Load()}); {
 	case errors.Is(err, turn.ErrOtherCode):
 		return fault.Mismatch(err)
 	case cause == turn.Asked:
@@ -171,9 +180,11 @@ func (t *executor) causeOf(e *store.InboxEntry) turn.Cause {
 	return turn.Messaged
 }
 
-// replayChildEnds replays the parked ends of children, for which a cancelled run would wait in vain.
-func (t *executor) replayChildEnds() error {
-	seqs, err := t.Events().Lasting(t.Ctx, func(e *store.InboxEntry) bool { return e.Parked && record.EndedChild(&e.Event) != "" })
+// replayEnds replays the parked ends of children and replies to calls, for which a cancelled run would wait in vain.
+func (t *executor) replayEnds() error {
+	seqs, err := t.Events().Lasting(t.Ctx, func(e *store.InboxEntry) bool {
+		return e.Parked && (record.EndedChild(&e.Event) != "" || record.RepliedCall(&e.Event) != "")
+	})
 	if err != nil {
 		return err
 	}

@@ -41,6 +41,8 @@ type Event struct {
 	Header runlog.Header
 	// Preceded tells that messages may well have been parked before this start.
 	Preceded bool
+	// Parked tells that another event had parked the run, and this one lets it go on.
+	Parked bool
 }
 
 // Look is how far [Turn.Later] goes.
@@ -95,11 +97,20 @@ type Turn interface {
 	// mayAsk tells that a workflow must not take it for a message.
 	Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) (id string)
 	LookUp(calls []*runlog.Entry, audit bool) ([]replies.Result, error)
+	// Withdraw lets the next commit ask a callee to drop a call that has not begun. The reply tells what became of it.
+	Withdraw(call *runlog.Entry) error
+	// DiscardUnserved ends the children and these calls where they have not begun, and no worker is there to do so.
+	// The requests to cancel and withdraw them must be stored.
+	DiscardUnserved(calls []*runlog.Entry) error
+	// ServesAnother reports whether the run has a parent, or a run waits for its result.
+	ServesAnother() bool
 
 	// Spawn starts a child. If it has no id, that follows from key. The errors are those of [effects.Step.SpawnAs].
 	Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error)
 	CancelChild(id string)
 	CancelChildren()
+	// HasChildren reports whether some have not ended.
+	HasChildren() bool
 	// EndedChildren returns the end that the event reports, and any whose events were discarded.
 	// open is how many children the journal takes for running.
 	EndedChildren(open int) ([]ChildEnd, error)

@@ -1,0 +1,329 @@
+package flow_test
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/harness"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// till records charges and refunds in the order in which they take effect.
+type till struct {
+	mu      sync.Mutex
+	entries []string
+	mended  bool
+}
+
+func (b *till) note(what string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.entries = append(b.entries, what)
+}
+
+func (b *till) String() string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return strings.Join(b.entries, " ")
+}
+
+func (b *till) mend() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.mended = true
+}
+
+func (b *till) isMended() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.mended
+}
+
+func (b *till) refund(context.Context, string) error {
+	b.note("refund")
+	return nil
+}
+
+// charge behaves as its input says.
+func (b *till) charge(_ context.Context, how string) (string, error) {
+	switch {
+	case how == "another's":
+		time.Sleep(20 * time.Second)
+		return "", nil
+	case how == "slow":
+		time.Sleep(20 * time.Second)
+	case how == "backoff" && !b.isMended():
+		return "", fleet.Again(20 * time.Second)
+	case how == "parked" && !b.isMended():
+		return "", fleet.Permanent(errSoldOut)
+	}
+	b.note("charge")
+	return "receipt", nil
+}
+
+// defineCallees returns a method of each sort that charges, by the name of its definition.
+func (b *till) defineCallees(f *fleet.Fleet) map[string]*textFlow {
+	one := fleet.WithLimit(fleet.Limit{Running: 1})
+	handler := func(name string, opts ...fleet.Option) *textFlow {
+		return fleet.OnCall(fleet.Define[struct{}](f, name, opts...), "charge", func(ctx context.Context, _ *fleet.Step[struct{}], how string) (string, error) {
+			return b.charge(ctx, how)
+		})
+	}
+	return map[string]*textFlow{
+		"job":     fleet.Job(f, "job", b.charge, one),
+		"handler": handler("handler", one),
+		"halting": handler("halting", fleet.WithHalt()),
+		"run": flow.Define(f, "run", func(r *flow.Run, how string) (string, error) {
+			if how == "asleep" {
+				if err := flow.Sleep(r, "nap", 20*time.Second); err != nil {
+					return "", err
+				}
+			}
+			return flow.Do(r, "charge", func(ctx context.Context, _ string) (string, error) { return b.charge(ctx, how) })
+		}, one),
+	}
+}
+
+func statusOf(t *testing.T, f *fleet.Fleet, id string) (status store.Status) {
+	t.Helper()
+	harness.Surely(t, func() error {
+		x, err := f.Store().Sync().Load(t.Context(), id)
+		if err == nil {
+			status = x.Status
+		} else if errors.Is(err, store.ErrNotFound) {
+			return nil
+		}
+		return err
+	})
+	return status
+}
+
+// replayParked replays all that is parked.
+func replayParked(t *testing.T, f *fleet.Fleet) {
+	t.Helper()
+	harness.Surely(t, func() error {
+		parked, err := f.Parked(t.Context(), 0, 0)
+		for _, e := range parked {
+			err = errors.Join(err, f.Replay(t.Context(), e.Seq))
+		}
+		return err
+	})
+}
+
+const giveUp = flow.Message[string]("give up")
+
+// endRun cancels the run "x", or lets it fail.
+func endRun(t *testing.T, f *fleet.Fleet, w *textFlow, how string) {
+	t.Helper()
+	if how == "cancel" {
+		cancelRun(t, f, "x")
+		return
+	}
+	_, err := flow.Send(t.Context(), w, "x", giveUp, "").Await(t.Context())
+	must(t, err)
+}
+
+// awaitUnlessGivenUp returns an error if the run is cancelled or told to give up before a future has ended.
+func awaitUnlessGivenUp(r *flow.Run, future flow.Awaitable) error {
+	winner, err := flow.First(r, "race", future, flow.Expect(r, giveUp))
+	if winner == 1 {
+		return errSoldOut
+	}
+	return err
+}
+
+func TestCompensationFollowsEachCall(t *testing.T) {
+	for _, c := range []struct{ callee, state, want string }{
+		{"job", "queued", "refund"},
+		{"job", "backoff", "refund"},
+		{"job", "slow", "charge refund"},
+		{"job", "paused", "refund"},
+		{"job", "shared", "refund"},
+		{"handler", "queued", "refund"},
+		{"handler", "parked", "refund"},
+		{"handler", "suspended", "refund"},
+		{"handler", "slow", "charge refund"},
+		{"halting", "parked", "refund"},
+		{"run", "queued", "refund"},
+		{"run", "paused", "refund"},
+		{"run", "asleep", "refund"},
+		{"run", "backoff", "refund"},
+		{"run", "joined", "charge refund"},
+	} {
+		for _, how := range []string{"cancel", "fail"} {
+			t.Run(c.callee+" "+c.state+" "+how, func(t *testing.T) {
+				engines := inMemory
+				if c.callee == "job" && how == "cancel" && (c.state == "queued" || c.state == "paused") {
+					engines = everywhere
+				}
+				engines(t, func(t *testing.T, eng engine.Engine) {
+					var b till
+					ctx, f := t.Context(), open(t, eng)
+					callee := b.defineCallees(f)[c.callee]
+					w := flow.Define(f, "w", func(r *flow.Run, input string) (string, error) {
+						r.Undo("charge", b.refund)
+						return "", awaitUnlessGivenUp(r, flow.Call(r, "charge", callee, "callee", input))
+					})
+					if c.state == "paused" {
+						harness.Surely(t, func() error { return f.Pause(ctx, c.callee) })
+					}
+					run(t, f)
+					input := c.state
+					switch c.state {
+					case "queued":
+						startRun(t, callee, "other", "another's")
+					case "shared":
+						startRun(t, callee, "callee", "another's")
+					case "suspended":
+						startRun(t, callee, "callee", "another's")
+						must(t, f.Suspend(ctx, "callee"))
+					case "joined":
+						input = "asleep"
+					}
+					time.Sleep(2 * time.Second)
+					startRun(t, w, "x", input)
+					time.Sleep(3 * time.Second)
+					if c.state == "joined" {
+						startRun(t, callee, "callee", "")
+						time.Sleep(time.Second)
+					}
+					endRun(t, f, w, how)
+					time.Sleep(25 * time.Second)
+					want(t, "the run has ended", statusOf(t, f, "x").Finished(), true)
+					if c.state == "shared" {
+						want(t, "the other job of the id", statusOf(t, f, "callee"), store.StatusDone)
+					}
+					if c.callee == "halting" && statusOf(t, f, "callee") == store.StatusSuspended {
+						t.Error("the callee is halted by a call that is gone")
+					}
+
+					// Nothing that an operator does later lets the call take effect.
+					b.mend()
+					replayParked(t, f)
+					harness.Surely(t, func() error { return f.Unpause(ctx, c.callee) })
+					if c.state == "suspended" {
+						must(t, f.Resume(ctx, "callee"))
+					}
+					time.Sleep(25 * time.Second)
+					want(t, "effects", b.String(), c.want)
+					want(t, "events that are left", count(t, f, "quorate_inbox"), 0)
+				})
+			})
+		}
+	}
+}
+
+func TestCompensationFollowsCallsInOtherShapes(t *testing.T) {
+	for shape, effects := range map[string]string{
+		"undo behind the call":         "charge refund",
+		"cancelled future":             "charge refund",
+		"cancelled future, answered":   "charge refund",
+		"call of a child":              "charge refund",
+		"call of a called run":         "charge refund",
+		"child of an earlier round":    "charge refund",
+		"question to a suspended run":  "refund",
+		"call without a worker":        "refund",
+		"child without a worker":       "refund",
+		"chosen child that was paused": "refund",
+	} {
+		t.Run(shape, func(t *testing.T) {
+			inMemory(t, func(t *testing.T, eng engine.Engine) {
+				var b till
+				ctx, f := t.Context(), open(t, eng)
+				job := b.defineCallees(f)["job"]
+				nobody := fleet.NewMethod[string, string](f, "nobody", fleet.Start)
+				middle := flow.Define(f, "middle", func(r *flow.Run, _ string) (string, error) {
+					return flow.Call(r, "charge", job, "callee", "slow").Await()
+				})
+				question := flow.Question[string, string](f, "desk", "charge")
+				desk := flow.Define(f, "desk", func(r *flow.Run, _ string) (string, error) {
+					if _, err := flow.Answer(r, question, time.Hour, func(in string) (string, error) { return in, nil }); err != nil {
+						return "", err
+					}
+					return flow.Do(r, "charge", b.charge)
+				})
+				w := flow.Define(f, "w", func(r *flow.Run, round string) (string, error) {
+					if shape != "undo behind the call" {
+						r.Undo("charge", b.refund)
+					}
+					switch shape {
+					case "undo behind the call":
+						if _, err := flow.Call(r, "charge", job, "callee", "slow").Await(); err != nil {
+							return "", err
+						}
+						r.Undo("charge", b.refund)
+					case "cancelled future", "cancelled future, answered":
+						call := flow.Call(r, "charge", job, "callee", "slow")
+						_ = flow.Sleep(r, "patience", time.Second)
+						call.Cancel()
+					case "call of a child":
+						flow.Spawn(r, "child", middle, "")
+					case "call of a called run":
+						flow.Call(r, "call", middle, "middle", "")
+					case "child of an earlier round":
+						if round == "" {
+							flow.Spawn(r, "child", job, "slow")
+							return "", r.ContinueAsNew("second")
+						}
+					case "question to a suspended run":
+						flow.Call(r, "charge", question, "desk", "")
+					case "call without a worker":
+						flow.Call(r, "charge", nobody, "callee", "")
+					case "child without a worker":
+						flow.Spawn(r, "child", nobody, "")
+					case "chosen child that was paused":
+						flow.SpawnAs(r, "child", job, "callee", "")
+					}
+					return flow.Expect(r, note).Await()
+				})
+				if shape == "chosen child that was paused" {
+					must(t, f.Pause(ctx, "job"))
+				}
+				run(t, f)
+				startRun(t, desk, "desk", "")
+				time.Sleep(2 * time.Second)
+				must(t, f.Suspend(ctx, "desk"))
+				startRun(t, w, "x", "")
+				time.Sleep(4 * time.Second)
+				if shape == "cancelled future, answered" {
+					time.Sleep(20 * time.Second)
+				}
+				cancelRun(t, f, "x")
+				time.Sleep(25 * time.Second)
+				want(t, "status", statusOf(t, f, "x"), store.StatusCancelled)
+				must(t, errors.Join(f.Resume(ctx, "desk"), f.Unpause(ctx, "job")))
+				time.Sleep(10 * time.Second)
+				want(t, "effects", b.String(), effects)
+				want(t, "work without a worker", count(t, f, "quorate_inbox WHERE definition_id='nobody' AND due=0"), 0)
+			})
+		})
+	}
+}
+
+// This is the recipe of docs/workflows.md for a deadline.
+func TestDelayedCancellationIsADeadline(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var b till
+		ctx, f := t.Context(), open(t, eng)
+		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
+			r.Undo("charge", b.refund)
+			return flow.Spawn(r, "child", fleet.NewMethod[string, string](f, "nobody", fleet.Start), "").Await()
+		})
+		run(t, f)
+		startRun(t, w, "x", "")
+		_, err := f.Send(ctx, "w", "x", "fleet:cancel", nil, fleet.At(time.Now().Add(20*time.Second))).Await(ctx)
+		must(t, err)
+		time.Sleep(19 * time.Second)
+		want(t, "effects before the deadline", b.String(), "")
+		time.Sleep(10 * time.Second)
+		want(t, "status", statusOf(t, f, "x"), store.StatusCancelled)
+		want(t, "effects", b.String(), "refund")
+	})
+}

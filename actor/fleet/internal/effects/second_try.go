@@ -1,0 +1,19 @@
+package effects
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/store"
+)
+
+// TakeBackFailure removes the replies that have told calls with a key of a run's failure. A repetition of such a
+// call then waits for the end of the second try.
+func (s *Step) TakeBackFailure(failed *store.Execution) {
+	told := record.Told(failed)
+	for _, callID := range slices.Sorted(maps.Keys(told)) {
+		s.Commit.Exec(`DELETE FROM quorate_replies WHERE execution_id=? AND call_id=? AND expires=?`, s.ID, callID, told[callID])
+	}
+	s.Check(record.AwaitAgain(s.Commit.Execution, told))
+}

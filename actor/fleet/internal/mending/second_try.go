@@ -1,0 +1,98 @@
+package mending
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// beginAnew stores the commit of a restart.
+func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
+	input, err := record.Pack(s.run.Entries[0].Value)
+	if err != nil {
+		return err
+	}
+	step := effects.New(ctx, m.Store.Sync(), record.Requeued(s.x))
+	record.SetValues(&step.Event, record.CarriedBy(s.x).Values)
+	step.SendAt(time.Time{}, s.DefinitionID, s.ID, record.StartKind, input)
+	step.TakeBackFailure(s.x)
+	removeLabels(step, s.x)
+	unread := sendUnreadAgain(step, s)
+
+	// Keys cannot be freed one by one. They stay while one of them keeps a message from arriving twice, or a
+	// repeated start from beginning a further run.
+	if unread == 0 && s.find(isFromApplication) == nil && !record.IsReusable(s.x) {
+		step.Check(m.freeKeys(ctx, step))
+	}
+	if step.Err != nil {
+		return step.Err
+	}
+	_, err = m.Store.Commit(ctx, &step.Commit).Await(ctx)
+	return err
+}
+
+func isFromApplication(e *store.InboxEntry) bool {
+	return !record.IsOwn(e) && !strings.HasPrefix(e.Event.Kind, record.OwnPrefix)
+}
+
+// removeLabels removes those of the failed try. Under a reused id, those of earlier runs stay.
+func removeLabels(step *effects.Step, failed *store.Execution) {
+	if !record.IsReusable(failed) {
+		step.Commit.Exec(`DELETE FROM quorate_labels WHERE execution_id=? AND name NOT LIKE '.%'`, failed.ID)
+		return
+	}
+	h, _, _ := runlog.HeaderOf(failed)
+	for _, name := range slices.Sorted(maps.Keys(h.Labels)) {
+		step.Label(name, "")
+	}
+}
+
+// sendUnreadAgain hands the second try the messages that the first has not received, and returns their number.
+func sendUnreadAgain(step *effects.Step, s *Subject) (n int) {
+	send := func(e store.Event) {
+		step.Commit.Sends = append(step.Commit.Sends, store.Send{DefinitionID: s.DefinitionID, ExecutionID: s.ID, Event: e})
+	}
+	for _, e := range s.run.Entries {
+		if e.Kind == runlog.Message && e.Open() {
+			data, err := record.Pack(e.Value)
+			step.Check(err)
+			send(store.Event{ID: e.Event, Kind: e.Name, Data: data, CreatedTime: time.UnixMicro(e.Began).UTC()})
+			n++
+		}
+	}
+	if n == 0 {
+		return 0
+	}
+	for _, e := range s.events { // those that wait in the inbox are later, and must not overtake them
+		if isFromApplication(e) && !e.Parked && e.At.IsZero() && e.Err == nil {
+			step.Commit.Take(e)
+			send(e.Event)
+		}
+	}
+	return n
+}
+
+// freeKeys lets the second try get the messages and calls again that the first has had under a key.
+func (m Mender) freeKeys(ctx context.Context, step *effects.Step) error {
+	tokens, err := hidden.Of(m.Store.Sync()).KeyTokens(ctx, step.ID)
+	if len(tokens) == 0 {
+		return err
+	}
+	for some := range slices.Chunk(tokens, 100) {
+		args := make([]any, len(some))
+		for i, token := range some {
+			args[i] = token
+		}
+		step.Commit.Exec(`DELETE FROM quorate_sent WHERE token IN (?`+strings.Repeat(",?", len(some)-1)+`)`, args...)
+	}
+	step.Commit.Exec(`DELETE FROM quorate_replies WHERE execution_id=?`, step.ID)
+	return nil
+}

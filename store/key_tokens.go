@@ -1,0 +1,12 @@
+package store
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/internal/cleanup"
+)
+
+// KeyTokens returns the rows of quorate_sent that stand for the keys of an execution's events. Some may be missing there.
+func (b bridge) KeyTokens(ctx context.Context, id string) ([]string, error) {
+	return cleanup.KeyTokens(ctx, b.s.tables(), id)
+}

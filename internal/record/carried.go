@@ -1,14 +1,16 @@
 package record
 
 import (
+	"encoding/json"
 	"slices"
 
 	"github.com/quorate/quorate/store"
 )
 
 const (
-	valuesMeta = "quorate_values"  // in Meta: the application's texts by their names
-	runCarries = "quorate_carried" // in History: the Meta that all turns of a run go by
+	valuesMeta  = "quorate_values"       // in Meta: the application's texts by their names
+	runCarries  = "quorate_carried"      // in History: the Meta that all turns of a run go by
+	spawnValues = "quorate_spawn_values" // in History: the values of a child's start, which go back with its end
 )
 
 // ValuesOf returns the application's values that an event carries.
@@ -23,6 +25,30 @@ func SetValues(e *store.Event, values store.Object) {
 		e.Meta, _ = store.ParseObject(`{"` + valuesMeta + `":` + values.Raw() + `}`)
 	default:
 		_ = e.Meta.Set(valuesMeta, values)
+	}
+}
+
+// AddValuesUnder gives an event those of some values whose names it does not have.
+func AddValuesUnder(e *store.Event, under store.Object) {
+	own := ValuesOf(e)
+	if under == (store.Object{}) || under == own {
+		return
+	}
+	for _, name := range own.Keys() {
+		_ = under.Set(name, get[json.RawMessage](own, name))
+	}
+	SetValues(e, under)
+}
+
+// SpawnValues returns the values under which a child was spawned.
+func SpawnValues(child *store.Execution) store.Object {
+	return get[store.Object](child.History, spawnValues)
+}
+
+// SetSpawnValues lets a child keep them.
+func SetSpawnValues(child *store.Execution, values store.Object) {
+	if values != (store.Object{}) {
+		_ = child.History.Set(spawnValues, values)
 	}
 }
 

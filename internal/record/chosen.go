@@ -84,6 +84,7 @@ func WithoutParent(x *store.Execution) *store.Execution {
 	x.ParentID, x.ChildID = "", ""
 	x.History.Delete(parentDefinition)
 	x.History.Delete(ParentMarkKey)
+	x.History.Delete(spawnValues)
 	x.History.Delete(behalfKey)
 	return x
 }

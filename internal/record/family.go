@@ -39,6 +39,7 @@ func Adopt(x *store.Execution, e *store.InboxEntry) {
 	if p, ok := ParentIn(&e.Event); ok && (p.Mark == "" || !HasStarted(x) && !x.Status.Finished()) { // otherwise the id is taken
 		SetParent(x, p)
 		keepBehalf(x, &e.Event)
+		SetSpawnValues(x, ValuesOf(&e.Event))
 	}
 }
 

@@ -91,14 +91,19 @@ func (s *Step) ChildEnded(e *store.Event) (bool, error) {
 func (s *Step) TellParent() {
 	x := s.Commit.Execution
 	if p, ok := record.ParentOf(x); ok {
-		s.tell(p, record.EndOf(x))
+		s.tell(p, record.EndOf(x), record.SpawnValues(x))
 	}
 }
 
-func (s *Step) tell(p record.Parent, end record.Child) {
-	if s.send(time.Time{}, "", p.Definition, p.ID, record.ChildPrefix+end.Definition, end); s.Err == nil {
-		record.AddressEnd(&s.Commit.Sends[len(s.Commit.Sends)-1].Event, p)
+// tell sends the end of a child. It carries the values of the spawn too, since the event that ends a child may have none.
+func (s *Step) tell(p record.Parent, end record.Child, spawnValues store.Object) {
+	s.send(time.Time{}, "", p.Definition, p.ID, record.ChildPrefix+end.Definition, end)
+	if s.Err != nil {
+		return
 	}
+	sent := &s.Commit.Sends[len(s.Commit.Sends)-1].Event
+	record.AddValuesUnder(sent, spawnValues)
+	record.AddressEnd(sent, p)
 }
 
 // CancelChild asks a child to end.

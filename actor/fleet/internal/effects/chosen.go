@@ -94,7 +94,7 @@ func (s *Step) Decline(start *store.InboxEntry, outcome string) {
 		end.Status, end.Error = store.StatusFailed, record.ErrTaken.Error()
 	}
 	p, _ := record.ParentIn(&start.Event)
-	s.tell(p, end)
+	s.tell(p, end, record.ValuesOf(&start.Event))
 	record.KeepAsItIs(s.Commit.Execution)
 }
 

@@ -111,8 +111,8 @@ func (s *Step) newEvent(kind string, data any) (store.Event, error) {
 			return e, s.Err
 		}
 	}
-	if trace := record.TraceOf(&s.Event); trace != "" {
-		s.Check(record.SetTrace(&e, trace))
+	if span := record.SpanOf(&s.Event); span.Parent != "" {
+		s.Check(record.SetSpan(&e, span))
 	}
 	record.SetValues(&e, record.ValuesOf(&s.Event))
 	e.ID = s.nextID()
@@ -259,8 +259,8 @@ func (s *Step) Label(name, value string) {
 // Adopt sends an event that was made as for a send without a commit.
 func (s *Step) Adopt(e store.Send) {
 	e.Event.ID = s.nextID()
-	if trace := record.TraceOf(&s.Event); trace != "" && record.TraceOf(&e.Event) == "" {
-		s.Check(record.SetTrace(&e.Event, trace))
+	if span := record.SpanOf(&s.Event); span.Parent != "" && record.TraceOf(&e.Event) == "" {
+		s.Check(record.SetSpan(&e.Event, span))
 	}
 	s.addSend(e)
 }

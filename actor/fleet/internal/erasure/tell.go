@@ -45,6 +45,7 @@ func (s *survey) tell(ctx context.Context, v *victim) error {
 		}
 		end := record.New(x.DefinitionID, x.ID) // without its result
 		record.SetParent(end, p)
+		record.SetSpawnValues(end, record.SpawnValues(x))
 		step := effects.New(ctx, s.Store.Sync(), end)
 		step.End(store.StatusCancelled, record.Deleted, "")
 		step.TellParent()

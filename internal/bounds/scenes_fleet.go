@@ -85,6 +85,7 @@ func (w *world) openApplication() *application {
 		}
 		return steps, flow.Sleep(r, "rest", time.Second)
 	})
+	fleet.Job(f, "ping", nothing, fleet.WithoutRecord())
 	fleet.Periodic(f, "tidy", "@every 20s", func(context.Context, time.Time) error { return nil })
 	f.Publisher("bus", func(context.Context, []fleet.Message) error { return nil })
 	return a
@@ -140,6 +141,7 @@ func (w *world) playFleet() {
 		a.mail.Send(ctx, "mail/unique/1", none{}, fleet.Unique(), fleet.At(time.Now().Add(time.Second)))
 	}
 	must(a.export.Send(ctx, "export/1", none{}).Await(ctx))
+	must(a.Send(ctx, "ping", "ping/1", fleet.Start, nil).Await(ctx))
 	must(w.eng.Exec(ctx, must(a.mail.SendStatements(ctx, "mail/tx/1", none{}, fleet.Once("key")))))
 	for _, id := range []string{"trip/1", "trip/2"} {
 		must(a.trip.Send(ctx, id, 5).Await(ctx))

@@ -139,6 +139,7 @@ func cleanUp() []bound {
 		is("sweep pages", 10_000, 10_000, "up to 50 pages").only(onPostgres),
 		is("finished executions", 2000, 0, "counts to 1,000"),
 		is("retention notice", few, 1, "its key"),
+		is("unrecorded successes", few, 1, "its key"),
 		is("retention notices", few, 0, "one for each definition"),
 		is("oldest snapshot", 0, 0, "the server's sessions").only(onPostgres),
 		is("database file", few, 0, "the open files").only(onSQLite),

@@ -67,9 +67,12 @@ func (w *world) openApplication() *application {
 	fleet.Job(f, "part", func(context.Context, none) (string, error) { return strings.Repeat("x", 2000), nil }) // so that children move to rows
 	a.mail = fleet.Job(f, "mail", nothing, fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}), fleet.WithReuse(), fleet.WithRetention(time.Second, 0))
 	a.export = fleet.Job(f, "export", func(ctx context.Context, _ none) (none, error) {
+		if fleet.Current(ctx).ID == "export/empty" { // it succeeds, and leaves no record
+			return none{}, nil
+		}
 		_, err := fleet.Memo(ctx, "first", func(context.Context, string) (int, error) { return 1, nil })
 		return none{}, errors.Join(err, fleet.Progress(ctx, "page", 1), errors.New("connection reset"))
-	}, fleet.WithMaxAttempts(2))
+	}, fleet.WithMaxAttempts(2), fleet.WithoutRecord())
 	a.trip = flow.Define(f, "trip", func(r *flow.Run, steps int) (int, error) {
 		for i := range steps {
 			if _, err := flow.Do(r, fmt.Sprint("book ", i), func(context.Context, string) (string, error) { return strings.Repeat("x", 500), nil }); err != nil {
@@ -85,7 +88,6 @@ func (w *world) openApplication() *application {
 		}
 		return steps, flow.Sleep(r, "rest", time.Second)
 	})
-	fleet.Job(f, "ping", nothing, fleet.WithoutRecord())
 	fleet.Periodic(f, "tidy", "@every 20s", func(context.Context, time.Time) error { return nil })
 	f.Publisher("bus", func(context.Context, []fleet.Message) error { return nil })
 	return a
@@ -141,7 +143,7 @@ func (w *world) playFleet() {
 		a.mail.Send(ctx, "mail/unique/1", none{}, fleet.Unique(), fleet.At(time.Now().Add(time.Second)))
 	}
 	must(a.export.Send(ctx, "export/1", none{}).Await(ctx))
-	must(a.Send(ctx, "ping", "ping/1", fleet.Start, nil).Await(ctx))
+	must(a.export.Send(ctx, "export/empty", none{}).Await(ctx))
 	must(w.eng.Exec(ctx, must(a.mail.SendStatements(ctx, "mail/tx/1", none{}, fleet.Once("key")))))
 	for _, id := range []string{"trip/1", "trip/2"} {
 		must(a.trip.Send(ctx, id, 5).Await(ctx))

@@ -150,6 +150,12 @@ func (w *world) playFleet() {
 	}
 	must(flow.Send(ctx, a.trip, "trip/1", approval, true).Await(ctx))
 	must(flow.Result(ctx, a.trip, "trip/1"))
+	for range 2 { // the repetition frees the key
+		_, err := fleet.NewMethod[none, int](a.Fleet, "trip", "price").Call(ctx, "trip/1", none{}, fleet.Once("key")).Await(ctx)
+		if _, rejected := errors.AsType[*fleet.RejectedError](err); !rejected {
+			w.Errorf("a call to a run that has ended: %v", err)
+		}
+	}
 
 	w.scene("call behind a backlog")
 	waiting, cancel := context.WithTimeout(ctx, 20*time.Second)

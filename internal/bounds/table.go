@@ -29,6 +29,7 @@ func commits() []bound {
 		byKey(0, "load", "load for event", "is processed", "look", "need", "replies", "unreadable execution", "SELECT quorate_schema", "SELECT quorate_migrations"),
 		byKey(1, "create", "relist", "emit", "processed", "schedule", "cancel", "fire", "spawn", "trace", "trim", "label", "journal", "reply",
 			"stop", "sent", "defer", "mark event", "checkpoint", "ack outbox", "ack spawns", "delete timer", "child"),
+		byKey(2, "free key"),
 		byKey(4, "send", "take", "drop", "replay"), // with keys of Once, or checkpoints
 		[]bound{
 			is("update", few, 1, "its keys").only(onSQLite, onRqlite),

@@ -25,6 +25,7 @@ func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
 	step.SendAt(time.Time{}, s.DefinitionID, s.ID, record.StartKind, input)
 	step.TakeBackFailure(s.x)
 	removeLabels(step, s.x)
+	clearStream(step)
 	unread := sendUnreadAgain(step, s)
 
 	// Keys cannot be freed one by one. They stay while one of them keeps a message from arriving twice, or a

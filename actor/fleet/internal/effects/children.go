@@ -25,6 +25,7 @@ func (s *Step) Spawn(definition string, data any) (id string) {
 
 func (s *Step) startChild(definition, id string, p record.Parent, e store.Event) {
 	s.Check(record.NameParent(&e, p))
+	s.Check(record.MarkBehalf(&e, s.chosenBy()))
 	start := store.Send{DefinitionID: definition, ExecutionID: id, Event: e}
 	s.addChild(start, p)
 	s.note(asked.Request{Kind: asked.Child, Event: asked.EventOf(start), Chosen: p.Mark != ""})

@@ -9,6 +9,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/asked"
@@ -31,6 +32,8 @@ type Step struct {
 	HasSQL bool         // Exec was called
 	Err    error        // of a method that cannot return one
 	events int          // that were sent or published
+	// chooser is [record.ChosenBy] for a step from [Step.Aside], which has no execution.
+	chooser string
 
 	// Ledger notes what the application's code asks for while that runs, and is otherwise nil.
 	Ledger *asked.Ledger
@@ -83,6 +86,9 @@ func (s *Step) send(at time.Time, name, definition, id, kind string, data any) {
 	if err != nil {
 		return
 	}
+	if strings.HasPrefix(definition, record.PublisherPrefix) {
+		s.Check(record.MarkBehalf(&e, s.chosenBy()))
+	}
 	if definition == "" || id == "" {
 		s.Check(fault.Permanent(fmt.Errorf("an event of the kind %q is sent to nobody: its definition is %q, its id %q", kind, definition, id)))
 	}
@@ -98,6 +104,14 @@ func (s *Step) addSend(send store.Send) {
 	}
 	s.Commit.Sends = append(s.Commit.Sends, send)
 	s.note(asked.Request{Kind: kind, Name: send.Name, Event: asked.EventOf(send)})
+}
+
+// chosenBy returns the parent that has chosen the execution's id, or "".
+func (s *Step) chosenBy() string {
+	if s.Commit.Execution == nil {
+		return s.chooser
+	}
+	return record.ChosenBy(s.Commit.Execution)
 }
 
 // newEvent returns an event whose id follows from the one that is handled, so that a handler
@@ -233,7 +247,7 @@ func (s *Step) Aside(key string) *Step {
 		family Family
 	})
 	both.family.store = s.Family.store
-	both.step = Step{ID: s.ID, Event: store.Event{ID: key, Meta: s.Event.Meta}, Family: &both.family}
+	both.step = Step{ID: s.ID, Event: store.Event{ID: key, Meta: s.Event.Meta}, Family: &both.family, chooser: s.chosenBy()}
 	return &both.step
 }
 

@@ -12,10 +12,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// mostNamed is how many executions an entry names. A list of this length may have been cut.
+const mostNamed = 100
+
 // beginChange marks the point after the checks and questions. From there on the command is recorded,
 // however it ends; it counts its work in c.audit.Changed.
 func (c *call) beginChange(args, executions []string) {
-	target := c.filtersToRecord()
+	target := c.filtersToRecord(len(executions))
 	if c.retrying {
 		target += " -retrying"
 	}
@@ -28,13 +31,17 @@ func (c *call) beginChange(args, executions []string) {
 	c.audit = &oncall.Change{Who: operatorName(), Via: "CLI", Action: c.name, Target: strings.TrimSpace(target), Executions: executions}
 }
 
-// filtersToRecord returns the filters without the texts that may be a customer's.
-func (c *call) filtersToRecord() string {
+// filtersToRecord returns the filters without the texts that may be a customer's. That of an error stays if the entry names
+// its executions, of which there are so many, since their erasure then removes it.
+func (c *call) filtersToRecord(named int) string {
+	namesAll := named > 0 && named < mostNamed && !c.cutsExecutions
 	var recorded flags
 	for _, g := range c.given {
 		switch g.name {
 		case "error", "contains":
-			g.value = auditlog.Withheld
+			if !namesAll {
+				g.value = auditlog.Withheld
+			}
 		case "label":
 			name, _, _ := strings.Cut(g.value, "=")
 			g.value = name + "=" + auditlog.Withheld

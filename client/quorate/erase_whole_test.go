@@ -63,6 +63,13 @@ func TestErasureLeavesNoAddressInTheAuditLog(t *testing.T) {
 	})
 }
 
+func TestErrorIsNotRecordedWithoutItsExecutions(t *testing.T) {
+	o := sqliteOperator(t)
+	o.save("order", "c/1", store.StatusFailed, "no mailbox for alice")
+	o.expect(0, "Removed: 1", "purge", "-yes", "-finished", "1ns", "-error", "no mailbox for alice")
+	o.expect(0, "-error '…'", "audit")
+}
+
 func TestValuesOfFiltersAreNotRecorded(t *testing.T) {
 	inShop(t, func(s *shop) {
 		s.deploy(func(f *fleet.Fleet) {

@@ -171,6 +171,7 @@ func (c *call) eachFailed(done string, do func(context.Context, ...int64) error)
 	if err != nil {
 		return err
 	}
+	c.cutsExecutions = len(seqs) > mostNamed
 	c.beginChange(c.args, ids)
 	n, err := selection.OnEvents(do).All(c, seqs, c.rate, c.progressOf(len(seqs)))
 	if c.audit.Changed = n; err != nil {

@@ -83,6 +83,8 @@ type call struct {
 
 	progress *progress
 	audit    *oncall.Change // nil until the command begins to change something
+	// cutsExecutions tells that the audit log gets the executions of only the first events.
+	cutsExecutions bool
 }
 
 // usageError is a mistake in the arguments.

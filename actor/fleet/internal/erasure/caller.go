@@ -3,9 +3,11 @@ package erasure
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/internal/retry"
 	"github.com/quorate/quorate/store"
 )
 
@@ -80,10 +82,27 @@ func (e *Erasure) runWithCallerLast(ctx context.Context) error {
 		return err
 	}
 	e.caller.stage = callerGoing
-	if e.noted, err = e.readNotes(detached); err != nil { // a write of them may have been cut off
-		return err
+	return e.finishAlone(detached)
+}
+
+// lastPatience is for how long the passes that remove the caller are repeated while the database fails.
+const lastPatience = time.Minute
+
+// finishAlone runs the last passes. It repeats them itself, since a request that failed may have removed the caller.
+func (e *Erasure) finishAlone(ctx context.Context) error {
+	pause, began := retry.Pauses(), time.Now()
+	for {
+		noted, err := e.readNotes(ctx) // a write of them may have been cut off
+		if err == nil {
+			e.noted = noted
+			err = e.runPasses(ctx)
+		}
+		mayPass := errors.Is(err, store.ErrUnavailable) || errors.Is(err, store.ErrOutcomeUnknown)
+		if !mayPass || time.Since(began) > lastPatience {
+			return err
+		}
+		retry.Sleep(ctx, pause.NextBackOff())
 	}
-	return e.runPasses(detached)
 }
 
 // hasLostCaller reports whether another erasure has removed the caller. That may be one of the same customer, whose own caller

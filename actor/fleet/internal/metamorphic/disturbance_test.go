@@ -1,0 +1,123 @@
+package metamorphic
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+)
+
+// A point is a place in the application's code where something can go wrong.
+type point struct {
+	name string
+	// mendable tells that an operator can repair a permanent failure here.
+	mendable bool
+}
+
+// A mishap is what goes wrong at a point or at a write. Each happens once.
+type mishap string
+
+const (
+	fails      mishap = "fails"
+	panics     mishap = "panics"
+	defers     mishap = "defers"         // with fleet.Again
+	failsHard  mishap = "fails for good" // and is mended
+	deployment mishap = "deployment"
+	crash      mishap = "crash"
+	cancel     mishap = "cancel"
+
+	crashAfter mishap = "crash after the write"
+	lostAnswer mishap = "lost answer to the write"
+)
+
+var errMishap = errors.New("a mishap")
+
+// A disturbance is how one run of a program differs from the undisturbed run, which is its zero value.
+type disturbance struct {
+	name string
+	// atPoints and atWrites place mishaps in the code, and at the workers' writes that have a commit, by their number.
+	atPoints map[string]mishap
+	atWrites map[int]mishap
+	// hasty callers come all at once, as soon as the run is on its way to them. Others come one by one, while it waits.
+	hasty bool
+	// crowded adds two tenants with the same program.
+	crowded bool
+	// mixed runs both versions side by side, and lets a replaced process come back with the other one.
+	mixed bool
+	// latency is the time that a write takes, so that others share the next one, and callers see what is between two.
+	latency time.Duration
+	// cancels tells that a mishap cancels the run.
+	cancels bool
+}
+
+// A course is where the undisturbed run has been, and so where others can be disturbed.
+type course struct {
+	points []point
+	writes int
+}
+
+func disturbances(seed uint64, c course) []disturbance {
+	r := rand.New(rand.NewPCG(seed, 1))
+	atPoints := func(n int, choices ...mishap) map[string]mishap {
+		placed := make(map[string]mishap)
+		for range min(n, len(c.points)) {
+			at := pick(r, c.points...)
+			what := pick(r, choices...)
+			if what == failsHard && !at.mendable {
+				what = fails
+			}
+			placed[at.name] = what
+		}
+		return placed
+	}
+	atWrites := func(n int, choices ...mishap) map[int]mishap {
+		placed := make(map[int]mishap)
+		for range n {
+			placed[1+r.IntN(c.writes)] = pick(r, choices...)
+		}
+		return placed
+	}
+	const slow = 40 * time.Millisecond
+	return []disturbance{
+		{name: "failed attempts", atPoints: atPoints(4, fails, fails, panics, defers, failsHard, failsHard), hasty: r.IntN(2) == 0},
+		{name: "deployments and crashes", atPoints: atPoints(2, deployment, deployment, crash), atWrites: atWrites(1, crash, crashAfter, lostAnswer), hasty: r.IntN(2) == 0},
+		{name: "a crowd", hasty: true, crowded: true, latency: slow},
+		{name: "two versions", mixed: true, atPoints: atPoints(3, deployment, deployment, fails), atWrites: atWrites(1, crashAfter)},
+		{name: "a cancellation", cancels: true, atPoints: atPoints(1, cancel), hasty: r.IntN(2) == 0, latency: pick(r, 0, slow)},
+	}
+}
+
+func (d disturbance) String() string {
+	return fmt.Sprintf("%s (points %q, writes %v, hasty=%t, latency=%v)", d.name, d.atPoints, d.atWrites, d.hasty, d.latency)
+}
+
+// pass is called by the application's code at each point. It returns an error if the attempt is to end there.
+func (p *process) pass(ctx context.Context, at point) error {
+	if p.link.cut.Load() {
+		return errMishap
+	}
+	switch p.mishapAt(at) {
+	case fails:
+		return errMishap
+	case panics:
+		panic(errMishap)
+	case defers:
+		return fleet.Again(moment)
+	case failsHard:
+		return fleet.Permanent(errMishap)
+	case deployment:
+		p.replace()
+		return rest(ctx, patience)
+	case crash:
+		p.crash()
+		return errMishap
+	case cancel:
+		p.cancelRun(tenantOf(ctx))
+		// The code goes on as if it had not noticed, like a request that is already on its way.
+		time.Sleep(2 * moment)
+	}
+	return nil
+}

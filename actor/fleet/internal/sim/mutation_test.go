@@ -81,12 +81,23 @@ var featureFaults = []fault{
 	{"Check takes Show for a fault", "../flow/check.go", "Show(json.RawMessage) error { return nil }", "Show(json.RawMessage) error { return errNoWorkflow }"},
 }
 
+// metamorphicFaults change a result only under a disturbance. The fleet has had them, and its manual described most.
+var metamorphicFaults = []fault{
+	{"metamorphic: a checkpoint skips work whose writes are gone", "asked/ledger.go", "requests = append(requests, e.Request)", "l.pending = nil\n\t\t\treturn nil"},
+	{"metamorphic: the reply to a call that has waited is stored alone", "../flow/answer.go",
+		"m.answering = true", "if e.Event.ID != m.event {\n\t\treturn m.save()\n\t}\n\tm.answering = true"},
+	{"metamorphic: old code misses a marker behind an added step", "../flow/marker.go", "return !r.mayComeTo(marker)",
+		"before := r.m.log.neighbour(marker, -1)\n\treturn (before == nil || r.declared[before.Name] != nil) && !r.mayComeTo(marker)"},
+	{"metamorphic: a busy run refuses a call", "../flow/waiting.go", "case m.isClosing():", "case true:"},
+}
+
 // Without -mutate this only checks that the faults still fit the code.
 func TestFaultsAreFound(t *testing.T) {
 	plant(t, faults, "-run", "TestSeeds", ".", "-seeds", "5000", "-failures", "1")
 	plant(t, stormFaults, "-run", "TestJobsInAStorm//rqlitetest", "-failfast", "../jobstest", "-seeds", "20")
 	plant(t, lifecycleFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
 	plant(t, featureFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
+	plant(t, metamorphicFaults, "-run", "TestSeeds/sqlite", "../metamorphic", "-seeds", "200", "-failures", "1")
 }
 
 // plant expects go test with args to name a failing seed or case for each fault.

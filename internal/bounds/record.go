@@ -5,7 +5,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/quorate/quorate/internal/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -78,9 +77,6 @@ var (
 
 // identify returns a statement's name, or else what it does to which table, as in "UPDATE quorate_locks".
 func identify(st engine.Statement) string {
-	if st.Name == appsql.NextName {
-		return appsql.Name
-	}
 	if st.Name != "" {
 		return st.Name
 	}

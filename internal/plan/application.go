@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -42,9 +41,6 @@ func (p *Plan) emitApplication() {
 			continue
 		}
 		stmts = append(stmts, w.Statements...)
-		if commits > 0 && p.traits.Dialect == engine.PostgreSQL {
-			stmts[len(stmts)-len(w.Statements)].Name = appsql.NextName
-		}
 		commits++
 		switch p.form {
 		case &apart:

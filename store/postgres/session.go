@@ -88,9 +88,9 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 		return errStandby
 	}
 	stop := context.AfterFunc(ctx, func() { _ = c.in.SetDeadline(time.Now()) })
-	setup := []engine.Statement{sessionSettings}
+	var setup []engine.Statement
 	if pooled {
-		setup = append(setup, setLocal(s.local)...)
+		setup = setLocal(s.local)
 	}
 	j := &job{stmts: append(setup, o.inspection()...), lost: engine.NotApplied, unprepared: true}
 	j.stmts = slices.Insert(j.stmts, len(j.stmts)-1, setPlanner) // under the inspection's search_path
@@ -108,7 +108,6 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 	}
 	found := results[len(setup)].Fields(0, 4)
 	c.serverID, _ = found[2].Text()
-	c.session = newSessionState(results[0], results[len(results)-2], pooled)
 	c.unsynced = found[3] == engine.Text("off")
 	switch session := found[0]; {
 	case session == engine.Text("standby"):

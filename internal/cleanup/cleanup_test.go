@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"sync"
 	"testing"
@@ -370,7 +371,7 @@ func TestReportWhenRetentionHasStopped(t *testing.T) {
 		if got := run(day); got.Late.Round(time.Hour) != 2*day || got.Kept != 0 {
 			t.Errorf("with nobody at work: %+v", got)
 		}
-		if got := run(0); got != (cleanup.Definition{Kept: 7}) {
+		if got := run(0); !reflect.DeepEqual(got, cleanup.Definition{Kept: 7}) {
 			t.Errorf("after a program without retention: %+v", got)
 		}
 	})

@@ -48,7 +48,7 @@ var stormFaults = []fault{
 	{"calls with different keys share a reply", "../caller.go", "to.Kind, s.once))", `to.Kind, ""))`},
 	{"a reply expires before its key", "../../../internal/record/meta.go", "meta == onceCall &&", "false &&"},
 	{"stored checkpoints are not read", "invoke/checkpoints.go", "j.remember(c)", "_ = c"},
-	{"a replaced schedule keeps its tick", "effects/schedule.go", "s.Stop(name)", ""},
+	{"a replaced schedule keeps its tick", "effects/schedule.go", "\ts.stop(name)\n", ""},
 	{"a replayed tick sets another", "effects/schedule.go", "!ok || c.Key != e.Event.ID", "!ok"},
 }
 
@@ -71,13 +71,13 @@ var featureFaults = []fault{
 	{"a parent cancels others at its child's id", "handlers/verdicts.go", "!record.Cancels(&e.Event, parent) {", "false && !record.Cancels(&e.Event, parent) {"},
 	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},
 	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Show(value)", "_ = value; return nil"},
-	{"a question that is too late is too early", "../flow/answer.go", "m.log.named[runlog.Name(runlog.Answer, name, 1)] == nil", "true"},
+	{"a question that is too late is too early", "../flow/answer.go", "m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil", "false"},
 	{"what code sends carries no values", "effects/step.go", "record.SetValues(&e, record.ValuesOf(&s.Event))", ""},
 	{"the attempts in a stream look alike", "invoke/emit.go", "s.attempt = stream.NewToken()", `s.attempt = "same"`},
 	{"a follower misses that its stream is gone", "stream/sql.go", "*p = page{gap: true}", "*p = page{}"},
 	{"a unique job leaves its last duplicate", "handlers/unique.go", "s.Commit.Take(d)", ""},
 	{"a run that continues is not woken", "../flow/continue.go", "Wake: time.Now().UnixMicro()", "Wake: 0 * time.Now().UnixMicro()"},
-	{"an erasure leaves children", "erasure/sql.go", "v.whole, v.listed = true, true", "_ = v"},
+	{"an erasure leaves children", "erasure/children.go", "v.whole, v.listed = true, true", "_ = v"},
 	{"Check takes Show for a fault", "../flow/check.go", "Show(json.RawMessage) error { return nil }", "Show(json.RawMessage) error { return errNoWorkflow }"},
 }
 

@@ -15,6 +15,9 @@ import (
 
 func TestStepDownRefusesRunsThatWouldGoAnotherWay(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
+		if strings.HasSuffix(t.Name(), "/rqlitetest") {
+			t.Skip("a step down ends with the first election")
+		}
 		var s service
 		fail := func(r *flow.Run, name string, why error) error {
 			_, err := flow.Do(r, name, func(context.Context, string) (int, error) { return 0, fleet.Permanent(why) })

@@ -80,8 +80,8 @@ func TestTerminatingTwiceWithoutTheDefinition(t *testing.T) {
 	})
 }
 
-// The send got its place in the order before the request to cancel, though it commits after it.
-func TestCancelledSendOfALateTransactionIsLogged(t *testing.T) {
+// The late send got its place in the order before the request to cancel, but commits after it.
+func TestCancelRemovesAndLogsOnlyWhatWasCommitted(t *testing.T) {
 	ctx, url := t.Context(), postgrestest.Schema(t)
 	eng, err := postgres.Open(ctx, url)
 	must(t, err)
@@ -103,7 +103,8 @@ func TestCancelledSendOfALateTransactionIsLogged(t *testing.T) {
 	stop := harness.Run(t, f)
 	untilNone(t, f, "quorate_inbox")
 	stop()
-	if n := strings.Count(log.String(), `were cancelled" definition=report count=1`); n != 2 || len(r.runs()) > 0 {
+	removals := strings.Count(log.String(), `were cancelled" definition=report count=1`)
+	if removals != 1 || fmt.Sprint(r.runs()) != "[late]" {
 		t.Errorf("%q ran, and the log has: %s", r.runs(), log.String())
 	}
 }

@@ -41,7 +41,7 @@ func TestAPileChangesNoOrder(t *testing.T) {
 		case op == 0:
 			bytes -= q.pack()
 		case op == 1:
-			q.withdraw(seq / 3)
+			q.withdraw(seq/3, "")
 			for it := range model.All {
 				if it.Seq <= seq/3 {
 					it.Value.needs = nil

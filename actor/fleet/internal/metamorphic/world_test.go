@@ -74,8 +74,11 @@ func play(db engine.Engine, p program, d disturbance) (result, error) {
 	end()
 	w.background.Wait()
 	w.check(client.Close(context.Background()))
+	// Code that a stopped process has left behind may still pass a point.
+	w.mu.Lock()
+	defer w.mu.Unlock()
 	points := slices.SortedFunc(maps.Values(w.visited), func(a, b point) int { return strings.Compare(a.name, b.name) })
-	return result{lines, course{points, w.writes}, w.happened}, errors.Join(w.errs...)
+	return result{lines, course{points, w.writes}, slices.Clone(w.happened)}, errors.Join(w.errs...)
 }
 
 // check notes an error that no disturbance explains.

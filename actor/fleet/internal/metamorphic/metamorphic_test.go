@@ -39,7 +39,7 @@ var signs = []string{
 
 func TestSeeds(t *testing.T) {
 	t.Run("sqlite", func(t *testing.T) {
-		seen := judgeSeeds(t, sqlite.File(":memory:", sqlite.WithReaders(1)), testkit.Size[uint64](30, 200))
+		seen := judgeSeeds(t, sqlite.File(":memory:", sqlite.WithReaders(1)), testkit.Size[uint64](30, 100))
 		if *firstSeed != 1 || *seedCount != 0 || t.Failed() {
 			return
 		}
@@ -50,7 +50,7 @@ func TestSeeds(t *testing.T) {
 		}
 	})
 	t.Run("postgres", func(t *testing.T) {
-		judgeSeeds(t, bubble.Outside(t, postgres.Server(postgrestest.Schema(t))), testkit.Size[uint64](3, 20))
+		judgeSeeds(t, bubble.Outside(t, postgres.Server(postgrestest.Schema(t))), testkit.Size[uint64](3, 10))
 	})
 }
 

@@ -16,7 +16,7 @@ func TestRestartedRunIsShownOnce(t *testing.T) {
 		f := open(t, eng)
 		var mended atomic.Bool
 		w := flow.Define(f, "w", func(r *flow.Run, _ none) (none, error) {
-			if _, err := sayHello(r); err != nil || mended.Load() {
+			if _, err := sayHello(r); err != nil || mended.Load() { //quoratevet:ignore the flag stands for a deployment
 				return none{}, err
 			}
 			return none{}, errors.New("no")

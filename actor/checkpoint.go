@@ -11,6 +11,8 @@ import (
 // or an earlier one that c does not replace. It travels with the commits of its time, but the call
 // blocks. After any error it may be called again. The error matches [store.ErrGone] if the event is
 // not in the inbox; others are those of [Store.Send].
+//
+// It serves the fleet. An application calls fleet.Memo or fleet.Progress.
 func (s *Store) SaveCheckpoint(ctx context.Context, e store.InboxEntry, c store.Checkpoint) (store.Checkpoint, error) {
 	w, err := s.st.PrepareCheckpoint(e, c)
 	if _, err := s.done(ctx, "checkpoint", w, err).Await(ctx); err != nil {

@@ -63,4 +63,11 @@
 //
 // A crash of the process loses what was accepted and has not resolved. Await before
 // you answer for what must survive one; examples/http does both.
+//
+// # What the fleet calls
+//
+// Some methods exist so that package fleet can keep its inbox: [Store.Defer], [Store.Drop],
+// [Store.DropEntries], [Store.RejectSend], [Store.Reply], [Store.SaveCheckpoint] and
+// [Store.WatchSends]. An application does not need them, unless it builds a runtime of its own
+// on the inbox.
 package actor

@@ -47,6 +47,8 @@ func (s *Store) sendTo(ctx context.Context, id string, joins bool, w *store.Writ
 func sendKey(id string) string { return "send/" + id }
 
 // Drop removes entries of the inbox that take no effect. The rest is as for [Store.Send].
+//
+// It serves the fleet. An application calls fleet.Fleet.Discard, which also tells a child's parent.
 func (s *Store) Drop(ctx context.Context, seqs ...int64) *DoneFuture {
 	w, err := s.st.PrepareDrop(seqs...)
 	return s.acknowledge(ctx, len(seqs), w, err)
@@ -54,6 +56,8 @@ func (s *Store) Drop(ctx context.Context, seqs ...int64) *DoneFuture {
 
 // DropEntries is [Store.Drop], but leaves a row alone that holds another event by now: see
 // [store.Commit.Take].
+//
+// It serves the fleet. An application calls fleet.Fleet.Discard.
 func (s *Store) DropEntries(ctx context.Context, entries ...*store.InboxEntry) *DoneFuture {
 	w, err := s.st.PrepareDropEntries(entries...)
 	return s.acknowledge(ctx, len(entries), w, err)
@@ -61,6 +65,8 @@ func (s *Store) DropEntries(ctx context.Context, entries ...*store.InboxEntry) *
 
 // Reply removes an entry of the inbox and answers it: see [store.Store.PrepareReply]. The rest is as
 // for [Store.Send].
+//
+// It serves the fleet. An application returns its reply from a handler of fleet.OnCall.
 func (s *Store) Reply(ctx context.Context, e *store.InboxEntry, r store.Reply) *DoneFuture {
 	w, err := s.st.PrepareReply(e, r)
 	return s.done(ctx, "reply", w, err)
@@ -69,6 +75,8 @@ func (s *Store) Reply(ctx context.Context, e *store.InboxEntry, r store.Reply) *
 // Defer notes that handling an entry of the inbox has failed: see [store.Store.PrepareDefer].
 // An entry that another process has tried more often stays as it is. The rest is as for
 // [Store.Send].
+//
+// It serves the fleet. An application's handler returns an error, or fleet.Again.
 func (s *Store) Defer(ctx context.Context, e store.InboxEntry) *DoneFuture {
 	w, err := s.st.PrepareDefer(e)
 	return s.done(ctx, "defer", w, err)
@@ -78,6 +86,8 @@ func (s *Store) Defer(ctx context.Context, e store.InboxEntry) *DoneFuture {
 // with a commit, as soon as they are there and before the sender's future resolves. A
 // sequence number is 0 if it is not known. f runs on goroutines of the store, must return
 // soon, and must not call the store. The function that is returned ends that.
+//
+// It serves the fleet, which learns of its own process's events without a read.
 func (s *Store) WatchSends(f func([]store.InboxEntry)) (stop func()) {
 	w := &sendWatcher{f}
 	s.watchers.mu.Lock()

@@ -21,7 +21,7 @@
 // one of simulated nodes otherwise. A database given by -db or -url is filled and
 // not cleaned up: use one that you can throw away.
 //
-// # Scripts for release c144bab
+// # Scripts for release 0.1
 //
 //   - -mode sync runs only when it is named, or with -mode all. For -mode sync-one, give -mode sync -callers 1.
 //   - The benchmarks of package client replace -mode gorqlite.

@@ -25,7 +25,7 @@ type Checkpoint struct {
 
 // PrepareCheckpoint prepares to store a checkpoint. The write does nothing, without an error, if the
 // event is gone or has a checkpoint of that name that c does not replace: see [Write.Checkpointed].
-// The errors are [*InvalidError].
+// The errors are [*InvalidError]. It serves the fleet.
 func (s *Store) PrepareCheckpoint(e InboxEntry, c Checkpoint) (*Write, error) {
 	switch err := cmp.Or(s.limits.name("ExecutionID", e.ExecutionID), s.limits.name("Name", c.Name), document("Value", c.Value, s.limits.MaxState)); {
 	case err != nil:

@@ -113,7 +113,8 @@ func (c *Commit) appendTaken(rows []plan.InboxRow) []plan.InboxRow {
 	return rows
 }
 
-// Label is a text by which an execution is found.
+// Label is a text by which an execution is found. Its name and value together have at most
+// [Limits.MaxName] bytes, 1,024 by default.
 type Label struct {
 	// Name is the application's, such as "customer". It does not begin with a dot.
 	Name string

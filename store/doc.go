@@ -43,5 +43,9 @@
 //
 // To send many writes or reads in one request, prepare them ([Store.PrepareCommit],
 // [Store.PrepareLoad] and the like) and send them with [Store.Apply] or [Store.Fetch], which
-// report the verdict of each. That is what package actor does.
+// report the verdict of each. That is what package actor does. An application that uses package
+// actor or a fleet needs none of the Prepare methods of this package.
+//
+// Some of them serve only the fleet, which keeps its inbox with them: [Store.PrepareDefer],
+// [Store.PrepareDrop], [Store.PrepareDropEntries], [Store.PrepareReply] and [Store.PrepareCheckpoint].
 package store

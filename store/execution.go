@@ -29,7 +29,8 @@ type Execution struct {
 	ID string
 	// DefinitionID names the kind of execution, such as "order". Lists filter by it.
 	DefinitionID string
-	// DefinitionFQN is the fully qualified name of the definition, or "".
+	// DefinitionFQN is the fully qualified name of the definition, or "". It belongs to the format of
+	// harel, whose tables Quorate shares (see docs/sharing.md). A fleet leaves it as it is.
 	DefinitionFQN string
 	// RootPath is the path in the definition at which the run starts.
 	RootPath string

@@ -271,7 +271,7 @@ func (w *Write) Sent() []InboxEntry {
 	return sent
 }
 
-// PrepareDrop prepares the removal of entries of the inbox that take no effect.
+// PrepareDrop prepares the removal of entries of the inbox that take no effect. It serves the fleet.
 func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) {
 	rows := make([]plan.InboxRow, len(seqs))
 	for i, seq := range seqs {
@@ -281,7 +281,7 @@ func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) {
 }
 
 // PrepareDropEntries is [Store.PrepareDrop], but leaves a row alone that holds another event
-// by now: see [Commit.Take].
+// by now: see [Commit.Take]. It serves the fleet.
 func (s *Store) PrepareDropEntries(entries ...*InboxEntry) (*Write, error) {
 	rows := make([]plan.InboxRow, len(entries))
 	for i, e := range entries {
@@ -307,7 +307,7 @@ func (s *Store) prepareDrop(rows []plan.InboxRow) (*Write, error) {
 // PrepareDefer prepares to note that handling an entry has failed: its Attempts, Crashes,
 // Error, RetryAt, Parked, Passed, ExhaustedAfter and ExhaustedBy.
 // A row that is parked already stays as it is, and so does
-// one that holds another event by now: see [Commit.Take].
+// one that holds another event by now: see [Commit.Take]. It serves the fleet.
 func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	storable := func(text string) string {
 		return strings.ReplaceAll(strings.ToValidUTF8(text, "\uFFFD"), "\x00", "\uFFFD") // PostgreSQL cannot hold a NUL

@@ -55,7 +55,7 @@ func MigrateDown(ctx context.Context, eng engine.Engine) error {
 		all = append(all, c.Versioned())
 	}
 	if err := migration.Down(ctx, eng, all); err != nil {
-		return fmt.Errorf("migrate down to release %s: %w", migration.Previous, err)
+		return fmt.Errorf("migrate down to release %s: %w", migration.PreviousNumber, err)
 	}
 	return nil
 }

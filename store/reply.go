@@ -20,7 +20,7 @@ type Reply struct {
 }
 
 // PrepareReply is [Store.PrepareDropEntries] for one entry that is answered without a commit. The
-// reply is stored only if this write removes the entry.
+// reply is stored only if this write removes the entry. It serves the fleet.
 func (s *Store) PrepareReply(e *InboxEntry, r Reply) (*Write, error) {
 	w, err := s.PrepareDropEntries(e)
 	if err != nil {

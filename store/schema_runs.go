@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/internal/migration"
 )
 
-// The step down looks for runs of workflows by the text of their journals, since release 1d8a329 marks only some of those that
-// 4af4767 cannot go on with. An entry is in a row, or in the execution's data with the other latest ones. There a pattern can
+// The step down looks for runs of workflows by the text of their journals, since release 0.4 marks only some of those that
+// 0.3 cannot go on with. An entry is in a row, or in the execution's data with the other latest ones. There a pattern can
 // match across entries, which errs on the side of a refusal.
 
 const (

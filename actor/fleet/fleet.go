@@ -136,9 +136,11 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(
 // Deleting the execution frees its keys at once; retention does not.
 func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 
-// Unique lets all sends to a [Job]'s id that wait become one run, with the payload and values of the one that is due first. A job that has
-// begun stands for no later send, so a run begins after each. A send with [At] that is not due yet keeps its own run, unless it has
-// the same delay as the one that runs. Unique is refused for calls and other definitions.
+// Unique merges the sends that wait for a [Job]'s id into one run, which gets the payload and the carried values of
+// the send that is due first. If you send while the job is running, it runs once more afterwards.
+//
+// A send with [At] that is not due yet keeps its own run, unless it has the same delay as the one that runs.
+// Unique is refused for calls, and for definitions that are not jobs.
 func Unique() SendOption { return func(s *sending) { record.MarkUnique(&s.Event) } }
 
 // Try makes Send never block: where the store is full, the future fails with

@@ -60,7 +60,8 @@ func (s step) Stop(name string) { s.to.Stop(name) }
 func (s step) Publish(target string, data any) { s.to.Publish(target, data) }
 
 // Label gives the execution a label by which [store.ListQuery] finds it, such as its customer, in
-// place of one of the same name. An empty value removes it.
+// place of one of the same name. An empty value removes it. Name and value together have at most
+// 1,024 bytes by default: see [store.Limits].
 func (s step) Label(name, value string) { s.to.Label(name, value) }
 
 // Finish ends the execution. Its children go on. Later events for it are strays: see

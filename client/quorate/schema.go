@@ -17,7 +17,7 @@ func migrate(c *call) error {
 	}
 	a, change, done := creating, store.Migrate, "The tables are up to date."
 	if c.down {
-		a, change, done = writing, store.MigrateDown, "Release "+migration.Previous+" can open the tables."
+		a, change, done = writing, store.MigrateDown, "Release "+migration.PreviousNumber+" can open the tables."
 	}
 	source, err := sourceOf(c.db, a)
 	if err != nil {

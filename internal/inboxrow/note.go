@@ -16,7 +16,7 @@ func Note(since time.Time, pid int, host string) string {
 	return fmt.Sprintf("running since %s in process %d on %s", since.UTC().Format(time.RFC3339), pid, strings.Join(strings.Fields(host), "-"))
 }
 
-// What may follow a note. It has no space, so that release 4af4767 takes it for a part of the host's name.
+// What may follow a note. It has no space, so that release 0.3 takes it for a part of the host's name.
 const (
 	untilMark = ",until="
 	hungMark  = ",hung"

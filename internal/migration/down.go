@@ -11,8 +11,11 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Previous is the release to whose format the steps down lead.
+// Previous is the commit of the release to whose format the steps down lead.
 const Previous = "4af4767"
+
+// PreviousNumber is the number by which messages and the manual name the release [Previous].
+const PreviousNumber = "0.3"
 
 // ErrInUse is the refusal of a step down, for rows or processes that need the newer format.
 var ErrInUse = errors.New("nothing was changed")

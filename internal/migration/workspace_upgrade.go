@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// upgradeWorkspaces converts the workspaces of release c144bab. Release 17c8888 recorded the same
+// upgradeWorkspaces converts the workspaces of release 0.1. Release 0.2 recorded the same
 // version for today's tables, so only the columns tell the two apart.
 func upgradeWorkspaces(ctx context.Context, eng engine.Engine) error {
 	// Without last_position, a process of the old release can neither append nor commit.

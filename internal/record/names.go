@@ -73,7 +73,7 @@ type Wake struct {
 	// so it ends only the backoff of events that the request has covered.
 	CancelledUpTo int64 `json:"cancelled_up_to,omitempty"`
 	// GivenUp is an event whose handler is called again if it hangs. Hung asks the same for the steps of a run.
-	// Release 4af4767 ignores both.
+	// Release 0.3 ignores both.
 	GivenUp int64 `json:"given_up,omitempty"`
 	Hung    bool  `json:"give_up_hung,omitempty"`
 	// Outside tells that another service has changed the status.

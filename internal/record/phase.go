@@ -198,7 +198,7 @@ func ParkRun(x *store.Execution, e *store.InboxEntry) {
 func RunParkedBy(x *store.Execution) (id string) {
 	if x.Status == store.StatusSuspended && (IsRun(x) || x.History.Has(runParkedBy)) {
 		_, _ = x.History.Get(runParkedBy, &id)
-		_, _ = x.History.Get(HaltedByKey, &id) // release 4af4767 writes only this
+		_, _ = x.History.Get(HaltedByKey, &id) // release 0.3 writes only this
 	}
 	return id
 }

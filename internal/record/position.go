@@ -106,7 +106,7 @@ func forgetHoldUp(x *store.Execution) {
 }
 
 // PositionOf returns the position of a listed run. It is zero for other executions, for runs that are done or
-// cancelled, and for those that release 4af4767 has moved last.
+// cancelled, and for those that release 0.3 has moved last.
 func PositionOf(it *store.Summary) (p Position) {
 	path, rest, found := strings.Cut(it.ActivePath, ";is=")
 	step, err := url.PathUnescape(strings.TrimPrefix(path, "/"))

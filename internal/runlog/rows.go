@@ -28,7 +28,7 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 	return err
 }
 
-// needsVersion6 reports whether release 4af4767 would refuse an entry, give its step another key, or execute it after all.
+// needsVersion6 reports whether release 0.3 would refuse an entry, give its step another key, or execute it after all.
 func needsVersion6(e *Entry) bool {
 	return e.Kind == Call || e.Kind == Answer || e.Kind == Exec || e.Kind == Publish || e.Key != "" || e.Withdrawn
 }

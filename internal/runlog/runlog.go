@@ -45,7 +45,7 @@ type Header struct {
 	// Build identifies the program that has added all entries from the place BuildFrom on.
 	Build     string `json:"build,omitempty"`
 	BuildFrom int    `json:"build_from,omitempty"`
-	// OrderFrom is the place from which entries have [Entry.Skips] and [Entry.After]. Release 4af4767 drops those
+	// OrderFrom is the place from which entries have [Entry.Skips] and [Entry.After]. Release 0.3 drops those
 	// from the entries that it writes, and this from the header.
 	OrderFrom int `json:"order_from,omitempty"`
 	// Labels stand for those that its function has set, by name, so that a replay does not write them again.
@@ -122,7 +122,7 @@ const (
 	First   Kind = "first"  // its value is the winner's name
 	Change  Kind = "change" // its value is true for the new code
 
-	// Release 4af4767 parks a run that has one of these.
+	// Release 0.3 parks a run that has one of these.
 	Call    Kind = "call"   // its value is the reply
 	Answer  Kind = "answer" // its value is the input of the call that was accepted
 	Exec    Kind = "exec"
@@ -154,7 +154,7 @@ type Entry struct {
 	Ended int64  `json:"ended,omitempty"`
 	// Due is the end of a sleep, a timeout or a backoff, or 0.
 	Due int64 `json:"due,omitempty"`
-	// Order numbers messages and the ends of children as they were stored, from 1. Release 4af4767 leaves it out.
+	// Order numbers messages and the ends of children as they were stored, from 1. Release 0.3 leaves it out.
 	Order int `json:"order,omitempty"`
 	// Attempts counts those that have ended, and Forgiven those before an operator's last retry.
 	Attempts int `json:"attempts,omitempty"`
@@ -175,7 +175,7 @@ type Entry struct {
 	// Digest stands for a child's name and input.
 	Digest string `json:"digest,omitempty"`
 	// Fitted tells that a value from outside the run had the fields of the type that first read it. Otherwise Declared has
-	// the paths of that type's fields. Release 1d8a329 drops those, and sets Fitted unless the value looks renamed.
+	// the paths of that type's fields. Release 0.4 drops those, and sets Fitted unless the value looks renamed.
 	Fitted   bool     `json:"fitted,omitempty"`
 	Declared []string `json:"declared,omitempty"`
 	// Final tells that an Undo also follows success.

@@ -56,7 +56,7 @@ func (m *machine) claim() {
 	}
 	if h.OrderFrom == 0 {
 		h.OrderFrom = len(m.log.entries)
-		// Release 4af4767 has written last, which does not note that it has lacked a marker.
+		// Release 0.3 has written last, which does not note that it has lacked a marker.
 		for _, marker := range m.log.markers {
 			if isTrue(marker) {
 				m.log.miss(marker)
@@ -125,7 +125,7 @@ func (r *Run) checkInput(o *operation, name string, input []byte) {
 	}
 	const cure = "put what tells them apart into the names, make what is random in a step, or use Run.Changed"
 	switch twin := r.m.log.digests[o.digest]; {
-	case o.Digest == "" && o.State != runlog.Waiting: // release 4af4767 has started it
+	case o.Digest == "" && o.State != runlog.Waiting: // release 0.3 has started it
 	case twin != nil && !r.sharesInput(o, twin):
 		r.require(string(o.Kind), o.Name, fmt.Errorf("it now has the input of %q; %s", twin.Name, cure))
 	case o.Digest == "":

@@ -138,7 +138,7 @@ func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
 
 var errNoValue = errors.New("the handler does not reply: it was not set with OnCall")
 
-// A reply comes as an event. But release 4af4767 only stores it, as does a process that dies just after it has dropped
+// A reply comes as an event. But release 0.3 only stores it, as does a process that dies just after it has dropped
 // a call; and a call may be deleted. So a run also looks for itself, each time that a call's age has doubled.
 const (
 	firstLook = time.Minute
@@ -203,7 +203,7 @@ func (m *machine) actOnLook(call *runlog.Entry, r replies.Result) error {
 		return m.saveIfLarge()
 	case r.State == replies.Parked:
 		m.turn.Warn("a run waits for a call that is parked", fmt.Errorf("call %q of %q: %s", call.Name, call.Child, r.Text))
-		if m.header.AwaitsCalls { // a process of release 1d8a329 may have ignored the withdrawal
+		if m.header.AwaitsCalls { // a process of release 0.4 may have ignored the withdrawal
 			return m.turn.Withdraw(call)
 		}
 	}

@@ -210,7 +210,7 @@ func (m *machine) branchAfter(marker *runlog.Entry) (place int, known bool) {
 	// A marker that is false was added after the steps of the old branch.
 	place = min(max(marker.After, 0), marker.Place)
 	if place == marker.Place-1 && m.log.entries[place].Skips > 0 {
-		// Release 1d8a329 names the step before the marker, even if that too was added after the old branch.
+		// Release 0.4 names the step before the marker, even if that too was added after the old branch.
 		place = 0
 	}
 	return place, m.knowsOrder(marker)
@@ -235,7 +235,7 @@ func (l *journal) miss(marker *runlog.Entry) {
 func (r *Run) revise(marker *runlog.Entry) {
 	yes, no := r.m.exploreFurthest(nil), r.m.exploreFurthest(marker)
 	more := len(no.declared) - len(yes.declared)
-	// Release 4af4767 may have had the marker. Then a step that the journal lacks was added to the new branch since.
+	// Release 0.3 may have had the marker. Then a step that the journal lacks was added to the new branch since.
 	lacksFewer := no.scout.added < yes.scout.added && r.m.knowsOrder(marker)
 	if more > 0 || more == 0 && lacksFewer {
 		marker.Value = []byte("false")

@@ -12,7 +12,7 @@ import (
 // shifts those, each gets another's result. This file notices that from the steps between them.
 //
 // An entry notes the latest one that the code had not come to when it was added. That tells a step which was added at
-// the top from one that has moved. Release 4af4767 drops these notes when it writes, and entries without them are not judged.
+// the top from one that has moved. Release 0.3 drops these notes when it writes, and entries without them are not judged.
 
 // path is the way that a call of the function has taken through the journal.
 type path struct {

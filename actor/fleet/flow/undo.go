@@ -101,8 +101,8 @@ func (m *machine) reopen(obstacles []*operation, undo *runlog.Entry) (reopened b
 }
 
 // warnOfMissedResults names each run that compensates although its function has returned before a step that took effect.
-// Nothing tells whether a compensation reads what is set there, so parking would stop right programs. Nor can a dry
-// run stand in: its compensations would not see the function's error.
+// We cannot see which variables a compensation reads. Parking every such run would also stop correct programs, so we
+// only log. A dry run cannot supply the variables either: its compensations would not see the function's error.
 func (m *machine) warnOfMissedResults() {
 	r := m.run
 	undo := slices.IndexFunc(r.undos, func(o *operation) bool { return o.run == r && o.Open() })

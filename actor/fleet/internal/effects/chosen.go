@@ -32,7 +32,7 @@ func (s *Step) CheckID(id string) error {
 const upgradePause = 10 * time.Second
 
 // SpawnAs starts a child at an id that [Step.CheckID] accepts. It does nothing if it returns an error: [record.ErrTaken] if a child
-// with that id runs, or one that lets the event wait. Release 4af4767 would let a start at a taken id go unanswered.
+// with that id runs, or one that lets the event wait. Release 0.3 would let a start at a taken id go unanswered.
 func (s *Step) SpawnAs(p *process.Process, definition, id string, data any) error {
 	s.CatchUp()
 	if _, found := s.twin(definition, id, data); found {
@@ -43,7 +43,7 @@ func (s *Step) SpawnAs(p *process.Process, definition, id string, data any) erro
 		if waits, err := p.HasPreviousRelease(s.Family.ctx, name); err != nil {
 			return fault.Unreachable(err)
 		} else if waits {
-			return fmt.Errorf("a child at a chosen id waits until no process of release 4af4767 runs %q: %w", name, fault.Again(upgradePause))
+			return fmt.Errorf("a child at a chosen id waits until no process of release 0.3 runs %q: %w", name, fault.Again(upgradePause))
 		}
 	}
 	if _, runs, err := s.RunningChild(id); err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// HasPreviousRelease reports whether a process of release 4af4767 takes part in the slots of that name. Its provider
+// HasPreviousRelease reports whether a process of release 0.3 takes part in the slots of that name. Its provider
 // knows no anchors.
 func HasPreviousRelease(ctx context.Context, s *store.Store, slots string) (bool, error) {
 	return hasMember(ctx, s, slots, func(token string) bool { return !strings.Contains(token, "+"+lease.KnowsAnchors) })

@@ -16,7 +16,7 @@ type Ledger struct {
 	Limit int `json:"limit,omitempty"`
 	// Interval is the time between two starts, also for operators.
 	Interval time.Duration `json:"interval,omitempty"`
-	// Queues are for operators too. Release 4af4767 drops them when it writes.
+	// Queues are for operators too. Release 0.3 drops them when it writes.
 	Queues []Queue `json:"queues,omitempty"`
 }
 

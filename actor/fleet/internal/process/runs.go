@@ -48,7 +48,7 @@ func (p *Process) forwardReplies(ctx context.Context, dropped []*store.InboxEntr
 	}
 }
 
-// HasPreviousRelease reports whether a process of release 4af4767 runs a definition. Such a one cannot start any
+// HasPreviousRelease reports whether a process of release 0.3 runs a definition. Such a one cannot start any
 // more, but comes back after a pause of the definition; so a no is remembered only for a minute.
 func (p *Process) HasPreviousRelease(ctx context.Context, definition string) (bool, error) {
 	if at, ok := p.withoutPrevious.Load(definition); ok && time.Since(at.(time.Time)) < time.Minute {

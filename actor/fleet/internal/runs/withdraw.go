@@ -24,7 +24,7 @@ func (t *runTurn) ServesAnother() bool {
 func (t *runTurn) HasChildren() bool { return t.step.Running() > 0 }
 
 func (t *runTurn) Withdraw(call *runlog.Entry) error {
-	// Release 4af4767 would cancel the whole callee.
+	// Release 0.3 would cancel the whole callee.
 	if previous, err := t.task.HasPreviousRelease(t.task.Ctx, call.Definition); previous || err != nil {
 		return fault.Unreachable(err)
 	}

@@ -2,9 +2,7 @@ package main
 
 import (
 	"cmp"
-	"flag"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -12,23 +10,6 @@ import (
 	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/internal/words"
 )
-
-const help = `quorate inspects and operates a fleet of durable executions.
-
-  quorate [-db DATABASE] COMMAND [FLAGS] [ARGUMENTS]
-
-DATABASE is the path of a SQLite file, http://node1:4001,http://node2:4001 for
-rqlite, or postgres://user:password@host/db. It defaults to $QUORATE_DB, which
-keeps a password out of the process list.
-`
-
-const helpEnd = `
-"quorate help COMMAND" explains its flags. -json prints one JSON object per line.
-A change that selects by filters shows the count and asks first; -yes confirms.
-
-Exit codes: 0 done, 1 failed, 2 wrong usage, 3 not found (the database, an
-execution), 4 not confirmed, 5 an alarm (status -late, check).
-`
 
 // command is one of the program's commands.
 type command struct {
@@ -85,8 +66,8 @@ var commands = []command{
 		more: "By id, it also ends an execution during its first event, or one whose JSON is broken."},
 	{name: "suspend", args: "[ID...]", does: "hold the events and timers of executions", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionSuspend, "Suspended")},
 	{name: "resume", args: "[ID...]", does: "continue suspended executions, and retry their failed events now", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionResume, "Resumed")},
-	{name: "delete", args: "[ID...]", does: "delete finished executions with their events and history", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionDelete, "Deleted"),
-		more: "With -status queued, or by id, it deletes those that have not begun.\nBy id, it also deletes one whose JSON is broken. It asks first in both cases."},
+	{name: "delete", args: "[ID...]", does: "remove finished executions, or jobs that wait or are parked", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionDelete, "Deleted"),
+		more: "Their events and history go too. To remove one event and keep its execution, use discard.\nWith -status queued, or by id, it deletes those that have not begun, such as parked jobs.\nBy id, it also deletes one whose JSON is broken. It asks first in both cases."},
 	{name: "purge", does: "delete old finished executions at a throttled rate: -finished 30d", flags: filters + " yes", writes: true, run: purge,
 		more: "Their parked events stay. It refuses -contains, -step and -state. It cannot separate\nerrors that differ only in a number, and refers you to delete where that matters."},
 	{name: "erase", args: "[ID...]", does: "remove executions in any phase, with their descendants and all their data", flags: "prefix yes", max: many, writes: true, run: erase,
@@ -155,37 +136,5 @@ func (k *command) check(f *flags, args []string) error {
 	case f.exact && f.errorText == "":
 		return usageError("-exact needs -error TEXT")
 	}
-	return nil
-}
-
-// printHelp lists the commands, or explains the one that follows "help".
-func printHelp(out io.Writer, args []string) error {
-	if len(args) < 2 || args[1] == "help" {
-		fmt.Fprint(out, help, "\nCommands:\n")
-		for _, k := range commands {
-			name := strings.TrimSpace(k.name + " " + k.args)
-			if len(name) > 20 {
-				name += "\n" + strings.Repeat(" ", 24)
-			}
-			fmt.Fprintf(out, "  %-22s%s\n", name, k.does)
-		}
-		fmt.Fprint(out, helpEnd)
-		return nil
-	}
-	k, err := findCommand(args[1])
-	if err != nil {
-		return err
-	}
-	fmt.Fprintf(out, "quorate %s\n\n%s.\n", strings.TrimSpace(k.name+" "+k.args), capitalize(k.does))
-	if k.more != "" {
-		fmt.Fprintf(out, "\n%s\n", k.more)
-	}
-	fmt.Fprintln(out, "\nFlags:")
-	new(flags).set().VisitAll(func(f *flag.Flag) {
-		if f.Name != "db" && k.takes(f.Name) {
-			value, usage := flag.UnquoteUsage(f)
-			fmt.Fprintf(out, "  %-22s%s\n", strings.TrimSpace("-"+f.Name+" "+value), usage)
-		}
-	})
 	return nil
 }

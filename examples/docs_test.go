@@ -83,9 +83,15 @@ func TestDocsLinksResolve(t *testing.T) {
 			}
 		}
 	}
+	const index = "docs/README.md"
+	indexed := make(map[string]bool)
+	for _, m := range link.FindAllStringSubmatch(pages[index], -1) {
+		indexed[m[1]] = true
+	}
 	for name, page := range pages {
-		if path.Dir(name) == "docs" && !strings.Contains(pages["README.md"], "("+name+")") {
-			t.Errorf("README.md does not list %s", name)
+		needsEntry := path.Dir(name) == "docs" && name != index
+		if needsEntry && !indexed[path.Base(name)] {
+			t.Errorf("%s does not list %s", index, name)
 		}
 		for _, m := range link.FindAllStringSubmatch(code.ReplaceAllString(fenced.ReplaceAllString(page, ""), ""), -1) {
 			target := name

@@ -114,10 +114,10 @@ func TestInstallAsTheReadmeSays(t *testing.T) {
 			}
 			u.run(first["sh"])
 			write(t, u.dir, "main.go", first["go"])
-			if out := u.run("go run ."); out != "nobody has paid for the teapot\n" {
+			if out := u.run("go run ."); out != "sent a mail to ann\n" {
 				t.Errorf("the first program prints %q", out)
 			}
-			if out := u.run("quorate -db fleet.db list"); !strings.Contains(out, "expired") {
+			if out := u.run("quorate -db fleet.db list"); !strings.Contains(out, "welcome") || !strings.Contains(out, "done") {
 				t.Errorf("the CLI lists %q", out)
 			}
 		})

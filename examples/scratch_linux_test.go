@@ -87,7 +87,7 @@ func TestProgramsRunInAnEmptyRoot(t *testing.T) {
 	testkit.LongOnly(t)
 	testkit.WithOwnMounts(t, func() {
 		s := newScratch(t, "./first", "./order", "../client/quorate")
-		s.expect("first", "nobody has paid for the teapot")
+		s.expect("first", "sent a mail to ann")
 
 		server, url := s.serveOrders()
 		post := func(path, body string) {

@@ -1,4 +1,4 @@
-// First handles an order that nobody pays.
+// First runs one job, and prints its result.
 //
 //	go run ./examples/first
 //
@@ -10,38 +10,27 @@ import (
 	"context"
 	"fmt"
 	"log"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-// Order is the state of an order.
-type Order struct{ Item string }
-
 func main() {
-	ctx, stop := context.WithCancel(context.Background())
+	ctx := context.Background()
 	f, err := fleet.Open(ctx, sqlite.File("fleet.db"))
 	if err != nil {
 		log.Fatal(err)
 	}
-	defer f.Close(context.Background())
-	orders := fleet.Define[Order](f, "order")
-	fleet.On(orders, "placed", func(_ context.Context, s *fleet.Step[Order], placed Order) error {
-		s.State = placed
-		s.After("expire", time.Second)
-		return nil
+	defer f.Close(ctx)
+
+	welcome := fleet.Job(f, "welcome", func(ctx context.Context, user string) (string, error) {
+		return "sent a mail to " + user, nil // after an error or a crash, it would run again
 	})
-	fleet.OnTimer(orders, "expire", func(_ context.Context, s *fleet.Step[Order]) error {
-		fmt.Println("nobody has paid for the", s.State.Item)
-		s.Finish("expired")
-		stop()
-		return nil
-	})
-	if _, err := f.Send(ctx, "order", fleet.NewID(), "placed", Order{"teapot"}).Await(ctx); err != nil {
+	go f.Run(ctx) // works until Close; any number of processes may do so
+
+	result, err := welcome.Call(ctx, fleet.NewID(), "ann").Await(ctx)
+	if err != nil {
 		log.Fatal(err)
 	}
-	if err := f.Run(ctx); ctx.Err() == nil { // runs until stop is called
-		log.Fatal(err)
-	}
+	fmt.Println(result)
 }

@@ -17,5 +17,5 @@ func Example() {
 	}
 	main()
 	// Output:
-	// nobody has paid for the teapot
+	// sent a mail to ann
 }

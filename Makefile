@@ -47,7 +47,7 @@ test: ## Run go test ./... in every module, with the race detector if there is a
 
 .PHONY: test-postgres
 test-postgres: ## The same with a private PostgreSQL (needs Debian's postgresql, or PGBIN)
-	@server=$$(.ci/postgres start) && eval "$$server" && trap '.ci/postgres stop' EXIT && $(MAKE) test
+	@server=$$(.ci/postgres quick) && eval "$$server" && trap '.ci/postgres stop' EXIT && $(MAKE) test
 
 .PHONY: test-long
 test-long: ## Run the long variants of the tests that have one, without the race detector

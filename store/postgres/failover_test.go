@@ -9,6 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgproto3"
@@ -119,33 +120,36 @@ func TestCommitsWaitForTheEndOfAFailover(t *testing.T) {
 
 // A host that does not answer is in the way of one call, not of every one.
 func TestAHostThatDoesNotAnswerIsPassedOver(t *testing.T) {
-	s := newServer(t)
-	dial := func(ctx context.Context, _, addr string) (net.Conn, error) {
-		if strings.HasPrefix(addr, "b:") {
-			return s.dial(), nil
+	// In real time the first call may end before it has dialled.
+	synctest.Test(t, func(t *testing.T) {
+		s := newServer(t)
+		dial := func(ctx context.Context, _, addr string) (net.Conn, error) {
+			if strings.HasPrefix(addr, "b:") {
+				return s.dial(), nil
+			}
+			<-ctx.Done()
+			return nil, ctx.Err()
 		}
-		<-ctx.Done()
-		return nil, ctx.Err()
-	}
-	o, err := newOptions([]Option{WithDialContext(dial)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	servers, err := configure("postgres://user:secret@a,b/db?sslmode=disable", o)
-	if err != nil {
-		t.Fatal(err)
-	}
-	e := &Engine{opts: o}
-	e.pool = newPool(e, servers)
-	defer e.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Millisecond)
-	defer cancel()
-	if err := e.Ping(ctx); !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("the first call: %v", err)
-	}
-	if err := e.Ping(t.Context()); err != nil {
-		t.Errorf("the second call: %v", err)
-	}
+		o, err := newOptions([]Option{WithDialContext(dial)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		servers, err := configure("postgres://user:secret@a,b/db?sslmode=disable", o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		e := &Engine{opts: o}
+		e.pool = newPool(e, servers)
+		defer e.Close()
+		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Millisecond)
+		defer cancel()
+		if err := e.Ping(ctx); !errors.Is(err, context.DeadlineExceeded) {
+			t.Errorf("the first call: %v", err)
+		}
+		if err := e.Ping(t.Context()); err != nil {
+			t.Errorf("the second call: %v", err)
+		}
+	})
 }
 
 // A database that stays read-only is no failover.

@@ -256,6 +256,9 @@ func (l *link) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Res
 		return nil, errCut
 	}
 	results, err := l.Engine.Exec(ctx, stmts)
+	if l.worker != nil && slices.ContainsFunc(stmts, storesReply) {
+		l.worker.check(checkSeats(l.Engine))
+	}
 	switch what {
 	case crashAfter:
 		l.worker.crash()
@@ -271,4 +274,16 @@ func storesWork(s engine.Statement) bool {
 	return slices.ContainsFunc([]string{"INTO executions", "UPDATE executions", "INTO quorate_checkpoints", "INTO quorate_streams"}, func(text string) bool {
 		return strings.Contains(s.SQL, text)
 	})
+}
+
+func storesReply(s engine.Statement) bool { return strings.Contains(s.SQL, "INTO quorate_replies") }
+
+// checkSeats looks for a reply whose row is not stored. A caller would see that only if it read at this very moment.
+func checkSeats(db engine.Engine) error {
+	early, err := texts(db, `SELECT r.data FROM quorate_replies r WHERE r.data LIKE '% seat %'`+
+		` AND NOT EXISTS (SELECT 1 FROM effects e WHERE r.execution_id=e.tenant||'/run' AND e.name LIKE '% seat %' AND r.data LIKE '%'||e.name||'%')`)
+	if err != nil || len(early) == 0 {
+		return err
+	}
+	return fmt.Errorf("replies are stored without their rows: %q", early)
 }

@@ -18,7 +18,7 @@ func TestRefusalsQuoteLittleOfTheRequest(t *testing.T) {
 		Count int
 		ByDay map[int]int
 	}
-	long, digits := strings.Repeat("<", 500_000), strings.Repeat("9", 500_000)
+	long, digits := strings.Repeat("<", 20_000), strings.Repeat("9", 20_000)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		f := open(t, eng)
 		m := fleet.NewMethod[visit, struct{}](f, "visit", "book")

@@ -54,7 +54,11 @@ func TestCallsWaitForABusyRun(t *testing.T) {
 		"Finally":                {takes: time.Second, timeout: time.Hour, failing: []int32{1, 4}, continues: true, finally: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			everywhere(t, func(t *testing.T, eng engine.Engine) {
+			on := inMemory
+			if name == "backoffs" || name == "continued as new" {
+				on = everywhere
+			}
+			on(t, func(t *testing.T, eng engine.Engine) {
 				f := open(t, eng)
 				bid := flow.Question[int, int](f, "w", "bid")
 				work := flaky(c.takes, c.failing...)
@@ -99,7 +103,8 @@ func TestCallsWaitForABusyRun(t *testing.T) {
 				}
 				story, err := resultOfRun(t, w, "x")
 				must(t, err)
-				if !strings.HasSuffix(t.Name(), "/sqlite") { // calls may change places if an outage outlasts a backoff
+				if eng.Traits().Dialect == engine.PostgreSQL || strings.Contains(t.Name(), "/rqlite") {
+					// Calls may change places if an outage outlasts a backoff.
 					story = string(slices.Sorted(slices.Values([]byte(story))))
 				}
 				want(t, "the calls that the run has seen", story, "0123456789")

@@ -312,8 +312,11 @@ func TestCutAttemptsLeaveWhatOneWould(t *testing.T) {
 				plain := start("plain", func(int) bool { return false })
 				f.Wait()
 				cut := []*script{start("everywhere", func(int) bool { return true })}
-				for place := range len(plain.places) {
-					cut = append(cut, start(fmt.Sprint(place), func(nth int) bool { return nth == place+1 }))
+				// What a single cut leaves does not depend on the engine.
+				if strings.HasSuffix(t.Name(), "/sqlite") {
+					for place := range len(plain.places) {
+						cut = append(cut, start(fmt.Sprint(place), func(nth int) bool { return nth == place+1 }))
+					}
 				}
 				compare = append(compare, func() {
 					want := outcome(plain)

@@ -13,7 +13,9 @@ import (
 // sql is one INSERT, UPDATE, DELETE or WITH, without RETURNING; on SQLite also REPLACE, on PostgreSQL
 // also MERGE or SELECT. Its parameters are ?, ?1 or $1 on every engine. The arguments are those of
 // database/sql, and are copied; PostgreSQL takes times, durations and bytes as it does from pgx.
-// A commit that calls set_config gets a transaction of its own, to which the setting must be local.
+// There the statements behave as in a transaction of their own, except that the commits of a batch share
+// its id, time, locks and equal notifications. A commit that calls set_config gets
+// a transaction of its own, to which the setting must be local.
 // Anything else fails the commit with [ErrInvalid].
 //
 // If the database refuses a statement, this commit alone fails, with an [*engine.StatementError]
@@ -21,14 +23,14 @@ import (
 //
 // Some arguments need care:
 //
-//   - A [time.Duration] is nanoseconds, or an interval on PostgreSQL, also inside sql.Null. An interval takes any
+//   - A [time.Duration] is nanoseconds, or an interval on PostgreSQL, also inside sql.Null or for a domain. An interval takes any
 //     other number as seconds, even of a type that is defined from time.Duration.
 //   - A []byte is a blob. PostgreSQL also takes it as text, JSON or uuid. For sqlite3.ZeroBlob, which is refused,
 //     write zeroblob(?).
 //   - A type with a String method stands for its underlying value, also for a text column, where pgx would call the
 //     method.
 //
-// On PostgreSQL, statements with arguments are not kept prepared, so they follow a change of a column's type at
+// On PostgreSQL, statements are not kept prepared, so they follow a change of a column's type at
 // once. A batch with times, durations, bytes or JSON with backslashes takes one more round trip, which asks for the
 // types. On SQLite, an index that depends on an argument, as for LIKE ?, is used once the statement has been slow
 // without it.

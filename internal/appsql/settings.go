@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/internal/sqllex"
 )
 
-// Configures reports whether a statement for PostgreSQL calls set_config. The setting lasts to the end of
-// the transaction, which therefore cannot be shared.
+// Configures reports whether a statement for PostgreSQL calls set_config. Its commit is promised a
+// transaction of its own, by whose id audit triggers may tell who has written.
 func Configures(sql string) bool {
 	for l := (sqllex.Lexer{SQL: sql}); l.Next(); {
 		if isSetConfig(l) {
@@ -34,7 +34,7 @@ func checkSettings(sql string, args []any) error {
 			plain++
 		}
 		if isSetConfig(l) && !isLocal(l, args, plain) {
-			return errors.New("the last argument of set_config must be true, or the setting would reach other executions")
+			return errors.New("the last argument of set_config must be true, since a commit has no session of its own")
 		}
 	}
 	return nil

@@ -29,6 +29,8 @@ const (
 	// else [TimeTexts].
 	Name   = "application"
 	TxName = "application in a workspace" // its arguments are the engine's values
+	// NextName stands for Name in a batch for PostgreSQL, where the statements of another commit begin.
+	NextName = "application, next commit"
 )
 
 // Statement is a statement with a copy of its arguments.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/quorate/quorate/internal/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -77,6 +78,9 @@ var (
 
 // identify returns a statement's name, or else what it does to which table, as in "UPDATE quorate_locks".
 func identify(st engine.Statement) string {
+	if st.Name == appsql.NextName {
+		return appsql.Name
+	}
 	if st.Name != "" {
 		return st.Name
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -41,6 +42,9 @@ func (p *Plan) emitApplication() {
 			continue
 		}
 		stmts = append(stmts, w.Statements...)
+		if commits > 0 && p.traits.Dialect == engine.PostgreSQL {
+			stmts[len(stmts)-len(w.Statements)].Name = appsql.NextName
+		}
 		commits++
 		switch p.form {
 		case &apart:

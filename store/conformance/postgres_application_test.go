@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"log/slog"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -216,37 +215,6 @@ func TestPostgresSettingsStayInTheirCommit(t *testing.T) {
 	var right int
 	if must(0, j.app.QueryRow(j.ctx, "SELECT count(*) FROM seen WHERE want=got").Scan(&right))(j); right != len(writes) {
 		t.Errorf("%d of %d commits saw their own setting", right, len(writes))
-	}
-}
-
-// The text of a statement does not show what its triggers do. The database is the test's own, since all functions in it count.
-func TestPostgresReportsAFunctionThatMakesASetting(t *testing.T) {
-	t.Parallel()
-	j, url := &jam{T: t, ctx: t.Context()}, postgrestest.Database(t)
-	app := must(pgx.Connect(j.ctx, url))(j)
-	defer app.Close(j.ctx)
-	must(app.Exec(j.ctx, "CREATE TABLE seen(role text,tenant text DEFAULT current_setting('app.tenant',true))"))(j)
-	for body, sets := range map[string]bool{
-		"PERFORM set_config('app.tenant',NEW.role,true)": true,
-		"SET LOCAL app.tenant='acme'":                    true,
-		"EXECUTE 'set app.tenant=acme'":                  true,
-		"SET ROLE NONE":                                  true,
-		"UPDATE seen SET role = 'local'":                 false,
-	} {
-		must(app.Exec(j.ctx, "CREATE OR REPLACE FUNCTION enter() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN "+body+"; RETURN NEW; END$$;"+
-			"CREATE OR REPLACE TRIGGER enter AFTER INSERT ON seen FOR EACH ROW EXECUTE FUNCTION enter()"))(j)
-		var log testkit.Buffer
-		s := must(store.Open(j.ctx, postgres.Server(url, postgres.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))))(j)
-		for round := range 2 {
-			var writes []*store.Write
-			for i := range 2 {
-				writes = append(writes, must(s.PrepareCommit(commitWith(fmt.Sprint(body, round, i), "INSERT INTO seen(role) VALUES('acme')")))(j))
-			}
-			s.Apply(j.ctx, writes, func(_ int, err error) { must(0, err)(j) })
-		}
-		if must(0, s.Close())(j); sets != (strings.Count(log.String(), "enter()") == 1) {
-			t.Errorf("%s: the log has %q", body, log.String())
-		}
 	}
 }
 

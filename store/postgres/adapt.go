@@ -2,6 +2,8 @@ package postgres
 
 import (
 	"context"
+	"encoding/binary"
+	"errors"
 	"strconv"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -47,16 +49,25 @@ func takesColumnTypes(st *engine.Statement) bool {
 	return false
 }
 
-// appendAdapted appends v for a parameter that was described as oid. The column's type may have changed
-// since. So a text that another type would misread is declared as oid, and the others as 0.
-func appendAdapted(b []byte, v engine.Value, oid uint32) (_ []byte, format int16, declared uint32) {
-	if nanos, ok := v.Int(); ok && oid == oidInterval {
-		return append(strconv.AppendInt(b, nanos/1000, 10), " microseconds"...), formatText, oid
+// parameter is the type that the server has chosen for a parameter.
+type parameter struct {
+	oid  uint32
+	base uint32 // the type that a domain comes down to; otherwise oid
+}
+
+// appendAdapted appends v for a parameter. The column's type may have changed since it was described.
+// So a value that another type would misread is declared with the described type, and the others as 0.
+func appendAdapted(b []byte, v engine.Value, p parameter) (_ []byte, format int16, declared uint32) {
+	oid := p.oid
+	if nanos, ok := v.Int(); ok && p.base == oidInterval {
+		// As text, PostgreSQL 14 takes only 32 bits of microseconds. The days and months that follow are zero.
+		b = binary.BigEndian.AppendUint64(b, uint64(nanos/1000))
+		return binary.BigEndian.AppendUint64(b, 0), formatBinary, oid
 	} else if ok {
 		return strconv.AppendInt(b, nanos, 10), formatText, oid
 	}
 	if text, ok := v.Text(); ok {
-		if json, ok := appsql.JSONText(text); ok && oid == oidBytes {
+		if json, ok := appsql.JSONText(text); ok && p.base == oidBytes {
 			return append(b, json...), formatBinary, 0
 		} else if ok {
 			return append(b, json...), formatText, oid
@@ -68,7 +79,7 @@ func appendAdapted(b []byte, v engine.Value, oid uint32) (_ []byte, format int16
 		return append(b, utc...), formatText, 0
 	}
 	bytes, _ := v.Bytes()
-	if oid == oidBytes || oid >= oidFirstOwn || oid == oidUUID && len(bytes) == 16 {
+	if p.base == oidBytes || p.base >= oidFirstOwn || p.base == oidUUID && len(bytes) == 16 {
 		return append(b, bytes...), formatBinary, 0
 	}
 	return append(b, bytes...), formatText, oid
@@ -76,7 +87,57 @@ func appendAdapted(b []byte, v engine.Value, oid uint32) (_ []byte, format int16
 
 // describe returns the types of the parameters of those statements whose arguments adapt, by their
 // text. That takes a round trip.
-func (c *conn) describe(j *job) (types map[string][]uint32, f *failure) {
+func (c *conn) describe(j *job) (map[string][]parameter, *failure) {
+	oids, f := c.askTypes(j)
+	if f != nil {
+		_, f.undescribed = errors.AsType[*engine.StatementError](f.err)
+		return nil, f
+	}
+	if len(oids) == 0 {
+		return nil, nil
+	}
+	types := make(map[string][]parameter, len(oids))
+	for sql := range oids {
+		for _, oid := range oids[sql] {
+			base, f := c.baseType(oid)
+			if f != nil {
+				return nil, f
+			}
+			types[sql] = append(types[sql], parameter{oid: oid, base: base})
+		}
+	}
+	return types, nil
+}
+
+const sqlBaseType = `WITH RECURSIVE t(id,base) AS (SELECT 0::oid,?::oid UNION ALL SELECT p.oid,p.typbasetype FROM pg_catalog.pg_type p,t WHERE p.oid=t.base)` +
+	` SELECT id::bigint FROM t WHERE base=0`
+
+// baseType returns the type that a domain comes down to, and any other type as it is. That never changes,
+// so a connection asks once.
+func (c *conn) baseType(oid uint32) (uint32, *failure) {
+	if oid < oidFirstOwn {
+		return oid, nil
+	}
+	if base, known := c.baseTypes[oid]; known {
+		return base, nil
+	}
+	ask := engine.Statement{SQL: sqlBaseType, Args: []engine.Value{engine.Int(int64(oid))}}
+	results, f := c.run(&job{stmts: []engine.Statement{ask}, texts: []*text{parse(ask.SQL)}, lost: engine.NotApplied, unprepared: true})
+	if f != nil {
+		return 0, f
+	}
+	if len(results[0].Values) != 1 {
+		return oid, nil // it was dropped just now, for which the server will refuse the statement
+	}
+	base, _ := results[0].Values[0].Int()
+	if c.baseTypes == nil {
+		c.baseTypes = make(map[uint32]uint32)
+	}
+	c.baseTypes[oid] = uint32(base)
+	return uint32(base), nil
+}
+
+func (c *conn) askTypes(j *job) (types map[string][]uint32, f *failure) {
 	var unknown []int
 	for i := range j.stmts {
 		st := &j.stmts[i]

@@ -12,7 +12,6 @@ import (
 	"os"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -140,9 +139,12 @@ func (s *server) forSession(pooled bool) *pgconn.Config {
 	return cfg
 }
 
-// lockTimeout is how long Exec waits for a lock, in milliseconds: about 200. It
+// lockLimit is how long Exec waits for a lock: about 200 ms. It
 // varies, so that one of two transactions in a deadlock gives up first.
-func lockTimeout() string { return strconv.Itoa(150 + rand.IntN(100)) }
+func lockLimit() time.Duration { return time.Duration(150+rand.IntN(100)) * time.Millisecond }
+
+// lockTimeout is lockLimit as the value of a setting.
+func lockTimeout() string { return millis(lockLimit()) }
 
 // tlsFor returns the configuration for one host; a socket of this machine has
 // none.

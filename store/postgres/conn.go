@@ -37,10 +37,12 @@ type conn struct {
 	args        arguments
 	out         sendBuffer
 	compression compression
-	lost        engine.Outcome // what has become of the statements if the call ends now
-	retired     bool           // not to be used again
-	panicked    bool           // the driver's state is not to be trusted
-	unconfirmed bool           // the last commit did not wait for the synchronous standby
+	session     sessionState
+	baseTypes   map[uint32]uint32 // of the types that parameters have had: see baseType
+	lost        engine.Outcome    // what has become of the statements if the call ends now
+	retired     bool              // not to be used again
+	panicked    bool              // the driver's state is not to be trusted
+	unconfirmed bool              // the last commit did not wait for the synchronous standby
 
 	mu          sync.Mutex
 	inUse       bool

@@ -21,7 +21,7 @@ var lastingLocks = engine.Statement{SQL: `SELECT EXISTS(SELECT FROM pg_locks WHE
 
 // mayTakeAnyLock reports whether lastingLocks cannot tell what a statement has waited for.
 func mayTakeAnyLock(st *engine.Statement) bool {
-	return isApplication(*st) || strings.Contains(st.SQL, "pg_advisory")
+	return runsApplication(st) || strings.Contains(st.SQL, "pg_advisory")
 }
 
 // wasCrowded reports whether a request that would be parted has waited for a lock that no transaction keeps.

@@ -11,21 +11,21 @@
 //
 // # A call is one message
 //
-// [Engine.Exec] sends all statements at once, and the server ends the transaction
-// when it reads the end of the message. So a transaction takes one round trip, and its
+// [Engine.Exec] sends all statements at once, between BEGIN and COMMIT.
+// So a transaction takes one round trip, and its
 // outcome is certain unless the connection broke after the message left, or a synchronous
 // standby did not confirm the commit.
 // Statements are prepared when a connection first sees them, with the types of their
 // arguments. Commits and loads bind an array for each column, so their statements serve any
 // number of rows. Other lists have 64 rows at most, since more gain nothing.
-// An application's statements whose arguments take their columns' types are not kept prepared,
+// The application's statements in a commit are not kept prepared beyond their batch,
 // and for times, durations and bytes the engine first asks for those types in a round trip.
 //
 // Prepared statements keep their plans. One made when a table was small would read the
 // whole of it for each row once it has grown, so the engine's sessions prefer indexes
 // (enable_seqscan and others are off), and statements are prepared again after a minute.
 // The application's statements in a commit or a workspace's transaction get the server's
-// settings. Use a connection of your own for other SQL.
+// settings. What those of a commit set or leave behind ends with them. Use a connection of your own for other SQL.
 //
 // # Locks
 //
@@ -38,6 +38,8 @@
 //   - A batch waits about 200 ms for a lock, and the application's statements in it get 300 ms together. During the
 //     second after a batch was held up, these limits are 10 ms and 100 ms. A lock_timeout in the connection string
 //     applies to the writes that then wait by themselves.
+//   - A trigger could catch the error of such a limit. So the application's statements count only if together they
+//     took less time than the limit. Otherwise they are undone, and run again without it.
 //   - An overloaded server keeps batches waiting at locks of its own, as when a table grows. Such a batch is not held up
 //     while no transaction blocks a table: it tries again whole, with limits of 0.4, 0.8 and 1.6 s.
 //   - Writes that wait or are slow get a quarter of the pool, and one more connection to look whether a lock is

@@ -30,7 +30,8 @@ type Engine struct {
 	numbered   atomic.Pointer[string] // the serverID whose sequences were last found in order
 	unsynced   sync.Once              // for the warning that commits do not wait for the disk
 
-	functionsDue atomic.Int64 // the second at which warnOfSettings looks again
+	deferrable   atomic.Pointer[deferrable] // nil until a batch needs it
+	functionsDue atomic.Int64               // the second at which warnOfSettings looks again
 
 	mu   sync.Mutex
 	open map[*tx]struct{}
@@ -121,7 +122,7 @@ func (e *Engine) Ping(ctx context.Context) error {
 	limited, cancel := context.WithTimeout(ctx, pingTimeout)
 	defer cancel()
 	err := e.do(limited, "ping", 0, func(c *conn) *failure {
-		readOnly, f := e.runConfirmed(c, []engine.Statement{{SQL: "SELECT 1 WHERE current_setting('transaction_read_only')='on'"}})
+		readOnly, f := e.runConfirmed(c, nil, []engine.Statement{{SQL: "SELECT 1 WHERE current_setting('transaction_read_only')='on'"}})
 		if f == nil && readOnly[0].Len() > 0 {
 			return &failure{outcome: engine.NotApplied, reason: engine.ErrReadOnly, again: moved}
 		}

@@ -31,6 +31,13 @@ type failure struct {
 	full    bool // a limit of the server, role or database allows no further connection
 	// unknownLock tells that nothing points to another transaction as the holder of the lock that was waited for.
 	unknownLock bool
+	// overdue tells that the application's statements have missed their deadline: see limits.
+	overdue bool
+	// ofApplication tells that it is the failure of a statement of the application, or of a trigger that it has deferred.
+	ofApplication bool
+	ofBoundary    bool // it is that of a statement between two commits
+	// undescribed tells that the server refused a statement when it was asked for the types of its parameters.
+	undescribed bool
 }
 
 // again says what to do after a failure that was not applied.

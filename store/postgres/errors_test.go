@@ -25,7 +25,7 @@ func TestFailuresOfATransactionAreClassified(t *testing.T) {
 	type script func(m *exchange) (out []pgproto3.BackendMessage, cut bool)
 	fails := func(n int, severity, code string, cut bool) script {
 		return func(m *exchange) ([]pgproto3.BackendMessage, bool) {
-			out := append(results(m, n), says(severity, code))
+			out := append(results(m, 1+n), says(severity, code)) // BEGIN comes first
 			if !cut {
 				out = append(out, ready)
 			}
@@ -41,7 +41,7 @@ func TestFailuresOfATransactionAreClassified(t *testing.T) {
 	}{
 		"cut before any answer":              {func(*exchange) ([]pgproto3.BackendMessage, bool) { return nil, true }, engine.Unknown, engine.ErrUnavailable, -1, false},
 		"cut after some answers":             {func(m *exchange) ([]pgproto3.BackendMessage, bool) { return results(m, 1), true }, engine.Unknown, engine.ErrUnavailable, -1, false},
-		"cut after all answers, not the end": {func(m *exchange) ([]pgproto3.BackendMessage, bool) { return results(m, 2), true }, engine.Unknown, engine.ErrUnavailable, -1, false},
+		"cut after all answers, not the end": {func(m *exchange) ([]pgproto3.BackendMessage, bool) { return results(m, 3), true }, engine.Unknown, engine.ErrUnavailable, -1, false},
 		"nonsense": {func(m *exchange) ([]pgproto3.BackendMessage, bool) {
 			return []pgproto3.BackendMessage{&pgproto3.CopyDone{}}, false
 		}, engine.Unknown, engine.ErrUnavailable, -1, false},
@@ -54,6 +54,7 @@ func TestFailuresOfATransactionAreClassified(t *testing.T) {
 		"read-only, the next server not":   {fails(0, "ERROR", "25006", false), engine.NotApplied, engine.ErrReadOnly, -1, true},
 		"statement timeout":                {fails(1, "ERROR", "57014", false), engine.NotApplied, engine.ErrInterrupted, -1, false},
 		"ended by force after the last":    {fails(2, "FATAL", "57P01", true), engine.Unknown, engine.ErrUnavailable, -1, false},
+		"an error after the COMMIT":        {fails(3, "ERROR", "57014", false), engine.Unknown, engine.ErrUnavailable, -1, false},
 		"ended by force in the middle":     {fails(1, "FATAL", "57P01", true), engine.NotApplied, engine.ErrUnavailable, -1, true},
 		"a pooler lost the server":         {fails(0, "FATAL", "08P01", true), engine.Unknown, engine.ErrUnavailable, -1, false},
 		"the same as a plain error":        {fails(0, "ERROR", "08P01", true), engine.Unknown, engine.ErrUnavailable, -1, false},

@@ -22,7 +22,7 @@ const rowsPerStatement = 64
 
 // Exec runs stmts in one transaction, in order, and returns one Result for each.
 // Its isolation is READ COMMITTED unless the database's default is another. All of
-// them go in one message, with the end of the transaction.
+// them go in one message, between BEGIN and COMMIT if there are several.
 //
 // It waits while the server cannot be used, under ctx and [WithRetryTimeout], and tries
 // again after a deadlock or a serialization failure. When ctx ends the server is asked to
@@ -64,17 +64,13 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	var crowdedLock time.Duration
 	tries := 0
 	err := e.do(ctx, "exec", m, func(c *conn) (f *failure) {
-		if f = e.warnOfSettings(c, stmts); f != nil {
-			return f
-		}
 		allowed = e.lanes.now(allowed)
 		limited := allowed
 		if allowed == firstTry && e.pool.servers[0].local["lock_timeout"] != "" {
 			limited.lock = 200 * time.Millisecond // that of the connection string is for writes that wait alone
 		}
 		limited.lock = max(limited.lock, crowdedLock)
-		list := frame(stmts, limited)
-		if results, f = list.unframe(e.runConfirmed(c, list.stmts)); f == nil {
+		if results, f = e.runLimited(c, stmts, limited, stage); f == nil {
 			return nil
 		}
 		if crowdedLock < maxCrowdedLock && e.wasCrowded(c, stage, f) {
@@ -98,6 +94,48 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	}
 	e.notified(stmts)
 	return results, nil
+}
+
+// runLimited runs the statements of Exec within their allowance.
+func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stage heldup.Stage) ([]engine.Result, *failure) {
+	if !slices.ContainsFunc(stmts, isApplication) {
+		list := frame(stmts, a, nil)
+		return list.unframe(e.runConfirmed(c, nil, list.stmts))
+	}
+	several := slices.ContainsFunc(stmts, beginsNextCommit)
+	if several && !c.session.isPristine {
+		if f := e.warnOfSettings(c); f != nil {
+			return nil, f
+		}
+	}
+	run := func(l limits) ([]engine.Result, *failure) {
+		iso, f := e.newIsolation(c, l, several)
+		if f != nil {
+			return nil, f
+		}
+		list := frame(stmts, a, iso)
+		results, f := list.unframe(e.runConfirmed(c, list.first, list.stmts))
+		if f != nil && mayLackConstraint(f) {
+			e.deferrable.Store(nil)
+		}
+		return results, f
+	}
+	l := limits{lock: a.lock, time: a.application}
+	// A slow write would always miss the deadline of a limit on locks.
+	if l.lock == 0 && stage.State != heldup.Slow && e.pool.servers[0].local["lock_timeout"] == "" {
+		l.lock = lockLimit()
+	}
+	for {
+		began := time.Now()
+		results, f := run(l)
+		if f == nil || !l.mayBeCaught(f, time.Since(began)) {
+			return results, f
+		}
+		if l.deadline() == l.time || !c.isIdle() {
+			return nil, overdueFailure()
+		}
+		l.lock = 0 // now a wait for a lock counts as a slow statement
+	}
 }
 
 // forbid refuses statements that begin or end transactions: each call is one.
@@ -173,6 +211,11 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 		return f
 	})
 	return results, err
+}
+
+// isIdle reports whether the call can send another transaction on the connection.
+func (c *conn) isIdle() bool {
+	return !c.retired && !c.wasInterrupted() && !c.pg.IsClosed() && c.pg.TxStatus() == 'I'
 }
 
 // leave ends a transaction that a failure has left open.

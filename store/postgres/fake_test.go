@@ -174,7 +174,7 @@ func results(m *exchange, n int) (out []pgproto3.BackendMessage) {
 }
 
 // suitable answers the question that each session begins with.
-var suitable = append(slices.Concat(answer([]byte("0")), answer([]byte("pg_catalog")), answer(), answer()), &pgproto3.ReadyForQuery{TxStatus: 'I'})
+var suitable = append(slices.Concat(answer([]byte("0")), answer([]byte("pg_catalog")), answer(), answer(), answer()), &pgproto3.ReadyForQuery{TxStatus: 'I'})
 
 // answer answers a statement that is sent as text, with one row or none.
 func answer(value ...[]byte) []pgproto3.BackendMessage {

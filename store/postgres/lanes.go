@@ -39,16 +39,14 @@ func newLanes(maxConns int) *lanes {
 type allowance struct {
 	lock        time.Duration // for each lock
 	application time.Duration // for all statements of the application together
-	// probe tells that the request is likely to be held up, so that nothing at all may wait for longer.
-	probe bool
 }
 
 var (
 	firstTry = allowance{application: 300 * time.Millisecond}
 	// Writes that wait tend to come in numbers. So after one, first tries get less for waryTime.
 	wary    = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
-	sorting = allowance{lock: time.Millisecond, application: 100 * time.Millisecond, probe: true}
-	polling = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond, probe: true}
+	sorting = allowance{lock: time.Millisecond, application: 100 * time.Millisecond}
+	polling = allowance{lock: 10 * time.Millisecond, application: 100 * time.Millisecond}
 )
 
 const waryTime = time.Second

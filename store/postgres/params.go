@@ -80,7 +80,7 @@ type arguments struct {
 }
 
 // set encodes the parameters of st. types are those that the server has chosen, if an argument adapts.
-func (a *arguments) set(st *engine.Statement, types []uint32) {
+func (a *arguments) set(st *engine.Statement, types []parameter) {
 	if size := encodedSize(st); size > cap(a.buf) {
 		clear(a.values[:cap(a.values)]) // they point into the old buffer
 		a.buf = make([]byte, 0, size+size/4)

@@ -55,7 +55,7 @@ func (e *Engine) newJob(stmts []engine.Statement, lost engine.Outcome) (*job, *f
 		}
 		j.texts[i] = t
 		// A statement on a table that one before it makes cannot be prepared.
-		j.unprepared = j.unprepared || !t.plain && t.sql != checkDeferred.SQL
+		j.unprepared = j.unprepared || !t.plain && stmts[i].Name != nameBoundary
 	}
 	return j, nil
 }
@@ -121,13 +121,18 @@ func (c *conn) run(j *job) ([]engine.Result, *failure) {
 	}
 	p := c.pg.StartPipeline(context.Background())
 	c.reserve(j)
+	var last unnamed
 	for i := range j.stmts {
-		a := &c.args
-		a.set(&j.stmts[i], types[j.stmts[i].SQL])
-		if plan := plans[i]; plan != nil {
+		st, a := &j.stmts[i], &c.args
+		a.set(st, types[st.SQL])
+		switch plan := plans[i]; {
+		case plan != nil:
 			p.SendQueryStatement(plan.desc, a.values, a.formats, plan.formats)
-		} else {
-			p.SendQueryParams(j.texts[i].render(j.stmts[i].Args), a.values, a.types, a.formats, nil)
+		case last.serves(st, a.types):
+			p.SendQueryPrepared("", a.values, a.formats, nil)
+		default:
+			p.SendQueryParams(j.texts[i].render(st.Args), a.values, a.types, a.formats, nil)
+			last = unnamed{st: st, types: append(last.types[:0], a.types...)}
 		}
 	}
 	// The last message ends the transaction. If it could not be written in full
@@ -154,6 +159,18 @@ func (c *conn) run(j *job) ([]engine.Result, *failure) {
 	return results, nil
 }
 
+// unnamed is the statement that was last sent as a text. The server keeps it until the next one.
+type unnamed struct {
+	st    *engine.Statement
+	types []uint32
+}
+
+// serves reports whether st can run without being parsed again. The commits of a batch often have the same
+// statement, and its tables cannot change while the transaction has them locked.
+func (u *unnamed) serves(st *engine.Statement, types []uint32) bool {
+	return u.st != nil && u.st.Name == appsql.Name && st.Name == appsql.Name && u.st.SQL == st.SQL && slices.Equal(u.types, types)
+}
+
 // receive reads the results, up to the word that the transaction has ended.
 func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.Result, *failure) {
 	results := make([]engine.Result, len(j.stmts))
@@ -174,10 +191,15 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 			}
 		}
 		if err != nil {
-			if f := c.ownTrouble(&j.stmts[i], err); f != nil {
+			if isOverdue(&j.stmts[i], err) {
+				return nil, overdueFailure()
+			}
+			if f := c.ownTrouble(i, &j.stmts[i], err); f != nil {
 				return nil, f
 			}
 			f := c.failed(i, j.last(), j.lost, err)
+			f.ofBoundary = j.stmts[i].Name == nameBoundary
+			f.ofApplication = runsApplication(&j.stmts[i])
 			f.unknownLock = f.unknownLock && !mayTakeAnyLock(&j.stmts[i])
 			if st := &j.stmts[i]; st.Name == appsql.Name && (f.reason == engine.ErrLocked || f.reason == engine.ErrInterrupted) {
 				f.err = &heldup.Statement{SQL: st.SQL, Err: f.err}
@@ -189,6 +211,9 @@ func (c *conn) receive(p *pgconn.Pipeline, j *job, plans []*prepared) ([]engine.
 		}
 	}
 	got, err := p.GetResults()
+	if err != nil && j.commits { // the COMMIT has been answered, so this cannot say that it was undone
+		return nil, c.broken(j.lost, err)
+	}
 	if err != nil {
 		f := c.failed(len(j.stmts), j.last(), j.lost, err)
 		if refused, ok := errors.AsType[*engine.StatementError](f.err); ok {
@@ -276,12 +301,15 @@ func (c *conn) failed(index, last int, lost engine.Outcome, err error) *failure 
 // ownTrouble returns a failure if a statement of the application has met what otherwise says that the
 // server cannot be used: it is out of memory or temporary space, say, or cannot reach a foreign server.
 // That holds up this statement alone. A pooler's errors name no routine.
-func (c *conn) ownTrouble(st *engine.Statement, err error) *failure {
+func (c *conn) ownTrouble(index int, st *engine.Statement, err error) *failure {
 	pg, ok := errors.AsType[*pgconn.PgError](err)
-	if !ok || st.Name != appsql.Name || pg.SeverityUnlocalized != "ERROR" || pg.Routine == "" {
+	if !ok || !runsApplication(st) || st.Name == appsql.TxName || pg.SeverityUnlocalized != "ERROR" || pg.Routine == "" {
 		return nil
 	}
-	f := refused(c.scrub, 0, pg)
+	f := refused(c.scrub, index, pg)
+	if pg.Code == "25006" { // the engine's writes came before it, so the application has made the transaction read-only
+		return &failure{outcome: engine.NotApplied, code: pg.Code, err: &engine.StatementError{Index: index, Message: f.err.Error()}}
+	}
 	if pg.Code != "53400" && (f.again != patiently || f.reason != engine.ErrUnavailable) {
 		return nil
 	}
@@ -299,8 +327,9 @@ func (c *conn) broken(outcome engine.Outcome, err error) *failure {
 	return f
 }
 
+// worthPreparing leaves out the statements of commits, whose tables may depend on those before them.
 func worthPreparing(st *engine.Statement) bool {
-	return width(st) <= maxPreparedParams && !takesColumnTypes(st)
+	return st.Name != appsql.Name && width(st) <= maxPreparedParams && !takesColumnTypes(st)
 }
 
 // prepare finds, or makes, the prepared statement of each of the job's.

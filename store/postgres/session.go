@@ -88,12 +88,12 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 		return errStandby
 	}
 	stop := context.AfterFunc(ctx, func() { _ = c.in.SetDeadline(time.Now()) })
-	var setup []engine.Statement
+	setup := []engine.Statement{sessionSettings}
 	if pooled {
-		setup = setLocal(s.local)
+		setup = append(setup, setLocal(s.local)...)
 	}
 	j := &job{stmts: append(setup, o.inspection()...), lost: engine.NotApplied, unprepared: true}
-	j.stmts = slices.Insert(j.stmts, len(j.stmts)-1, setPlanner) // under the inspection's search_path
+	j.stmts = slices.Insert(j.stmts, len(j.stmts)-1, sessionOrigin, setPlanner) // under the inspection's search_path
 	for _, st := range j.stmts {
 		j.texts = append(j.texts, parse(st.SQL))
 	}
@@ -108,6 +108,8 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 	}
 	found := results[len(setup)].Fields(0, 4)
 	c.serverID, _ = found[2].Text()
+	c.session = newSessionState(results[0], results[len(results)-2], pooled)
+	c.session.noteOrigin(results[len(results)-3], c.pg.PID(), pooled)
 	c.unsynced = found[3] == engine.Text("off")
 	switch session := found[0]; {
 	case session == engine.Text("standby"):

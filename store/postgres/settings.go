@@ -16,7 +16,7 @@ import (
 var plannerOff = []string{"enable_seqscan", "enable_bitmapscan", "enable_hashjoin", "enable_mergejoin", "jit"}
 
 // setPlanner leaves alone what the connection string has set, and a session that a pooler shares.
-var setPlanner = engine.Statement{SQL: "SELECT pg_catalog.set_config(name,'off',false) FROM pg_catalog.pg_settings WHERE name IN ('" + strings.Join(plannerOff, "','") +
+var setPlanner = engine.Statement{SQL: "SELECT name,pg_catalog.set_config(name,'off',false) FROM pg_catalog.pg_settings WHERE name IN ('" + strings.Join(plannerOff, "','") +
 	"') AND source<>'client' AND pg_catalog.current_setting('quorate.session',true)='on'"}
 
 // The names of settings that matter to preparing a statement too, which finds tables and waits for them.
@@ -25,33 +25,16 @@ const (
 	nameLimit = "limit"
 )
 
-var (
-	// asOnTheServer undoes the engine's settings for the rest of the transaction.
-	asOnTheServer = engine.Statement{
-		SQL: "SELECT pg_catalog.set_config('" + strings.Join(plannerOff, "',NULL,true),pg_catalog.set_config('") + "',NULL,true)," +
-			"pg_catalog.set_config('default_toast_compression',NULL,true)"}
-
-	// checkDeferred takes the locks of deferred constraints while the short limit holds. The server
-	// warns that there is no transaction block, and does it all the same.
-	checkDeferred = engine.Statement{SQL: "SET CONSTRAINTS ALL IMMEDIATE"}
-)
-
-// The server limits only single statements. So each run of limitedRun statements of the application
-// divides among them what is left of their allowance. A lower limit of the server's stays.
-const (
-	limitedRun = 4
-
-	sqlMillis   = "(extract(epoch FROM pg_catalog.clock_timestamp())*1000)::bigint"
-	sqlLimit    = "pg_catalog.set_config('statement_timeout',least(nullif((extract(epoch FROM pg_catalog.current_setting('statement_timeout')::interval)*1000)::bigint,0),"
-	sqlFirstRun = ",pg_catalog.set_config('quorate.until',(" + sqlMillis + "+?1)::text,true)," + sqlLimit + "?1/?2)::text,true)"
-	sqlNextRun  = "SELECT " + sqlLimit + "greatest(1,(pg_catalog.current_setting('quorate.until')::bigint-" + sqlMillis + ")/?))::text,true)"
-)
-
-var sqlLimitedApplication = asOnTheServer.SQL + sqlFirstRun
+// asOnTheServer undoes the engine's settings for the rest of the transaction.
+var asOnTheServer = engine.Statement{
+	SQL: "SELECT pg_catalog.set_config('" + strings.Join(plannerOff, "',NULL,true),pg_catalog.set_config('") + "',NULL,true)," +
+		"pg_catalog.set_config('default_toast_compression',NULL,true)"}
 
 func isApplication(st engine.Statement) bool {
-	return st.Name == appsql.Name || st.Name == appsql.TxName
+	return st.Name == appsql.Name || st.Name == appsql.NextName || st.Name == appsql.TxName
 }
+
+func beginsNextCommit(st engine.Statement) bool { return st.Name == appsql.NextName }
 
 func limitLocks(name, millis string) engine.Statement {
 	return engine.Statement{Name: name, SQL: "SELECT pg_catalog.set_config('lock_timeout',?,true)", Args: []engine.Value{engine.Text(millis)}}
@@ -61,46 +44,100 @@ func limitLocks(name, millis string) engine.Statement {
 type framed struct {
 	stmts []engine.Statement
 	added []int // the positions of the settings, ascending
+	// first go before all other settings of the transaction.
+	first []engine.Statement
 }
 
 func (f *framed) add(st engine.Statement) {
 	f.added, f.stmts = append(f.added, len(f.stmts)), append(f.stmts, st)
 }
 
-// frame gives statements their allowance, and those of the application the server's settings.
-func frame(stmts []engine.Statement, a allowance) framed {
+// frameInteractive gives the application's statements in a transaction of their own the server's settings.
+func frameInteractive(stmts []engine.Statement) framed {
 	first := slices.IndexFunc(stmts, isApplication)
-	if first < 0 && a.lock == 0 {
+	if first < 0 {
 		return framed{stmts: stmts}
 	}
-	f := framed{stmts: make([]engine.Statement, 0, len(stmts)+len(stmts)/limitedRun+5)}
+	f := framed{stmts: slices.Clone(stmts[:first])}
+	f.add(asOnTheServer)
+	f.stmts = append(f.stmts, stmts[first:]...)
+	return f
+}
+
+// frame gives statements their allowance. iso is nil unless some are the application's.
+func frame(stmts []engine.Statement, a allowance, iso *isolation) framed {
+	if iso == nil && a.lock == 0 {
+		return framed{stmts: stmts}
+	}
+	first, end := len(stmts), len(stmts)
+	if iso != nil {
+		first = slices.IndexFunc(stmts, isApplication)
+		for !isApplication(stmts[end-1]) {
+			end--
+		}
+	}
+	f := framed{stmts: make([]engine.Statement, 0, len(stmts)+5*(end-first)+8)}
 	if a.lock > 0 {
 		f.add(limitLocks(nameLimit, millis(a.lock)))
 	}
-	for i, st := range stmts {
+	for _, st := range stmts[:first] {
 		if st.Name == plan.TurnName && a == wary { // it is not held up if it waits for other batches
 			f.add(limitLocks("", lockTimeout()))
-			f.stmts = append(f.stmts, st)
-			f.add(limitLocks("", millis(a.lock)))
-			continue
-		}
-		switch run := engine.Int(int64(min(limitedRun, len(stmts)-i))); {
-		case i == first && a.application == 0:
-			f.add(asOnTheServer)
-		case i == first:
-			f.add(engine.Statement{SQL: sqlLimitedApplication, Args: []engine.Value{engine.Int(a.application.Milliseconds()), run}})
-		case a.application > 0 && isApplication(st) && (i-first)%limitedRun == 0:
-			f.add(engine.Statement{SQL: sqlNextRun, Args: []engine.Value{run}})
 		}
 		f.stmts = append(f.stmts, st)
 	}
-	if a.probe && first >= 0 {
-		f.add(checkDeferred)
-	}
-	if a.lock > 0 { // commits that notify take turns at a lock, each until it is on the disk
+	if iso == nil { // commits that notify take turns at a lock, each until it is on the disk
 		f.add(limitLocks("", lockTimeout()))
+		return f
 	}
+	f.addCommits(stmts[first:end], iso)
+	f.stmts = append(f.stmts, stmts[end:]...)
 	return f
+}
+
+// addCommits adds the application's statements, with a boundary around those of each commit.
+func (f *framed) addCommits(stmts []engine.Statement, iso *isolation) {
+	rows := []row{rowKeep}
+	restore := func() {
+		if iso.session.isPristine {
+			f.add(resetSettings)
+		}
+		f.add(nextRow)
+		rows = append(rows, rowRestore)
+	}
+	endCommit := func() {
+		f.add(fireDeferred)
+		if !iso.session.hasTemporary {
+			f.add(dropTemporary)
+		}
+		restore()
+	}
+	if !iso.session.isPristine {
+		f.add(asOnTheServer)
+	}
+	restore()
+	unchecked := 0
+	for _, st := range stmts {
+		switch {
+		case beginsNextCommit(st):
+			endCommit()
+			for _, rearm := range iso.rearm {
+				f.add(rearm)
+			}
+			st.Name, unchecked = appsql.Name, 0
+		case unchecked == checkEvery:
+			f.add(nextRow)
+			rows, unchecked = append(rows, rowCheck), 0
+		}
+		f.stmts = append(f.stmts, st)
+		unchecked++
+	}
+	endCommit()
+	if slices.ContainsFunc(stmts, beginsNextCommit) {
+		f.add(refuseOpenCursors)
+	}
+	f.add(iso.resume())
+	f.first = []engine.Statement{iso.declare(rows), nextRow}
 }
 
 // unframe returns the outcome as if the call's statements had run alone. The failure of a setting

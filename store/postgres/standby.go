@@ -40,8 +40,8 @@ const (
 var hasStandby = engine.Statement{SQL: "SELECT " + sqlServerID + " WHERE current_setting('synchronous_standby_names')<>''"}
 
 // runConfirmed runs statements in one transaction. It succeeds only if the synchronous standby,
-// if there is one, has all that they wrote or read.
-func (e *Engine) runConfirmed(c *conn, stmts []engine.Statement) ([]engine.Result, *failure) {
+// if there is one, has all that they wrote or read. first go before the transaction's settings.
+func (e *Engine) runConfirmed(c *conn, first, stmts []engine.Statement) ([]engine.Result, *failure) {
 	pooled := e.unprepared.Load()
 	guard, f := e.beforeWrite(c)
 	if f != nil {
@@ -51,11 +51,11 @@ func (e *Engine) runConfirmed(c *conn, stmts []engine.Statement) ([]engine.Resul
 	if f != nil {
 		return nil, f
 	}
-	setup = append(guard, setup...)
+	setup = slices.Concat(first, guard, setup)
 	if pooled {
 		setup = append(append(setup, e.writeSettings(lockTimeout())...), hasStandby)
 	}
-	all, f := e.runAfter(c, setup, stmts, engine.Unknown)
+	all, f := e.runBlock(c, setup, stmts)
 	if f != nil {
 		return nil, f
 	}

@@ -105,7 +105,7 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 		if f != nil {
 			return f
 		}
-		list := frame(stmts, allowance{})
+		list := frameInteractive(stmts)
 		if t.opening != nil {
 			*t.opening = t.e.lanes.now(*t.opening)
 			list = t.e.frameOpening(stmts, *t.opening)

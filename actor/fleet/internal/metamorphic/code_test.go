@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // This file is the application's code for actions, jobs and handlers.
@@ -15,8 +14,6 @@ import (
 const (
 	insertEffect = "INSERT INTO effects(tenant,name) VALUES($1,$2)"
 	insertLogin  = "INSERT INTO logins(tenant) VALUES($1)"
-
-	insertLoginAndSet = "INSERT INTO logins(tenant) VALUES(set_config('app.tenant',$1,true))"
 
 	pageCount = 3
 	moment    = 150 * time.Millisecond
@@ -64,9 +61,6 @@ func (p *process) do(ctx context.Context, t task, a action, name string) error {
 	case write:
 		return fleet.Exec(ctx, insertEffect, tenant, name)
 	case login:
-		if p.db.Traits().Dialect == engine.PostgreSQL {
-			return fleet.Exec(ctx, insertLoginAndSet, tenant)
-		}
 		return fleet.Exec(ctx, insertLogin, tenant)
 	case send:
 		mail := task{Name: "mail of " + name, Actions: []action{{Verb: write, Name: "mail of " + name}}, Mendable: true}

@@ -8,7 +8,6 @@ import (
 )
 
 // On PostgreSQL each row notes the tenant that its transaction was set to, as row-level security would see it.
-// The verb login sets it. No trigger does, since a trigger's setting still reaches the other commits of its batch.
 var (
 	sqliteTables = []string{
 		"CREATE TABLE effects(tenant TEXT, name TEXT, setting TEXT DEFAULT '')",
@@ -17,6 +16,8 @@ var (
 	postgresTables = []string{
 		"CREATE TABLE effects(tenant text, name text, setting text DEFAULT coalesce(current_setting('app.tenant',true),''))",
 		"CREATE TABLE logins(tenant text)",
+		"CREATE FUNCTION log_in() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN PERFORM set_config('app.tenant',NEW.tenant,true); RETURN NEW; END$$",
+		"CREATE TRIGGER log_in BEFORE INSERT ON logins FOR EACH ROW EXECUTE FUNCTION log_in()",
 	}
 )
 

@@ -12,7 +12,7 @@ type verb string
 
 const (
 	write   verb = "write"   // inserts a row
-	login   verb = "login"   // inserts a row, and on PostgreSQL sets the tenant of the transaction
+	login   verb = "login"   // inserts a row whose trigger, on PostgreSQL, sets the tenant of the transaction
 	send    verb = "send"    // starts a job, which inserts a row
 	label   verb = "label"   // labels its execution
 	publish verb = "publish" // hands a message to the publisher

@@ -1,0 +1,275 @@
+package conformance
+
+import (
+	"context"
+	"database/sql"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgtype"
+
+	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/internal/pgcluster"
+	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/postgres"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
+)
+
+// tenantTables are those of an application that does all that a transaction's end resets or fires.
+// Whatever a commit observes goes into seen, under its id.
+const tenantTables = `CREATE SCHEMA app; CREATE SCHEMA acme; SET LOCAL search_path=app;
+CREATE TABLE seen(id text,what text,n serial,tx xid8 DEFAULT pg_current_xact_id());
+CREATE TABLE acme.visits(id text,at timestamptz);
+CREATE FUNCTION note(id text,what text) RETURNS void LANGUAGE sql AS $$INSERT INTO app.seen VALUES(id,concat_ws(' ',what,
+	nullif(current_setting('app.tenant',true),''),current_user,session_user,current_setting('search_path'),current_setting('TimeZone'),
+	current_setting('work_mem'),current_setting('enable_seqscan'),to_regclass('pg_temp.staged') IS NULL))$$;
+CREATE FUNCTION configure(name text,value text,local bool) RETURNS text LANGUAGE sql AS $$SELECT set_config(name,value,local)$$;
+CREATE FUNCTION stage(id text,ending text) RETURNS void LANGUAGE plpgsql AS $$BEGIN
+	EXECUTE 'CREATE TEMP TABLE IF NOT EXISTS staged(id text,span interval) ON COMMIT '||ending;
+	INSERT INTO staged VALUES(id); END$$;
+CREATE FUNCTION browse(id text) RETURNS void LANGUAGE plpgsql AS $$DECLARE c refcursor := 'page'; BEGIN
+	OPEN c FOR SELECT 1; EXCEPTION WHEN OTHERS THEN PERFORM app.note(id,'the cursor is open'); END$$;
+
+CREATE FUNCTION enter() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN PERFORM set_config('app.tenant',NEW.id,true); RETURN NEW; END$$;
+CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN PERFORM app.note(NEW.id,TG_NAME); RETURN NEW; END$$;
+CREATE TABLE logins(id text); CREATE TRIGGER enter BEFORE INSERT ON logins FOR EACH ROW EXECUTE FUNCTION enter();
+CREATE TABLE late(id text);
+CREATE CONSTRAINT TRIGGER late AFTER INSERT ON late INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION audit();
+CREATE CONSTRAINT TRIGGER leave AFTER INSERT ON late INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION enter();
+CREATE TABLE soon(id text);
+CREATE CONSTRAINT TRIGGER soon AFTER INSERT ON soon DEFERRABLE FOR EACH ROW EXECUTE FUNCTION audit();
+CREATE TABLE parents(id text PRIMARY KEY); CREATE TABLE children(id text REFERENCES parents INITIALLY DEFERRED);
+CREATE TABLE seats(id text UNIQUE DEFERRABLE);
+
+CREATE DOMAIN span AS interval; CREATE DOMAIN short_span AS span; CREATE DOMAIN nanos AS bigint; CREATE DOMAIN day AS date;
+CREATE DOMAIN moment AS timestamptz; CREATE DOMAIN document AS jsonb; CREATE DOMAIN file AS bytea; CREATE DOMAIN key AS uuid;
+CREATE DOMAIN mail AS text;
+GRANT ALL ON SCHEMA app,acme TO PUBLIC; GRANT ALL ON ALL TABLES IN SCHEMA app,acme TO PUBLIC; GRANT ALL ON seen_n_seq TO PUBLIC`
+
+type call struct {
+	sql  string
+	args []any
+}
+
+func callOf(sql string, args ...any) call { return call{sql, args} }
+
+// script is the statements of one commit.
+type script struct {
+	id    string
+	calls []call
+}
+
+// author writes scripts.
+type author struct {
+	*rand.Rand
+	role string
+	// makesSettings allows settings beside the role, which are not reset behind a pooler.
+	makesSettings bool
+}
+
+func oneOf[T any](a author, choices ...T) T { return choices[a.IntN(len(choices))] }
+
+// argument returns a value and a type that takes it.
+func (a author) argument() (value any, typ string) {
+	span := time.Duration(a.Int64N(1<<a.IntN(62))) * oneOf[time.Duration](a, 1, -1)
+	at := time.Unix(a.Int64N(1<<32), a.Int64N(1e9)).In(time.FixedZone("", 1800*(a.IntN(48)-24)))
+	switch a.IntN(10) {
+	case 0, 1:
+		return oneOf[any](a, span, &span), oneOf(a, "interval", "app.span", "app.short_span", "bigint", "app.nanos")
+	case 2:
+		return oneOf[any](a, at, &at, sql.NullTime{Time: at, Valid: true}), oneOf(a, "timestamptz", "timestamp", "date", "time", "app.day", "app.moment")
+	case 3:
+		return fmt.Appendf(nil, `{"a":"\\%d"}`, a.Int()), oneOf(a, "bytea", "text", "json", "jsonb", "app.document", "app.file", "app.mail")
+	case 4:
+		return fmt.Appendf(nil, "\xff%015d", a.IntN(1e9)), oneOf(a, "bytea", "uuid", "app.key", "app.file")
+	case 5:
+		return json.RawMessage(oneOf(a, `{"a":1}`, `"\\\""`)), oneOf(a, "jsonb", "text", "bytea", "app.document", "app.file")
+	case 6:
+		return a.Int64() - a.Int64(), oneOf(a, "bigint", "numeric", "app.nanos")
+	case 7:
+		return a.NormFloat64(), oneOf(a, "float8", "numeric")
+	case 8:
+		return oneOf[any](a, true, false, nil), "bool"
+	}
+	return oneOf[any](a, `a\'é`, "", nil, sql.NullString{}), oneOf(a, "text", "app.mail")
+}
+
+// passage returns statements that belong together.
+func (a author) passage(id string) []call {
+	configure := func(name, value string) call {
+		return callOf("SELECT app.configure($1,$2,$3)", name, value, a.IntN(3) > 0)
+	}
+	insert := func(table string) call {
+		return callOf("INSERT INTO app."+table+" VALUES($1) ON CONFLICT DO NOTHING", id)
+	}
+	if a.makesSettings && a.IntN(3) == 0 {
+		return oneOf(a,
+			[]call{configure("app.tenant", id)},
+			[]call{oneOf(a, configure("TimeZone", "Asia/Tokyo"), configure("work_mem", "77kB"), configure("enable_seqscan", "off"))},
+			[]call{configure("search_path", "acme"), callOf("INSERT INTO visits VALUES($1,$2)", id, time.Unix(0, 0))},
+			[]call{insert("logins")},
+			[]call{insert("late")},
+		)
+	}
+	switch a.IntN(9) {
+	case 0:
+		return []call{configure(oneOf(a, "role", "session_authorization"), a.role)}
+	case 1:
+		return []call{
+			callOf("SELECT app.stage($1,$2)", id, oneOf(a, "DROP", "DELETE ROWS", "PRESERVE ROWS")),
+			oneOf(a, callOf("INSERT INTO staged VALUES('more')"), callOf("UPDATE staged SET span=$1", time.Hour), callOf("SELECT")),
+			callOf("SELECT app.note($1,staged::text) FROM staged", id),
+		}
+	case 2:
+		return []call{insert("soon")}
+	case 3:
+		return []call{insert("children"), insert("parents")}
+	case 4, 5, 6:
+		value, typ := a.argument()
+		return []call{callOf("SELECT app.note($1,$2::"+typ+"::text)", id, value)}
+	}
+	return []call{callOf("SELECT app.note($1,'look')", id)}
+}
+
+// mishap returns statements that may make their batch fall apart.
+func (a author) mishap(id string) []call {
+	seat := callOf("INSERT INTO app.seats VALUES($1)", id)
+	return oneOf(a,
+		[]call{callOf("SELECT app.browse($1)", id)},
+		[]call{callOf("SELECT app.browse($1)", id)},
+		[]call{callOf("INSERT INTO app.children VALUES('orphan')")},
+		[]call{seat, seat, callOf("DELETE FROM app.seats WHERE id=$1", id)},
+		[]call{callOf("SELECT app.configure('transaction_read_only','on',true)")},
+		[]call{callOf("SELECT 1/0")},
+	)
+}
+
+func (a author) batch(name string) []script {
+	troubled := a.IntN(4) == 0
+	scripts := make([]script, 1+a.IntN(8))
+	for i := range scripts {
+		s := &scripts[i]
+		s.id = fmt.Sprint(name, "/", i)
+		for range 1 + a.IntN(4) {
+			s.calls = append(s.calls, a.passage(s.id)...)
+		}
+		if troubled && a.IntN(2) == 0 {
+			s.calls = append(s.calls, a.mishap(s.id)...)
+		}
+	}
+	return scripts
+}
+
+// outcome is what became of a script.
+type outcome struct {
+	err  error
+	seen []string
+}
+
+// throughPgx runs each script in a transaction of its own, on a session that is as good as new.
+func (j *jam) throughPgx(batches [][]script) map[string]outcome {
+	errs := make(map[string]error)
+	for _, s := range slices.Concat(batches...) {
+		errs[s.id] = pgx.BeginFunc(j.ctx, j.app, func(tx pgx.Tx) error {
+			for _, c := range s.calls {
+				if _, err := tx.Exec(j.ctx, c.sql, c.args...); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		must(j.app.Exec(j.ctx, "DISCARD ALL"))(j)
+	}
+	return j.takeOutcomes(errs)
+}
+
+func (j *jam) throughBatches(url string, batches [][]script) map[string]outcome {
+	s := must(store.Open(j.ctx, postgres.Server(url, postgres.WithMaxConns(1))))(j)
+	defer s.Close()
+	errs, run := make(map[string]error), ids.Random()
+	for _, batch := range batches {
+		var writes []*store.Write
+		for _, script := range batch {
+			commit := commitWith(run+script.id, "")
+			for _, c := range script.calls {
+				commit.Exec(c.sql, c.args...)
+			}
+			writes = append(writes, must(s.PrepareCommit(commit))(j))
+		}
+		s.Apply(j.ctx, writes, func(i int, err error) { errs[batch[i].id] = err })
+	}
+	var shared bool
+	must(0, j.app.QueryRow(j.ctx, "SELECT count(DISTINCT tx)<count(DISTINCT id) FROM app.seen").Scan(&shared))(j)
+	if !shared {
+		j.Error("no commits have shared a transaction")
+	}
+	return j.takeOutcomes(errs)
+}
+
+// takeOutcomes empties the tables for the next run.
+func (j *jam) takeOutcomes(errs map[string]error) map[string]outcome {
+	outcomes := make(map[string]outcome)
+	for id, err := range errs {
+		rows := must(j.app.Query(j.ctx, "SELECT what FROM app.seen WHERE id=$1 ORDER BY n", id))(j)
+		outcomes[id] = outcome{err, must(pgx.CollectRows(rows, pgx.RowTo[string]))(j)}
+	}
+	must(j.app.Exec(j.ctx, "TRUNCATE app.seen,app.parents,app.children,app.seats"))(j)
+	return outcomes
+}
+
+// newTenants returns a database with tenantTables, and the name of a further role.
+func newTenants(t *testing.T) (j *jam, url, role string) {
+	j, url, role = &jam{T: t, ctx: t.Context()}, postgrestest.Database(t), fmt.Sprint("quorate_tenant_", rand.Uint64())
+	address, query, _ := strings.Cut(url, "?")
+	url = address + "?" + strings.TrimPrefix(query+"&connect_timeout=30", "&") // so that further settings can follow an &
+	j.app = must(pgx.Connect(j.ctx, url+"&default_query_exec_mode=describe_exec"))(j)
+	must(j.app.Exec(j.ctx, "CREATE ROLE "+role+";"+tenantTables))(j)
+	t.Cleanup(func() {
+		must(j.app.Exec(context.Background(), "DROP ROLE "+role))(j)
+		must(0, j.app.Close(context.Background()))(j)
+	})
+	// An application tells pgx of its domains. Each then takes what its base type takes.
+	rows := must(j.app.Query(j.ctx, "SELECT typname,oid,typbasetype FROM pg_type WHERE typtype='d' AND typnamespace='app'::regnamespace ORDER BY oid"))(j)
+	var name string
+	var oid, baseOID uint32
+	must(pgx.ForEachRow(rows, []any{&name, &oid, &baseOID}, func() error {
+		base, _ := j.app.TypeMap().TypeForOID(baseOID)
+		j.app.TypeMap().RegisterType(&pgtype.Type{Name: name, OID: oid, Codec: base.Codec})
+		return nil
+	}))(j)
+	return j, url, role
+}
+
+// Generated commits of several tenants have the same effects in batches as they have through pgx.
+func TestPostgresBatchesMeanWhatPgxMeans(t *testing.T) {
+	t.Parallel()
+	for _, way := range []string{"direct", "PgBouncer"} {
+		t.Run(way, func(t *testing.T) {
+			j, url, role := newTenants(t)
+			if way == "PgBouncer" {
+				url = pgcluster.NewBouncer(t, url).URL
+			}
+			var batches [][]script
+			for seed := range uint64(testkit.Size(30, 200)) {
+				a := author{Rand: rand.New(rand.NewPCG(seed, 1)), role: role, makesSettings: way == "direct"}
+				batches = append(batches, a.batch(fmt.Sprint("seed ", seed)))
+			}
+			wanted := j.throughPgx(batches)
+			outcomes := j.throughBatches(url, batches)
+			for _, s := range slices.Concat(batches...) {
+				got, want := outcomes[s.id], wanted[s.id]
+				if (got.err == nil) != (want.err == nil) || !slices.Equal(got.seen, want.seen) {
+					t.Errorf("%s: %v\nin a batch (%v):\n\t%s\nthrough pgx (%v):\n\t%s", s.id, s.calls,
+						got.err, strings.Join(got.seen, "\n\t"), want.err, strings.Join(want.seen, "\n\t"))
+				}
+			}
+		})
+	}
+}

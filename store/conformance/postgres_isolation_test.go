@@ -1,0 +1,214 @@
+package conformance
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/pgcluster"
+	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/postgres"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
+)
+
+// applyAll sends a commit for each statement, all in one batch.
+func (j *jam) applyAll(s *store.Store, name string, statements ...string) {
+	j.Helper()
+	var writes []*store.Write
+	for i, sql := range statements {
+		writes = append(writes, must(s.PrepareCommit(commitWith(fmt.Sprint(name, i), sql)))(j))
+	}
+	s.Apply(j.ctx, writes, func(i int, err error) {
+		if err != nil {
+			j.Errorf("%s: %v", statements[i], err)
+		}
+	})
+}
+
+// Through pgx a trigger waits for a row, so its handler never hears of the engine's limits.
+func TestPostgresTriggersCatchNoLimitOfTheEngine(t *testing.T) {
+	t.Parallel()
+	for name, handler := range map[string]string{
+		"swallows":                   "OTHERS THEN RETURN NEW",
+		"swallows a cancellation":    "OTHERS OR query_canceled THEN RETURN NEW",
+		"replaces a cancellation":    "OTHERS OR query_canceled THEN RAISE 'no total'",
+		"raises an error of its own": "OTHERS THEN RAISE 'no total'",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			j := newJam(t, "")
+			must(j.app.Exec(j.ctx, `CREATE FUNCTION total() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN
+				UPDATE accounts SET n=n+NEW.id WHERE id=0; RETURN NEW; EXCEPTION WHEN `+handler+`; END$$;
+				CREATE TRIGGER total AFTER INSERT ON other FOR EACH ROW EXECUTE FUNCTION total()`))(j)
+			j.hold("SELECT FROM accounts WHERE id=0 FOR UPDATE")
+			var ends []begun
+			for i := range 3 {
+				ends = append(ends, j.commit(fmt.Sprint("sale", i), "INSERT INTO other VALUES($1)", 1<<i))
+			}
+			must(0, j.commit("unrelated", "INSERT INTO names VALUES(1)")())(j)
+			time.Sleep(time.Second)
+			j.release()
+			for _, end := range ends {
+				must(0, end())(j)
+			}
+			var total int
+			must(0, j.app.QueryRow(j.ctx, "SELECT n FROM accounts WHERE id=0").Scan(&total))(j)
+			if total != 7 {
+				t.Errorf("the total is %d, want 7", total)
+			}
+		})
+	}
+}
+
+// Citus commits a statement for one shard at once, unless it stands in a transaction block. LOCK is refused outside of one.
+func TestPostgresBatchesAreTransactionBlocks(t *testing.T) {
+	t.Parallel()
+	for _, opts := range [][]postgres.Option{nil, {postgres.WithUnpreparedStatements()}} {
+		eng := openPostgres(t, postgrestest.Schema(t), opts...)
+		defer eng.Close()
+		succeed(t, eng.Define(t.Context(), []string{"CREATE TABLE t(id int)"}))
+		_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: "LOCK t"}, {SQL: "INSERT INTO t VALUES(1)"}})
+		succeed(t, err)
+	}
+}
+
+func TestPostgresSessionIsTheEnginesAgainAfterACommit(t *testing.T) {
+	t.Parallel()
+	j, url, role := newTenants(t)
+	s := must(store.Open(j.ctx, postgres.Server(url+"&work_mem=99kB", postgres.WithMaxConns(1))))(j)
+	defer s.Close()
+	look := func() string {
+		const session = "SELECT current_user||session_user||string_agg(name||'='||setting,' ')||(to_regclass('staged') IS NULL) FROM pg_settings"
+		return fmt.Sprint(must(s.Engine().Query(j.ctx, engine.Linearizable, []engine.Statement{{SQL: session}}))(j)[0].Values)
+	}
+	before := look()
+	j.applyAll(s, "x", "SELECT app.stage('x','PRESERVE ROWS'),app.configure('search_path','acme',false),app.configure('work_mem','1MB',false),"+
+		"app.configure('lock_timeout','1h',false),app.configure('enable_seqscan','on',false),app.configure('role','"+role+"',false)")
+	if after := look(); after != before {
+		t.Errorf("the session was\n%s\nand is\n%s", before, after)
+	}
+}
+
+// A pooler's sessions also serve the application, and have settings that a reset would take from them.
+func TestPostgresCommitsLeaveAPoolersSessionAsItWas(t *testing.T) {
+	t.Parallel()
+	j, url, _ := newTenants(t)
+	pooled := pgcluster.NewBouncer(t, url, "default_pool_size=1").URL
+	app := must(pgx.Connect(j.ctx, pooled+"&default_query_exec_mode=simple_protocol"))(j)
+	defer app.Close(j.ctx)
+	must(app.Exec(j.ctx, "SET work_mem='99kB'; SET app.region='north'; CREATE TEMP TABLE scratch(n int)"))(j) // as the pooler's connect_query would
+	s := must(store.Open(j.ctx, postgres.Server(pooled+"&TimeZone=Asia/Tokyo&search_path=acme")))(j)
+	defer s.Close()
+	const check = "SELECT 1/(current_setting('work_mem')||current_setting('TimeZone')||current_setting('search_path')||current_setting('app.region')='99kBAsia/Tokyoacmenorth')::int"
+	for _, name := range []string{"first", "second"} {
+		j.applyAll(s, name, check, "SELECT app.configure('work_mem','1MB',false),app.configure('TimeZone','UTC',false)", check)
+	}
+	var got string
+	must(0, app.QueryRow(j.ctx, "SELECT current_setting('work_mem')||current_setting('search_path')||current_setting('statement_timeout')||current_setting('app.region')||count(*) FROM scratch").Scan(&got))(j)
+	if want := `99kB"$user", public0north0`; got != want {
+		t.Errorf("the application has %s, want %s", got, want)
+	}
+}
+
+// A pooler's session cannot be reset between commits. The database is the test's own, since all functions in it count.
+func TestPostgresReportsAFunctionThatMakesASettingBehindAPooler(t *testing.T) {
+	t.Parallel()
+	j, url := &jam{T: t, ctx: t.Context()}, postgrestest.Database(t)
+	app := must(pgx.Connect(j.ctx, url))(j)
+	defer app.Close(j.ctx)
+	must(app.Exec(j.ctx, "CREATE TABLE seen(role text,tenant text DEFAULT current_setting('app.tenant',true))"))(j)
+	pooled := pgcluster.NewBouncer(t, url).URL
+	for body, sets := range map[string]bool{
+		"PERFORM set_config('app.tenant',NEW.role,true)": true,
+		"SET LOCAL app.tenant='acme'":                    true,
+		"EXECUTE 'set app.tenant=acme'":                  true,
+		"SET ROLE NONE":                                  true,
+		"UPDATE seen SET role = 'local'":                 false,
+	} {
+		must(app.Exec(j.ctx, "CREATE OR REPLACE FUNCTION enter() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN "+body+"; RETURN NEW; END$$;"+
+			"CREATE OR REPLACE TRIGGER enter AFTER INSERT ON seen FOR EACH ROW EXECUTE FUNCTION enter()"))(j)
+		var log testkit.Buffer
+		s := must(store.Open(j.ctx, postgres.Server(pooled, postgres.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))))(j)
+		for round := range 2 {
+			var writes []*store.Write
+			for i := range 2 {
+				writes = append(writes, must(s.PrepareCommit(commitWith(fmt.Sprint(body, round, i), "INSERT INTO seen(role) VALUES('acme')")))(j))
+			}
+			s.Apply(j.ctx, writes, func(_ int, err error) { must(0, err)(j) })
+		}
+		must(0, s.Close())(j)
+		if sets != (strings.Count(log.String(), "enter()") == 1) {
+			t.Errorf("%s: the log has %q", body, log.String())
+		}
+	}
+}
+
+func TestPostgresBatchesOutliveADeferrableConstraint(t *testing.T) {
+	t.Parallel()
+	j, url, _ := newTenants(t)
+	s := must(store.Open(j.ctx, postgres.Server(url)))(j)
+	defer s.Close()
+	j.applyAll(s, "before", "SELECT", "SELECT")
+	must(j.app.Exec(j.ctx, "DROP TABLE app.seats"))(j)
+	j.applyAll(s, "meanwhile", "SELECT", "SELECT")
+	splits := s.Stats().Splits
+	j.applyAll(s, "after", "SELECT", "SELECT")
+	if s.Stats().Splits != splits {
+		t.Error("batches still fall apart")
+	}
+}
+
+// BenchmarkPostgresStepsWithAnInsert has callers await one step after the other.
+func BenchmarkPostgresStepsWithAnInsert(b *testing.B) {
+	for _, callers := range []int{1, 256} {
+		b.Run(fmt.Sprint("callers=", callers), func(b *testing.B) {
+			check := func(err error) {
+				if err != nil {
+					b.Error(err)
+				}
+			}
+			ctx, stop := context.WithCancel(b.Context())
+			defer stop()
+			f, err := fleet.Open(ctx, postgres.Server(postgrestest.Schema(b)), fleet.WithLogger(slog.New(slog.DiscardHandler)))
+			if err != nil {
+				b.Fatal(err)
+			}
+			defer f.Close(context.Background())
+			check(f.Store().Sync().Engine().Define(ctx, []string{"CREATE TABLE sales(id bigserial PRIMARY KEY,shop text,cents bigint)"}))
+			sell := fleet.OnCall(fleet.Define[struct{}](f, "shop"), "sell", func(_ context.Context, s *fleet.Step[struct{}], cents int) (int, error) {
+				s.Exec("INSERT INTO sales(shop,cents) VALUES($1,$2)", s.ID, cents)
+				return cents, nil
+			})
+			stopped := inBackground(func() error { return f.Run(ctx) })
+			sellAll := func(n int) {
+				var sold atomic.Int64
+				var all sync.WaitGroup
+				for i := range callers {
+					all.Go(func() {
+						for sold.Add(1) <= int64(n) {
+							_, err := sell.Call(ctx, fmt.Sprint("shop", i), 100).Await(ctx)
+							check(err)
+						}
+					})
+				}
+				all.Wait()
+			}
+			sellAll(2 * callers)
+			b.ResetTimer()
+			sellAll(b.N)
+			b.StopTimer()
+			stop()
+			_ = stopped()
+		})
+	}
+}

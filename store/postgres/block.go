@@ -1,0 +1,69 @@
+package postgres
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// The server takes the statements of one message for a transaction even without BEGIN. Extensions need
+// not: Citus then commits a statement for one shard at once.
+var beginBlock = engine.Statement{SQL: "BEGIN"}
+
+// runBlock is runAfter for a write, which it puts between BEGIN and COMMIT. A lone statement needs
+// neither, and may be one that allows none, such as VACUUM.
+func (e *Engine) runBlock(c *conn, setup, stmts []engine.Statement) ([]engine.Result, *failure) {
+	if len(setup)+len(stmts) == 1 {
+		return e.runAfter(c, setup, stmts, engine.Unknown)
+	}
+	list := slices.Concat([]engine.Statement{beginBlock}, setup, stmts, []engine.Statement{end})
+	results, f := e.runPiece(c, list, 0, len(list))
+	if f != nil && f.undescribed && c.isIdle() {
+		results, f = e.runInPieces(c, list)
+	}
+	if f == nil {
+		return results[1 : len(list)-1], nil
+	}
+	if !c.retired && !c.wasInterrupted() { // otherwise the connection is closed, which ends the transaction
+		c.leave()
+	}
+	return nil, shifted(f, 1+len(setup), len(stmts))
+}
+
+// runInPieces asks for the types of each statement's parameters only when those before it have run.
+// They may have made its table, or set the search path or role by which it is found.
+func (e *Engine) runInPieces(c *conn, list []engine.Statement) ([]engine.Result, *failure) {
+	var results []engine.Result
+	for from := 0; from < len(list); {
+		to := from + 1
+		for to < len(list) && !hasAdapting(&list[to]) {
+			to++
+		}
+		piece, f := e.runPiece(c, list, from, to)
+		if f != nil {
+			return nil, f
+		}
+		results, from = append(results, piece...), to
+	}
+	return results, nil
+}
+
+// runPiece runs list[from:to], where list ends with COMMIT.
+func (e *Engine) runPiece(c *conn, list []engine.Statement, from, to int) (results []engine.Result, f *failure) {
+	commits, lost := to == len(list), engine.NotApplied
+	if commits {
+		lost = engine.Unknown
+	}
+	j, f := e.newJob(list[from:to], lost)
+	if f == nil {
+		j.commits = commits
+		results, f = c.run(j)
+	}
+	if f != nil {
+		if refused, ok := errors.AsType[*engine.StatementError](f.err); ok {
+			refused.Index += from
+		}
+	}
+	return results, f
+}

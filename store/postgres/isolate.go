@@ -1,0 +1,233 @@
+package postgres
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Commits share a transaction, yet the application's statements in each must behave as in one of their own.
+// So what ends a transaction follows each commit: its deferred triggers fire, its temporary tables go, and
+// all settings and the role are reset. Nothing depends on what the statements are seen to do.
+//
+// RESET ALL is the only way to reset settings that the server does not list. It also wipes what has to last:
+// the deadline of the batch, and the settings that a pooler has made on its session. A cursor carries those
+// across. Each of its rows does a job as a side effect, and MOVE runs the next one.
+//
+// The cursor cannot carry a setting that the server does not list. So RESET ALL is only for a session that nobody else has
+// prepared. On any other, such a setting of one commit reaches the next, and warnOfSettings reports the functions that make one.
+
+// nameBoundary is the name of the statements around those of a commit.
+const nameBoundary = "boundary"
+
+func boundary(sql string, args ...engine.Value) engine.Statement {
+	return engine.Statement{Name: nameBoundary, SQL: sql, Args: args}
+}
+
+var (
+	fireDeferred  = boundary("SET CONSTRAINTS ALL IMMEDIATE")
+	dropTemporary = boundary("DISCARD TEMP")
+	resetSettings = boundary("RESET ALL")
+	nextRow       = boundary("MOVE quorate_commits")
+
+	// An open cursor would be in the way of another commit's of that name. Such a batch goes again in parts.
+	refuseOpenCursors = boundary(`SELECT ('quorate repeats this batch in parts, since a cursor was left open: '||name)::int FROM pg_catalog.pg_cursors` +
+		` WHERE name NOT IN ('','quorate_commits') AND name NOT LIKE '<unnamed portal %' AND creation_time>=pg_catalog.now()`)
+)
+
+// runsApplication reports whether a statement runs code of the application.
+func runsApplication(st *engine.Statement) bool {
+	return isApplication(*st) || st.SQL == fireDeferred.SQL
+}
+
+// row is a job of the cursor. The first row after rowKeep starts the clock, and each later one checks it.
+type row string
+
+const (
+	rowKeep    row = "keep"    // notes the settings of the session
+	rowRestore row = "restore" // follows RESET ALL, and makes the settings with which a commit begins
+	rowCheck   row = "check"   // does no more than that
+)
+
+// checkEvery is after how many statements of one commit the clock is checked.
+const checkEvery = 4
+
+// overdue is the text whose cast fails once the deadline has passed.
+const overdue = "quorate repeats this batch with other time limits: "
+
+// overdueFailure is that of statements which have missed their deadline.
+func overdueFailure() *failure {
+	return &failure{outcome: engine.NotApplied, reason: engine.ErrInterrupted, overdue: true,
+		err: errors.New("the application's statements have taken too long for a batch")}
+}
+
+// isOverdue reports whether err is that of the deadline.
+func isOverdue(st *engine.Statement, err error) bool {
+	e, ok := errors.AsType[*pgconn.PgError](err)
+	return ok && st.SQL == nextRow.SQL && e.Code == "22P02" && strings.Contains(e.Message, overdue)
+}
+
+// limits are those of the application's statements in one request. Zero is no limit of the engine's.
+//
+// A trigger can catch the error of either limit, and go on as if it had done its work. But a limit has
+// struck only if that much time has passed. So the statements count only if all of them together have
+// taken less than the shorter one.
+type limits struct {
+	lock time.Duration // for each lock
+	time time.Duration // for all statements together
+}
+
+// deadline returns the time after which the statements do not count, or zero.
+func (l limits) deadline() time.Duration {
+	if l.lock == 0 || l.time == 0 {
+		return max(l.lock, l.time)
+	}
+	return min(l.lock, l.time)
+}
+
+// mayBeCaught reports whether a failure may be no more than the doing of a limit whose error a trigger has
+// caught, or has replaced with one of its own. took is the time of the whole request.
+func (l limits) mayBeCaught(f *failure, took time.Duration) bool {
+	_, refused := errors.AsType[*engine.StatementError](f.err)
+	return f.overdue || refused && f.ofApplication && l.deadline() > 0 && took >= l.deadline()
+}
+
+// sessionState is what the login has found out about the settings of a connection.
+type sessionState struct {
+	kept []string // the names of those that others have made, and RESET ALL would undo
+	off  []string // the names of those that the engine has turned off
+	// isPristine tells that no pooler, proxy or login trigger can have made a setting.
+	isPristine bool
+	// hasTemporary tells that others have made temporary tables, which have to stay.
+	hasTemporary bool
+}
+
+// sessionOrigin returns the server's process, and the numbers of login triggers and temporary relations.
+// A pooler or proxy tells its client another process than the server has.
+var sessionOrigin = engine.Statement{SQL: "SELECT pg_backend_pid(),(SELECT count(*) FROM pg_event_trigger WHERE evtevent='login' AND evtenabled<>'D')," +
+	"(SELECT count(*) FROM pg_class WHERE pg_my_temp_schema()<>0 AND relnamespace=pg_my_temp_schema())"}
+
+// noteOrigin reads the result of sessionOrigin. told is the process that the login has named.
+func (s *sessionState) noteOrigin(origin engine.Result, told uint32, pooled bool) {
+	if len(origin.Values) != 3 {
+		return
+	}
+	process, loginTriggers, temporary := origin.Values[0], origin.Values[1], origin.Values[2]
+	isDirect := !pooled && process == engine.Int(int64(told))
+	s.isPristine = isDirect && loginTriggers == engine.Int(0)
+	s.hasTemporary = temporary != engine.Int(0)
+}
+
+// sessionSettings names the settings that were made after the session began.
+var sessionSettings = engine.Statement{SQL: "SELECT name FROM pg_catalog.pg_settings WHERE source OPERATOR(pg_catalog.=) 'session'"}
+
+var settingName = regexp.MustCompile(`^[A-Za-z_][\w.]{0,127}$`)
+
+// newSessionState reads the results of sessionSettings and setPlanner.
+func newSessionState(found, planner engine.Result, pooled bool) sessionState {
+	// To set the first of these resets the second.
+	s := sessionState{kept: []string{"session_authorization", "role"}}
+	if pooled { // the pooler makes these only on sessions that need it
+		s.kept = append(s.kept, "client_encoding", "DateStyle", "TimeZone", "application_name")
+	}
+	for _, v := range found.Values {
+		name, _ := v.Text()
+		if settingName.MatchString(name) && !strings.HasPrefix(name, "transaction_") && !slices.Contains(s.kept, name) {
+			s.kept = append(s.kept, name)
+		}
+	}
+	for _, v := range planner.Values {
+		if name, _ := v.Text(); slices.Contains(plannerOff, name) {
+			s.off = append(s.off, name)
+		}
+	}
+	return s
+}
+
+// isolation is how the commits of one request are kept apart.
+type isolation struct {
+	limits  limits
+	session sessionState
+	// local are the settings with which each commit begins, beside those of the session.
+	local map[string]string
+	// rearm undoes fireDeferred for the next commit.
+	rearm []engine.Statement
+}
+
+// newIsolation returns that of a request on c. Only one with several commits has to know of the constraints.
+func (e *Engine) newIsolation(c *conn, l limits, several bool) (_ *isolation, f *failure) {
+	iso := &isolation{limits: l, session: c.session, local: make(map[string]string)}
+	given := e.pool.servers[0].local
+	if e.unprepared.Load() {
+		maps.Copy(iso.local, given)
+		iso.local["client_min_messages"] = "warning" // see conn.notice
+	}
+	iso.local["lock_timeout"] = cmp.Or(given["lock_timeout"], "0")
+	if l.lock > 0 {
+		iso.local["lock_timeout"] = millis(l.lock)
+	}
+	if several {
+		iso.rearm, f = e.rearmConstraints(c)
+	}
+	return iso, f
+}
+
+// declare returns the statement that opens the cursor. It has to come before the transaction's settings.
+func (iso *isolation) declare(rows []row) engine.Statement {
+	var args []engine.Value
+	param := func(text string) string {
+		args = append(args, engine.Text(text))
+		return "?"
+	}
+	var sql strings.Builder
+	sql.WriteString("DECLARE quorate_commits NO SCROLL CURSOR FOR SELECT ")
+	if deadline := iso.limits.deadline(); deadline > 0 {
+		// The server runs the subquery once, when it first needs its value.
+		sql.WriteString("CASE WHEN job<>'keep' AND pg_catalog.clock_timestamp()>=(SELECT pg_catalog.clock_timestamp()+" +
+			param(millis(deadline)+"ms") + "::interval) THEN ('" + overdue + "'||job)::int END,")
+	}
+	var steps, values []string
+	for i, name := range iso.session.kept {
+		current, kept := "pg_catalog.current_setting('"+name+"')", "kept["+strconv.Itoa(i+1)+"]"
+		step := "pg_catalog.set_config('" + name + "'," + kept + ",false)"
+		// RESET ALL leaves the first two alone, where a local value may hide one for the session.
+		if i >= 2 {
+			step = "CASE WHEN " + current + "<>" + kept + " THEN " + step + " END"
+		}
+		steps, values = append(steps, step), append(values, current)
+	}
+	for _, name := range slices.Sorted(maps.Keys(iso.local)) {
+		steps = append(steps, "pg_catalog.set_config('"+name+"',"+param(iso.local[name])+",true)")
+	}
+	if iso.limits.time > 0 { // a lower limit of the server's stays
+		limit := millis(iso.limits.time) + "ms"
+		steps = append(steps, "CASE WHEN pg_catalog.current_setting('statement_timeout')::interval NOT BETWEEN '1ms' AND '"+limit+
+			"' THEN pg_catalog.set_config('statement_timeout','"+limit+"',true) END")
+	}
+	var jobs strings.Builder
+	for _, r := range rows {
+		jobs.WriteString("," + string(r))
+	}
+	// An expression in FROM is computed once, before the first row.
+	sql.WriteString("CASE WHEN job='restore' THEN ARRAY[" + strings.Join(steps, ",") + "] END" +
+		" FROM pg_catalog.unnest(" + param("{"+jobs.String()[1:]+"}") + "::text[]) job,CAST(ARRAY[" + strings.Join(values, ",") + "] AS text[]) kept")
+	return boundary(sql.String(), args...)
+}
+
+// resume returns the statement that gives the session back to the engine.
+func (iso *isolation) resume() engine.Statement {
+	sql := "SELECT pg_catalog.set_config('lock_timeout',?,true)" // commits that notify take turns at a lock
+	for _, name := range iso.session.off {
+		sql += ",pg_catalog.set_config('" + name + "','off',false)"
+	}
+	return boundary(sql, engine.Text(lockTimeout()))
+}

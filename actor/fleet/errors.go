@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/publishing"
+	"github.com/quorate/quorate/internal/record"
 )
 
 var (
@@ -18,7 +19,7 @@ var (
 	ErrStopped = fault.ErrStopped
 	// ErrStray is why an event is parked whose execution has finished or was never there: see
 	// [WithStraysParked].
-	ErrStray = fault.ErrStray
+	ErrStray = record.ErrStray
 	// ErrNotRunning is what [Fleet.Ready] returns while [Fleet.Run] is not under way, or is to
 	// end.
 	ErrNotRunning = errors.New("fleet: this process does not run the fleet")

@@ -11,7 +11,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/control"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
-	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
@@ -389,7 +388,7 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 	case x != nil && x.Status == store.StatusSuspended:
 		say("%s", sentence("It is suspended", x.Error))
 	case due && next.Passed && next.Attempts == 0 && next.RetryAt.IsZero() && next.Error != "" && note == "": // nobody has taken it
-		if next.Error == fault.ErrUnhandled.Error() {
+		if record.ReasonIn(next.Error) == record.Unhandled {
 			say("No process that runs %s knows events of the kind %q. What is behind it waits; if that kind is a mistake, discard event %d.", name, words.Kind(next), next.Seq)
 		} else {
 			say("%s", sentence(fmt.Sprintf("No process has taken the event %q", words.Kind(next)), next.Error))

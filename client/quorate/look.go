@@ -352,7 +352,7 @@ func show(c *call) error {
 }
 
 // isStray reports whether an event was parked because it has no execution.
-func isStray(reason string) bool { return strings.HasPrefix(reason, fleet.ErrStray.Error()) }
+func isStray(errorText string) bool { return record.ReasonIn(errorText) == record.Stray }
 
 // tree adds children to a table, each with its own ones under it.
 func tree(t *table, children []fleet.Relative, branch string) {

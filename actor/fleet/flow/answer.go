@@ -113,7 +113,7 @@ func (m *machine) decideCalls() (news bool, err error) {
 		} else {
 			err = m.reject(e, m.whyNotNow(e.Event.Kind))
 		}
-		if errors.Is(err, turn.ErrRefused) {
+		if errors.Is(err, record.ErrRefused) {
 			err = m.leaveUnfit(e, err)
 		}
 		if err != nil {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 )
 
@@ -116,7 +117,7 @@ func (m *machine) take(events []turn.Event) error {
 			}
 			m.endChildren(ends, e)
 		}
-		if errors.Is(err, turn.ErrRefused) {
+		if errors.Is(err, record.ErrRefused) {
 			continue
 		} else if err != nil {
 			return err

@@ -109,7 +109,7 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 	return m, nil
 }
 
-func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", turn.ErrRefused, why)) }
+func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", record.ErrRefused, why)) }
 
 // deliver applies the turn's event to the journal. A second time it changes nothing.
 func (m *machine) deliver(e turn.Event) error {

@@ -60,7 +60,7 @@ func (m *machine) checkRoom(e turn.Event, value json.RawMessage) error {
 		m.crowded = make(map[string]bool)
 	}
 	m.crowded[name] = true
-	return fleet.Permanent(fmt.Errorf("%w or for an earlier one of its name, with %d messages that were not received and %d bytes", turn.ErrNoRoom, m.log.countUnread(), m.log.bytes))
+	return fleet.Permanent(fmt.Errorf("%w or for an earlier one of its name, with %d messages that were not received and %d bytes", record.ErrNoRoom, m.log.countUnread(), m.log.bytes))
 }
 
 // awaits reports whether the function waits for such a message.

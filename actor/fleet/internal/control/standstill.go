@@ -5,11 +5,9 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/stream"
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -69,6 +67,7 @@ func holdsUp(x *store.Execution, e *store.InboxEntry) bool {
 
 // cameTooEarly reports whether an event was parked for lack of an execution, which may yet begin.
 func cameTooEarly(e *store.InboxEntry) bool {
-	isRefused := e.Event.Kind != record.StartKind && strings.HasPrefix(e.Error, turn.ErrRefused.Error())
-	return isRefused || strings.HasPrefix(e.Error, fault.ErrStray.Error())
+	reason := record.ReasonIn(e.Error)
+	isRefused := e.Event.Kind != record.StartKind && reason.IsRefusal()
+	return isRefused || reason == record.Stray
 }

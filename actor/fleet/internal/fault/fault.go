@@ -14,14 +14,11 @@ import (
 	"github.com/quorate/quorate/internal/record"
 )
 
-// The first three are exported by package fleet.
+// The first two are exported by package fleet. Package record has the errors by whose texts stored events are recognized.
 var (
-	ErrTimeout     = errors.New("fleet: the handler has run for too long")
-	ErrStopped     = errors.New("fleet: this process gives the execution back")
-	ErrStray       = errors.New("the execution has finished or was never there")
-	ErrExited      = errors.New("the handler has ended its goroutine")
-	ErrUnhandled   = errors.New("no process that runs its definition knows this kind of event")
-	ErrFirstParked = errors.New("the event that creates the execution is parked: replay that one first, or both together")
+	ErrTimeout = errors.New("fleet: the handler has run for too long")
+	ErrStopped = errors.New("fleet: this process gives the execution back")
+	ErrExited  = errors.New("the handler has ended its goroutine")
 )
 
 type (
@@ -33,7 +30,7 @@ type (
 
 func (p permanent) Unwrap() error     { return p.error }
 func (u unreachable) Unwrap() error   { return u.error }
-func (mismatch) Is(target error) bool { return target == ErrUnhandled }
+func (mismatch) Is(target error) bool { return target == record.ErrUnhandled }
 func (again) Is(target error) bool    { _, ok := target.(again); return ok }
 func (a again) Error() string         { return "to be handled again in " + a.after.String() }
 
@@ -86,7 +83,7 @@ func Explain(err error, p attempt.Policy) attempt.Failure {
 	f := Classify(err, p)
 	if f.Text = Text(err); IsUnreachable(err) {
 		f.Kind = attempt.Unreachable
-	} else if errors.Is(err, ErrUnhandled) {
+	} else if errors.Is(err, record.ErrUnhandled) {
 		f.Kind = attempt.Unhandled
 	}
 	if panicked, _ := errors.AsType[*actor.PanicError](err); panicked != nil {

@@ -7,7 +7,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -34,7 +33,7 @@ func (t *Executor) reachesHandler(e *store.InboxEntry, err error) bool {
 	x := t.State
 	return e.Err == nil && e.Event.Kind != record.WakeKind && t.Def.handler(e.Event.Kind) != nil &&
 		x != nil && x.DefinitionID == t.Def.Name && (!x.Status.Finished() || t.Def.Restarts(x, e)) &&
-		!errors.Is(err, fault.ErrStray) && !errors.Is(err, fault.ErrFirstParked)
+		!errors.Is(err, record.ErrStray) && !errors.Is(err, record.ErrFirstParked)
 }
 
 func (t *Executor) Parking(e *store.InboxEntry, f attempt.Failure) error {
@@ -100,7 +99,7 @@ func (t *Executor) halt(e *store.InboxEntry, why error) error {
 	if t.Def.Restarts(x, e) {
 		x = record.Restarted(x)
 	}
-	if x.DefinitionID != t.Def.Name || errors.Is(why, fault.ErrStray) || errors.Is(why, fault.ErrFirstParked) || errors.Is(why, turn.ErrRefused) {
+	if x.DefinitionID != t.Def.Name || errors.Is(why, record.ErrStray) || errors.Is(why, record.ErrFirstParked) || errors.Is(why, record.ErrRefused) {
 		return nil
 	}
 	if lifecycle.On(lifecycle.Parking, x) != lifecycle.Halt && !record.IsHaltedBy(x, e) {

@@ -91,7 +91,7 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 	case kind == record.CancelKind:
 		s.Abort(record.Cancelled, first)
 	case !childEnds || !isUnheard(e) && record.Awaits(x, strings.TrimPrefix(kind, record.ChildPrefix)):
-		return fault.ErrUnhandled
+		return record.ErrUnhandled
 	}
 	s.Repeat(nextTick)
 	if record.IsHaltedBy(x, e) {
@@ -180,7 +180,7 @@ func (t *Executor) leaveEarlierRun(s *effects.Step) error {
 func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
 	switch {
 	case t.Def.ParkStrays:
-		return fault.Permanent(fault.ErrStray)
+		return fault.Permanent(record.ErrStray)
 	case !x.Status.Finished(), t.Def.Reuse:
 		creator, err := t.Events().FindLasting(t.Ctx, func(other *store.InboxEntry) bool {
 			return (other.Parked || lifecycle.IsUrgent(other)) && t.Def.MayCreate(other) && !record.IsWithdrawn(x, other) // parked, or just replayed
@@ -189,7 +189,7 @@ func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
 			return fault.Unreachable(err)
 		}
 		if creator != nil {
-			return fault.Permanent(fault.ErrFirstParked)
+			return fault.Permanent(record.ErrFirstParked)
 		}
 	}
 	t.Drops.Add(t.Log, e, false)

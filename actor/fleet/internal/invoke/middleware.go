@@ -52,7 +52,7 @@ func (c *Code) through(ctx context.Context, around []Middleware, do Func) (err e
 
 // isFleets reports whether an error is no failure of the code, but tells the fleet to let the event wait.
 func isFleets(err error) bool {
-	return err != nil && (fault.IsUnreachable(err) || errors.Is(err, fault.ErrUnhandled))
+	return err != nil && (fault.IsUnreachable(err) || errors.Is(err, record.ErrUnhandled))
 }
 
 func (l *layer) next(ctx context.Context) error {

@@ -5,10 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
@@ -104,9 +102,12 @@ func (m Mender) abandon(e *store.InboxEntry) Plan {
 // be parked again, or dropped as a stray. x may be nil.
 func (m Mender) beginning(x *store.Execution, events []*store.InboxEntry) (kept []*store.InboxEntry) {
 	for _, e := range events {
-		refused := e.Event.Kind != record.StartKind && strings.HasPrefix(e.Error, turn.ErrRefused.Error())
-		if strings.HasPrefix(e.DefinitionID, record.PublisherPrefix) || m.Queued.Begins(x, e) && !refused ||
-			len(kept) > 0 && strings.HasPrefix(e.Error, fault.ErrFirstParked.Error()) {
+		reason := record.ReasonIn(e.Error)
+		refused := e.Event.Kind != record.StartKind && reason.IsRefusal()
+		isMessage := strings.HasPrefix(e.DefinitionID, record.PublisherPrefix)
+		begins := m.Queued.Begins(x, e) && !refused
+		follows := len(kept) > 0 && reason == record.FirstParked
+		if isMessage || begins || follows {
 			kept = append(kept, e)
 		}
 	}

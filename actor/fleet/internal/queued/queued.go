@@ -15,7 +15,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
@@ -65,7 +64,7 @@ func (r Reader) Begins(x *store.Execution, e *store.InboxEntry) bool {
 	rules := r.Rules(e.DefinitionID)
 	switch kind := e.Event.Kind; {
 	case record.IsOwn(e), kind == record.ResumeKind, kind == record.RetryKind, strings.HasPrefix(e.DefinitionID, record.PublisherPrefix),
-		e.Parked && strings.HasPrefix(e.Error, fault.ErrStray.Error()),
+		e.Parked && record.ReasonIn(e.Error) == record.Stray,
 		rules != nil && (!rules.MayCreate(e) || rules.Workflow && kind != record.StartKind):
 		return false
 	case x == nil:

@@ -104,7 +104,7 @@ func (t *runTurn) Reject(e turn.Event, why error) error {
 
 // refusal parks a question that gets no reply.
 func refusal(why error) error {
-	return fault.Permanent(fmt.Errorf("%w: %s", turn.ErrRefused, fault.Text(why)))
+	return fault.Permanent(fmt.Errorf("%w: %s", record.ErrRefused, fault.Text(why)))
 }
 
 // rejectUnasked is for a question that finds no run.

@@ -22,7 +22,7 @@ const (
 	minLateBytes = 1 << 10
 )
 
-var errNoLateRoom = fmt.Errorf("%w: the run has failed, and keeps no more messages; replay it once the run is mended", turn.ErrRefused)
+var errNoLateRoom = fmt.Errorf("%w: the run has failed, and keeps no more messages; replay it once the run is mended", record.ErrRefused)
 
 // missesMessage reports whether a stray is a message that a second try should get. A caller hears that its call is a stray.
 func (t *executor) missesMessage(e *store.InboxEntry) bool {

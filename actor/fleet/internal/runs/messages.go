@@ -3,7 +3,6 @@ package runs
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
@@ -16,14 +15,11 @@ import (
 
 // This file has the messages that a run cannot take at once, or never.
 
-// errNotStarted begins the error of a message that is parked before the start, also by earlier releases.
-var errNotStarted = fmt.Errorf("%w: the run has not started", turn.ErrRefused)
-
-var errNotBegun = fmt.Errorf("%w; it gets the message after %q was sent", errNotStarted, record.StartKind)
+var errNotBegun = fmt.Errorf("%w; it gets the message after %q was sent", record.ErrNotStarted, record.StartKind)
 
 func (t *runTurn) Early() ([]turn.Event, error) {
 	seqs, err := t.task.Events().Lasting(t.task.Ctx, func(e *store.InboxEntry) bool {
-		return e.Parked && strings.HasPrefix(e.Error, errNotStarted.Error()) && t.task.causeOf(e) == turn.Messaged
+		return e.Parked && record.ReasonIn(e.Error) == record.NotStarted && t.task.causeOf(e) == turn.Messaged
 	})
 	for more := true; more && err == nil; {
 		var rows []store.InboxEntry
@@ -37,7 +33,7 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 
 func (t *runTurn) Overtakes(e turn.Event) (bool, error) {
 	earlier, err := t.task.Events().FindLasting(t.task.Ctx, func(other *store.InboxEntry) bool {
-		return other.Parked && other.Event.Kind == e.Event.Kind && strings.HasPrefix(other.Error, turn.ErrNoRoom.Error()) &&
+		return other.Parked && other.Event.Kind == e.Event.Kind && record.ReasonIn(other.Error) == record.NoRoom &&
 			(!e.Replayed || other.Event.CreatedTime.Before(e.Event.CreatedTime)) // a replay gives a new number, so only the times tell then
 	})
 	return earlier != nil, fault.Unreachable(err)

@@ -68,7 +68,7 @@ func (t *executor) retryRun(e *store.InboxEntry) error {
 	case err != nil:
 		return fault.Permanent(err)
 	case x.Status == store.StatusFailed && h.RetryFrom == "":
-		return fault.Permanent(fmt.Errorf("%w: the run has no step to retry from", turn.ErrRefused))
+		return fault.Permanent(fmt.Errorf("%w: the run has no step to retry from", record.ErrRefused))
 	case x.Status == store.StatusFailed:
 		s.TakeBackFailure(x)
 		record.Reopen(x)

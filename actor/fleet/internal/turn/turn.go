@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
@@ -84,7 +83,7 @@ type Turn interface {
 	// Answer replies to a question with the next commit.
 	Answer(e Event, value json.RawMessage) error
 	// Reject lets the commit that takes a question, or names it in [runlog.Header.Holding], reply with a rejection. If why
-	// is none, or nobody waits for a reply, it returns an error that matches ErrRefused.
+	// is none, or nobody waits for a reply, it returns an error that matches record.ErrRefused.
 	Reject(e Event, why error) error
 	// Hold lets the next commit, which has to take a question, send it again.
 	Hold(e Event, until time.Time)
@@ -127,7 +126,7 @@ type Turn interface {
 	// Take lets the next Save remove such an event.
 	Take(Event)
 
-	// Overtakes reports whether an earlier message of the same name is parked with ErrNoRoom.
+	// Overtakes reports whether an earlier message of the same name is parked with record.ErrNoRoom.
 	Overtakes(Event) (bool, error)
 	// Return lets the next commit put a message back into the inbox.
 	Return(message *runlog.Entry)
@@ -174,18 +173,11 @@ type ChildEnd struct {
 	Error *runlog.Error
 }
 
-// Handler takes a turn.
+// Handler takes a turn. It wraps [ErrOtherCode] or record.ErrRefused to say what becomes of its event.
 type Handler func(ctx context.Context, t Turn, e Event) error
 
-// Errors that a Handler wraps to say what becomes of its event.
-var (
-	// ErrRefused parks the event, and lets the run go on.
-	ErrRefused = errors.New("the workflow does not accept the event")
-	// ErrNoRoom is such a refusal. Parked events are recognized by its text.
-	ErrNoRoom = fmt.Errorf("%w: the journal has no room for it", ErrRefused)
-	// ErrOtherCode leaves the event to another program.
-	ErrOtherCode = errors.New("waits for a program whose code matches the journal")
-)
+// ErrOtherCode leaves the event to another program.
+var ErrOtherCode = errors.New("waits for a program whose code matches the journal")
 
 // Settings are the options that only workflows have.
 type Settings struct {

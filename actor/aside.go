@@ -25,7 +25,8 @@ type waitingRoom struct {
 func (r *waitingRoom) enter(items, bytes int) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.items > 0 && items > 0 && (r.items+items > r.maxItems || r.bytes+bytes > r.maxBytes) {
+	overflows := r.items+items > r.maxItems || r.bytes+bytes > r.maxBytes
+	if r.items > 0 && items > 0 && overflows {
 		return false
 	}
 	r.items, r.bytes = r.items+items, r.bytes+bytes
@@ -51,7 +52,8 @@ func (f *flight[W]) take(at []int, next heldup.Stage) bool {
 	items, bytes := 0, 0
 	for i, k := range at {
 		t := f.left[k]
-		if part[i] = t; !f.asides[t].waiting {
+		part[i] = t
+		if !f.asides[t].waiting {
 			items, bytes = items+1, bytes+t.Size
 		}
 	}

@@ -3,6 +3,7 @@ package actor
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 
 	"github.com/quorate/quorate/internal/hidden"
@@ -94,8 +95,11 @@ func (s *Store) commitOrFence(ctx context.Context, base *store.Execution, c *sto
 // leftNothing reports whether a commit that has ended with err will surely never be applied.
 func leftNothing(err error) bool {
 	is := func(target error) bool { return errors.Is(err, target) }
-	return err != nil && !is(store.ErrOutcomeUnknown) &&
-		(is(engine.ErrNotApplied) || is(store.ErrConflict) || is(store.ErrInvalid) || is(store.ErrTooLarge) || is(store.ErrRolledBack) || is(store.ErrInvalidData))
+	if err == nil || is(store.ErrOutcomeUnknown) {
+		return false
+	}
+	definite := [...]error{engine.ErrNotApplied, store.ErrConflict, store.ErrInvalid, store.ErrTooLarge, store.ErrRolledBack, store.ErrInvalidData}
+	return slices.ContainsFunc(definite[:], is)
 }
 
 // Release sends the event, or resolves its future if a commit has replaced it. During Commit it does nothing,
@@ -107,7 +111,8 @@ func (h *heldSend) Release() {
 		h.stage = released
 	}
 	h.mu.Unlock()
-	switch queue := hidden.Of(h.sent.lane.b); {
+	queue := hidden.Of(h.sent.lane.b)
+	switch {
 	case was == replaced:
 		queue.Remove(&h.sent.ticket)
 		h.resolve(struct{}{}, verdict, nil)

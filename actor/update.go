@@ -419,7 +419,8 @@ func (o *owner) decide() {
 			t.settle(store.Committed{})
 		}
 	}
-	if o.group.turns = late; len(late) > 0 {
+	o.group.turns = late
+	if len(late) > 0 {
 		o.again(nil)
 	}
 }
@@ -451,7 +452,7 @@ func (o *owner) commit() {
 	case errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrGone):
 		o.again(err)
 		retry.Sleep(o.all.ctx, o.pause.NextBackOff())
-	case g.changes > 1 && !isOpen(err) && !errors.Is(err, store.ErrClosed) && !errors.Is(err, store.ErrRolledBack):
+	case g.changes > 1 && mayBeCausedByChange(err):
 		o.alone = len(g.turns) // one of them is to blame, or they are too much together
 		o.again(nil)
 	default:
@@ -466,6 +467,11 @@ func (o *owner) commit() {
 		g.turns = unchanged
 		o.again(nil)
 	}
+}
+
+// mayBeCausedByChange reports whether a commit has surely failed, and its content may be the reason.
+func mayBeCausedByChange(err error) bool {
+	return !isOpen(err) && !errors.Is(err, store.ErrClosed) && !errors.Is(err, store.ErrRolledBack)
 }
 
 func (o *owner) send(g *group) (store.Committed, error) {

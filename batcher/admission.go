@@ -27,18 +27,25 @@ type waiter struct {
 
 // fits reports whether there is room for an item.
 func (a *admission) fits(size, class int) bool {
-	return a.items == 0 || a.items < a.maxItems && size <= a.maxBytes-a.bytes && a.inShare(size, class)
+	if a.items == 0 {
+		return true
+	}
+	return a.items < a.maxItems && size <= a.maxBytes-a.bytes && a.inShare(size, class)
 }
 
 // inShare reports whether there is room for an item in the share of its class.
 func (a *admission) inShare(size, class int) bool {
-	return class == small || a.large.items == 0 ||
-		a.large.items < a.maxItems-a.maxItems/4 && size <= a.maxBytes-a.maxBytes/4-a.large.bytes
+	if class == small || a.large.items == 0 {
+		return true
+	}
+	return a.large.items < a.maxItems-a.maxItems/4 && size <= a.maxBytes-a.maxBytes/4-a.large.bytes
 }
 
 // tryAcquire takes room if no caller that waits comes first.
 func (a *admission) tryAcquire(size, class int) bool {
-	if w := a.first(); w != nil && (class == w.class || a.inShare(w.size, w.class)) || !a.fits(size, class) {
+	w := a.first()
+	waiterGoesFirst := w != nil && (class == w.class || a.inShare(w.size, w.class))
+	if waiterGoesFirst || !a.fits(size, class) {
 		return false
 	}
 	a.acquire(size, class)
@@ -70,7 +77,10 @@ func (a *admission) first() *waiter {
 		}
 	}
 	s, l := heads[small], heads[large]
-	if s == nil || l != nil && l.number < s.number && a.inShare(l.size, large) {
+	if s == nil {
+		return l
+	}
+	if l != nil && l.number < s.number && a.inShare(l.size, large) {
 		return l
 	}
 	return s

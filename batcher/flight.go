@@ -40,8 +40,10 @@ func (b *Batcher[T]) take(f *flight[T]) bool {
 			t.state = inFlight
 			batch = append(batch, t)
 			bytes += t.Size
-			for j := t.links[byKey].next; j != nil && t.Joins && j.Joins && len(batch) < b.cfg.MaxItems && j.Size <= b.cfg.MaxBytes-bytes; j = j.links[byKey].next {
-				if b.cfg.Limit > 0 && !j.deadline.After(now) {
+			for j := t.links[byKey].next; j != nil && t.Joins && j.Joins; j = j.links[byKey].next {
+				fits := len(batch) < b.cfg.MaxItems && j.Size <= b.cfg.MaxBytes-bytes
+				expired := b.cfg.Limit > 0 && !j.deadline.After(now)
+				if !fits || expired {
 					break
 				}
 				j.state = inFlight

@@ -108,11 +108,12 @@ func (b *Batcher[T]) gather(f *flight[T]) {
 	b.mu.Lock()
 	from, target, d := b.expect(f)
 	c := &b.classes[f.class]
+	delaysSmall := f.class == large && b.classes[small].queue.len > 0
 	switch {
 	case len(f.batch) < 2:
 		b.mu.Unlock()
 		return
-	case b.closed || b.full(f.class) || f.class == large && b.classes[small].queue.len > 0:
+	case b.closed || b.full(f.class) || delaysSmall:
 		b.mu.Unlock()
 		return
 	case c.queue.len >= target:

@@ -189,7 +189,8 @@ func (c *cluster) do(ctx context.Context, cl *call) (reply, *engine.Error) {
 		attempts++
 		r, f := c.attempt(ctx, n, cl)
 		n.slots.release()
-		if f == nil && cl.linear && !r.strong && n.version().before(linearizableSince) {
+		askedLinear := f == nil && cl.linear && !r.strong
+		if askedLinear && n.version().before(linearizableSince) {
 			// Only now is the node known to be too old: ask it again, for strong.
 			r.buf.release()
 			continue
@@ -225,7 +226,8 @@ func (c *cluster) do(ctx context.Context, cl *call) (reply, *engine.Error) {
 		}
 		last = f
 		if f.redirect != "" {
-			if hops++; hops > maxHops {
+			hops++
+			if hops > maxHops {
 				err := fmt.Errorf("%d redirects in a row, the last from node %s", hops, n)
 				return reply{}, &engine.Error{Op: cl.op, Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: err}
 			}
@@ -457,8 +459,9 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (reply, *failu
 		if own != nil {
 			own.Close()
 		}
-		sent := got && (body == nil || body.complete()) &&
-			(own == nil || (own.offered.Load() != before && !own.cut.Load()))
+		bodyRead := got && (body == nil || body.complete())
+		written := own == nil || own.offered.Load() != before && !own.cut.Load()
+		sent := bodyRead && written
 		return reply{}, c.noAnswer(ctx, actx, n, cl, err, sent, fresh, time.Since(fl.since))
 	}
 	defer resp.Body.Close()
@@ -527,7 +530,8 @@ func (c *cluster) explain(n *node, err error) error {
 		refused *engine.StatementError
 		value   *DecodeError
 	)
-	switch scrub := c.nodes.scrubber; {
+	scrub := c.nodes.scrubber
+	switch {
 	case errors.As(err, &refused):
 		refused.Message = scrub.Text(refused.Message)
 		return err // the statement is to blame, not the node

@@ -312,7 +312,9 @@ func (p *parser) value(cl class) (v engine.Value, problem string, err error) {
 func numberValue(text string, cl class) (engine.Value, string) {
 	n, isInt := jsontext.Integer(text)
 	whole := !strings.ContainsAny(text, ".eE")
-	if isInt && (cl == classInt || whole && (cl != classReal || n > 1<<53 || n < -1<<53)) {
+	tooLargeForReal := n > 1<<53 || n < -1<<53
+	looksInteger := whole && (cl != classReal || tooLargeForReal)
+	if isInt && (cl == classInt || looksInteger) {
 		return engine.Int(n), ""
 	}
 	f, ok := jsontext.Float(text)

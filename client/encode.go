@@ -115,7 +115,8 @@ func looksLikeBlob(s string) bool {
 		return false
 	}
 	s = strings.TrimFunc(s, unicode.IsSpace)
-	if len(s) < 3 || (s[0] != 'x' && s[0] != 'X') || s[1] != '\'' || s[len(s)-1] != '\'' {
+	isQuoted := len(s) >= 3 && s[1] == '\'' && s[len(s)-1] == '\''
+	if !isQuoted || s[0] != 'x' && s[0] != 'X' {
 		return false
 	}
 	digits := s[2 : len(s)-1]
@@ -124,7 +125,9 @@ func looksLikeBlob(s string) bool {
 	}
 	for i := range len(digits) {
 		c := digits[i] | 0x20
-		if (digits[i] < '0' || digits[i] > '9') && (c < 'a' || c > 'f') {
+		isDigit := digits[i] >= '0' && digits[i] <= '9'
+		isHexLetter := c >= 'a' && c <= 'f'
+		if !isDigit && !isHexLetter {
 			return false
 		}
 	}

@@ -286,7 +286,8 @@ func (e *endpoints) parseNamed(by *node, raw string) (*url.URL, error) {
 func (e *endpoints) find(u *url.URL, path string) *node {
 	var found *node
 	for _, n := range e.nodes {
-		if n.base.Scheme == u.Scheme && n.base.Host == u.Host && (found == nil || n.base.Path == path) {
+		sameHost := n.base.Scheme == u.Scheme && n.base.Host == u.Host
+		if sameHost && (found == nil || n.base.Path == path) {
 			found = n
 		}
 	}

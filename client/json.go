@@ -19,7 +19,8 @@ type parser struct {
 
 // take notes that so many bytes are kept.
 func (p *parser) take(bytes int) error {
-	if p.memory -= int64(bytes); p.memory < 0 {
+	p.memory -= int64(bytes)
+	if p.memory < 0 {
 		return fmt.Errorf("what the answer holds takes too much memory: %w", engine.ErrTooLarge)
 	}
 	return nil

@@ -57,13 +57,16 @@ func cutList(s *engine.Statement) (before string, cells []string, after string, 
 	row, after, _ := strings.Cut(s.SQL[open+1:], ")")
 	cells = strings.Split(row, ",")
 	for _, c := range cells {
-		ok = ok && (c == "?" || c != "" && strings.Trim(c, "0123456789") == "")
+		isDigits := c != "" && strings.Trim(c, "0123456789") == ""
+		ok = ok && (c == "?" || isDigits)
 	}
 	for i, next := 1, ",("+row+")"; ok && i < s.Rows; i++ {
 		after, ok = strings.CutPrefix(after, next)
 	}
-	isWhole := after == "" || after[0] == ')' || strings.HasPrefix(after, " ON CONFLICT") || strings.HasPrefix(after, " RETURNING")
-	return before, cells, after, ok && isWhole && firstParameter(after) < 0 && len(s.Args) == s.Rows*strings.Count(row, "?")
+	clauseFollows := strings.HasPrefix(after, " ON CONFLICT") || strings.HasPrefix(after, " RETURNING")
+	isWhole := after == "" || after[0] == ')' || clauseFollows
+	hasAllArgs := firstParameter(after) < 0 && len(s.Args) == s.Rows*strings.Count(row, "?")
+	return before, cells, after, ok && isWhole && hasAllArgs
 }
 
 // firstParameter returns the place of the first parameter or semicolon, or -1.
@@ -115,7 +118,8 @@ func (p *packer) add(column int) (sql string, ok bool) {
 		return fmt.Sprint("?", len(p.args)), true
 	}
 	p.columns = append(p.columns, packedColumn{column, isLong})
-	if p.cells++; !isLong {
+	p.cells++
+	if !isLong {
 		return cell(p.cells - 1), true
 	}
 	if p.texts == 0 {
@@ -157,7 +161,8 @@ func (p *packer) fill() {
 		}
 		array = append(array, ']')
 	}
-	if p.args[0] = engine.Text(string(append(array, ']'))); p.texts > 0 {
+	p.args[0] = engine.Text(string(append(array, ']')))
+	if p.texts > 0 {
 		p.args[p.texts-1] = engine.Text(texts.String())
 	}
 }

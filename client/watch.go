@@ -44,7 +44,8 @@ func (c *cluster) watch(n *node) {
 		ctx, cancel := context.WithTimeout(c.base, time.Second)
 		f := c.askAll(ctx, others, c.askWhoLeadsNow)
 		cancel()
-		if f.leader != nil && f.leader.reachable() && !f.leader.forwards && f.leader.base.Host != n.base.Host {
+		leaderUsable := f.leader != nil && f.leader.reachable() && !f.leader.forwards
+		if leaderUsable && f.leader.base.Host != n.base.Host {
 			n.noteSilence()
 			c.lead.replace(n, f.leader)
 			stuck := n.stuck(time.Now().Add(-hangAfter))

@@ -84,7 +84,8 @@ func TestManualTimers(t *testing.T) {
 			return nil
 		})
 		fleet.OnTimer(orders, "remind", func(_ context.Context, s *fleet.Step[Order]) error {
-			if s.State.Reminders++; s.State.Reminders < 3 {
+			s.State.Reminders++
+			if s.State.Reminders < 3 {
 				s.After("remind", 24*time.Hour) // a timer fires once
 			}
 			return nil

@@ -267,8 +267,11 @@ func (a *applying) halves(batch []*Write) (first, second []*Write) {
 // would take two requests for each statement that always fails, while the others wait. Only
 // PostgreSQL's engine limits the parts that run at once.
 func (a *applying) sortsOut(batch []*Write, err error) bool {
-	if a.s.traits.Dialect != engine.PostgreSQL || len(batch) == 1 || engine.OutcomeOf(err) != engine.NotApplied || !failure.Refused(err) ||
-		!slices.ContainsFunc(batch, hasStatements) {
+	if a.s.traits.Dialect != engine.PostgreSQL || len(batch) == 1 {
+		return false
+	}
+	refused := engine.OutcomeOf(err) == engine.NotApplied && failure.Refused(err)
+	if !refused || !slices.ContainsFunc(batch, hasStatements) {
 		return false
 	}
 	a.s.counters.splits.Add(1)
@@ -376,6 +379,7 @@ func (a *applying) judge(batch []*Write, refusal error) {
 		v := w.verdict(row)
 		// It lost, but not to another commit.
 		gone := v == verdictOpen && refusal == nil && w.rows.Consumes()
+		movedOn := v == verdictUnclear && row.version > w.rows.Base
 		switch {
 		case v == verdictWon:
 			a.s.counters.recovered.Add(1)
@@ -388,7 +392,7 @@ func (a *applying) judge(batch []*Write, refusal error) {
 			a.reportUnknown(w, UnknownError{Found: row.version, Seen: true}, errors.Join(refusal, row.back))
 		case row.back != nil:
 			a.report(int(w.at), row.back)
-		case v == verdictUnclear && row.version > w.rows.Base && w.rows.IsAhead() && plan.MayBeRepeated(&a.s.traits):
+		case movedOn && w.rows.IsAhead() && plan.MayBeRepeated(&a.s.traits):
 			// A first copy may have won, and no event is gone that would keep the step from being made again.
 			a.reportUnknown(w, UnknownError{Found: row.version, Seen: true}, refusal)
 		case v == verdictLost, gone, refusal == nil && !w.rows.Uncertain:

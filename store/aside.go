@@ -117,7 +117,8 @@ func (a *applying) parts() []part {
 // giveUp reports writes that are held up. An earlier send of them may have been applied.
 func (a *applying) giveUp(writes []*Write, held error) {
 	for _, w := range writes {
-		if w.rows.Uncertain || w.rows.Undone && (w.IsCommit() || w.rows.IsBound()) {
+		mustBeJudged := w.rows.Undone && (w.IsCommit() || w.rows.IsBound())
+		if w.rows.Uncertain || mustBeJudged {
 			a.judge([]*Write{w}, held)
 		} else {
 			a.report(int(w.at), held)

@@ -164,7 +164,11 @@ func appendFields(dst []byte, d *jsonDocument, fields []field, values []any) ([]
 		first = len(d.raw) == len("{}")
 	}
 	for i, f := range fields {
-		if d != nil && d.end[i] != 0 || (d != nil || f.is&sparse != 0) && keepsValue(values[i], "null") {
+		if d != nil && d.end[i] != 0 {
+			continue // the document has the field, so it was written above
+		}
+		omitsUnset := d != nil || f.is&sparse != 0
+		if omitsUnset && keepsValue(values[i], "null") {
 			continue
 		}
 		if !first {
@@ -253,7 +257,10 @@ func keepsValue(from any, literal string) bool {
 		return (literal == "true") == *from
 	case *seconds:
 		s, ok := jsontext.Float(literal)
-		return ok && time.Time(*from).Equal(fromSeconds(s)) || !ok && time.Time(*from).IsZero()
+		if !ok {
+			return time.Time(*from).IsZero()
+		}
+		return time.Time(*from).Equal(fromSeconds(s))
 	default:
 		return parseTime(literal).Equal(*from.(*time.Time))
 	}

@@ -53,7 +53,8 @@ func idOffset(text string) int {
 		if s.Key() != nil {
 			break
 		}
-		if s.Next(); keyAt(text, key) == "id" {
+		s.Next()
+		if keyAt(text, key) == "id" {
 			return s.Pos
 		}
 		if s.Value(maxDepth) != nil {
@@ -69,7 +70,8 @@ func isLossy(r rune) bool { return r == 0 || r == utf8.RuneError }
 
 // isPortable reports whether a text that was read finds its row again as a parameter.
 func isPortable(text string) bool {
-	return utf8.ValidString(text) && !strings.Contains(text, "\x00") && !strings.Contains(text, "\uFFFD") && !names.IsBlobLiteral(text)
+	wellEncoded := utf8.ValidString(text) && !strings.Contains(text, "\uFFFD")
+	return wellEncoded && !strings.Contains(text, "\x00") && !names.IsBlobLiteral(text)
 }
 
 // row identifies the entry's row. One that the application made up has only its number.

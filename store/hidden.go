@@ -94,7 +94,8 @@ func (j *journalWrite) GoAhead(known int64, due time.Time) {
 
 // Set gives a commit its journal rows, and makes it need an event unless that is nil.
 func (j *journalWrite) Set(rows []plan.JournalRow, needs *InboxEntry) {
-	if j.rows = rows; needs != nil {
+	j.rows = rows
+	if needs != nil {
 		j.needs = []plan.InboxRow{needs.row()}
 	}
 }

@@ -85,7 +85,9 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 		sql += " AND (due,seq)>(?,?)"
 		args = append(args, engine.Int(due), engine.Int(q.Behind.Seq))
 	}
-	bySlot := s.traits.Dialect == engine.PostgreSQL && order == "seq" && !q.Parked && q.Seqs == nil && len(q.Slots) > 0 && len(q.Slots) <= fewSlots
+	inArrivalOrder := order == "seq" && !q.Parked && q.Seqs == nil
+	hasFewSlots := len(q.Slots) > 0 && len(q.Slots) <= fewSlots
+	bySlot := s.traits.Dialect == engine.PostgreSQL && inArrivalOrder && hasFewSlots
 	if q.After > 0 && !bySlot {
 		sql += " AND seq>?"
 		args = append(args, engine.Int(q.After))

@@ -108,7 +108,10 @@ type largeValue struct {
 // cut returns the first values that fit into one request, their size, and the rest.
 func (l *largeReads) cut(values []largeValue) (part []largeValue, size int64, rest []largeValue) {
 	n := 0
-	for ; n < len(values) && n < 1000 && (n == 0 || size+values[n].size <= l.request); n++ {
+	for ; n < min(len(values), 1000); n++ {
+		if n > 0 && size+values[n].size > l.request {
+			break
+		}
 		size += values[n].size
 	}
 	return values[:n], size, values[n:]

@@ -46,7 +46,8 @@ func (l *Limits) stateLimit(e *Execution, list string) int {
 	if e.origin != nil {
 		limit = max(limit, len(e.origin.raw)) // its writer may have had a higher limit
 	}
-	if e.Version == 0 || !e.base.known() || e.base.list == list || len(e.Context.raw) > limit {
+	changesList := e.Version != 0 && e.base.known() && e.base.list != list
+	if !changesList || len(e.Context.raw) > limit {
 		return l.MaxState
 	}
 	return limit + min(128<<10, math.MaxInt-limit)

@@ -326,10 +326,13 @@ func (s *Store) listing(q *ListQuery, limit int) (*listing, error) {
 			return nil, &InvalidError{Field: "Status", Reason: "is not one of the statuses"}
 		}
 	}
-	if q.Status != nil || q.DefinitionID != "" || q.RootsOnly || l.timed() {
+	filtered := q.Status != nil || q.DefinitionID != "" || q.RootsOnly
+	if filtered || l.timed() {
 		for _, status := range append(slices.Clone(allStatuses), "") { // what others wrote may have none
-			if q.Status != nil && !slices.Contains(q.Status, status) ||
-				!q.FinishedBefore.IsZero() && !status.Finished() || !q.NotMovedSince.IsZero() && (status.Finished() || status == "") {
+			notNamed := q.Status != nil && !slices.Contains(q.Status, status)
+			lacksEnd := !q.FinishedBefore.IsZero() && !status.Finished()
+			cannotStall := !q.NotMovedSince.IsZero() && (status.Finished() || status == "")
+			if notNamed || lacksEnd || cannotStall {
 				continue
 			}
 			l.keys = append(l.keys, string(status))
@@ -347,7 +350,8 @@ func (s *Store) listing(q *ListQuery, limit int) (*listing, error) {
 // timed reports whether the list goes by time.
 func (l *listing) timed() bool {
 	q := l.query
-	return q.NewestFirst || !q.FinishedBefore.IsZero() || !q.NotMovedSince.IsZero() || !q.MovedSince.IsZero()
+	filtersByTime := !q.FinishedBefore.IsZero() || !q.NotMovedSince.IsZero() || !q.MovedSince.IsZero()
+	return q.NewestFirst || filtersByTime
 }
 
 // add appends to the statement, with its parameters.

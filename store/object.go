@@ -380,7 +380,8 @@ func textOf(v any, depth int) (string, error) {
 	var text string
 	switch v := v.(type) {
 	case json.RawMessage:
-		if text = string(v); v == nil {
+		text = string(v)
+		if v == nil {
 			text = "null"
 		}
 	case Object:

@@ -39,7 +39,9 @@ func (w *Write) Overtaken(earlier *Write, err error) error {
 			return nil
 		}
 	}
-	if lost.Found > w.rows.Base || lost.Found == w.rows.Base && w.rows.Base > 0 && known && lost.token != "" && base != lost.token {
+	sameVersion := lost.Found == w.rows.Base && w.rows.Base > 0
+	otherToken := known && lost.token != "" && base != lost.token
+	if lost.Found > w.rows.Base || sameVersion && otherToken {
 		return lost
 	}
 	return nil

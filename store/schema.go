@@ -269,7 +269,9 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 		case err == nil:
 			defined = true
 			s.log.Debug("quorate: schema created or completed", "engine", s.traits.Name, "statements", len(ddl))
-		case pass == passes || errors.Is(err, engine.ErrUnauthorized) || !errors.As(err, &refused) && engine.OutcomeOf(err) == engine.NotApplied,
+		case pass == passes,
+			errors.Is(err, engine.ErrUnauthorized),
+			!errors.As(err, &refused) && engine.OutcomeOf(err) == engine.NotApplied,
 			!retry.Sleep(ctx, pause.NextBackOff()):
 			return fmt.Errorf("create schema: %w", needsMigration(err))
 		}
@@ -288,7 +290,9 @@ type catalog struct {
 // lacks reports whether an object has to be made. A new table comes with its columns.
 func (c catalog) lacks(o object) bool {
 	table, _, isColumn := strings.Cut(o.name, ".")
-	return !c.has[o.name] && (!isColumn || c.has[table]) && !(c.searchLater && isSearchIndex(o))
+	comesWithTable := isColumn && !c.has[table]
+	putOff := c.searchLater && isSearchIndex(o)
+	return !c.has[o.name] && !comesWithTable && !putOff
 }
 
 // readCatalog fails if another application's table is in the way.

@@ -69,7 +69,8 @@ func (s *Store) buildSearchIndexes(ctx context.Context) error {
 			return err
 		}
 		if ddl != "" {
-			if tried++; tried > attempts {
+			tried++
+			if tried > attempts {
 				return fmt.Errorf("%w: this had no effect: %.80s", ErrSchema, ddl)
 			}
 			// Two builds that begin together wait for each other, until the server ends one.

@@ -184,7 +184,8 @@ func (s *Store) groupErrors(ctx context.Context) error {
 		last := after
 		for i := range results[0].Len() {
 			if text, ok := results[0].Fields(i, 1)[0].Text(); ok && isPortable(text) {
-				if last = text; ErrorGroup(text) != text {
+				last = text
+				if ErrorGroup(text) != text {
 					stmts = append(stmts, engine.Statement{SQL: regroup, Args: []engine.Value{engine.Text(ErrorGroup(text)), engine.Text(text)}})
 				}
 			}

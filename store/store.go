@@ -242,7 +242,8 @@ func (s *Store) observeBatch(n int, report func(i int, err error)) (func(i int, 
 			case errors.Is(err, ErrConflict):
 				r.Conflicts++
 			case err != nil:
-				if r.Err = err; errors.Is(err, ErrOutcomeUnknown) {
+				r.Err = err
+				if errors.Is(err, ErrOutcomeUnknown) {
 					r.Unknown++
 				}
 			}

@@ -57,7 +57,9 @@ func (b *base) movedBy(e *Execution, list string, now int64) int64 {
 	if ended := e.FinishedAt.UnixMicro(); e.Status.Finished() && b.moved < ended && ended <= now {
 		return now // a reused id may begin and end a run in one commit
 	}
-	if b.moved != 0 && b.list == list && (e.Status.Finished() || max(now-b.moved, b.moved-now) < movedStep) {
+	staysInList := b.moved != 0 && b.list == list
+	movedLately := max(now-b.moved, b.moved-now) < movedStep
+	if staysInList && (e.Status.Finished() || movedLately) {
 		return b.moved
 	}
 	return now
@@ -87,7 +89,8 @@ const maxError = 200
 // summaryOf returns what a list shows of an execution beside its status, as a JSON
 // array; nothing if all of it is empty.
 func summaryOf(e *Execution) string {
-	if e.Outcome == "" && e.ActivePath == "" && e.ParentID == "" && e.Error == "" {
+	hasResult := e.Outcome != "" || e.Error != ""
+	if !hasResult && e.ActivePath == "" && e.ParentID == "" {
 		return ""
 	}
 	var scratch [256]byte

@@ -140,6 +140,7 @@ const (
 // verdict tells from the row what became of a commit whose answer was lost.
 func (w *Write) verdict(row seen) verdict {
 	c := w.rows.Commit
+	atBase := row.version == c.Base && c.Base > 0
 	switch {
 	case row.version != NoVersion && (row.token == w.rows.Token || row.before == w.rows.Token):
 		return verdictWon
@@ -147,9 +148,9 @@ func (w *Write) verdict(row seen) verdict {
 		return verdictUnclear
 	case row.version == c.Base+1, row.version == c.Base+2: // before would be ours
 		return verdictLost
-	case row.version == c.Base && c.Base > 0 && c.BaseKnown && row.token != c.BaseToken:
+	case atBase && c.BaseKnown && row.token != c.BaseToken:
 		return verdictLost
-	case row.version == c.Base && c.Base > 0, row.version == NoVersion && c.Base == 0:
+	case atBase, row.version == NoVersion && c.Base == 0:
 		return verdictOpen
 	}
 	return verdictUnclear

@@ -100,7 +100,8 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 		r.BaseToken, r.BaseKnown = e.base.token, e.base.known()
 		// Without a token, the row may have been written by another program.
 		r.Moved = e.base.movedBy(e, r.List, r.Moved)
-		r.Relist = e.base.token == "" || e.base.definition != r.Definition || e.base.list != r.List || e.base.moved != r.Moved
+		changesPlace := e.base.definition != r.Definition || e.base.list != r.List || e.base.moved != r.Moved
+		r.Relist = e.base.token == "" || changesPlace
 	}
 	var err error
 	if r.Data, err = encodeExecution(e, e.Version+1, l.stateLimit(e, r.List)); err != nil {
@@ -172,10 +173,12 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 		return 0, err
 	}
 	n := len(c.Emits) + len(c.Fires) + len(c.Timers) + len(c.Spawns) + len(c.Takes) + len(c.Sends) + len(c.Stops) + len(c.Replies) + len(labels) + len(c.statements)
+	hasRows := n+len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).needs) > 0
+	notesEvent := c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(c).ahead != nil
 	switch {
 	case n > l.MaxRows:
 		return 0, tooLarge("number of side writes", n, l.MaxRows)
-	case n == 0 && len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).needs) == 0 && c.ProcessedEvent == "" && c.Trace == nil && hidden.Of(c).ahead == nil:
+	case !hasRows && !notesEvent:
 		return 0, nil
 	}
 	// One allocation for all of it, since most often it takes one event, which may be a call.

@@ -60,7 +60,8 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	future := &CallFuture[Out]{hub: hub, kind: to.Kind, call: replies.Call{Definition: to.Definition, Execution: id, Starts: to.Kind == Start}}
 	c := &future.call
 	s, err := m.newSending(ctx, id, in, append(slices.Clip(opts), func(s *sending) { record.AskForReply(&s.Event, s.once != "") }))
-	if c.ID = s.Event.ID; s.once != "" {
+	c.ID = s.Event.ID
+	if s.once != "" {
 		sum := sha256.Sum256(fmt.Appendf(nil, "%q/%q/%q/%s", to.Definition, id, to.Kind, s.once))
 		c.ID, c.Since = hex.EncodeToString(sum[:record.CallIDLength/2]), time.Now()
 		s.Event.ID = ids.RandomAfter(c.ID) // Step.Key differs when the key is used anew
@@ -68,7 +69,9 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	d := f.definition(to.Definition)
 	// A workflow answers no message, so a call that expects a value can only be for a question.
 	_, expectsNothing := any((*Out)(nil)).(*struct{})
-	if !expectsNothing && !to.Question && to.Kind != Start && (d == nil || d.handlers.Workflow) {
+	mayBeWorkflow := d == nil || d.handlers.Workflow
+	isPlainMessage := !to.Question && to.Kind != Start
+	if !expectsNothing && isPlainMessage && mayBeWorkflow {
 		record.MarkQuestion(&s.Event)
 	}
 	if s.once != "" {

@@ -40,7 +40,9 @@ func WithLimit(l Limit) Option {
 		o.at(levels, "WithLimit", true)
 		o.at(levels, "Limit.Running", l.Running > 0 || l.Running == 0 && l.Rate != 0)
 		o.at(levels, "Limit.Per", per > 0 && per <= year)
-		o.at(levels, "Limit.Rate", l.Rate > 0 && time.Duration(l.Rate) <= per || l.Rate == 0 && l.Per == 0 && l.Burst == 0)
+		validRate := l.Rate > 0 && time.Duration(l.Rate) <= per
+		noRate := l.Rate == 0 && l.Per == 0 && l.Burst == 0
+		o.at(levels, "Limit.Rate", validRate || noRate)
 		if o.wrong == nil && l.Running > 0 {
 			o.addLimit(l.By, permit.Limit{Name: "running", Running: l.Running})
 		}

@@ -21,7 +21,8 @@ type Method[In, Out any] struct {
 // NewMethod returns a method without its handler, for a process that only sends. The kind of a [Job] is
 // [Start]. It panics if a name is empty or the kind is reserved.
 func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] {
-	if definition == "" || kind == "" || kind == AnyKind || strings.HasPrefix(kind, record.OwnPrefix) {
+	reserved := kind == AnyKind || strings.HasPrefix(kind, record.OwnPrefix)
+	if definition == "" || kind == "" || reserved {
 		panic(fmt.Sprintf("fleet: method %q of %q: a name is empty or reserved", kind, definition))
 	}
 	m := new(Method[In, Out])

@@ -239,7 +239,8 @@ func (o *options) with(l level, opts []Option) (options, error) {
 	if hidden.Of(&next.flowOptions).SharedCommit {
 		next.at(ofStep, "WithSharedCommit", true)
 	}
-	if next.wrong == nil && next.unrecorded && (!next.job || next.trace) {
+	needsRecord := !next.job || next.trace
+	if next.wrong == nil && next.unrecorded && needsRecord {
 		next.wrong = &store.InvalidError{Field: "WithoutRecord", Reason: "is only for a Job without WithTrace"}
 	}
 	if next.wrong != nil {

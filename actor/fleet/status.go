@@ -157,8 +157,8 @@ type Inspection struct {
 // parked: see [WithReuse].
 func (in *Inspection) Restarts() bool {
 	x := in.Execution
-	return x != nil && x.Status.Finished() && record.IsReusable(x) &&
-		slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return lifecycle.MayRestart(x, &e) })
+	reusable := x != nil && x.Status.Finished() && record.IsReusable(x)
+	return reusable && slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return lifecycle.MayRestart(x, &e) })
 }
 
 // Relative is a child, with its own children.
@@ -242,7 +242,9 @@ func (f *Fleet) backlogsFor(ctx context.Context, id string, all []Status) (names
 		return nil, err
 	}
 	for _, s := range all {
-		if name := s.DefinitionID; x == nil || name == x.DefinitionID || !s.Due.More || strings.HasPrefix(name, record.PublisherPrefix) {
+		name := s.DefinitionID
+		mayConcern := x == nil || name == x.DefinitionID || strings.HasPrefix(name, record.PublisherPrefix)
+		if mayConcern || !s.Due.More {
 			names = append(names, name)
 		}
 	}
@@ -375,19 +377,20 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 	var why []string
 	say := func(format string, args ...any) { why = append(why, fmt.Sprintf(format, args...)) }
 	position := run.position()
+	runParked := run != nil && run.isParked()
 	switch {
 	case in.Definition.Paused:
 		say("Its definition is paused.")
-	case run != nil && run.isParked() && next != nil && record.IsHaltedBy(x, next):
+	case runParked && next != nil && record.IsHaltedBy(x, next):
 		say("A retry waits for a process to take it.")
-	case run != nil && run.isParked() && in.Journal.RetryFrom != "":
+	case runParked && in.Journal.RetryFrom != "":
 		return position // the suspension and the parked event would only repeat its error
-	case run != nil && run.isParked():
+	case runParked:
 		reason, _ := record.HaltReason(x)
 		return sentence("It is parked", reason)
 	case x != nil && x.Status == store.StatusSuspended:
 		say("%s", sentence("It is suspended", x.Error))
-	case due && next.Passed && next.Attempts == 0 && next.RetryAt.IsZero() && next.Error != "" && note == "": // nobody has taken it
+	case due && isLeftByAll(next) && note == "":
 		if record.ReasonIn(next.Error) == record.Unhandled {
 			say("No process that runs %s knows events of the kind %q. What is behind it waits; if that kind is a mistake, discard event %d.", name, words.Kind(next), next.Seq)
 		} else {
@@ -444,6 +447,12 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 		say("%s", sentence(fmt.Sprintf("The event %q of %s %s %s %s", words.Kind(stuck), stuck.DefinitionID, stuck.ExecutionID, does, times(stuck.Attempts)), stuck.Error))
 	}
 	return strings.Join(why, " ")
+}
+
+// isLeftByAll reports whether an event was passed on with a reason, and no process has taken it since.
+func isLeftByAll(e *store.InboxEntry) bool {
+	untried := e.Attempts == 0 && e.RetryAt.IsZero()
+	return e.Passed && untried && e.Error != ""
 }
 
 func times(n int) string {

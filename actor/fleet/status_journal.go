@@ -102,7 +102,8 @@ func (r *storedRun) journal(limit int) *Journal {
 	for i, e := range kept {
 		j.Entries[i] = r.entry(e)
 	}
-	if j.RetryFrom, j.NoRetry = r.retryFrom(); r.broken != nil {
+	j.RetryFrom, j.NoRetry = r.retryFrom()
+	if r.broken != nil {
 		j.Unreadable = r.broken.Error()
 	}
 	return j
@@ -163,7 +164,8 @@ func (r *storedRun) position() string {
 }
 
 func (r *storedRun) describe(open *runlog.Entry) string {
-	switch e := r.entry(open); {
+	e := r.entry(open)
+	switch {
 	case open.State == runlog.Parked:
 		return sentence(fmt.Sprintf("It is parked at step %q, which has failed %s", e.Name, times(e.Attempts)), e.Error)
 	case open.State == runlog.Running && record.PositionIn(r.x).State == record.StepHung:

@@ -56,7 +56,8 @@ func (f *Fleet) lookAtTrouble(ctx context.Context, all []Status) error {
 		for _, g := range r.Steps {
 			s.FailingSteps = new(append(s.FailingSteps.All(), FailingStep(g)))
 		}
-		if s.EndedLately, s.FailedLately = r.Ended, r.Failed; s.Late() >= time.Second {
+		s.EndedLately, s.FailedLately = r.Ended, r.Failed
+		if s.Late() >= time.Second {
 			s.Limited, err = permitdb.Describe(ctx, f.store.Sync(), s.DefinitionID)
 		}
 	}

@@ -27,9 +27,10 @@ func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) er
 	_, hasDeadline := ctx.Deadline()
 	for {
 		x, err := f.process.LoadOf(ctx, definition, id)
-		if err == nil && (x == nil || x.Status.Finished() && record.IsReusable(x)) {
+		if err == nil && isFreeForRun(x) {
 			before := cmp.Or(x, record.New(definition, id))
-			if x = nil; !time.Now().Before(search) { // rarely, since that goes through the backlog
+			x = nil
+			if !time.Now().Before(search) { // The search goes through the backlog, so it is made rarely.
 				x, err = f.unlessStarting(ctx, before)
 				search = time.Now().Add(min(time.Since(began), time.Minute))
 			}
@@ -69,6 +70,11 @@ func (b bridge) AwaitRun(ctx context.Context, definition, id string, out any) er
 	}
 }
 
+// isFreeForRun reports whether another run may begin under an id. x is what is stored there, or nil.
+func isFreeForRun(x *store.Execution) bool {
+	return x == nil || x.Status.Finished() && record.IsReusable(x)
+}
+
 // unlessStarting returns the latest run of an id, or nil while an event waits that begins a new one. before is its last as it was read.
 func (f *Fleet) unlessStarting(ctx context.Context, before *store.Execution) (*store.Execution, error) {
 	definition, id := before.DefinitionID, before.ID
@@ -82,9 +88,15 @@ func (f *Fleet) unlessStarting(ctx context.Context, before *store.Execution) (*s
 	if start != nil || err != nil {
 		return nil, err
 	}
-	switch x, err := f.process.LoadOf(ctx, definition, id); { // the event may have been handled meanwhile
-	case err != nil, x != nil && (parked == nil || !f.queued.Begins(x, parked) || queued.IsSuperseded(x, parked)):
+	x, err := f.process.LoadOf(ctx, definition, id) // the event may have been handled meanwhile
+	if err != nil {
 		return x, err
+	}
+	switch {
+	case x != nil && parked == nil:
+		return x, nil
+	case x != nil && (!f.queued.Begins(x, parked) || queued.IsSuperseded(x, parked)):
+		return x, nil
 	case parked != nil:
 		return nil, decodeResult(replies.Result{State: replies.Parked, Text: parked.Error}, nil)
 	}

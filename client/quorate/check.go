@@ -76,7 +76,8 @@ func check(c *call) error {
 	for _, k := range slices.Concat(checks, more) {
 		sql := k.sql
 		if sql == "" {
-			if sql = k.sqlite; c.engine.Traits().Name != "sqlite" {
+			sql = k.sqlite
+			if c.engine.Traits().Name != "sqlite" {
 				continue
 			}
 		}
@@ -88,7 +89,8 @@ func check(c *call) error {
 		n, _ := results[0].Fields(0, 1)[0].Int()
 		result := "ok"
 		if n > 0 {
-			if result = "note"; !k.harmless {
+			result = "note"
+			if !k.harmless {
 				result, bad = "WRONG", true
 			}
 			causes = append(causes, fmt.Sprintf("Exceptions to %q:\n  %s", k.what, k.cause))

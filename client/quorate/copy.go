@@ -38,8 +38,9 @@ func copyAll(c *call) error {
 	report, err := transfer.Copy(c, source, target, func(step, table string, rows, of int64) {
 		c.progress.show("%s %s: %s of %s", step, table, words.Thousands(rows), words.Thousands(of))
 	})
+	interrupted := c.Err() != nil || errors.Is(err, store.ErrUnavailable) || errors.Is(err, store.ErrOutcomeUnknown)
 	switch {
-	case err != nil && (c.Err() != nil || errors.Is(err, store.ErrUnavailable) || errors.Is(err, store.ErrOutcomeUnknown)):
+	case err != nil && interrupted:
 		return fmt.Errorf("the copy is unfinished, and the same command resumes it: %w", err)
 	case err != nil:
 		return err

@@ -165,8 +165,9 @@ func loggingSourceOf(text string, a access, log *slog.Logger) (engine.Source, er
 
 // isSame reports whether two arguments surely name one database.
 func (db database) isSame(other database) bool {
-	return isSameFile(db.file, other.file) || db.server != "" && db.server == other.server ||
-		slices.ContainsFunc(db.nodes, func(node string) bool { return slices.Contains(other.nodes, node) })
+	sameServer := db.server != "" && db.server == other.server
+	sharesNode := slices.ContainsFunc(db.nodes, func(node string) bool { return slices.Contains(other.nodes, node) })
+	return isSameFile(db.file, other.file) || sameServer || sharesNode
 }
 
 var (

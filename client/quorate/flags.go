@@ -98,7 +98,9 @@ func (f *flags) parse(args []string) (rest []string, err error) {
 		known := set.Lookup(name)
 		switch {
 		case arg == "--":
-			if dashes, i = true, i+1; i < len(args) {
+			dashes = true
+			i++
+			if i < len(args) {
 				rest = append(rest, args[i])
 			}
 		case len(arg) < 2 || arg[0] != '-':
@@ -118,7 +120,8 @@ func (f *flags) parse(args []string) (rest []string, err error) {
 			if bare {
 				value = "true"
 			} else if !hasValue {
-				if i++; i == len(args) {
+				i++
+				if i == len(args) {
 					return nil, usagef("-%s needs a value", name)
 				}
 				value = args[i]
@@ -215,8 +218,11 @@ func (f *flags) eventQuery() store.FailedQuery {
 
 // filtered reports whether any flag selects executions or events.
 func (f *flags) filtered() bool {
-	return f.all || f.roots || len(f.labels)+len(f.statuses) > 0 || !f.idle.IsZero() || !f.finished.IsZero() || !f.since.IsZero() ||
-		f.definition+f.parent+f.errorText+f.exec+f.prefix+f.contains+f.step != "" || f.state != ""
+	byList := len(f.labels)+len(f.statuses) > 0
+	byText := f.definition+f.parent+f.errorText+f.exec+f.prefix+f.contains+f.step != "" || f.state != ""
+	byTime := !f.idle.IsZero() || !f.finished.IsZero() || !f.since.IsZero()
+	byValue := byList || byText || byTime
+	return f.all || f.roots || byValue
 }
 
 // sameFilters returns the filters as they were typed, for a suggested command.

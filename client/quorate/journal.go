@@ -13,7 +13,9 @@ import (
 
 // suggest prints the command that lets an execution go on, if it needs one.
 func (c *call) suggest(id string, in *fleet.Inspection) error {
-	if x := in.Execution; in.Definition.Paused && (x == nil || !x.Status.Finished() || in.Restarts()) {
+	x := in.Execution
+	hasWork := x == nil || !x.Status.Finished() || in.Restarts()
+	if in.Definition.Paused && hasWork {
 		fmt.Fprintf(c.out, "  → %s unpause %s\n", c.self, argument(in.Definition.DefinitionID))
 		return nil
 	}

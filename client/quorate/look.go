@@ -172,7 +172,8 @@ func list(c *call) error {
 	t := newTable("", "ID", "DEFINITION", "STATUS", "STEP", " MOVED", "OUTCOME OR ERROR")
 	shown, more, steps, missing := 0, true, false, ""
 	for more && shown < c.limit {
-		if q.Limit = q.PageSize(); !q.Refined() {
+		q.Limit = q.PageSize()
+		if !q.Refined() {
 			q.Limit = min(q.Limit, c.limit-shown)
 		}
 		page, remark, err := q.Glance(c, c.Fleet, max(1000, c.limit))
@@ -225,7 +226,8 @@ func countErrors(c *call, q selection.Executions) error {
 	if len(counts) == 0 {
 		return c.noneFound("No such execution has an error.")
 	}
-	if counts = firstGroups(c, counts); c.json {
+	counts = firstGroups(c, counts)
+	if c.json {
 		return printEach(c, counts)
 	}
 	t := newTable("", " EXECUTIONS", "ERROR")
@@ -270,7 +272,8 @@ func show(c *call) error {
 		}{in, entriesJSON(in.Waiting), h.labels, h.timeline.Rows, h.changes})
 	}
 	standing := selection.StandingOf(in)
-	if x := in.Execution; standing.Status == fleet.StatusQueued {
+	x := in.Execution
+	if standing.Status == fleet.StatusQueued {
 		fmt.Fprintf(c.out, "%s %s: %s\n", in.Definition.DefinitionID, line(id, idWidth), standing)
 		if x != nil && x.Status.Finished() {
 			fmt.Fprintf(c.out, "The run before it is %s; the state and history below are that run's.\n", statusName(x.Status))
@@ -302,7 +305,8 @@ func show(c *call) error {
 			}
 			if e.Parked {
 				do := " replay "
-				if x := in.Execution; isStray(e.Error) || e.Err != nil || x != nil && record.PhaseOf(x) == record.Finished && x.DefinitionID == e.DefinitionID {
+				hasEnded := x != nil && record.PhaseOf(x) == record.Finished && x.DefinitionID == e.DefinitionID
+				if isStray(e.Error) || e.Err != nil || hasEnded {
 					do = " discard " // nothing would handle it
 				}
 				due, next = "parked", c.self+do+fmt.Sprint(e.Seq)

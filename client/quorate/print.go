@@ -86,7 +86,11 @@ func (v visible) Write(text []byte) (int, error) {
 }
 
 func isHarmless(r rune) bool {
-	return r == '\n' || unicode.IsGraphic(r) || r == '\u00ad' || r == '\u200c' || r == '\u200d' // soft hyphens and joiners are ordinary text
+	switch r {
+	case '\n', '\u00ad', '\u200c', '\u200d': // soft hyphens and joiners are ordinary text
+		return true
+	}
+	return unicode.IsGraphic(r)
 }
 
 // escaped is an output for JSON, which often ends on a terminal too. Programs decode the same values.

@@ -27,7 +27,8 @@ func (c *call) retryingRuns() (runs []standing.Run, err error) {
 	}
 	selected, q := runs[:0], c.query()
 	for _, r := range runs {
-		if r.State != record.StepRetrying || !strings.HasPrefix(r.ExecutionID, c.prefix) || c.exec != "" && c.exec != r.ExecutionID {
+		idMatches := strings.HasPrefix(r.ExecutionID, c.prefix) && (c.exec == "" || c.exec == r.ExecutionID)
+		if r.State != record.StepRetrying || !idMatches {
 			continue
 		}
 		if is, err := q.SelectsStepError(c, c.Fleet, r.DefinitionID, r.ExecutionID, r.Position); err != nil {
@@ -52,7 +53,8 @@ func (c *call) showRetrying(runs []standing.Run) error {
 	for _, r := range shown {
 		t.add(line(r.ExecutionID, idWidth), line(r.DefinitionID, 30), line(r.Step, 30), words.Ago(r.Since), fmt.Sprint(r.Failed), fmt.Sprint(r.Left), errorLine(r.Error, 80))
 	}
-	if t.print(c.out); len(runs) > len(shown) {
+	t.print(c.out)
+	if len(runs) > len(shown) {
 		more := slices.ContainsFunc(runs, func(r standing.Run) bool { return r.More })
 		c.footer("These are the first %d of %s: add -limit all. To group them: %s retrying -by error%s", len(shown), words.Count(store.Count{N: len(runs), More: more}), c.self, c.sameFilters())
 	}

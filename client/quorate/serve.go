@@ -60,7 +60,8 @@ func serve(c *call) error {
 		_ = server.Shutdown(ctx)
 	})
 	defer stop()
-	if err := server.Serve(l); c.Err() == nil {
+	err = server.Serve(l)
+	if c.Err() == nil {
 		return fmt.Errorf("serve: %w", err)
 	}
 	return nil

@@ -99,10 +99,12 @@ func (c *call) look(ctx context.Context) (l look, err error) {
 func (l *look) waiting() (n int, known bool) {
 	for i := range l.all {
 		s := &l.all[i]
-		if s.Due.More || s.Retrying.More || s.Delayed.More || s.Parked.More {
-			return 0, false
+		for _, count := range [...]store.Count{s.Due, s.Retrying, s.Delayed, s.Parked} {
+			if count.More {
+				return 0, false
+			}
+			n += count.N
 		}
-		n += s.Due.N + s.Retrying.N + s.Delayed.N + s.Parked.N
 	}
 	return n, true
 }
@@ -113,7 +115,8 @@ func printTop(w io.Writer, self string, last, now look, err error) {
 		return
 	}
 	sent, handled := "-", "-"
-	if seconds := now.at.Sub(last.at).Seconds(); !last.at.IsZero() {
+	if !last.at.IsZero() {
+		seconds := now.at.Sub(last.at).Seconds()
 		rate := func(events int64) string { return fmt.Sprintf("%.0f/s", max(0, float64(events)/seconds)) }
 		sent = rate(now.sent - last.sent)
 		before, known := last.waiting()

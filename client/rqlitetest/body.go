@@ -239,7 +239,8 @@ func (it jsonItem) value() (value, error) {
 // blobLiteral decodes text of the form x'hex', surrounded by any white space.
 func blobLiteral(s string) (string, bool) {
 	s = strings.TrimSpace(s)
-	if len(s) < 3 || (s[0] != 'x' && s[0] != 'X') || s[1] != '\'' || s[len(s)-1] != '\'' {
+	isQuoted := len(s) >= 3 && s[1] == '\'' && s[len(s)-1] == '\''
+	if !isQuoted || s[0] != 'x' && s[0] != 'X' {
 		return "", false
 	}
 	b, err := hex.DecodeString(s[2 : len(s)-1])

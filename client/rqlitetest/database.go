@@ -244,8 +244,9 @@ func (c *connection) query(db *database, sql string, params []parameter) (res re
 			p.collect(&res)
 		}
 		schema := p.schema
-		if rerr := p.release(); err == nil {
-			err = rerr
+		releaseErr := p.release()
+		if err == nil {
+			err = releaseErr
 		}
 		if schema {
 			db.flush()

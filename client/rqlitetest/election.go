@@ -7,7 +7,10 @@ import "time"
 // lower case are called with the cluster's mu held.
 
 // live reports whether the node can take part in the cluster.
-func (n *Node) live() bool { return n.up && !n.paused && !n.isolated && !n.stale }
+func (n *Node) live() bool {
+	runs := n.up && !n.paused
+	return runs && !n.isolated && !n.stale
+}
 
 // commits reports whether the node, if it rules, can commit right now.
 func (n *Node) commits() bool { return n.live() && n.cluster.quorum() && n.copy == nil }
@@ -26,7 +29,8 @@ func (c *Cluster) quorum() bool {
 // rules reports whether the node leads in this term by right, so that what it
 // commits is committed for all.
 func (n *Node) rules(term uint64) bool {
-	return n.cluster.leader == n && n.cluster.term == term && n.leads && n.term == term
+	elected := n.cluster.leader == n && n.cluster.term == term
+	return elected && n.leads && n.term == term
 }
 
 // install makes n the leader of a new term.
@@ -119,7 +123,8 @@ func (c *Cluster) depose() {
 func (c *Cluster) elect() {
 	var choice *Node
 	for _, n := range c.nodes {
-		if n.live() && (choice == nil || choice.copy != nil && n.copy == nil) {
+		isBetter := choice == nil || choice.copy != nil && n.copy == nil
+		if n.live() && isBetter {
 			choice = n
 		}
 	}

@@ -264,7 +264,7 @@ func appendReal(out []byte, f float64) []byte {
 		format = 'e'
 	}
 	out = strconv.AppendFloat(out, f, format, -1, 64)
-	if n := len(out); format == 'e' && n >= 4 && out[n-4] == 'e' && out[n-3] == '-' && out[n-2] == '0' {
+	if n := len(out); format == 'e' && n >= 4 && string(out[n-4:n-1]) == "e-0" {
 		out[n-2] = out[n-1] // e-09 is written e-9
 		out = out[:n-1]
 	}
@@ -291,7 +291,7 @@ func appendString(out []byte, s string) []byte {
 	for i := 0; i < len(s); {
 		c := s[i]
 		if c < utf8.RuneSelf {
-			if c >= ' ' && c != '"' && c != '\\' && c != '<' && c != '>' && c != '&' {
+			if !needsEscape(c) {
 				i++
 				continue
 			}
@@ -336,6 +336,15 @@ func appendString(out []byte, s string) []byte {
 	}
 	out = append(out, s[start:]...)
 	return append(out, '"')
+}
+
+// needsEscape reports whether encoding/json escapes an ASCII character in a string.
+func needsEscape(c byte) bool {
+	switch c {
+	case '"', '\\', '<', '>', '&':
+		return true
+	}
+	return c < ' '
 }
 
 func itoa(i int) string { return strconv.Itoa(i) }

@@ -58,7 +58,8 @@ func (c *connection) qualify(sql string, res *result) {
 	}
 	names := make([]string, len(res.columns))
 	for i, name := range res.columns {
-		if names[i] = name; p.tables[i] != "" {
+		names[i] = name
+		if p.tables[i] != "" {
 			names[i] = p.tables[i] + "." + name
 		}
 	}

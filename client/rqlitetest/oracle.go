@@ -89,8 +89,9 @@ func (c *connection) raw(sql string, params []parameter) (result, error) {
 			}
 		}
 	}
-	if rerr := p.release(); err == nil {
-		err = rerr
+	releaseErr := p.release()
+	if err == nil {
+		err = releaseErr
 	}
 	return res, err
 }

@@ -44,12 +44,13 @@ func returnsRows(sql string) bool {
 			case word == "RETURNING" && depth == 0:
 				found = true
 			case word == "CONFLICT" && prev[0] == "ON":
-				if conflicts++; conflicts > 1 {
+				conflicts++
+				if conflicts > 1 {
 					return false
 				}
 			case word == "DISTINCT" && prev[0] == "NOT" && prev[1] == "IS":
 				return false
-			case word == "VALUES" && prev[0] == "(" && prev[1] == "IN" && prev[2] == ")":
+			case word == "VALUES" && prev == [3]string{"(", "IN", ")"}:
 				return false // row value IN (VALUES …)
 			}
 		case tokenNumber:
@@ -70,7 +71,8 @@ func returnsRows(sql string) bool {
 
 // insertWith spots INSERT INTO t WITH …, which the parser does not take.
 func insertWith(prev [3]string, tok token) bool {
-	return tok.kind == tokenWord && strings.EqualFold(tok.text, "WITH") && prev[1] == "INTO" && prev[0] != "("
+	followsTable := prev[1] == "INTO" && prev[0] != "("
+	return tok.kind == tokenWord && strings.EqualFold(tok.text, "WITH") && followsTable
 }
 
 // dataStatement reports whether the text starts like a statement that touches
@@ -149,7 +151,11 @@ func (s *scanner) next() token {
 }
 
 func wordByte(c byte) bool {
-	return c == '_' || c == '$' || c >= 0x80 || c|0x20 >= 'a' && c|0x20 <= 'z' || c >= '0' && c <= '9'
+	switch {
+	case c|0x20 >= 'a' && c|0x20 <= 'z', c >= '0' && c <= '9':
+		return true
+	}
+	return c == '_' || c == '$' || c >= 0x80
 }
 
 func (s *scanner) run(kind tokenKind) token {

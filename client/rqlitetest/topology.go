@@ -33,7 +33,8 @@ type nodeInfo struct {
 func (n *Node) ping(ctx context.Context, other *Node) error {
 	c := n.cluster
 	if !c.lockWhen(ctx.Done(), func() bool {
-		return !other.up || other == n || !other.paused && !other.isolated && !n.isolated
+		answers := !other.paused && !other.isolated && !n.isolated
+		return !other.up || other == n || answers
 	}) {
 		if ctx.Err() != nil {
 			return fmt.Errorf("read protobuf length: read tcp %s->%s: i/o timeout", n.raftAddr, other.raftAddr)

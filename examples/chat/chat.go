@@ -44,7 +44,8 @@ func define(f *fleet.Fleet, model Model, refund Tool, allow func(*http.Request, 
 			}
 			return fmt.Sprintf("%d cents are granted", cents), nil
 		})
-		if r.Show(Status{}); errors.Is(err, flow.ErrTimeout) || err == nil && cents == 0 {
+		r.Show(Status{})
+		if errors.Is(err, flow.ErrTimeout) || err == nil && cents == 0 {
 			return "no refund was granted", nil
 		} else if err != nil {
 			return "", err
@@ -68,7 +69,8 @@ func define(f *fleet.Fleet, model Model, refund Tool, allow func(*http.Request, 
 				}
 				return model(ctx, history, func(token string) error { return fleet.Emit(ctx, Message{Role: "agent", Text: token}) })
 			}, fleet.WithHalt())
-			if history = append(history, reply); failed != nil {
+			history = append(history, reply)
+			if failed != nil {
 				return struct{}{}, failed
 			} else if reply.Refund == 0 {
 				break

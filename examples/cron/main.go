@@ -143,7 +143,8 @@ func report(log []done, job string, every time.Duration, out io.Writer) error {
 		if d.Job != job {
 			continue
 		}
-		if ticks++; ticks > 1 && d.Due.Sub(last) != every {
+		ticks++
+		if ticks > 1 && d.Due.Sub(last) != every {
 			return fmt.Errorf("the tick %v came after %v", d.Due, last)
 		}
 		last = d.Due

@@ -214,7 +214,8 @@ func verify(ctx context.Context, ws *workspace.Store, n int, out io.Writer) erro
 		if err != nil {
 			return fmt.Errorf("%d of %d orders are billed: %w", len(bills), n, err)
 		}
-		if seq++; e.Seq != seq {
+		seq++
+		if e.Seq != seq {
 			return fmt.Errorf("event %d follows event %d", e.Seq, seq-1)
 		}
 		if e.Type == "order:billed" {

@@ -78,7 +78,8 @@ func work(ctx context.Context, db string) error {
 		_, _ = io.Copy(io.Discard, os.Stdin)
 		stop()
 	}()
-	if err := f.Run(ctx); ctx.Err() == nil {
+	err = f.Run(ctx)
+	if ctx.Err() == nil {
 		return err
 	}
 	return nil

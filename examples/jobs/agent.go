@@ -38,13 +38,15 @@ func defineAgent(f *fleet.Fleet, a agent) *fleet.Method[string, string] {
 func scriptedAgent(asked, used *int) agent {
 	return agent{
 		ask: func(_ context.Context, chat []string) (thought, error) {
-			if *asked++; len(chat) < 5 {
+			*asked++
+			if len(chat) < 5 {
 				return thought{Tool: "search"}, nil
 			}
 			return thought{Answer: fmt.Sprint(chat[1:])}, nil
 		},
 		use: func(context.Context, string, string) (string, error) {
-			if *used++; *used%2 == 0 {
+			*used++
+			if *used%2 == 0 {
 				return "", errors.New("the tool is busy")
 			}
 			return fmt.Sprint("hit-", *used), nil

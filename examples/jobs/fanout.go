@@ -25,7 +25,8 @@ func defineFanOut(f *fleet.Fleet) *fleet.Definition[number] {
 	fleet.OnChild(sums, "square", func(_ context.Context, s *fleet.Step[number], c fleet.Child) error {
 		var square number
 		err := c.Result.Decode(&square)
-		if s.State.N += square.N; s.Running() == 0 {
+		s.State.N += square.N
+		if s.Running() == 0 {
 			s.Finish("done")
 		}
 		return err

@@ -28,7 +28,8 @@ func init() {
 	demos["long"] = func(ctx context.Context, f *fleet.Fleet, start func()) error {
 		calls := 0
 		export := defineLongJob(f, func(_ context.Context, page int) error {
-			if calls++; calls == 4 {
+			calls++
+			if calls == 4 {
 				fmt.Println("page", page, "fails")
 				return errors.New("connection reset")
 			}

@@ -52,7 +52,8 @@ func init() {
 		trips := defineSaga(f, agency{
 			book: func(_ context.Context, key string) (string, error) {
 				fmt.Println("book  ", key)
-				if calls++; calls > 2 {
+				calls++
+				if calls > 2 {
 					return "", errors.New("no cars left")
 				}
 				return fmt.Sprint("booking-", calls), nil

@@ -125,7 +125,8 @@ func (r *receiver) receive(_ context.Context, messages []fleet.Message) error {
 		r.deliveries++
 		r.got[m.ID] = true
 	}
-	if r.calls++; r.calls%3 == 1 {
+	r.calls++
+	if r.calls%3 == 1 {
 		return errors.New("the answer is lost") // so the fleet delivers them again
 	}
 	return nil

@@ -23,7 +23,8 @@ func main() {
 	defer f.Close(context.Background())
 	define(f, printReceipts)
 	fmt.Println("waiting for orders")
-	if err := f.Run(ctx); ctx.Err() == nil {
+	err = f.Run(ctx)
+	if ctx.Err() == nil {
 		log.Fatal(err)
 	}
 }

@@ -23,7 +23,8 @@ func Configures(sql string) bool {
 // isSetConfig reports whether a call of set_config begins at the lexer's token.
 func isSetConfig(l sqllex.Lexer) bool {
 	name := l.SQL[l.Start:l.End]
-	return (strings.EqualFold(name, "set_config") || name == `"set_config"`) && l.Next() && l.SQL[l.Start] == '('
+	isName := strings.EqualFold(name, "set_config") || name == `"set_config"`
+	return isName && l.Next() && l.SQL[l.Start] == '('
 }
 
 // checkSettings refuses a setting that may stay on the connection. sql is normalized.
@@ -60,7 +61,8 @@ func isLocal(l sqllex.Lexer, args []any, plain int) bool {
 		if depth == 0 {
 			break
 		}
-		if last = append(last, token); depth == 1 && l.SQL[l.Start] == ',' {
+		last = append(last, token)
+		if depth == 1 && l.SQL[l.Start] == ',' {
 			last = nil
 		}
 	}

@@ -139,7 +139,8 @@ func encode(arg any, traits *engine.Traits) (engine.Value, error) {
 		}
 		return encode(utc, traits)
 	case bool:
-		if value = engine.Int(0); v {
+		value = engine.Int(0)
+		if v {
 			value = engine.Int(1)
 		}
 	case int64:

@@ -47,11 +47,11 @@ func normalize(sql string, args int, dialect engine.Dialect) (string, error) {
 			err = errors.New("nobody can read the rows of RETURNING")
 		case l.Kind == sqllex.Param:
 			err = params.use(token[1:])
-		case token == "$" && l.End < len(sql) && '0' <= sql[l.End] && sql[l.End] <= '9':
+		case token == "$" && startsWithDigit(sql[l.End:]):
 			text[l.Start] = '?'
 			l.Next()
 			err = params.use(sql[l.Start:l.End])
-		case token == "$", l.SQLite && (token == ":" || token == "@" || token == "#"):
+		case token == "$", l.SQLite && isNamePrefix(token):
 			err = errors.New("named parameters are not supported")
 		}
 		if err != nil {
@@ -66,6 +66,15 @@ func normalize(sql string, args int, dialect engine.Dialect) (string, error) {
 		return "", fmt.Errorf("argument %d has no parameter", i+1)
 	}
 	return string(text[start:end]), nil
+}
+
+func startsWithDigit(s string) bool {
+	return s != "" && '0' <= s[0] && s[0] <= '9'
+}
+
+// isNamePrefix reports whether SQLite takes a token for the beginning of a named parameter.
+func isNamePrefix(token string) bool {
+	return token == ":" || token == "@" || token == "#"
 }
 
 // parameters are those of one statement.

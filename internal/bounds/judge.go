@@ -50,12 +50,14 @@ func judge(bounds []bound, engine string, peaks map[use]peak, played bool) (prob
 			continue
 		}
 		b := bounds[i]
-		if used[b] = true; p.read > b.read || p.written > b.written {
+		used[b] = true
+		if p.read > b.read || p.written > b.written {
 			problems = append(problems, fmt.Sprintf("%s, but its bound is %d and %d (%s):\n%s", did, b.read, b.written, b.by, p.sql))
 		}
 	}
 	for _, b := range bounds {
-		if played && !used[b] && (b.on == "" || slices.Contains(strings.Fields(b.on), engine)) {
+		onThisEngine := b.on == "" || slices.Contains(strings.Fields(b.on), engine)
+		if played && !used[b] && onThisEngine {
 			problems = append(problems, fmt.Sprintf("%q has a bound, but was not seen in scene %q: add a scene that sends it, or remove the bound", b.statement, cmp.Or(b.scene, "any")))
 		}
 	}

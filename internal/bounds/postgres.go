@@ -49,7 +49,8 @@ func openPostgres(t testing.TB, r *record) engine.Engine {
 func measure(ctx context.Context, stmts []engine.Statement, reading engine.Statement, next request, r *record) ([]engine.Result, error) {
 	all, readings := []engine.Statement{reading}, []int{0}
 	for i, st := range stmts {
-		if all = append(all, st); i == len(stmts)-1 || stmts[i+1].SQL != st.SQL {
+		all = append(all, st)
+		if i == len(stmts)-1 || stmts[i+1].SQL != st.SQL {
 			all, readings = append(all, reading), append(readings, len(all))
 		}
 	}

@@ -141,7 +141,8 @@ func (s *site) look(b *testing.B, look string, cli CLI) {
 		defer func() { check(b, ui.Close()) }()
 	}
 	answer := httptest.NewRecorder()
-	if ui.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/"+look, nil)); answer.Code >= http.StatusBadRequest {
+	ui.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/"+look, nil))
+	if answer.Code >= http.StatusBadRequest {
 		b.Fatalf("status %d: %s", answer.Code, answer.Body)
 	}
 }
@@ -149,7 +150,8 @@ func (s *site) look(b *testing.B, look string, cli CLI) {
 func mayChange(*http.Request) monitor.Access { return monitor.Change }
 
 func check(b *testing.B, err error) {
-	if b.Helper(); err != nil {
+	b.Helper()
+	if err != nil {
 		b.Fatal(err)
 	}
 }

@@ -100,7 +100,8 @@ func Erase(ctx context.Context, db DB, e Erasure, notify ...engine.Statement) (R
 	for _, v := range slices.SortedFunc(slices.Values(e.IDs), func(v, w Erased) int { return strings.Compare(v.ID, w.ID) }) { // as commits lock them
 		erased = append(erased, v.ID)
 		id := engine.Text(v.ID)
-		if ids = append(ids, id, id); v.Created != nil {
+		ids = append(ids, id, id)
+		if v.Created != nil {
 			executions.Args = append(executions.Args, id, engine.Int(*v.Created))
 		}
 	}
@@ -160,7 +161,8 @@ func EraseQueued(ctx context.Context, db DB, erased func(id string) bool) (n int
 	}{{waitingChildren, eraseSpawns}, {waitingOutbox, eraseOutbox}} {
 		var found []Event
 		err := of.scan(ctx, db, "", func(seq engine.Value, id string) {
-			if n, _ := seq.Int(); erased(id) {
+			if erased(id) {
+				n, _ := seq.Int()
 				found = append(found, Event{n, id})
 			}
 		})

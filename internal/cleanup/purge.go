@@ -93,7 +93,8 @@ func (p *Purger) size(victims []*Victim) int {
 	defer p.mu.Unlock()
 	n, commits := 1, victims[0].Version
 	for ; n < min(max(p.atOnce, minRemovals), len(victims)); n++ {
-		if commits += victims[n].Version; commits > maxCommits {
+		commits += victims[n].Version
+		if commits > maxCommits {
 			break
 		}
 	}
@@ -122,7 +123,8 @@ func (p *Purger) observe(size int, took time.Duration, hurry bool) (work time.Du
 		p.each = each
 	}
 	work = p.each * time.Duration(size)
-	switch twice := 2 * max(p.atOnce, minRemovals); {
+	twice := 2 * max(p.atOnce, minRemovals)
+	switch {
 	case hurry && took < time.Second:
 		p.atOnce = min(twice, hurriedSize)
 	case took > 4*work && took < time.Second:

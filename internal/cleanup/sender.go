@@ -34,7 +34,8 @@ func (c *Chores) Add(db DB, chore plan.Chore, report func(error)) {
 		return
 	}
 	c.pending.Forget = append(c.pending.Forget, chore.Forget...)
-	if c.pending.Sends += chore.Sends; c.stop != nil {
+	c.pending.Sends += chore.Sends
+	if c.stop != nil {
 		return
 	}
 	ctx, stop := context.WithCancel(context.Background())
@@ -74,7 +75,8 @@ func (c *Chores) do(ctx context.Context, db DB, chore plan.Chore) error {
 // Close ends the goroutine, and starts no other.
 func (c *Chores) Close() {
 	c.mu.Lock()
-	if c.closed = true; c.stop != nil {
+	c.closed = true
+	if c.stop != nil {
 		c.stop()
 	}
 	c.mu.Unlock()

@@ -106,7 +106,8 @@ func paced(ctx context.Context, db DB, most int, step func(size int) (removed in
 	for size := least; ; {
 		began := time.Now()
 		n, more, err := step(size)
-		if total += n; err != nil || !more || total >= most {
+		total += n
+		if err != nil || !more || total >= most {
 			return total, err
 		}
 		took := time.Since(began)
@@ -159,7 +160,8 @@ func (s *Sweeper) sweepSome(ctx context.Context, db DB, most int) error {
 		var looks []engine.Statement
 		for i, e := range allExpiring {
 			var start engine.Value
-			if start, ends[i] = e.expired(db.now()); rewind && first {
+			start, ends[i] = e.expired(db.now())
+			if rewind && first {
 				s.at[i] = start
 			}
 			looks = append(looks, e.look(db, s.at[i], ends[i], 1))
@@ -188,7 +190,8 @@ func (s *Sweeper) sweepSome(ctx context.Context, db DB, most int) error {
 			default:
 				s.at[i] = ends[i]
 			}
-			if most -= n; err != nil {
+			most -= n
+			if err != nil {
 				failed = fmt.Errorf("remove expired %s: %w", e.name, err)
 			}
 		}

@@ -43,7 +43,8 @@ func sweepKeyPages(ctx context.Context, db DB, from, to engine.Value, page int64
 			return 0, false, err
 		}
 		n := int(results[0].RowsAffected)
-		if empty += size; n > 0 {
+		empty += size
+		if n > 0 {
 			empty, last = 0, engine.Int(at)
 		}
 		return n, empty < maxSweep, nil

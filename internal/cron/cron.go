@@ -116,7 +116,8 @@ func tidySpec(spec string) string {
 }
 
 func unquote(s string) string {
-	if len(s) >= 2 && (s[0] == '"' || s[0] == '\'') && s[len(s)-1] == s[0] {
+	opensQuote := len(s) >= 2 && (s[0] == '"' || s[0] == '\'')
+	if opensQuote && s[len(s)-1] == s[0] {
 		return s[1 : len(s)-1]
 	}
 	return s

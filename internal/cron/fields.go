@@ -173,7 +173,8 @@ func (f *cronField) value(text string) (int, string) {
 		}
 	}
 	n, err := strconv.Atoi(text)
-	if err != nil || n < f.low || n > f.top || text[0] == '+' || text[0] == '-' {
+	isDigits := err == nil && text[0] != '+' && text[0] != '-'
+	if !isDigits || n < f.low || n > f.top {
 		return 0, fmt.Sprintf("%q is not a value from %d to %d", text, f.low, f.top)
 	}
 	return n, ""
@@ -200,7 +201,8 @@ func (c *cron) onDay(date time.Time) bool {
 	left := time.Date(year, month+1, 0, 0, 0, 0, 0, time.UTC).Day() - day
 	inWeek := func(n int) bool { return c.weekday>>(n*weekBits+int(date.Weekday()))&1 != 0 }
 	byDay := c.day>>day&1 != 0 || left == 0 && c.day>>lastDayBit&1 != 0
-	byWeekday := c.weekday>>date.Weekday()&1 != 0 || inWeek((day+6)/7) || left < 7 && inWeek(lastWeek)
+	byLastWeek := left < 7 && inWeek(lastWeek)
+	byWeekday := c.weekday>>date.Weekday()&1 != 0 || inWeek((day+6)/7) || byLastWeek
 	if c.anyDay || c.anyWeekday {
 		return byDay && byWeekday
 	}

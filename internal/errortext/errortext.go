@@ -56,7 +56,8 @@ func isStatusCode(before, word, after string) bool {
 		return false
 	}
 	before = before[max(0, len(before)-32):]
-	isHTTP := len(word) == 3 && (word[0] == '4' || word[0] == '5') && strings.Trim(word, "0123456789") == ""
+	isThreeDigits := len(word) == 3 && strings.Trim(word, "0123456789") == ""
+	isHTTP := isThreeDigits && (word[0] == '4' || word[0] == '5')
 	return beforeCode.MatchString(before) || isHTTP && beforeHTTPCode.MatchString(before)
 }
 

@@ -115,7 +115,11 @@ func Of(ctx context.Context) (Stage, Taker) {
 // Explain returns what held a request up in place of err, if that only says that its time ran out
 // before it was applied.
 func (s Stage) Explain(ctx context.Context, err error) error {
-	if !engine.HeldUp(s.Cause) || ctx.Err() == nil || engine.OutcomeOf(err) != engine.NotApplied || !errors.Is(err, ctx.Err()) {
+	if !engine.HeldUp(s.Cause) {
+		return err
+	}
+	ranOutOfTime := ctx.Err() != nil && engine.OutcomeOf(err) == engine.NotApplied && errors.Is(err, ctx.Err())
+	if !ranOutOfTime {
 		return err
 	}
 	return fmt.Errorf("%w; before that: %w", err, s.Cause)

@@ -127,7 +127,8 @@ func (q *Queue[T]) Remove(seq int64) (it Item[T], found bool) {
 	if list == nil {
 		return it, false
 	}
-	if delete(q.index, seq); len(q.index) == 0 {
+	delete(q.index, seq)
+	if len(q.index) == 0 {
 		q.index = nil
 	}
 	return cut(list, at), true

@@ -78,8 +78,10 @@ type Row struct {
 // Row interprets the columns.
 func (c Columns) Row() Row {
 	r := Row{Seq: c.Seq, Since: max(c.Created.UnixMicro(), c.At.UnixMicro()), NotBefore: max(c.At.UnixMicro(), c.RetryAt.UnixMicro())}
-	started := c.Attempts > 0 || c.Crashes > 0 || c.Delegated || !c.RetryAt.IsZero()
-	urgent := c.At.Equal(UrgentAt) || c.Delegated && (c.Replayed || c.Kind == CancelKind)
+	tried := c.Attempts > 0 || c.Crashes > 0 || !c.RetryAt.IsZero()
+	started := tried || c.Delegated
+	delegatedUrgent := c.Delegated && (c.Replayed || c.Kind == CancelKind)
+	urgent := c.At.Equal(UrgentAt) || delegatedUrgent
 	switch {
 	case urgent && c.Kind == WakeKind:
 		r.Class = Wake
@@ -88,7 +90,8 @@ func (c Columns) Row() Row {
 	case urgent:
 		r.Class = Urgent
 	case started:
-		r.Class, r.Yields = Started, c.Replaceable && c.Attempts > 0 && c.Crashes == 0 && !c.Delegated
+		onlyFailed := c.Attempts > 0 && c.Crashes == 0 && !c.Delegated
+		r.Class, r.Yields = Started, c.Replaceable && onlyFailed
 	case c.At.IsZero():
 		r.Class = Plain
 	default:

@@ -61,7 +61,13 @@ func (s *Scanner) skipSpace() byte {
 	return 0
 }
 
-func isSpace(c byte) bool { return c == ' ' || c == '\n' || c == '\t' || c == '\r' }
+func isSpace(c byte) bool {
+	switch c {
+	case ' ', '\n', '\t', '\r':
+		return true
+	}
+	return false
+}
 
 // Fail returns an error about the place that was reached.
 func (s *Scanner) Fail(problem string) error {
@@ -73,7 +79,8 @@ func (s *Scanner) Fail(problem string) error {
 
 // end checks that nothing but white space follows.
 func (s *Scanner) end() error {
-	if s.Next(); s.Pos < len(s.Text) {
+	s.Next()
+	if s.Pos < len(s.Text) {
 		return s.Fail("unexpected character after the end")
 	}
 	return nil
@@ -120,7 +127,11 @@ func (s *Scanner) container(limit int) error {
 			}
 			s.Pos++
 			object := c == '{'
-			if first := s.Next(); object && first == '}' || !object && first == ']' {
+			closing := byte(']')
+			if object {
+				closing = '}'
+			}
+			if s.Next() == closing {
 				s.Pos++
 				break
 			}
@@ -270,11 +281,11 @@ func (s *Scanner) Number() error {
 	if text[i] == '-' {
 		i++
 	}
-	switch first := i; {
-	case i < len(text) && text[i] == '0':
+	if i < len(text) && text[i] == '0' {
 		i++
-	default:
-		if i = skipDigits(text, i); i == first {
+	} else {
+		first := i
+		if i = skipDigits(text, first); i == first {
 			s.Pos = i
 			return s.Fail("bad number")
 		}
@@ -409,7 +420,8 @@ func SkipValue(text string, i int) int {
 	for i < len(text) {
 		switch text[i] {
 		case '"':
-			if i = SkipString(text, i); depth == 0 {
+			i = SkipString(text, i)
+			if depth == 0 {
 				return i
 			}
 			continue
@@ -419,7 +431,8 @@ func SkipValue(text string, i int) int {
 			if depth == 0 { // the end of what holds a number or a literal name
 				return i
 			}
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1
 			}
 		case ',':

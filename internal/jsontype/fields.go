@@ -68,7 +68,8 @@ func (g graph) addFields(t *Type) {
 	for i, c := range all {
 		wins := true
 		for j := range all {
-			wins = wins && (i == j || c.name != all[j].name || c.beats(&all[j]))
+			isRival := i != j && c.name == all[j].name
+			wins = wins && (!isRival || c.beats(&all[j]))
 		}
 		if !wins {
 			t.Skipped = append(t.Skipped, c.StructField)

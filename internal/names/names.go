@@ -41,7 +41,8 @@ func IsBlobLiteral(s string) bool {
 		return false
 	}
 	s = strings.TrimSpace(s)
-	return len(s) >= 3 && (s[0] == 'x' || s[0] == 'X') && s[1] == '\'' && s[len(s)-1] == '\''
+	isQuoted := len(s) >= 3 && s[1] == '\'' && s[len(s)-1] == '\''
+	return isQuoted && (s[0] == 'x' || s[0] == 'X')
 }
 
 // PrefixEnd returns the first text after all that begin with prefix, or "" if there is none.

@@ -151,11 +151,14 @@ func readSome(ctx context.Context, s *store.Store, q store.ListQuery, size int, 
 		page, err := s.List(ctx, q)
 		met := false
 		for _, it := range page.Items {
-			if met = met || seen[it.ID]; !seen[it.ID] {
+			met = met || seen[it.ID]
+			if !seen[it.ID] {
 				seen[it.ID], found = true, append(found, it)
 			}
 		}
-		if q.Cursor = page.Next; err != nil || q.Cursor == "" || met && q.NewestFirst {
+		q.Cursor = page.Next
+		caughtUp := met && q.NewestFirst
+		if err != nil || q.Cursor == "" || caughtUp {
 			return found, false, err
 		}
 	}

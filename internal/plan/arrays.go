@@ -38,7 +38,8 @@ func (r *Rows) cutArrays(from int) engine.Statement {
 	n := len(args) / t.params
 	size := 0
 	for i := range args {
-		if size += args[i].Size(); size > arrayBytes {
+		size += args[i].Size()
+		if size > arrayBytes {
 			n = i / t.params
 			break
 		}

@@ -249,7 +249,9 @@ func (p *Plan) addLocks() {
 	// that fires is looked for under that lock too: a statement that only then waits for it
 	// goes by what it saw before. All others of the batch are locked with them, for the
 	// order's sake, as they are when two statements write them.
-	if len(p.of(deleteTimer).Args) > 0 || len(p.of(relistTaking).Args) > 0 || len(p.ahead) > 0 && len(p.of(relist).Args) > 0 {
+	removesTimers := len(p.of(deleteTimer).Args) > 0
+	relistsAhead := len(p.ahead) > 0 && len(p.of(relist).Args) > 0
+	if removesTimers || len(p.of(relistTaking).Args) > 0 || relistsAhead {
 		var ids []string
 		for _, w := range p.writes {
 			if w.Kind == KindDeleteTimer || w.Kind == KindCommit && w.Base > 0 {
@@ -279,7 +281,8 @@ func (p *Plan) lockTraces() {
 	alone := make(map[int64]int64)
 	for _, w := range p.writes {
 		appends := w.Kind == KindAppendTrace
-		if !appends && (w.Kind != KindCommit || w.Beside == nil || w.Trace == "") {
+		commitsTrace := w.Kind == KindCommit && w.Beside != nil && w.Trace != ""
+		if !appends && !commitsTrace {
 			continue
 		}
 		h := fnv.New32a()

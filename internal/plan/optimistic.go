@@ -40,14 +40,18 @@ func suitsOptimistic(writes []*Write, traits *engine.Traits) bool {
 		if w.Kind != KindCommit {
 			continue
 		}
-		if commits = true; w.Beside != nil {
+		commits = true
+		if w.Beside != nil {
 			if len(w.Fires) > 0 {
 				return false
 			}
 			takes = takes || len(w.Takes)+len(w.Journal)+len(w.Needs) > 0
 		}
 	}
-	return traits.Dialect == engine.PostgreSQL && traits.Counts && (takes || !commits && sendsAreNew(writes))
+	if traits.Dialect != engine.PostgreSQL || !traits.Counts {
+		return false
+	}
+	return takes || !commits && sendsAreNew(writes)
 }
 
 // sendsAreNew reports whether there are sends, and none is expected to have arrived before.

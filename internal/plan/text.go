@@ -112,18 +112,23 @@ func (r *Rows) cut(from int, traits *engine.Traits) engine.Statement {
 		return r.cutArrays(from)
 	}
 	n := min(r.perStatement(traits), r.Len()-from)
-	if n == 1 && t.chunk != "" && r.Len()-from >= chunkRows && chunkRows*t.params <= traits.MaxParams {
+	fillsChunk := t.chunk != "" && r.Len()-from >= chunkRows && chunkRows*t.params <= traits.MaxParams
+	if n == 1 && fillsChunk {
 		n = chunkRows
 	}
 	if traits.Dialect == engine.PostgreSQL {
 		// It keeps prepared statements, so there must not be a text for each number of rows.
 		n = 1 << (bits.Len(uint(n)) - 1)
 	}
+	returning := n > 1 && t.returning
+	if n == 1 {
+		returning = t.oneReturning
+	}
 	return engine.Statement{
 		Name: t.name, Rows: n,
 		SQL:       t.sql(n),
 		Args:      r.Args[from*t.params : (from+n)*t.params],
-		Returning: n > 1 && t.returning || n == 1 && t.oneReturning,
+		Returning: returning,
 	}
 }
 

@@ -189,8 +189,22 @@ func Undoable(writes []*Write, traits *engine.Traits) bool {
 // commits won. [Build] it again then, apart, unless it was [Plan.Guarded].
 func (p *Plan) Undone(err error) bool {
 	var refused *engine.StatementError
-	return engine.OutcomeOf(err) == engine.NotApplied && errors.As(err, &refused) &&
-		refused.Index >= 0 && refused.Index < len(p.Statements) && (refused.Miscounted || p.Statements[refused.Index].Name == "check" ||
-		p.form == &together && p.Statements[refused.Index].Name == aheadName ||
-		p.Optimistic() && p.Statements[refused.Index].Name == "create") // its id may be taken
+	if engine.OutcomeOf(err) != engine.NotApplied || !errors.As(err, &refused) {
+		return false
+	}
+	if refused.Index < 0 || refused.Index >= len(p.Statements) {
+		return false
+	}
+	if refused.Miscounted {
+		return true
+	}
+	switch p.Statements[refused.Index].Name {
+	case "check":
+		return true
+	case aheadName:
+		return p.form == &together
+	case "create": // The id of the new execution may be taken.
+		return p.Optimistic()
+	}
+	return false
 }

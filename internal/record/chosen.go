@@ -71,7 +71,10 @@ func IsSigned(cancel *store.Event) bool { return cancel.Meta.Has(parentMeta) }
 // Overtakes reports whether an event starts another job than the child at a chosen id for which x was stored.
 func Overtakes(x *store.Execution, e *store.InboxEntry) bool {
 	runs := x.Status == store.StatusRunning || x.Status == store.StatusSuspended && e.Replayed // a suspension holds no replay
-	if x.ParentID == "" || !runs || e.Event.Kind != StartKind || !x.History.Has(ParentMarkKey) {
+	if x.ParentID == "" || !runs {
+		return false
+	}
+	if e.Event.Kind != StartKind || !x.History.Has(ParentMarkKey) {
 		return false
 	}
 	p, _ := ParentIn(&e.Event)

@@ -36,7 +36,12 @@ func Adopt(x *store.Execution, e *store.InboxEntry) {
 	if e == nil || x.ParentID != "" {
 		return
 	}
-	if p, ok := ParentIn(&e.Event); ok && (p.Mark == "" || !HasStarted(x) && !x.Status.Finished()) { // otherwise the id is taken
+	p, ok := ParentIn(&e.Event)
+	if !ok {
+		return
+	}
+	idTaken := p.Mark != "" && (HasStarted(x) || x.Status.Finished())
+	if !idTaken {
 		SetParent(x, p)
 		keepBehalf(x, &e.Event)
 		SetSpawnValues(x, ValuesOf(&e.Event))
@@ -46,7 +51,8 @@ func Adopt(x *store.Execution, e *store.InboxEntry) {
 // SetParent makes an execution a child.
 func SetParent(x *store.Execution, p Parent) {
 	x.ParentID, x.ChildID = p.ID, x.ID
-	if _ = x.History.Set(parentDefinition, p.Definition); p.Mark != "" {
+	_ = x.History.Set(parentDefinition, p.Definition)
+	if p.Mark != "" {
 		_ = x.History.Set(ParentMarkKey, p.Mark)
 	}
 }

@@ -20,8 +20,12 @@ func ErrIfAllLost[T any](o store.Object, decoded *T) error {
 		return nil
 	}
 	t, stored := jsontype.Of(v.Type()), o.Keys()
-	if len(t.Members) == 0 || len(stored) == 0 || t.Is(jsontype.Unmarshaler) || Unpack(o) != o.Raw() ||
-		slices.ContainsFunc(stored, func(name string) bool { return t.Member(name) != nil }) {
+	if len(t.Members) == 0 || len(stored) == 0 {
+		return nil
+	}
+	decodedByFields := !t.Is(jsontype.Unmarshaler) && Unpack(o) == o.Raw()
+	isKnown := func(name string) bool { return t.Member(name) != nil }
+	if !decodedByFields || slices.ContainsFunc(stored, isKnown) {
 		return nil
 	}
 	return fmt.Errorf("the type %s knows none of its fields: %s", t.Type, Storable(strings.Join(stored, ", "), 200))

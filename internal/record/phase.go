@@ -67,7 +67,8 @@ func Restarted(x *store.Execution) *store.Execution {
 // Requeued is [Restarted] for an operator, whose commit handles no event.
 func Requeued(x *store.Execution) *store.Execution {
 	next := Restarted(x)
-	if KeepUnstarted(next); !IsReusable(x) {
+	KeepUnstarted(next)
+	if !IsReusable(x) {
 		next.History.Delete(reusable)
 	}
 	return next
@@ -172,7 +173,8 @@ func IsReusable(x *store.Execution) bool { return x.History.Has(reusable) }
 // IsReuseUnknown reports whether only its definition can tell that: it was terminated before its first step, and
 // no worker has marked it since.
 func IsReuseUnknown(x *store.Execution) bool {
-	return x.Status == store.StatusCancelled && x.Outcome == Terminated && WithdrawnUpTo.In(x) && !IsReusable(x)
+	terminated := x.Status == store.StatusCancelled && x.Outcome == Terminated
+	return terminated && WithdrawnUpTo.In(x) && !IsReusable(x)
 }
 
 // MarkReusable notes that it may.

@@ -90,7 +90,8 @@ func Stand(x *store.Execution, p Position) {
 	number := func(name string, n int64) { path = strconv.AppendInt(append(path, name...), n, 10) }
 	path = append(append(path, ";is="...), p.State...)
 	number(";since=", p.Since.Unix())
-	if forgetHoldUp(x); p.State.HoldsUp() {
+	forgetHoldUp(x)
+	if p.State.HoldsUp() {
 		number(";failed=", int64(p.Failed))
 		number(";left=", int64(p.Left))
 		x.Error = HeldUpAt(x.DefinitionID, p.Step) + Storable(errortext.FirstLine(p.Error), 1000)
@@ -118,7 +119,8 @@ func PositionOf(it *store.Summary) (p Position) {
 	current := false
 	for field := range strings.SplitSeq(rest, ";") {
 		name, value, _ := strings.Cut(field, "=")
-		switch n, _ := strconv.ParseInt(value, 10, 64); name {
+		n, _ := strconv.ParseInt(value, 10, 64)
+		switch name {
 		case "since":
 			p.Since = time.Unix(n, 0).UTC()
 		case "failed":
@@ -155,7 +157,8 @@ var CausePrefixes = []string{haltPrefix, HeldUp}
 // Causes returns what such an error quotes: that of the event, and that of the step. It is nil for other errors.
 func Causes(text string) (causes []string) {
 	if reason, halted := strings.CutPrefix(text, haltPrefix); halted {
-		if causes = append(causes, reason); !strings.HasPrefix(reason, `step "`) {
+		causes = append(causes, reason)
+		if !strings.HasPrefix(reason, `step "`) {
 			return causes
 		}
 	} else if !IsHoldUp(text) {

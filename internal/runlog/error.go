@@ -78,7 +78,10 @@ func (e *Error) Error() string { return e.Text }
 // inside a run says nothing about the call that awaits the run, so outcomes never match.
 func (e *Error) Is(target error) bool {
 	text, ok := textOf(target)
-	return !slices.Contains(outcomes, target) && (ok && e.has(text) || e.isByMethod(target))
+	if slices.Contains(outcomes, target) {
+		return false
+	}
+	return ok && e.has(text) || e.isByMethod(target)
 }
 
 // textOf reports false for a target without a text, such as &MyError{} for an Is method that goes by the type.
@@ -95,7 +98,11 @@ var commonSentinels = []error{fs.ErrNotExist, fs.ErrExist, fs.ErrPermission, err
 // Learn returns a copy of e that matches target, if only the error that e was made from does. Otherwise it returns nil.
 func (e *Error) Learn(target error) *Error {
 	text, ok := textOf(target)
-	if !ok || e.original == nil || slices.Contains(outcomes, target) || e.Is(target) || !errors.Is(e.original, target) {
+	if !ok || e.original == nil || slices.Contains(outcomes, target) {
+		return nil
+	}
+	onlyOriginalMatches := !e.Is(target) && errors.Is(e.original, target)
+	if !onlyOriginalMatches {
 		return nil
 	}
 	wiser := *e

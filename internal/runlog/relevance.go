@@ -7,7 +7,8 @@ import (
 
 // IsUnusedUndo reports whether an entry is a compensation that has not begun.
 func (e *Entry) IsUnusedUndo() bool {
-	return e.Kind == Undo && e.State == Waiting && e.Attempts == 0 && e.Due == 0
+	untouched := e.State == Waiting && e.Attempts == 0 && e.Due == 0
+	return e.Kind == Undo && untouched
 }
 
 // IsInBackoff reports whether an entry has failed, and waits for its next attempt.
@@ -15,7 +16,10 @@ func (e *Entry) IsInBackoff() bool { return e.State == Waiting && e.Error != nil
 
 // IsAwaited reports whether the run may be waiting for an entry.
 func (e *Entry) IsAwaited() bool {
-	return e.Open() && e.Kind != Message && e.Kind != First && !e.IsUnusedUndo()
+	if e.Kind == Message || e.Kind == First {
+		return false
+	}
+	return e.Open() && !e.IsUnusedUndo()
 }
 
 // ByRelevance returns a run's entries with those first that best explain where it stands.
@@ -31,8 +35,10 @@ func (h *Header) ByRelevance(entries []*Entry) []*Entry {
 // the run did. It is nil if there is none.
 func (h *Header) FailedStep(entries []*Entry) (last *Entry) {
 	for _, e := range entries {
-		if h.Failure != nil && e.State == Failed && e.Kind != Message && !e.Withdrawn {
-			if last = e; e.Name == h.RetryFrom {
+		isFailedStep := e.State == Failed && e.Kind != Message && !e.Withdrawn
+		if h.Failure != nil && isFailedStep {
+			last = e
+			if e.Name == h.RetryFrom {
 				break
 			}
 		}

@@ -30,7 +30,11 @@ func Write(s *store.Store, c *store.Commit, h Header, changed []*Entry, needs *s
 
 // needsVersion6 reports whether release 0.3 would refuse an entry, give its step another key, or execute it after all.
 func needsVersion6(e *Entry) bool {
-	return e.Kind == Call || e.Kind == Answer || e.Kind == Exec || e.Kind == Publish || e.Key != "" || e.Withdrawn
+	switch e.Kind {
+	case Call, Answer, Exec, Publish:
+		return true
+	}
+	return e.Key != "" || e.Withdrawn
 }
 
 // A page ends after pageRows rows, or with the row that reaches 4 Mi characters.

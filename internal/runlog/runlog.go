@@ -196,7 +196,9 @@ func (e *Entry) Open() bool { return e.State == Waiting || e.State == Running ||
 
 // IsUnanswered reports whether an entry is a call that may yet take effect, although its future may have been cancelled.
 func (e *Entry) IsUnanswered() bool {
-	return e.Kind == Call && e.Event != "" && (e.State == Running || e.Withdrawn && !e.Settled)
+	wasSent := e.Kind == Call && e.Event != ""
+	mayTakeEffect := e.State == Running || e.Withdrawn && !e.Settled
+	return wasSent && mayTakeEffect
 }
 
 // KeySuffix returns what follows [KeyPrefix] in the idempotency key of a step.
@@ -266,7 +268,7 @@ func Decode(place int, data string) (*Entry, error) {
 		return nil, err
 	case !slices.Contains([]Kind{Input, Message, Step, Undo, Sleep, Receive, Child, First, Change, Call, Answer, Exec, Publish}, e.Kind), (e.Kind == Input) != (place == 0):
 		return nil, fmt.Errorf("unexpected kind %.50q", e.Kind)
-	case !e.Open() && e.State != Done && e.State != Failed && e.State != Cancelled:
+	case !e.Open() && !slices.Contains([]State{Done, Failed, Cancelled}, e.State):
 		return nil, fmt.Errorf("unknown state %.50q", e.State)
 	case e.State == Failed && e.Error == nil:
 		return nil, fmt.Errorf("%.200q has failed without an error", e.Name)

@@ -48,7 +48,8 @@ func (e *Error) collectTyped(err error) {
 func (e *Error) addTyped(t Typed) {
 	bytes, most := len(t.Value), maxTyped
 	for _, kept := range e.Typed {
-		if bytes += len(kept.Value); kept.Type == t.Type {
+		bytes += len(kept.Value)
+		if kept.Type == t.Type {
 			most = maxRepeated
 		}
 	}

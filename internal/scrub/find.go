@@ -128,7 +128,11 @@ func (f *search) layer(l layer, times int) {
 }
 
 func isBase64(c byte) bool {
-	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || strings.IndexByte("+/-_=", c) >= 0
+	switch {
+	case c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z', c >= '0' && c <= '9':
+		return true
+	}
+	return strings.IndexByte("+/-_=", c) >= 0
 }
 
 // match returns the end of the needle if it begins at text[from], or -1.
@@ -162,6 +166,7 @@ func (f *search) compare(text string, at int, needle string) int {
 		}
 		plain, width := unescape(text[at:])
 		escaped := width > 0 && strings.HasPrefix(needle, plain)
+		nearCut := f.cut && at > len(text)-longestEscape
 		switch c := text[at]; {
 		case c == needle[0]:
 			// A backslash may stand for itself or begin an escape.
@@ -175,7 +180,7 @@ func (f *search) compare(text string, at int, needle string) int {
 			at, needle = at+width, needle[len(plain):]
 		case at > start && (c == '\n' || c == '\r'):
 			at++
-		case f.cut && width == 0 && at > len(text)-longestEscape && strings.IndexByte(escapes, c) >= 0:
+		case nearCut && width == 0 && strings.IndexByte(escapes, c) >= 0:
 			return len(text) // the escape was cut
 		default:
 			return -1

@@ -15,7 +15,8 @@ import (
 // seeksCauses reports whether q's Error may be one that the error of a halted or held-up execution quotes. Lists show
 // that one, so it has to find them.
 func (q Executions) seeksCauses() bool {
-	return q.Error != "" && !q.ownError && record.Causes(q.Error) == nil && (q.allows(store.StatusRunning) || q.allows(store.StatusSuspended))
+	mayBeQuoted := q.Error != "" && !q.ownError && record.Causes(q.Error) == nil
+	return mayBeQuoted && (q.allows(store.StatusRunning) || q.allows(store.StatusSuspended))
 }
 
 func (q Executions) allows(s store.Status) bool {

@@ -39,7 +39,8 @@ type Executions struct {
 // Containing narrows q to errors that have part in them, ignoring case; "" changes nothing. No index
 // helps with that, so the statuses default to those in which a fleet's executions have errors.
 func (q Executions) Containing(part string) Executions {
-	if q.contains = part; part != "" && q.Status == nil {
+	q.contains = part
+	if part != "" && q.Status == nil {
 		q.Status, q.onlyHeldUp = []store.Status{store.StatusRunning, store.StatusFailed, store.StatusSuspended, store.StatusCancelled}, true
 		q.impliedStatus = true
 	}
@@ -48,7 +49,8 @@ func (q Executions) Containing(part string) Executions {
 
 // WithQueued lets q select queued executions too, unless it names statuses, or has a filter that they cannot meet.
 func (q Executions) WithQueued() Executions {
-	if q.Status == nil && q.Error == "" && len(q.Labels) == 0 && q.FinishedBefore.IsZero() {
+	queuedMayMatch := q.Error == "" && len(q.Labels) == 0 && q.FinishedBefore.IsZero()
+	if q.Status == nil && queuedMayMatch {
 		q.Status = append(slices.Clone(record.StoredStatuses), fleet.StatusQueued)
 	}
 	return q
@@ -77,7 +79,12 @@ var errQueuedByError = &store.InvalidError{Field: "Error", Reason: "cannot selec
 
 // Refined reports whether q may select other executions than its ListQuery.
 func (q Executions) Refined() bool {
-	return q.contains != "" || q.refinesError() || q.hasPosition() || q.seeksCauses()
+	return q.isSearch() || q.refinesError()
+}
+
+// isSearch reports whether q looks for what no index has, so that many pages may hold few matches.
+func (q Executions) isSearch() bool {
+	return q.contains != "" || q.hasPosition() || q.seeksCauses()
 }
 
 func (q Executions) refinesError() bool {
@@ -99,7 +106,9 @@ func (q Executions) List(ctx context.Context, f *fleet.Fleet) (store.Page, error
 			continue
 		}
 		found = append(found, page.Items...)
-		if err != nil || page.Next == "" || len(found) >= limit || len(found) > 0 && q.contains == "" && !q.hasPosition() && !q.seeksCauses() || q.hasRead(read) {
+		atEnd := err != nil || page.Next == ""
+		enough := len(found) >= limit || len(found) > 0 && !q.isSearch()
+		if atEnd || enough || q.hasRead(read) {
 			return store.Page{Items: found, Next: page.Next}, err
 		}
 		q.Cursor = page.Next
@@ -143,7 +152,8 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 			continue
 		}
 		text := it.Error
-		if len(text) > summaryError-utf8.UTFMax && (q.contains != "" || q.refinesError() || q.seeksCauses() && record.Causes(text) != nil) {
+		mayBeCut := len(text) > summaryError-utf8.UTFMax
+		if mayBeCut && q.needsWholeError(text) {
 			x, err := f.Store().Load(ctx, it.ID).Await(ctx)
 			if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) {
 				continue // an unreadable value never matches
@@ -159,6 +169,14 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 	}
 	page.Items = kept
 	return page, nil
+}
+
+// needsWholeError reports whether the beginning of an error is too little to tell whether q selects it.
+func (q Executions) needsWholeError(beginning string) bool {
+	if q.contains != "" || q.refinesError() {
+		return true
+	}
+	return q.seeksCauses() && record.Causes(beginning) != nil
 }
 
 // keepsError reports whether an error that the store's index has found matches.
@@ -182,8 +200,12 @@ func (q Executions) stillSelects(listed *store.Summary, x *store.Execution) bool
 	if q.hasPosition() && at.Since.After(record.PositionOf(listed).Since) { // it has left, and come back in a loop
 		return false
 	}
-	return q.NotMovedSince.IsZero() && q.allows(x.Status) && q.selectsPosition(at) &&
-		(q.Error == "" || store.ErrorGroup(q.Error) == store.ErrorGroup(x.Error) || q.seeksCauses() && record.Causes(x.Error) != nil) && q.keepsError(x.Error)
+	if !q.NotMovedSince.IsZero() || !q.allows(x.Status) || !q.selectsPosition(at) {
+		return false
+	}
+	inGroup := q.Error == "" || store.ErrorGroup(q.Error) == store.ErrorGroup(x.Error)
+	mayQuote := q.seeksCauses() && record.Causes(x.Error) != nil
+	return (inGroup || mayQuote) && q.keepsError(x.Error)
 }
 
 // summaryError is the length at which a [store.Summary] cuts an error.
@@ -214,7 +236,8 @@ func (q Executions) Find(ctx context.Context, f *fleet.Fleet, limit int) (found 
 
 // Count counts the executions that q selects, up to limit.
 func (q Executions) Count(ctx context.Context, f *fleet.Fleet, limit int) (store.Count, error) {
-	if q.Limit, q.NewestFirst = limit, false; !q.Refined() {
+	q.Limit, q.NewestFirst = limit, false
+	if !q.Refined() {
 		return f.Count(ctx, q.ListQuery)
 	}
 	found, more, err := q.Find(ctx, f, limit)

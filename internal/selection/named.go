@@ -25,7 +25,7 @@ type Named struct {
 func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 	n := Named{Summary: store.Summary{ID: id}}
 	x, err := f.Store().Load(ctx, id).Await(ctx)
-	if errors.Is(err, store.ErrNotFound) || err == nil && (record.PhaseOf(x) == record.Reusable || record.PhaseOf(x) == record.Queued || record.IsReuseUnknown(x)) {
+	if errors.Is(err, store.ErrNotFound) || err == nil && mayBeQueued(x) {
 		var in *fleet.Inspection
 		if in, err = f.Inspect(ctx, id); err == nil {
 			if x = in.Execution; x == nil || IsQueued(in) {
@@ -44,6 +44,12 @@ func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 	}
 	n.DefinitionID, n.Version, n.Status, n.CreatedAt = x.DefinitionID, x.Version, x.Status, x.CreatedAt
 	return n, nil
+}
+
+// mayBeQueued reports whether an event in the inbox may be about to begin a run under the id of x.
+func mayBeQueued(x *store.Execution) bool {
+	phase := record.PhaseOf(x)
+	return phase == record.Reusable || phase == record.Queued || record.IsReuseUnknown(x)
 }
 
 // Allows reports whether the action applies. An unreadable execution can only be terminated or deleted.

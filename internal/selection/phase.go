@@ -58,7 +58,8 @@ func HaveSteps(all map[string]Standing) bool {
 
 // IsQueued reports whether the latest run of an id has not begun.
 func IsQueued(in *fleet.Inspection) bool {
-	if x := in.Execution; in.Phase == record.Cancelling {
+	if in.Phase == record.Cancelling {
+		x := in.Execution
 		return x == nil || x.Status.Finished() || record.PhaseOf(x) == record.Queued
 	}
 	return in.Phase == record.Queued.String()
@@ -87,7 +88,8 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 			if record.IsHalted(&it) {
 				s.Phase = record.Halted.String()
 			}
-			if all[it.ID] = s; it.Status == fleet.StatusQueued || it.Status.Valid() && !it.Status.Finished() {
+			all[it.ID] = s
+			if it.Status == fleet.StatusQueued || it.Status.Valid() && !it.Status.Finished() {
 				open = append(open, it.ID)
 			}
 			if it.Status == fleet.StatusQueued {

@@ -36,7 +36,8 @@ func ParseState(text string) (record.StepState, error) {
 // At narrows q to the runs of workflows that stand at a step, in a state, or both; "" keeps all. An index finds
 // those that retry or hang. For the others it goes through the executions in their status.
 func (q Executions) At(step string, state record.StepState) Executions {
-	if q.step, q.state = step, state; step == "" && state == "" {
+	q.step, q.state = step, state
+	if step == "" && state == "" {
 		return q
 	}
 	statuses := []store.Status{store.StatusRunning}
@@ -56,7 +57,9 @@ func (q Executions) At(step string, state record.StepState) Executions {
 func (q Executions) hasPosition() bool { return q.step != "" || q.state != "" }
 
 func (q Executions) selectsPosition(p record.Position) bool {
-	return (q.step == "" || p.IsAt(q.step)) && (q.state == "" || q.state == p.State)
+	atStep := q.step == "" || p.IsAt(q.step)
+	inState := q.state == "" || q.state == p.State
+	return atStep && inState
 }
 
 // ArrivedAfter reports whether q selects by position, and a run has come to its own after a time.
@@ -68,8 +71,13 @@ func (q Executions) ArrivedAfter(t time.Time, it *store.Summary) bool {
 // has it, which may be only its beginning.
 func (q Executions) SelectsStepError(ctx context.Context, f *fleet.Fleet, definition, id string, listed record.Position) (bool, error) {
 	matches := func(text string) bool {
-		return errortext.Contains(text, q.contains) &&
-			(q.Error == "" || errortext.Equal(q.Error, text) || !q.Exact && errortext.Kind(q.Error) == errortext.Kind(text))
+		if !errortext.Contains(text, q.contains) {
+			return false
+		}
+		if q.Error == "" || errortext.Equal(q.Error, text) {
+			return true
+		}
+		return !q.Exact && errortext.Kind(q.Error) == errortext.Kind(text)
 	}
 	if is := matches(listed.Error); is || len(record.HeldUpAt(definition, listed.Step))+len(listed.Error) <= summaryError-utf8.UTFMax {
 		return is, nil
@@ -87,7 +95,9 @@ func (q Executions) SelectsStepError(ctx context.Context, f *fleet.Fleet, defini
 func (q Executions) stored(ctx context.Context, f *fleet.Fleet) (page store.Page, err error) {
 	if q.Error != "" && q.hasQueued() {
 		return page, errQueuedByError
-	} else if !q.seeksCauses() && (!q.onlyHeldUp || q.Error != "" || !slices.Contains(q.Status, store.StatusRunning)) {
+	}
+	seeksHeldUp := q.onlyHeldUp && q.Error == "" && slices.Contains(q.Status, store.StatusRunning)
+	if !q.seeksCauses() && !seeksHeldUp {
 		return f.List(ctx, q.ListQuery)
 	}
 	encoded, cursor, continues := strings.Cut(q.Cursor, ".")
@@ -106,7 +116,8 @@ func (q Executions) stored(ctx context.Context, f *fleet.Fleet) (page store.Page
 		list.Status = slices.DeleteFunc(slices.Clone(q.Status), func(s store.Status) bool { return s == store.StatusRunning })
 	}
 	isAll := list.Status != nil && len(list.Status) == 0
-	if list.Cursor = cursor; group == "" {
+	list.Cursor = cursor
+	if group == "" {
 		if page, err = f.List(ctx, list); page.Next != "" {
 			page.Next = "." + page.Next
 		}
@@ -117,7 +128,9 @@ func (q Executions) stored(ctx context.Context, f *fleet.Fleet) (page store.Page
 		return page, err
 	}
 	page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool {
-		return !record.PositionOf(&it).State.HoldsUp() && !record.IsHalted(&it) || !q.allows(it.Status) || q.DefinitionID != "" && it.DefinitionID != q.DefinitionID
+		standsStill := record.PositionOf(&it).State.HoldsUp() || record.IsHalted(&it)
+		ofOtherDefinition := q.DefinitionID != "" && it.DefinitionID != q.DefinitionID
+		return !standsStill || !q.allows(it.Status) || ofOtherDefinition
 	})
 	if page.Next == "" {
 		if group, err = q.nextError(ctx, f, group); group == "" && isAll {

@@ -45,7 +45,8 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 				err = add(part)
 			}
 		}
-		if t.More = t.More || more; err != nil {
+		t.More = t.More || more
+		if err != nil {
 			return nil, err
 		}
 		listed.onlyHeldUp = true
@@ -72,7 +73,9 @@ func (t *Targets) add(ctx context.Context, f *fleet.Fleet, a fleet.Action, list 
 		return err
 	}
 	for i, it := range list {
-		if plans != nil && plans[i].Err != nil || a == fleet.ActionSuspend && it.Status == store.StatusSuspended && !record.IsHalted(&it) {
+		refused := plans != nil && plans[i].Err != nil
+		alreadySuspended := a == fleet.ActionSuspend && it.Status == store.StatusSuspended && !record.IsHalted(&it)
+		if refused || alreadySuspended {
 			continue
 		}
 		if len(t.Found) == limit {
@@ -97,7 +100,8 @@ func (q Executions) withFailedEvents(ctx context.Context, f *fleet.Fleet) (found
 	for _, retrying := range []bool{false, true} {
 		groups, cut, err := hidden.Of(f.Store().Sync()).StuckEvents(ctx, store.FailedQuery{Retrying: retrying, DefinitionID: q.DefinitionID,
 			IDPrefix: q.IDPrefix, Error: q.Error, Exact: q.Exact, Contains: q.contains, Limit: 1_000_000})
-		if more = more || cut; err != nil {
+		more = more || cut
+		if err != nil {
 			return nil, false, err
 		}
 		for part := range slices.Chunk(Seqs(groups), 250) {
@@ -118,11 +122,15 @@ const everything = 1 << 30
 
 // among keeps those of a list that meet the filters which events do not have.
 func (q Executions) among(ctx context.Context, f *fleet.Fleet, list []store.Summary) ([]store.Summary, error) {
-	if q.Error, q.contains = "", ""; q.impliedStatus {
+	q.Error, q.contains = "", ""
+	if q.impliedStatus {
 		q.Status, q.onlyHeldUp = nil, false
 	}
-	if len(list) == 0 || q.Status == nil && len(q.Labels) == 0 && q.ParentID == "" && !q.RootsOnly &&
-		q.MovedSince.IsZero() && q.NotMovedSince.IsZero() && q.FinishedBefore.IsZero() {
+	byFamily := q.ParentID != "" || q.RootsOnly
+	byTime := !q.MovedSince.IsZero() || !q.NotMovedSince.IsZero() || !q.FinishedBefore.IsZero()
+	byState := q.Status != nil || len(q.Labels) > 0
+	filtered := byFamily || byTime || byState
+	if len(list) == 0 || !filtered {
 		return list, nil
 	}
 	all, _, err := q.For(fleet.ActionMend).Find(ctx, f, everything)
@@ -179,9 +187,11 @@ func Offered(ctx context.Context, f *fleet.Fleet, id string, in *fleet.Inspectio
 
 // IsTroubled reports whether an execution has failed, or one of its events or steps has.
 func IsTroubled(in *fleet.Inspection) bool {
-	return in.Execution != nil && in.Execution.Status == store.StatusFailed || in.Journal != nil && in.Journal.NoRetry == "" && !in.Restarts() ||
-		in.Execution != nil && record.PositionIn(in.Execution).State.HoldsUp() ||
-		slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Parked || e.Error != "" })
+	if x := in.Execution; x != nil && (x.Status == store.StatusFailed || record.PositionIn(x).State.HoldsUp()) {
+		return true
+	}
+	canBeRetried := in.Journal != nil && in.Journal.NoRetry == "" && !in.Restarts()
+	return canBeRetried || slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Parked || e.Error != "" })
 }
 
 // Warning returns what an operator has to know before an action, beyond its name, or "".

@@ -195,8 +195,9 @@ func (s *State) refuse(run Run) error {
 		if err != nil {
 			return err
 		}
-		// If it is behind, it must not pass next time for having given out this number.
-		if q.last = query.FirstOf(results[0]).Int(0); q.isBehind() && s.mayRecord {
+		q.last = query.FirstOf(results[0]).Int(0)
+		// A sequence that is behind must not pass the next check for having given out this number.
+		if q.isBehind() && s.mayRecord {
 			if _, err := run(record(present)); err != nil {
 				return err
 			}

@@ -34,7 +34,7 @@ func (l *Lexer) Next() bool {
 	i := l.End
 	for i < len(s) {
 		switch c := s[i]; {
-		case c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == '\v':
+		case isBlank(c), c == '\n', c == '\r':
 			i++
 			continue
 		case l.SQLite && strings.HasPrefix(s[i:], byteOrderMark):
@@ -70,7 +70,8 @@ func (l *Lexer) Next() bool {
 			for end < len(s) && (isWord(s[end]) || s[end] == '$') {
 				end++
 			}
-			if !l.SQLite && end == i+1 && (c == 'e' || c == 'E') && end < len(s) && s[end] == '\'' {
+			isLoneE := end == i+1 && (c == 'e' || c == 'E')
+			if !l.SQLite && isLoneE && strings.HasPrefix(s[end:], "'") {
 				l.set(Text, i, afterEscaped(s, end+1))
 			} else {
 				l.set(Word, i, end)
@@ -98,7 +99,20 @@ func (l *Lexer) set(kind Kind, start, end int) { l.Kind, l.Start, l.End = kind, 
 func Joins(c byte) bool { return isWord(c) || c == '$' }
 
 func isWord(c byte) bool {
-	return c == '_' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c >= 0x80
+	switch {
+	case c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z', c >= '0' && c <= '9':
+		return true
+	}
+	return c == '_' || c >= 0x80
+}
+
+// isBlank reports whether c is white space that does not end a line.
+func isBlank(c byte) bool {
+	switch c {
+	case ' ', '\t', '\f', '\v':
+		return true
+	}
+	return false
 }
 
 // after returns the position behind the next mark, or the end.
@@ -128,7 +142,7 @@ func afterEscaped(s string, i int) int {
 			i, newLine = end, false
 		case c == '\n' || c == '\r':
 			i, newLine = i+1, true
-		case c == ' ' || c == '\t' || c == '\f' || c == '\v':
+		case isBlank(c):
 			i++
 		case strings.HasPrefix(s[i:], "--"):
 			i = lineEnd(s, i)
@@ -145,7 +159,8 @@ func afterComment(s string, i int) (end int, unclosed bool) {
 		switch {
 		case strings.HasPrefix(s[i:], "*/"):
 			i++
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1, false
 			}
 		case strings.HasPrefix(s[i:], "/*"):

@@ -81,7 +81,8 @@ func HeldUp(ctx context.Context, s *store.Store, definitions []string, limit int
 						found[k].More = true
 					}
 				}
-				if after[name] = found[len(found)-1].group; page < heldPages {
+				after[name] = found[len(found)-1].group
+				if page < heldPages {
 					longer = append(longer, name)
 				}
 			}

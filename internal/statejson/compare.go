@@ -85,7 +85,8 @@ func compare(v, back reflect.Value, t *jsontype.Type) error {
 	case t.Type == reflect.TypeFor[json.Number](): // "" is written as 0
 		same = encodeAlike(v, back)
 	default:
-		same = v.Comparable() && v.Equal(back) || v.IsZero() && back.IsZero()
+		equal := v.Comparable() && v.Equal(back)
+		same = equal || v.IsZero() && back.IsZero()
 	}
 	if !same {
 		return differs(t)
@@ -134,7 +135,8 @@ func hasLostAPart(v, back reflect.Value) bool {
 	}
 	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
 		f := v.Type().Field(i)
-		if f.IsExported() && f.Tag.Get("json") != "-" && !isEmpty(v.Field(i)) && isEmpty(back.Field(i)) {
+		isEncoded := f.IsExported() && f.Tag.Get("json") != "-"
+		if isEncoded && !isEmpty(v.Field(i)) && isEmpty(back.Field(i)) {
 			return true
 		}
 	}
@@ -188,7 +190,10 @@ func encodeAlike(a, b reflect.Value) bool {
 	}
 	x, errX := strictjson.Marshal(a.Interface())
 	y, errY := strictjson.Marshal(b.Interface())
-	return errX == nil && errY == nil && (x == y || sorted(x) == sorted(y))
+	if errX != nil || errY != nil {
+		return false
+	}
+	return x == y || sorted(x) == sorted(y)
 }
 
 func sorted(text string) string {

@@ -47,7 +47,8 @@ func hasMoreFields(stored, base string) bool {
 	}
 	for key, part := range jsontext.Parts(stored) {
 		again, found := written[strings.ToLower(jsontext.Unquote(key))]
-		if !found && hasData(part) || found && hasMoreFields(part, again) {
+		isExtra := !found && hasData(part)
+		if isExtra || found && hasMoreFields(part, again) {
 			return true
 		}
 	}

@@ -89,7 +89,8 @@ func (m *merger) mergeMember(stored, base, next []string, p place, isField bool)
 		return []string{merged}, err
 	}
 	// With omitzero, a struct or array is still there when its text is not.
-	if isField && len(stored) == 1 && (isStruct(p.t) || p.t.Kind() == reflect.Array) {
+	wasStoredField := isField && len(stored) == 1
+	if wasStoredField && (isStruct(p.t) || p.t.Kind() == reflect.Array) {
 		if _, found := unknownWithin(stored[0], p); found {
 			return m.mergeOmitted(stored[0], next, p)
 		}

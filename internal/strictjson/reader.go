@@ -125,7 +125,8 @@ func (r *reader) fields(v reflect.Value, t *jsontype.Type, depth int) bool {
 func (r *reader) elements(v reflect.Value, t *jsontype.Type, depth int) bool {
 	for n := 0; r.more(']'); n++ {
 		v.Grow(1)
-		if v.SetLen(n + 1); !r.value(v.Index(n), t.Item, depth) {
+		v.SetLen(n + 1)
+		if !r.value(v.Index(n), t.Item, depth) {
 			return false
 		}
 	}
@@ -140,7 +141,8 @@ func (r *reader) entries(v reflect.Value, t *jsontype.Type, depth int) bool {
 	key, entry := reflect.New(t.Key()).Elem(), reflect.New(t.Elem()).Elem()
 	for r.more('}') {
 		name, ok := r.quoted()
-		if entry.SetZero(); !ok || !r.skip(':') || !r.value(entry, t.Item, depth) {
+		entry.SetZero()
+		if !ok || !r.skip(':') || !r.value(entry, t.Item, depth) {
 			return false
 		}
 		key.SetString(strings.Clone(name))

@@ -118,7 +118,10 @@ func (w *writer) fields(v reflect.Value, t *jsontype.Type, depth int) bool {
 			return false
 		}
 		field, ok := f.Lookup(v)
-		if !ok || f.OmitEmpty && isEmpty(field) || f.Omits(field) {
+		if !ok {
+			continue
+		}
+		if f.OmitEmpty && isEmpty(field) || f.Omits(field) {
 			continue
 		}
 		w.text = append(w.text, f.Key...)
@@ -139,7 +142,8 @@ func isEmpty(v reflect.Value) bool {
 	case reflect.Bool, reflect.Pointer:
 		return v.IsZero()
 	}
-	return (v.CanInt() || v.CanUint() || v.CanFloat()) && v.IsZero()
+	isNumber := v.CanInt() || v.CanUint() || v.CanFloat()
+	return isNumber && v.IsZero()
 }
 
 func (w *writer) elements(v reflect.Value, t *jsontype.Type, depth int) bool {
@@ -177,7 +181,8 @@ func (w *writer) entries(v reflect.Value, t *jsontype.Type, depth int) bool {
 		entry.SetIterValue(it)
 		name, from := jsontype.KeyName(key), len(w.text)
 		ok := w.quoted(name)
-		if w.text = append(w.text, ':'); !ok || !w.value(entry, t.Item, depth) {
+		w.text = append(w.text, ':')
+		if !ok || !w.value(entry, t.Item, depth) {
 			return false
 		}
 		w.text = append(w.text, ',')

@@ -66,6 +66,9 @@ const (
 
 // Decode returns a step, unless something other than a fleet wrote the entry.
 func Decode(entry store.Object) (s Step, ok bool) {
-	ok = entry.Decode(&s) == nil && !s.At.IsZero() && s.Status.Valid() && entry.Has("handled")
+	if entry.Decode(&s) != nil {
+		return s, false
+	}
+	ok = !s.At.IsZero() && s.Status.Valid() && entry.Has("handled")
 	return s, ok
 }

@@ -77,7 +77,8 @@ func (d database) sequence(ctx context.Context, t table) (int64, error) {
 	if len(rows) == 0 {
 		return 0, err
 	}
-	switch name := rows[0].text(0); {
+	name := rows[0].text(0)
+	switch {
 	case rows[0].int(1) == 1: // this is right also for one that was restarted, and not used since
 		return d.number(ctx, `SELECT last_value-(NOT is_called)::int AS n FROM `+name)
 	case rows[0].int(2) == 1:

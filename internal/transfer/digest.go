@@ -75,7 +75,8 @@ func (c *copier) digestTable(ctx context.Context, db database, t table, step str
 
 func appendRow(b []byte, r row) []byte {
 	for i, v := range r {
-		switch b = append(b, byte(v.Kind())); v.Kind() {
+		b = append(b, byte(v.Kind()))
+		switch v.Kind() {
 		case engine.KindInt:
 			b = binary.AppendVarint(b, r.int(i))
 		case engine.KindFloat:

@@ -62,7 +62,8 @@ func openJournal(ctx context.Context, db database, fingerprint string) (*journal
 	j := &journal{db: db, positions: make(map[string]string)}
 	var drop []string
 	for _, e := range entries {
-		switch kind, name, value := e.text(0), e.text(1), e.text(2); {
+		kind, name, value := e.text(0), e.text(1), e.text(2)
+		switch {
 		case kind == sourceEntry && value != fingerprint:
 			return nil, fmt.Errorf("%w: an unfinished copy of another source, or of this one before it changed. Drop the target, or give a new one", ErrOtherData)
 		case kind == triggerEntry:
@@ -78,7 +79,8 @@ func openJournal(ctx context.Context, db database, fingerprint string) (*journal
 func (j *journal) advance(t table, last row) engine.Statement {
 	key := make([]string, t.keys)
 	for i := range key {
-		if key[i] = last.text(i); t.columns[i].kind == engine.KindInt {
+		key[i] = last.text(i)
+		if t.columns[i].kind == engine.KindInt {
 			key[i] = strconv.FormatInt(last.int(i), 10)
 		}
 	}
@@ -100,7 +102,8 @@ func (j *journal) position(t table) (row, error) {
 	}
 	key := make(row, t.keys)
 	for i, part := range parts {
-		if key[i] = engine.Text(part); t.columns[i].kind == engine.KindInt {
+		key[i] = engine.Text(part)
+		if t.columns[i].kind == engine.KindInt {
 			n, err := strconv.ParseInt(part, 10, 64)
 			if err != nil {
 				return nil, damaged

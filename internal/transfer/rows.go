@@ -75,13 +75,17 @@ func (t table) normalize(r row, size int64) error {
 	for i, c := range t.columns {
 		text, isText := r[i].Bytes()
 		number, isNumber := r[i].Float()
-		switch isKey := i < t.keys; {
+		isKey := i < t.keys
+		textInText := c.kind == engine.KindText && isText
+		isBlobKey := isKey && r[i].Kind() == engine.KindBlob
+		isFinite := isNumber && !math.IsInf(number, 0) && !math.IsNaN(number)
+		switch {
 		case r[i].IsNull() && !isKey:
-		case c.kind == engine.KindText && isText && !utf8.ValidString(text):
+		case textInText && !utf8.ValidString(text):
 			return t.refuse(r, c.name+" is not valid UTF-8")
-		case c.kind == engine.KindText && isText && !(isKey && r[i].Kind() == engine.KindBlob):
+		case textInText && !isBlobKey:
 			r[i], size = engine.Text(text), size-int64(len(text)) // the store reads a blob as text too
-		case c.kind == engine.KindFloat && isNumber && !isKey && !math.IsInf(number, 0) && !math.IsNaN(number):
+		case c.kind == engine.KindFloat && isFinite && !isKey:
 			r[i] = engine.Float(number)
 		case c.kind != engine.KindInt || r[i].Kind() != engine.KindInt:
 			return t.refuse(r, fmt.Sprintf("%s holds a %s that is no valid %s", c.name, r[i].Kind(), c.kind))

@@ -168,7 +168,8 @@ func (c *copier) copyTable(ctx context.Context, j *journal, t table, want digest
 		c.progress("copying", t.name, done, want.rows)
 		return nil
 	})
-	if c.report.Written += done; err != nil {
+	c.report.Written += done
+	if err != nil {
 		return err
 	}
 	return c.to.setSequence(ctx, t, want.sequence)
@@ -191,7 +192,10 @@ func (c *copier) verify(ctx context.Context, want contents) error {
 		}
 	}
 	for _, t := range c.tables {
-		if got, want := copied[t.name], want[t.name]; got.rows != want.rows || got.sum != want.sum || t.serial && got.sequence < want.sequence {
+		got, want := copied[t.name], want[t.name]
+		sameRows := got.rows == want.rows && got.sum == want.sum
+		sequenceBehind := t.serial && got.sequence < want.sequence
+		if !sameRows || sequenceBehind {
 			return fmt.Errorf("%w: %s has %v, and should have %v", ErrDiffers, t.name, got, want)
 		}
 	}

@@ -33,7 +33,8 @@ func distance(a, b string, limit int) int {
 		return min(len(a)+len(b), limit)
 	}
 	d := min(distance(a[1:], b, limit-1), distance(a, b[1:], limit-1), distance(a[1:], b[1:], limit-1))
-	if len(a) > 1 && len(b) > 1 && a[0] == b[1] && a[1] == b[0] {
+	hasTwoMore := len(a) > 1 && len(b) > 1
+	if hasTwoMore && a[0] == b[1] && a[1] == b[0] {
 		d = min(d, distance(a[2:], b[2:], limit-1))
 	}
 	return d + 1

@@ -61,7 +61,8 @@ func (a *anchor) countedRenewal() engine.Statement {
 	}
 	slices.Sort(ids)
 	ranges := allSlots
-	if a.renewals++; a.renewals%auditRenewals != 0 {
+	a.renewals++
+	if a.renewals%auditRenewals != 0 {
 		ranges = a.ranges()
 	}
 	return statement(anchorRenewSQL+"("+tiedSQL[a.p.traits.Dialect]+")",

@@ -189,7 +189,10 @@ func (c *Cache) warn(what string, err error) {
 // still reports whether e is still the newest that is known of the key.
 func (c *Cache) still(ctx context.Context, key string, e *entry, tags []string) bool {
 	now, err := c.peek(ctx, key, tags)
-	return err == nil && now.version == e.version && now.mark == e.mark && now.spare()
+	if err != nil {
+		return false
+	}
+	return now.version == e.version && now.mark == e.mark && now.spare()
 }
 
 // lockKey takes the lock of a key.

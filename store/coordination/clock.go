@@ -75,8 +75,8 @@ type watched struct {
 // idle notes the version that a read has shown, and returns how long the row has been
 // seen without a change. That is less than the time since it was written.
 func (w *watched) idle(version int64) time.Duration {
-	if now := time.Now(); w.since.IsZero() || w.version != version {
-		w.version, w.since = version, now
+	if w.since.IsZero() || w.version != version {
+		w.version, w.since = version, time.Now()
 	}
 	return time.Since(w.since)
 }

@@ -234,11 +234,17 @@ func (e *Election) release(ctx context.Context, holder string, term int64) error
 		switch {
 		case err != nil:
 			return doubtful(err)
-		case r.Holder == holder && (r.Term == term || term == 0) && r.expires == 0:
+		case r.isResignedBy(holder, term):
 			return nil
 		case r.Holder != holder:
 			return &Error{"resign from election", e.name, &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: errUntold}}
 		}
 	}
 	return &Error{"resign from election", e.name, ErrLost}
+}
+
+// isResignedBy reports whether holder has given up that term. A term of 0 stands for any.
+func (r *electionRow) isResignedBy(holder string, term int64) bool {
+	isTerm := r.Term == term || term == 0
+	return r.Holder == holder && isTerm && r.expires == 0
 }

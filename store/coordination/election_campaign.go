@@ -373,7 +373,8 @@ func (e *Election) saw(r *electionRow) {
 		l = r.Leader
 	}
 	was := e.leader
-	if e.leader = l; was.Holder != l.Holder || was.Term != l.Term {
+	e.leader = l
+	if was.Holder != l.Holder || was.Term != l.Term {
 		e.changed()
 	}
 }

@@ -75,7 +75,8 @@ type electionRow struct {
 
 // live reports whether there is a leader, according to a row that was just read.
 func (e *Election) live(r *electionRow) bool {
-	return r.Holder != "" && r.expires != 0 && (r.remaining > 0 || e.p.noSharedClock)
+	held := r.Holder != "" && r.expires != 0
+	return held && (r.remaining > 0 || e.p.noSharedClock)
 }
 
 // stand sends the one statement. The row is nil if another leads, or if held has
@@ -132,7 +133,8 @@ func (e *Election) parse(row []engine.Value) (*electionRow, error) {
 	if i := strings.LastIndexByte(holder, '#'); i >= 0 {
 		r.ID = holder[:i]
 	}
-	if !ok || !ok2 || metadata != "{}" && json.Unmarshal([]byte(metadata), &r.Metadata) != nil {
+	wellTyped := ok && ok2
+	if !wellTyped || metadata != "{}" && json.Unmarshal([]byte(metadata), &r.Metadata) != nil {
 		return nil, &Error{"read election", e.name, errStored}
 	}
 	return r, nil

@@ -93,6 +93,8 @@ func doubtful(err error) error {
 // passing reports whether the same request may succeed later: the database is
 // unavailable for now, or the outcome is unknown.
 func passing(err error) bool {
-	return err != nil && !errors.Is(err, ErrClosed) &&
-		(errors.Is(err, engine.ErrUnavailable) || engine.OutcomeOf(err) != engine.NotApplied)
+	if err == nil || errors.Is(err, ErrClosed) {
+		return false
+	}
+	return errors.Is(err, engine.ErrUnavailable) || engine.OutcomeOf(err) != engine.NotApplied
 }

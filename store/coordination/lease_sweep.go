@@ -34,7 +34,8 @@ func (p *Provider) removeAbandoned(ctx context.Context) error {
 		var removals []engine.Statement
 		for i := range page[0].Len() {
 			row := page[0].Fields(i, 2)
-			if after = row[0]; !row[1].IsNull() {
+			after = row[0]
+			if !row[1].IsNull() {
 				removals = append(removals, sweeping(leaseDeleteSQL, row...))
 			}
 		}

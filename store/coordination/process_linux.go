@@ -18,7 +18,8 @@ var thisProcess = sync.OnceValue(func() string {
 	self, err2 := os.Readlink("/proc/self")
 	pids, err3 := os.Readlink("/proc/self/ns/pid")
 	state, started := processState(pid)
-	if err != nil || err2 != nil || err3 != nil || self != pid || state == "" {
+	unreadable := err != nil || err2 != nil || err3 != nil
+	if unreadable || self != pid || state == "" {
 		return ""
 	}
 	mark := leaveMark(markFolder)
@@ -54,7 +55,9 @@ func isGone(pid int, started string) bool {
 		return true
 	}
 	state, since := processState(strconv.Itoa(pid))
-	return state == "Z" || state == "X" || state != "" && since != started
+	exited := state == "Z" || state == "X"
+	idReused := state != "" && since != started
+	return exited || idReused
 }
 
 // processState returns the state of a process, such as R or Z, and when it started, in

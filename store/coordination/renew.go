@@ -231,7 +231,10 @@ func (p *Provider) renewalList(due []*hold, count bool) (stmts []engine.Statemen
 		} else if due[0].kind == kindLock {
 			most = min(rows, len(due))
 		}
-		for n < most && due[n].kind == due[0].kind && isSlot(due[n].name) == isSlot(due[0].name) && due[n].toTie() == tying {
+		sameSort := func(h *hold) bool {
+			return h.kind == due[0].kind && isSlot(h.name) == isSlot(due[0].name) && h.toTie() == tying
+		}
+		for n < most && sameSort(due[n]) {
 			n++
 		}
 		switch {

@@ -156,8 +156,7 @@ func (l *lane) run(parent context.Context, batch []*batcher.Ticket[*operation], 
 	case stage.Waits():
 		l.held.forget(ops[0].order)
 	}
-	alone := err != nil && len(ops) > 1 && ctx.Err() == nil &&
-		engine.OutcomeOf(err) == engine.NotApplied && !errors.Is(err, ErrClosed) && !errors.Is(err, engine.ErrUnavailable)
+	alone := len(ops) > 1 && ctx.Err() == nil && mayBeOneToBlame(err)
 	if batch != nil {
 		l.ResultsComing(batch)
 	}
@@ -176,6 +175,14 @@ func (l *lane) run(parent context.Context, batch []*batcher.Ticket[*operation], 
 			o.done()
 		}
 	}
+}
+
+// mayBeOneToBlame reports whether a request has failed in a way that a single one of its operations may have caused.
+func mayBeOneToBlame(err error) bool {
+	if err == nil || engine.OutcomeOf(err) != engine.NotApplied {
+		return false
+	}
+	return !errors.Is(err, ErrClosed) && !errors.Is(err, engine.ErrUnavailable)
 }
 
 func (l *lane) together(ctx context.Context, ops []*operation) ([]engine.Result, error) {

@@ -207,7 +207,8 @@ func recent(ticks cron.Schedule, after, now time.Time, n int) []time.Time {
 // of them all.
 func count(ticks cron.Schedule, after, before time.Time) (n int, last time.Time) {
 	for t := ticks.Next(after); !t.IsZero() && t.Before(before); t = ticks.Next(t) {
-		if n++; n == maxCount {
+		n++
+		if n == maxCount {
 			break
 		}
 		last = t

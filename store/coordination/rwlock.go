@@ -283,9 +283,11 @@ func (w *rwWatch) ready(rows *rwRows, mode rwMode) bool {
 			s = new(watched)
 		}
 		w.holders[key] = s
+		blocksWriter := h.kind == kindReader && mode == rwWriting
+		blocksReader := h.kind == kindIntent && mode == rwReading
 		if s.idle(h.version) >= h.lease || h.kind != kindGone && dead(h.token) {
 			w.dead = append(w.dead, h)
-		} else if h.live && (h.kind == kindReader && mode == rwWriting || h.kind == kindIntent && mode == rwReading) {
+		} else if h.live && (blocksWriter || blocksReader) {
 			free = false
 		}
 	}

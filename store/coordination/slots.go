@@ -211,7 +211,8 @@ func (s *Slots) rest(ctx context.Context, member *ReadHeld, failing bool) {
 		name: s.name, epoch: s.roster.epoch, probed: s.roster.probed(),
 		due: func() bool {
 			untilAudit--
-			if poll || untilAudit < 0 || ctx.Err() != nil || !member.Valid() {
+			mustLook := poll || untilAudit < 0
+			if mustLook || ctx.Err() != nil || !member.Valid() {
 				return true
 			}
 			s.mu.Lock()
@@ -267,7 +268,9 @@ func (s *Slots) balance(ctx context.Context, take func(*Lock, *Slot)) error {
 		if s.locks[p] == nil {
 			s.locks[p] = &Lock{p: s.p, name: s.lockName(p), opts: s.lock}
 		}
-		if row := rows[p]; s.locks[p].seen.idle(row.version) >= row.lease || !row.live || missing > 0 && processes.dead(row.token) {
+		row := rows[p]
+		expired := s.locks[p].seen.idle(row.version) >= row.lease || !row.live
+		if expired || missing > 0 && processes.dead(row.token) {
 			free = append(free, p)
 		}
 	}

@@ -65,7 +65,8 @@ func (s *Slot) Has(key string) bool {
 // count returns how many parts there should be. A process of an earlier release would take a whole
 // slot without looking for its parts.
 func (s *Slots) count() int {
-	if _, members := s.roster.rank(); s.opts.Split && !s.roster.mixed() {
+	if s.opts.Split && !s.roster.mixed() {
+		_, members := s.roster.rank()
 		return max(s.n, members)
 	}
 	return s.n
@@ -110,7 +111,8 @@ func (s *Slots) awaitOverlapping(ctx context.Context, mine part) (abandoned bool
 			return false, err
 		}
 		last, err := s.p.lockRow(ctx, l.name)
-		abandoned = abandoned || err != nil || held.Token() == row.fence+1 && last.released != row.token
+		mayHaveDied := err != nil || held.Token() == row.fence+1 && last.released != row.token
+		abandoned = abandoned || mayHaveDied
 		s.released(held.Release(context.WithoutCancel(ctx)))
 	}
 	return abandoned, nil

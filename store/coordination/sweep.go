@@ -60,8 +60,12 @@ func (p *Provider) sweepOnce(ctx context.Context) error {
 			return err
 		}
 		more, err := p.sweepCaches(ctx)
-		if err != nil || !more && limits[0].RowsAffected < sweepRows || !retry.Sleep(ctx, time.Since(began)) {
+		if err != nil {
 			return err
+		}
+		finished := !more && limits[0].RowsAffected < sweepRows
+		if finished || !retry.Sleep(ctx, time.Since(began)) {
+			return nil
 		}
 	}
 }

@@ -92,7 +92,8 @@ func (c *contender) contend(ctx context.Context, wait bool) (err error) {
 		if c.turn != nil {
 			c.p.stepOut(c.queue, c.turn)
 		}
-		if err != nil && (c.unanswered || c.refused && c.leaves) {
+		mayHaveLeftRows := c.unanswered || c.refused && c.leaves
+		if err != nil && mayHaveLeftRows {
 			c.withdraw()
 		}
 	}()
@@ -111,7 +112,9 @@ func (c *contender) contend(ctx context.Context, wait bool) (err error) {
 		c.refused = c.refused || err == nil
 		pause := c.pause
 		held := engine.HeldUp(err) // by another transaction, for a moment
-		switch outcome := engine.OutcomeOf(err); {
+		outcome := engine.OutcomeOf(err)
+		resend := outcome != engine.NotApplied || held
+		switch {
 		case err == nil && !wait:
 			if !looked {
 				looked = true
@@ -129,9 +132,9 @@ func (c *contender) contend(ctx context.Context, wait bool) (err error) {
 		case err == nil:
 		case wait && ctx.Err() != nil:
 			return gaveUp(ctx, c.trouble)
-		case !passing(err), !wait && (outcome == engine.NotApplied && !held || time.Since(began) > c.p.limit):
+		case !passing(err), !wait && (!resend || time.Since(began) > c.p.limit):
 			return c.trouble
-		case outcome != engine.NotApplied || held:
+		case resend:
 			pause = resendPause
 		}
 		if err := c.await(ctx, pause); err != nil {
@@ -195,7 +198,8 @@ func (c *contender) await(ctx context.Context, pause time.Duration) error {
 			return nil
 		}
 		ready, err := c.look(ctx)
-		if c.heard(ctx, !ready, err); ready && err == nil {
+		c.heard(ctx, !ready, err)
+		if ready && err == nil {
 			return nil
 		}
 		if err != nil && !passing(err) {
@@ -208,11 +212,12 @@ func (c *contender) await(ctx context.Context, pause time.Duration) error {
 // heard notes what a request has met: a holder, none, or an error.
 func (c *contender) heard(ctx context.Context, held bool, err error) {
 	c.unanswered = c.unanswered || err != nil && engine.OutcomeOf(err) != engine.NotApplied
+	knowsObstacle := c.held || c.trouble != nil
 	switch {
 	case err == nil:
 		c.held, c.trouble = held, nil
-	case ctx.Err() != nil && !errors.Is(err, engine.ErrUnavailable) && (c.held || c.trouble != nil):
-		// It was cut off, which says nothing new.
+	case ctx.Err() != nil && !errors.Is(err, engine.ErrUnavailable) && knowsObstacle:
+		// The request was cut off, which says nothing new.
 	case c.unanswered:
 		c.trouble = doubtful(err)
 	default:

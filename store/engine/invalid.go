@@ -23,5 +23,8 @@ func (e *InvalidError) Error() string { return "invalid input: " + e.Field + " "
 
 // Is reports whether target is ErrInvalid or ErrNotApplied, or ErrTooLarge for a limit.
 func (e *InvalidError) Is(target error) bool {
-	return target == ErrInvalid || target == ErrNotApplied || e.TooLarge && target == ErrTooLarge
+	if target == ErrTooLarge {
+		return e.TooLarge
+	}
+	return target == ErrInvalid || target == ErrNotApplied
 }

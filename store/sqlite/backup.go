@@ -79,8 +79,9 @@ func (e *Engine) copyTo(ctx context.Context, path string) (err error) {
 		if v := recover(); v != nil {
 			err = &errPanic{v}
 		}
-		if cerr := c.close(); err == nil {
-			err = cerr
+		closeErr := c.close()
+		if err == nil {
+			err = closeErr
 		}
 	}()
 	c.call.Context = ctx
@@ -136,8 +137,9 @@ func (c *conn) copyPages(uri string) error {
 			done, err = b.Step(backupPages)
 		}
 	}
-	if cerr := b.Close(); err == nil {
-		err = cerr
+	closeErr := b.Close()
+	if err == nil {
+		err = closeErr
 	}
 	return errors.Join(err, c.db.Exec("COMMIT"))
 }

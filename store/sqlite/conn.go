@@ -243,8 +243,9 @@ func (c *conn) pragma(text string) (answer string, err error) {
 			answer = s.ColumnText(0)
 		}
 		err = s.Err()
-		if cerr := s.Close(); err == nil {
-			err = cerr
+		closeErr := s.Close()
+		if err == nil {
+			err = closeErr
 		}
 		return err
 	})

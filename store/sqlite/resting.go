@@ -44,7 +44,11 @@ func atRest(path string) *snapshot {
 func (s *snapshot) still(path string) bool {
 	// A process that writes creates the log first and removes it last.
 	info, err := os.Stat(path)
-	if err != nil || !os.SameFile(info, s.info) || info.Size() != s.info.Size() || !info.ModTime().Equal(s.info.ModTime()) {
+	if err != nil {
+		return false
+	}
+	unchanged := os.SameFile(info, s.info) && info.Size() == s.info.Size() && info.ModTime().Equal(s.info.ModTime())
+	if !unchanged {
 		return false
 	}
 	_, err = os.Stat(path + "-wal")

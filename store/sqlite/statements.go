@@ -194,8 +194,9 @@ func (p *prepared) collect(c *conn, res *engine.Result) error {
 	}
 	p.rows = rows
 	err := p.stmt.Err() // before Reset, which forgets an interrupt
-	if rerr := p.stmt.Reset(); err == nil {
-		err = rerr
+	resetErr := p.stmt.Reset()
+	if err == nil {
+		err = resetErr
 	}
 	if tooLarge != nil {
 		return tooLarge

@@ -56,12 +56,14 @@ func column(s *sqlite3.Stmt, i int, c *call) (v engine.Value, ok bool) {
 		v = engine.Float(s.ColumnFloat(i))
 	case sqlite3.TEXT:
 		text := s.ColumnRawText(i)
-		if c.room -= int64(len(text)); c.room >= 0 {
+		c.room -= int64(len(text))
+		if c.room >= 0 {
 			v = engine.Text(string(text))
 		}
 	case sqlite3.BLOB:
 		blob := s.ColumnRawBlob(i)
-		if c.room -= int64(len(blob)); c.room >= 0 {
+		c.room -= int64(len(blob))
+		if c.room >= 0 {
 			v = engine.Blob(string(blob))
 		}
 	}

@@ -162,7 +162,8 @@ func (f *syncAPI) loads(ctx context.Context, ids []string) ([]*store.Execution, 
 		reads, at = append(reads, r), append(at, i)
 	}
 	f.Fetch(ctx, reads, func(i int, err error) {
-		if errs[at[i]] = err; err == nil {
+		errs[at[i]] = err
+		if err == nil {
 			out[at[i]] = reads[i].Loaded().Execution
 		}
 	})

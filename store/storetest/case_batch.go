@@ -20,7 +20,8 @@ var batchCases = []storeCase{
 		}
 		before := e.tap.traffic().execs
 		for i, r := range e.together(e.ctx, ops) {
-			if e.must(r.err); r.done.ID != ops[i].commit.Execution.ID || r.done.Version != 1 {
+			e.must(r.err)
+			if r.done.ID != ops[i].commit.Execution.ID || r.done.Version != 1 {
 				e.Errorf("commit %d: %+v", i, r.done)
 			}
 		}

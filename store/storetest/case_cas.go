@@ -207,7 +207,9 @@ var casCases = []storeCase{
 		e.create("x")
 		_, err := e.Save(e.ctx, execution("x"))
 		e.wantConflict(err, "x", 0, 1)
-		if c := e.st.Stats(); c.Conflicts != 1 || c.Unknown != 0 || c.Resent != 0 || c.Splits != 0 {
+		c := e.st.Stats()
+		countedOtherwise := c.Unknown != 0 || c.Resent != 0 || c.Splits != 0
+		if c.Conflicts != 1 || countedOtherwise {
 			e.Errorf("counters %+v", c)
 		}
 		if errors.Is(err, store.ErrInvalid) || errors.Is(err, store.ErrNotFound) {

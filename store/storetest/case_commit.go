@@ -21,7 +21,9 @@ var commitCases = []storeCase{
 			e.Errorf("got %+v, want execution order-1 at version 1 and a token of 32 digits", done)
 		}
 		got := e.load(x.ID)
-		if got.Version != 1 || got.Status != store.StatusRunning || got.Priority != 3 || got.ParentID != "parent-1" || got.Context.Raw() != `{"total":12.50}` {
+		sameState := got.Status == store.StatusRunning && got.Context.Raw() == `{"total":12.50}`
+		sameSettings := got.Priority == 3 && got.ParentID == "parent-1"
+		if got.Version != 1 || !sameState || !sameSettings {
 			e.Errorf("loaded %+v", got)
 		}
 	}},
@@ -81,7 +83,9 @@ var commitCases = []storeCase{
 			definition, _ := rows[0][0].Text()
 			version, _ := rows[0][1].Int()
 			token, _ := rows[0][3].Text()
-			if version != done.Version || stored.Version != done.Version || definition != stored.DefinitionID || definition != x.DefinitionID || token != done.Token {
+			sameVersion := version == done.Version && stored.Version == done.Version
+			sameDefinition := definition == stored.DefinitionID && definition == x.DefinitionID
+			if !sameVersion || !sameDefinition || token != done.Token {
 				e.Errorf("row has version %d, definition %q, token %q; its document version %d, definition %q; want %d, %q, %q",
 					version, definition, token, stored.Version, stored.DefinitionID, done.Version, x.DefinitionID, done.Token)
 			}
@@ -191,7 +195,9 @@ var commitCases = []storeCase{
 func (e *env) wantRefused(err error) {
 	e.Helper()
 	var refused *engine.StatementError
-	if !errors.As(err, &refused) || refused.Message == "" || !errors.Is(err, engine.ErrNotApplied) || errors.Is(err, engine.ErrOutcomeUnknown) {
+	isRefusal := errors.As(err, &refused) && refused.Message != ""
+	notApplied := errors.Is(err, engine.ErrNotApplied) && !errors.Is(err, engine.ErrOutcomeUnknown)
+	if !isRefusal || !notApplied {
 		e.Errorf("got error %v, want a refused statement that was not applied", err)
 	}
 }

@@ -113,8 +113,10 @@ var contextCases = []storeCase{
 		if n < won.Load() || n > won.Load()+unsure.Load() {
 			e.Errorf("%d executions, want %d and up to %d more", n, won.Load(), unsure.Load())
 		}
-		if o, p, t, s, r := e.count("outbox"), e.count("processed_events"), e.count("timers"), e.count("spawns"), e.count("trace"); o != 2*n || p != n || t != n || s != n || r != n {
-			e.Errorf("%d executions with %d outbox rows, %d marks, %d timers, %d spawns, %d steps", n, o, p, t, s, r)
+		outbox, marks, timers := e.count("outbox"), e.count("processed_events"), e.count("timers")
+		spawns, steps := e.count("spawns"), e.count("trace")
+		if [...]int64{outbox, marks, timers, spawns, steps} != [...]int64{2 * n, n, n, n, n} {
+			e.Errorf("%d executions with %d outbox rows, %d marks, %d timers, %d spawns, %d steps", n, outbox, marks, timers, spawns, steps)
 		}
 	}},
 }
@@ -264,7 +266,8 @@ func (e *env) wantSums(won, base int64) {
 	outbox := e.count("outbox")
 	events := e.number("SELECT count(DISTINCT json_extract(event,'$.id')) AS n FROM outbox")
 	ledger := e.count("processed_events")
-	if versions-base != won || outbox != won || events != won || ledger != won {
+	oneOfEach := outbox == won && events == won && ledger == won
+	if versions-base != won || !oneOfEach {
 		e.Errorf("%d commits were won; the versions grew by %d, with %d outbox rows of %d different events and %d marks", won, versions-base, outbox, events, ledger)
 	}
 }

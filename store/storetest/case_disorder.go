@@ -302,7 +302,8 @@ func (h *disorder) check() {
 				delete(timers, x.ID+t.Path)
 			}
 			for _, t := range a.commit.Timers {
-				if delete(timers, x.ID+t.Path); !t.Cancel {
+				delete(timers, x.ID+t.Path)
+				if !t.Cancel {
 					timers[x.ID+t.Path] = timerKey(store.Timer{ExecutionID: x.ID, Path: t.Path, FireAt: t.FireAt})
 				}
 			}
@@ -320,7 +321,10 @@ func (h *disorder) check() {
 		for _, em := range a.commit.Emits {
 			id := em.Event.ID
 			acked := slices.ContainsFunc(h.removals(id), func(d *attempt) bool { return d.err == nil })
-			if n := events[id]; n != want && len(h.removals(id)) == 0 || n > want || acked && n != 0 {
+			n := events[id]
+			lost := n < want && len(h.removals(id)) == 0
+			surplus := n > want || acked && n != 0
+			if lost || surplus {
 				h.Errorf("event %s is there %d times, applied is %v, acknowledged is %v", id, n, won[mark], acked)
 			}
 		}
@@ -347,17 +351,22 @@ func (h *disorder) check() {
 	rest, err := h.st.DueTimers(h.ctx, store.TimerQuery{Due: endOfTime, Limit: 1000})
 	h.must(err)
 	for _, t := range rest {
-		if there[timerKey(t)] = true; timers[t.ExecutionID+t.Path] != timerKey(t) {
+		there[timerKey(t)] = true
+		if timers[t.ExecutionID+t.Path] != timerKey(t) {
 			h.Errorf("the timer %s is there, and should not be", timerKey(t))
 		}
 	}
 	for _, key := range timers {
-		if d := h.writes[key]; !there[key] && d == nil || there[key] && d != nil && d.err == nil {
+		d := h.writes[key]
+		lost := !there[key] && d == nil
+		survived := there[key] && d != nil && d.err == nil
+		if lost || survived {
 			h.Errorf("the timer %s: there is %v, deleted %+v", key, there[key], d)
 		}
 	}
 	for key, a := range h.writes {
-		if n, traced := steps[`{"step":"`+key+`"}`], strings.Count(key, ".") == 2 && !strings.Contains(key, "/"); traced {
+		if traced := strings.Count(key, ".") == 2 && !strings.Contains(key, "/"); traced {
+			n := steps[`{"step":"`+key+`"}`]
 			if applied, certain := a.told(); n > 1 || certain && applied != (n == 1) {
 				h.Errorf("step %s is there %d times, told %v", key, n, a.err)
 			}

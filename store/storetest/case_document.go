@@ -64,7 +64,10 @@ var documentCases = []storeCase{
 		const bare = `{"id":"x","definition_id":"d","status":"PENDING"}`
 		e.foreign("INSERT INTO executions(id,definition_id,data,version) VALUES(?,?,?,?)", "x", "d", bare, 1)
 		x := e.load("x")
-		if x.Priority != 0 || x.ProcessedEvents != 0 || x.RootPath != "" || x.ParentID != "" || x.Context.Raw() != "{}" || x.Deferred.Raw() != "[]" {
+		numbersZero := x.Priority == 0 && x.ProcessedEvents == 0
+		textsEmpty := x.RootPath == "" && x.ParentID == ""
+		documentsEmpty := x.Context.Raw() == "{}" && x.Deferred.Raw() == "[]"
+		if !numbersZero || !textsEmpty || !documentsEmpty {
 			e.Errorf("defaults: %+v", x)
 		}
 		done := e.ok(e.Save(e.ctx, x))
@@ -121,7 +124,9 @@ var documentCases = []storeCase{
 			if got[i].ID != n || !processed {
 				e.Errorf("loaded %q for %q, processed: %t", got[i].ID, n, processed)
 			}
-			if outbox[i].Target != n || outbox[i].Event.ID != n || spawns[i].ParentID != n || spawns[i].ChildID != n || spawns[i].RootPath != n {
+			inOutbox := outbox[i].Target == n && outbox[i].Event.ID == n
+			inSpawn := spawns[i].ParentID == n && spawns[i].ChildID == n && spawns[i].RootPath == n
+			if !inOutbox || !inSpawn {
 				e.Errorf("name %q came back as %+v and %+v", n, outbox[i], spawns[i])
 			}
 			e.must(e.DeleteTimer(e.ctx, store.Timer{ExecutionID: n, Path: n, FireAt: atSecond(1)}))

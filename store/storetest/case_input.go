@@ -41,7 +41,8 @@ var inputCases = []storeCase{
 		check := func(what string, err error) {
 			e.Helper()
 			var invalid *store.InvalidError
-			if !errors.As(err, &invalid) || invalid.Field == "" || !errors.Is(err, store.ErrInvalid) || errors.Is(err, store.ErrOutcomeUnknown) {
+			namesField := errors.As(err, &invalid) && invalid.Field != ""
+			if !namesField || !errors.Is(err, store.ErrInvalid) || errors.Is(err, store.ErrOutcomeUnknown) {
 				e.Errorf("%s: got %v, want invalid input", what, err)
 			}
 			if strings.Contains(what, "limit") != errors.Is(err, store.ErrTooLarge) {

@@ -25,7 +25,10 @@ var listCases = []storeCase{
 					q := store.ListQuery{Status: sts, DefinitionID: definition, RootsOnly: roots}
 					var want []string
 					for _, s := range all {
-						if (len(sts) == 0 || slices.Contains(sts, s.Status)) && (definition == "" || s.DefinitionID == definition) && (!roots || s.ParentID == "") {
+						byStatus := len(sts) == 0 || slices.Contains(sts, s.Status)
+						byDefinition := definition == "" || s.DefinitionID == definition
+						byParent := !roots || s.ParentID == ""
+						if byStatus && byDefinition && byParent {
 							want = append(want, s.ID)
 						}
 					}
@@ -147,9 +150,10 @@ var listCases = []storeCase{
 			forged := append(raw[:end-1:end-1], id...)
 			forged = binary.BigEndian.AppendUint64(forged, sum(forged)^filter)
 			page, err := e.List(e.ctx, store.ListQuery{Cursor: base64.RawURLEncoding.EncodeToString(forged)})
+			listsRest := err == nil && len(page.Items) == 1 && page.Items[0].ID == "b"
 			switch {
 			case errors.Is(err, store.ErrInvalid) && (refused || id == "a\xff"):
-			case err != nil || refused || len(page.Items) != 1 || page.Items[0].ID != "b":
+			case refused || !listsRest:
 				e.Errorf("behind %.10q: %+v, %v", id, page.Items, err)
 			}
 		}

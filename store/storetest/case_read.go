@@ -24,7 +24,12 @@ var readCases = []storeCase{
 		before := e.tap.traffic().queries
 		got, err := e.st.LoadMany(e.ctx, "y", "nobody", "x", "y")
 		e.must(err)
-		if len(got) != 4 || got[0].ID != "y" || got[1] != nil || got[2].ID != "x" || got[3].ID != "y" || got[0] == got[3] {
+		if len(got) != 4 {
+			e.Fatalf("got %v", got)
+		}
+		inOrder := got[0].ID == "y" && got[1] == nil && got[2].ID == "x"
+		repeatIsCopy := got[3].ID == "y" && got[0] != got[3]
+		if !inOrder || !repeatIsCopy {
 			e.Errorf("got %v", got)
 		}
 		if n := e.tap.traffic().queries - before; n != 1 {
@@ -33,7 +38,9 @@ var readCases = []storeCase{
 		e.foreign("UPDATE executions SET data='[]' WHERE id=?", "broken")
 		got, err = e.st.LoadMany(e.ctx, "x", "broken")
 		var invalid *store.InvalidDataError
-		if !errors.As(err, &invalid) || invalid.ID != "broken" || len(got) != 2 || got[0] == nil || got[1] != nil {
+		namesBroken := errors.As(err, &invalid) && invalid.ID == "broken"
+		loadsOther := len(got) == 2 && got[0] != nil && got[1] == nil
+		if !namesBroken || !loadsOther {
 			e.Errorf("beside a broken row: %v, %v", got, err)
 		}
 		if got, err := e.st.LoadMany(e.ctx); len(got) != 0 || err != nil {
@@ -46,13 +53,15 @@ var readCases = []storeCase{
 	}},
 	{promise: "a load for an event tells state and ledger from one moment", run: func(e *env) {
 		got, err := e.LoadForEvent(e.ctx, "x", "seen")
-		if e.must(err); got.Execution != nil || got.Processed {
+		e.must(err)
+		if got.Execution != nil || got.Processed {
 			e.Errorf("of nobody: %+v", got)
 		}
 		done := e.ok(e.Commit(e.ctx, &store.Commit{Execution: execution("x"), ProcessedEvent: "seen"}))
 		for event, want := range map[string]bool{"seen": true, "other": false, "SEEN": false} {
 			got, err := e.LoadForEvent(e.ctx, "x", event)
-			if e.must(err); got.Execution == nil || got.Execution.Version != 1 || got.Processed != want {
+			e.must(err)
+			if got.Execution == nil || got.Execution.Version != 1 || got.Processed != want {
 				e.Errorf("%s: %+v, want processed: %t", event, got, want)
 			}
 		}
@@ -70,7 +79,8 @@ var readCases = []storeCase{
 		e.ok(e.Commit(e.ctx, &store.Commit{Execution: execution("x"), ProcessedEvent: "seen"}))
 		e.foreign("DELETE FROM executions WHERE id=?", "x")
 		got, err := e.LoadForEvent(e.ctx, "x", "seen")
-		if e.must(err); got.Execution != nil || got.Processed {
+		e.must(err)
+		if got.Execution != nil || got.Processed {
 			e.Errorf("got %+v", got)
 		}
 	}},
@@ -82,7 +92,8 @@ var readCases = []storeCase{
 			want      bool
 		}{{"x", "a", true}, {"x", "b", false}, {"y", "a", false}, {"y", "b", true}, {"z", "a", false}} {
 			got, err := e.IsProcessed(e.ctx, c.id, c.event)
-			if e.must(err); got != c.want {
+			e.must(err)
+			if got != c.want {
 				e.Errorf("%s of %s: %t, want %t", c.event, c.id, got, c.want)
 			}
 		}
@@ -109,10 +120,16 @@ var readCases = []storeCase{
 				e.Fatalf("limit %d: %d and %d rows, want %d", limit, len(outbox), len(spawns), n)
 			}
 			for i := range n {
-				if o := outbox[i]; o.Event.ID != want[i] || o.Target != "t"+want[i] || o.Event.Kind != "storetest" || o.Seq < 1 || i > 0 && o.Seq <= outbox[i-1].Seq {
+				o := outbox[i]
+				sameEvent := o.Event.ID == want[i] && o.Target == "t"+want[i] && o.Event.Kind == "storetest"
+				ascends := o.Seq >= 1 && (i == 0 || o.Seq > outbox[i-1].Seq)
+				if !sameEvent || !ascends {
 					e.Errorf("outbox row %d: %+v, want event %s", i, o, want[i])
 				}
-				if s := spawns[i]; s.ChildID != want[i] || s.RootPath != "/"+want[i] || s.ParentID != fmt.Sprint("x", i/3) || s.Context.Raw() != `{"i":1.0}` || s.Seq < 1 || i > 0 && s.Seq <= spawns[i-1].Seq {
+				s := spawns[i]
+				sameChild := s.ChildID == want[i] && s.RootPath == "/"+want[i] && s.Context.Raw() == `{"i":1.0}`
+				ascends = s.Seq >= 1 && (i == 0 || s.Seq > spawns[i-1].Seq)
+				if !sameChild || s.ParentID != fmt.Sprint("x", i/3) || !ascends {
 					e.Errorf("spawn %d: %+v, want child %s", i, s, want[i])
 				}
 			}
@@ -134,7 +151,8 @@ var readCases = []storeCase{
 					break
 				}
 				for _, entry := range page {
-					if q.After = entry.Seq; target == "" {
+					q.After = entry.Seq
+					if target == "" {
 						all += entry.Event.ID
 					} else {
 						odd += entry.Event.ID
@@ -260,7 +278,9 @@ var linearizableCases = []storeCase{
 			e.must(err)
 			steps, err := other.ReadTrace(e.ctx, "x")
 			e.must(err)
-			if len(page.Items) != 1 || page.Items[0].Version != done.Version || len(outbox) != 2*(i+1) || len(timers) != i+1 || len(steps) != i+1 {
+			listed := len(page.Items) == 1 && page.Items[0].Version == done.Version
+			hasSideWrites := len(outbox) == 2*(i+1) && len(timers) == i+1 && len(steps) == i+1
+			if !listed || !hasSideWrites {
 				e.Errorf("after version %d: %+v, %d outbox rows, %d timers, %d steps", done.Version, page.Items, len(outbox), len(timers), len(steps))
 			}
 		}
@@ -310,7 +330,8 @@ var storedCases = []storeCase{
 		}
 		e.foreign("UPDATE executions SET version='oops' WHERE id='b'")
 		got, errs := e.loads(e.ctx, []string{"a", "b", "c"})
-		if errs[0] != nil || errs[2] != nil || got[0].ID != "a" || got[2].ID != "c" || !errors.Is(errs[1], store.ErrInvalidData) {
+		loaded := func(i int, id string) bool { return errs[i] == nil && got[i].ID == id }
+		if !loaded(0, "a") || !loaded(2, "c") || !errors.Is(errs[1], store.ErrInvalidData) {
 			e.Errorf("got errors %v", errs)
 		}
 		for i, r := range e.together(e.ctx, []op{{commit: full(stale["a"], "a")}, {commit: full(stale["b"], "b")}, {commit: full(stale["c"], "c")}, {commit: full(execution("d"), "d")}}) {
@@ -338,7 +359,9 @@ var storedCases = []storeCase{
 		e.wantInvalidData(err)
 		spawns, errSpawns := e.PendingSpawns(e.ctx, store.SpawnQuery{Limit: 2})
 		e.wantInvalidData(errSpawns)
-		if len(outbox) != 1 || outbox[0].Event.ID != "a-1" || len(spawns) != 1 || spawns[0].ChildID != "child-a" {
+		hasSoundEvent := len(outbox) == 1 && outbox[0].Event.ID == "a-1"
+		hasSoundSpawn := len(spawns) == 1 && spawns[0].ChildID == "child-a"
+		if !hasSoundEvent || !hasSoundSpawn {
 			e.Errorf("outbox %+v, spawns %+v", outbox, spawns)
 		}
 	}},

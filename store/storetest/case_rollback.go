@@ -21,8 +21,9 @@ func (e *env) restore() {
 func (e *env) wantRolledBack(err error, known, found int64) {
 	e.Helper()
 	var back *store.RolledBackError
-	if !errors.As(err, &back) || *back != (store.RolledBackError{ID: "x", Known: known, Found: found}) ||
-		!errors.Is(err, store.ErrRolledBack) || errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrOutcomeUnknown) {
+	tellsVersions := errors.As(err, &back) && *back == (store.RolledBackError{ID: "x", Known: known, Found: found})
+	onlyRolledBack := errors.Is(err, store.ErrRolledBack) && !errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrOutcomeUnknown)
+	if !tellsVersions || !onlyRolledBack {
 		e.Errorf("got %v, want a rollback from version %d to %d", err, known, found)
 	}
 }
@@ -35,7 +36,8 @@ var rollbackCases = []storeCase{
 		e.restore()
 		_, err := e.Load(e.ctx, "x")
 		e.wantRolledBack(err, 3, 1)
-		if e.ok(e.Save(e.ctx, e.load("x"))); e.load("x").Version != 2 {
+		e.ok(e.Save(e.ctx, e.load("x")))
+		if e.load("x").Version != 2 {
 			e.Error("the version in the database does not count")
 		}
 		if n := e.st.Stats().RolledBack; n != 1 {

@@ -16,7 +16,9 @@ const brief = time.Second
 var unknownCases = []storeCase{
 	{promise: "applied, and the answer lost: committed, once", run: func(e *env) {
 		e.settles(1, answerLost)
-		if c := e.st.Stats(); c.Unknown == 0 || c.Resent == 0 || c.Recovered == 0 || c.Conflicts != 0 {
+		c := e.st.Stats()
+		countsRecovery := c.Unknown != 0 && c.Resent != 0 && c.Recovered != 0
+		if !countsRecovery || c.Conflicts != 0 {
 			e.Errorf("counters %+v", c)
 		}
 	}},

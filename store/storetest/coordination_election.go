@@ -69,8 +69,9 @@ var electionCases = []coordinationCase{
 		}
 		term, _, stop := c.leading(a)
 		l, ok := c.leader(b)
-		if !ok || l.ID != "a" || l.Holder != a.Holder() || l.Term != term.Number || l.Lease != quick.Lease ||
-			!maps.Equal(l.Metadata, map[string]string{"of": "a", "sign": "ä'\"\\"}) || l.Transitions != 0 {
+		isA := ok && l.ID == "a" && l.Holder == a.Holder()
+		isFirstTerm := l.Term == term.Number && l.Lease == quick.Lease && l.Transitions == 0
+		if !isA || !isFirstTerm || !maps.Equal(l.Metadata, map[string]string{"of": "a", "sign": "ä'\"\\"}) {
 			c.Errorf("the leader is %+v, %v", l, ok)
 		}
 		if term.Number != 1 || !a.IsLeader() || b.IsLeader() {
@@ -179,7 +180,9 @@ var electionCases = []coordinationCase{
 			case <-c.ctx.Done():
 			}
 		}
-		if l, ok := c.leader(a); !ok || l.Holder != a.Holder() || work.Err() == nil && l.Term != term.Number {
+		l, ok := c.leader(a)
+		isA := ok && l.Holder == a.Holder()
+		if !isA || work.Err() == nil && l.Term != term.Number {
 			c.Errorf("%+v leads, in place of %+v: %v", l, term, ok)
 		}
 		c.tap.play(answerLost)

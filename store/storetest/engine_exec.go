@@ -122,7 +122,8 @@ var execCases = []engineCase{
 			if i == 4 || want == 0 {
 				continue
 			}
-			if next += want; res[i].LastInsertID != next-1 && res[i].LastInsertID != 0 { // 0: the engine does not tell
+			next += want
+			if res[i].LastInsertID != next-1 && res[i].LastInsertID != 0 { // 0: the engine does not tell
 				s.Errorf("statement %d: last row %d, want %d", i, res[i].LastInsertID, next-1)
 			}
 		}
@@ -360,7 +361,9 @@ var callCases = []engineCase{
 	}},
 	{promise: "the traits are usable and do not change", run: func(s *seam) {
 		tr := s.eng.Traits()
-		if tr.Name == "" || tr.MaxParams < 100 || tr.RowsPerStatement < 1 || tr.MaxBatchBytes < 1 || tr.Writers < 1 || tr.Readers < 1 {
+		limitsUsable := tr.MaxParams >= 100 && tr.RowsPerStatement >= 1 && tr.MaxBatchBytes >= 1
+		hasConnections := tr.Writers >= 1 && tr.Readers >= 1
+		if tr.Name == "" || !limitsUsable || !hasConnections {
 			s.Errorf("traits %+v", tr)
 		}
 		s.exec(put("a", 1))

@@ -95,7 +95,8 @@ var valueCases = []engineCase{
 	{promise: "rows come with their columns, in order, of mixed kinds", mixed: true, run: func(s *seam) {
 		s.exec(put("a", 1), put("b", "two"), put("c", nil), put("d", 4.5))
 		res := s.ask(statement("SELECT k AS name,v AS value,1 AS one FROM storetest ORDER BY k DESC"), statement("SELECT k AS name FROM storetest WHERE k='nobody'"))
-		if res[0].Len() != 4 || res[0].Column("name") != 0 || res[0].Column("value") != 1 || res[0].Column("one") != 2 || res[0].Column("nowhere") != -1 {
+		inOrder := res[0].Column("name") == 0 && res[0].Column("value") == 1 && res[0].Column("one") == 2
+		if res[0].Len() != 4 || !inOrder || res[0].Column("nowhere") != -1 {
 			s.Fatalf("%d rows of %v", res[0].Len(), res[0].Columns)
 		}
 		for r, want := range []engine.Value{engine.Float(4.5), engine.Null(), engine.Text("two")} {

@@ -31,7 +31,8 @@ func RunWorkspaceDisturbed(t *testing.T, db Database, disturb func(ctx context.C
 		for {
 			select {
 			case e := <-follower.events:
-				if ids = append(ids, e.ID); e.ID == "last" {
+				ids = append(ids, e.ID)
+				if e.ID == "last" {
 					followed <- ids
 					return
 				}

@@ -30,7 +30,8 @@ var wsFaultCases = []workspaceCase{
 		w.transact(ws1, func(ctx context.Context, tx *workspace.Tx) { w.must(count(ctx, tx, "a")) })
 		runs := 0
 		w.must(w.ws.Transact(w.ctx, ws1, func(ctx context.Context, tx *workspace.Tx) error {
-			if runs++; runs <= 2 {
+			runs++
+			if runs <= 2 {
 				w.must(other.Transact(w.ctx, ws1, func(ctx context.Context, tx *workspace.Tx) error {
 					return count(ctx, tx, fmt.Sprint("other", runs))
 				}))
@@ -83,7 +84,8 @@ var wsFaultCases = []workspaceCase{
 				runs := 0
 				w.must(w.ws.Transact(w.ctx, ws1, func(ctx context.Context, tx *workspace.Tx) error {
 					w.must(c.look(ctx, tx))
-					if runs++; runs == 1 {
+					runs++
+					if runs == 1 {
 						n++
 						_, err := publisher.Append(w.ctx, ws1, entry(workspaceID(n)))
 						w.must(err)
@@ -191,7 +193,8 @@ var wsFaultCases = []workspaceCase{
 			if err := tx.Append(ctx, entry("a")); err != nil {
 				return err
 			}
-			if runs++; runs == 1 {
+			runs++
+			if runs == 1 {
 				_, err := other.Append(w.ctx, ws1, entry("a"))
 				w.must(err)
 			}

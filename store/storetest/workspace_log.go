@@ -201,7 +201,8 @@ var wsLogCases = []workspaceCase{
 			_, err := w.api.append(w, ws1, entry(id))
 			w.is(err, workspace.ErrDuplicate)
 			var dup *workspace.DuplicateError
-			if !errors.As(err, &dup) || dup.ID != id || dup.Envelope.Seq != int64(i+1) || !dup.Same || errors.Is(err, workspace.ErrMismatch) {
+			namesFirst := errors.As(err, &dup) && dup.ID == id && dup.Envelope.Seq == int64(i+1)
+			if !namesFirst || !dup.Same || errors.Is(err, workspace.ErrMismatch) {
 				w.Errorf("got %+v, want the same event at %d", dup, i+1)
 			}
 		}

@@ -223,10 +223,11 @@ func (a *applying) send(groups []*group) (again []int) {
 			err = errResults("exec", engine.Applied)
 		}
 		definite := engine.OutcomeOf(err) == engine.NotApplied
+		heldUp := err != nil && engine.HeldUp(err) && a.ctx.Err() == nil
 		switch {
 		case err == nil:
 			return a.settle(groups, results)
-		case engine.HeldUp(err) && a.ctx.Err() == nil && (len(groups) > 1 || errors.Is(err, engine.ErrLocked)):
+		case heldUp && (len(groups) > 1 || errors.Is(err, engine.ErrLocked)):
 			a.held, a.cause = index, err
 			return nil
 		case definite && len(index) > 1 && failure.Splittable(err):

@@ -114,7 +114,10 @@ func (t *Tx) commit(locked bool) *commit {
 // refused reports whether err says that the commit lost.
 func (c *commit) refused(err error) bool {
 	var st *engine.StatementError
-	return engine.OutcomeOf(err) == engine.NotApplied && errors.As(err, &st) && st.Index > 0 && st.Index < c.move
+	if engine.OutcomeOf(err) != engine.NotApplied || !errors.As(err, &st) {
+		return false
+	}
+	return st.Index > 0 && st.Index < c.move
 }
 
 func (c *commit) unknown(err error) error {
@@ -151,11 +154,12 @@ func (s *Store) land(ctx context.Context, c *commit) (won bool, err error) {
 		// Something between us and the database may have sent the request twice, so a loss
 		// is looked into even if the answer was definite.
 		v, asked := s.Resolve(ctx, c.ref)
+		lossConfirmed := v == store.ResolutionLost || lost && v == store.ResolutionOpen
 		switch {
 		case asked == nil && v == store.ResolutionCommitted:
 			s.stats.recovered.Add(1)
 			return true, nil
-		case asked == nil && (v == store.ResolutionLost || lost && v == store.ResolutionOpen):
+		case asked == nil && lossConfirmed:
 			return false, nil
 		case asked == nil && v == store.ResolutionUnclear, !lost && failure.Refused(err), errors.Is(asked, ErrClosed),
 			!retry.Sleep(ctx, pause.NextBackOff()):

@@ -65,7 +65,8 @@ func (e *DuplicateError) Error() string {
 
 // Is reports whether target is ErrDuplicate, or ErrMismatch for a different event.
 func (e *DuplicateError) Is(target error) bool {
-	return target == ErrDuplicate || target == ErrMismatch && !e.Same && e.Envelope.Seq > 0
+	differs := !e.Same && e.Envelope.Seq > 0
+	return target == ErrDuplicate || target == ErrMismatch && differs
 }
 
 // ConflictError says that a transaction lost against others as often as it may be

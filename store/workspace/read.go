@@ -36,11 +36,14 @@ func (q *Query) check() error {
 
 // nothing reports whether no event can match.
 func (q *Query) nothing() bool {
-	return q.Before > 0 && q.Before-1 <= q.After || q.Types != nil && len(q.Types) == 0
+	emptyRange := q.Before > 0 && q.Before-1 <= q.After
+	noTypes := q.Types != nil && len(q.Types) == 0
+	return emptyRange || noTypes
 }
 
 func (q *Query) matches(e *Envelope) bool {
-	return e.Seq > q.After && (q.Before == 0 || e.Seq < q.Before) && (q.Types == nil || slices.Contains(q.Types, e.Type))
+	inRange := e.Seq > q.After && (q.Before == 0 || e.Seq < q.Before)
+	return inRange && (q.Types == nil || slices.Contains(q.Types, e.Type))
 }
 
 // maxTypes is up to how many types are found one by one in their index. A list of types gives no order

@@ -118,7 +118,8 @@ func (s *Store) lock(ctx context.Context, ref Ref) (engine.Tx, []engine.Result, 
 		if err == nil {
 			return tx, results, nil
 		}
-		if tx.Rollback(); !errors.Is(err, engine.ErrLocked) {
+		tx.Rollback()
+		if !errors.Is(err, engine.ErrLocked) {
 			return nil, nil, err
 		}
 		stage = stage.Again(err)
@@ -172,8 +173,10 @@ func (s *Store) attempt(ctx context.Context, ref Ref, base snapshot, h *holdWatc
 		if err != nil {
 			return nil, err
 		}
-		// A node that lags may show less of the log.
-		if moved = now.revision != base.revision || now.seq < base.seq || t.sawEnd && now.seq != base.seq; moved {
+		lags := now.seq < base.seq // a node that lags may show less of the log
+		endMoved := t.sawEnd && now.seq != base.seq
+		moved = now.revision != base.revision || lags || endMoved
+		if moved {
 			return nil, errMoved
 		}
 		return results[1:], nil

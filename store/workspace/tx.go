@@ -186,7 +186,8 @@ func (t *Tx) ownEvents(ctx context.Context, keep func(e *Envelope) bool) ([]Enve
 		r := rows{res: &results[0]}
 		r.next()
 		us = r.int("now")
-		if t.failed = r.err; r.err != nil {
+		t.failed = r.err
+		if r.err != nil {
 			return nil, r.err
 		}
 		t.now = engine.Int(us)
@@ -222,7 +223,8 @@ func (t *Tx) Read(ctx context.Context, q Query) ([]Envelope, error) {
 		}
 		out = envelopes(found)
 	}
-	if beyond && (q.Last || q.Limit == 0 || len(out) < q.Limit) {
+	wantsMore := q.Last || q.Limit == 0 || len(out) < q.Limit
+	if beyond && wantsMore {
 		own, err := t.ownEvents(ctx, q.matches)
 		if err != nil {
 			return nil, err

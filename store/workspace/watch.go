@@ -55,7 +55,8 @@ func (w *watch) join(ref Ref) *watched {
 func (w *watch) leave(ref Ref, l *watched) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if l.subscribers--; l.subscribers == 0 {
+	l.subscribers--
+	if l.subscribers == 0 {
 		delete(w.logs, ref)
 	}
 }

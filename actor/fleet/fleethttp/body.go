@@ -29,7 +29,8 @@ func decode[In any](body []byte, allowUnknown bool) (in In, err error) {
 	}
 	into := func(in *In, text string) error {
 		d := json.NewDecoder(strings.NewReader(text))
-		if d.UseNumber(); !allowUnknown {
+		d.UseNumber()
+		if !allowUnknown {
 			d.DisallowUnknownFields()
 		}
 		return d.Decode(in)

@@ -65,7 +65,8 @@ func New(c Config, routes ...Route) http.Handler {
 		if _, twice := byMethod[route.method]; twice {
 			panic(fmt.Sprintf("fleethttp: route %q is listed twice for %s", route.path, route.method))
 		}
-		if byMethod[route.method] = route; route.method == http.MethodGet {
+		byMethod[route.method] = route
+		if route.method == http.MethodGet {
 			byMethod[http.MethodHead] = route
 		}
 	}

@@ -82,7 +82,8 @@ func problemOf(err error) problem {
 }
 
 func (p problem) write(w http.ResponseWriter) {
-	if p.Title = http.StatusText(p.Status); p.Status == http.StatusServiceUnavailable {
+	p.Title = http.StatusText(p.Status)
+	if p.Status == http.StatusServiceUnavailable {
 		w.Header().Set("Retry-After", "1")
 	}
 	body, _ := json.Marshal(p) // texts and a number always encode

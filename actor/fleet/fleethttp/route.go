@@ -60,7 +60,8 @@ func Read[S any](path, id string, load func(ctx context.Context, id string) (S, 
 	}
 	return Route{http.MethodGet, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {
 		state, x, err := load(queued.Tell(ctx, r.id), r.id)
-		if errors.Is(err, queued.ErrQueued) || err == nil && x != nil && x.Status == fleet.StatusQueued {
+		loadedQueued := err == nil && x != nil && x.Status == fleet.StatusQueued
+		if errors.Is(err, queued.ErrQueued) || loadedQueued {
 			return view{ID: r.id, Status: fleet.StatusQueued}, nil
 		}
 		v := view{ID: r.id, State: &state}

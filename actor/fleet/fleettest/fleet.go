@@ -139,7 +139,8 @@ func (f *Fleet) Wait() {
 	for {
 		f.run()
 		next := f.next()
-		if next == nil || due(next).After(time.Now()) || time.Since(began) >= settling && f.throttled(next) {
+		nothingDue := next == nil || due(next).After(time.Now())
+		if nothingDue || time.Since(began) >= settling && f.throttled(next) {
 			return
 		}
 		if since := due(next); time.Since(began) > patience && !since.IsZero() && time.Since(since) < patience {

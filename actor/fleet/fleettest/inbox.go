@@ -147,10 +147,13 @@ func (f *Fleet) next() (next *store.InboxEntry) {
 			continue
 		}
 		seen[x] = true
-		if _, note := inboxrow.SplitNote(e.Error); e.Passed && e.Attempts == 0 && e.RetryAt.IsZero() && e.Error != "" && note == "" {
+		_, note := inboxrow.SplitNote(e.Error)
+		passedUntried := e.Passed && e.Attempts == 0 && e.RetryAt.IsZero()
+		if passedUntried && e.Error != "" && note == "" {
 			f.nobody(e)
 		}
-		if (due(e).After(now) || !f.onHold(e)) && (next == nil || due(e).Before(due(next))) {
+		mayRun := due(e).After(now) || !f.onHold(e)
+		if mayRun && (next == nil || due(e).Before(due(next))) {
 			next = e
 		}
 	}

@@ -79,9 +79,13 @@ func (w *watchdog) watch() {
 		outside := stacks(bubble, func(state, _ string) bool {
 			return !strings.Contains(state, "durable") && !strings.HasPrefix(state, "synctest")
 		})
-		if outside == "" || strings.Contains(outside, " [run") || strings.Contains(outside, " [syscall") || outside != last {
+		working := strings.Contains(outside, " [run") || strings.Contains(outside, " [syscall")
+		if outside == "" || working || outside != last {
 			still, last = 0, outside
-		} else if still++; still == 10 {
+			continue
+		}
+		still++
+		if still == 10 {
 			panic(fmt.Sprintf("fleettest: the test stands still, since its clock does not know what these goroutines wait for (a connection, a mutex, or something made outside of the test):\n\n%s\n", outside))
 		}
 	}

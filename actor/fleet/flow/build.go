@@ -75,7 +75,8 @@ func hasEffect(e *runlog.Entry) bool {
 	case runlog.Receive, runlog.Answer, runlog.Exec, runlog.Publish:
 		return e.State == runlog.Done
 	}
-	return isRequest(e) || e.Kind == runlog.Step && !(e.Open() && e.Forgiven > 0)
+	retriedByOperator := e.Open() && e.Forgiven > 0
+	return isRequest(e) || e.Kind == runlog.Step && !retriedByOperator
 }
 
 const outsideSteps = "the function depends on something that is not in its journal, such as the order of a map, a clock or a flag"
@@ -87,7 +88,8 @@ func (r *Run) checkEnd() {
 	}
 	var dropped *runlog.Entry // by a deployment
 	for _, e := range r.m.log.entries[:r.lastUnreached()+1] {
-		if e.Final && e.Open() && e.Forgiven == 0 && r.declared[e.Name] == nil {
+		owesFinally := e.Final && e.Open() && e.Forgiven == 0
+		if owesFinally && r.declared[e.Name] == nil {
 			r.abort(errLacksFinally(e))
 		}
 		if !hasEffect(e) || r.declared[e.Name] != nil {
@@ -99,7 +101,8 @@ func (r *Run) checkEnd() {
 		}
 	}
 	for _, o := range r.trail {
-		if dropped != nil && o.Skips > dropped.Place && hasEffect(o.Entry) && o.Place > dropped.Place {
+		addedBehind := dropped != nil && o.Skips > dropped.Place && o.Place > dropped.Place
+		if addedBehind && hasEffect(o.Entry) {
 			r.m.turn.Warn("a step may have been renamed without a marker", fmt.Errorf("the run has executed both %q, which the code lacks, and %q, which was added behind it", dropped.Name, o.Name))
 			return
 		}
@@ -117,7 +120,8 @@ func (r *Run) checkInput(o *operation, name string, input []byte) {
 	if !collected && (r.dry || o.isDetached) {
 		return
 	}
-	if o.digest = strconv.FormatUint(digest(name+"\x00", string(input), 8), 36); collected {
+	o.digest = strconv.FormatUint(digest(name+"\x00", string(input), 8), 36)
+	if collected {
 		r.scout.inputs[o.digest] = true
 		return
 	} else if o.Digest == o.digest {

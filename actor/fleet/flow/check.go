@@ -100,13 +100,15 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 	if found.Err = m.run.fault; found.Err == nil {
 		found.Err = m.present()
 	}
-	if found.Err == nil && m.run.awaited == nil && m.run.failure != nil && !m.recoverUndos() {
+	hasFailed := m.run.awaited == nil && m.run.failure != nil
+	if found.Err == nil && hasFailed && !m.recoverUndos() {
 		found.Err = m.parking
 	}
 	waits := m.run.awaited != nil
 	m.run.unwind()
 	for _, e := range m.log.entries[len(entries):] {
-		if e.Skips > 0 && isStep(e) && e.Kind != runlog.Undo && e.State != runlog.Cancelled {
+		wouldRun := isStep(e) && e.Kind != runlog.Undo && e.State != runlog.Cancelled
+		if e.Skips > 0 && wouldRun {
 			found.Anew = append(found.Anew, e.Name)
 		}
 	}

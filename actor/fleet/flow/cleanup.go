@@ -49,7 +49,8 @@ func (r *Run) refuses(kind runlog.Kind, name string) bool {
 
 // countRefusal ends a function that ignores ErrCancelled for ever, as if it had returned that.
 func (r *Run) countRefusal() {
-	if r.refusals++; r.m.isClosing() && r.refusals > r.m.MaxSteps+closingSteps {
+	r.refusals++
+	if r.m.isClosing() && r.refusals > r.m.MaxSteps+closingSteps {
 		r.endCancelled()
 	}
 }

@@ -42,7 +42,8 @@ func (r *Run) once(kind runlog.Kind, name string, add func(*effects.Step)) {
 		return
 	}
 	err := m.turn.Ask(m.keyPrefix+o.Name, add)
-	dispensable := m.header.Cancelled && (group == runlog.ForwardEffects || m.wasParked || m.header.CancelledTwice)
+	mayOmit := group == runlog.ForwardEffects || m.wasParked || m.header.CancelledTwice
+	dispensable := m.header.Cancelled && mayOmit
 	if err != nil && dispensable {
 		m.header.Omits = group // what follows may rest on it
 		r.omit(o, err)
@@ -60,7 +61,11 @@ var errRefusedCommit = errors.New("the run was cancelled, and this or an effect 
 // effectsGroup returns the narrowest selection that has an effect which the function asks for now.
 func (r *Run) effectsGroup() runlog.Effects {
 	last := r.declared[r.culprit] // a child that was cancelled with the run has failed
-	if r.sawCancel || last != nil && !last.Withdrawn && last.Error != nil && errors.Is(last.Error, ErrCancelled) {
+	if r.sawCancel {
+		return runlog.AllEffects
+	}
+	hasOwnError := last != nil && !last.Withdrawn && last.Error != nil
+	if hasOwnError && errors.Is(last.Error, ErrCancelled) {
 		return runlog.AllEffects
 	}
 	return runlog.ForwardEffects

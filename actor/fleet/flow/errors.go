@@ -69,11 +69,16 @@ func (e *storedError) As(target any) bool {
 
 func (e *storedError) Is(target error) bool {
 	wiser, r := e.seen.Learn(target), e.of.run
-	if wiser != nil && isCalledBy((*Run).call) && r.executing.Load() && !r.dry && !r.unwinding {
+	if wiser == nil {
+		return false
+	}
+	// The fields of the run may be read only from inside its function.
+	inFunction := isCalledBy((*Run).call) && r.executing.Load()
+	if inFunction && !r.dry && !r.unwinding {
 		if latest := e.of.Error.Learn(target); latest != nil {
 			e.of.Error = latest
 			r.m.log.touch(e.of.Entry)
 		}
 	}
-	return wiser != nil
+	return true
 }

@@ -153,7 +153,8 @@ func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 		return value, err
 	}
 	renamed := statejson.CheckRenamedSince(text, t, e.Declared)
-	if e.Kind == runlog.Step || e.Declared != nil || e.Fitted && renamed != nil {
+	fieldsAreKnown := e.Kind == runlog.Step || e.Declared != nil
+	if fieldsAreKnown || e.Fitted && renamed != nil {
 		return value, renamed
 	}
 	if renamed != nil && isRequest(e) {

@@ -70,7 +70,8 @@ func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	}
 	o, _ := r.declare(runlog.First, name)
 	for _, f := range futures {
-		if rival := f.operation(); !o.isDetached {
+		rival := f.operation()
+		if !o.isDetached {
 			rival.raced, o.rivals = true, append(o.rivals, rival)
 		}
 	}

@@ -52,7 +52,8 @@ func (l *journal) index(e *runlog.Entry) {
 	case runlog.Input:
 		return
 	case runlog.Message:
-		if l.arrived[[2]string{e.Name, e.Event}] = e; e.Open() {
+		l.arrived[[2]string{e.Name, e.Event}] = e
+		if e.Open() {
 			l.unread[e.Name] = append(l.unread[e.Name], e)
 		}
 		return
@@ -61,11 +62,13 @@ func (l *journal) index(e *runlog.Entry) {
 	case runlog.Undo:
 		l.undos++
 	case runlog.Child:
-		if l.digests[e.Digest] = e; e.State == runlog.Running {
+		l.digests[e.Digest] = e
+		if e.State == runlog.Running {
 			l.children[e.Child] = e
 		}
 	case runlog.Call:
-		if l.digests[e.Digest] = e; e.IsUnanswered() {
+		l.digests[e.Digest] = e
+		if e.IsUnanswered() {
 			l.calls[e.Event] = e
 		}
 	case runlog.Answer:

@@ -34,7 +34,8 @@ func (m *machine) awaitedChildren() (ids []string) {
 		return m.closingChildren(most)
 	}
 	for _, o := range m.run.awaited.choices() {
-		if o.Child == "" || o.Kind != runlog.Child || !o.Open() || len(ids) == most {
+		isOpenChild := o.Child != "" && o.Kind == runlog.Child && o.Open()
+		if !isOpenChild || len(ids) == most {
 			return nil
 		}
 		ids = append(ids, o.Child)
@@ -58,8 +59,11 @@ func (m *machine) attend() (news bool, err error) {
 			return false, err
 		}
 		news, err := m.decideCalls()
-		if news || err != nil || m.answering || !m.hasOpenSteps() { // without steps the turn ends, and each call gets its own
+		if news || err != nil {
 			return news, err
+		}
+		if m.answering || !m.hasOpenSteps() { // Without open steps this turn ends, and each call gets a turn of its own.
+			return false, nil
 		}
 	}
 	// A message may be all that keeps the function from an answer, so calls are rejected only after a look for messages.
@@ -79,8 +83,10 @@ func (m *machine) listen() (news bool, err error) {
 		return false, nil
 	}
 	now, busy, look := time.Now().UnixMicro(), len(m.executing) > 0, turn.Glance
-	switch _, first, _ := m.firstChoice(m.run.awaited); {
-	case busy && (first.by == byEnd || first.by == byDeadline && first.at <= now):
+	_, first, _ := m.firstChoice(m.run.awaited)
+	hasEnded := first.by == byEnd || first.by == byDeadline && first.at <= now
+	switch {
+	case busy && hasEnded:
 		look, now = turn.Search, max(now, first.at)
 	case first.by == byEnd: // behind a backlog the run's timer does that, as for deadlines
 		look, now = turn.Ask, max(now, first.at)
@@ -91,7 +97,8 @@ func (m *machine) listen() (news bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	if err = m.take(events); all {
+	err = m.take(events)
+	if all {
 		m.heard = max(m.heard, now)
 	}
 	return all || len(events) > 0, err
@@ -122,7 +129,8 @@ func (m *machine) take(events []turn.Event) error {
 		} else if err != nil {
 			return err
 		}
-		if m.turn.Take(e); m.header.Holding == e.Event.ID {
+		m.turn.Take(e)
+		if m.header.Holding == e.Event.ID {
 			m.header.Holding = ""
 		}
 		m.unsaved = true

@@ -48,8 +48,9 @@ func (m *machine) checkRoom(e turn.Event, value json.RawMessage) error {
 	if !tooMany && m.log.bytes+maxValue <= m.MaxBytes { // then there has always been room
 		return nil
 	}
+	isFull := tooMany || m.log.bytes+len(value) > m.MaxBytes
 	// A message that the function takes at once is not held up by others that it never asks for.
-	refused := m.crowded[name] || (tooMany || m.log.bytes+len(value) > m.MaxBytes) && !m.awaits(name, value)
+	refused := m.crowded[name] || isFull && !m.awaits(name, value)
 	if !refused {
 		var err error
 		if refused, err = m.turn.Overtakes(e); !refused || err != nil {

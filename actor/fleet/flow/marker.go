@@ -176,7 +176,8 @@ func (r *Run) asksLate(marker *runlog.Entry) bool {
 		return false
 	}
 	for _, o := range ahead {
-		if isStep(o.Entry) && o.index < asked.index && r.m.preceded(marker, o.Entry) && o.Skips == 0 {
+		comesFirstNow := isStep(o.Entry) && o.index < asked.index
+		if comesFirstNow && r.m.preceded(marker, o.Entry) && o.Skips == 0 {
 			return true
 		}
 	}

@@ -25,7 +25,8 @@ import (
 type Message[T any] string
 
 func (m Message[T]) check() error {
-	if m == fleet.Start || m == fleet.AnyKind || strings.HasPrefix(string(m), record.OwnPrefix) || strings.HasPrefix(string(m), record.TimerPrefix) {
+	hasReservedPrefix := strings.HasPrefix(string(m), record.OwnPrefix) || strings.HasPrefix(string(m), record.TimerPrefix)
+	if m == fleet.Start || m == fleet.AnyKind || hasReservedPrefix {
 		return &store.InvalidError{Field: "message", Reason: "has a reserved name"}
 	}
 	return names.Check("message", string(m), maxName)

@@ -82,7 +82,10 @@ func (m *machine) knowsOrder(e *runlog.Entry) bool { return e.Place >= m.header.
 // preceded reports whether the code that added b had come to a before. Places alone do not tell, since a
 // step that a deployment has added at the top goes to the end of the journal. Either may be nil.
 func (m *machine) preceded(a, b *runlog.Entry) bool {
-	return a != nil && b != nil && m.knowsOrder(b) && b.Skips < a.Place && a.Place < b.Place
+	if a == nil || b == nil {
+		return false
+	}
+	return m.knowsOrder(b) && b.Skips < a.Place && a.Place < b.Place
 }
 
 // isLandmark reports whether an operation shows where others stand. An Undo may stand on either side of its step.
@@ -130,7 +133,9 @@ func (r *Run) checkGap(u use, e *runlog.Entry, at site) (reordered bool) {
 	}
 	crossed := gap[i].Entry
 	// One build cannot have reordered its own loop.
-	ownDisorder := m.isOwn(crossed) && (m.preceded(crossed, before.Entry) && m.isOwn(before.Entry) || m.preceded(e, crossed) && m.isOwn(e))
+	crossesLastUse := m.preceded(crossed, before.Entry) && m.isOwn(before.Entry)
+	crossesThisUse := m.preceded(e, crossed) && m.isOwn(e)
+	ownDisorder := m.isOwn(crossed) && (crossesLastUse || crossesThisUse)
 	switch {
 	case r.sites[at] == keyed || r.sites[before.site] == keyed:
 		if e != nil || r.mayBeginRound() {
@@ -156,7 +161,8 @@ func (r *Run) keepsGap(before *operation, e *runlog.Entry) bool {
 	}
 	return !slices.ContainsFunc(gap, func(x *runlog.Entry) bool {
 		now := r.declared[x.Name]
-		return isStep(x) && x.Kind != runlog.Undo && (now == nil || now.index < before.index)
+		leftGap := now == nil || now.index < before.index
+		return isStep(x) && x.Kind != runlog.Undo && leftGap
 	})
 }
 
@@ -178,7 +184,11 @@ func (r *Run) mayBeginRound() bool {
 // Then its first use was removed, and this one would get that result.
 func (r *Run) checkLastUse(u use, e *runlog.Entry, at site) {
 	next := r.m.log.named[u.plus(1).entryName()]
-	if e == nil || e.Place == r.furthest || next == nil || next.Kind != u.kind || r.sites[at] == keyed || r.lookAhead()[next.Name] != nil {
+	hasLaterUse := next != nil && next.Kind == u.kind
+	if e == nil || e.Place == r.furthest || !hasLaterUse {
+		return
+	}
+	if r.sites[at] == keyed || r.lookAhead()[next.Name] != nil {
 		return
 	}
 	for _, x := range r.trail {

@@ -196,7 +196,9 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 		return r.detached(kind, name), false
 	}
 	invalid := names.Check("name", name, maxName)
-	if invalid != nil && r.m.header.Cancelled && !isOwed(kind) && kind != runlog.Change { // it would only get ErrCancelled
+	// In a cancelled run such an operation would only get ErrCancelled, so its name does not matter.
+	endsWithCancel := !isOwed(kind) && kind != runlog.Change
+	if invalid != nil && r.m.header.Cancelled && endsWithCancel {
 		return r.detached(kind, name), false
 	}
 	r.require(string(kind), name, invalid)
@@ -211,7 +213,8 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 		r.requireFit(kind, name, fmt.Errorf("the journal has a %s of that name", e.Kind))
 	}
 	if !found && !r.dry {
-		if r.stopIfDoomed(); r.refuses(kind, name) {
+		r.stopIfDoomed()
+		if r.refuses(kind, name) {
 			return r.detached(kind, name), false
 		}
 	}
@@ -220,7 +223,8 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 			r.place(u, nil)
 		}
 		r.scout.pass(kind, name)
-		if r.unknown++; r.unknown > closingSteps {
+		r.unknown++
+		if r.unknown > closingSteps {
 			r.abort(errors.New("the dry run has left the journal"))
 		}
 		return r.detached(kind, name), false
@@ -249,14 +253,17 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 		r.checkMarkers()
 		r.missMarkers()
 	}
-	if over := len(m.log.named) - m.MaxSteps; over >= closingSteps || !m.isClosing() && (over >= 0 || m.log.bytes >= m.MaxBytes) {
+	over := len(m.log.named) - m.MaxSteps
+	isFull := over >= 0 || m.log.bytes >= m.MaxBytes
+	if over >= closingSteps || isFull && !m.isClosing() {
 		m.header.Build = "" // whatever mends a runaway loop leaves its steps unreached
 		r.require(string(kind), name, m.log.errFull())
 	}
 	e := m.log.add(&runlog.Entry{Kind: kind, Name: name, Skips: r.lastUnreached()})
 	// A step that a deployment has added must not cut off the way to the compensations.
 	catchesUp := kind == runlog.Step && !r.sawCancel && len(r.undos) < m.log.undos
-	if m.isClosing() && !isOwed(kind) && kind != runlog.Change && !catchesUp {
+	goesOnWhileClosing := isOwed(kind) || kind == runlog.Change || catchesUp
+	if m.isClosing() && !goesOnWhileClosing {
 		m.log.end(e, runlog.Cancelled)
 	}
 	return e
@@ -264,7 +271,8 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 
 // await pauses the function until an operation has ended, and returns its error.
 func (r *Run) await(o *operation) error {
-	if r.reopenLosers(o); o.Open() {
+	r.reopenLosers(o)
+	if o.Open() {
 		r.checkBranches()
 		r.awaited = o
 		r.executing.Store(false)

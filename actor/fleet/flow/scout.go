@@ -74,7 +74,8 @@ func (s *scout) skips(o *operation) bool {
 	if s == nil {
 		return false
 	}
-	if s.foresees() && o.Kind == runlog.Receive && (o.Open() || o.isDetached) {
+	lacksMessage := o.Kind == runlog.Receive && (o.Open() || o.isDetached)
+	if s.foresees() && lacksMessage {
 		s.receive(o)
 	}
 	addedBehind := o.Skips > 0 && o.run.lastUnreached() >= o.Skips
@@ -106,7 +107,8 @@ func (s *scout) note(r *Run) {
 	if s == nil || s.collects() {
 		return
 	}
-	if s.added, s.behind = r.unknown, len(s.passed); len(r.declared) == len(r.m.log.named) {
+	s.added, s.behind = r.unknown, len(s.passed)
+	if len(r.declared) == len(r.m.log.named) {
 		r.abort(errExplored)
 	}
 }

@@ -46,9 +46,11 @@ func (m *machine) mustSave() bool {
 func (m *machine) saveStarts() error {
 	binds := func(e *runlog.Entry) bool { // the input is in the turn's event too
 		o := m.run.declared[e.Name]
-		return e.Kind != runlog.Input && (o == nil || o.Entry != e || !o.policy.SharedCommit)
+		sharesCommit := o != nil && o.Entry == e && o.policy.SharedCommit
+		return e.Kind != runlog.Input && !sharesCommit
 	}
-	if m.mustSave() || m.isClosing() || len(m.log.changed) > maxChanges || slices.ContainsFunc(m.log.changed, binds) {
+	mayWait := !m.mustSave() && !m.isClosing() && len(m.log.changed) <= maxChanges
+	if !mayWait || slices.ContainsFunc(m.log.changed, binds) {
 		return m.save()
 	}
 	m.putOff()

@@ -34,7 +34,8 @@ func (r *Run) Label(name, value string) {
 	if r.labels == nil {
 		r.labels = make(map[string]label)
 	}
-	if r.labels[name] = (label{value, r.labels[name].uses + 1}); len(r.labels) > maxLabels && !r.m.header.Cancelled {
+	r.labels[name] = label{value, r.labels[name].uses + 1}
+	if len(r.labels) > maxLabels && !r.m.header.Cancelled {
 		r.require("label", name, fmt.Errorf("the run has used %d other names", maxLabels))
 	}
 }

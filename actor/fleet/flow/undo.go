@@ -25,7 +25,11 @@ type undoSearch struct {
 // skips reports whether the function is kept from seeing an operation's error. One that failed before the
 // missing Undo was registered lies on the way to it. s may be nil.
 func (s *undoSearch) skips(o *operation, hasResult bool) bool {
-	if s == nil || len(s.missing) == 0 || o.State != runlog.Cancelled && (o.State != runlog.Failed || o.Place < s.missing[0].Place) {
+	if s == nil || len(s.missing) == 0 {
+		return false
+	}
+	failedLater := o.State == runlog.Failed && o.Place >= s.missing[0].Place
+	if o.State != runlog.Cancelled && !failedLater {
 		return false
 	}
 	s.skipped, s.invented = append(s.skipped, o), s.invented || hasResult
@@ -88,7 +92,8 @@ func (m *machine) reopen(obstacles []*operation, undo *runlog.Entry) (reopened b
 			continue
 		}
 		failed := o.State == runlog.Failed
-		if m.log.forgive(o.Entry); failed {
+		m.log.forgive(o.Entry)
+		if failed {
 			m.log.set(o.Entry, runlog.Parked)
 			m.parking = fleet.Permanent(fmt.Errorf("step %q was added before %q, which may need its result: %s", o.Name, undo.Name, o.Error.Text))
 		}

@@ -15,7 +15,8 @@ const verifyEach = 100
 // isVerificationDue is called at each pause. The end is always verified, which compares the whole path.
 func (m *machine) isVerificationDue() bool {
 	n := len(m.log.entries)
-	if m.unverified++; n > verifyEach && m.unverified < n/4 && m.run.awaited != nil {
+	m.unverified++
+	if n > verifyEach && m.unverified < n/4 && m.run.awaited != nil {
 		return false
 	}
 	m.unverified = 0
@@ -37,7 +38,8 @@ func (m *machine) verify() error {
 	was, is := first.describeStep(i, pause), m.run.describeStep(i, m.run.describePause())
 	if i < min(len(first.trail), len(m.run.trail)) && m.reaches(slices.Concat(first.trail, m.run.trail)) {
 		// Only the order differs, as in a loop over a map whose keys are in the names.
-		if was, is = pause, m.run.describePause(); waited || m.run.awaited != nil {
+		was, is = pause, m.run.describePause()
+		if waited || m.run.awaited != nil {
 			return nil
 		}
 	}

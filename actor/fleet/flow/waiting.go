@@ -61,7 +61,10 @@ func (m *machine) awaitedAnswer() *operation {
 
 // hasCallsToDecide reports whether calls wait, and the function is where they are decided.
 func (m *machine) hasCallsToDecide() bool {
-	return len(m.waiting) > 0 && m.parking == nil && !m.answering && !m.isBusy()
+	if len(m.waiting) == 0 {
+		return false
+	}
+	return m.parking == nil && !m.answering && !m.isBusy()
 }
 
 // mayHaveCall reports whether a call that came before the timeout of an answer may still have to be decided.

@@ -54,8 +54,14 @@ func warmRunsOf(life context.Context) *warmRuns {
 
 func (m *machine) stampIfWorthKeeping() string {
 	o := m.run.awaited
-	onlySleeps := o != nil && (o.Kind == runlog.Sleep || o.Kind == runlog.Step) && len(m.log.children) == 0
-	if m.Verify && len(m.log.entries) <= verifyEach || len(m.log.entries) < warmFrom || len(m.log.entries) < stayFrom && onlySleeps && m.header.Wake > dueAfter(warmFor) {
+	awaitsTime := o != nil && (o.Kind == runlog.Sleep || o.Kind == runlog.Step)
+	onlySleeps := awaitsTime && len(m.log.children) == 0
+	entries := len(m.log.entries)
+	replaysAnyway := m.Verify && entries <= verifyEach
+	if replaysAnyway || entries < warmFrom {
+		return ""
+	}
+	if entries < stayFrom && onlySleeps && m.header.Wake > dueAfter(warmFor) {
 		return ""
 	}
 	return ids.Random()

@@ -69,7 +69,8 @@ func (m *machine) outlastsClosing(e *runlog.Entry) bool {
 
 // hasWorkUnderWay reports whether compensations have to wait. The journal lacks the children of earlier rounds.
 func (m *machine) hasWorkUnderWay() bool {
-	return len(m.log.children) > 0 || m.turn.HasChildren() || m.header.AwaitsCalls && len(m.log.calls) > 0
+	awaitsCalls := m.header.AwaitsCalls && len(m.log.calls) > 0
+	return len(m.log.children) > 0 || m.turn.HasChildren() || awaitsCalls
 }
 
 // nextCheck returns when a closing run looks after its children and calls, or 0.

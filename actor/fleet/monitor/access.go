@@ -48,8 +48,11 @@ func isOwnName(host string) bool {
 		host = name
 	}
 	host = strings.ToLower(strings.Trim(host, "[]"))
+	if host == "localhost" || strings.HasSuffix(host, ".localhost") {
+		return true
+	}
 	to, err := netip.ParseAddr(host)
-	return host == "localhost" || strings.HasSuffix(host, ".localhost") || err == nil && to.IsLoopback()
+	return err == nil && to.IsLoopback()
 }
 
 func readOnLoopback(r *http.Request) Access {

@@ -57,7 +57,11 @@ func deedOf(name string) *deed {
 
 // Final reports whether nobody can undo it.
 func (d deed) Final() bool {
-	return d.Do == "terminate" || d.Do == "delete" || d.Do == "discard" || d.Do == "restart"
+	switch d.Do {
+	case "terminate", "delete", "discard", "restart":
+		return true
+	}
+	return false
 }
 
 // target is what a button changes: what was named, or all that the filters select.
@@ -205,7 +209,8 @@ func (r *request) someExecutions(d *deed) (*target, error) {
 		} else if why != nil {
 			return nil, &refusal{http.StatusConflict, fmt.Sprintf("Nothing was changed: %v.", why)}
 		}
-		if a == fleet.ActionDelete && x.Status == fleet.StatusQueued && r.Get("sure") != "" && r.Get("sure") != "queued" {
+		confirmedOtherRun := r.Get("sure") != "" && r.Get("sure") != "queued"
+		if a == fleet.ActionDelete && x.Status == fleet.StatusQueued && confirmedOtherRun {
 			return nil, &refusal{http.StatusConflict, fmt.Sprintf("%s is queued by now. Nothing was changed.", id)}
 		}
 		sure, err := r.sameRun(x)
@@ -251,8 +256,8 @@ func (r *request) selected(d *deed, q selection.Executions, targets *selection.T
 	if r.Get("sure") != "" {
 		found = slices.DeleteFunc(found, func(it store.Summary) bool {
 			// Any commit brings an execution into "since".
-			return isNewSince(time.UnixMicro(asked), it) || !q.MovedSince.IsZero() && it.MovedAt.UnixMicro() > asked ||
-				q.ArrivedAfter(time.UnixMicro(asked), &it)
+			movedIn := !q.MovedSince.IsZero() && it.MovedAt.UnixMicro() > asked
+			return isNewSince(time.UnixMicro(asked), it) || movedIn || q.ArrivedAfter(time.UnixMicro(asked), &it)
 		})
 		// No time tells when an execution got a label, or an error.
 		if most, err := strconv.Atoi(r.Get("most")); err == nil && len(found) > most {

@@ -211,7 +211,7 @@ func pretty(data string, most int) (template.HTML, bool) {
 			if n < len(text) && text[n] == ':' {
 				class = "k"
 			}
-		case c == '-' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z':
+		case c == '-', c >= '0' && c <= '9', c >= 'a' && c <= 'z':
 			for n < len(text) && !bytes.ContainsRune([]byte(",]} \n"), rune(text[n])) {
 				n++
 			}

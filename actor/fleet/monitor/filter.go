@@ -31,7 +31,8 @@ func (r *request) checkForm(d *deed) error {
 	var known []string
 	switch {
 	case d.thing == "definition":
-		if known = []string{"definition"}; !r.values.Has("definition") {
+		known = []string{"definition"}
+		if !r.values.Has("definition") {
 			return badRequest("No definition was named.")
 		}
 	case d.thing == "event" && r.values.Has("seq"):
@@ -44,9 +45,10 @@ func (r *request) checkForm(d *deed) error {
 		known = filters
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.values)) {
+		isInput := slices.Contains(inputs, name) && (name == "rate" || d.Do == "send")
 		switch {
 		case name == "do" || name == "sure" || name == "most":
-		case slices.Contains(inputs, name) && (name == "rate" || d.Do == "send") && len(r.values[name]) == 1:
+		case isInput && len(r.values[name]) == 1:
 		case !slices.Contains(known, name):
 			return badRequest("The field “%s” does not apply here. Nothing was changed.", name)
 		case slices.Contains(r.values[name], ""):

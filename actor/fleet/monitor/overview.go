@@ -137,7 +137,8 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 		return nil, err
 	}
 	for _, s := range o.Status {
-		if o.Steps = append(o.Steps, s.FailingSteps.All()[:min(len(s.FailingSteps.All()), mostFailingSteps)]...); s.Retrying.N > 0 {
+		o.Steps = append(o.Steps, s.FailingSteps.All()[:min(len(s.FailingSteps.All()), mostFailingSteps)]...)
+		if s.Retrying.N > 0 {
 			more, err := h.failing(ctx, "retrying", store.FailedQuery{Retrying: true, DefinitionID: s.DefinitionID})
 			if err != nil {
 				return nil, err
@@ -219,7 +220,8 @@ func (o *overview) sumUp() {
 	if slices.ContainsFunc(o.Cleanup, func(f oncall.Finding) bool { return f.Alarm }) {
 		say = append(say, "Clean-up is behind")
 	}
-	o.Calm = len(say) == 0 || len(say) == 1 && o.Failed.N > 0 && !often
+	onlyRareFailures := len(say) == 1 && o.Failed.N > 0 && !often
+	o.Calm = len(say) == 0 || onlyRareFailures
 	o.Headline = strings.Join(say, ", ")
 }
 

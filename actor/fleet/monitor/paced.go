@@ -57,7 +57,14 @@ func (p *paced) Failure() error {
 // Paced returns the change with a rate that is under way or has ended lately, or nil.
 func (r *request) Paced() *paced {
 	p := r.h.pacer.last()
-	if p == nil || p.Ended() && time.Since(p.endedAt) > time.Minute && (p.err == nil || time.Since(p.endedAt) > time.Hour) {
+	if p == nil || !p.Ended() {
+		return p
+	}
+	shownFor := time.Minute
+	if p.err != nil {
+		shownFor = time.Hour
+	}
+	if time.Since(p.endedAt) > shownFor {
 		return nil
 	}
 	return p

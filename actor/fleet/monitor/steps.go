@@ -63,7 +63,8 @@ func (r *request) steps(w http.ResponseWriter) error {
 }
 
 func (w *workflowPicture) add(s oncall.Stand) {
-	if plus(&w.Runs, s.Runs); len(w.Rows) == mostSteps {
+	plus(&w.Runs, s.Runs)
+	if len(w.Rows) == mostSteps {
 		w.Omitted++
 		return
 	}

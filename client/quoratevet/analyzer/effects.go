@@ -79,7 +79,8 @@ func (c *checker) effectOfCall(at cursor, call *ast.CallExpr) effect {
 		}
 	}
 	s, isKnown := c.summaryOf(callee)
-	switch e := s.Effect; {
+	e := s.Effect
+	switch {
 	case is[*ast.FuncLit](call.Fun): // its nodes are among those of the caller
 	case callee.source.Valid():
 		e = c.effectIn(callee.source)
@@ -96,14 +97,18 @@ func (c *checker) effectOfCall(at cursor, call *ast.CallExpr) effect {
 // guess judges a function that cannot be looked into by its signature.
 func (c *checker) guess(call *ast.CallExpr, name string) kind {
 	s, ok := c.underlying(call.Fun).(*types.Signature)
-	if !ok || !c.info.Types[call.Fun].IsValue() || s.Results().Len() == 0 || c.usesRun(call) {
+	returnsValue := ok && c.info.Types[call.Fun].IsValue() && s.Results().Len() > 0
+	if !returnsValue || c.usesRun(call) {
 		return kind{}
 	}
-	if o := c.object(call.Fun); o != nil && strings.EqualFold(o.Name(), "now") && s.Params().Len() == 0 && typeName(s.Results().At(0).Type()) == "time.Time" {
+	o := c.object(call.Fun)
+	isNamedNow := o != nil && strings.EqualFold(o.Name(), "now")
+	if isNamedNow && s.Params().Len() == 0 && typeName(s.Results().At(0).Type()) == "time.Time" {
 		return clock
 	}
 	prepares := func(t types.Type) bool {
-		return isContext(t) || is[*types.Signature](t.Underlying()) || typeName(t) == "net/http.Request" || typeName(t) == "os/exec.Cmd"
+		isRequest := typeName(t) == "net/http.Request" || typeName(t) == "os/exec.Cmd"
+		return isContext(t) || is[*types.Signature](t.Underlying()) || isRequest
 	}
 	if has(s.Params(), isContext) && !has(s.Results(), prepares) && !contextReaders.MatchString(name) {
 		return likelyIO

@@ -33,7 +33,8 @@ func (c *checker) namesIn(code cursor) (all []naming) {
 		switch n := at.Node().(type) {
 		case *ast.FuncLit: // one that is no argument counts where it is called
 			params := c.signature(at).Params()
-			return c.isWorkflow(at) && callOf(at) != nil && (params.Len() == 0 || params.Len() == 1 && has(params, isRun))
+			takesAtMostRun := params.Len() == 0 || params.Len() == 1 && has(params, isRun)
+			return c.isWorkflow(at) && callOf(at) != nil && takesAtMostRun
 		case *ast.CallExpr:
 			if c.usesRun(n) && !c.ignored[c.lineOf(n.Pos())] {
 				all = append(all, c.namesOfCall(at, n)...)
@@ -71,7 +72,8 @@ func (c *checker) namesOfCall(at cursor, call *ast.CallExpr) (all []naming) {
 		for _, p := range step.Parameters {
 			if p < len(args) && args[p] != nil {
 				n.from = append(n.from, c.origins(args[p])...)
-				if callee.object != nil && p > 0 && p <= callee.object.Signature().Params().Len() && callee.object.Signature().Params().At(p-1).Name() == step.Name {
+				isDeclared := callee.object != nil && p > 0 && p <= callee.object.Signature().Params().Len()
+				if isDeclared && callee.object.Signature().Params().At(p-1).Name() == step.Name {
 					n.name = types.ExprString(args[p]) // a wrapper passes it on
 				}
 			}
@@ -102,7 +104,8 @@ func (c *checker) origins(e ast.Expr) (all []*types.Var) {
 	for i := 0; i < len(all); i++ {
 		for _, a := range c.assignments[all[i]] {
 			r, isRange := a.at.Node().(*ast.RangeStmt)
-			isIndex := isRange && a.target == r.Key && !is[*types.Map](c.underlying(r.X)) && !is[*types.Signature](c.underlying(r.X))
+			isKey := isRange && a.target == r.Key
+			isIndex := isKey && !is[*types.Map](c.underlying(r.X)) && !is[*types.Signature](c.underlying(r.X))
 			if a.value != nil && !isIndex && !all[i].IsField() {
 				ast.Inspect(a.value, add)
 			}

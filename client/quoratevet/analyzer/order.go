@@ -38,8 +38,11 @@ func (l loop) isItem(v *types.Var) bool { return slices.Contains(l.items, v) }
 func (c *checker) carriesOver(l loop, v *types.Var) bool {
 	return !l.isItem(v) && !declares(l.body.Node(), v) && slices.ContainsFunc(c.assignments[v], func(a assignment) bool {
 		s, _ := a.at.Node().(*ast.AssignStmt)
-		return l.body.Contains(a.at) && c.variable(a.target) == v &&
-			(a.value == nil || s != nil && s.Tok != token.ASSIGN || slices.Contains(c.mentioned(a.value), v))
+		if !l.body.Contains(a.at) || c.variable(a.target) != v {
+			return false
+		}
+		isCompound := s != nil && s.Tok != token.ASSIGN
+		return a.value == nil || isCompound || slices.Contains(c.mentioned(a.value), v)
 	})
 }
 
@@ -84,7 +87,8 @@ func (c *checker) mapLoop(at cursor) (l loop, ok bool) {
 	case *ast.RangeStmt:
 		l.body, l.index = at.ChildAt(edge.RangeStmt_Body, -1), c.variable(n.Key)
 		call, _ := ast.Unparen(n.X).(*ast.CallExpr)
-		isList := is[*types.Slice](c.underlying(n.X)) || n.Value != nil && call != nil && orderKeepers.MatchString(fullName(c.resolve(call.Fun).object))
+		keepsOrder := n.Value != nil && call != nil && orderKeepers.MatchString(fullName(c.resolve(call.Fun).object))
+		isList := is[*types.Slice](c.underlying(n.X)) || keepsOrder
 		switch ok = is[*types.Map](c.underlying(n.X)) || c.isUnsorted(n.X, at); {
 		case ok && isList:
 			l.items = []*types.Var{c.variable(n.Value)}
@@ -108,7 +112,12 @@ func (c *checker) mapLoop(at cursor) (l loop, ok bool) {
 
 // isUnsorted reports whether a slice or iterator is in the order of a map when the code comes to a node.
 func (c *checker) isUnsorted(e ast.Expr, at cursor) bool {
-	if e == nil || !is[*types.Slice](c.underlying(e)) && !is[*types.Signature](c.underlying(e)) && !is[*types.Tuple](c.underlying(e)) {
+	if e == nil {
+		return false
+	}
+	t := c.underlying(e)
+	mayHaveOrder := is[*types.Slice](t) || is[*types.Signature](t) || is[*types.Tuple](t)
+	if !mayHaveOrder {
 		return false
 	}
 	switch e := ast.Unparen(e).(type) {
@@ -180,7 +189,8 @@ func (c *checker) collectsFromMap(list *types.Var, a assignment) bool {
 func (c *checker) isSortedBetween(v *types.Var, within cursor, from, to token.Pos) bool {
 	for at := range within.Preorder((*ast.CallExpr)(nil)) {
 		call := at.Node().(*ast.CallExpr)
-		if from <= call.Pos() && call.End() <= to && slices.Contains(c.mentioned(call), v) && c.sorts(call, 3) {
+		isBetween := from <= call.Pos() && call.End() <= to
+		if isBetween && slices.Contains(c.mentioned(call), v) && c.sorts(call, 3) {
 			return true
 		}
 	}
@@ -190,8 +200,8 @@ func (c *checker) isSortedBetween(v *types.Var, within cursor, from, to token.Po
 // sorts reports whether a call sorts in place, itself or within a few more calls.
 func (c *checker) sorts(call *ast.CallExpr, depth int) bool {
 	callee := c.resolve(call.Fun)
-	if name := fullName(callee.object); !callee.source.Valid() || depth == 0 {
-		return sorters.MatchString(name) && !is[*types.Slice](c.underlying(call))
+	if !callee.source.Valid() || depth == 0 {
+		return sorters.MatchString(fullName(callee.object)) && !is[*types.Slice](c.underlying(call))
 	}
 	for inner := range callee.source.Preorder((*ast.CallExpr)(nil)) {
 		if c.sorts(inner.Node().(*ast.CallExpr), depth-1) {

@@ -51,7 +51,8 @@ func (c *checker) exportSummaries() {
 }
 
 func (c *checker) summaryOf(f function) (s summary, ok bool) {
-	ok = f.object != nil && f.object.Pkg() != c.pass.Pkg && len(c.pass.Analyzer.FactTypes) > 0 && c.pass.ImportObjectFact(f.object, &s)
+	isImported := f.object != nil && f.object.Pkg() != c.pass.Pkg
+	ok = isImported && len(c.pass.Analyzer.FactTypes) > 0 && c.pass.ImportObjectFact(f.object, &s)
 	return s, ok
 }
 

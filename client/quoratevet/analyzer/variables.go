@@ -70,7 +70,11 @@ func (c *checker) writesOf(fn cursor) []write {
 	return c.writings.of(fn, func() (lasting []write) {
 		body, _ := fn.LastChild()
 		add := func(w write, replaces bool) {
-			if w.variable != nil && !declares(body.Node(), w.variable) && !(replaces && declares(fn.Node(), w.variable)) && !slices.Contains(lasting, w) {
+			if w.variable == nil {
+				return
+			}
+			staysInside := declares(body.Node(), w.variable) || replaces && declares(fn.Node(), w.variable)
+			if !staysInside && !slices.Contains(lasting, w) {
 				lasting = append(lasting, w)
 			}
 		}

@@ -92,8 +92,10 @@ func (c *checker) runsInPlace(literal cursor) bool {
 		return true
 	}
 	call := callOf(literal)
-	return call != nil && c.builtin(call) == "" && !c.usesRun(call) &&
-		!has(c.signature(literal).Params(), isContext) && !is[*types.Signature](c.underlying(call))
+	if call == nil || c.builtin(call) != "" || c.usesRun(call) {
+		return false
+	}
+	return !has(c.signature(literal).Params(), isContext) && !is[*types.Signature](c.underlying(call))
 }
 
 // isWorkflows reports whether a variable is made anew by each replay. A receiver without a Run is the

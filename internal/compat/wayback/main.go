@@ -97,7 +97,8 @@ func main() {
 		case "speak", "hear", "forget":
 			answer = []int64{0}
 			for n := range rounds {
-				switch id := fmt.Sprint("speech/", n); command {
+				id := fmt.Sprint("speech/", n)
+				switch command {
 				case "speak":
 					answer[0] += must(speak.Call(ctx, id, 0).Await(ctx))
 				case "hear":

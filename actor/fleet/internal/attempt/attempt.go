@@ -171,7 +171,10 @@ func (a *Attempt) prepare(batch []sched.Event) bool {
 		a.result.Changed = append(a.result.Changed, first)
 		return false
 	}
-	alone := func(e *store.InboxEntry) bool { return e.Attempts > 0 || e.Crashes > 0 || e.Passed || waits(e) }
+	alone := func(e *store.InboxEntry) bool {
+		tried := e.Attempts > 0 || e.Crashes > 0
+		return tried || e.Passed || waits(e)
+	}
 	if i := slices.IndexFunc(events, alone); i >= 0 {
 		events = events[:max(i, 1)]
 	}
@@ -243,7 +246,8 @@ func (a *Attempt) endBackoffs() bool {
 	tried, ok := a.fetch(a.Task.Tried, nil)
 	for _, e := range tried {
 		if now := a.Host.Now(); !feed.RowOf(e).Due(now) && (e.Seq <= upTo || e.Replayed) { // a replay gives a new number
-			if e.RetryAt = now.Add(-time.Millisecond); e.Passed {
+			e.RetryAt = now.Add(-time.Millisecond)
+			if e.Passed {
 				e.RetryAt = time.Time{} // a guest's clock may be behind
 			}
 			if !a.write(e) {
@@ -307,7 +311,8 @@ func (a *Attempt) direct() {
 		return
 	}
 	out := a.Executor.Handle(append(a.one[:0], &a.Task.Direct.Entry))
-	if a.Host.Returned(); out.Handled == 0 || a.Host.Cancelled() {
+	a.Host.Returned()
+	if out.Handled == 0 || a.Host.Cancelled() {
 		return
 	}
 	var err error

@@ -59,7 +59,8 @@ func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.I
 	e.Error, e.Crashes, e.RetryAt = f.Text, 0, time.Time{}
 	switch f.Kind {
 	case Unhandled:
-		if e.Passed = true; e.Attempts > 0 && before != "" {
+		e.Passed = true
+		if e.Attempts > 0 && before != "" {
 			e.Error = strings.TrimSuffix(before, "\n"+f.Text) + "\n" + f.Text
 		}
 	case Snooze:

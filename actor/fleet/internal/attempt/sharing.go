@@ -57,8 +57,9 @@ func (a *Attempt) share() bool {
 	if !a.prepare(batch) {
 		return false
 	}
+	inboxrow.Sort(rows, a.Host.Now(), feed.RowOf)
 	// A guest does not have the whole mailbox, and must let a request to cancel go first.
-	if inboxrow.Sort(rows, a.Host.Now(), feed.RowOf); a.Task.Guest && (len(rows) == 0 || rows[0].Seq != a.events[0].Seq) {
+	if a.Task.Guest && (len(rows) == 0 || rows[0].Seq != a.events[0].Seq) {
 		a.result.Hold = sched.Locked
 		return false
 	}
@@ -102,7 +103,8 @@ func (a *Attempt) unshare() {
 	} else {
 		a.result.Sharing = sched.Shared
 	}
-	if (a.Task.Guest || a.handedOver) && a.ran && len(a.result.Gone) > 0 {
+	ownedByOther := a.Task.Guest || a.handedOver
+	if ownedByOther && a.ran && len(a.result.Gone) > 0 {
 		a.Host.TellOwner(a.result.Gone)
 	}
 }

@@ -109,7 +109,8 @@ func (s *Step) tell(p record.Parent, end record.Child, spawnValues store.Object)
 
 // CancelChild asks a child to end.
 func (s *Step) CancelChild(row store.ChildRow) {
-	if s.SendUrgent(row.Child.RootPath, row.ID, record.CancelKind); s.Err == nil {
+	s.SendUrgent(row.Child.RootPath, row.ID, record.CancelKind)
+	if s.Err == nil {
 		record.SignCancel(&s.Commit.Sends[len(s.Commit.Sends)-1].Event, record.Parent{Definition: s.Commit.Execution.DefinitionID, ID: s.ID, Mark: row.Child.Key})
 	}
 }

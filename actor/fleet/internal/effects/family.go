@@ -126,7 +126,8 @@ func (f *Family) FindRunning(id string) (row store.ChildRow, found bool, err err
 
 // All returns the children by position, with the changes of a step.
 func (f *Family) All(changes []store.ChildRow) (_ []store.ChildRow, err error) {
-	if f.open(); f.rows == nil {
+	f.open()
+	if f.rows == nil {
 		if f.rows, err = f.read(store.ChildQuery{}, math.MaxInt); err != nil {
 			return nil, err
 		}

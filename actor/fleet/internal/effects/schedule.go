@@ -59,7 +59,9 @@ func (s *Step) cron(name, expr, zone string) {
 		s.Check(fault.Permanent(fmt.Errorf("the timer %q: %w", name, err)))
 		return
 	}
-	if old, ok, _ := record.ScheduleOf(s.Commit.Execution, name); ok && old.Expr == expr && old.Zone == zone && !s.hasLostTick(old) {
+	old, ok, _ := record.ScheduleOf(s.Commit.Execution, name)
+	unchanged := ok && old.Expr == expr && old.Zone == zone
+	if unchanged && !s.hasLostTick(old) {
 		return
 	}
 	s.stop(name)

@@ -65,7 +65,10 @@ func (c *caller) isStopped() bool { return errors.Is(context.Cause(c.Ctx), fault
 
 // holdsUp reports whether a wake event has done its work, and only waits for the caller to return.
 func (c *caller) holdsUp(wake event) bool {
-	return c != nil && c.stage == callerGoing && wake.definition == c.definition && wake.ID == c.id && c.isStopped()
+	if c == nil || c.stage != callerGoing {
+		return false
+	}
+	return wake.definition == c.definition && wake.ID == c.id && c.isStopped()
 }
 
 // runWithCallerLast runs the passes that spare the caller, and then those that remove it.

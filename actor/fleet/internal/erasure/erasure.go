@@ -56,7 +56,10 @@ func (t Target) String() string {
 }
 
 func (t Target) covers(id string) bool {
-	return id != record.SettingsID && (id == t.Text || t.Prefix && strings.HasPrefix(id, t.Text))
+	if id == record.SettingsID {
+		return false
+	}
+	return id == t.Text || t.Prefix && strings.HasPrefix(id, t.Text)
 }
 
 // end returns the first text behind all that it covers.

@@ -44,7 +44,8 @@ func (e *Erasure) readNotes(ctx context.Context) (map[string]*note, error) {
 func (e *Erasure) writeNotes(ctx context.Context, found []*victim) error {
 	var spawned, chosen []string
 	for _, v := range found {
-		if e.noted[v.id] = (&note{chosen: v.chosen}); v.chosen {
+		e.noted[v.id] = &note{chosen: v.chosen}
+		if v.chosen {
 			chosen = append(chosen, v.id)
 		} else {
 			spawned = append(spawned, v.id)

@@ -31,7 +31,8 @@ func (e *Erasure) remove(ctx context.Context, s *survey, victims []*victim) erro
 	for len(victims) > 0 {
 		n := 1
 		for events := len(victims[0].events); n < min(e.pace, len(victims)); n++ {
-			if events += len(victims[n].events); events > maxEvents {
+			events += len(victims[n].events)
+			if events > maxEvents {
 				break
 			}
 		}
@@ -96,11 +97,13 @@ func (r *removal) removeAndWake(ctx context.Context, victims []*victim, events [
 	for _, v := range victims {
 		erased := cleanup.Erased{ID: v.id}
 		if v.row != nil && (v.goesWhole() || v.occupied) {
-			if erased.Created = &v.row.created; !v.row.finished {
+			erased.Created = &v.row.created
+			if !v.row.finished {
 				gone[mailbox{v.row.definition, v.id}] = nil
 			}
 		}
-		if deleted[v.id] = true; v.goesWhole() {
+		deleted[v.id] = true
+		if v.goesWhole() {
 			tx.IDs = append(tx.IDs, erased)
 			continue
 		}
@@ -110,7 +113,8 @@ func (r *removal) removeAndWake(ctx context.Context, victims []*victim, events [
 	}
 	for _, ev := range events {
 		runs, err := r.hasWorkers(ctx, ev.definition)
-		switch at := (mailbox{ev.definition, ev.ID}); {
+		at := mailbox{ev.definition, ev.ID}
+		switch {
 		case err != nil:
 			return err
 		case ev.wake && runs: // it may be that of an interrupted erasure
@@ -118,7 +122,8 @@ func (r *removal) removeAndWake(ctx context.Context, victims []*victim, events [
 		case ev.wake:
 			tx.Uncounted = append(tx.Uncounted, ev.Event)
 		default:
-			if tx.Events = append(tx.Events, ev.Event); !ev.parked {
+			tx.Events = append(tx.Events, ev.Event)
+			if !ev.parked {
 				gone[at] = append(gone[at], ev.Seq)
 			}
 		}
@@ -137,7 +142,8 @@ func (r *removal) removeAndWake(ctx context.Context, victims []*victim, events [
 		if err != nil {
 			return err
 		}
-		if tx.Wakes = append(tx.Wakes, plan.Send{Definition: at.definition, ID: at.id, Due: inboxrow.UrgentAt.UnixMilli(), Event: string(text)}); deleted[at.id] {
+		tx.Wakes = append(tx.Wakes, plan.Send{Definition: at.definition, ID: at.id, Due: inboxrow.UrgentAt.UnixMilli(), Event: string(text)})
+		if deleted[at.id] {
 			r.woken = append(r.woken, at.id)
 		}
 	}

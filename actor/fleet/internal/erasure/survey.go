@@ -35,7 +35,10 @@ func (v *victim) goesWhole() bool { return v.whole && !v.shared }
 
 // hasRows reports whether the survey has seen something that is to go.
 func (v *victim) hasRows() bool {
-	return len(v.events)+len(v.writers) > 0 || v.occupied || v.goesWhole() && (v.listed || v.row != nil)
+	if len(v.events)+len(v.writers) > 0 || v.occupied {
+		return true
+	}
+	return v.goesWhole() && (v.listed || v.row != nil)
 }
 
 func (v *victim) needsRemoval() bool { return v.hasRows() || v.goesWhole() && v.fresh }

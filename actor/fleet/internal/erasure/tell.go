@@ -25,10 +25,12 @@ func (s *survey) tell(ctx context.Context, v *victim) error {
 	if err != nil {
 		return err
 	}
-	// After the events, since a run notes a call when it takes that.
-	if r := v.row; (v.goesWhole() || v.occupied) && (len(awaited) > 0 || r != nil && (r.called || !r.finished && r.parent != "" && !s.covers(r.parent))) {
+	// The execution is read after the events, since a run notes a call when it takes the call's event.
+	goes := v.goesWhole() || v.occupied
+	if goes && (len(awaited) > 0 || s.isAwaited(v)) {
 		if x, err := s.Store.Load(ctx, v.id).Await(ctx); err == nil {
-			if sends = append(sends, replies.LoseCallers(x)...); !x.Status.Finished() {
+			sends = append(sends, replies.LoseCallers(x)...)
+			if !x.Status.Finished() {
 				children = append(children, x)
 			}
 		} else if !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
@@ -57,4 +59,14 @@ func (s *survey) tell(ctx context.Context, v *victim) error {
 		}
 	}
 	return nil
+}
+
+// isAwaited reports whether the stored row of a victim has a caller, or a parent that stays and waits for it.
+func (s *survey) isAwaited(v *victim) bool {
+	r := v.row
+	if r == nil {
+		return false
+	}
+	parentWaits := !r.finished && r.parent != "" && !s.covers(r.parent)
+	return r.called || parentWaits
 }

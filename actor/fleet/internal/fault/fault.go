@@ -81,7 +81,8 @@ func Classify(err error, p attempt.Policy) attempt.Failure {
 // Explain is Classify for the error of an event, which may also be the fleet's. It adds the text to store.
 func Explain(err error, p attempt.Policy) attempt.Failure {
 	f := Classify(err, p)
-	if f.Text = Text(err); IsUnreachable(err) {
+	f.Text = Text(err)
+	if IsUnreachable(err) {
 		f.Kind = attempt.Unreachable
 	} else if errors.Is(err, record.ErrUnhandled) {
 		f.Kind = attempt.Unhandled

@@ -42,8 +42,11 @@ func (f *Feed) planProbes(now time.Time, r *Read) {
 	r.watches = len(f.stragglers) > 0
 	since := now.Sub(f.probed)
 	mark := since >= quietMarkInterval || f.mayMark(now) && f.unmarked > f.Page/100
-	r.probeBefore = r.peek || r.scan != &f.live && !r.fallen.counted || since >= auditInterval || f.Concurrent && mark
-	if done := f.live.done; r.scan == &f.live && now.Sub(f.audited) >= auditInterval {
+	needsCount := r.scan != &f.live && !r.fallen.counted
+	probeDue := since >= auditInterval || f.Concurrent && mark
+	r.probeBefore = r.peek || needsCount || probeDue
+	if r.scan == &f.live && now.Sub(f.audited) >= auditInterval {
+		done := f.live.done
 		f.audited, r.probeBefore = now, true
 		r.audit = []Span{{max(0, done-auditWindow), done, auditWindow}}
 		if now.Sub(f.roamed) >= roamInterval && (f.roamAt > 0 || f.roamTop != f.top) {
@@ -86,7 +89,8 @@ func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
 	}
 	f.server, f.top, f.cluttered = latest.Server, max(f.top, p.Last), p.Cluttered
 	if len(p.Plain) > 1 {
-		if f.roamAt = 0; p.Plain[1].Upto < r.audit[1].Upto {
+		f.roamAt = 0
+		if p.Plain[1].Upto < r.audit[1].Upto {
 			f.roamAt = p.Plain[1].Upto
 		}
 	}

@@ -47,7 +47,8 @@ func (r *Read) readOverdue(src Source, rows []store.InboxEntry) (*overdue, error
 	if err != nil || len(page) == 0 {
 		return o, err
 	}
-	if last := page[len(page)-1]; len(page) == r.query.Limit {
+	if len(page) == r.query.Limit {
+		last := page[len(page)-1]
 		o.behind.At, o.behind.Seq = last.At, last.Seq
 	}
 	o.rows, err = Timed(src.Inbox, executionsOf(page), r.siblingsUntil, r.query.Limit)

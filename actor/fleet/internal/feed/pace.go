@@ -87,7 +87,8 @@ func (p *pace) polled(now time.Time, news, more bool) {
 func (f *Feed) countSends(now time.Time, n int) {
 	const many, within, window = 64, 5 * time.Millisecond, 250 * time.Millisecond
 	f.lastSend = now
-	if f.sends += n; f.sends >= min(many, f.Page) {
+	f.sends += n
+	if f.sends >= min(many, f.Page) {
 		if now.Sub(f.countedSince) < within {
 			f.sendingUntil = now.Add(window)
 		}
@@ -176,7 +177,8 @@ func (f *Feed) Next(now time.Time) (*Read, time.Time) {
 	if nextScan == nil && nextSweep == nil {
 		return nil, wake
 	}
-	if f.reads++; nextScan != nil {
+	f.reads++
+	if nextScan != nil {
 		f.reading = f.scanRead(now, nextScan)
 	} else {
 		f.reading = f.sweepRead(now, nextSweep)

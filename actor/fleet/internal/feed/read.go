@@ -94,7 +94,7 @@ func (r *Read) Perform(src Source) *Result {
 	}
 	// An idle process makes one request. But a writer may end between a probe's look at the rows and its
 	// list, and then only the sequence tells of it.
-	if p := res.before; res.Err == nil && !r.peek && (p == nil || p.Last > r.query.After || r.marks && !p.LastIsExact) {
+	if res.Err == nil && !r.peek && r.mayFindRows(res.before) {
 		res.rows, res.Err = src.Inbox(r.query)
 	}
 	if res.Err == nil && len(res.rows) > 0 && !r.siblingsUntil.IsZero() {
@@ -110,6 +110,14 @@ func (r *Read) Perform(src Source) *Result {
 	return res
 }
 
+// mayFindRows reports whether the read's query may find something, going by the probe before it. p may be nil.
+func (r *Read) mayFindRows(p *Probe) bool {
+	if p == nil {
+		return true
+	}
+	return p.Last > r.query.After || r.marks && !p.LastIsExact
+}
+
 func executionsOf(rows []store.InboxEntry) []string {
 	ids := make([]string, len(rows))
 	for i := range ids {
@@ -123,7 +131,8 @@ func executionsOf(rows []store.InboxEntry) []string {
 func Timed(inbox func(store.InboxQuery) ([]store.InboxEntry, error), ids []string, until time.Time, page int) (all []store.InboxEntry, err error) {
 	for q := (store.InboxQuery{Delayed: true, Executions: ids, Until: until, Limit: page}); ; {
 		rows, err := inbox(q)
-		if all = append(all, rows...); err != nil || len(rows) < page {
+		all = append(all, rows...)
+		if err != nil || len(rows) < page {
 			return all, err
 		}
 		q.Behind = &rows[page-1]

@@ -120,7 +120,8 @@ func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
 		}
 		f.deliver(res.siblings, func(slot *slot, e *store.InboxEntry) bool {
 			row := RowOf(e)
-			return slot.scan == s && (complete || row.Class != inboxrow.Delayed || row.Since <= arrived)
+			inTurn := complete || row.Class != inboxrow.Delayed || row.Since <= arrived
+			return slot.scan == s && inTurn
 		})
 	}
 	if complete {

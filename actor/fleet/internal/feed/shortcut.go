@@ -26,7 +26,9 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 	for i := range sent {
 		e := &sent[i]
 		f.top = max(f.top, e.Seq)
-		if _, seen := f.known[e.Seq]; seen || len(f.live.slots) == 0 || e.Seq > 0 && e.Seq <= f.live.done {
+		_, seen := f.known[e.Seq]
+		passed := e.Seq > 0 && e.Seq <= f.live.done
+		if seen || passed || len(f.live.slots) == 0 {
 			// A poll may have been faster. If there was none, the number was given out before.
 			if len(f.live.slots) > 0 && now.Sub(f.lastPoll) > failoverTime {
 				f.suspect()
@@ -52,7 +54,8 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 		}
 	}
 	held := len(f.held)
-	if f.advance(now); held > 0 && len(f.held) == 0 {
+	f.advance(now)
+	if held > 0 && len(f.held) == 0 {
 		f.ownGapAt = now
 	}
 }

@@ -62,7 +62,8 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 	t.Calls++
 	c := &Call{task: t, Event: e, Began: time.Now(), Timeout: timeout}
 	c.Ctx, c.cancel = context.WithCancelCause(t.Ctx)
-	if t.call.Store(c); t.Cancelled() {
+	t.call.Store(c)
+	if t.Cancelled() {
 		c.cancel(fault.ErrStopped)
 	}
 	c.timer = time.AfterFunc(timeout, c.expire)
@@ -135,8 +136,10 @@ func (c *Call) End(err error) error {
 	c.mu.Lock()
 	c.timer.Stop()
 	c.mu.Unlock()
-	if err = fault.WithCause(c.Ctx, err); c.shown != nil {
-		if c.shown.Took = time.Since(c.Began); !c.shown.Final && !fault.IsAgain(err) {
+	err = fault.WithCause(c.Ctx, err)
+	if c.shown != nil {
+		c.shown.Took = time.Since(c.Began)
+		if !c.shown.Final && !fault.IsAgain(err) {
 			c.shown.Err = err
 		}
 		c.task.Observer.End(c.Ctx, *c.shown)

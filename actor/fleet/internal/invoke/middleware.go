@@ -43,7 +43,8 @@ func (c *Code) through(ctx context.Context, around []Middleware, do Func) (err e
 			err = cmp.Or(err, errSkipped)
 			return
 		}
-		if l.ended.Wait(); err == nil || isFleets(l.err) {
+		l.ended.Wait()
+		if err == nil || isFleets(l.err) {
 			err = l.err
 		}
 	}()

@@ -87,7 +87,8 @@ func (q Events) find(ctx context.Context, condition, order string, limit int, ma
 			return nil, err
 		}
 		for _, e := range rows {
-			if after = e.Seq; match(&e) {
+			after = e.Seq
+			if match(&e) {
 				return &e, nil
 			}
 		}
@@ -162,7 +163,9 @@ func (q Events) Later(ctx context.Context, after int64, thorough bool) (seqs []i
 			}
 			parts[part] = append(parts[part], row.Int(0))
 		}
-		if seqs, all = append(seqs, parts[own]...), parts[pageEnd] == nil; all {
+		seqs = append(seqs, parts[own]...)
+		all = parts[pageEnd] == nil
+		if all {
 			seqs = append(seqs, parts[timed]...)
 		}
 		if all || !thorough {
@@ -183,7 +186,8 @@ func (q Events) MayDuplicate(ctx context.Context, seq int64, dueBy time.Time, li
 		engine.Text(q.ID), engine.Text(q.Definition), engine.Int(seq), engine.Int(int64(limit)), engine.Int(dueBy.UnixMilli()))
 	begun = make(map[int64]time.Time)
 	for _, row := range rows {
-		if seq := row.Int(0); row.Int(1) == 0 {
+		seq := row.Int(0)
+		if row.Int(1) == 0 {
 			seqs = append(seqs, seq)
 		} else {
 			begun[seq] = time.UnixMilli(row.Int(2))
@@ -221,7 +225,8 @@ func (q OfMany) Find(ctx context.Context) (refs []Ref, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if refs = append(refs, refsIn(rows)...); len(rows) < scanPage {
+		refs = append(refs, refsIn(rows)...)
+		if len(rows) < scanPage {
 			return refs, nil
 		}
 		args[1] = engine.Int(refs[len(refs)-1].Seq)

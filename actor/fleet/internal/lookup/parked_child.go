@@ -46,15 +46,19 @@ func parkedAt(ctx context.Context, s *store.Store, parent, id string, generation
 	}
 	e, _ := Events{Store: s, ID: id}.FindLasting(ctx, func(e *store.InboxEntry) bool {
 		p, _ := record.ParentIn(&e.Event) // at a chosen id it may be another's child
-		if x.Status.Finished() {
-			return e.Parked && p.ID == parent && record.ClaimsID(x, e) && !record.IsWithdrawn(x, e)
+		if !e.Parked {
+			return false
 		}
-		return e.Parked && (record.IsHaltedBy(x, e) || p.ID == parent && !record.HasStarted(x))
+		if x.Status.Finished() {
+			return p.ID == parent && record.ClaimsID(x, e) && !record.IsWithdrawn(x, e)
+		}
+		return record.IsHaltedBy(x, e) || p.ID == parent && !record.HasStarted(x)
 	})
 	if e == nil {
 		return ""
 	}
-	if x.DefinitionID = e.DefinitionID; !standsStill(ctx, s, x) {
+	x.DefinitionID = e.DefinitionID
+	if !standsStill(ctx, s, x) {
 		return ""
 	}
 	return fmt.Sprintf("the run waits for the child %s %s, whose event %d is parked: %s", e.DefinitionID, id, e.Seq, e.Error)
@@ -66,5 +70,8 @@ func standsStill(ctx context.Context, s *store.Store, x *store.Execution) bool {
 		return false
 	}
 	now, err := s.Load(ctx, x.ID)
-	return err == nil && now.Version == x.Version || errors.Is(err, store.ErrNotFound) && x.Version == 0
+	if err != nil {
+		return errors.Is(err, store.ErrNotFound) && x.Version == 0
+	}
+	return now.Version == x.Version
 }

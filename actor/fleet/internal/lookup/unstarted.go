@@ -80,7 +80,8 @@ func (q *Unstarted) scanIndex(ctx context.Context, index string, visit func([]Re
 	return q.eachDefinition(ctx, index, func(definition string) error {
 		for after := int64(0); ; {
 			refs, last, err := q.page(ctx, index, definition, after, scanPage, false)
-			if visit(refs); last == 0 {
+			visit(refs)
+			if last == 0 {
 				return err
 			}
 			after = last
@@ -140,7 +141,8 @@ func (q *Unstarted) scanLasting(ctx context.Context, visit func([]Ref)) error {
 		if end != nil {
 			page.Last = end.Text(0)
 		}
-		if within, args = page.within(nil); q.Definition != "" {
+		within, args = page.within(nil)
+		if q.Definition != "" {
 			args = append(args, engine.Text(q.Definition))
 			within += ` AND q.definition_id=?` + strconv.Itoa(len(args))
 		}
@@ -148,7 +150,8 @@ func (q *Unstarted) scanLasting(ctx context.Context, visit func([]Ref)) error {
 		if err != nil {
 			return err
 		}
-		if visit(refsIn(rows)); end == nil || page.Last <= page.After {
+		visit(refsIn(rows))
+		if end == nil || page.Last <= page.After {
 			return nil
 		}
 		page.After = page.Last

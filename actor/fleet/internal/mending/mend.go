@@ -116,7 +116,8 @@ func (m Mender) beginning(x *store.Execution, events []*store.InboxEntry) (kept 
 
 func replay(events []*store.InboxEntry) Plan {
 	p := Plan{Trouble: retrying, replay: process.Seqs(events)}
-	if p.Cause, _ = inboxrow.SplitNote(events[0].Error); events[0].Parked {
+	p.Cause, _ = inboxrow.SplitNote(events[0].Error)
+	if events[0].Parked {
 		p.Trouble = parked
 	}
 	return p
@@ -127,7 +128,7 @@ func RetryStep(m Mender, _ context.Context, s *Subject) Plan {
 	switch {
 	case s.x == nil && s.Status != record.StatusQueued:
 		return Plan{Err: &store.NotFoundError{ID: s.ID}}
-	case s.x != nil && s.run == nil && record.PhaseOf(s.x) == record.Halted && record.RunParkedBy(s.x) != "": // before its first step
+	case s.run == nil && s.x != nil && isHaltedRun(s.x): // The run was parked before its first step.
 		return m.unhalt(s)
 	case s.run == nil:
 		return Plan{Err: refusal{s.ID, "retried", "it has no workflow steps; if one of its events has failed, mend it"}}
@@ -137,6 +138,11 @@ func RetryStep(m Mender, _ context.Context, s *Subject) Plan {
 		return m.unhalt(s)
 	}
 	return m.retry(s)
+}
+
+// isHaltedRun reports whether x is the run of a workflow that a parked event has halted.
+func isHaltedRun(x *store.Execution) bool {
+	return record.PhaseOf(x) == record.Halted && record.RunParkedBy(x) != ""
 }
 
 // retry is for a run that has failed at a step, or has one in backoff.

@@ -117,7 +117,8 @@ func (m Mender) carryOut(ctx context.Context, plans []Plan) []error {
 	outcomes := make([]error, len(plans))
 	var running sync.WaitGroup // they share transactions
 	for i, p := range plans {
-		if outcomes[i] = p.Err; len(p.replay) > 0 {
+		outcomes[i] = p.Err
+		if len(p.replay) > 0 {
 			outcomes[i] = replayed
 		}
 		if outcomes[i] == nil && p.do != nil {

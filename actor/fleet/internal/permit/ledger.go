@@ -36,7 +36,10 @@ func (l *Ledger) noteQueue(ask Ask, me Holder, now time.Time, alive func(Holder)
 	if at := slices.IndexFunc(l.Queues, func(q Queue) bool { return q.Holder == me }); at >= 0 {
 		mine = l.Queues[at]
 	}
-	if !written && (mine.Waiting == ask.Waiting || now.Sub(time.Unix(0, mine.At)).Abs() < queueInterval || mine.At == 0 && ask.Waiting < 2) {
+	notedLately := now.Sub(time.Unix(0, mine.At)).Abs() < queueInterval
+	tooShort := mine.At == 0 && ask.Waiting < 2
+	worthWriting := mine.Waiting != ask.Waiting && !notedLately && !tooShort
+	if !written && !worthWriting {
 		return false
 	}
 	l.Queues = slices.DeleteFunc(slices.Clone(l.Queues), func(q Queue) bool { return q.Holder == me || !alive(q.Holder) })

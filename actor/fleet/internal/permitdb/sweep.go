@@ -50,7 +50,8 @@ func sweepPage(ctx context.Context, s *store.Store, after rowKey) (last rowKey, 
 	rows, err := query.Rows(ctx, s, "sweep permits", pageSQL, append(after[:], unused, engine.Int(sweepRows))...)
 	var removals []engine.Statement
 	for _, row := range rows {
-		if last = (rowKey{row.At(0), row.At(1), row.At(2)}); row.Int(3) == 1 {
+		last = rowKey{row.At(0), row.At(1), row.At(2)}
+		if row.Int(3) == 1 {
 			removals = append(removals, engine.Statement{Name: "sweep permits", SQL: removeSQL, Args: append(last[:], unused)})
 		}
 	}

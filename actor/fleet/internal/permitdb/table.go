@@ -83,7 +83,8 @@ func (t *table) Read(keys []permit.Key) (rows []permit.Row, now time.Time, err e
 	results, t.now, err = read(t.ctx, t.store, stmts...)
 	rows = make([]permit.Row, len(keys))
 	for i := 0; i < len(rows) && err == nil; i++ {
-		if rows[i].Key = keys[i]; results[i].Len() > 0 {
+		rows[i].Key = keys[i]
+		if results[i].Len() > 0 {
 			fields := query.FirstOf(results[i])
 			rows[i].Version, rows[i].Aging = fields.Text(0), time.UnixMicro(fields.Int(2)).Sub(t.now) < accountLife/2
 			if err := decode(fields.Text(1), &rows[i].Ledger); err != nil {

@@ -50,11 +50,13 @@ func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, 
 	if err != nil {
 		return p.Store.RejectSend(ctx, err)
 	}
-	if s.At = at; kind == record.CancelKind { // the only one that reaches the application's code
+	s.At = at
+	if kind == record.CancelKind { // Of the kinds sent here, only a request to cancel reaches the application's code.
 		_ = p.Complete(ctx, &s) // a value that was refused must not keep anybody from cancelling
 		p.AskForSnapshot(&s)
 	}
-	if p.Trace(ctx, &s.Event); once != "" {
+	p.Trace(ctx, &s.Event)
+	if once != "" {
 		return p.Store.SendOnce(ctx, once, s)
 	}
 	return p.Store.Send(ctx, s)
@@ -153,7 +155,8 @@ func (p *Process) Drop(ctx context.Context, events []*store.InboxEntry, answers 
 	}
 	_, first := p.Store.DropEntries(ctx, events...).Await(ctx)
 	for i, w := range writes {
-		if _, err := w.Await(ctx); first == nil {
+		_, err := w.Await(ctx)
+		if first == nil {
 			first = err
 		}
 		p.Replies.Check(answers[i].CallID) // another process may have answered first

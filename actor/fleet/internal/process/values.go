@@ -69,7 +69,8 @@ func Carried(ctx context.Context, name string) (value string) {
 func (p *Process) Complete(ctx context.Context, s *store.Send) error {
 	p.Trace(ctx, &s.Event)
 	values, err := ValuesIn(ctx)
-	if record.SetValues(&s.Event, values); err == nil && record.IsUnique(&s.Event) {
+	record.SetValues(&s.Event, values)
+	if err == nil && record.IsUnique(&s.Event) {
 		return p.completeUnique(s)
 	}
 	return err

@@ -70,7 +70,8 @@ func (t *relay[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	const year = 365 * 24 * time.Hour
 	c := t.Start(t.outlet.target, max(t.outlet.policy.Timeout, slowCall+time.Duration(len(events)+2)*min(t.outlet.policy.Timeout, year)), events[0], record.Carried{})
 	sent, err := t.outlet.deliver(c.Delivery(), messages, events[0].Attempts > 0 || events[0].Crashes > 0)
-	if err = c.End(err); sent == len(events) {
+	err = c.End(err)
+	if sent == len(events) {
 		err = nil
 	}
 	t.delivered = events[:sent]

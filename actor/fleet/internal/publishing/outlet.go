@@ -112,7 +112,8 @@ func (o *outlet[M]) callFor(ctx context.Context, batch []*parcel[M], call int) {
 		n, err := delivery(len(all), err)
 		for _, p := range batch {
 			p.settled, p.sent, p.only = true, min(n, len(p.messages)), len(all) == 1
-			if n -= p.sent; p.sent < len(p.messages) {
+			n -= p.sent
+			if p.sent < len(p.messages) {
 				p.err = err
 			}
 			bell.Ring(p.wake)

@@ -72,7 +72,8 @@ func (r Reader) List(ctx context.Context, q store.ListQuery) (store.Page, error)
 // of each definition, at the end where the list begins, and tells whether it has missed others.
 func (r Reader) Glance(ctx context.Context, q store.ListQuery, n int) (page store.Page, missed bool, err error) {
 	l := &listing{Reader: r}
-	if q.IDPrefix == "" && q.ParentID == "" && n <= lookup.MaxGlance && hidden.Of(r.Store.Sync()).CanSearch() { // those filters could match none of them
+	narrow := q.IDPrefix != "" || q.ParentID != "" // These filters could match none of the events that a glance reads.
+	if !narrow && n <= lookup.MaxGlance && hidden.Of(r.Store.Sync()).CanSearch() {
 		l.glance = n
 	}
 	page, err = l.page(ctx, q)
@@ -128,7 +129,9 @@ func (r Reader) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 		if err != nil {
 			return store.Count{}, err
 		}
-		if n, q.Cursor = n+len(page.Items), page.Next; n > limit || q.Cursor == "" {
+		n += len(page.Items)
+		q.Cursor = page.Next
+		if n > limit || q.Cursor == "" {
 			return store.Count{N: min(n, limit), More: n > limit}, nil
 		}
 	}
@@ -182,7 +185,8 @@ func (l *listing) first(items []item) []item {
 // stored returns a page of the stored executions, and the place where it ends unless it is the last.
 func (l *listing) stored(ctx context.Context) (items []item, end *place, err error) {
 	st, q := hidden.Of(l.Store.Sync()), l.q
-	if q.Cursor = ""; l.after != nil {
+	q.Cursor = ""
+	if l.after != nil {
 		q.Cursor = st.Cursor(q, l.after.moved, l.after.id)
 	}
 	for {
@@ -193,7 +197,8 @@ func (l *listing) stored(ctx context.Context) (items []item, end *place, err err
 		}
 		var last place
 		for i, it := range page.Items {
-			if last = (place{id: it.ID}); l.timed {
+			last = place{id: it.ID}
+			if l.timed {
 				last.moved = moved[i]
 			}
 			if it.DefinitionID != record.SettingsID {
@@ -235,7 +240,8 @@ func (l *listing) queued(ctx context.Context, end *place) (items []item, reused 
 			if !l.matches(&it.Summary) {
 				return true
 			}
-			if it.id = it.ID; l.timed && !it.MovedAt.IsZero() {
+			it.id = it.ID
+			if l.timed && !it.MovedAt.IsZero() {
 				it.moved = it.MovedAt.UnixMicro()
 			}
 			if q.Stored != nil {
@@ -258,9 +264,15 @@ func (l *listing) queued(ctx context.Context, end *place) (items []item, reused 
 
 func (l *listing) matches(it *store.Summary) bool {
 	q := &l.q
-	return strings.HasPrefix(it.ID, q.IDPrefix) && (!q.RootsOnly || it.ParentID == "") && (q.ParentID == "" || it.ParentID == q.ParentID) &&
-		(q.NotMovedSince.IsZero() || !it.MovedAt.IsZero() && it.MovedAt.Before(q.NotMovedSince)) &&
-		(q.MovedSince.IsZero() || !it.MovedAt.IsZero() && !it.MovedAt.Before(q.MovedSince))
+	byRoot := !q.RootsOnly || it.ParentID == ""
+	byParent := q.ParentID == "" || it.ParentID == q.ParentID
+	if !strings.HasPrefix(it.ID, q.IDPrefix) || !byRoot || !byParent {
+		return false
+	}
+	hasTime := !it.MovedAt.IsZero()
+	oldEnough := q.NotMovedSince.IsZero() || hasTime && it.MovedAt.Before(q.NotMovedSince)
+	newEnough := q.MovedSince.IsZero() || hasTime && !it.MovedAt.Before(q.MovedSince)
+	return oldEnough && newEnough
 }
 
 // events is [lowest], unless a glance will do.

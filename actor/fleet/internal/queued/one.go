@@ -26,8 +26,11 @@ func (r Reader) PhaseOf(x *store.Execution, waiting []store.InboxEntry) (definit
 		definition, phase = x.DefinitionID, record.PhaseOf(x).String()
 	}
 	cancels := func(e store.InboxEntry) bool {
-		return e.DefinitionID == definition && lifecycle.IsCancelRequest(&e) &&
-			(first < 0 || waiting[first].Seq < e.Seq || waiting[first].Replayed) // it does not cover what was sent after it
+		if e.DefinitionID != definition || !lifecycle.IsCancelRequest(&e) {
+			return false
+		}
+		// A request to cancel does not cover an event that was sent after it.
+		return first < 0 || waiting[first].Seq < e.Seq || waiting[first].Replayed
 	}
 	if slices.ContainsFunc(waiting, cancels) || x != nil && x.Status == store.StatusCancelling {
 		phase = record.Cancelling
@@ -48,7 +51,9 @@ func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execu
 		if x, err = r.LoadOf(ctx, definition, id); err != nil || first == nil { // the event may have been handled meanwhile
 			break
 		}
-		if x == nil && before == nil || x != nil && before != nil && x.Version == before.Version {
+		stillAbsent := x == nil && before == nil
+		sameVersion := x != nil && before != nil && x.Version == before.Version
+		if stillAbsent || sameVersion {
 			next := (&Execution{Stored: x, First: first}).Next()
 			next.Status, next.CreatedAt = record.StatusQueued, first.Event.CreatedTime
 			return next, nil
@@ -64,8 +69,12 @@ func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execu
 
 // IsSuperseded reports whether an event is parked, and a later run has begun and finished under its id.
 func IsSuperseded(x *store.Execution, e *store.InboxEntry) bool {
-	return e.Parked && x != nil && x.Status.Finished() && !(record.ParkedFrom.In(x) && e.Seq >= record.ParkedFrom.Of(x)) &&
-		e.Event.CreatedTime.Truncate(time.Millisecond).Before(x.CreatedAt.Truncate(time.Millisecond))
+	if !e.Parked || x == nil || !x.Status.Finished() {
+		return false
+	}
+	parkedLater := record.ParkedFrom.In(x) && e.Seq >= record.ParkedFrom.Of(x)
+	sentBeforeRun := e.Event.CreatedTime.Truncate(time.Millisecond).Before(x.CreatedAt.Truncate(time.Millisecond))
+	return !parkedLater && sentBeforeRun
 }
 
 // ErrQueued is what a definition's Load returns for a queued execution, if it was asked to by [Tell].

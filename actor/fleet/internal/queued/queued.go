@@ -65,7 +65,8 @@ func (r Reader) Begins(x *store.Execution, e *store.InboxEntry) bool {
 	switch kind := e.Event.Kind; {
 	case record.IsOwn(e), kind == record.ResumeKind, kind == record.RetryKind, strings.HasPrefix(e.DefinitionID, record.PublisherPrefix),
 		e.Parked && record.ReasonIn(e.Error) == record.Stray,
-		rules != nil && (!rules.MayCreate(e) || rules.Workflow && kind != record.StartKind):
+		rules != nil && !rules.MayCreate(e),
+		rules != nil && rules.Workflow && kind != record.StartKind:
 		return false
 	case x == nil:
 		return true
@@ -78,7 +79,13 @@ func (r Reader) Begins(x *store.Execution, e *store.InboxEntry) bool {
 // mayRestart asks the definition too, since an execution may have finished before it was marked as reusable.
 func (r Reader) mayRestart(x *store.Execution) bool {
 	rules := r.Rules(x.DefinitionID)
-	return record.IsReusable(x) || rules != nil && rules.Reuse || rules == nil && record.IsReuseUnknown(x)
+	switch {
+	case record.IsReusable(x):
+		return true
+	case rules != nil:
+		return rules.Reuse
+	}
+	return record.IsReuseUnknown(x)
 }
 
 // Among returns those executions of a list that it shows as queued, and that still are, by id. It goes through the

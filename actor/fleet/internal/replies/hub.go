@@ -131,10 +131,12 @@ func (h *Hub) Trouble() error {
 func (h *Hub) Sent(c *Call, local bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.end(c, c.early); c.result.State != Waiting {
+	h.end(c, c.early)
+	if c.result.State != Waiting {
 		return
 	}
-	switch c.sent = time.Now(); {
+	c.sent = time.Now()
+	switch {
 	case !c.next.IsZero(): // Check came first
 	case local:
 		c.next = c.sent.Add(maxPause)
@@ -157,7 +159,8 @@ func (h *Hub) Deliver(replies []store.Reply) {
 			if c.isForEarlierTry(result) { // the key may have been freed since, which only a read tells
 				continue
 			}
-			if c.early = result; !c.sent.IsZero() {
+			c.early = result
+			if !c.sent.IsZero() {
 				h.end(c, c.early)
 			}
 		}
@@ -226,7 +229,8 @@ func (h *Hub) schedule(at time.Time) {
 	if h.interrupt != nil || !h.alarm.IsZero() && !at.Before(h.alarm) {
 		return // each poll schedules the next
 	}
-	if h.alarm = at; h.timer == nil {
+	h.alarm = at
+	if h.timer == nil {
 		h.timer = time.AfterFunc(time.Until(at), h.poll)
 	} else {
 		h.timer.Reset(time.Until(at))

@@ -91,7 +91,8 @@ func DescribeParked(ctx context.Context, s *store.Store, x *store.Execution, jou
 	var calls []*Call
 	var names []string
 	for _, e := range journal {
-		if e.Kind == runlog.Call && e.Open() && e.Event != "" && !x.Status.Finished() && len(calls) < page {
+		isOpenCall := e.Kind == runlog.Call && e.Open() && e.Event != ""
+		if isOpenCall && !x.Status.Finished() && len(calls) < page {
 			calls, names = append(calls, &Call{Execution: e.Child, ID: e.Event}), append(names, e.Name)
 		}
 	}
@@ -100,7 +101,8 @@ func DescribeParked(ctx context.Context, s *store.Store, x *store.Execution, jou
 		return fmt.Sprintf(" How its calls stand is not known: %v.", err)
 	}
 	for i, r := range results {
-		if why, _, _ := strings.Cut(r.Text, "\n"); r.State == Parked {
+		if r.State == Parked {
+			why, _, _ := strings.Cut(r.Text, "\n")
 			return fmt.Sprintf(" Its call %q of %s is parked: %s.", names[i], calls[i].Execution, strings.TrimSuffix(why, "."))
 		}
 	}

@@ -108,7 +108,9 @@ const maxExamined = 16
 func findParkedChildren(ctx context.Context, s *store.Store, calls []*Call, results []Result, budget int) (n int) {
 	for i, c := range calls {
 		age := time.Since(c.sent)
-		if n == budget || !c.Starts || results[i].State != Waiting || age < auditAfter || time.Since(c.examined) < min(age/2, time.Minute) {
+		awaitsRun := c.Starts && results[i].State == Waiting
+		due := age >= auditAfter && time.Since(c.examined) >= min(age/2, time.Minute)
+		if n == budget || !awaitsRun || !due {
 			continue
 		}
 		n, c.examined = n+1, time.Now()

@@ -63,7 +63,8 @@ type deadlines[T interface{ place() *alarm }] []T
 
 func (d *deadlines[T]) set(x T, t time.Time) {
 	a := x.place()
-	if a.deadline = t; a.heapAt == 0 {
+	a.deadline = t
+	if a.heapAt == 0 {
 		heap.Push(d, x)
 	} else {
 		heap.Fix(d, a.heapAt-1)

@@ -169,7 +169,8 @@ func (c *Core) Flush() (effects []Effect, wake time.Time) {
 	if read != nil {
 		c.emit(Effect{Action: Read, Read: read})
 	}
-	if c.planOffers(); !c.offerAt.IsZero() && c.offerAt.Before(wake) {
+	c.planOffers()
+	if !c.offerAt.IsZero() && c.offerAt.Before(wake) {
 		wake = c.offerAt
 	}
 	effects, c.effects = c.effects, c.effects[:0]

@@ -35,12 +35,19 @@ const directTime = time.Second
 func (c *Core) StartDirect(call *Direct) bool {
 	e := &call.Entry
 	s := c.slots[store.Slot(e.DefinitionID, e.ExecutionID)]
-	if s == nil || s.def.Name != e.DefinitionID || s.def.guests == nil || !c.feed.IsCurrent(c.now, s.id) {
+	if s == nil || s.def.Name != e.DefinitionID {
+		return false
+	}
+	if s.def.guests == nil || !c.feed.IsCurrent(c.now, s.id) {
 		return false
 	}
 	d, m := s.def, s.mailboxes[e.ExecutionID]
-	if m == nil || m.cache.State == nil || m.shared || !m.isQuiet(c.now) ||
-		!c.hasWorker(d) || c.commits >= c.cfg.Commits || d.Needs != nil && d.Needs(e) != nil {
+	cached := m != nil && m.cache.State != nil && !m.shared
+	if !cached || !m.isQuiet(c.now) {
+		return false
+	}
+	hasRoom := c.hasWorker(d) && c.commits < c.cfg.Commits
+	if !hasRoom || d.Needs != nil && d.Needs(e) != nil {
 		return false
 	}
 	e.Seq, call.Known = math.MaxInt64, c.feed.Delivered(s.id) // it comes after all that is stored
@@ -58,5 +65,8 @@ func (c *Core) StartDirect(call *Direct) bool {
 func (m *mailbox) isQuiet(now time.Time) bool {
 	m.events.Advance(now)
 	head := m.events.Head()
-	return head == nil || head.Class == inboxrow.Delayed && !head.Due(now) && len(m.events.Plain()) == 0
+	if head == nil {
+		return true
+	}
+	return head.Class == inboxrow.Delayed && !head.Due(now) && len(m.events.Plain()) == 0
 }

@@ -18,7 +18,9 @@ func (c sink) Put(e *store.InboxEntry, stale bool) {
 }
 
 func (c sink) Offer(e *store.InboxEntry) {
-	if d := c.definitions[e.DefinitionID]; d != nil && d.guests != nil && d.Knows(e.Event.Kind) && c.takes(d, e) {
+	d := c.definitions[e.DefinitionID]
+	hasGuests := d != nil && d.guests != nil
+	if hasGuests && d.Knows(e.Event.Kind) && c.takes(d, e) {
 		if feed.IsOffer(e) && d.guests.mailboxes[e.ExecutionID] == nil {
 			c.feed.ExpectDelegated(c.now)
 		}
@@ -81,7 +83,9 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
 	// One that was sent for later may go with a cancelled execution, and would then seem to create a new one.
 	early := e.Name == "" && e.At.After(c.now)
-	if !stale && !early && c.bytes < c.cfg.Bytes && row.Class != inboxrow.Started && row.Class != inboxrow.Urgent {
+	tried := row.Class == inboxrow.Started || row.Class == inboxrow.Urgent
+	mustReadAgain := stale || early || tried
+	if !mustReadAgain && c.bytes < c.cfg.Bytes {
 		b.entry = e
 	}
 	if needs := m.slot.def.Needs; needs != nil && row.Class != inboxrow.Wake {

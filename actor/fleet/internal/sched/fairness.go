@@ -74,7 +74,8 @@ func (c *Core) pick() *mailbox {
 }
 
 func (c *Core) hasWorker(d *definition) bool {
-	return (d.OwnWorkers || c.workers < c.cfg.Workers) && (d.Workers == 0 || d.workers() < d.Workers)
+	inFleet := d.OwnWorkers || c.workers < c.cfg.Workers
+	return inFleet && (d.Workers == 0 || d.workers() < d.Workers)
 }
 
 func (d *definition) workers() int { return d.count[asking] + d.count[preparing] + d.count[running] }

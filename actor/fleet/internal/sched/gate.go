@@ -18,7 +18,10 @@ const MaxLimits = 8
 type Needs struct{ Keys []permit.Key }
 
 func (n *Needs) equal(other *Needs) bool {
-	return n == other || n != nil && other != nil && slices.Equal(n.Keys, other.Keys)
+	if n == nil || other == nil {
+		return n == other
+	}
+	return n == other || slices.Equal(n.Keys, other.Keys)
 }
 
 type gateKey [MaxLimits]permit.Key
@@ -97,7 +100,8 @@ func (c *Core) leaveGate(m *mailbox) {
 	delete(c.prefetches, m)
 	g := m.gate
 	g.count(-1)
-	if m.gate = nil; g.head == m {
+	m.gate = nil
+	if g.head == m {
 		g.head, g.passed = nil, 0
 	}
 	switch {
@@ -127,8 +131,10 @@ func (c *Core) admit(m *mailbox, limit int) int {
 		// Those who wait go first, or a group whose own permit comes back together with a shared one
 		// would always take both.
 		if free == 0 || i >= g.passed && free <= p.called+p.waiters.len {
+			g.lacks = i
 			// Two heads must not each keep what the other waits for.
-			if g.lacks = i; p.short || p.reserved > 0 || p.called > 0 || free > 0 {
+			othersGoFirst := p.reserved > 0 || p.called > 0 || free > 0
+			if p.short || othersGoFirst {
 				c.enter(m, throttled)
 			} else {
 				c.enter(m, asking)
@@ -150,7 +156,8 @@ func (c *Core) admit(m *mailbox, limit int) int {
 func (c *Core) uncall(g *gate) {
 	p := g.pools[g.lacks]
 	g.called = false
-	if p.called--; p.waiters.len > 0 {
+	p.called--
+	if p.waiters.len > 0 {
 		c.touch(p)
 	}
 }

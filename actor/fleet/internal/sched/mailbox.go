@@ -112,8 +112,10 @@ func (c *Core) review(m *mailbox) {
 		return
 	}
 	m.events.Advance(c.now)
-	switch head := m.events.Head(); {
-	case head == nil && (m.slot.guest || m.cache.State == nil && !m.shared):
+	head := m.events.Head()
+	worthKeeping := !m.slot.guest && (m.cache.State != nil || m.shared)
+	switch {
+	case head == nil && !worthKeeping:
 		c.drop(m)
 	case head == nil:
 		c.enter(m, idle)
@@ -141,7 +143,8 @@ func (c *Core) enter(m *mailbox, s state) {
 	if m.state == s {
 		return
 	}
-	if c.count(m, -1); m.state == asking {
+	c.count(m, -1)
+	if m.state == asking {
 		c.unreserve(m.gate)
 	}
 	if m.state == ready && m.gate != nil && m.gate.called {

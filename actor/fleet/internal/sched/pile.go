@@ -42,7 +42,8 @@ func (c *chunk) append(it item) {
 	c.data = binary.AppendVarint(c.data, it.Since-c.since)
 	c.data = binary.LittleEndian.AppendUint16(c.data, it.Value.digest)
 	c.last, c.since = it.Seq, it.Since
-	if c.len++; c.len == chunkLen {
+	c.len++
+	if c.len == chunkLen {
 		c.data = slices.Clone(c.data) // without the room to grow
 	}
 }

@@ -120,12 +120,13 @@ func (p *pool) take(starts int) {
 func (c *Core) giveBack(t *Task, calls int) {
 	for _, l := range t.loans {
 		p, unused := l.pool, len(t.Events)-calls
+		blockIsOver := p.asked || p.receipt != l.block || p.refusals > 0
 		switch {
 		case p.Running > 0:
 			p.used--
 		case unused <= 0 || c.pools[p.Key] != p:
 			continue
-		case l.spare || p.asked || p.receipt != l.block || p.refusals > 0:
+		case l.spare || blockIsOver:
 			p.spareUntil = c.now.Add(blockLife)
 		default:
 			p.take(-unused)
@@ -144,7 +145,9 @@ func (c *Core) tend(p *pool) {
 		m := p.waiters.first
 		hasWorker := m.state == asking
 		c.enter(m, ready)
-		if m.gate.called, p.called = true, p.called+1; hasWorker {
+		m.gate.called = true
+		p.called++
+		if hasWorker {
 			c.start(m)
 		}
 	}
@@ -166,8 +169,10 @@ func (c *Core) tend(p *pool) {
 func (c *Core) nextAsk(p *pool) (at time.Time, ask bool) {
 	waits := p.waiters.len > 0
 	if p.Running > 0 {
-		surplus := p.held > max(p.share, p.used) || p.contended && p.gates == 0 && p.held > p.used
-		if !p.unsure && (surplus || waits && !p.short) {
+		idleWhileWanted := p.contended && p.gates == 0 && p.held > p.used
+		surplus := p.held > max(p.share, p.used) || idleWhileWanted
+		mayGetMore := waits && !p.short
+		if !p.unsure && (surplus || mayGetMore) {
 			return c.now, true
 		}
 		return p.askAt, p.listed || waits || p.used > 0

@@ -28,9 +28,11 @@ func (q *queue) Has(seq int64) bool { return q.Queue.Has(seq) || q.pile.has(seq)
 // Add adds an event that is not in the queue, and returns the change in the size of its bodies.
 func (q *queue) Add(it item) (bytes int) {
 	plain := q.Plain()
-	if it.Class == inboxrow.Plain && len(plain) > 0 && it.Seq > plain[len(plain)-1].Seq && (it.Value.entry == nil || len(q.pile) > 0) {
+	goesLast := it.Class == inboxrow.Plain && len(plain) > 0 && it.Seq > plain[len(plain)-1].Seq
+	if goesLast && (it.Value.entry == nil || len(q.pile) > 0) {
 		chunks := len(q.pile)
-		if q.pile.add(it); chunks == 1 && len(q.pile) == 2 {
+		q.pile.add(it)
+		if chunks == 1 && len(q.pile) == 2 {
 			return -q.pack() // this far behind, bodies save few reads and take the room of others
 		}
 		return 0

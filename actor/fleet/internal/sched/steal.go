@@ -98,7 +98,11 @@ func (t *Task) isSlow(now time.Time) bool { return !t.began.IsZero() && now.Sub(
 func (c *Core) offer(d *definition) {
 	d.offers = slices.DeleteFunc(d.offers, func(m *mailbox) bool {
 		head := m.events.Head()
-		return m.state != errand && (head == nil || m.task != nil || m.state == blocked || head.Class != inboxrow.Started || head.Value.crashes > 0)
+		if m.state == errand {
+			return false
+		}
+		headIsOffer := head != nil && head.Class == inboxrow.Started && head.Value.crashes == 0
+		return !headIsOffer || m.task != nil || m.state == blocked
 	})
 	soon := int(d.started - d.startedThen) // as many get a worker here before the next round
 	var chosen []*mailbox
@@ -147,7 +151,8 @@ func (d *definition) lastWaiting(n int) iter.Seq[*mailbox] {
 // isIdle reports whether a worker would be left for a definition if all of its mailboxes started.
 func (c *Core) isIdle(d *definition) bool {
 	waiting := d.count[ready] + d.count[queued]
-	return (d.OwnWorkers || c.workers+waiting < c.cfg.Workers) && (d.Workers == 0 || d.workers()+waiting < d.Workers)
+	inFleet := d.OwnWorkers || c.workers+waiting < c.cfg.Workers
+	return inFleet && (d.Workers == 0 || d.workers()+waiting < d.Workers)
 }
 
 // takes reports whether this process competes for a delegated event of another one's slot. An offer

@@ -55,9 +55,12 @@ func (c *Core) supervise(t *Task) {
 		t.giveWayAt = time.Time{}
 		c.emit(Effect{Action: Cancel, Task: t})
 	}
-	if t.abandonAt.IsZero() && (due(t.stopAt) || t.right == byLease && due(t.evictAt)) {
-		t.abandonAt = c.now.Add(Patience)
-		c.emit(Effect{Action: Cancel, Task: t})
+	if t.abandonAt.IsZero() {
+		mustStop := due(t.stopAt) || t.right == byLease && due(t.evictAt)
+		if mustStop {
+			t.abandonAt = c.now.Add(Patience)
+			c.emit(Effect{Action: Cancel, Task: t})
+		}
 	}
 	m := t.mailbox
 	if due(t.abandonAt) {
@@ -66,7 +69,8 @@ func (c *Core) supervise(t *Task) {
 		c.end(t)
 		return
 	}
-	if (m.state == running || m.state == stuck) && t.abandonAt.IsZero() && t.Direct == nil { // chores need a row
+	inHandler := m.state == running || m.state == stuck
+	if inHandler && t.abandonAt.IsZero() && t.Direct == nil { // Chores need a row, which a direct call lacks.
 		for _, chore := range [...]Action{HandOver, Check, Acquit, Note} {
 			if at := t.planned(chore); !t.inChore && due(*at) {
 				*at, t.inChore = time.Time{}, true

@@ -98,7 +98,8 @@ const (
 
 // start makes a task of the first events of a ready mailbox.
 func (c *Core) start(m *mailbox) {
-	if c.review(m); m.state != ready {
+	c.review(m)
+	if m.state != ready {
 		return // a timer has fallen due, or the clock was set
 	}
 	limit := m.batch
@@ -140,13 +141,18 @@ func (c *Core) newTask(m *mailbox, limit int) *Task {
 	if head.Class >= inboxrow.Started && !t.Shared { // otherwise somebody may have changed the state
 		t.Cache, t.Prefetch = m.cache, c.prefetches[m]
 	}
-	t.Suspect = s.suspects > 0 && head.Class != inboxrow.Wake && head.Since <= s.gained.UnixMicro() && m.hold.reason != Suspended
+	inherited := s.suspects > 0 && head.Since <= s.gained.UnixMicro()
+	t.Suspect = inherited && head.Class != inboxrow.Wake && m.hold.reason != Suspended
 	if t.Suspect || t.Guest || head.Class == inboxrow.Started {
 		limit = 1
 	}
 	m.events.All(func(it *inboxrow.Item[body]) bool {
+		if len(t.Events) == limit || !it.Due(c.now) {
+			return false
+		}
 		// Events with priority may change what becomes of the others.
-		if len(t.Events) == limit || !it.Due(c.now) || head.Class < inboxrow.Delayed && it.Class != head.Class || !it.Value.needs.equal(head.Value.needs) {
+		behindPriority := head.Class < inboxrow.Delayed && it.Class != head.Class
+		if behindPriority || !it.Value.needs.equal(head.Value.needs) {
 			return false
 		}
 		e := Event{Seq: it.Seq, digest: it.Value.digest}
@@ -158,12 +164,14 @@ func (c *Core) newTask(m *mailbox, limit int) *Task {
 	})
 	if head.Class == inboxrow.Wake {
 		for it := range m.events.Special {
-			if it.Class == inboxrow.Started || it.Class == inboxrow.Urgent && (!it.Due(c.now) || len(t.Tried) == 0) {
+			urgentTried := it.Class == inboxrow.Urgent && (!it.Due(c.now) || len(t.Tried) == 0)
+			if it.Class == inboxrow.Started || urgentTried {
 				t.Tried = append(t.Tried, Event{Seq: it.Seq, digest: it.Value.digest})
 			}
 		}
 	}
-	if t.right = byLock; !s.guest {
+	t.right = byLock
+	if !s.guest {
 		t.right = byLease
 		s.tasks++
 	}
@@ -210,7 +218,8 @@ func (c *Core) Stuck(t *Task) bool {
 	if t.right == revoked || t.mailbox.state != running {
 		return false
 	}
-	if c.enter(t.mailbox, stuck); c.defendant == t.mailbox {
+	c.enter(t.mailbox, stuck)
+	if c.defendant == t.mailbox {
 		t.acquitAt = c.now // its trial would never end
 	}
 	t.noteAt = c.now
@@ -246,7 +255,9 @@ func (c *Core) settle(m *mailbox, res *Result) {
 	if len(res.Stopped) > 0 {
 		var timers []int64 // those without a body are read before they run
 		for it := range m.events.Special {
-			if e := it.Value.entry; it.Yields || e != nil && slices.Contains(res.Stopped, e.Name) && !slices.Contains(res.Set, e.Event.ID) {
+			e := it.Value.entry
+			stopped := e != nil && slices.Contains(res.Stopped, e.Name) && !slices.Contains(res.Set, e.Event.ID)
+			if it.Yields || stopped {
 				timers = append(timers, it.Seq)
 			}
 		}

@@ -17,12 +17,13 @@ func (c *Core) Verify() error {
 			if m.state == idle {
 				cachedBytes += m.cache.size()
 			}
+			lacksPermit := m.state == asking || m.state == throttled
 			switch {
 			case m.state == closed, (m.task != nil) != (m.state > ready), m.task == nil && (m.state == idle) != (m.events.Len() == 0):
 				err = fmt.Errorf("mailbox %s is in state %d with %d events", m.id, m.state, m.events.Len())
 			case m.state == blocked && m.heapAt == 0, m.state == quarantined && c.defendant == nil,
 				m.state == queued && m.gate.head == nil && m.gate.queue.first.heapAt == 0,
-				(m.state == asking || m.state == throttled) && !m.gate.pools[m.gate.lacks].asked && m.gate.pools[m.gate.lacks].heapAt == 0,
+				lacksPermit && !m.gate.pools[m.gate.lacks].asked && m.gate.pools[m.gate.lacks].heapAt == 0,
 				m.state == ready && c.hasWorker(d) && c.commits < c.cfg.Commits:
 				err = fmt.Errorf("mailbox %s waits in state %d for nothing", m.id, m.state)
 			}
@@ -47,7 +48,8 @@ func (c *Core) Verify() error {
 		if count != d.count {
 			return fmt.Errorf("%s has %v mailboxes by state, and counts %v", d.Name, count, d.count)
 		}
-		if commits += count[committing]; !d.OwnWorkers {
+		commits += count[committing]
+		if !d.OwnWorkers {
 			workers += d.workers()
 		}
 	}

@@ -43,7 +43,8 @@ func (s Store) Inbox(q store.InboxQuery) ([]store.InboxEntry, error) {
 		return entries, err
 	}
 	rest.Limit -= q.Limit
-	if last := entries[q.Limit-1]; q.Delayed {
+	last := entries[q.Limit-1]
+	if q.Delayed {
 		rest.Behind = &last
 	} else {
 		rest.After = last.Seq

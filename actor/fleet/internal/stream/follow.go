@@ -85,7 +85,8 @@ func (f Follower) follow(ctx context.Context, id, after string, yield func(row) 
 				return parked
 			}
 		}
-		switch w.due = time.Now(); {
+		w.due = time.Now()
+		switch {
 		case p.more:
 		case p.local:
 			w.due = w.due.Add(localPause)

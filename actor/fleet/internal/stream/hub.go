@@ -97,7 +97,8 @@ func (h *Hub) join(s *store.Store, id string) error {
 func (h *Hub) leave(id string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.followed[id].followers--; h.followed[id].followers == 0 {
+	h.followed[id].followers--
+	if h.followed[id].followers == 0 {
 		delete(h.followed, id)
 	}
 	if len(h.followed) == 0 {
@@ -125,7 +126,8 @@ func (h *Hub) add(w *wait, fresh bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	f := h.followed[w.id]
-	if f.waits[w] = true; h.closed {
+	f.waits[w] = true
+	if h.closed {
 		h.end(w, page{}, store.ErrClosed)
 		return
 	}
@@ -242,13 +244,15 @@ func (h *Hub) poll(ctx context.Context, s *store.Store, p *poller) {
 			return
 		}
 		due, next := h.due(time.Now())
-		if p.alarm = (time.Time{}); len(due) == 0 {
+		p.alarm = time.Time{}
+		if len(due) == 0 {
 			p.alarm = next
 			p.timer.Reset(time.Until(next))
 		}
 		h.mu.Unlock()
 		for from := range slices.Chunk(slices.Collect(maps.Keys(due)), maxPositions) {
-			if pages, err := read(ctx, s, from); ctx.Err() == nil {
+			pages, err := read(ctx, s, from)
+			if ctx.Err() == nil {
 				h.settle(from, due, pages, err)
 			}
 		}
@@ -301,12 +305,18 @@ func (w *wait) isNews(p *page) bool {
 	if w.shouldExamine(p) {
 		return true
 	}
-	return len(p.rows) > 0 || p.gap || p.stored != w.stored || p.finished > 0 && (p.finished != w.notOver || !time.Now().Before(w.recheck))
+	if len(p.rows) > 0 || p.gap || p.stored != w.stored {
+		return true
+	}
+	return p.finished > 0 && (p.finished != w.notOver || !time.Now().Before(w.recheck))
 }
 
 // isLasting reports whether a read would fail again.
 func isLasting(err error) bool {
-	return failure.Refused(err) && !engine.HeldUp(err) || errors.Is(err, store.ErrClosed) || errors.Is(err, engine.ErrUnauthorized) || errors.Is(err, engine.ErrTooLarge)
+	if failure.Refused(err) && !engine.HeldUp(err) {
+		return true
+	}
+	return errors.Is(err, store.ErrClosed) || errors.Is(err, engine.ErrUnauthorized) || errors.Is(err, engine.ErrTooLarge)
 }
 
 // Close ends all followers, and waits for the poller.
@@ -314,7 +324,8 @@ func (h *Hub) Close() {
 	defer h.polling.Wait()
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.closed = true; h.poller != nil {
+	h.closed = true
+	if h.poller != nil {
 		h.poller.stop()
 	}
 	for _, f := range h.followed {

@@ -79,7 +79,8 @@ func (w *Writer) Try(ctx context.Context, a *Append) error {
 			} else if w.stored > 0 && end.place > w.stored && !slices.Contains(w.unsure, end.behind) {
 				return ErrSuperseded // whatever its lease says: a process whose clock is ahead takes that too early
 			}
-			if w.end = &end; end.behind != a.sent.Behind { // so that row will never be written
+			w.end = &end
+			if end.behind != a.sent.Behind { // The stream has another end now, so the row that was sent will never be written.
 				a.sent = plan.StreamRow{}
 			}
 		}

@@ -96,7 +96,8 @@ func (w *worker) input(tell func(*sched.Core)) {
 	for _, sent := range unheard {
 		w.core.Sent(sent)
 	}
-	if tell(w.core); w.timer == nil {
+	tell(w.core)
+	if w.timer == nil {
 		return
 	}
 	effects, wake := w.core.Flush()
@@ -122,7 +123,8 @@ func (w *worker) sent(events []store.InboxEntry) {
 
 // perform starts an effect. It runs under the lock, so it neither blocks nor calls the application.
 func (w *worker) perform(e sched.Effect) {
-	switch t := w.active[e.Task]; e.Action {
+	t := w.active[e.Task]
+	switch e.Action {
 	case sched.Read:
 		w.reads <- e.Read
 	case sched.Exchange:
@@ -155,7 +157,8 @@ func (w *worker) perform(e sched.Effect) {
 			t.ring()
 		}
 	case sched.Cancel:
-		if t.Cancel(); e.Task.Direct != nil {
+		t.Cancel()
+		if e.Task.Direct != nil {
 			go e.Task.Direct.Send.Release() // the handler may not return
 		}
 	case sched.Abandon:
@@ -211,7 +214,8 @@ func (w *worker) work(t *task) {
 	defer runtime.KeepAlive(&ballast)
 	for t != nil {
 		t.work()
-		if t = nil; w.spare.Add(1) <= maxSpare {
+		t = nil
+		if w.spare.Add(1) <= maxSpare {
 			t = <-w.hands // closed when the driver stops
 		}
 		w.spare.Add(-1)

@@ -23,7 +23,8 @@ type Limit struct {
 // widely is held for the shortest time.
 func (l *Limit) rank() (n int) {
 	for _, later := range [...]bool{l.Running == 0, l.By == nil, !l.OfHandler} {
-		if n *= 2; later {
+		n *= 2
+		if later {
 			n++
 		}
 	}
@@ -36,7 +37,8 @@ func (w *worker) applyLimits(d *Definition, to *sched.Definition) {
 	for kind, limits := range d.Kinds {
 		var own []*Limit
 		for _, l := range limits {
-			if l.Definition = d.Name; l.OfHandler {
+			l.Definition = d.Name
+			if l.OfHandler {
 				l.Name += " of " + kind
 			}
 			byName[l.Name] = cmp.Or(byName[l.Name], &l)

@@ -25,7 +25,8 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 	for wait := time.Duration(0); retry.Sleep(ctx, wait); {
 		paused, err := w.Paused(ctx)
 		if err != nil {
-			if wait = max(wait, time.Second); ctx.Err() == nil {
+			wait = max(wait, time.Second)
+			if ctx.Err() == nil {
 				w.Log.Warn("fleet: cannot look which definitions are paused", "error", err)
 			}
 			continue

@@ -59,7 +59,14 @@ func (t *task) work() {
 // before any context is cancelled.
 func (t *task) Owned() bool {
 	lock := t.lock.Load()
-	return !t.Cancelled() && (t.lease == nil || t.lease.Valid()) && (lock == nil || lock.Valid()) && (t.permits == nil || t.permits.Valid())
+	switch {
+	case t.Cancelled(),
+		t.lease != nil && !t.lease.Valid(),
+		lock != nil && !lock.Valid(),
+		t.permits != nil && !t.permits.Valid():
+		return false
+	}
+	return true
 }
 
 // Entitled reports whether a running handler is still the only one of its execution. Unlike
@@ -130,7 +137,8 @@ func (t *task) Unreachable(err error) {
 }
 
 func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
-	switch name := t.def.Name; f.Kind {
+	name := t.def.Name
+	switch f.Kind {
 	case attempt.Unhandled:
 		if t.IsNews("kind/" + name) {
 			t.Log.Warn("fleet: events wait for a process that knows their kind and state", "definition", name, "kind", e.Event.Kind, "execution", t.ID, "reason", f.Text)
@@ -165,7 +173,8 @@ func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.Done
 		return nil
 	}
 	call, started := &sched.Direct{Entry: store.InboxEntry{Send: e}, Send: held}, false
-	if w.input(func(c *sched.Core) { started = c.StartDirect(call) }); !started {
+	w.input(func(c *sched.Core) { started = c.StartDirect(call) })
+	if !started {
 		held.Release()
 	}
 	return held.Future()

@@ -93,7 +93,8 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 		w.tasks.Go(func() { loop(ctx) })
 	}
 	w.serveUnlessPaused(ctx, func(ctx context.Context, d *Definition) {
-		if err := w.serve(ctx, d, slots[d]); ctx.Err() == nil {
+		err := w.serve(ctx, d, slots[d])
+		if ctx.Err() == nil {
 			stop(err)
 		}
 	})

@@ -163,9 +163,13 @@ const maxLasting = 10_000
 func (s *Store) countTimers(ctx context.Context, all []Backlog) error {
 	const (
 		asked = 200
-		sql   = `SELECT sum((SELECT count(*) FROM (SELECT 1 FROM quorate_inbox i WHERE i.execution_id=e.id AND ` + isLasting +
+		// Each list is read by itself. For both at once, PostgreSQL would sort all running executions.
+		roots    = `SELECT id FROM executions WHERE definition_id=?2 AND quorate_list='RUNNING' ORDER BY quorate_moved LIMIT ?3`
+		children = `SELECT id FROM executions WHERE definition_id=?2 AND quorate_list='RUNNING+' ORDER BY quorate_moved LIMIT ?3`
+		running  = `SELECT id FROM (` + roots + `) r UNION ALL SELECT id FROM (` + children + `) c LIMIT ?3`
+		sql      = `SELECT sum((SELECT count(*) FROM (SELECT 1 FROM quorate_inbox i WHERE i.execution_id=e.id AND ` + isLasting +
 			` AND i.due+0>?1 AND i.parked+0=0 AND i.definition_id||''=?2 LIMIT 5) t)) AS n` +
-			` FROM (SELECT id FROM executions WHERE definition_id=?2 AND quorate_list IN ('RUNNING','RUNNING+') ORDER BY quorate_list,quorate_moved LIMIT ?3) e`
+			` FROM (` + running + `) e`
 	)
 	var stmts []engine.Statement
 	var counts []*Count

@@ -187,34 +187,14 @@ func (c *cluster) do(ctx context.Context, cl *call) (reply, *engine.Error) {
 			c.stats.retries.Add(1)
 		}
 		attempts++
-		r, f := c.attempt(ctx, n, cl)
-		n.slots.release()
-		askedLinear := f == nil && cl.linear && !r.strong
-		if askedLinear && n.version().before(linearizableSince) {
-			// Only now is the node known to be too old: ask it again, for strong.
-			r.buf.release()
+		r, f, needsStrong := c.exchange(ctx, n, cl)
+		if needsStrong {
+			last = cmp.Or(f, last)
 			continue
-		}
-		if f == nil && cl.accept != nil {
-			if f = cl.accept(r.buf.b, n.version()); f != nil {
-				r.buf.release()
-				if n.forwards {
-					f.forwarded()
-				}
-				f.err = c.explain(n, f.err)
-			}
 		}
 		if f == nil {
-			if !cl.spread {
-				c.confirm(n)
-			}
 			return r, nil
 		}
-		if cl.linear && !cl.strong && f.behind() {
-			cl.strong, last = true, f
-			continue
-		}
-		c.learn(ctx, cl, n, f)
 		if !f.retryable(cl.write) {
 			if ctx.Err() != nil && last != nil && f.outcome == engine.NotApplied {
 				f.err = gaveUp(ctx, last)
@@ -252,6 +232,41 @@ func (c *cluster) do(ctx context.Context, cl *call) (reply, *engine.Error) {
 	}
 }
 
+// exchange makes one attempt in the slot that admit has taken, and notes what the answer says about
+// the leader. Only then does it free the slot, so that no waiting call follows this one to a node
+// that has refused it. It reports needsStrong if a linearizable read has to be repeated as a strong one.
+func (c *cluster) exchange(ctx context.Context, n *node, cl *call) (r reply, f *failure, needsStrong bool) {
+	defer n.slots.release()
+	r, f = c.attempt(ctx, n, cl)
+	askedLinear := f == nil && cl.linear && !r.strong
+	if askedLinear && n.version().before(linearizableSince) {
+		// Only now is the node known to be too old.
+		r.buf.release()
+		return reply{}, nil, true
+	}
+	if f == nil && cl.accept != nil {
+		if f = cl.accept(r.buf.b, n.version()); f != nil {
+			r.buf.release()
+			if n.forwards {
+				f.forwarded()
+			}
+			f.err = c.explain(n, f.err)
+		}
+	}
+	if f == nil {
+		if !cl.spread {
+			c.confirm(n)
+		}
+		return r, nil, false
+	}
+	if cl.linear && !cl.strong && f.behind() {
+		cl.strong = true
+		return reply{}, f, true
+	}
+	c.learn(ctx, cl, n, f)
+	return reply{}, f, false
+}
+
 // gaveUp says that the context ended, and what the last failure was.
 func gaveUp(ctx context.Context, last *failure) error {
 	return fmt.Errorf("%w; last failure: %w", ctx.Err(), last.cause())
@@ -277,7 +292,7 @@ func (c *cluster) route(ctx context.Context, cl *call) (*node, *failure) {
 func (c *cluster) admit(ctx context.Context, n *node, cl *call) (f *failure, again bool) {
 	select {
 	case n.slots <- struct{}{}:
-		return nil, false
+		return nil, c.yieldIfDeposed(n, cl)
 	default:
 	}
 	var changed <-chan struct{}
@@ -291,7 +306,7 @@ func (c *cluster) admit(ctx context.Context, n *node, cl *call) (f *failure, aga
 	for {
 		select {
 		case n.slots <- struct{}{}:
-			return nil, false
+			return nil, c.yieldIfDeposed(n, cl)
 		case <-changed:
 			leads, ch := c.lead.follow(n)
 			if !leads {
@@ -305,6 +320,16 @@ func (c *cluster) admit(ctx context.Context, n *node, cl *call) (f *failure, aga
 			return closedFailure(), false
 		}
 	}
+}
+
+// yieldIfDeposed gives back the slot that a call has just taken if n is no longer believed to lead,
+// and reports whether it did.
+func (c *cluster) yieldIfDeposed(n *node, cl *call) bool {
+	if cl.spread || c.lead.proven.Load() == n || c.lead.current() == n {
+		return false
+	}
+	n.slots.release()
+	return true
 }
 
 // learn updates what the client knows of the leader after a failure.

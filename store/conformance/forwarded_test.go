@@ -7,6 +7,7 @@ import (
 	"net"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
@@ -29,7 +30,8 @@ func TestRqlitetestForwarded(t *testing.T) {
 			}
 			return c.DialContext(ctx, network, c.Node(int(turn.Add(1))%c.Len()).Addr())
 		}
-		e, err := client.Open(t.Context(), []string{"http://balancer.test:4001"}, client.WithDialContext(dial), client.WithLogger(slog.New(slog.DiscardHandler)))
+		e, err := client.Open(t.Context(), []string{"http://balancer.test:4001"}, client.WithAttemptTimeout(2*time.Minute),
+			client.WithDialContext(dial), client.WithLogger(slog.New(slog.DiscardHandler)))
 		if err != nil {
 			t.Fatal(err)
 		}

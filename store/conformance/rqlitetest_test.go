@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
@@ -12,7 +13,8 @@ import (
 // openClient opens an engine on a cluster.
 func openClient(t testing.TB, urls []string) engine.Engine {
 	t.Helper()
-	eng, err := client.Open(t.Context(), urls)
+	// The cases that write many megabytes need longer than the default under the race detector.
+	eng, err := client.Open(t.Context(), urls, client.WithAttemptTimeout(2*time.Minute))
 	if err != nil {
 		t.Fatal(err)
 	}

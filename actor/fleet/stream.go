@@ -36,7 +36,8 @@ type Entry[T any] struct {
 	// At is when it was emitted.
 	At   time.Time `json:"at"`
 	Data T         `json:"data"`
-	// Void tells that a workflow's step has failed for good. The entry has no Data, and only a new Attempt to drop the step's entries.
+	// Void tells that a workflow's step has failed for good, or that its run has given it up. The entry has no Data, and
+	// only a new Attempt to drop the step's entries.
 	Void bool `json:"void,omitempty"`
 }
 

@@ -34,6 +34,7 @@ func (m *machine) continueAsNew() error {
 	if err := m.saveOutcomes(); err != nil { // they could not be kept if the commit were refused
 		return err
 	}
+	m.voidEndedSteps()
 	old, next := m.lastHeader(), newJournal(nil)
 	next.succeed(next.add(&runlog.Entry{Kind: runlog.Input, Digest: runlog.StartDigest(m.log.entries[0])}), m.run.next)
 	for _, e := range m.log.entries {

@@ -157,7 +157,7 @@ func (m *machine) finish() error {
 	if err := m.strayUnread(); err != nil {
 		return err
 	}
-	return m.turn.Finish(m.lastHeader(), m.log.takeChanged(), m.run.result)
+	return m.turn.Finish(m.lastHeader(), m.takeChanged(), m.run.result)
 }
 
 // mayRepeat reports whether a step has not succeeded, and the function has begun nothing since it saw that.

@@ -14,7 +14,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
-	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
@@ -81,7 +80,7 @@ func (m *machine) launch() error {
 		x.ctx = &stepContext{Context: ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
 		m.executing[o.Entry] = x
 		key, nth := m.keyPrefix+o.KeySuffix(), o.Attempts-o.Forgiven+1
-		go execute(x.ctx, key, nth, m.turn.Attempt(runlog.BaseName(o.Name), key, nth))
+		go execute(x.ctx, m.turn.Attempt(runlog.BaseName(o.Name), key, nth))
 	}
 	return nil
 }
@@ -114,7 +113,7 @@ func (m *machine) isExecuting(o *operation) bool {
 var errExited error = mistake{errors.New("the step has ended its goroutine")}
 
 //go:noinline
-func execute(ctx *stepContext, key string, nth int, within turn.Attempt) {
+func execute(ctx *stepContext, within turn.Attempt) {
 	out := outcome{step: ctx.step, failure: attempt.Failure{Err: errExited}}
 	defer func() { ctx.end(out) }()
 	out.failure = fault.Classify(fault.Safely(func() (err error) {
@@ -126,14 +125,6 @@ func execute(ctx *stepContext, key string, nth int, within turn.Attempt) {
 	} else {
 		out.interrupted = ctx.Err() != nil
 	}
-	if out.failure.Err != nil && !out.interrupted && failsForGood(ctx.step, nth, out.failure) {
-		invoke.CallOf(ctx).TakeBack(key)
-	}
-}
-
-// failsForGood reports whether the failure of a step's nth attempt is the one that its function gets.
-func failsForGood(o *operation, nth int, f attempt.Failure) bool {
-	return countFailure(&runlog.Entry{Kind: o.Kind, Attempts: nth - 1}, o.policy, f) == runlog.Failed
 }
 
 // extendTimeout leaves the handler's timeout for code that ignores the end of its context.
@@ -188,7 +179,7 @@ func (m *machine) record(o outcome) {
 	switch {
 	case o.failure.Err == nil:
 		if o.asked != nil {
-			m.turn.Attach(e, turn.Effects{Commit: o.asked, Refused: ifRefused(*e, o.step.policy)})
+			m.turn.Attach(e, turn.Effects{Commit: o.asked, Refused: m.voidIfRefusedForGood(ifRefused(*e, o.step.policy))})
 		}
 		e.Attempts++
 		m.log.succeed(e, o.value)
@@ -278,7 +269,7 @@ func (m *machine) stopSteps() error {
 // windDown keeps the outcomes of steps after a commit has lost or was refused. Those that execute may finish, unless
 // somebody else goes on with the run.
 func (m *machine) windDown(why error) {
-	mayFinish, cancelled := m.turn.Rescue(why, m.log.takeChanged()), m.turn.Cancelled()
+	mayFinish, cancelled := m.turn.Rescue(why, m.takeChanged()), m.turn.Cancelled()
 	for len(m.executing) > 0 {
 		if !mayFinish {
 			m.cancelSteps()
@@ -291,7 +282,7 @@ func (m *machine) windDown(why error) {
 				continue
 			}
 			m.record(o)
-			mayFinish = m.turn.Rescue(why, m.log.takeChanged()) && mayFinish
+			mayFinish = m.turn.Rescue(why, m.takeChanged()) && mayFinish
 		case <-cancelled:
 			mayFinish, cancelled = false, nil
 		}

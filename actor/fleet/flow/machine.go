@@ -249,7 +249,7 @@ func (m *machine) suspend() error {
 	}
 	m.header.Wake, m.header.Awaits = wake, m.awaitedChildren()
 	m.header.Stamp = m.stampIfWorthKeeping()
-	if err := m.turn.Suspend(m.lastHeader(), m.log.takeChanged()); err != nil {
+	if err := m.turn.Suspend(m.lastHeader(), m.takeChanged()); err != nil {
 		return err
 	}
 	m.keepOwnCall(until) // behind the timer
@@ -357,7 +357,7 @@ func (m *machine) save() error {
 		}
 	}
 	m.unsaved, m.commitBy, m.answering = false, 0, false
-	return m.turn.Save(m.currentHeader(), m.log.takeChanged())
+	return m.turn.Save(m.currentHeader(), m.takeChanged())
 }
 
 func (m *machine) saveOutcomes() error {

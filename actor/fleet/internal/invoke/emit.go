@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
@@ -66,18 +67,34 @@ func Emit[T any](ctx context.Context, value T) error {
 	return &engine.Error{Op: "emit", Outcome: outcome, Err: failure.Why(err)}
 }
 
-// TakeBack lets readers drop what a step of the call's turn has emitted under its key, since it has failed for good.
-func (c *Call) TakeBack(key string) {
+// takeBackLimit bounds the wait of [Call.TakeBack] in an outage.
+const takeBackLimit = 30 * time.Second
+
+// TakeBack lets readers drop what steps of the call's turn have emitted under their keys. The call may have ended.
+func (c *Call) TakeBack(keys ...string) {
 	t := c.task
-	shows, err := stream.Shows(c.Ctx, t.Store.Sync(), t.ID, key)
-	if shows && err == nil {
-		turn := &Code{Context: c.Ctx, Call: c, step: new(effects.Step)} // the step's own code has returned
-		entitled := func() bool { return c.Ctx.Err() == nil && t.Host.Entitled() }
-		err = turn.emit(c.Ctx, &stream.Append{Entry: stream.EncodeVoid(key), Entitled: entitled})
+	ctx, cancel := context.WithTimeout(t.Ctx, takeBackLimit)
+	defer cancel()
+	err := c.takeBack(ctx, keys)
+	if err != nil && t.Ctx.Err() == nil {
+		t.Log.Warn("fleet: readers of a stream may keep the entries of a step that has not succeeded", "definition", t.Scheduled.Definition, "execution", t.ID, "error", err)
 	}
-	if err != nil && c.Ctx.Err() == nil {
-		t.Log.Warn("fleet: readers of a stream may keep the entries of a step that has failed", "definition", t.Scheduled.Definition, "execution", t.ID, "error", err)
+}
+
+func (c *Call) takeBack(ctx context.Context, keys []string) error {
+	t := c.task
+	shown, err := stream.Shown(ctx, t.Store.Sync(), t.ID, keys)
+	if err != nil {
+		return err
 	}
+	turn := &Code{Context: ctx, Call: c, step: new(effects.Step)} // the code of the steps has returned
+	entitled := func() bool { return ctx.Err() == nil && t.Host.Entitled() }
+	for _, key := range shown {
+		if err := turn.emit(ctx, &stream.Append{Entry: stream.EncodeVoid(key), Entitled: entitled}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (c *Code) hasReturned() bool {

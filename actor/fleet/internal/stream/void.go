@@ -17,22 +17,52 @@ func EncodeVoid(key string) string {
 	return strings.TrimSuffix(text, "}") + `,"void":true}`
 }
 
-// Shows reports whether a stream has entries of a key that no void one has taken back. It reads all that is kept.
-func Shows(ctx context.Context, s *store.Store, id, key string) (shows bool, _ error) {
-	key = record.Storable(key, maxKey)
+// Shown returns those of some keys that have entries which no void one has taken back. It reads all that is kept.
+func Shown(ctx context.Context, s *store.Store, id string, keys []string) ([]string, error) {
+	shows := make(map[string]bool)
+	err := visit(ctx, s, id, func(_ int64, e Entry[json.RawMessage]) bool {
+		shows[e.Key] = !e.Void
+		return true
+	})
+	if err != nil {
+		return nil, err
+	}
+	var shown []string
+	for _, key := range keys {
+		stored := record.Storable(key, maxKey)
+		if shows[stored] {
+			shown = append(shown, key)
+			delete(shows, stored) // a key may be given twice
+		}
+	}
+	return shown, nil
+}
+
+// FirstPlace returns where the first entry is whose key begins with a prefix, if there is one.
+func FirstPlace(ctx context.Context, s *store.Store, id, keyPrefix string) (first int64, found bool, _ error) {
+	err := visit(ctx, s, id, func(place int64, e Entry[json.RawMessage]) bool {
+		first, found = place, strings.HasPrefix(e.Key, keyPrefix)
+		return !found
+	})
+	return first, found, err
+}
+
+// visit passes the readable entries of a stream to a function, until that returns false.
+func visit(ctx context.Context, s *store.Store, id string, each func(place int64, e Entry[json.RawMessage]) bool) error {
 	for at := (position{id: id}); ; {
 		pages, err := read(ctx, s, []position{at})
 		if err != nil {
-			return false, err
+			return err
 		}
 		for _, r := range pages[0].rows {
 			at.cursor = r.cursor
-			if e, err := decode[json.RawMessage](id, r); err == nil && e.Key == key {
-				shows = !e.Void
+			e, err := decode[json.RawMessage](id, r)
+			if err == nil && !each(r.place, e) {
+				return nil
 			}
 		}
 		if !pages[0].more {
-			return shows, nil
+			return nil
 		}
 	}
 }

@@ -1,0 +1,46 @@
+package flow
+
+import (
+	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/internal/runlog"
+)
+
+// What a step has emitted is taken back if the step comes to nothing. That happens before the commit which stores its
+// end, so a crash in between repeats it.
+
+// takeChanged returns the entries for the next commit.
+func (m *machine) takeChanged() []*runlog.Entry {
+	m.voidEndedSteps()
+	return m.log.takeChanged()
+}
+
+// voidEndedSteps takes back the entries of the steps that have come to nothing since the last commit.
+func (m *machine) voidEndedSteps() {
+	var keys []string
+	for _, e := range m.log.changed {
+		if cameToNothing(e, m.header.Cancelled) {
+			keys = append(keys, m.keyPrefix+e.KeySuffix())
+		}
+	}
+	if len(keys) > 0 {
+		invoke.CallOf(m.ctx).TakeBack(keys...)
+	}
+}
+
+// cameToNothing reports whether an entry is a step that has failed for good, was withdrawn, or was left behind by the
+// run's end. One that was cancelled with its run keeps its entries: who stops an answer wants to see how far it has come.
+func cameToNothing(e *runlog.Entry, runIsCancelled bool) bool {
+	return e.Kind == runlog.Step && (e.State == runlog.Failed || e.State == runlog.Cancelled && !runIsCancelled)
+}
+
+// voidIfRefusedForGood adds the taking back to [turn.Effects.Refused], whose commit comes after the turn.
+func (m *machine) voidIfRefusedForGood(refused func(error) (*runlog.Entry, error)) func(error) (*runlog.Entry, error) {
+	call, prefix := invoke.CallOf(m.ctx), m.keyPrefix
+	return func(refusal error) (*runlog.Entry, error) {
+		e, parking := refused(refusal)
+		if cameToNothing(e, false) {
+			call.TakeBack(prefix + e.KeySuffix())
+		}
+		return e, parking
+	}
+}

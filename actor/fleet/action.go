@@ -53,8 +53,9 @@ const (
 	ActionMend Action = "mend"
 	// ActionRestart begins a workflow's run that has failed anew, compensated or not: under its id, with its input and
 	// an empty journal. All steps run again, with new idempotency keys. It gets the messages that it has not received.
-	// Its finished children at chosen ids are deleted, and so are the runs that only its calls have started. For anything else, for a child,
-	// while a descendant runs at a chosen id, and if the Version is not the stored one, the error matches [store.ErrConflict] and says why.
+	// Its finished children at chosen ids are deleted with their own, and so are the runs that only its calls have started. After
+	// ContinueAsNew, all this concerns only the last round. For anything else, for a child, while one of those descendants runs
+	// or has an event, and if the Version is not the stored one, the error matches [store.ErrConflict] and says why.
 	ActionRestart Action = "restart"
 )
 

@@ -74,6 +74,9 @@ func (w *world) openApplication() *application {
 		return none{}, errors.Join(err, fleet.Progress(ctx, "page", 1), errors.New("connection reset"))
 	}, fleet.WithMaxAttempts(2), fleet.WithoutRecord())
 	a.trip = flow.Define(f, "trip", func(r *flow.Run, steps int) (int, error) {
+		if strings.HasPrefix(r.ID(), "booking/") {
+			return a.book(r)
+		}
 		for i := range steps {
 			if _, err := flow.Do(r, fmt.Sprint("book ", i), func(context.Context, string) (string, error) { return strings.Repeat("x", 500), nil }); err != nil {
 				return 0, err
@@ -91,6 +94,18 @@ func (w *world) openApplication() *application {
 	fleet.Periodic(f, "tidy", "@every 20s", func(context.Context, time.Time) error { return nil })
 	f.Publisher("bus", func(context.Context, []fleet.Message) error { return nil })
 	return a
+}
+
+// book fails, and leaves all that a restart removes. It is a part of "trip", since some bounds go by the number of definitions.
+func (a *application) book(r *flow.Run) (int, error) {
+	if r.ID() == "booking/seat" {
+		return 0, nil
+	}
+	r.Label("customer", "bob")
+	_, _ = flow.SpawnAs(r, "seat", a.trip, "booking/seat", 0).Await()
+	return flow.Do(r, "pay", func(ctx context.Context, _ string) (int, error) {
+		return 0, errors.Join(fleet.Emit(ctx, none{}), errors.New("no credit"))
+	}, fleet.WithMaxAttempts(1))
 }
 
 // run runs the fleet until the function that it returns is called.
@@ -147,6 +162,10 @@ func (w *world) playFleet() {
 	must(w.eng.Exec(ctx, must(a.mail.SendStatements(ctx, "mail/tx/1", none{}, fleet.Once("key")))))
 	for _, id := range []string{"trip/1", "trip/2"} {
 		must(a.trip.Send(ctx, id, 5).Await(ctx))
+	}
+	_, err := a.trip.Call(ctx, "booking/1", 0, fleet.Once("key")).Await(ctx)
+	if !errors.Is(err, fleet.ErrFailed) {
+		w.Errorf("a booking without credit: %v", err)
 	}
 	must(flow.Send(ctx, a.trip, "trip/1", approval, true).Await(ctx))
 	must(flow.Result(ctx, a.trip, "trip/1"))

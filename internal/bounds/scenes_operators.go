@@ -55,6 +55,7 @@ func (w *world) playOperators(f *fleet.Fleet) {
 		"?do=resume&id=order/1", "?do=terminate&id=order/2&sure=yes", "?do=delete&id=order/done/1&sure=yes",
 		"purge -yes -finished 30d -definition order -status failed")
 	play("mend one", "mend other/running/7")
+	play("restart", "restart -yes booking/1")
 	play("change what has not begun", "suspend slow/new/9", "cancel slow/new/8", "terminate other/new/9")
 	time.Sleep(2 * time.Second)
 

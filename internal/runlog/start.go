@@ -22,3 +22,6 @@ func StartDigest(first *Entry) string {
 	}
 	return InputDigest(first.Value)
 }
+
+// HasContinued reports whether a journal, of which it takes the first entry, was begun by continuing as new.
+func HasContinued(first *Entry) bool { return first.Digest != "" }

@@ -2,6 +2,7 @@ package mending
 
 import (
 	"context"
+	"fmt"
 	"strings"
 
 	"github.com/quorate/quorate/internal/record"
@@ -34,7 +35,15 @@ func Restart(m Mender, ctx context.Context, s *Subject) Plan {
 		return Plan{Err: err}
 	}
 	if left.running != "" {
-		return refuse("its descendant " + left.running + " still runs, at an id that a second try may need; cancel that, or wait for its end")
+		return refuse("its descendant " + left.running + " still runs, and a second try would delete it or its parent; cancel that, or wait for its end")
+	}
+	unhandled, err := left.findUnhandled(ctx)
+	if err != nil {
+		return Plan{Err: err}
+	}
+	if unhandled != nil {
+		return refuse(fmt.Sprintf("the event %d (%q) would be deleted with its descendant %s; discard it, and send it again after the restart",
+			unhandled.Seq, unhandled.Event.Kind, unhandled.ExecutionID))
 	}
 	p := Plan{Trouble: "not compensated", Cause: s.x.Error, do: func(ctx context.Context) error {
 		if err := left.remove(ctx); err != nil {

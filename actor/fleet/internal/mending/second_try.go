@@ -24,13 +24,16 @@ func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
 	record.SetValues(&step.Event, record.CarriedBy(s.x).Values)
 	step.SendAt(time.Time{}, s.DefinitionID, s.ID, record.StartKind, input)
 	step.TakeBackFailure(s.x)
-	removeLabels(step, s.x)
-	clearStream(step)
+	if s.hasContinued() {
+		record.MarkContinued(step.Commit.Execution)
+	}
+	removeLabels(step, s)
+	step.Check(m.clearStream(ctx, step, s))
 	unread := sendUnreadAgain(step, s)
 
 	// Keys cannot be freed one by one. They stay while one of them keeps a message from arriving twice, or a
-	// repeated start from beginning a further run.
-	if unread == 0 && s.find(isFromApplication) == nil && !record.IsReusable(s.x) {
+	// repeated start from beginning a further run. What an earlier round has received is in the input already.
+	if unread == 0 && s.find(isFromApplication) == nil && !s.hasPast() {
 		step.Check(m.freeKeys(ctx, step))
 	}
 	if step.Err != nil {
@@ -40,17 +43,25 @@ func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
 	return err
 }
 
+// hasPast reports whether work that has succeeded came before the failed try at its id: earlier runs, or earlier rounds
+// of its own. A restart does not repeat that work, so all that it has left stays.
+func (s *Subject) hasPast() bool { return record.IsReusable(s.x) || s.hasContinued() }
+
+func (s *Subject) hasContinued() bool {
+	return runlog.HasContinued(s.run.Entries[0]) || record.IsMarkedContinued(s.x)
+}
+
 func isFromApplication(e *store.InboxEntry) bool {
 	return !record.IsOwn(e) && !strings.HasPrefix(e.Event.Kind, record.OwnPrefix)
 }
 
-// removeLabels removes those of the failed try. Under a reused id, those of earlier runs stay.
-func removeLabels(step *effects.Step, failed *store.Execution) {
-	if !record.IsReusable(failed) {
-		step.Commit.Exec(`DELETE FROM quorate_labels WHERE execution_id=? AND name NOT LIKE '.%'`, failed.ID)
+// removeLabels removes those of the failed try.
+func removeLabels(step *effects.Step, s *Subject) {
+	if !s.hasPast() {
+		step.Commit.Exec(`DELETE FROM quorate_labels WHERE execution_id=? AND name NOT LIKE '.%'`, s.ID)
 		return
 	}
-	h, _, _ := runlog.HeaderOf(failed)
+	h, _, _ := runlog.HeaderOf(s.x)
 	for _, name := range slices.Sorted(maps.Keys(h.Labels)) {
 		step.Label(name, "")
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -35,9 +36,11 @@ func (s *Subject) find(match func(*store.InboxEntry) bool) *store.InboxEntry {
 	return nil
 }
 
-// awaits reports whether an event of a kind is on its way to an execution that has failed.
+// awaits reports whether an event of a kind is on its way to an execution that has failed. One for later, such as
+// the request to cancel that is a run's deadline, is not.
 func (s *Subject) awaits(kind string) bool {
-	return s.find(func(e *store.InboxEntry) bool { return e.Event.Kind == kind && !e.Parked }) != nil
+	now := time.Now()
+	return s.find(func(e *store.InboxEntry) bool { return e.Event.Kind == kind && !e.Parked && !e.At.After(now) }) != nil
 }
 
 func (m Mender) read(ctx context.Context, list []store.Summary) ([]*Subject, error) {

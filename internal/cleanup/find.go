@@ -136,7 +136,7 @@ const (
 	hasWithdrawn = `CAST(e.data AS TEXT) LIKE '%"` + inboxrow.Withdrawn + `"%'`
 	isCancel     = `CAST(quorate_inbox.event AS TEXT) LIKE '%"kind":"` + inboxrow.CancelKind + `"%'`
 
-	selectLinks = `WITH w(id,a,b) AS (VALUES {(?,?,?)}) SELECT s.token AS token FROM w CROSS JOIN `
+	selectLinks = `WITH w(id,a,b) AS (VALUES {(?,?,?)}) SELECT s.token AS token,w.id AS id FROM w CROSS JOIN `
 )
 
 var (
@@ -197,6 +197,15 @@ func findIndexed(ctx context.Context, db DB, victims []*Victim) error {
 
 // findTokens returns the tokens of the events that executions have accepted once. of is linksOf or anyLinksOf.
 func findTokens(ctx context.Context, db DB, of dialects, ids ...string) (tokens []string, _ error) {
+	rows, err := findLinks(ctx, db, of, ids)
+	for _, row := range rows {
+		tokens = append(tokens, plan.LinkedTokens(row.Text(0))...)
+	}
+	return tokens, err
+}
+
+// findLinks returns rows of a link and its execution.
+func findLinks(ctx context.Context, db DB, of dialects, ids []string) ([]query.Row, error) {
 	traits := db.Engine.Traits()
 	links := plan.Rows{Text: of[traits.Dialect]}
 	for _, id := range ids {
@@ -204,9 +213,5 @@ func findTokens(ctx context.Context, db DB, of dialects, ids ...string) (tokens 
 			links.Args = append(links.Args, engine.Text(id), engine.Text(r.From), engine.Text(r.To))
 		}
 	}
-	rows, err := db.AllRows(ctx, links.Emit(nil, &traits)...)
-	for _, row := range rows {
-		tokens = append(tokens, plan.LinkedTokens(row.Text(0))...)
-	}
-	return tokens, err
+	return db.AllRows(ctx, links.Emit(nil, &traits)...)
 }

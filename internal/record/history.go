@@ -34,6 +34,7 @@ const (
 	schedulePrefix   = "cron:"             // and a timer's name
 	callers          = "quorate_callers"   // the calls that wait for the end of a run
 	runHeader        = "quorate_workflow"  // see package runlog
+	RunHeaderKey     = runHeader           // for SQL
 	runBuffer        = "quorate_journal"   // likewise
 	unreadable       = "unreadable"        // the broken JSON of an execution that was ended
 )

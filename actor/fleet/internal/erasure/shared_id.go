@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/quorate/quorate/internal/cleanup"
 	"github.com/quorate/quorate/internal/plan"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -76,6 +77,9 @@ func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 			}
 		}
 	}
+	if err := s.findOtherCallers(ctx, some); err != nil {
+		return err
+	}
 	var unknown []event
 	for _, v := range some {
 		for _, e := range v.events {
@@ -106,6 +110,35 @@ func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 		}
 	}
 	return err
+}
+
+var repliedTo = plan.NewText("erased ids", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
+	` WHERE (SELECT r.call_id FROM quorate_replies r WHERE r.execution_id=w.id LIMIT 1) IS NOT NULL`)
+
+// findOtherCallers finds the ids of child jobs that have replies or Once keys. A job gets no event but its start, and
+// that of a child has neither, so they are of other jobs.
+func (s *survey) findOtherCallers(ctx context.Context, some []*victim) error {
+	var jobs []string
+	for _, v := range some {
+		if v.row != nil && !v.row.isRun {
+			jobs = append(jobs, v.id)
+		}
+	}
+	shared, err := cleanup.WithKeys(ctx, s.db, jobs)
+	if err != nil {
+		return err
+	}
+	rows, err := s.db.AllRows(ctx, s.forIDs(repliedTo, jobs)...)
+	if err != nil {
+		return err
+	}
+	for _, row := range rows {
+		shared = append(shared, row.Text(0))
+	}
+	for _, id := range shared {
+		s.byID[id].shared = true
+	}
+	return nil
 }
 
 // warnOfReused names the ids at which another execution has replaced a child, since nothing tells what that has left there.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
@@ -41,10 +40,12 @@ func (do Change[T]) All(ctx context.Context, list []T, r Rate, progress func(int
 // Acting applies an action to what q has selected.
 func (q Executions) Acting(f *fleet.Fleet, a fleet.Action) Change[store.Summary] {
 	return func(ctx context.Context, part []store.Summary) (n int, err error) {
-		if !slices.ContainsFunc(a.Statuses(), store.Status.Finished) {
-			if part, err = q.stillOpen(ctx, f, part); err != nil {
-				return 0, err
-			}
+		isDue := q.isStillOpen
+		if slices.ContainsFunc(a.Statuses(), store.Status.Finished) {
+			isDue = q.isStillSelected
+		}
+		if part, err = q.recheck(ctx, f, part, isDue); err != nil {
+			return 0, err
 		}
 		n, err = f.DoAll(ctx, a, part)
 		return n, cmp.Or(errors.Unwrap(err), err) // DoAll's own count is of the part
@@ -64,38 +65,10 @@ func OnEvents(do func(context.Context, ...int64) error) Change[int64] {
 	}
 }
 
-// stillOpen leaves out the executions that have ended since they were listed, which at a low rate was long ago.
-// Their ids may belong to other runs by now, and an event might begin one. It also leaves out those that have
-// moved out of q, such as a run that has recovered, or has got its message from somebody else.
-func (q Executions) stillOpen(ctx context.Context, f *fleet.Fleet, list []store.Summary) (open []store.Summary, _ error) {
-	loads := make([]*actor.Future[*store.Execution], len(list))
-	for i, it := range list {
-		loads[i] = f.Store().Load(ctx, it.ID)
-	}
-	for i, it := range list {
-		keep, queued := true, it.Status == fleet.StatusQueued
-		switch x, err := loads[i].Await(ctx); {
-		case errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid): // the action decides
-		case errors.Is(err, store.ErrNotFound):
-			keep = queued && it.Version == 0
-		case err != nil:
-			return nil, err
-		case x.Status.Finished():
-			keep = queued && x.Version == it.Version
-		case !queued:
-			keep = (it.CreatedAt.IsZero() || x.CreatedAt.Sub(it.CreatedAt) < time.Millisecond) && (x.Version == it.Version || q.stillSelects(&it, x))
-		}
-		if keep {
-			open = append(open, it)
-		}
-	}
-	return open, nil
-}
-
 // Sending sends an event to what q has selected.
 func (q Executions) Sending(f *fleet.Fleet, kind string, data store.Object, opts ...fleet.SendOption) Change[store.Summary] {
 	return func(ctx context.Context, part []store.Summary) (n int, first error) {
-		part, first = q.stillOpen(ctx, f, part)
+		part, first = q.recheck(ctx, f, part, q.isStillOpen)
 		sends := make([]*actor.DoneFuture, len(part))
 		for i, it := range part {
 			sends[i] = f.Send(ctx, it.DefinitionID, it.ID, kind, data, opts...)

@@ -31,6 +31,14 @@ func (c *call) beginChange(args, executions []string) {
 	c.audit = &oncall.Change{Who: operatorName(), Via: "CLI", Action: c.name, Target: strings.TrimSpace(target), Executions: executions}
 }
 
+// beginBulkChange is beginChange for a command that takes many commits. It is recorded at once, since the process may be
+// killed halfway.
+func (c *call) beginBulkChange(args, executions []string) {
+	c.beginChange(args, executions)
+	// If this fails, the change most likely does too. Otherwise its end is still recorded.
+	c.begun, _ = auditlog.Begin(c, c.Store().Sync(), auditlog.Change(*c.audit))
+}
+
 // filtersToRecord returns the filters without the texts that may be a customer's. That of an error stays if the entry names
 // its executions, of which there are so many, since their erasure then removes it.
 func (c *call) filtersToRecord(named int) string {
@@ -57,7 +65,7 @@ func (c *call) record(outcome error) error {
 	if c.audit == nil || errors.Is(outcome, engine.ErrReadOnly) {
 		return outcome
 	}
-	if err := oncall.Record(c, c.Store().Sync(), *c.audit, outcome); err != nil {
+	if err := c.begun.End(c, c.Store().Sync(), auditlog.Change(*c.audit), outcome); err != nil {
 		c.note("This command may be missing from the audit log: %v", err)
 	}
 	return outcome

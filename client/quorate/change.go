@@ -77,7 +77,7 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 			return err
 		}
 	}
-	c.beginChange(ids, oncall.IDs(found))
+	c.beginBulkChange(ids, oncall.IDs(found))
 	for one, err := range selection.Parts(c, found, 1, c.rate) {
 		i := c.audit.Changed
 		if c.progress.show("%s: %d of %d", a, i, len(found)); err == nil {
@@ -124,7 +124,7 @@ func (c *call) changeAll(targets *selection.Targets, verb, warning, done string,
 	if err := c.confirm(strings.TrimSpace(question)); err != nil {
 		return err
 	}
-	c.beginChange(c.args[:min(len(c.args), 1)], oncall.IDs(found)) // an event's kind, and never its data
+	c.beginBulkChange(c.args[:min(len(c.args), 1)], oncall.IDs(found)) // an event's kind, and never its data
 	changed, err := change.All(c, found, c.rate, c.progressOf(len(found)))
 	if c.audit.Changed = changed; err != nil {
 		return fmt.Errorf("%d of %d executions were changed: %w", changed, len(found), err)
@@ -180,7 +180,7 @@ func purge(c *call) error {
 	if err := c.confirm(fmt.Sprintf("Permanently delete %s that finished before %s?", words.Number(total, "execution"), words.Stamp(q.FinishedBefore))); err != nil {
 		return err
 	}
-	c.beginChange(nil, nil)
+	c.beginBulkChange(nil, nil)
 	q.Limit = 2000 // each call goes through the backlog once
 	for n := 0; ; {
 		c.progress.show("purge: %s of %s", words.Thousands(n), words.Count(total))

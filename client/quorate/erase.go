@@ -32,7 +32,7 @@ func erase(c *call) error {
 	if err := c.confirm(fmt.Sprintf("Running work is stopped without cleanup, and nothing can be brought back.\nErase %s, with all descendants, events and history?", what)); err != nil {
 		return err
 	}
-	c.beginChange(c.args, c.args[:min(len(c.args), 100)])
+	c.beginBulkChange(c.args, c.args[:min(len(c.args), 100)])
 	var total fleet.Erased
 	plus := func(n cleanup.Removed) fleet.Erased {
 		return fleet.Erased{Executions: total.Executions + n.Executions, Events: total.Events + n.Events, Replies: total.Replies + n.Replies}

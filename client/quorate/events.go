@@ -172,7 +172,7 @@ func (c *call) eachFailed(done string, do func(context.Context, ...int64) error)
 		return err
 	}
 	c.cutsExecutions = len(seqs) > mostNamed
-	c.beginChange(c.args, ids)
+	c.beginBulkChange(c.args, ids)
 	n, err := selection.OnEvents(do).All(c, seqs, c.rate, c.progressOf(len(seqs)))
 	if c.audit.Changed = n; err != nil {
 		return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)

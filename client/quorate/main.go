@@ -46,6 +46,7 @@ import (
 	"syscall"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/auditlog"
 	"github.com/quorate/quorate/internal/migration"
 	"github.com/quorate/quorate/internal/oncall"
 	"github.com/quorate/quorate/store"
@@ -83,6 +84,7 @@ type call struct {
 
 	progress *progress
 	audit    *oncall.Change // nil until the command begins to change something
+	begun    auditlog.Begun // its entry, if that was written in advance
 	// cutsExecutions tells that the audit log gets the executions of only the first events.
 	cutsExecutions bool
 }

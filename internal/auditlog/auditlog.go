@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/errortext"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
 
 const (
@@ -19,7 +20,8 @@ const (
 	// MaxChanges is how many entries are kept.
 	MaxChanges = 1000
 
-	maxText = 500
+	maxText   = 500
+	timeLimit = 10 * time.Second
 )
 
 // Change is an entry of the audit log. Its JSON is a stored format.
@@ -41,21 +43,68 @@ type Change struct {
 
 // Record logs a change that has ended with outcome, even if that is the end of ctx.
 func Record(ctx context.Context, s *store.Store, c Change, outcome error) error {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
+	return Begun{}.End(ctx, s, c, outcome)
+}
+
+// Begun is the entry of a change that is under way. The zero value stands for one that has none.
+type Begun struct{ entry string }
+
+var errUnended = errors.New("it is under way, or its process was killed")
+
+// Begin logs a change before it is made, so that there is an entry even if the process is killed.
+func Begin(ctx context.Context, s *store.Store, c Change) (Begun, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeLimit)
 	defer cancel()
-	c.At, c.Who, c.Target = time.Now().UTC(), shorten(c.Who), shorten(c.Target)
+	c.Error, c.Unknown = errUnended.Error(), true
+	entry, err := encode(c)
+	if err != nil {
+		return Begun{}, err
+	}
+	return Begun{entry.Raw()}, appendEntry(ctx, s, entry) // it may be stored despite an error
+}
+
+// End is [Record] for an entry that takes the place of b. It is appended if that is gone, or was redacted.
+func (b Begun) End(ctx context.Context, s *store.Store, c Change, outcome error) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeLimit)
+	defer cancel()
 	if outcome != nil {
 		c.Error = shorten(errortext.FirstLine(outcome.Error()))
 		c.Unknown = errors.Is(outcome, store.ErrOutcomeUnknown) || errors.Is(outcome, context.Canceled) || errors.Is(outcome, context.DeadlineExceeded)
 	}
+	entry, err := encode(c)
+	if err != nil {
+		return err
+	}
+	if replaced, err := b.replace(ctx, s, entry); replaced || err != nil {
+		return err
+	}
+	return appendEntry(ctx, s, entry)
+}
+
+func (b Begun) replace(ctx context.Context, s *store.Store, with store.Object) (replaced bool, _ error) {
+	if b.entry == "" {
+		return false, nil
+	}
+	// The second text lets a repetition of the request find the row too.
+	update := engine.Statement{Name: "end of change", SQL: `UPDATE trace SET entry=?1 WHERE execution_id=?2 AND entry IN (?1,?3)`,
+		Args: []engine.Value{engine.Text(with.Raw()), engine.Text(ID), engine.Text(b.entry)}}
+	results, err := s.Engine().Exec(ctx, []engine.Statement{update})
+	if err != nil {
+		return false, err
+	}
+	return len(results) == 1 && results[0].RowsAffected > 0, nil
+}
+
+func encode(c Change) (store.Object, error) {
+	c.At, c.Who, c.Target = time.Now().UTC(), shorten(c.Who), shorten(c.Target)
 	encoded, err := json.Marshal(c)
 	if err != nil {
-		return err
+		return store.Object{}, err
 	}
-	entry, err := store.ParseObject(string(encoded))
-	if err != nil {
-		return err
-	}
+	return store.ParseObject(string(encoded))
+}
+
+func appendEntry(ctx context.Context, s *store.Store, entry store.Object) error {
 	// A store of its own keeps the application's WithTraceMax from trimming the log.
 	log, err := store.New(ctx, s.Engine(), store.WithMustExist(), store.WithTraceMax(MaxChanges))
 	if err != nil {

@@ -90,6 +90,7 @@ type Feed struct {
 	watermark
 	audit
 	pace
+	hearing
 	delegation
 
 	reads   int64 // how many were begun

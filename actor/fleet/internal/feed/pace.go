@@ -100,6 +100,8 @@ func (f *Feed) peeked(now time.Time, last int64) {
 	f.lastPoll, f.settle, f.answered = now, min(2*f.settle, maxSettle), false
 	if last > f.live.done {
 		f.demand, f.peekedAt = max(f.demand, unlessOwn), last
+	} else {
+		f.endPass()
 	}
 	f.advance(now)
 }
@@ -119,6 +121,8 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 		return now
 	case len(f.held) > 0:
 		return settled(f.heldSince)
+	case f.awaited && f.demand <= soon:
+		return f.lastPoll.Add(f.settle)
 	case f.demand == soon && f.answered:
 		return now
 	case f.demand == soon && f.notified.Sub(f.lastPoll) > 4*f.settle && now.Sub(f.lastSend) > time.Second:

@@ -65,6 +65,7 @@ func (f *Feed) scanRead(now time.Time, s *scan) *Read {
 		if r.first {
 			r.peek = f.demand <= soon && len(f.held) == 0 && now.Before(f.sendingUntil)
 			f.demand, f.held = none, f.held[:0]
+			f.beginPass(now)
 		}
 	}
 	if !live || now.After(f.covered) {
@@ -129,6 +130,11 @@ func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
 	}
 	switch {
 	case s == &f.live:
+		if withheld {
+			f.endPassBefore(res.rows[len(rows)].Event.CreatedTime)
+		} else if complete {
+			f.endPass()
+		}
 		f.polled(now, last > r.top, withheld || !complete)
 		f.noteLoneCall(rows, r.top)
 		f.prune()
@@ -149,6 +155,6 @@ func (f *Feed) goLive(now time.Time, b *scan) {
 		f.live.add(s)
 	}
 	f.backlogs = slices.DeleteFunc(f.backlogs, func(other *scan) bool { return other == b })
-	f.ahead, f.covered = sweep{}, time.Time{}
+	f.ahead, f.covered, f.heard = sweep{}, time.Time{}, time.Time{}
 	f.Notify(now)
 }

@@ -82,6 +82,7 @@ func (f *Feed) advance(now time.Time) {
 	f.live.at = max(f.live.at, f.live.done)
 	if f.demand == unlessOwn && f.live.done >= f.peekedAt {
 		f.demand = soon // a notification may have come since
+		f.endPass()
 	}
 	for len(f.held) > 0 && f.known[f.held[0]] == nil {
 		f.held = f.held[1:]

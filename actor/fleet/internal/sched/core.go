@@ -116,6 +116,7 @@ type Core struct {
 	effects     []Effect
 
 	deadlines deadlines[*mailbox]
+	polls     polls
 	limits
 	fairness
 	trial
@@ -161,6 +162,7 @@ func (c *Core) ReadDone(res *feed.Result) { c.feed.Done(c.now, res) }
 // Flush decides what follows from the inputs and the time. It returns the effects, which are valid
 // until the next input, and when it has to be called again at the latest.
 func (c *Core) Flush() (effects []Effect, wake time.Time) {
+	c.reviewPolling()
 	for c.step() {
 	}
 	c.sendAsks()

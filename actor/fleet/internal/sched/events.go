@@ -82,7 +82,8 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	b := body{generation: m.generation, digest: digestOf(e), crashes: uint8(min(e.Crashes, math.MaxUint8))}
 	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
 	// One that was sent for later may go with a cancelled execution, and would then seem to create a new one.
-	early := e.Name == "" && e.At.After(c.now)
+	b.readAhead = e.At.After(c.now)
+	early := e.Name == "" && b.readAhead
 	tried := row.Class == inboxrow.Started || row.Class == inboxrow.Urgent
 	mustReadAgain := stale || early || tried
 	if !mustReadAgain && c.bytes < c.cfg.Bytes {

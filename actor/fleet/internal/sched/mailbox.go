@@ -13,6 +13,7 @@ const (
 	closed      state = iota // not scheduled: just made, or dropped
 	idle                     // no events; it caches the execution's state
 	blocked                  // until its deadline: the first event is not due, in backoff, or held
+	polling                  // the first event has fallen due, and waits for a poll to find earlier ones
 	queued                   // behind the head of its gate
 	asking                   // for permits that are probably there, so it keeps its worker
 	throttled                // waits for a permit
@@ -53,6 +54,7 @@ type body struct {
 	generation uint32
 	digest     uint16 // see Event
 	crashes    uint8
+	readAhead  bool // it came before it was due
 }
 
 // Reason is why a task could not handle the first event.
@@ -122,6 +124,8 @@ func (c *Core) review(m *mailbox) {
 	case !head.Due(c.now):
 		c.enter(m, blocked)
 		c.deadlines.set(m, c.now.Add(min(time.UnixMicro(head.NotBefore).Sub(c.now), maxSleep)))
+	case c.awaitsPoll(m, head):
+		c.awaitPoll(m)
 	case head.Seq == m.hold.seq && m.hold.until.After(c.now):
 		c.enter(m, blocked)
 		c.deadlines.set(m, m.hold.until)
@@ -164,6 +168,8 @@ func (c *Core) enter(m *mailbox, s state) {
 		m.gate.pools[m.gate.lacks].waiters.push(m)
 	case idle:
 		c.cache.push(m)
+	case polling:
+		c.polls.waiting.push(m)
 	case quarantined:
 		c.accused.push(m)
 	case ready:

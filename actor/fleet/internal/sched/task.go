@@ -155,6 +155,9 @@ func (c *Core) newTask(m *mailbox, limit int) *Task {
 		if behindPriority || !it.Value.needs.equal(head.Value.needs) {
 			return false
 		}
+		if len(t.Events) > 0 && c.awaitsPoll(m, it) {
+			return false
+		}
 		e := Event{Seq: it.Seq, digest: it.Value.digest}
 		if it.Value.generation == m.generation {
 			e.Entry = it.Value.entry

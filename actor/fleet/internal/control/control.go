@@ -194,7 +194,7 @@ func (o Operator) Withdraw(ctx context.Context, x *store.Execution, upTo int64) 
 	const maxNamed = 1000
 	var ids []string
 	_, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, func(e *store.InboxEntry) bool {
-		if !record.IsOwn(e) && (e.Replayed || e.Parked && e.Seq <= upTo) {
+		if lifecycle.MayEscapeByReplay(e, upTo) {
 			ids = append(ids, e.Event.ID)
 		}
 		return len(ids) == maxNamed

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/record"
@@ -132,38 +133,57 @@ func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry) erro
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		x = record.New(e.DefinitionID, e.ExecutionID)
-	case errors.Is(err, store.ErrInvalidData), err == nil && x.DefinitionID != e.DefinitionID:
+	case errors.Is(err, store.ErrInvalidData):
 		return nil
 	case err != nil:
 		return err
+	case x.DefinitionID != e.DefinitionID:
+		return nil
 	}
+	if record.StartsChild(e) {
+		return o.discardStart(ctx, x, e)
+	}
+	return o.discardEnd(ctx, x, e)
+}
+
+// discardStart removes the start of a child, and tells its parent. x is the execution that has the child's id.
+func (o Operator) discardStart(ctx context.Context, x *store.Execution, start *store.InboxEntry) error {
 	s := effects.New(ctx, o.Store.Sync(), x)
 	hadParent := x.ParentID != ""
-	record.Adopt(x, e)
-	switch {
-	case !record.StartsChild(e):
-		if known, err := s.ChildEnded(&e.Event); fault.IsUnreachable(err) {
-			return err
-		} else if !known || x.Status.Finished() {
-			return nil
-		}
-		s.Changed[0].Child.Result = store.Object{} // which may be why the event was parked
-		s.Family.Apply(s.Changed)
-		s.Family.Save(&s.Commit, func() bool { return false }) // that is for its owner to decide
-	case record.ClaimsID(x, e):
-		s.Decline(e, record.Discarded)
-	case !x.Status.Finished():
+	record.Adopt(x, start)
+	switch lifecycle.DecideDiscardedStart(x, hadParent, start) {
+	case lifecycle.DeclineChild:
+		s.Decline(start, record.Discarded)
+	case lifecycle.AbortChild:
 		s.Abort(record.Discarded, !record.HasStarted(x))
 		s.Ended()
 		if x.Version > 0 {
 			s.Check(o.addWake(ctx, s))
 		}
-	case hadParent:
-		return nil
-	default:
+	case lifecycle.ReportEnd:
 		s.TellParent()
+	case lifecycle.ParentKnows:
+		return nil
 	}
-	s.Commit.Take(e)
+	s.Commit.Take(start)
+	return o.commitStep(ctx, s)
+}
+
+// discardEnd removes the end of a child, and lets its parent count the child as finished.
+func (o Operator) discardEnd(ctx context.Context, parent *store.Execution, end *store.InboxEntry) error {
+	s := effects.New(ctx, o.Store.Sync(), parent)
+	known, err := s.ChildEnded(&end.Event)
+	if fault.IsUnreachable(err) {
+		return err
+	}
+	if !known || parent.Status.Finished() {
+		return nil
+	}
+	s.Changed[0].Child.Result = store.Object{} // the result may be why the event was parked
+	s.Family.Apply(s.Changed)
+	// Only the parent's owner decides whether its children move to rows of their own.
+	s.Family.Save(&s.Commit, func() bool { return false })
+	s.Commit.Take(end)
 	return o.commitStep(ctx, s)
 }
 

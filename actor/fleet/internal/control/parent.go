@@ -132,26 +132,12 @@ func (o Operator) isOver(ctx context.Context, x *store.Execution) (bool, error) 
 // ended or deleted without the fleet.
 func (o Operator) Unreported(ctx context.Context, x *store.Execution, running []store.ChildRow) (ends []record.Child, err error) {
 	for _, row := range running {
-		definition := row.Child.RootPath
-		child, err := o.Store.Load(ctx, row.ID).Await(ctx)
-		chosen := row.Child.Key != "" // then what has finished under the id may be another execution
-		if errors.Is(err, store.ErrNotFound) || err == nil && chosen && child.Status.Finished() {
-			var start *store.InboxEntry
-			if start, err = o.EventsOf(definition, row.ID).Find(ctx, record.StartsChild); start != nil {
-				continue
-			} else if err == nil {
-				child, err = o.Store.Load(ctx, row.ID).Await(ctx) // it may have started meanwhile
-			}
-		}
-		end := record.Child{ID: row.ID, Definition: definition, Finished: true, Outcome: record.Deleted, Status: store.StatusCancelled}
-		switch {
-		case errors.Is(err, store.ErrInvalidData), err == nil && !child.Status.Finished():
-			continue
-		case err == nil && chosen && !record.HasMark(child, row.Child.Key):
-		case err == nil:
-			end = record.EndOf(child)
-		case !errors.Is(err, store.ErrNotFound):
+		end, ended, err := o.endOf(ctx, &row)
+		if err != nil {
 			return nil, err
+		}
+		if !ended {
+			continue
 		}
 		sent, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return record.EndedChild(&e.Event) == row.ID })
 		if err != nil {
@@ -162,6 +148,38 @@ func (o Operator) Unreported(ctx context.Context, x *store.Execution, running []
 		}
 	}
 	return ends, nil
+}
+
+// endOf returns the end of a child, if that has ended or is gone. A child that cannot be read has not ended.
+func (o Operator) endOf(ctx context.Context, row *store.ChildRow) (end record.Child, ended bool, _ error) {
+	stored, err := o.loadOrNil(ctx, row.ID)
+	if err == nil && lifecycle.MayBeUnstarted(&row.Child, stored) {
+		var start *store.InboxEntry
+		start, err = o.EventsOf(row.Child.RootPath, row.ID).Find(ctx, record.StartsChild)
+		if start != nil {
+			return record.Child{}, false, nil
+		}
+		if err == nil {
+			stored, err = o.loadOrNil(ctx, row.ID) // the child may have started meanwhile
+		}
+	}
+	switch {
+	case errors.Is(err, store.ErrInvalidData):
+		return record.Child{}, false, nil
+	case err != nil:
+		return record.Child{}, false, err
+	}
+	end, ended = lifecycle.EndOfChild(row, stored)
+	return end, ended, nil
+}
+
+// loadOrNil returns an execution, or nil if nothing is stored under its id.
+func (o Operator) loadOrNil(ctx context.Context, id string) (*store.Execution, error) {
+	x, err := o.Store.Load(ctx, id).Await(ctx)
+	if errors.Is(err, store.ErrNotFound) {
+		return nil, nil
+	}
+	return x, err
 }
 
 // CheckedChildren is how many of the oldest running children are checked at a time.

@@ -217,21 +217,18 @@ var errNoCall = errors.New("the handler has not begun")
 
 // interruptJob cancels a running job if a request to cancel was sent after it. OnFailure may complete.
 func (t *Executor) interruptJob() error {
-	c := t.Call()
-	if c == nil && t.Def.OnFailure != nil {
+	var job *store.InboxEntry
+	if c := t.Call(); c != nil {
+		job = c.Event
+	}
+	switch {
+	case job == nil && t.Def.OnFailure != nil:
 		return errNoCall // the scheduler asks again
-	} else if c != nil && lifecycle.IsExhausted(c.Event) {
+	case job != nil && lifecycle.IsExhausted(job):
 		return nil
 	}
-	cancel, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		if c == nil {
-			return lifecycle.IsCancelRequest(e)
-		}
-		parent, _ := record.ParentIn(&c.Event.Event)
-		isLater := e.Seq > c.Event.Seq && !record.SnapshotOf(&e.Event).Misses(&c.Event.Event)
-		return lifecycle.IsCancelRequest(e) && isLater && record.Cancels(&e.Event, parent)
-	})
-	if cancel != nil {
+	request, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool { return lifecycle.InterruptsJob(e, job) })
+	if request != nil {
 		t.Cancel()
 	}
 	return err

@@ -67,7 +67,7 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 			x, started = record.Restarted(x), false
 			t.Next.Execution, t.family = x, effects.NewFamily(t.Ctx, t.Store.Sync(), x)
 		}
-		if t.Def.Job && x.DefinitionID == t.Def.Name && record.Overtakes(x, e) { // likewise
+		if t.Def.Overtakes(x, e) { // likewise
 			x = record.WithoutParent(x)
 			t.Next.Execution = x
 		}

@@ -10,37 +10,48 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A child at a chosen id may wait among the jobs or runs that others have sent to that id. Its parent's request to
-// cancel must reach it there, and none of them.
-//
-// So each such child has a mark, which its parent keeps. The mark goes with the child's start, its end and a
-// request to cancel it, and each of these counts only where the marks agree. The request removes only the start
-// with its mark. A job that overtakes that start has no parent.
+// This file tells parents of children that do not get their ids. Package lifecycle has the rules, in its file of the same name.
 
-// startFor returns the waiting start of the child that a parent asks to cancel, or nil. likely, if not nil, may be it.
-func (t *Executor) startFor(cancel, likely *store.InboxEntry) (*store.InboxEntry, error) {
-	isIt := func(e *store.InboxEntry) bool {
-		parent, ok := record.ParentIn(&e.Event)
-		return ok && record.Cancels(&cancel.Event, parent) && !t.hasTaken(e.Seq)
+// decline tells a parent that the id of its child is taken, or that the child was cancelled with all jobs of that id.
+func (t *Executor) decline(start *store.InboxEntry) error {
+	s := t.StepFor(start)
+	// The execution must not adopt that parent, and a restart that no step has followed must not be stored.
+	if t.ran {
+		s.Commit.Execution = t.Next.Execution.Clone()
+	} else {
+		s.Commit.Execution = t.State.Clone()
 	}
-	if likely != nil && isIt(likely) {
-		return likely, nil
+	outcome := t.Def.DeclinedAs(t.State, t.Next.Execution, start)
+	if outcome == record.Taken { // the parent may not be waiting for its child, and would never tell
+		t.Log.Warn("fleet: a child does not start, since its id is taken", "definition", t.Def.Name, "execution", t.ID)
 	}
-	start, err := t.Events().Find(t.Ctx, isIt)
-	return start, fault.Unreachable(err)
+	s.Decline(start, outcome)
+	if s.Err != nil {
+		return s.Err
+	}
+	if t.State.DefinitionID != t.Def.Name { // a commit would disturb the owner of the other definition
+		return t.sendDeclined(s, start)
+	}
+	return t.Add(s)
 }
 
-// cancelWaitingChild removes the start of a child while its id is another's. The request to cancel goes last, so a
-// crash repeats this.
-func (t *Executor) cancelWaitingChild(cancel *store.InboxEntry) error {
-	if !t.Def.Reuse && !t.first { // the start is going to be declined. Before the first step, the id may yet fall free
-		return nil
+// declineWaiting tells a parent that its child is cancelled, and then removes the start.
+func (t *Executor) declineWaiting(start *store.InboxEntry) error {
+	s := t.StepFor(start)
+	s.Decline(start, record.Cancelled)
+	if s.Err != nil {
+		return s.Err
 	}
-	start, err := t.startFor(cancel, nil)
-	if start == nil || awaitsOnFailure(start) {
+	if err := t.sendDeclined(s, start); err != nil {
 		return err
 	}
-	return t.declineWaiting(start)
+	return fault.Unreachable(t.dropWaiting([]*store.InboxEntry{start}, nil))
+}
+
+// sendDeclined sends, without a commit, the end that [effects.Step.Decline] has made for the parent.
+func (t *Executor) sendDeclined(s *effects.Step, start *store.InboxEntry) error {
+	_, err := t.Store.SendOnce(t.Ctx, start.Event.ID, s.Commit.Sends[0]).Await(t.Ctx)
+	return fault.Unreachable(err)
 }
 
 // declineParkedChildren tells the parents of the parked children that were cancelled with all jobs of their id.
@@ -51,42 +62,10 @@ func (t *Executor) declineParkedChildren() error {
 	}
 	var failed error
 	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		if e.Parked && record.ClaimsID(x, e) && record.IsWithdrawn(x, e) {
+		if lifecycle.IsCancelledParkedChild(x, e) {
 			failed = t.declineWaiting(e)
 		}
 		return failed != nil
 	})
 	return cmp.Or(failed, fault.Unreachable(err))
-}
-
-// declineWaiting tells a parent that its child is cancelled, and then removes the start.
-func (t *Executor) declineWaiting(start *store.InboxEntry) error {
-	s := t.StepFor(start)
-	if s.Decline(start, record.Cancelled); s.Err != nil {
-		return s.Err
-	}
-	if _, err := t.Store.SendOnce(t.Ctx, start.Event.ID, s.Commit.Sends[0]).Await(t.Ctx); err != nil {
-		return fault.Unreachable(err)
-	}
-	return fault.Unreachable(t.dropWaiting([]*store.InboxEntry{start}, nil))
-}
-
-// cancelChildJob ends a job that is a child at a chosen id, and removes only its own start.
-func (t *Executor) cancelChildJob(s *effects.Step, cancel, creator *store.InboxEntry) error {
-	start, err := t.startFor(cancel, creator)
-	if err != nil || start != nil && awaitsOnFailure(start) {
-		return err
-	}
-	if err := t.Step(s, cancel, true, false); err != nil {
-		return err
-	}
-	if start != nil {
-		s.Commit.Take(start)
-	}
-	return t.Add(s)
-}
-
-// awaitsOnFailure reports whether a job has failed for good, and OnFailure is going to end it.
-func awaitsOnFailure(start *store.InboxEntry) bool {
-	return lifecycle.IsExhausted(start) && !start.Parked
 }

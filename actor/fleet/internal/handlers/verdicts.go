@@ -10,7 +10,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
-	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -30,7 +29,7 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		}
 		return t.Add(s)
 	case lifecycle.Cancel:
-		return t.cancelStep(e, t.first)
+		return t.cancel(e)
 	case lifecycle.Withdraw:
 		return t.withdraw(e)
 	case lifecycle.Complete:
@@ -218,100 +217,6 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 	}
 	if len(s.Commit.Sends)+len(s.Commit.Replies) == 0 {
 		return s.Err
-	}
-	return t.Add(s)
-}
-
-// creatorBefore returns an event that would create x and was sent before a request to cancel, or nil.
-func (t *Executor) creatorBefore(x *store.Execution, cancel *store.InboxEntry) (*store.InboxEntry, error) {
-	snapshot, err := t.SnapshotOf(t.Ctx, cancel)
-	if err != nil {
-		return nil, err
-	}
-	creates := func(e *store.InboxEntry) bool {
-		isEarlier := e.Seq < cancel.Seq && !snapshot.Misses(&e.Event)
-		return (isEarlier || lifecycle.IsUrgent(e)) && // a replay gives a new number
-			t.Def.MayCreate(e) && !record.IsWithdrawn(x, e) && (!t.State.Status.Finished() || lifecycle.MayRestart(t.State, e))
-	}
-	if seq := record.NamedFirst(&cancel.Event); seq > 0 {
-		named, err := t.Entries(t.Ctx, []int64{seq}, false)
-		if err != nil {
-			return nil, err
-		}
-		if len(named) == 1 && named[0].ExecutionID == t.ID && named[0].DefinitionID == t.Def.Name && creates(&named[0]) {
-			return &named[0], nil
-		}
-	}
-	return t.Events().Find(t.Ctx, creates)
-}
-
-// cancelStep handles a request to cancel. Without an execution it does nothing, unless an event that
-// was sent before it would create one.
-func (t *Executor) cancelStep(e *store.InboxEntry, first bool) error {
-	s := t.StepFor(e)
-	x := s.Commit.Execution
-	var creator *store.InboxEntry
-	if first && (x.Version == 0 || t.State.Status.Finished()) {
-		var err error
-		if creator, err = t.creatorBefore(x, e); err != nil {
-			return fault.Unreachable(err)
-		}
-		if creator == nil {
-			return nil
-		}
-		record.Adopt(x, creator)
-	}
-	if err := t.Control.FindParent(t.Ctx, x); err != nil {
-		return fault.Unreachable(err)
-	}
-	if parent, _ := record.ParentOf(x); !record.Cancels(&e.Event, parent) {
-		return t.cancelWaitingChild(e)
-	} else if t.Def.Job && record.IsSigned(&e.Event) {
-		return t.cancelChildJob(s, e, creator)
-	}
-	if t.Def.Job && t.Def.OnFailure != nil {
-		// The job has failed before it was cancelled, and OnFailure may have undone half of its work.
-		find := t.Events().Find
-		if creator != nil && !lifecycle.IsExhausted(creator) { // no due event has had a turn before that one
-			find = t.Events().FindLasting
-		}
-		failed, err := find(t.Ctx, func(other *store.InboxEntry) bool {
-			return lifecycle.IsExhausted(other) && !other.Parked && !record.IsWithdrawn(x, other)
-		})
-		if err != nil {
-			return fault.Unreachable(err)
-		}
-		if failed != nil && x.Status == store.StatusRunning {
-			record.LeaveToOnFailure(x)
-			s.Check(fault.Unreachable(t.Control.WithdrawBefore(t.Ctx, x, e)))
-			return t.Add(s)
-		}
-	}
-	if err := t.Step(s, e, first, false); err != nil {
-		return err
-	}
-	if first && !x.Status.Finished() { // the first event must not run after the last cleanup
-		if creator != nil && !creator.Parked && !creator.At.After(time.Now()) && e.At.Equal(inboxrow.UrgentAt) {
-			// It comes again behind the events that wait, with a new key, so that nobody takes the second
-			// cleanup for a repetition of the first.
-			_, err := t.Send(t.Ctx, time.Time{}, e.Event.ID, t.Def.Name, t.ID, record.CancelKind, nil).Await(t.Ctx)
-			return fault.Unreachable(err)
-		}
-		s.End(store.StatusCancelled, record.Cancelled, "")
-		record.CancelledUpTo.Set(x, s.Spawned()) // children of the cleanup go on
-		s.Ended()
-	}
-	withdraws := t.Def.Reuse
-	if first && !withdraws { // retention would leave a parked event, whose replay would begin the execution after all
-		parked, err := t.Events().FindLasting(t.Ctx, func(other *store.InboxEntry) bool { return other.Parked && t.Def.MayCreate(other) })
-		s.Check(fault.Unreachable(err))
-		withdraws = parked != nil
-	}
-	if withdraws && (x.Status.Finished() || t.Def.Workflow) { // a run may end in a later turn, after its children or compensations
-		s.Check(fault.Unreachable(t.Control.WithdrawBefore(t.Ctx, x, e)))
-	}
-	if x.Status.Finished() && (t.Def.Reuse || t.Answers.Load()) {
-		s.WakeAfterCancel(e.Seq) // an event in backoff would hold up callers and the next run
 	}
 	return t.Add(s)
 }

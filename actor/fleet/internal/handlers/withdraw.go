@@ -2,6 +2,7 @@ package handlers
 
 import (
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
@@ -23,7 +24,7 @@ func (t *Executor) withdraw(request *store.InboxEntry) error {
 // meanwhile, since this task has the execution. The result is nil if the call has had its reply, or gets it from OnFailure.
 func (t *Executor) DropCall(callID string) (*store.InboxEntry, error) {
 	call, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool { return e.Event.ID == callID && record.IsCall(&e.Event) })
-	if call == nil || awaitsOnFailure(call) {
+	if call == nil || lifecycle.AwaitsOnFailure(call) {
 		return nil, fault.Unreachable(err)
 	}
 	err = t.dropWaiting([]*store.InboxEntry{call}, []store.Reply{replies.CallDiscarded.To(&call.Event)})

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -34,7 +33,8 @@ func TestDocsShowTheTable(t *testing.T) {
 	for in, row := range table {
 		want += "| " + inputNames[in] + " |"
 		for p, v := range row {
-			if want += " " + string(v) + " |"; !strings.Contains(page, "\n| "+string(v)+" | ") {
+			want += " " + string(v) + " |"
+			if !strings.Contains(page, "\n| "+string(v)+" | ") {
 				t.Errorf("docs/lifecycle.md does not explain %q, the verdict on %s when %v", v, inputNames[in], record.Phase(p))
 			}
 		}
@@ -50,22 +50,9 @@ func TestDocsShowTheTable(t *testing.T) {
 
 // What comes before the table, or chooses its row and column.
 func TestDecide(t *testing.T) {
-	event := func(kind string, seq int64, change ...func(*store.InboxEntry)) *store.InboxEntry {
-		e := &store.InboxEntry{Seq: seq, Send: store.Send{DefinitionID: "d", Event: store.Event{ID: fmt.Sprint("e", seq), Kind: kind}}}
-		for _, c := range change {
-			c(e)
-		}
-		return e
-	}
-	urgent := func(e *store.InboxEntry) { e.At = inboxrow.UrgentAt }
-	named := func(e *store.InboxEntry) { e.Name = strings.TrimPrefix(e.Event.Kind, record.TimerPrefix) }
 	running := func(*store.Execution) {}
-	halted := func(x *store.Execution) { record.Halt(x, event("pay", 1), "no") }
-	foreign := func(x *store.Execution) { x.DefinitionID = "other" }
-	cancelled := func(x *store.Execution) {
-		record.End(x, store.StatusCancelled, record.Cancelled, "")
-		record.Withdraw(x, 5)
-	}
+	halted := haltedBy(event("pay", 1))
+	cancelled := cancelledUpTo(5)
 	r := Rules{Name: "d", Reuse: true, CreatedBy: []string{"open"}, Knows: func(kind string) bool { return kind != "new" }}
 	for _, c := range []struct {
 		name  string

@@ -99,7 +99,7 @@ func (t *executor) Interrupt() error {
 	asked := false
 	_, err = t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
 		now.hangs.see(e)
-		asked = asked || lifecycle.IsCancelRequest(e) && e.Seq > now.call.Event.Seq && record.Cancels(&e.Event, now.parent)
+		asked = asked || lifecycle.InterruptsTurn(e, now.call.Event, now.parent)
 		return false
 	})
 	if asked || now.held.Load() && x != nil && x.Status != store.StatusSuspended {

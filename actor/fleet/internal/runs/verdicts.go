@@ -51,7 +51,7 @@ func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		t.sawEarly.Store(true)
 		return fault.Permanent(errNotBegun)
 	case lifecycle.Cancel, lifecycle.Ignore:
-		if parent, _ := record.ParentOf(t.State); e.Event.Kind == record.CancelKind && t.State.Status == store.StatusFailed && record.Cancels(&e.Event, parent) {
+		if lifecycle.CancelsRetries(t.State, e) {
 			if err := t.withdrawRetry(e); err != nil {
 				return err
 			}
@@ -83,7 +83,7 @@ func (t *executor) retryRun(e *store.InboxEntry) error {
 
 // withdrawRetry discards the requests to retry a failed run that a request to cancel has overtaken.
 func (t *executor) withdrawRetry(cancel *store.InboxEntry) error {
-	seqs, err := t.Events().Lasting(t.Ctx, func(e *store.InboxEntry) bool { return lifecycle.IsRetryRequest(e) && e.Seq < cancel.Seq })
+	seqs, err := t.Events().Lasting(t.Ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOvertakenRetry(e, cancel) })
 	if err == nil {
 		err = t.Control.Discard(t.Ctx, seqs...)
 	}
@@ -96,27 +96,22 @@ const maxCallers = 1000
 func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) error {
 	x, cause := s.Commit.Execution, t.causeOf(c.Event)
 	header, begun, err := runlog.HeaderOf(x)
-	heldByOther := x.Status == store.StatusSuspended && !record.IsHaltedBy(x, c.Event)
-	parked := heldByOther && record.PhaseOf(x) == record.Halted
-	switch {
-	case err != nil:
+	if err != nil {
 		return fault.Permanent(err)
-	case !begun && cause == turn.Cancelled: // no step runs before the header is stored
-		s.End(store.StatusCancelled, record.Cancelled, "")
-		return nil
+	}
+	parked := record.PhaseOf(x) == record.Halted && !record.IsHaltedBy(x, c.Event)
+	switch {
+	case cause == turn.Cancelled:
+		takesTurn, err := t.prepareCleanup(s, header, c.Event)
+		if !takesTurn {
+			return err
+		}
 	case !begun && cause != turn.Started:
 		return fault.Permanent(errNotBegun)
 	case t.isForNewerCode(c.Event):
 		return leaveToNewerCode(s, header, c.Event)
-	case cause == turn.Cancelled && heldByOther && (header.Failure != nil || header.Cancelled && !parked):
-		return nil // it is being compensated already
-	case cause == turn.Cancelled, record.IsHaltedBy(x, c.Event):
+	case record.IsHaltedBy(x, c.Event):
 		record.GoOn(x)
-	}
-	if cause == turn.Cancelled && (s.Running() > 0 || heldByOther) {
-		if err := t.replayEnds(); err != nil {
-			return fault.Unreachable(err)
-		}
 	}
 	if cause == turn.Started {
 		record.NoteStart(x, &s.Event, begun)
@@ -154,6 +149,24 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 		t.others = s.Commit.Takes
 	}
 	return err
+}
+
+// prepareCleanup does what comes before the turn of a cancelled run, and reports whether that turn follows.
+func (t *executor) prepareCleanup(s *effects.Step, h runlog.Header, request *store.InboxEntry) (takesTurn bool, _ error) {
+	x := s.Commit.Execution
+	switch lifecycle.DecideRunCleanup(x, h, request, s.Running()) {
+	case lifecycle.EndAtOnce:
+		s.End(store.StatusCancelled, record.Cancelled, "")
+		return false, nil
+	case lifecycle.KeepCompensating:
+		return false, nil
+	case lifecycle.ReplayEndsFirst:
+		if err := t.replayEnds(); err != nil {
+			return false, fault.Unreachable(err)
+		}
+	}
+	record.GoOn(x)
+	return true, nil
 }
 
 func (t *executor) causeOf(e *store.InboxEntry) turn.Cause {

@@ -56,7 +56,7 @@ var stormFaults = []fault{
 var lifecycleFaults = []fault{
 	{"retention takes a job that was sent after Terminate", "../../../internal/cleanup/retention.go", "v.due || v.restarts || v.sent && r.Reuse", "false"},
 	{"a replay revives a cancelled job", "../../../internal/record/history.go", "if !WithdrawnUpTo.In(x) ||", "if e.Parked || e.Replayed || !WithdrawnUpTo.In(x) ||"},
-	{"Cancel cuts OnJobFailure short", "handlers/executor.go", "c != nil && lifecycle.IsExhausted(c.Event)", "false && lifecycle.IsExhausted(c.Event)"},
+	{"Cancel cuts OnJobFailure short", "handlers/executor.go", "job != nil && lifecycle.IsExhausted(job)", "false && lifecycle.IsExhausted(job)"},
 	{"DoAll deletes what runs", "control/parent.go", "err == nil && onlyOver", "false"},
 	{"a child whose start is parked has no parent", "handlers/failure.go", "return t.keepParent(e)", "return nil"},
 	{"Terminate ends a periodic job for good", "handlers/verdicts.go", "if t.Def.Periodic &&", "if false &&"},
@@ -68,7 +68,7 @@ var lifecycleFaults = []fault{
 var featureFaults = []fault{
 	{"a run gets no reply", "handlers/executor.go", "replies.Forward(&t.Next, t.events)", "_ = replies.Forward"},
 	{"a job that a run has called is parked", "handlers/others.go", "return called && t.Def.Job", "return called && false"},
-	{"a parent cancels others at its child's id", "handlers/verdicts.go", "!record.Cancels(&e.Event, parent) {", "false && !record.Cancels(&e.Event, parent) {"},
+	{"a parent cancels others at its child's id", "lifecycle/cancel.go", "case !record.Cancels(&c.Request.Event, c.Parent.Value):", "case false:"},
 	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},
 	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Show(value)", "_ = value; return nil"},
 	{"a question that is too late is too early", "../flow/answer.go", "m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil", "false"},

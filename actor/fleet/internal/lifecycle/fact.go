@@ -1,0 +1,45 @@
+package lifecycle
+
+import (
+	"fmt"
+
+	"github.com/quorate/quorate/store"
+)
+
+// Fact is something that takes a read to find out. Its zero value is not known yet.
+type Fact[T any] struct {
+	Value   T
+	IsKnown bool
+}
+
+// Known returns a fact that has been read.
+func Known[T any](value T) Fact[T] { return Fact[T]{Value: value, IsKnown: true} }
+
+// Found is the result of a search of the inbox: the event, or nil if there is none.
+type Found = Fact[*store.InboxEntry]
+
+// Lack names the fact without which a rule cannot decide. The caller reads that fact and asks again. Each
+// constant has the name of the fact's field.
+type Lack string
+
+// Decided tells that the rule lacks nothing, so that its decision counts.
+const Decided Lack = ""
+
+// The facts that rules may lack.
+const (
+	LacksCall          Lack = "Call"
+	LacksCallee        Lack = "Callee"
+	LacksCovered       Lack = "Covered"
+	LacksCreator       Lack = "Creator"
+	LacksFailedJob     Lack = "FailedJob"
+	LacksNextRun       Lack = "NextRun"
+	LacksOtherStart    Lack = "OtherStart"
+	LacksPage          Lack = "Page"
+	LacksParent        Lack = "Parent"
+	LacksParkedCreator Lack = "ParkedCreator"
+	LacksSends         Lack = "Sends"
+	LacksStart         Lack = "Start"
+)
+
+// Unexpected returns the error for a caller that cannot read the fact, which is a fault of the program.
+func (l Lack) Unexpected() error { return fmt.Errorf("a rule lacks the fact %s, which nothing reads", string(l)) }

@@ -75,7 +75,7 @@ var featureFaults = []fault{
 	{"what code sends carries no values", "effects/step.go", "record.SetValues(&e, record.ValuesOf(&s.Event))", ""},
 	{"the attempts in a stream look alike", "invoke/emit.go", "s.attempt = stream.NewToken()", `s.attempt = "same"`},
 	{"a follower misses that its stream is gone", "stream/sql.go", "*p = page{gap: true}", "*p = page{}"},
-	{"a unique job leaves its last duplicate", "handlers/unique.go", "s.Commit.Take(d)", ""},
+	{"a unique job leaves its last duplicate", "handlers/unique.go", "s.Commit.Take(duplicate)", ""},
 	{"a run that continues is not woken", "../flow/continue.go", "Wake: time.Now().UnixMicro()", "Wake: 0 * time.Now().UnixMicro()"},
 	{"an erasure leaves children", "erasure/children.go", "v.whole, v.listed = true, true", "_ = v"},
 	{"Check takes Show for a fault", "../flow/check.go", "Show(json.RawMessage) error { return nil }", "Show(json.RawMessage) error { return errNoWorkflow }"},

@@ -1,6 +1,8 @@
 package handlers
 
 import (
+	"time"
+
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
@@ -8,25 +10,56 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// withdraw handles a run's withdrawal of its call. The execution goes on if that call has halted it.
+// withdraw handles a run's withdrawal of its call. No handler runs for that call meanwhile, since this task has the execution.
 func (t *Executor) withdraw(request *store.InboxEntry) error {
-	callID := record.WithdrawnCall(&request.Event)
-	if _, err := t.DropCall(callID); err != nil {
-		return err
+	w := lifecycle.Withdrawal{CallID: record.WithdrawnCall(&request.Event), Execution: t.Next.Execution}
+	decision, err := t.decideWithdrawal(&w)
+	if err != nil {
+		return fault.Unreachable(err)
 	}
-	if x := t.Next.Execution; x.DefinitionID == t.Def.Name && record.IsHaltedByCall(x, callID) {
+	if decision.CancelRun {
+		return t.cancel(record.AsCancelRequest(request))
+	}
+	call := w.Call.Value
+	if decision.DropCall {
+		discarded := replies.CallDiscarded.To(&call.Event)
+		if err := t.dropWaiting([]*store.InboxEntry{call}, []store.Reply{discarded}); err != nil {
+			return fault.Unreachable(err)
+		}
+	}
+	if decision.ResumeRun {
+		news := record.Wake{Discarded: []int64{call.Seq}}
+		if _, err := t.Send(t.Ctx, time.Time{}, "", t.Def.Name, t.ID, record.ResumeKind, news).Await(t.Ctx); err != nil {
+			return fault.Unreachable(err)
+		}
+	}
+	if decision.EndHalt {
 		t.endHalt()
 	}
 	return nil
 }
 
-// DropCall removes a call that waits or is parked, answers it as discarded, and returns it. No handler runs for it
-// meanwhile, since this task has the execution. The result is nil if the call has had its reply, or gets it from OnFailure.
-func (t *Executor) DropCall(callID string) (*store.InboxEntry, error) {
-	call, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool { return e.Event.ID == callID && record.IsCall(&e.Event) })
-	if call == nil || lifecycle.AwaitsOnFailure(call) {
-		return nil, fault.Unreachable(err)
+// decideWithdrawal reads what the rule lacks, until that decides.
+func (t *Executor) decideWithdrawal(w *lifecycle.Withdrawal) (lifecycle.WithdrawalDecision, error) {
+	for {
+		decision, lack := t.Def.DecideWithdrawal(w)
+		switch lack {
+		case lifecycle.Decided:
+			return decision, nil
+		case lifecycle.LacksCall:
+			call, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool { return lifecycle.IsCallWithID(e, w.CallID) })
+			if err != nil {
+				return decision, err
+			}
+			w.Call = lifecycle.Known(call)
+		case lifecycle.LacksOtherStart:
+			start, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOtherStart(e, w.CallID) })
+			if err != nil {
+				return decision, err
+			}
+			w.OtherStart = lifecycle.Known(start)
+		default:
+			return decision, lack.Unexpected()
+		}
 	}
-	err = t.dropWaiting([]*store.InboxEntry{call}, []store.Reply{replies.CallDiscarded.To(&call.Event)})
-	return call, fault.Unreachable(err)
 }

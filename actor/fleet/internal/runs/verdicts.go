@@ -27,10 +27,6 @@ func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		return fault.Unreachable(err)
 	case lifecycle.Retry:
 		return t.retryRun(e)
-	case lifecycle.Withdraw:
-		if x := t.Next.Execution; x.DefinitionID == t.Def.Name && record.IsRun(x) && !x.Status.Finished() {
-			return t.withdraw(e)
-		}
 	case lifecycle.Join:
 		return t.join(e)
 	case lifecycle.Complete:

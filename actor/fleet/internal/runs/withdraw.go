@@ -4,7 +4,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
@@ -14,7 +13,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file has both sides of a run's withdrawal of its calls: the caller's, and that of a run which was called.
+// This file has the caller's side of a run's withdrawal of its calls. Package handlers has that of the callee.
 
 func (t *runTurn) ServesAnother() bool {
 	x := t.step.Commit.Execution
@@ -36,38 +35,6 @@ func (t *runTurn) Withdraw(call *runlog.Entry) error {
 	request := &s.Commit.Sends[len(s.Commit.Sends)-1].Event
 	record.MarkWithdrawal(request, record.CallingRun{Definition: t.task.Def.Name, ID: t.task.ID}, call.Event)
 	return nil
-}
-
-// withdraw handles the withdrawal of a call to a run that has begun and not ended.
-func (t *executor) withdraw(request *store.InboxEntry) error {
-	x, callID := t.Next.Execution, record.WithdrawnCall(&request.Event)
-	if _, awaitsEnd := record.CallingRuns(x)[callID]; awaitsEnd {
-		return t.cancelUnlessShared(request)
-	}
-	if h, _, _ := runlog.HeaderOf(x); h.Holding == callID { // the run has taken it in, and its event brings on the rest of that turn
-		return nil
-	}
-	call, err := t.DropCall(callID)
-	if call == nil || err != nil {
-		return err
-	}
-	// The call may have had a turn that was cut short, and that nothing else would repeat.
-	_, err = t.Send(t.Ctx, time.Time{}, "", t.Def.Name, t.ID, record.ResumeKind, record.Wake{Discarded: []int64{call.Seq}}).Await(t.Ctx)
-	return fault.Unreachable(err)
-}
-
-// cancelUnlessShared cancels a run that exists only for the call that is withdrawn. Any other goes on, and the
-// caller waits for its end.
-func (t *executor) cancelUnlessShared(request *store.InboxEntry) error {
-	x, callID := t.Next.Execution, record.WithdrawnCall(&request.Event)
-	if h, _, _ := runlog.HeaderOf(x); !record.ServesOnly(x, callID) || h.Cancelled && x.Status == store.StatusSuspended {
-		return nil // a repetition must not count as an operator's second request
-	}
-	joining, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool { return e.Event.Kind == record.StartKind && e.Event.ID != callID })
-	if joining != nil || err != nil {
-		return fault.Unreachable(err)
-	}
-	return t.Executor.Apply(lifecycle.Cancel, record.AsCancelRequest(request))
 }
 
 // A request to cancel a child or to withdraw a call needs a worker of the other definition. Where there is none, since it
@@ -141,26 +108,21 @@ func (t *executor) discardUnbegun(definition string, ids []string, marks map[str
 
 // mayHaveBegun reports whether only a worker can take back a call or the start of a child.
 func (t *executor) mayHaveBegun(e *store.InboxEntry) (bool, error) {
-	if e.Passed || lifecycle.IsExhausted(e) && !e.Parked { // its handler may outlive its worker's lease, or OnFailure is due
-		return true, nil
-	}
-	rules := t.Rules(e.DefinitionID)
-	mayHaveOnCancel := rules == nil || !rules.Job && !rules.Workflow
-	if record.StartsChild(e) && mayHaveOnCancel && e.Attempts+e.Crashes > 0 { // that has to undo the failed attempt
-		return true, nil
+	u := lifecycle.Unserved{Event: e, Rules: t.Rules(e.DefinitionID)}
+	if begun, lack := lifecycle.MayHaveBegun(&u); lack == lifecycle.Decided {
+		return begun, nil
 	}
 	x, err := t.LoadOf(t.Ctx, e.DefinitionID, e.ExecutionID)
 	switch {
-	case errors.Is(err, store.ErrInvalidData): // nothing tells
-		return true, nil
+	case errors.Is(err, store.ErrInvalidData):
+		u.Callee = lifecycle.Known(lifecycle.Callee{IsUnreadable: true})
 	case errors.Is(err, store.ErrNotFound): // the id is of another definition
-		return false, nil
-	case x == nil || x.Status.Finished():
+		u.Callee = lifecycle.Known(lifecycle.Callee{})
+	case err != nil:
 		return false, err
-	case record.StartsChild(e):
-		return !record.ClaimsID(x, e) && record.HasStarted(x), nil
+	default:
+		u.Callee = lifecycle.Known(lifecycle.Callee{Execution: x})
 	}
-	h, _, _ := runlog.HeaderOf(x)
-	_, awaitsEnd := record.CallingRuns(x)[e.Event.ID]
-	return awaitsEnd || h.Holding == e.Event.ID || record.IsHaltedBy(x, e), nil
+	begun, _ := lifecycle.MayHaveBegun(&u)
+	return begun, nil
 }

@@ -6,7 +6,6 @@
 package control
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -50,8 +49,9 @@ func (o Operator) Suspend(ctx context.Context, id string) error {
 
 // Resume lets an execution go on.
 func (o Operator) Resume(ctx context.Context, id string) error {
+	// An execution that cannot be loaded here is left to change, which loads it again.
 	if x, err := o.Store.Load(ctx, id).Await(ctx); err == nil {
-		switch o.verdict(lifecycle.Resume, x) {
+		switch target := o.targetOf(x); target.Verdict(lifecycle.Resume) {
 		case lifecycle.GoOn:
 			if err := o.reportEnds(ctx, x); err != nil {
 				return err
@@ -59,11 +59,8 @@ func (o Operator) Resume(ctx context.Context, id string) error {
 			if replayed, err := o.replayRun(ctx, x); replayed || err != nil {
 				return err
 			}
-		case lifecycle.Hurry: // the next run is not stored, since its first event may yet come to nothing
-			if next, err := o.nextRun(ctx, x); next == nil {
-				return err
-			}
-			return o.Wake(ctx, x.DefinitionID, id)
+		case lifecycle.Hurry:
+			return o.hurry(ctx, target)
 		}
 	}
 	if err := o.change(ctx, id, lifecycle.Resume); !errors.Is(err, store.ErrNotFound) {
@@ -79,12 +76,13 @@ func (o Operator) Resume(ctx context.Context, id string) error {
 	return o.Wake(ctx, first.DefinitionID, id)
 }
 
-// verdict goes by the definition too, since no worker may have marked a finished execution yet. It may change x.
-func (o Operator) verdict(in lifecycle.Input, x *store.Execution) lifecycle.Verdict {
-	if x.Status.Finished() && o.Reuses(x.DefinitionID) {
-		record.MarkReusable(x)
+// hurry has the event tried now that begins the next run. That run is not stored, since the event may yet come to nothing.
+func (o Operator) hurry(ctx context.Context, target *lifecycle.Target) error {
+	decision, err := o.decideAction(ctx, lifecycle.Resume, target)
+	if decision != lifecycle.ChangeNextRun {
+		return err
 	}
-	return lifecycle.On(in, x)
+	return o.Wake(ctx, target.Stored.DefinitionID, target.Stored.ID)
 }
 
 // change applies an input to an execution that is stored.
@@ -92,20 +90,21 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 	if err := process.ErrIfOwn(id); err != nil {
 		return err
 	}
-	_, err := o.Store.Update(ctx, id, func(c *store.Commit) (err error) {
+	_, err := o.Store.Update(ctx, id, func(c *store.Commit) error {
 		x := c.Execution
-		switch o.verdict(in, x) {
-		case lifecycle.Ignore:
-			if in == lifecycle.Terminate && record.WithdrawnUpTo.In(x) && !o.Defines(x.DefinitionID) { // before its first step, so it may be reusable
-				if next, err := o.nextRun(ctx, x); next != nil || err != nil {
-					return cmp.Or(err, o.withdrawAll(ctx, x))
-				}
-			}
+		target := o.targetOf(x)
+		decision, err := o.decideAction(ctx, in, target)
+		if err != nil {
+			return err
+		}
+		switch decision {
+		case lifecycle.ChangeNothing:
 			return store.ErrSkip
-		case lifecycle.Restart, lifecycle.Hurry:
-			if x, err = o.nextRun(ctx, x); x == nil {
-				return cmp.Or(err, store.ErrSkip)
-			}
+		case lifecycle.TerminateAgain:
+			return o.withdrawAll(ctx, x)
+		case lifecycle.ChangeNextRun:
+			x = record.Restarted(x)
+			record.Adopt(x, target.NextRun.Value)
 		}
 		s := o.apply(ctx, x, in)
 		*c = s.Commit
@@ -150,58 +149,6 @@ func (o Operator) apply(ctx context.Context, x *store.Execution, in lifecycle.In
 	}
 	s.Check(o.addWake(ctx, s))
 	return s
-}
-
-// nextRun returns the run that an event is about to begin under a finished id, or nil.
-func (o Operator) nextRun(ctx context.Context, x *store.Execution) (*store.Execution, error) {
-	e, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return lifecycle.MayRestart(x, e) })
-	if e == nil {
-		return nil, err
-	}
-	next := record.Restarted(x)
-	record.Adopt(next, e)
-	return next, nil
-}
-
-// withdrawAll keeps the events that wait from restarting an execution that is terminated.
-func (o Operator) withdrawAll(ctx context.Context, x *store.Execution) error {
-	if record.HasStarted(x) && !record.IsReusable(x) && !record.WithdrawnUpTo.In(x) { // before its first step, nothing tells
-		return nil
-	}
-	last, snapshot, err := lookup.LastSeqAndSnapshot(ctx, o.Store.Sync())
-	if err != nil {
-		return err
-	}
-	err = o.Withdraw(ctx, x, last)
-	record.SpareUncommitted(x, snapshot)
-	return err
-}
-
-// WithdrawBefore cancels the events that were accepted before a request to cancel.
-func (o Operator) WithdrawBefore(ctx context.Context, x *store.Execution, cancel *store.InboxEntry) error {
-	snapshot, err := o.SnapshotOf(ctx, cancel)
-	if err != nil {
-		return err
-	}
-	err = o.Withdraw(ctx, x, cancel.Seq)
-	record.SpareUncommitted(x, snapshot)
-	return err
-}
-
-// Withdraw cancels the events up to a number for good. A replay gives an event a higher one, so those
-// that are parked or were replayed are named. Where they are too many, [Operator.Replay] spares the rest.
-func (o Operator) Withdraw(ctx context.Context, x *store.Execution, upTo int64) error {
-	const maxNamed = 1000
-	var ids []string
-	_, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, func(e *store.InboxEntry) bool {
-		if lifecycle.MayEscapeByReplay(e, upTo) {
-			ids = append(ids, e.Event.ID)
-		}
-		return len(ids) == maxNamed
-	})
-	record.Withdraw(x, upTo)
-	record.SetWithdrawnParked(x, ids)
-	return err
 }
 
 func (o Operator) commitStep(ctx context.Context, s *effects.Step) error {

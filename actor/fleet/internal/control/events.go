@@ -33,55 +33,49 @@ func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
 // dropObsolete removes the parked events of runs that are over, while their numbers and names still tell. It returns the others.
 func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry) (kept []int64, _ error) {
 	var gone []*store.InboxEntry
-	var answers []store.Reply
 	for i, load := range o.loadAll(ctx, parked) {
-		e, obsolete := &parked[i], false
-		x, err := load.Await(ctx)
+		e := &parked[i]
+		obsolete, err := o.isObsolete(ctx, load, e)
 		switch {
-		case errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
-			err = nil
-		case errors.Is(err, store.ErrNotFound):
-			obsolete, err = o.isObsolete(ctx, record.New(e.DefinitionID, e.ExecutionID), e)
-		case err == nil && x.DefinitionID == e.DefinitionID && record.IsReusable(x):
-			obsolete, err = o.isObsolete(ctx, x, e)
-		}
-		if err != nil {
+		case err != nil:
 			return nil, err
-		} else if !obsolete {
+		case obsolete:
+			gone = append(gone, e)
+		default:
 			kept = append(kept, e.Seq)
-		} else if gone = append(gone, e); record.IsCall(&e.Event) {
-			answers = append(answers, replies.CallDiscarded.To(&e.Event))
 		}
 	}
 	if len(gone) == 0 {
 		return kept, nil
 	}
-	o.Log.Warn("fleet: parked events are dropped instead of replayed, since they were cancelled or their runs have ended", "count", len(gone), "definition", gone[0].DefinitionID, "execution", gone[0].ExecutionID)
-	return kept, o.Drop(ctx, gone, answers)
+	o.Log.Warn("fleet: parked events are dropped instead of replayed, since they were cancelled or their runs have ended",
+		"count", len(gone), "definition", gone[0].DefinitionID, "execution", gone[0].ExecutionID)
+	return kept, o.dropAsDiscarded(ctx, gone)
 }
 
-// isObsolete reports whether a parked event belongs to a run that is over. A replay takes a timer's name, so that it would
-// begin the next run, and gives a request to cancel a higher number, so that it would end that run.
-func (o Operator) isObsolete(ctx context.Context, x *store.Execution, e *store.InboxEntry) (bool, error) {
-	switch over := x.Version == 0 || x.Status.Finished(); {
-	case over && e.Event.Kind == record.CancelKind:
-		return o.CancelsNothing(ctx, x, e)
-	case over && e.Name != "" && !record.IsTick(&e.Event) && (x.Version > 0 || record.IsOwn(e)):
-		return true, nil
+// isObsolete reports whether a parked event belongs to a run that is over. load is that of its execution.
+func (o Operator) isObsolete(ctx context.Context, load *actor.Future[*store.Execution], e *store.InboxEntry) (bool, error) {
+	x, err := load.Await(ctx)
+	switch {
+	case errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
+		return false, nil
+	case errors.Is(err, store.ErrNotFound):
+		x = record.New(e.DefinitionID, e.ExecutionID)
+	case err != nil:
+		return false, err
 	}
-	return record.IsWithdrawn(x, e) && !record.StartsChild(e), nil // earlier releases have not named such events
+	return o.judgeLeftover(ctx, lifecycle.IsObsolete, x, e)
 }
 
-// CancelsNothing reports whether a parked request to cancel covers no event that waits for the next run of x.
-func (o Operator) CancelsNothing(ctx context.Context, x *store.Execution, cancel *store.InboxEntry) (bool, error) {
-	if cancel.Seq <= record.WithdrawnUpTo.Of(x) {
-		return true, nil
+// dropAsDiscarded removes events, and tells the callers among their senders.
+func (o Operator) dropAsDiscarded(ctx context.Context, events []*store.InboxEntry) error {
+	var answers []store.Reply
+	for _, e := range events {
+		if record.IsCall(&e.Event) {
+			answers = append(answers, replies.CallDiscarded.To(&e.Event))
+		}
 	}
-	covered, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
-		isEarlier := e.Seq < cancel.Seq && !record.SnapshotOf(&cancel.Event).Misses(&e.Event)
-		return (isEarlier || e.Replayed) && !record.IsOwn(e) && !record.IsWithdrawn(x, e)
-	})
-	return covered == nil && err == nil, err
+	return o.Drop(ctx, events, answers)
 }
 
 // Discard removes events.

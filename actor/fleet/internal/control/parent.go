@@ -107,27 +107,6 @@ func (o Operator) mayBeRemembered(ctx context.Context, x *store.Execution) (bool
 	return e != nil, err
 }
 
-// IsOver reports whether an execution has finished, and no event waits that begins its next run.
-func (o Operator) IsOver(ctx context.Context, id string) (bool, error) {
-	x, err := o.Store.Load(ctx, id).Await(ctx)
-	if err != nil {
-		return false, err
-	}
-	return o.isOver(ctx, x)
-}
-
-func (o Operator) isOver(ctx context.Context, x *store.Execution) (bool, error) {
-	// Before its first step, only its definition tells whether the id may be reused.
-	mayReuse := record.WithdrawnUpTo.In(x) && (o.Reuses(x.DefinitionID) || !o.Defines(x.DefinitionID))
-	if lifecycle.On(lifecycle.Delete, x) != lifecycle.Remove {
-		return false, nil
-	} else if !record.IsReusable(x) && !mayReuse {
-		return true, nil
-	}
-	next, err := o.nextRun(ctx, x)
-	return next == nil && err == nil, err
-}
-
 // Unreported returns the ends of those children for which a parent waits in vain, since they were
 // ended or deleted without the fleet.
 func (o Operator) Unreported(ctx context.Context, x *store.Execution, running []store.ChildRow) (ends []record.Child, err error) {

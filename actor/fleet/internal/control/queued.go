@@ -30,7 +30,7 @@ func (o Operator) IsOpen(ctx context.Context, id string) (bool, error) {
 
 // ChangeQueued is Terminate or Suspend without a search for the first event.
 func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in lifecycle.Input) error {
-	if x := q.Stored; x != nil && record.IsReuseUnknown(x) && !o.Defines(x.DefinitionID) {
+	if x := q.Stored; x != nil && o.targetOf(x).IsReuseUnknown() {
 		if in == lifecycle.Suspend { // that would take back an end which may be for good
 			return errReuseUnknown
 		}

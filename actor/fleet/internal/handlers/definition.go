@@ -20,7 +20,6 @@ type Definition struct {
 	lifecycle.Rules
 	Policy               attempt.Policy // of events without a handler
 	Priority             int
-	Halt, ParkStrays     bool
 	Periodic, Unrecorded bool
 	Trace, Payloads      bool
 	HasDirect            bool                // one of its handlers

@@ -9,7 +9,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
-	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/store"
 )
@@ -179,48 +178,4 @@ func (t *Executor) endHalt() {
 	record.KeepUnstarted(x)
 	record.GoOn(x)
 	t.Next.Execution, t.ran = x, true
-}
-
-// markReusable marks the execution in the fold's commit. One that was terminated before its first step
-// gets a commit for that.
-func (t *Executor) markReusable() {
-	if x := t.Next.Execution; !record.IsReusable(x) && x.DefinitionID == t.Def.Name && (t.ran || x.Status.Finished()) {
-		if t.ran = true; x == t.State { // any other is the fold's own
-			t.Next.Execution = x.Clone()
-		}
-		record.MarkReusable(t.Next.Execution)
-	}
-}
-
-// clearPlaceholder deals with an execution that was stored only to be suspended, once it is resumed and
-// the fold leaves no event that could start it. It comes before the fold's own write, so that a crash in
-// between repeats it.
-func (t *Executor) clearPlaceholder() error {
-	x := t.Next.Execution
-	// An event that does not start it changes nothing but the status, so its note is still there.
-	isPlaceholder := t.State.Version > 0 && !record.HasStarted(t.State) && record.IsPlaceholder(x)
-	if !isPlaceholder || x.Status != store.StatusRunning || x.DefinitionID != t.Def.Name || x.ParentID != "" {
-		return nil
-	}
-	creator, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool {
-		return t.Def.MayCreate(e) && !t.hasTaken(e.Seq)
-	})
-	if creator != nil || err != nil {
-		return err
-	}
-	if record.IsReusable(t.State) { // it has replaced an earlier run, whose labels and trace stay
-		s := effects.New(t.Ctx, t.Store.Sync(), x.Clone())
-		record.Begin(s.Commit.Execution)
-		s.Abort(record.Discarded, true)
-		t.Next.Execution, t.ran = s.Commit.Execution, true
-		return nil
-	}
-	switch removed, err := hidden.Of(t.Store.Sync()).Uncreate(t.Ctx, t.State); {
-	case err != nil:
-		return err
-	case !removed:
-		return store.ErrConflict
-	}
-	t.State, t.ran = record.New(t.Def.Name, t.ID), false
-	return nil
 }

@@ -151,48 +151,31 @@ func (t *Executor) startCall(name string, h *Handler, s *effects.Step, e *store.
 	return c
 }
 
-// leaveEarlierRun keeps the timers of an earlier run, and its parked requests to cancel, from acting on the one that a step begins.
-func (t *Executor) leaveEarlierRun(s *effects.Step) error {
-	if !t.Def.Reuse || t.Def.Job || t.State.Version == 0 {
-		return nil
-	}
-	var cancels []*store.InboxEntry
-	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
-		if e.Name != "" {
-			s.Stop(e.Name)
-		} else if e.Parked && e.Event.Kind == record.CancelKind {
-			cancels = append(cancels, e)
-		}
-		return false
-	})
-	for i, moot := 0, false; i < len(cancels) && err == nil; i++ {
-		if moot, err = t.Control.CancelsNothing(t.Ctx, t.State, cancels[i]); moot {
-			t.Drops.Add(t.Log, cancels[i], true)
-			err = t.dropWaiting(cancels[i:i+1], nil)
-		}
-	}
-	return fault.Unreachable(err)
-}
-
-// stray decides about an event whose execution has finished or is not there. It is dropped if the
-// result is nil.
+// stray drops an event whose execution has finished or is not there, or returns the error that parks it.
 func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
-	switch {
-	case t.Def.ParkStrays:
-		return fault.Permanent(record.ErrStray)
-	case !x.Status.Finished(), t.Def.Reuse:
-		creator, err := t.Events().FindLasting(t.Ctx, func(other *store.InboxEntry) bool {
-			return (other.Parked || lifecycle.IsUrgent(other)) && t.Def.MayCreate(other) && !record.IsWithdrawn(x, other) // parked, or just replayed
-		})
+	facts := lifecycle.StrayEvent{Execution: x}
+	decision, lack := t.Def.DecideStray(&facts)
+	if lack == lifecycle.LacksParkedCreator {
+		creator, err := t.Events().FindLasting(t.Ctx, func(other *store.InboxEntry) bool { return t.Def.HoldsUpBeginning(x, other) })
 		if err != nil {
 			return fault.Unreachable(err)
 		}
-		if creator != nil {
-			return fault.Permanent(record.ErrFirstParked)
-		}
+		facts.ParkedCreator = lifecycle.Known(creator)
+		decision, _ = t.Def.DecideStray(&facts)
+	}
+	switch decision {
+	case lifecycle.ParkStray:
+		return fault.Permanent(record.ErrStray)
+	case lifecycle.ParkBehindFirst:
+		return fault.Permanent(record.ErrFirstParked)
 	}
 	t.Drops.Add(t.Log, e, false)
 	return nil
+}
+
+// isStray reports whether an error is one of those that [Executor.stray] returns.
+func isStray(err error) bool {
+	return errors.Is(err, record.ErrStray) || errors.Is(err, record.ErrFirstParked)
 }
 
 // completeEnd handles a wake event for an execution that has finished: whoever ended it may not have

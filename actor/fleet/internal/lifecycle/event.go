@@ -7,7 +7,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/feed"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
 )
 
@@ -29,6 +28,7 @@ const AnyKind = "*"
 type Rules struct {
 	Name                 string
 	Reuse, Job, Workflow bool
+	Halt, ParkStrays     bool
 	CreatedBy            []string
 	// Knows reports whether this program has a handler for a kind of event.
 	Knows func(kind string) bool
@@ -79,13 +79,6 @@ func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *stor
 	return row[phase]
 }
 
-// Restarts reports whether an event is handled as if its finished execution did not exist. That goes by
-// the definition, since an execution may have finished before it was marked as reusable.
-func (r *Rules) Restarts(x *store.Execution, e *store.InboxEntry) bool {
-	return r.Reuse && x.Status.Finished() && x.DefinitionID == r.Name && table[r.input(x, e)][record.Reusable] == Restart &&
-		!(record.ClaimsID(x, e) && record.IsWithdrawn(x, e)) && record.WithdrawnCall(&e.Event) == ""
-}
-
 func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
 	switch kind, finished := e.Event.Kind, x.Status.Finished(); {
 	case kind == record.WakeKind:
@@ -102,7 +95,7 @@ func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
 		return ChildStart
 	case r.Reuse && record.IsWithdrawn(x, e):
 		return Withdrawn
-	case r.MayCreate(e) && !(finished && (beganRun(x, e) || joins(x, e))):
+	case r.MayCreate(e) && !(finished && belongsToRun(x, e)):
 		return Creating
 	}
 	return Ordinary
@@ -135,26 +128,6 @@ func (r *Rules) forRun(x *store.Execution, e *store.InboxEntry) Verdict {
 func (r *Rules) MayCreate(e *store.InboxEntry) bool {
 	kind := e.Event.Kind
 	return !record.IsOwn(e) && (len(r.CreatedBy) == 0 || kind == record.StartKind || slices.Contains(r.CreatedBy, kind) || !r.Knows(kind))
-}
-
-// MayRestart reports whether an event is for the next run of a finished execution, as far as that can
-// be told without the definition.
-func MayRestart(x *store.Execution, e *store.InboxEntry) bool {
-	return e.DefinitionID == x.DefinitionID && !record.IsOwn(e) && !record.IsWithdrawn(x, e) &&
-		(record.ClaimsID(x, e) || !record.StartsChild(e) && !beganRun(x, e) && !joins(x, e))
-}
-
-// beganRun reports whether an event is the one that began an execution's run.
-func beganRun(x *store.Execution, e *store.InboxEntry) bool {
-	h, begun, _ := runlog.HeaderOf(x)
-	return begun && h.Start == e.Event.ID
-}
-
-// joins reports whether an event was stored, and due, before a run with WithReuse ended.
-func joins(x *store.Execution, e *store.InboxEntry) bool {
-	h, _, _ := runlog.HeaderOf(x)
-	wasStored := e.Seq <= h.JoinedUpTo && h.JoinedUpTo > 0 && !record.JoinedAt(x, h.JoinedUpTo).Misses(&e.Event)
-	return wasStored && !e.At.After(x.FinishedAt)
 }
 
 // sentBefore is joins by the sender's clock. That will do where it only decides whether an event is reported.

@@ -1,6 +1,19 @@
 // Package lifecycle decides what an event or an operator's action does to an execution, by its
 // [record.Phase]. It has no I/O, clock or lock: executors and package control carry its verdicts out.
 // docs/lifecycle.md shows the table, and a test keeps the two equal.
+//
+// Some verdicts depend on more than the phase, and each of those has a rule in a file of its own:
+//
+//   - cancel.go: whom a request to cancel is for, and what it covers
+//   - reuse.go: to which run of an id an event or an action belongs
+//   - shared_id.go: children at ids that others use too
+//   - unique.go: for which sends a unique job stands
+//   - withdrawal.go: what becomes of a call that a run takes back
+//   - unbegun.go: strays, parked events, and executions that have not begun
+//
+// A rule may depend on what else waits in the inbox, which takes a search. Most events need none, so the caller does not
+// read ahead. It passes what it has, and the rule returns either a decision or the [Lack] of one [Fact]. The caller then
+// reads that fact and asks again.
 package lifecycle
 
 import (

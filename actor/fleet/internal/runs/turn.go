@@ -133,8 +133,7 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 			h.RetryFrom = "" // the parent acts on the failure
 		}
 	}
-	// The starts that were stored so far join the run. One that follows a request to cancel is meant for a new run.
-	if t.task.Def.Reuse && !h.Cancelled && err == nil {
+	if t.task.Def.LetsStartsJoin(h) && err == nil {
 		last, snapshot, err := lookup.LastSeqAndSnapshot(t.task.Ctx, t.task.Store.Sync())
 		if err != nil {
 			return fault.Unreachable(err)

@@ -120,7 +120,7 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 			return fault.Permanent(err)
 		}
 	}
-	if t.Def.Reuse {
+	if t.Def.NeedsReuseMark(x, true) {
 		record.MarkReusable(x)
 	}
 	if !begun && t.State.Status.Finished() { // what is parked was sent to an earlier run

@@ -58,7 +58,7 @@ var lifecycleFaults = []fault{
 	{"a replay revives a cancelled job", "../../../internal/record/history.go", "if !WithdrawnUpTo.In(x) ||", "if e.Parked || e.Replayed || !WithdrawnUpTo.In(x) ||"},
 	{"Cancel cuts OnJobFailure short", "handlers/executor.go", "job != nil && lifecycle.IsExhausted(job)", "false && lifecycle.IsExhausted(job)"},
 	{"DoAll deletes what runs", "control/parent.go", "err == nil && onlyOver", "false"},
-	{"a child whose start is parked has no parent", "handlers/failure.go", "return t.keepParent(e)", "return nil"},
+	{"a child whose start is parked has no parent", "handlers/parking.go", "return t.keepParent(e)", "return nil"},
 	{"Terminate ends a periodic job for good", "handlers/verdicts.go", "if t.Def.Periodic &&", "if false &&"},
 	{"ticks behind a parked one are lost", "effects/schedule.go", "NextTick(c.Expr, c.Zone, until)", "NextTick(c.Expr, c.Zone, notBeforeNow(until))"},
 	{"a debounced payload waits for a failing one", "../debounce.go", "s.to.Postpone(", "s.After("},

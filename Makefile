@@ -24,6 +24,11 @@ VET_SHIPPED = vet -gcflags='all=-N -l -dwarf=false' ./actor/... ./batcher/... ./
 # It mostly waits for servers, so it starts first instead of running alone in the end.
 SLOWEST = ./store/conformance
 
+# The race detector triples what a test costs. So test-race leaves out the tools and examples, and
+# the subtests that repeat a test on another engine. The engines' own tests and conformance stay.
+SHIPPED = $(shell $(GO) list ./actor/... ./batcher/... ./client/... ./store/... ./internal/... | grep -Ev '/(compat|quoratevet)(/|$$)')
+OTHER_ENGINES = /^(postgres|rqlitetest)$$|//^(postgres|rqlitetest)$$
+
 .DEFAULT_GOAL := help
 
 .PHONY: help
@@ -43,6 +48,10 @@ test: ## Run go test ./... in every module, with the race detector if there is a
 	@race=-race; if [ "$$($(GO) env CGO_ENABLED)" != 1 ]; then \
 		race=; echo "note: no C compiler, so the tests run without the race detector"; fi; \
 	set -x; $(GO) test $$race -timeout 30m $${race:+$(PLAIN_SQLITE)} $(SLOWEST) ./...
+	@$(MAKE) --no-print-directory test-nested
+
+.PHONY: test-nested
+test-nested: ## Run the tests of the nested modules
 	@$(call IN_NESTED,$(GO) test $$race $${race:+$(PLAIN_SQLITE)} ./...)
 
 .PHONY: test-postgres
@@ -50,8 +59,12 @@ test-postgres: ## The same with a private PostgreSQL (needs Debian's postgresql,
 	@server=$$(.ci/postgres quick) && eval "$$server" && trap '.ci/postgres stop' EXIT && $(MAKE) test
 
 .PHONY: test-long
-test-long: ## Run the long variants of the tests that have one, without the race detector
-	GO=$(GO) .ci/long
+test-long: ## Run go test ./... with each test at its full size
+	QUORATE_LONG=1 $(GO) test -timeout 40m $(SLOWEST) ./...
+
+.PHONY: test-race
+test-race: ## Run the tests of the library and the CLI with the race detector; a test that repeats itself for each engine runs on SQLite
+	$(GO) test -race $(PLAIN_SQLITE) -timeout 30m -skip '$(OTHER_ENGINES)' $(SLOWEST) $(SHIPPED)
 
 .PHONY: lint
 lint: ## Check formatting, vet, staticcheck and the workflows

@@ -6,9 +6,6 @@ import (
 )
 
 // Long reports whether QUORATE_LONG asks for the long variants of tests.
-//
-// "make test-long" finds those tests by their calls of Long, [LongOnly] and [Size]. A call outside
-// of a Test function makes it run the whole package.
 func Long() bool { return os.Getenv("QUORATE_LONG") != "" }
 
 // LongOnly skips a test that has no short variant.

@@ -40,6 +40,7 @@ func commits() []bound {
 			is("application", few, 0, "the application"),
 			is("application", few, 6, "the labels, stream, keys and replies of one run").in("restart"),
 			is("lock", few, 0, "its keys").only(onPostgres),
+			is("turn", 0, 0, "an advisory lock").rare(),
 			is("append trace", 1100, 1, "the steps that are kept of one trace"),
 			is("read trace", 100, 0, "the steps that are kept of one trace"),
 			is("read journal", 100, 0, "a page of one journal"),

@@ -42,4 +42,6 @@ const (
 )
 
 // Unexpected returns the error for a caller that cannot read the fact, which is a fault of the program.
-func (l Lack) Unexpected() error { return fmt.Errorf("a rule lacks the fact %s, which nothing reads", string(l)) }
+func (l Lack) Unexpected() error {
+	return fmt.Errorf("a rule lacks the fact %s, which nothing reads", string(l))
+}

@@ -36,8 +36,10 @@ type tracking struct {
 	memos      map[string]*Memo
 	cursors    map[string]*cursor
 	pages      int
+	pastPages  int // those of earlier attempts
 	early      int // the number of entries before the first Recall
 	outermost  positions
+	openers    []string // the digests that [Ledger.Opened] has kept
 
 	reserved map[string]bool // the ids of events that checkpoints keep
 	taken    map[string]bool // those of the events in the step
@@ -50,12 +52,12 @@ type tracking struct {
 }
 
 // Track prepares for checkpoints. It comes once, before any of the methods for those. stored is all that the event's
-// checkpoints keep, whether or not this attempt reads them.
-func (l *Ledger) Track(stored []Item) {
+// checkpoints keep, whether or not this attempt reads them, and pastPages is how often its cursors have moved.
+func (l *Ledger) Track(stored []Item, pastPages int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.tracking = &tracking{
-		attempt: time.Now().UnixMicro(), outermost: positions{},
+		attempt: time.Now().UnixMicro(), pastPages: pastPages, outermost: positions{},
 		goroutines: map[string]*goroutine{}, memos: map[string]*Memo{}, cursors: map[string]*cursor{},
 		reserved: map[string]bool{}, taken: map[string]bool{}, children: map[string]bool{},
 		restored: map[identity]*entry{}, doubted: map[string][]*entry{},
@@ -249,8 +251,8 @@ type Account struct {
 	Requests []*Request
 	// Repeated are in the step too, but only repeat one of an earlier attempt.
 	Repeated []*Request
-	// Alike may repeat one of an earlier attempt with other values, and is among Requests. It may be nil.
-	Alike *Request
+	// Doubted may repeat one of an earlier attempt too, and is among Requests all the same. It may be nil.
+	Doubted *Request
 }
 
 // Close returns the account. The attempt has returned, and nothing is pending.
@@ -275,7 +277,7 @@ func (l *Ledger) Close() Account {
 	for i, e := range l.applied {
 		items[i] = &e.Item
 	}
-	c := takeCensus(items)
+	c := takeCensus(items, l.attempt)
 	repeated := c.repetitions()
 	for _, item := range items {
 		if repeated[item] {
@@ -284,8 +286,6 @@ func (l *Ledger) Close() Account {
 			a.Requests = append(a.Requests, &item.Request)
 		}
 	}
-	if l.pages > 1 {
-		a.Alike = c.alike(repeated)
-	}
+	a.Doubted = c.doubted(repeated, l.pages, l.pastPages)
 	return a
 }

@@ -102,6 +102,7 @@ func (l *Ledger) Keep(m *Memo) ([]Item, error) {
 	// Code that has looked for the result may skip more than the function.
 	if c := l.cursors[m.name]; c != nil {
 		kept = append(kept, l.cover(c, m.by, m.parent)...)
+		l.positionsIn(m.parent).forget(m.by, m.name)
 	}
 	items := l.inOrder(kept)
 	return items, failureAmong(items)

@@ -34,8 +34,11 @@ func (r *Request) content() string {
 
 // Describe names a request for a log, without its values.
 func (r *Request) Describe() string {
-	if r.Kind == Exec {
+	switch r.Kind {
+	case Exec:
 		return fmt.Sprintf("the statement %.60q", r.SQL)
+	case Entry:
+		return "an entry of the stream"
 	}
 	return fmt.Sprintf("an event of the kind %q for %q", r.Event.Kind, r.Event.Definition)
 }
@@ -80,14 +83,15 @@ type usage struct {
 
 // census sorts the requests of all attempts.
 type census struct {
+	last   int64 // the attempt that has succeeded
 	items  []*Item
 	equals [][]*Item // by content, in the order of items
 	usages map[*Item]*usage
 	places map[*Item]int // within their pages
 }
 
-func takeCensus(items []*Item) *census {
-	c := &census{items: items, usages: map[*Item]*usage{}, places: map[*Item]int{}}
+func takeCensus(items []*Item, last int64) *census {
+	c := &census{last: last, items: items, usages: map[*Item]*usage{}, places: map[*Item]int{}}
 	shapes, contents, sizes := map[string]*usage{}, map[string]int{}, map[page]int{}
 	for _, item := range items {
 		shape, content := item.shape(), item.content()
@@ -163,10 +167,12 @@ func (c *census) areOneRequest(equals []*Item) bool {
 	isUnread := func(i *Item) bool { return i.Unread }
 	opening := slices.IndexFunc(equals, hasStanding(Opening))
 	switch {
-	case len(equals) == 1, shareAnAttempt(equals):
+	case len(equals) == 1, shareAnAttempt(equals), first.Kind == Entry:
 		return false
 	case first.Chosen: // an id cannot have two children
 		return true
+	case !slices.ContainsFunc(equals, c.isOfLast): // what comes before the loop, each attempt asks for
+		return false
 	case slices.ContainsFunc(equals, hasStanding(Skipped)), slices.ContainsFunc(equals, differsInTime):
 		return false
 	case slices.ContainsFunc(equals, hasStanding(Beside)):
@@ -180,18 +186,40 @@ func (c *census) areOneRequest(equals []*Item) bool {
 	return u.perPage[equals[opening].page()] > u.least
 }
 
-// alike returns a request of a shape that the openings of several attempts have, and no other page, or nil.
-func (c *census) alike(repeated map[*Item]bool) *Request {
-	openedBy := map[*usage]int64{}
+func (c *census) isOfLast(i *Item) bool { return i.Attempt == c.last }
+
+// doubted returns a request that takes effect although it may repeat one of an earlier attempt, or nil. pages is how often
+// the last attempt has moved a cursor, and pastPages how often the others have.
+func (c *census) doubted(repeated map[*Item]bool, pages, pastPages int) *Request {
+	// What the last attempt has asked for before its first cursor may be what an earlier one has asked for with any.
+	mayRepeat := func(i *Item) bool {
+		isOpening := i.Standing == Opening || i.Standing == Outside && pages == 0
+		return c.isOfLast(i) && isOpening && !repeated[i] && (i.Kind.Adds() || i.Kind == Entry)
+	}
+	isOfPastPage := func(i *Item) bool { return !c.isOfLast(i) && i.Page > 0 && !i.Unread }
+	for _, equals := range c.equals {
+		own := slices.IndexFunc(equals, mayRepeat)
+		if own >= 0 && slices.ContainsFunc(equals, isOfPastPage) && !shareAnAttempt(equals) {
+			return &equals[own].Request
+		}
+	}
+
+	// With other values it takes a sign: there are pages which are no attempt's first, and none has such a request.
+	openedBy, pastOpenings := map[int64]bool{}, map[*usage]bool{}
+	for _, item := range c.items {
+		if item.Standing == Opening {
+			openedBy[item.Attempt] = true
+			if !c.isOfLast(item) && !item.Unread {
+				pastOpenings[c.usages[item]] = true
+			}
+		}
+	}
+	hasLaterPages := pages+pastPages > len(openedBy)
 	for _, item := range c.items {
 		u := c.usages[item]
-		if item.Standing != Opening || !item.Kind.Adds() || repeated[item] || u.least > 0 {
-			continue
-		}
-		if attempt, found := openedBy[u]; found && attempt != item.Attempt {
+		if hasLaterPages && mayRepeat(item) && item.Kind != Entry && pastOpenings[u] && u.least == 0 {
 			return &item.Request
 		}
-		openedBy[u] = item.Attempt
 	}
 	return nil
 }

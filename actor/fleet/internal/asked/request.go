@@ -29,6 +29,8 @@ const (
 	Label  Kind = "label"  // Name, Value
 	Result Kind = "result" // Value
 	End    Kind = "end"    // Status, Value, Reason
+	// Entry stands for an entry of the stream that may be a heading, with a digest in Value. It has taken effect already.
+	Entry Kind = "entry"
 	// Failed stands for a request that could not be made, and has Err. It is never stored.
 	Failed Kind = "failed"
 )
@@ -152,7 +154,7 @@ func Decode(text []byte) ([]Item, error) {
 	}
 	for i := range items {
 		switch kind := items[i].Kind; kind {
-		case Send, Child, Exec, Timer, Stop, Cron, Label, Result, End:
+		case Send, Child, Exec, Timer, Stop, Cron, Label, Result, End, Entry:
 		default:
 			return nil, fmt.Errorf("unknown kind of request %.50q", kind)
 		}

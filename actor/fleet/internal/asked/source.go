@@ -1,6 +1,9 @@
 package asked
 
-import "strconv"
+import (
+	"slices"
+	"strconv"
+)
 
 // Readers of a stream drop the entries of a key when another attempt emits under that key. So each stretch of work
 // that is repeated or skipped as a whole needs a key of its own: the function of a Memo, and each page between two cursors.
@@ -9,8 +12,10 @@ import "strconv"
 type position struct {
 	// count is the highest of those of the cursors that it has read or stored. Counts grow across all names.
 	count int64
-	// first is the name of a cursor that it has not found since, and whose first page it is at.
-	first string
+	// missed are the names that it has not found since. It is at the first page of the first of them.
+	missed []string
+	// before is the goroutine's own position before it missed those, or nil.
+	before *position
 	// emitted tells that the attempt has emitted there.
 	emitted bool
 }
@@ -54,13 +59,29 @@ func (l *Ledger) Miss(name string, in *Memo) {
 	all := l.positionsIn(g.within(in))
 	// Code may read several names before it goes on with one, so a position that is still unused stays.
 	if own := all[g]; own != nil && !own.emitted {
+		if len(own.missed) > 0 && !slices.Contains(own.missed, name) {
+			own.missed = append(own.missed, name)
+		}
 		return
 	}
-	next := &position{first: name}
+	next := &position{missed: []string{name}, before: all[g]}
 	if before := all.of(g); before != nil {
 		next.count = before.count
 	}
 	all[g] = next
+}
+
+// forget is for a name that has turned out to be a Memo's. It puts g where a retry will be, which finds that result.
+func (all positions) forget(g *goroutine, name string) {
+	own := all[g]
+	if own == nil || !slices.Contains(own.missed, name) {
+		return
+	}
+	own.emitted = own.emitted && own.missed[0] != name
+	own.missed = slices.DeleteFunc(own.missed, func(other string) bool { return other == name })
+	if len(own.missed) == 0 {
+		all[g] = own.before
+	}
 }
 
 // Source is the stretch of work that emits an entry.
@@ -69,6 +90,8 @@ type Source struct {
 	Suffix string
 	// Token is that of the Memo whose function runs, or empty.
 	Token string
+	// Opens tells that the entry is the first of a page. Give it to [Ledger.Opened].
+	Opens bool
 }
 
 // Emit returns the source of an entry that the calling goroutine emits.
@@ -87,7 +110,25 @@ func (l *Ledger) Emit(in *Memo) (s Source) {
 	if p == nil {
 		return s
 	}
+	s.Opens = !p.emitted
 	p.emitted = true
-	s.Suffix += "/" + p.first + "@" + strconv.FormatInt(p.count, 10)
+	first := ""
+	if len(p.missed) > 0 {
+		first = p.missed[0]
+	}
+	s.Suffix += "/" + first + "@" + strconv.FormatInt(p.count, 10)
 	return s
+}
+
+// Opened notes the digest of an entry that is the first of a page. That of the attempt's first page may be a heading, which
+// a retry emits under another key. So the cursor keeps it, and also the next equal one, which shows that it is none.
+func (l *Ledger) Opened(digest string, in *Memo) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	isFirst := len(l.openers) == 0
+	isRecurrence := len(l.openers) == 1 && l.openers[0] == digest
+	if isFirst || isRecurrence {
+		l.openers = append(l.openers, digest)
+		l.add(Request{Kind: Entry, Value: digest}, in)
+	}
 }

@@ -97,7 +97,7 @@ func (j *Journal) load() error {
 	for _, c := range rows {
 		j.remember(c)
 	}
-	j.call.code.ledger.Track(shelf.allItems())
+	j.call.code.ledger.Track(shelf.allItems(), int(j.count))
 	return nil
 }
 
@@ -246,6 +246,9 @@ func (j *Journal) SaveResult(within context.Context, name, text string) (string,
 func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 	j.turn <- struct{}{}
 	defer func() { <-j.turn }()
+	if stays, err := j.confirmIfUnmoved(name, text); stays || err != nil {
+		return err
+	}
 	ledger, in := &j.call.code.ledger, j.call.code.memoOf(ctx)
 	page, err := ledger.Cover(name, in)
 	if err != nil {
@@ -282,6 +285,17 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 		}
 	}
 	return fault.ErrStopped
+}
+
+// confirmIfUnmoved reports whether the code has read a cursor, and that has this value already. It lets a retry skip no more
+// than before, so the page goes on. The write only finds out whether the event is still this attempt's. The turn is held.
+func (j *Journal) confirmIfUnmoved(name, text string) (stays bool, err error) {
+	last, _ := j.LookUp(name)
+	if j.superseded || !j.recalled[name] || last.Revision == 0 || last.Value != text {
+		return false, nil
+	}
+	stored, err := j.save(last)
+	return stored == last, err
 }
 
 func (j *Journal) save(c store.Checkpoint) (stored store.Checkpoint, err error) {

@@ -3,6 +3,7 @@ package invoke
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"sync"
@@ -58,6 +59,10 @@ func Emit[T any](ctx context.Context, value T) error {
 	t := code.Call.task
 	a := &stream.Append{Entry: entry, Entitled: func() bool { return code.Err() == nil && !code.hasReturned() && t.Host.Entitled() }}
 	if err = code.emit(ctx, a); err == nil {
+		if from.Opens {
+			text, _ := json.Marshal(value) // it has just been encoded
+			code.ledger.Opened(digestOf(string(text)), code.memoOf(ctx))
+		}
 		return nil
 	}
 	outcome := engine.NotApplied

@@ -194,7 +194,7 @@ func (c *Code) warnOfGuesses(account asked.Account) {
 			break
 		}
 	}
-	if account.Alike != nil {
-		warn("fleet: several attempts have made such a request before their first Progress, and each takes effect; make it before Recall if it is meant once", account.Alike)
+	if account.Doubted != nil {
+		warn("fleet: several attempts have made such a request beside a cursor, and each takes effect; make it before Recall if it is meant once", account.Doubted)
 	}
 }

@@ -74,7 +74,7 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 		c.earlier[name] = items
 		all = append(all, items...)
 	}
-	code.ledger.Track(all)
+	code.ledger.Track(all, int(c.count-1))
 	return c, nil
 }
 
@@ -108,6 +108,13 @@ func (c *stepCursors) Recall(ctx context.Context, name string) (text string, fou
 func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 	c.turn <- struct{}{}
 	defer func() { <-c.turn }()
+	if c.isUnmoved(name, text) {
+		kept, err := json.Marshal(c.kept)
+		if err != nil {
+			return fault.Permanent(err)
+		}
+		return c.entry.SaveCursor(name, text, kept)
+	}
 	ledger, in, t := &c.code.ledger, c.code.memoOf(ctx), c.code.Call.task
 	page, err := ledger.Cover(name, in)
 	if err != nil {
@@ -142,6 +149,13 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 		ledger.Reach(c.count, in)
 	}
 	return nil
+}
+
+// isUnmoved is as for [Journal.confirmIfUnmoved].
+func (c *stepCursors) isUnmoved(name, text string) bool {
+	last, found := c.entry.Cursor(name)
+	_, isFull := c.unstored[name]
+	return c.recalled[name] && found && !isFull && last == text
 }
 
 // keptWith returns what the step's cursors keep once that of a name is stored.

@@ -222,9 +222,19 @@ var programs = []program{
 		_, found, err := fleet.Recall[bool](ctx, "charge")
 		check(err)
 		if !found {
-			p.ask(ctx, "before")
-			p.memo(ctx, "charge", func(ctx context.Context) { p.ask(ctx, "within") })
+			p.write(ctx, "before")
+			p.memo(ctx, "charge", func(ctx context.Context) { p.write(ctx, "within") })
 		}
+		p.write(ctx, "foot")
+		p.at("end")
+	}},
+	{name: "Memo and loop behind Recall", hasMemo: true, run: func(ctx context.Context, p *script) {
+		p.write(ctx, "head")
+		_, _, err := fleet.Recall[bool](ctx, "charge")
+		check(err)
+		done := recall(ctx, "page")
+		p.memo(ctx, "charge", func(ctx context.Context) { p.write(ctx, "within") })
+		p.loopFrom(ctx, "page", done, 2, func(name string) { p.write(ctx, name) })
 	}},
 }
 

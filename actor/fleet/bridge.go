@@ -23,9 +23,11 @@ type (
 type address struct {
 	Fleet            *Fleet
 	Definition, Kind string
-	Workflow         any  // what package flow has defined, if the method is from there
-	Question         bool // flow.Question has returned the method
+	Workflow         any // what package flow has defined, if the method is from there
 }
+
+// IsQuestion reports whether this process has declared the kind with flow.Question, whichever method it sends with.
+func (a *address) IsQuestion() bool { return a.Fleet.process.Questions.Has(a.Definition, a.Kind) }
 
 type bridge struct{ f *Fleet }
 

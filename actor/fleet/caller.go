@@ -70,8 +70,7 @@ func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...Se
 	// A workflow answers no message, so a call that expects a value can only be for a question.
 	_, expectsNothing := any((*Out)(nil)).(*struct{})
 	mayBeWorkflow := d == nil || d.handlers.Workflow
-	isPlainMessage := !to.Question && to.Kind != Start
-	if !expectsNothing && isPlainMessage && mayBeWorkflow {
+	if !expectsNothing && to.Kind != Start && mayBeWorkflow {
 		record.MarkQuestion(&s.Event)
 	}
 	if s.once != "" {

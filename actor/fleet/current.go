@@ -75,7 +75,7 @@ func (m *Method[In, Out]) newSending(ctx context.Context, id string, in In, opts
 	to := hidden.Of(m)
 	s, err := to.Fleet.newSending(ctx, to.Definition, id, to.Kind, nil, opts)
 	s.Event.Data = data // as an argument it would move to the heap
-	if to.Question {
+	if to.IsQuestion() {
 		record.MarkQuestion(&s.Event)
 	}
 	return s, err

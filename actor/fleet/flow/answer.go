@@ -29,9 +29,7 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 		panic(fmt.Sprintf("flow: the question %q of %q: %v", name, workflow, err))
 	}
 	hidden.Of(f).Process().Questions.Declare(workflow, name)
-	question := fleet.NewMethod[In, Out](f, workflow, name)
-	hidden.Of(question).Question = true
-	return question
+	return fleet.NewMethod[In, Out](f, workflow, name)
 }
 
 // Answer waits for a call of a [Question] that decide accepts, and returns its input. The error matches [ErrTimeout] if

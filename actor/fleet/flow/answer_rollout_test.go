@@ -2,6 +2,7 @@ package flow_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -31,7 +32,7 @@ func deployConfirm(t *testing.T, eng engine.Engine, isNew bool) (f *fleet.Fleet,
 }
 
 func TestQuestionWaitsForCodeThatHasIt(t *testing.T) {
-	for _, caller := range []string{"Question", "a method with a reply", "a run", "a run that expects a reply"} {
+	for _, caller := range []string{"Question", "NewMethod beside Question", "a method with a reply", "a run", "a run with NewMethod", "a run that expects a reply"} {
 		for _, old := range []string{"stops", "stays"} {
 			t.Run(caller+", the old process "+old, func(t *testing.T) {
 				inMemory(t, func(t *testing.T, eng engine.Engine) {
@@ -39,9 +40,12 @@ func TestQuestionWaitsForCodeThatHasIt(t *testing.T) {
 					startRun(t, w, "x", "")
 					outside := open(t, eng)
 					confirm := flow.Question[int, struct{}](outside, "w", "confirm")
+					if strings.Contains(caller, "NewMethod") {
+						confirm = fleet.NewMethod[int, struct{}](outside, "w", "confirm")
+					}
 					var hear func(time.Duration) string
 					switch caller {
-					case "Question":
+					case "Question", "NewMethod beside Question":
 						call := confirm.Call(t.Context(), "x", 7)
 						hear = func(d time.Duration) string { return heard(t, call, d) }
 					case "a method with a reply":
@@ -49,7 +53,7 @@ func TestQuestionWaitsForCodeThatHasIt(t *testing.T) {
 						hear = func(d time.Duration) string { return heard(t, call, d) }
 					default:
 						asker := flow.Define(outside, "asker", func(r *flow.Run, _ string) (struct{}, error) {
-							if caller != "a run" {
+							if caller == "a run that expects a reply" {
 								_, err := flow.Call(r, "call", fleet.NewMethod[int, any](outside, "w", "confirm"), "x", 7).Await()
 								return struct{}{}, err
 							}

@@ -72,7 +72,7 @@ func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.M
 	}
 	o.to = effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}
 	_, expectsNothing := any((*Out)(nil)).(*struct{})
-	o.mayAsk = to.Question || !expectsNothing && to.Kind != fleet.Start
+	o.mayAsk = to.IsQuestion() || !expectsNothing && to.Kind != fleet.Start
 	if o.State == runlog.Waiting || o.State == runlog.Cancelled && o.Event == "" { // see reopenLosers
 		o.input = input
 	}

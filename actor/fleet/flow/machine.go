@@ -38,7 +38,8 @@ type machine struct {
 type turnState struct {
 	turn  turn.Turn
 	ctx   context.Context
-	event string // its id
+	event string    // its id
+	due   time.Time // when that event fell due, if it was delayed
 	began time.Time
 	since time.Time // when its first step started
 	// heard is the time up to which all events of the run are known to have been delivered, or 0.
@@ -63,7 +64,7 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 			return err
 		}
 	}
-	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx, event: e.Event.ID, began: time.Now()}
+	m.header.Stamp, m.header.Awaits, m.turnState = "", nil, turnState{turn: t, ctx: ctx, event: e.Event.ID, due: e.At, began: time.Now()}
 	kept := false
 	defer func() {
 		if !kept {

@@ -19,10 +19,13 @@ import (
 //
 // Two more edits look like old code, so that the run waits for another program. One is to delete a marker together
 // with a later step: keep the call of Changed then. The other is to add a step above a marker, if only a particular
-// result of that step leads to the marker. Give the step a marker of its own then. [Check] finds both.
+// result of that step leads to the marker. Such a run goes on once another has come to the marker in the same process,
+// or at once if the step has a marker of its own. [Check] finds both.
 func (r *Run) Changed(name string) bool {
 	o, isNew := r.declare(runlog.Change, name)
-	r.m.seenMarkers.add(runlog.Name(runlog.Change, name, 1))
+	if r.m.seenMarkers.add(runlog.Name(runlog.Change, name, 1)) {
+		r.m.process.NewMarkers.Note(r.m.name)
+	}
 	switch {
 	case r.scout != nil && r.scout.denied == o.Entry:
 		return false
@@ -45,15 +48,17 @@ type markerSet struct {
 // maxSeenMarkers bounds the set for a function that makes the names from data.
 const maxSeenMarkers = 1000
 
-func (s *markerSet) add(name string) {
+func (s *markerSet) add(name string) (isNew bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.names == nil {
 		s.names = make(map[string]bool)
 	}
-	if len(s.names) < maxSeenMarkers {
-		s.names[name] = true
+	if s.names[name] || len(s.names) == maxSeenMarkers {
+		return false
 	}
+	s.names[name] = true
+	return true
 }
 
 func (s *markerSet) has(name string) bool {
@@ -197,7 +202,7 @@ func (r *Run) checkBranches() {
 		}
 		for _, e := range r.m.log.entries[after+1 : r.lastUnreached()+1] {
 			if isStep(e) && r.declared[e.Name] == nil && !r.mayComeTo(e) {
-				r.abort(fmt.Errorf("%w: it has the marker %q and the %s %q, and this code comes to neither; if the step was removed, keep the call of Run.Changed", turn.ErrOtherCode, marker.Name, e.Kind, e.Name))
+				r.abort(fmt.Errorf("%w: it has the marker %q and the %s %q, and this code comes to neither; if the step was removed, keep the call of Run.Changed, and if a step was added above the marker, give it a marker of its own", turn.ErrOtherCode, marker.Name, e.Kind, e.Name))
 			}
 		}
 	}

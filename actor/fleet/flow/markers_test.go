@@ -93,9 +93,8 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 				})
 				sendNote(t, w, "x", "")
 				if c.afterAnotherRun {
+					time.Sleep(5 * time.Second) // the run is left to another program meanwhile
 					startRun(t, w, "y", "")
-					time.Sleep(5 * time.Second)
-					must(t, f.Resume(t.Context(), "x"))
 				}
 				wantResult(t, w, "x", c.wantResult)
 				s.want(t, c.effects)

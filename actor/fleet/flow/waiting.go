@@ -79,8 +79,10 @@ func (m *machine) recallHeld() error {
 	if until == 0 {
 		return nil
 	}
-	if until > m.began.UnixMicro() { // otherwise they are due before any deadline that this turn sets
-		if err := m.turn.Held(m.began, m.recall); err != nil {
+	// If the inbox has come to their time, they are before later calls, and before any deadline that this turn sets.
+	if until > m.due.UnixMicro() {
+		after := time.UnixMicro(min(m.began.UnixMicro(), until-1))
+		if err := m.turn.Held(after, m.recall); err != nil {
 			return err
 		}
 	}

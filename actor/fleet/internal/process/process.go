@@ -35,6 +35,7 @@ type Process struct {
 	Rejected func(error) *Rejection
 
 	Questions       Questions
+	NewMarkers      NewMarkers
 	withoutPrevious sync.Map // by definition, when HasPreviousRelease last found none
 
 	// Successes are those of jobs without a record.

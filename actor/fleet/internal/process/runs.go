@@ -23,6 +23,18 @@ func (q *Questions) Has(workflow, kind string) bool {
 	return found
 }
 
+// NewMarkers tells when the function of each workflow has last come to a marker that this process did not know it to have.
+type NewMarkers struct{ times sync.Map }
+
+// Note is called when it has.
+func (n *NewMarkers) Note(workflow string) { n.times.Store(workflow, time.Now()) }
+
+// HasWithin reports whether that was less than d ago.
+func (n *NewMarkers) HasWithin(workflow string, d time.Duration) bool {
+	at, found := n.times.Load(workflow)
+	return found && time.Since(at.(time.Time)) < d
+}
+
 // forwardReplies sends runs the replies to their calls among events that were dropped. It reads them, since another
 // process may have answered first. If that fails, the runs find them later.
 func (p *Process) forwardReplies(ctx context.Context, dropped []*store.InboxEntry) {

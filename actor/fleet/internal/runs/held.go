@@ -47,6 +47,23 @@ func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 	return nil
 }
 
+// overtakesHeld reports whether a call's turn might end the backoff for which earlier calls are held, and so answer it before
+// them. The inbox puts it first if it was sent before the backoff's end, however late it is handled.
+func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
+	const turnsStart = time.Second // is ample for a turn to come to its step
+	until, wake := time.UnixMicro(h.HeldUntil), time.UnixMicro(h.Wake)
+	areHeldForTimer := h.HeldUntil != 0 && until.Sub(wake).Abs() < time.Millisecond
+	isBegun := e.Replayed || h.Holding == e.Event.ID
+	return areHeldForTimer && !isBegun && e.At.Before(until) && time.Until(until) < turnsStart
+}
+
+// holdBehindOthers takes the place of such a call's turn.
+func holdBehindOthers(s *effects.Step, h runlog.Header, e *store.InboxEntry) {
+	x := s.Commit.Execution
+	s.Commit.Sends = append(s.Commit.Sends, record.Hold(*e, time.UnixMicro(h.HeldUntil)))
+	record.Stand(x, record.PositionIn(x))
+}
+
 // A question that this program has not declared is delegated to those that have. The run's other events wait behind a
 // delegated one, so after offerFor it is held for offerPause, and then offered again.
 const (
@@ -64,12 +81,17 @@ func wasOfferedInVain(e *store.InboxEntry) bool {
 	return e.Passed && time.Since(e.Event.CreatedTime) > offerFor && time.Since(record.HeldUntil(&e.Event)) > offerFor
 }
 
-// Declines takes a question back that no other program has taken, in order to hold it.
+// markerIsNewFor is well above the time between two looks at a delegated event.
+const markerIsNewFor = 2 * time.Minute
+
+// Declines takes a question back that no other program has taken, in order to hold it. It also takes back any event once the
+// code has shown another marker, since the run may have been left for lack of that.
 func (t *executor) Declines(e *store.InboxEntry, before bool) bool {
 	if t.isForNewerCode(e) && wasOfferedInVain(e) {
 		return false
 	}
-	return t.Executor.Declines(e, before)
+	stillHolds := before && !t.NewMarkers.HasWithin(t.Def.Name, markerIsNewFor)
+	return t.Executor.Declines(e, stillHolds)
 }
 
 // leaveToNewerCode takes the place of such a question's turn.

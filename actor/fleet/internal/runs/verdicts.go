@@ -106,6 +106,9 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 		return fault.Permanent(errNotBegun)
 	case t.isForNewerCode(c.Event):
 		return leaveToNewerCode(s, header, c.Event)
+	case cause == turn.Asked && overtakesHeld(header, c.Event):
+		holdBehindOthers(s, header, c.Event)
+		return nil
 	case record.IsHaltedBy(x, c.Event):
 		record.GoOn(x)
 	}

@@ -14,7 +14,7 @@ func FuzzDecode(f *testing.F) {
 			return
 		}
 		var l Ledger
-		l.Track(items)
+		l.Track(items, 0)
 		l.Recall("name", items, nil)
 		l.TakePending()
 		l.Close()

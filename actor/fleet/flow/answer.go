@@ -149,7 +149,7 @@ func (m *machine) offer(answer *operation, e turn.Event) error {
 	if err := m.saveOutcomes(); err != nil { // what came before must not be lost with the answer
 		return err
 	}
-	if err := m.turn.Answer(e, reply); err != nil {
+	if err := m.turn.Questions.Answer(e, reply); err != nil {
 		return m.reject(e, err)
 	}
 	m.noteDecided(e)
@@ -161,7 +161,7 @@ func (m *machine) offer(answer *operation, e turn.Event) error {
 }
 
 func (m *machine) reject(e turn.Event, why error) error {
-	if err := m.turn.Reject(e, why); err != nil {
+	if err := m.turn.Questions.Reject(e, why); err != nil {
 		return err
 	}
 	m.noteDecided(e)
@@ -171,7 +171,7 @@ func (m *machine) reject(e turn.Event, why error) error {
 // noteDecided lets the commit with a call's reply keep it from being decided again.
 func (m *machine) noteDecided(e turn.Event) {
 	if e.Event.ID != m.event {
-		m.turn.Take(e)
+		m.turn.Inbox.Take(e)
 	} else if m.header.Holding == "" {
 		m.header.Holding = m.event
 	}

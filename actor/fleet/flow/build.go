@@ -103,7 +103,7 @@ func (r *Run) checkEnd() {
 	for _, o := range r.trail {
 		addedBehind := dropped != nil && o.Skips > dropped.Place && o.Place > dropped.Place
 		if addedBehind && hasEffect(o.Entry) {
-			r.m.turn.Warn("a step may have been renamed without a marker", fmt.Errorf("the run has executed both %q, which the code lacks, and %q, which was added behind it", dropped.Name, o.Name))
+			r.m.turn.Worker.Warn("a step may have been renamed without a marker", fmt.Errorf("the run has executed both %q, which the code lacks, and %q, which was added behind it", dropped.Name, o.Name))
 			return
 		}
 	}
@@ -136,7 +136,7 @@ func (r *Run) checkInput(o *operation, name string, input []byte) {
 	case r.lookAtInputs().scout.inputs[o.Digest] && r.lookAtInputs().scout.inputs[o.digest]:
 		r.require(string(o.Kind), o.Name, fmt.Errorf("its input now goes to another %s of that name; %s", o.Kind, cure))
 	case r.m.isOwn(o.Entry):
-		r.m.turn.Warn("a replay gives a child another input than it was started with", fmt.Errorf("child %q: %s", o.Name, outsideSteps))
+		r.m.turn.Worker.Warn("a replay gives a child another input than it was started with", fmt.Errorf("child %q: %s", o.Name, outsideSteps))
 	}
 	if o.State == runlog.Waiting {
 		o.Digest, r.m.log.digests[o.digest] = o.digest, o.Entry

@@ -49,7 +49,7 @@ func SpawnAs[In, Out any](r *Run, name string, child *fleet.Method[In, Out], id 
 func (r *Run) requireID(kind runlog.Kind, name, id string) {
 	// A scout may have made the id from a zero value, and a cancelled run sends nothing to it.
 	if r.enter() && !r.dry && !r.m.header.Cancelled {
-		r.require(string(kind), name, r.m.turn.CheckID(id))
+		r.require(string(kind), name, r.m.turn.Calls.CheckID(id))
 	}
 }
 
@@ -89,10 +89,10 @@ func isRequest(e *runlog.Entry) bool { return e.Kind == runlog.Child || e.Kind =
 func (m *machine) sendRequest(o *operation) error {
 	key := m.keyPrefix + o.Name
 	if o.Kind == runlog.Call {
-		o.Definition, o.Child, o.Event = o.to.Definition, o.to.ID, m.turn.Call(key, o.to, o.input, o.mayAsk)
+		o.Definition, o.Child, o.Event = o.to.Definition, o.to.ID, m.turn.Calls.Call(key, o.to, o.input, o.mayAsk)
 		m.log.calls[o.Event] = o.Entry
-	} else if id, err := m.turn.Spawn(key, o.to, o.input); errors.Is(err, ErrTaken) {
-		m.turn.Warn("a child does not start, since its id is taken", fmt.Errorf("child %q: the run has one at %q", o.Name, o.to.ID))
+	} else if id, err := m.turn.Children.Spawn(key, o.to, o.input); errors.Is(err, ErrTaken) {
+		m.turn.Worker.Warn("a child does not start, since its id is taken", fmt.Errorf("child %q: the run has one at %q", o.Name, o.to.ID))
 		m.log.fail(o.Entry, runlog.NewError(err))
 		return nil
 	} else if err != nil {
@@ -166,21 +166,21 @@ func (m *machine) lookForReplies(thorough bool) error {
 	calls := m.awaitedCalls()
 	if m.header.Closed != 0 {
 		thorough = true
-		if err := m.turn.DiscardUnserved(calls); err != nil {
+		if err := m.turn.Calls.DiscardUnserved(calls); err != nil {
 			return err
 		}
 	}
 	if len(calls) == 0 {
 		return nil
 	}
-	results, err := m.turn.LookUp(calls, thorough || now-calls[0].Began >= auditFrom.Microseconds())
+	results, err := m.turn.Calls.LookUp(calls, thorough || now-calls[0].Began >= auditFrom.Microseconds())
 	if err != nil {
 		return err
 	}
 	// A reply that was sent is not stored, and may wait behind this turn's event.
 	for all := !slices.ContainsFunc(results, func(r replies.Result) bool { return r.State == replies.Lost }); !all; {
 		var events []turn.Event
-		if events, all, err = m.turn.Later(turn.Search); err != nil {
+		if events, all, err = m.turn.Inbox.Later(turn.Search); err != nil {
 			return err
 		} else if err := m.take(events); err != nil {
 			return err
@@ -202,9 +202,9 @@ func (m *machine) actOnLook(call *runlog.Entry, r replies.Result) error {
 		m.endCall(call, r)
 		return m.saveIfLarge()
 	case r.State == replies.Parked:
-		m.turn.Warn("a run waits for a call that is parked", fmt.Errorf("call %q of %q: %s", call.Name, call.Child, r.Text))
+		m.turn.Worker.Warn("a run waits for a call that is parked", fmt.Errorf("call %q of %q: %s", call.Name, call.Child, r.Text))
 		if m.header.AwaitsCalls { // a process of release 0.4 may have ignored the withdrawal
-			return m.turn.Withdraw(call)
+			return m.turn.Calls.Withdraw(call)
 		}
 	}
 	return nil

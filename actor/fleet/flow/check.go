@@ -91,7 +91,7 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 			own[i] = new(*e)
 		}
 		m := &machine{workflow: w, id: id, header: h, log: newJournal(own), keyPrefix: runlog.KeyPrefix(w.name, id, h.Start)}
-		m.turn = idleTurn{step: effects.New(ctx, w.process.Store.Sync(), x)}
+		m.turn = idleTurn{step: effects.New(ctx, w.process.Store.Sync(), x)}.parts()
 		m.claim()
 		return m
 	}
@@ -150,8 +150,16 @@ func (w *workflow) readSteady(ctx context.Context, id string) (x *store.Executio
 
 // idleTurn has the methods that a function calls by itself. Nothing that they are given is stored.
 type idleTurn struct {
-	turn.Turn
+	turn.Journal
+	turn.Steps
+	turn.Calls
+	turn.Children
+	turn.Worker
 	step *effects.Step
+}
+
+func (t idleTurn) parts() turn.Turn {
+	return turn.Turn{Journal: t, Steps: t, Calls: t, Children: t, Worker: t}
 }
 
 func (t idleTurn) Ask(key string, add func(*effects.Step)) error {

@@ -42,7 +42,7 @@ func (r *Run) refuses(kind runlog.Kind, name string) bool {
 		return false
 	}
 	if kind == runlog.Step {
-		r.m.turn.Warn("a cancelled run skips a step", fmt.Errorf("step %q: to clean up, use Run.Finally or Run.Undo", name))
+		r.m.turn.Worker.Warn("a cancelled run skips a step", fmt.Errorf("step %q: to clean up, use Run.Finally or Run.Undo", name))
 	}
 	return r.refusals > keptRefusals
 }

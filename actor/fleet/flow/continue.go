@@ -45,5 +45,5 @@ func (m *machine) continueAsNew() error {
 	h := runlog.Header{Start: strings.TrimSuffix(m.keyPrefix, "/"), Entries: len(next.entries), Wake: time.Now().UnixMicro()}
 	h.Mail, h.Holding, h.Position = old.Mail, old.Holding, old.Position
 	m.header.Stamp = ""
-	return m.turn.Continue(h, next.takeChanged())
+	return m.turn.Journal.Continue(h, next.takeChanged())
 }

@@ -41,7 +41,7 @@ func (r *Run) once(kind runlog.Kind, name string, add func(*effects.Step)) {
 		r.omit(o, errRefusedCommit)
 		return
 	}
-	err := m.turn.Ask(m.keyPrefix+o.Name, add)
+	err := m.turn.Steps.Ask(m.keyPrefix+o.Name, add)
 	mayOmit := group == runlog.ForwardEffects || m.wasParked || m.header.CancelledTwice
 	dispensable := m.header.Cancelled && mayOmit
 	if err != nil && dispensable {
@@ -75,7 +75,7 @@ func (r *Run) effectsGroup() runlog.Effects {
 func (r *Run) omit(o *operation, why error) {
 	r.lacksEffect = true
 	r.m.log.fail(o.Entry, runlog.NewError(why))
-	r.m.turn.Warn("a cancelled run leaves out an effect", fmt.Errorf("%s %q: %w", o.Kind, o.Name, why))
+	r.m.turn.Worker.Warn("a cancelled run leaves out an effect", fmt.Errorf("%s %q: %w", o.Kind, o.Name, why))
 }
 
 // isOwed reports whether entries of a kind take effect also in a run that is cancelled or has failed.

@@ -32,7 +32,7 @@ func (m *machine) cancel() error {
 		return err
 	}
 	m.header.Cancelled, m.unsaved = true, true
-	m.turn.CancelChildren()
+	m.turn.Children.CancelChildren()
 	return nil
 }
 
@@ -88,7 +88,7 @@ func (m *machine) conclude() (finished bool, err error) {
 			return false, err
 		}
 		if !m.isClosing() {
-			m.turn.CancelChildren()
+			m.turn.Children.CancelChildren()
 		}
 		if r.concluded = true; m.header.Failure == nil {
 			m.header.Failure = r.failure
@@ -157,7 +157,7 @@ func (m *machine) finish() error {
 	if err := m.strayUnread(); err != nil {
 		return err
 	}
-	return m.turn.Finish(m.lastHeader(), m.takeChanged(), m.run.result)
+	return m.turn.Journal.Finish(m.lastHeader(), m.takeChanged(), m.run.result)
 }
 
 // mayRepeat reports whether a step has not succeeded, and the function has begun nothing since it saw that.

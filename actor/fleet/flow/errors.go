@@ -62,7 +62,7 @@ func (e *storedError) As(target any) bool {
 		r.requireFit(e.of.Kind, e.of.Name, fmt.Errorf("its error: %w", err))
 	}
 	if !r.dry && e.seen.HasLost(t) {
-		r.m.turn.Warn("errors.As misses a type that the journal cannot hold", fmt.Errorf("step %q has failed with a %s; look for it inside the step", e.of.Name, t))
+		r.m.turn.Worker.Warn("errors.As misses a type that the journal cannot hold", fmt.Errorf("step %q has failed with a %s; look for it inside the step", e.of.Name, t))
 	}
 	return false
 }

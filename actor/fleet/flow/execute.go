@@ -42,7 +42,7 @@ const longTurn = 5 * time.Second
 
 // mayStart reports whether this turn may start another step.
 func (m *machine) mayStart() bool {
-	return m.parking == nil && !m.turn.Leaving() && (len(m.executing) > 0 || m.since.IsZero() || time.Since(m.since) < longTurn)
+	return m.parking == nil && !m.turn.Worker.Leaving() && (len(m.executing) > 0 || m.since.IsZero() || time.Since(m.since) < longTurn)
 }
 
 // launch starts the children and steps that are due. A commit goes before each step. It stores what the
@@ -80,7 +80,7 @@ func (m *machine) launch() error {
 		x.ctx = &stepContext{Context: ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
 		m.executing[o.Entry] = x
 		key, nth := m.keyPrefix+o.KeySuffix(), o.Attempts-o.Forgiven+1
-		go execute(x.ctx, m.turn.Attempt(runlog.BaseName(o.Name), key, nth))
+		go execute(x.ctx, m.turn.Steps.Attempt(runlog.BaseName(o.Name), key, nth))
 	}
 	return nil
 }
@@ -90,7 +90,7 @@ func (m *machine) spawnChildren() error {
 	for _, o := range m.run.queue {
 		if isRequest(o.Entry) && o.State == runlog.Waiting {
 			if err := m.sendRequest(o); fault.IsAgain(err) {
-				m.turn.Warn("a run waits for the end of an upgrade", err)
+				m.turn.Worker.Warn("a run waits for the end of an upgrade", err)
 				m.parking = err
 				return nil
 			} else if err != nil {
@@ -135,7 +135,7 @@ func (m *machine) extendTimeout() {
 			last = x.deadline
 		}
 	}
-	m.turn.Extend(last)
+	m.turn.Steps.Extend(last)
 }
 
 // collect records an outcome and all others that are ready, so that they share a commit.
@@ -179,7 +179,7 @@ func (m *machine) record(o outcome) {
 	switch {
 	case o.failure.Err == nil:
 		if o.asked != nil {
-			m.turn.Attach(e, turn.Effects{Commit: o.asked, Refused: m.voidIfRefusedForGood(ifRefused(*e, o.step.policy))})
+			m.turn.Steps.Attach(e, turn.Effects{Commit: o.asked, Refused: m.voidIfRefusedForGood(ifRefused(*e, o.step.policy))})
 		}
 		e.Attempts++
 		m.log.succeed(e, o.value)
@@ -196,7 +196,7 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 	_, mistaken := errors.AsType[mistake](f.Err)
 	if panicked, ok := errors.AsType[*actor.PanicError](f.Err); ok {
 		_, mistaken = panicked.Value.(mistake)
-		m.turn.Warn("a step panics", fmt.Errorf("step %q: %w\n%s", o.Name, f.Err, panicked.Stack))
+		m.turn.Worker.Warn("a step panics", fmt.Errorf("step %q: %w\n%s", o.Name, f.Err, panicked.Stack))
 	}
 	switch state := countFailure(o.Entry, o.policy, f); {
 	case mistaken, state == runlog.Parked:
@@ -205,10 +205,10 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 		m.parking = cmp.Or(m.parking, parkedAt(o.Name, f.Err))
 	case state == runlog.Failed:
 		m.log.end(o.Entry, runlog.Failed)
-		m.turn.Warn("a step has failed for good", fmt.Errorf("step %q: %w", o.Name, f.Err))
+		m.turn.Worker.Warn("a step has failed for good", fmt.Errorf("step %q: %w", o.Name, f.Err))
 	default:
 		if f.Kind != attempt.Snooze {
-			m.turn.Retrying(o.Attempts, fmt.Errorf("step %q: %w", o.Name, f.Err))
+			m.turn.Steps.Retrying(o.Attempts, fmt.Errorf("step %q: %w", o.Name, f.Err))
 		}
 		m.log.set(o.Entry, runlog.Waiting)
 	}
@@ -269,7 +269,7 @@ func (m *machine) stopSteps() error {
 // windDown keeps the outcomes of steps after a commit has lost or was refused. Those that execute may finish, unless
 // somebody else goes on with the run.
 func (m *machine) windDown(why error) {
-	mayFinish, cancelled := m.turn.Rescue(why, m.takeChanged()), m.turn.Cancelled()
+	mayFinish, cancelled := m.turn.Journal.Rescue(why, m.takeChanged()), m.turn.Inbox.Cancelled()
 	for len(m.executing) > 0 {
 		if !mayFinish {
 			m.cancelSteps()
@@ -282,7 +282,7 @@ func (m *machine) windDown(why error) {
 				continue
 			}
 			m.record(o)
-			mayFinish = m.turn.Rescue(why, m.takeChanged()) && mayFinish
+			mayFinish = m.turn.Journal.Rescue(why, m.takeChanged()) && mayFinish
 		case <-cancelled:
 			mayFinish, cancelled = false, nil
 		}

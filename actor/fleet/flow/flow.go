@@ -164,7 +164,7 @@ func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 		return value, err
 	}
 	if renamed != nil {
-		r.m.turn.Warn("a run takes a value whose sender may have other names for its fields", fmt.Errorf("%s %q: %w", e.Kind, e.Name, renamed))
+		r.m.turn.Worker.Warn("a run takes a value whose sender may have other names for its fields", fmt.Errorf("%s %q: %w", e.Kind, e.Name, renamed))
 	}
 	r.m.log.noteFields(e, statejson.Declared(text, t))
 	return value, nil

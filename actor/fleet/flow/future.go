@@ -103,7 +103,7 @@ func (f *Future[T]) Cancel() {
 	case m.log.children[o.Child] != o.Entry:
 		m.log.fail(o.Entry, errWithdrawn())
 	case !again:
-		m.turn.CancelChild(o.Child)
+		m.turn.Children.CancelChild(o.Child)
 		m.log.touch(o.Entry)
 		m.unsaved = true
 	}

@@ -93,7 +93,7 @@ func (m *machine) listen() (news bool, err error) {
 	case !busy && len(m.run.queue) == 0:
 		return false, nil
 	}
-	events, all, err := m.turn.Later(look)
+	events, all, err := m.turn.Inbox.Later(look)
 	if err != nil {
 		return false, err
 	}
@@ -118,7 +118,7 @@ func (m *machine) take(events []turn.Event) error {
 		case turn.Replied:
 			m.takeReply(e)
 		default:
-			ends, failure := m.turn.EndedChild(e)
+			ends, failure := m.turn.Children.EndedChild(e)
 			if failure != nil {
 				return failure
 			}
@@ -129,7 +129,7 @@ func (m *machine) take(events []turn.Event) error {
 		} else if err != nil {
 			return err
 		}
-		m.turn.Take(e)
+		m.turn.Inbox.Take(e)
 		if m.header.Holding == e.Event.ID {
 			m.header.Holding = ""
 		}

@@ -57,7 +57,7 @@ type turnState struct {
 
 // takeTurn handles one event of a run.
 func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) error {
-	m := warmRunsOf(t.Life()).take(runKey{w, e.ExecutionID}, e.Header.Stamp)
+	m := warmRunsOf(t.Worker.Life()).take(runKey{w, e.ExecutionID}, e.Header.Stamp)
 	if m == nil {
 		var err error
 		if m, err = w.load(t, e); err != nil {
@@ -82,12 +82,12 @@ func (w *workflow) takeTurn(ctx context.Context, t turn.Turn, e turn.Event) erro
 		return err
 	}
 	m.turnState = turnState{}
-	kept = warmRunsOf(t.Life()).keep(t.Life(), m)
+	kept = warmRunsOf(t.Worker.Life()).keep(t.Worker.Life(), m)
 	return nil
 }
 
 func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
-	entries, err := t.Read(e.Header.Entries)
+	entries, err := t.Journal.Read(e.Header.Entries)
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +114,7 @@ func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", recor
 
 // deliver applies the turn's event to the journal. A second time it changes nothing.
 func (m *machine) deliver(e turn.Event) error {
-	ends, err := m.turn.EndedChildren(len(m.log.children))
+	ends, err := m.turn.Children.EndedChildren(len(m.log.children))
 	if err != nil {
 		return err
 	}
@@ -250,7 +250,7 @@ func (m *machine) suspend() error {
 	}
 	m.header.Wake, m.header.Awaits = wake, m.awaitedChildren()
 	m.header.Stamp = m.stampIfWorthKeeping()
-	if err := m.turn.Suspend(m.lastHeader(), m.takeChanged()); err != nil {
+	if err := m.turn.Journal.Suspend(m.lastHeader(), m.takeChanged()); err != nil {
 		return err
 	}
 	m.keepOwnCall(until) // behind the timer
@@ -306,7 +306,7 @@ func (m *machine) wait() error {
 	var arrived <-chan struct{}
 	if m.parking == nil && m.run.awaited.awaitsEvents() {
 		var next time.Time
-		if arrived, next = m.turn.Arrived(); !next.IsZero() {
+		if arrived, next = m.turn.Inbox.Arrived(); !next.IsZero() {
 			at = earlier(at, next.Add(time.Microsecond-1).UnixMicro()) // not before it, or this would spin
 		}
 	}
@@ -320,7 +320,7 @@ func (m *machine) wait() error {
 	}
 	var cancelled <-chan struct{}
 	if !m.isClosing() {
-		cancelled = m.turn.Cancelled()
+		cancelled = m.turn.Inbox.Cancelled()
 	}
 	select {
 	case o := <-m.outcomes:
@@ -358,7 +358,7 @@ func (m *machine) save() error {
 		}
 	}
 	m.unsaved, m.commitBy, m.answering = false, 0, false
-	return m.turn.Save(m.currentHeader(), m.takeChanged())
+	return m.turn.Journal.Save(m.currentHeader(), m.takeChanged())
 }
 
 func (m *machine) saveOutcomes() error {

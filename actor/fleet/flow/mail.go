@@ -53,7 +53,7 @@ func (m *machine) checkRoom(e turn.Event, value json.RawMessage) error {
 	refused := m.crowded[name] || isFull && !m.awaits(name, value)
 	if !refused {
 		var err error
-		if refused, err = m.turn.Overtakes(e); !refused || err != nil {
+		if refused, err = m.turn.Inbox.Overtakes(e); !refused || err != nil {
 			return err
 		}
 	}
@@ -84,7 +84,7 @@ func (m *machine) takeEarly() error {
 		return nil
 	}
 	for m.header.Mail = runlog.MailNone; ; {
-		events, err := m.turn.Early()
+		events, err := m.turn.Inbox.Early()
 		if len(events) == 0 {
 			return err
 		}
@@ -109,7 +109,7 @@ func (m *machine) messageFor(o *operation) *runlog.Entry {
 		}
 		m.log.unread[o.message] = m.log.unread[o.message][1:]
 		m.log.fail(message, runlog.NewError(err))
-		m.turn.Return(message)
+		m.turn.Inbox.Return(message)
 		m.returned = true
 	}
 	return nil
@@ -122,7 +122,7 @@ func (m *machine) strayUnread() error {
 		return nil
 	}
 	for _, e := range m.log.entries {
-		if e.Kind == runlog.Message && e.Open() && m.turn.Stray(e) {
+		if e.Kind == runlog.Message && e.Open() && m.turn.Inbox.Stray(e) {
 			m.log.changedBytes += len(e.Value)
 			if err := m.saveIfLarge(); err != nil {
 				return err

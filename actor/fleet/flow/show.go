@@ -60,7 +60,7 @@ type display struct {
 func (m *machine) present() error {
 	err := m.storeDisplay()
 	if err != nil && m.header.Cancelled {
-		m.turn.Warn("a cancelled run goes on without its status or labels", err)
+		m.turn.Worker.Warn("a cancelled run goes on without its status or labels", err)
 		return nil
 	}
 	return err
@@ -74,7 +74,7 @@ func (m *machine) storeDisplay() error {
 			if err != nil {
 				return err
 			}
-			return m.turn.Show(value)
+			return m.turn.Journal.Show(value)
 		})
 		if err != nil {
 			return fleet.Permanent(fmt.Errorf("what the run shows: %w", err))
@@ -88,7 +88,7 @@ func (m *machine) storeDisplay() error {
 		l := r.labels[name]
 		stored[name] = strconv.FormatUint(digest(strconv.Itoa(l.uses), string(jsontext.AppendQuoted(nil, l.value)), 0), 36)
 		if stored[name] != m.header.Labels[name] {
-			if err := m.turn.Ask("", func(s *effects.Step) { s.Label(name, l.value) }); err != nil {
+			if err := m.turn.Steps.Ask("", func(s *effects.Step) { s.Label(name, l.value) }); err != nil {
 				return err
 			}
 		}
@@ -105,14 +105,14 @@ func (m *machine) takeBackDisplay() error {
 			continue
 		}
 		delete(m.header.Labels, name)
-		if err := m.turn.Ask("", func(s *effects.Step) { s.Label(name, "") }); err != nil {
+		if err := m.turn.Steps.Ask("", func(s *effects.Step) { s.Label(name, "") }); err != nil {
 			return err
 		}
 	}
 	if dry.shown != nil {
 		return nil
 	}
-	return m.turn.Show([]byte("{}"))
+	return m.turn.Journal.Show([]byte("{}"))
 }
 
 // Load returns what a run has given to [Run.Show] last, also after its end, or else the zero value. It needs no

@@ -84,10 +84,10 @@ func (m *machine) markHung() {
 		if x, executes := m.executing[o.Entry]; executes && !x.hung && time.Now().UnixMicro() >= x.deadline.Add(sched.Patience).UnixMicro() {
 			x.hung = true
 			m.executing[o.Entry], m.unsaved = x, true
-			m.turn.Hangs(func() {
+			m.turn.Steps.Hangs(func() {
 				x.ctx.end(outcome{step: o, failure: attempt.Failure{Err: fleet.ErrTimeout}, interrupted: true})
 			})
-			m.turn.Warn("a step hangs, so its run stands still", fmt.Errorf("step %q: %s", o.Name, ignoresTimeout(o)))
+			m.turn.Worker.Warn("a step hangs, so its run stands still", fmt.Errorf("step %q: %s", o.Name, ignoresTimeout(o)))
 		}
 	}
 }

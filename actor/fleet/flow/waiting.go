@@ -82,7 +82,7 @@ func (m *machine) recallHeld() error {
 	// If the inbox has come to their time, they are before later calls, and before any deadline that this turn sets.
 	if until > m.due.UnixMicro() {
 		after := time.UnixMicro(min(m.began.UnixMicro(), until-1))
-		if err := m.turn.Held(after, m.recall); err != nil {
+		if err := m.turn.Questions.Held(after, m.recall); err != nil {
 			return err
 		}
 	}
@@ -93,8 +93,8 @@ func (m *machine) recallHeld() error {
 
 func (m *machine) recall(calls []turn.Event) error {
 	for _, e := range calls {
-		m.turn.Take(e)
-		m.turn.Hold(e, sentAt(e))
+		m.turn.Inbox.Take(e)
+		m.turn.Questions.Hold(e, sentAt(e))
 		m.unsaved = true
 		m.log.changedBytes += len(e.Event.Data.Raw())
 		if err := m.saveIfLarge(); err != nil {
@@ -117,7 +117,7 @@ func (m *machine) recallMistaken(answer *operation) error {
 	m.heard = 0 // they are still to be delivered
 	for _, message := range mistaken {
 		m.log.fail(message, runlog.NewError(errWasQuestion))
-		m.turn.Return(message)
+		m.turn.Inbox.Return(message)
 		if err := m.saveIfLarge(); err != nil {
 			return err
 		}
@@ -148,11 +148,11 @@ func (m *machine) noteOutrun() {
 func (m *machine) keepOwnCall(until int64) {
 	switch {
 	case m.ownCall == ownUnfit:
-		m.turn.Hold(m.unfit, sentAt(m.unfit))
+		m.turn.Questions.Hold(m.unfit, sentAt(m.unfit))
 	case m.ownWaits() && until == 0:
-		m.turn.Hold(m.waiting[0], sentAt(m.waiting[0]))
+		m.turn.Questions.Hold(m.waiting[0], sentAt(m.waiting[0]))
 	case m.ownWaits():
-		m.turn.Hold(m.waiting[0], time.UnixMicro(until))
+		m.turn.Questions.Hold(m.waiting[0], time.UnixMicro(until))
 	}
 }
 

@@ -25,14 +25,14 @@ func (m *machine) withdrawWork() error {
 		return nil
 	}
 	m.header.AwaitsCalls = len(m.log.calls) > 0 && m.mayCompensate()
-	if m.header.AwaitsCalls || m.turn.HasChildren() {
+	if m.header.AwaitsCalls || m.turn.Children.HasChildren() {
 		m.header.Closed = time.Now().UnixMicro()
 	}
 	if !m.header.AwaitsCalls {
 		return nil
 	}
 	for _, call := range m.awaitedCalls() {
-		if err := m.turn.Withdraw(call); err != nil {
+		if err := m.turn.Calls.Withdraw(call); err != nil {
 			return err
 		}
 	}
@@ -42,7 +42,7 @@ func (m *machine) withdrawWork() error {
 // mayCompensate reports whether a compensation could follow the run's calls: one that it has registered, one that its
 // function would register once it has their replies, or one of a run that waits for it.
 func (m *machine) mayCompensate() bool {
-	if m.log.undos > 0 || m.turn.ServesAnother() {
+	if m.log.undos > 0 || m.turn.Calls.ServesAnother() {
 		return true
 	}
 	if m.run != nil && m.run.failure != nil { // the function has returned
@@ -70,7 +70,7 @@ func (m *machine) outlastsClosing(e *runlog.Entry) bool {
 // hasWorkUnderWay reports whether compensations have to wait. The journal lacks the children of earlier rounds.
 func (m *machine) hasWorkUnderWay() bool {
 	awaitsCalls := m.header.AwaitsCalls && len(m.log.calls) > 0
-	return len(m.log.children) > 0 || m.turn.HasChildren() || awaitsCalls
+	return len(m.log.children) > 0 || m.turn.Children.HasChildren() || awaitsCalls
 }
 
 // nextCheck returns when a closing run looks after its children and calls, or 0.

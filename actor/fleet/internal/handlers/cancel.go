@@ -20,15 +20,15 @@ func (t *Executor) cancel(request *store.InboxEntry) error {
 		Request:      request,
 		Stored:       t.State,
 		Execution:    s.Commit.Execution,
-		First:        t.first,
-		HasOnFailure: t.Def.OnFailure != nil,
+		First:        t.batch.first,
+		HasOnFailure: t.def.OnFailure != nil,
 	}
-	decision, lack := t.Def.DecideCancel(c)
+	decision, lack := t.def.DecideCancel(c)
 	for lack != lifecycle.Decided {
 		if err := t.readForCancel(c, lack); err != nil {
 			return fault.Unreachable(err)
 		}
-		decision, lack = t.Def.DecideCancel(c)
+		decision, lack = t.def.DecideCancel(c)
 	}
 	switch decision {
 	case lifecycle.CancelExecution:
@@ -50,17 +50,17 @@ func (t *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) e
 	if err := t.Step(s, c.Request, c.First, false); err != nil {
 		return err
 	}
-	c.MayHaveCallers = t.Answers.Load()
-	ending, lack := t.Def.AfterCleanup(c, time.Now())
+	c.MayHaveCallers = t.process.Answers.Load()
+	ending, lack := t.def.AfterCleanup(c, time.Now())
 	for lack != lifecycle.Decided {
 		if err := t.readForCancel(c, lack); err != nil {
 			return fault.Unreachable(err)
 		}
-		ending, lack = t.Def.AfterCleanup(c, time.Now())
+		ending, lack = t.def.AfterCleanup(c, time.Now())
 	}
 	if ending.Repeat {
 		// The new request has a new key, so that nobody takes the second cleanup for a repetition of the first.
-		_, err := t.Send(t.Ctx, time.Time{}, c.Request.Event.ID, t.Def.Name, t.ID, record.CancelKind, nil).Await(t.Ctx)
+		_, err := t.process.Send(t.ctx, time.Time{}, c.Request.Event.ID, t.def.Name, t.id, record.CancelKind, nil).Await(t.ctx)
 		return fault.Unreachable(err)
 	}
 	if ending.End {
@@ -90,7 +90,7 @@ func (t *Executor) cancelChildJob(s *effects.Step, c *lifecycle.Cancellation) er
 
 // withdrawCovered lets a step cancel the events that were accepted before the request.
 func (t *Executor) withdrawCovered(s *effects.Step, c *lifecycle.Cancellation) {
-	err := t.Control.WithdrawBefore(t.Ctx, c.Execution, c.Request)
+	err := t.task.Env.Control.WithdrawBefore(t.ctx, c.Execution, c.Request)
 	s.Check(fault.Unreachable(err))
 }
 
@@ -104,7 +104,7 @@ func (t *Executor) readForCancel(c *lifecycle.Cancellation, lack lifecycle.Lack)
 		c.Creator = lifecycle.Known(creator)
 		return err
 	case lifecycle.LacksParent:
-		err := t.Control.FindParent(t.Ctx, x)
+		err := t.task.Env.Control.FindParent(t.ctx, x)
 		parent, _ := record.ParentOf(x)
 		c.Parent = lifecycle.Known(parent)
 		return err
@@ -117,7 +117,7 @@ func (t *Executor) readForCancel(c *lifecycle.Cancellation, lack lifecycle.Lack)
 		c.FailedJob = lifecycle.Known(failed)
 		return err
 	case lifecycle.LacksParkedCreator:
-		parked, err := t.Events().FindLasting(t.Ctx, t.Def.IsParkedCreator)
+		parked, err := t.inbox.FindLasting(t.ctx, t.def.IsParkedCreator)
 		c.ParkedCreator = lifecycle.Known(parked)
 		return err
 	}
@@ -126,39 +126,39 @@ func (t *Executor) readForCancel(c *lifecycle.Cancellation, lack lifecycle.Lack)
 
 // findCreator first tries the event that the request names, which saves a search of the backlog.
 func (t *Executor) findCreator(c *lifecycle.Cancellation) (*store.InboxEntry, error) {
-	snapshot, err := t.SnapshotOf(t.Ctx, c.Request)
+	snapshot, err := t.process.SnapshotOf(t.ctx, c.Request)
 	if err != nil {
 		return nil, err
 	}
-	isCreator := func(e *store.InboxEntry) bool { return t.Def.IsCoveredCreator(c, snapshot, e) }
+	isCreator := func(e *store.InboxEntry) bool { return t.def.IsCoveredCreator(c, snapshot, e) }
 	if seq := record.NamedFirst(&c.Request.Event); seq > 0 {
-		named, err := t.Entries(t.Ctx, []int64{seq}, false)
+		named, err := t.process.Entries(t.ctx, []int64{seq}, false)
 		if err != nil {
 			return nil, err
 		}
-		isOurs := len(named) == 1 && named[0].ExecutionID == t.ID && named[0].DefinitionID == t.Def.Name
+		isOurs := len(named) == 1 && named[0].ExecutionID == t.id && named[0].DefinitionID == t.def.Name
 		if isOurs && isCreator(&named[0]) {
 			return &named[0], nil
 		}
 	}
-	return t.Events().Find(t.Ctx, isCreator)
+	return t.inbox.Find(t.ctx, isCreator)
 }
 
 // findStart first tries the creator, which saves a search of the backlog.
 func (t *Executor) findStart(c *lifecycle.Cancellation) (*store.InboxEntry, error) {
-	isStart := func(e *store.InboxEntry) bool { return lifecycle.IsStartFor(c.Request, e) && !t.hasTaken(e.Seq) }
+	isStart := func(e *store.InboxEntry) bool { return lifecycle.IsStartFor(c.Request, e) && !t.batch.hasTaken(e.Seq) }
 	if creator := c.Creator.Value; creator != nil && isStart(creator) {
 		return creator, nil
 	}
-	return t.Events().Find(t.Ctx, isStart)
+	return t.inbox.Find(t.ctx, isStart)
 }
 
 func (t *Executor) findFailedJob(c *lifecycle.Cancellation) (*store.InboxEntry, error) {
 	hasFailed := func(e *store.InboxEntry) bool { return lifecycle.IsFailedJob(c.Execution, e) }
 	if c.FailedJobMayBePlain() {
-		return t.Events().Find(t.Ctx, hasFailed)
+		return t.inbox.Find(t.ctx, hasFailed)
 	}
-	return t.Events().FindLasting(t.Ctx, hasFailed)
+	return t.inbox.FindLasting(t.ctx, hasFailed)
 }
 
 // answerDelayedCalls gives the calls that were cancelled with their execution the replies that they would get when they are due.
@@ -167,7 +167,7 @@ func (t *Executor) answerDelayedCalls() error {
 	if t.State.Status != store.StatusCancelled {
 		return nil
 	}
-	seqs, err := t.Events().Lasting(t.Ctx, t.isCancelledCall)
+	seqs, err := t.inbox.Lasting(t.ctx, t.isCancelledCall)
 	if err != nil {
 		return err
 	}
@@ -180,31 +180,31 @@ func (t *Executor) answerDelayedCalls() error {
 }
 
 func (t *Executor) isCancelledCall(e *store.InboxEntry) bool {
-	return t.Def.IsCancelledCall(t.State, e, time.Now())
+	return t.def.IsCancelledCall(t.State, e, time.Now())
 }
 
 // answerCancelledCalls removes calls with their replies, apart from the batch's commit.
 func (t *Executor) answerCancelledCalls(seqs []int64) error {
-	entries, err := t.Entries(t.Ctx, seqs, false)
+	entries, err := t.process.Entries(t.ctx, seqs, false)
 	if err != nil {
 		return err
 	}
 	var answered []*store.InboxEntry
-	ofTheBatch := len(t.Next.Replies)
+	ofTheBatch := len(t.batch.commit.Replies)
 	for i := range entries {
 		e := &entries[i]
-		if e.ExecutionID != t.ID || !t.isCancelledCall(e) {
+		if e.ExecutionID != t.id || !t.isCancelledCall(e) {
 			continue
 		}
-		verdict := t.Def.Decide(t.State, false, nil, e)
-		replied := len(t.Next.Replies)
+		verdict := t.def.Decide(t.State, false, nil, e)
+		replied := len(t.batch.commit.Replies)
 		err := t.variant.Apply(verdict, e)
 		// A call that fails here stays, and is parked when it is due.
 		if t.answer(e, verdict, replied, err) == nil {
 			answered = append(answered, e)
 		}
 	}
-	err = t.dropWaiting(answered, t.Next.Replies[ofTheBatch:])
-	t.Next.Replies = t.Next.Replies[:ofTheBatch]
+	err = t.dropWaiting(answered, t.batch.commit.Replies[ofTheBatch:])
+	t.batch.commit.Replies = t.batch.commit.Replies[:ofTheBatch]
 	return err
 }

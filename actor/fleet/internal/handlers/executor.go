@@ -2,11 +2,14 @@ package handlers
 
 import (
 	"cmp"
+	"context"
 	"errors"
+	"log/slog"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
@@ -21,19 +24,30 @@ import (
 
 // Executor is the [attempt.Executor] of one task.
 type Executor struct {
-	*invoke.Task
-	Def   *Definition
-	State *store.Execution // as it is stored
-	memo  string           // see effects.Step
+	ctx context.Context
+	id  string // of the execution
+	def *Definition
 
+	store   *actor.Store
+	inbox   lookup.Events // the events that wait for the execution
+	host    invoke.Host
+	log     *slog.Logger
+	process *process.Process
+	task    *invoke.Task // starts and cancels the application's code
 	variant Variant
-	fold
+
+	// State is the execution as it is stored.
+	State *store.Execution
+	memo  string // see effects.Step
+	batch batch
 }
 
 // Variant is what an executor that is built on this one may do in its own way.
 type Variant interface {
 	// Apply carries out the verdict on an event.
 	Apply(v lifecycle.Verdict, e *store.InboxEntry) error
+	// StartCall begins the call of a handler, which has a name for the observer.
+	StartCall(name string, h *Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call
 	// Invoke calls a handler.
 	Invoke(c *invoke.Call, h *Handler, s *effects.Step) error
 }
@@ -47,12 +61,27 @@ func (d *Definition) NewExecutor(task *invoke.Task) attempt.Executor {
 
 // Init prepares an executor for a task.
 func (t *Executor) Init(d *Definition, task *invoke.Task, v Variant) {
-	t.Task, t.Def, t.variant, task.Unrecorded = task, d, v, d.Unrecorded
-	t.State, t.memo = task.Scheduled.Cache.State, task.Scheduled.Cache.Memo
+	task.Unrecorded = d.Unrecorded
+	*t = Executor{
+		ctx:     task.Ctx,
+		id:      task.ID,
+		def:     d,
+		store:   task.Process.Store,
+		inbox:   task.Events(),
+		host:    task.Host,
+		log:     task.Process.Log,
+		process: task.Process,
+		task:    task,
+		variant: v,
+		State:   task.Scheduled.Cache.State,
+		memo:    task.Scheduled.Cache.Memo,
+	}
 }
 
+func (t *Executor) Running() (*store.InboxEntry, string) { return t.task.Running() }
+
 func (t *Executor) Load(cached bool) (err error) {
-	if p := t.Scheduled.Prefetch; cached && p != nil {
+	if p := t.task.Scheduled.Prefetch; cached && p != nil {
 		if t.State, err = t.loaded(p.Await()); err == nil {
 			return nil
 		}
@@ -65,16 +94,16 @@ func (t *Executor) Load(cached bool) (err error) {
 
 // load returns the execution as it is stored, or a new one.
 func (t *Executor) load() (*store.Execution, error) {
-	return t.loaded(t.Store.Load(t.Ctx, t.ID).Await(t.Ctx))
+	return t.loaded(t.store.Load(t.ctx, t.id).Await(t.ctx))
 }
 
 func (t *Executor) loaded(x *store.Execution, err error) (*store.Execution, error) {
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		x = record.New(t.Def.Name, t.ID)
-		x.Priority = t.Def.Priority
+		x = record.New(t.def.Name, t.id)
+		x.Priority = t.def.Priority
 		return x, nil
-	case errors.Is(err, store.ErrInvalidData) && t.Def.handler(record.CancelKind) == nil:
+	case errors.Is(err, store.ErrInvalidData) && t.def.handler(record.CancelKind) == nil:
 		return t.cancelUnreadable(err)
 	}
 	return x, err
@@ -83,18 +112,18 @@ func (t *Executor) loaded(x *store.Execution, err error) (*store.Execution, erro
 // cancelUnreadable ends an execution that cannot be read if a request to cancel waits, since that
 // needs no state. Otherwise it returns broken.
 func (t *Executor) cancelUnreadable(broken error) (*store.Execution, error) {
-	ctx := t.Ctx
-	cancel, err := t.Events().FindLasting(ctx, lifecycle.IsCancelRequest)
+	ctx := t.ctx
+	cancel, err := t.inbox.FindLasting(ctx, lifecycle.IsCancelRequest)
 	if cancel == nil {
 		return nil, cmp.Or(err, broken)
 	}
-	if row, err := lookup.Execution(ctx, t.Store.Sync(), t.ID); row.Definition != t.Def.Name {
+	if row, err := lookup.Execution(ctx, t.store.Sync(), t.id); row.Definition != t.def.Name {
 		return nil, cmp.Or(err, broken)
 	}
-	if err := t.Control.EndUnreadable(ctx, t.ID, record.Cancelled, cancel.Seq, broken); err != nil {
+	if err := t.task.Env.Control.EndUnreadable(ctx, t.id, record.Cancelled, cancel.Seq, broken); err != nil {
 		return nil, err
 	}
-	return t.Store.Load(ctx, t.ID).Await(ctx)
+	return t.store.Load(ctx, t.id).Await(ctx)
 }
 
 // isRemembered reports whether a state may serve the next events. Others keep events from being handled,
@@ -111,10 +140,10 @@ func (t *Executor) Cache() sched.Cache {
 }
 
 func (t *Executor) Declines(e *store.InboxEntry, before bool) bool {
-	if t.State.Status.Finished() && !t.Def.Restarts(t.State, e) {
+	if t.State.Status.Finished() && !t.def.Restarts(t.State, e) {
 		return false
 	}
-	if t.Def.handler(e.Event.Kind) == nil {
+	if t.def.handler(e.Event.Kind) == nil {
 		return e.Event.Kind != record.CancelKind && !isUnheard(e)
 	}
 	return before
@@ -130,15 +159,15 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 	if err := t.clearPlaceholder(); err != nil {
 		return nil, nil, err
 	}
-	if !t.ran {
-		return nil, nil, t.Drop(t.Ctx, t.events, t.Next.Replies)
+	if !t.batch.ran {
+		return nil, nil, t.process.Drop(t.ctx, t.batch.events, t.batch.commit.Replies)
 	}
-	if t.Def.Trace {
+	if t.def.Trace {
 		if err := t.trace(); err != nil {
 			return nil, nil, err
 		}
 	}
-	replies.Forward(&t.Next, t.events)
+	replies.Forward(&t.batch.commit, t.batch.events)
 	if t.needsNoRecord() {
 		return nil, nil, t.dropUnrecorded()
 	}
@@ -146,36 +175,36 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	committed, err := t.store()
+	committed, err := t.commitBatch()
 	if err != nil {
 		return nil, nil, err
 	}
 	t.reportLostTicks(lostTicks)
-	*t.State = *committed.Execution()                   // steps work on copies, so it is the task's alone
-	if t.Def.Job && len(t.Next.Takes) > len(t.events) { // see takeDuplicate
-		t.Host.Taken(slices.DeleteFunc(t.Next.Takes, t.hasTaken))
+	*t.State = *committed.Execution()                                 // steps work on copies, so it is the task's alone
+	if t.def.Job && len(t.batch.commit.Takes) > len(t.batch.events) { // see takeDuplicate
+		t.host.Taken(slices.DeleteFunc(t.batch.commit.Takes, t.batch.hasTaken))
 	}
-	if t.failed && t.State.Status == store.StatusFailed {
-		t.Log.Warn("fleet: an execution has failed", "definition", t.Def.Name, "execution", t.ID, "error", t.State.Error)
+	if t.batch.failed && t.State.Status == store.StatusFailed {
+		t.log.Warn("fleet: an execution has failed", "definition", t.def.Name, "execution", t.id, "error", t.State.Error)
 	}
-	if t.Def.HasDirect {
-		t.Undelivered = t.Next.Replies
-	} else if len(t.Next.Replies) > 0 {
-		t.Replies.Deliver(t.Next.Replies)
+	if t.def.HasDirect {
+		t.task.Undelivered = t.batch.commit.Replies
+	} else if len(t.batch.commit.Replies) > 0 {
+		t.process.Replies.Deliver(t.batch.commit.Replies)
 	}
-	if len(t.Next.Stops) > 0 {
-		for i := range t.Next.Sends {
-			set = append(set, t.Next.Sends[i].Event.ID)
+	if len(t.batch.commit.Stops) > 0 {
+		for i := range t.batch.commit.Sends {
+			set = append(set, t.batch.commit.Sends[i].Event.ID)
 		}
 	}
-	return t.Next.Stops, set, nil
+	return t.batch.commit.Stops, set, nil
 }
 
 // dropWaiting is Drop for events that wait behind the task's own, which the scheduler then has to forget.
 func (t *Executor) dropWaiting(events []*store.InboxEntry, answers []store.Reply) error {
-	err := t.Drop(t.Ctx, events, answers)
+	err := t.process.Drop(t.ctx, events, answers)
 	if err == nil {
-		t.Host.Taken(process.Seqs(events))
+		t.host.Taken(process.Seqs(events))
 	}
 	return err
 }
@@ -186,14 +215,14 @@ func (t *Executor) Current() (bool, error) {
 }
 
 func (t *Executor) Interrupt() error {
-	if t.Def.Job {
+	if t.def.Job {
 		if err := t.interruptJob(); err != nil {
 			return err
 		}
 	}
-	x, err := t.Store.Load(t.Ctx, t.ID).Await(t.Ctx)
+	x, err := t.store.Load(t.ctx, t.id).Await(t.ctx)
 	if err == nil && x.Status.Finished() && x.Version != t.State.Version { // a reused id runs on a finished row
-		t.Cancel()
+		t.task.Cancel()
 	}
 	if errors.Is(err, store.ErrNotFound) || err == nil && x.Status.Finished() { // that may be an earlier job's
 		return t.InterruptDeleted()
@@ -203,12 +232,12 @@ func (t *Executor) Interrupt() error {
 
 // InterruptDeleted cancels a handler whose event was deleted with its execution.
 func (t *Executor) InterruptDeleted() error {
-	c := t.Call()
-	wake, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+	c := t.task.Call()
+	wake, err := t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool {
 		return e.Event.Kind == record.WakeKind && record.WakeIn(e).Deleted && (c == nil || slices.Contains(record.WakeIn(e).Discarded, c.Event.Seq))
 	})
 	if wake != nil {
-		t.Cancel()
+		t.task.Cancel()
 	}
 	return err
 }
@@ -218,18 +247,18 @@ var errNoCall = errors.New("the handler has not begun")
 // interruptJob cancels a running job if a request to cancel was sent after it. OnFailure may complete.
 func (t *Executor) interruptJob() error {
 	var job *store.InboxEntry
-	if c := t.Call(); c != nil {
+	if c := t.task.Call(); c != nil {
 		job = c.Event
 	}
 	switch {
-	case job == nil && t.Def.OnFailure != nil:
+	case job == nil && t.def.OnFailure != nil:
 		return errNoCall // the scheduler asks again
 	case job != nil && lifecycle.IsExhausted(job):
 		return nil
 	}
-	request, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool { return lifecycle.InterruptsJob(e, job) })
+	request, err := t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool { return lifecycle.InterruptsJob(e, job) })
 	if request != nil {
-		t.Cancel()
+		t.task.Cancel()
 	}
 	return err
 }

@@ -11,8 +11,8 @@ import (
 )
 
 func (t *Executor) Explain(e *store.InboxEntry, err error) attempt.Failure {
-	policy := t.Def.Policy
-	if h := t.Def.handlerFor(e); h != nil {
+	policy := t.def.Policy
+	if h := t.def.handlerFor(e); h != nil {
 		policy = h.Policy
 	}
 	f := fault.Explain(err, policy)
@@ -21,7 +21,7 @@ func (t *Executor) Explain(e *store.InboxEntry, err error) attempt.Failure {
 		f.Kind, f.Err, f.Text = attempt.Declined, errors.New(e.ExhaustedBy), e.ExhaustedBy
 	case lifecycle.IsExhausted(e) && (f.Kind == attempt.Retry || f.Kind == attempt.Permanent):
 		f.Text = "OnFailure: " + f.Text + "\nThe event had failed with: " + e.ExhaustedBy
-	case (t.Def.OnFailure != nil || t.isCalledJob(e)) && t.reachesHandler(e, err):
+	case (t.def.OnFailure != nil || t.isCalledJob(e)) && t.reachesHandler(e, err):
 		f.HasFallback, f.Reason = true, fault.Text(err)
 	}
 	return f
@@ -30,7 +30,7 @@ func (t *Executor) Explain(e *store.InboxEntry, err error) attempt.Failure {
 // reachesHandler reports whether a failed event has a handler, and a state for it to work on.
 func (t *Executor) reachesHandler(e *store.InboxEntry, err error) bool {
 	x := t.State
-	return e.Err == nil && e.Event.Kind != record.WakeKind && t.Def.handler(e.Event.Kind) != nil &&
-		x != nil && x.DefinitionID == t.Def.Name && (!x.Status.Finished() || t.Def.Restarts(x, e)) &&
+	return e.Err == nil && e.Event.Kind != record.WakeKind && t.def.handler(e.Event.Kind) != nil &&
+		x != nil && x.DefinitionID == t.def.Name && (!x.Status.Finished() || t.def.Restarts(x, e)) &&
 		!isStray(err)
 }

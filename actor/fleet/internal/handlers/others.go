@@ -18,12 +18,12 @@ import (
 // acts on its error, so no replay may let it take effect later.
 func (t *Executor) isCalledJob(e *store.InboxEntry) bool {
 	_, called := record.CallingRunOf(&e.Event)
-	return called && t.Def.Job && t.Def.OnFailure == nil
+	return called && t.def.Job && t.def.OnFailure == nil
 }
 
 // failCalledJob ends such a job as failed if err is that of its last attempt. Otherwise it returns err.
 func (t *Executor) failCalledJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
-	if err == nil || v != lifecycle.Handle || !t.isCalledJob(e) || t.Cancelled() || t.Rejected(err) != nil {
+	if err == nil || v != lifecycle.Handle || !t.isCalledJob(e) || t.task.Cancelled() || t.process.Rejected(err) != nil {
 		return err
 	}
 	switch f := t.Explain(e, err); {
@@ -41,6 +41,6 @@ func (t *Executor) failCalledJob(e *store.InboxEntry, v lifecycle.Verdict, err e
 	s.Ended()
 	reply, err := replies.CallEnded.Encode(&e.Event, runlog.NewError(err))
 	s.Check(err)
-	s.Commit.Replies, t.failed = append(s.Commit.Replies, reply), true
+	s.Commit.Replies, t.batch.failed = append(s.Commit.Replies, reply), true
 	return t.Add(s)
 }

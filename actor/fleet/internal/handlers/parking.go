@@ -18,7 +18,7 @@ func (t *Executor) Parking(e *store.InboxEntry, f attempt.Failure) error {
 		return err
 	}
 	isUnwanted := isStray(f.Err) || errors.Is(f.Err, record.ErrRefused)
-	switch t.Def.DecideParking(t.State, e, isUnwanted) {
+	switch t.def.DecideParking(t.State, e, isUnwanted) {
 	case lifecycle.HaltStored:
 		return t.halt(t.State.Clone(), e, f.Err)
 	case lifecycle.HaltNextRun:
@@ -33,7 +33,7 @@ func (t *Executor) Parking(e *store.InboxEntry, f attempt.Failure) error {
 
 // parkTick sets the next tick before e is parked. After a crash in between, e gets another attempt.
 func (t *Executor) parkTick(e *store.InboxEntry) error {
-	s, err := t.Control.SkipTick(t.Ctx, e)
+	s, err := t.task.Env.Control.SkipTick(t.ctx, e)
 	if s == nil || err != nil {
 		return err
 	}
@@ -43,14 +43,14 @@ func (t *Executor) parkTick(e *store.InboxEntry) error {
 // halt suspends x until the event has been handled after all.
 func (t *Executor) halt(x *store.Execution, e *store.InboxEntry, why error) error {
 	record.Halt(x, e, fault.Text(why))
-	if t.Def.Workflow {
+	if t.def.Workflow {
 		record.ParkRun(x, e)
 	}
 	// After Resume the execution counts as begun, and Terminate goes by this mark.
-	if t.Def.NeedsReuseMark(x, true) {
+	if t.def.NeedsReuseMark(x, true) {
 		record.MarkReusable(x)
 	}
-	s := effects.New(t.Ctx, t.Store.Sync(), x)
+	s := effects.New(t.ctx, t.store.Sync(), x)
 	if !record.HasStarted(x) { // Resume may begin the run without a first step
 		if err := t.leaveEarlierRun(s); err != nil {
 			return err
@@ -75,9 +75,9 @@ func (t *Executor) keepParent(start *store.InboxEntry) error {
 
 // commitBeforeParking logs the consequence if the database refuses the commit, since the event is parked all the same.
 func (t *Executor) commitBeforeParking(c *store.Commit, consequence string) error {
-	done, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx)
+	done, err := t.store.Commit(t.ctx, c).Await(t.ctx)
 	if attempt.Refused(err) {
-		t.Log.Error(consequence, "definition", t.Def.Name, "execution", t.ID, "error", err)
+		t.log.Error(consequence, "definition", t.def.Name, "execution", t.id, "error", err)
 		return nil
 	}
 	if err != nil {

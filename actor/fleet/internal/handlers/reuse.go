@@ -14,24 +14,24 @@ import (
 
 // markReusable marks the execution in the batch's commit, if it needs that.
 func (t *Executor) markReusable() {
-	if !t.Def.NeedsReuseMark(t.Next.Execution, t.ran) {
+	if !t.def.NeedsReuseMark(t.batch.commit.Execution, t.batch.ran) {
 		return
 	}
 	// Clone the stored state before changing it. Any other state is a copy that the batch has made.
-	if t.Next.Execution == t.State {
-		t.Next.Execution = t.State.Clone()
+	if t.batch.commit.Execution == t.State {
+		t.batch.commit.Execution = t.State.Clone()
 	}
-	record.MarkReusable(t.Next.Execution)
-	t.ran = true
+	record.MarkReusable(t.batch.commit.Execution)
+	t.batch.ran = true
 }
 
 // leaveEarlierRun keeps the timers of an earlier run, and its parked requests to cancel, from acting on the run that a step begins.
 func (t *Executor) leaveEarlierRun(s *effects.Step) error {
-	if !t.Def.MayHaveLeftovers(t.State) {
+	if !t.def.MayHaveLeftovers(t.State) {
 		return nil
 	}
 	var requests []*store.InboxEntry
-	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+	_, err := t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool {
 		if e.Name != "" {
 			s.Stop(e.Name)
 		} else if e.Parked && e.Event.Kind == record.CancelKind {
@@ -51,26 +51,26 @@ func (t *Executor) leaveEarlierRun(s *effects.Step) error {
 }
 
 func (t *Executor) dropIfItCancelsNothing(request *store.InboxEntry) error {
-	cancelsNothing, err := t.Control.CancelsNothing(t.Ctx, t.State, request)
+	cancelsNothing, err := t.task.Env.Control.CancelsNothing(t.ctx, t.State, request)
 	if !cancelsNothing {
 		return err
 	}
-	t.Drops.Add(t.Log, request, true)
+	t.task.Env.Drops.Add(t.log, request, true)
 	return t.dropWaiting([]*store.InboxEntry{request}, nil)
 }
 
 // clearPlaceholder deals with an execution that was stored only to be suspended. It comes before the batch's own
 // write, so that a crash in between repeats it.
 func (t *Executor) clearPlaceholder() error {
-	p := lifecycle.Placeholder{Stored: t.State, Execution: t.Next.Execution}
-	decision, lack := t.Def.DecidePlaceholder(&p)
+	p := lifecycle.Placeholder{Stored: t.State, Execution: t.batch.commit.Execution}
+	decision, lack := t.def.DecidePlaceholder(&p)
 	if lack == lifecycle.LacksCreator {
-		creator, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool { return t.Def.MayCreate(e) && !t.hasTaken(e.Seq) })
+		creator, err := t.inbox.Find(t.ctx, func(e *store.InboxEntry) bool { return t.def.MayCreate(e) && !t.batch.hasTaken(e.Seq) })
 		if err != nil {
 			return err
 		}
 		p.Creator = lifecycle.Known(creator)
-		decision, _ = t.Def.DecidePlaceholder(&p)
+		decision, _ = t.def.DecidePlaceholder(&p)
 	}
 	switch decision {
 	case lifecycle.EndPlaceholder:
@@ -82,22 +82,22 @@ func (t *Executor) clearPlaceholder() error {
 }
 
 func (t *Executor) endPlaceholder() {
-	s := effects.New(t.Ctx, t.Store.Sync(), t.Next.Execution.Clone())
+	s := effects.New(t.ctx, t.store.Sync(), t.batch.commit.Execution.Clone())
 	record.Begin(s.Commit.Execution)
 	s.Abort(record.Discarded, true)
-	t.Next.Execution = s.Commit.Execution
-	t.ran = true
+	t.batch.commit.Execution = s.Commit.Execution
+	t.batch.ran = true
 }
 
 func (t *Executor) removePlaceholder() error {
-	removed, err := hidden.Of(t.Store.Sync()).Uncreate(t.Ctx, t.State)
+	removed, err := hidden.Of(t.store.Sync()).Uncreate(t.ctx, t.State)
 	if err != nil {
 		return err
 	}
 	if !removed {
 		return store.ErrConflict
 	}
-	t.State = record.New(t.Def.Name, t.ID)
-	t.ran = false
+	t.State = record.New(t.def.Name, t.id)
+	t.batch.ran = false
 	return nil
 }

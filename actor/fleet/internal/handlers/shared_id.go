@@ -16,20 +16,20 @@ import (
 func (t *Executor) decline(start *store.InboxEntry) error {
 	s := t.StepFor(start)
 	// The execution must not adopt that parent, and a restart that no step has followed must not be stored.
-	if t.ran {
-		s.Commit.Execution = t.Next.Execution.Clone()
+	if t.batch.ran {
+		s.Commit.Execution = t.batch.commit.Execution.Clone()
 	} else {
 		s.Commit.Execution = t.State.Clone()
 	}
-	outcome := t.Def.DeclinedAs(t.State, t.Next.Execution, start)
+	outcome := t.def.DeclinedAs(t.State, t.batch.commit.Execution, start)
 	if outcome == record.Taken { // the parent may not be waiting for its child, and would never tell
-		t.Log.Warn("fleet: a child does not start, since its id is taken", "definition", t.Def.Name, "execution", t.ID)
+		t.log.Warn("fleet: a child does not start, since its id is taken", "definition", t.def.Name, "execution", t.id)
 	}
 	s.Decline(start, outcome)
 	if s.Err != nil {
 		return s.Err
 	}
-	if t.State.DefinitionID != t.Def.Name { // a commit would disturb the owner of the other definition
+	if t.State.DefinitionID != t.def.Name { // a commit would disturb the owner of the other definition
 		return t.sendDeclined(s, start)
 	}
 	return t.Add(s)
@@ -50,7 +50,7 @@ func (t *Executor) declineWaiting(start *store.InboxEntry) error {
 
 // sendDeclined sends, without a commit, the end that [effects.Step.Decline] has made for the parent.
 func (t *Executor) sendDeclined(s *effects.Step, start *store.InboxEntry) error {
-	_, err := t.Store.SendOnce(t.Ctx, start.Event.ID, s.Commit.Sends[0]).Await(t.Ctx)
+	_, err := t.store.SendOnce(t.ctx, start.Event.ID, s.Commit.Sends[0]).Await(t.ctx)
 	return fault.Unreachable(err)
 }
 
@@ -61,7 +61,7 @@ func (t *Executor) declineParkedChildren() error {
 		return nil
 	}
 	var failed error
-	_, err := t.Events().FindLasting(t.Ctx, func(e *store.InboxEntry) bool {
+	_, err := t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool {
 		if lifecycle.IsCancelledParkedChild(x, e) {
 			failed = t.declineWaiting(e)
 		}

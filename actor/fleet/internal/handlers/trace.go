@@ -22,7 +22,7 @@ const (
 	maxTracedEffects = 20
 )
 
-// tracer collects the step of one fold. It is nil without WithTrace.
+// tracer collects the step of one batch. It is nil without WithTrace.
 type tracer struct {
 	payloads bool
 	current  timeline.Event
@@ -30,7 +30,7 @@ type tracer struct {
 	bytes    int // of payloads, errors and effects, roughly
 }
 
-// isFull ends a fold, which keeps steps small without dropping anything.
+// isFull ends a batch, which keeps steps small without dropping anything.
 func (tr *tracer) isFull() bool { return tr != nil && tr.bytes > 32<<10 }
 
 func (tr *tracer) begin(e *store.InboxEntry) {
@@ -125,27 +125,27 @@ func effectOf(s *store.Send) timeline.Effect {
 	return timeline.Effect{Verb: timeline.Sent, Name: s.Event.Kind, Definition: s.DefinitionID, ID: s.ExecutionID, Due: record.DueAt(s.At).UTC()}
 }
 
-// trace adds a step to what a fold stores.
+// trace adds a step to what a batch stores.
 func (t *Executor) trace() error {
-	x := t.Next.Execution
-	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: t.tracer.handled, Status: x.Status, Error: tracedError(x.Error)})
-	t.Next.Trace = &text
+	x := t.batch.commit.Execution
+	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: t.batch.tracer.handled, Status: x.Status, Error: tracedError(x.Error)})
+	t.batch.commit.Trace = &text
 	return err
 }
 
 // traceParking records why an event is parked, since a replay forgets that. An execution that was never
 // stored gets no step, because nothing would delete it.
 func (t *Executor) traceParking(e *store.InboxEntry, failure string) {
-	if !t.Def.Trace || t.State == nil || t.State.Version == 0 || t.State.DefinitionID != t.Def.Name {
+	if !t.def.Trace || t.State == nil || t.State.Version == 0 || t.State.DefinitionID != t.def.Name {
 		return
 	}
-	parked := tracedEvent(e, t.Def.Payloads)
+	parked := tracedEvent(e, t.def.Payloads)
 	parked.Failed, parked.Error = e.Attempts+1, tracedError(failure)
 	text, err := store.NewObject(timeline.Step{At: time.Now().UTC(), Handled: []timeline.Event{}, Status: t.State.Status, Parked: &parked})
 	if err == nil {
-		_, err = t.Store.AppendTrace(t.Ctx, t.ID, text).Await(t.Ctx)
+		_, err = t.store.AppendTrace(t.ctx, t.id, text).Await(t.ctx)
 	}
 	if err != nil {
-		t.Log.Warn("fleet: a parked event may be missing from the timeline", "definition", t.Def.Name, "execution", t.ID, "error", err)
+		t.log.Warn("fleet: a parked event may be missing from the timeline", "definition", t.def.Name, "execution", t.id, "error", err)
 	}
 }

@@ -28,11 +28,11 @@ var errSentAgain = errors.New("the event was sent again")
 // takeDuplicate lets the step of a unique job take the event that it stands for, if there is one. With
 // errSentAgain, the event is done without a step.
 func (t *Executor) takeDuplicate(s *effects.Step, job *store.InboxEntry) error {
-	if !t.Def.Job || !lifecycle.MayStandForOthers(job) {
+	if !t.def.Job || !lifecycle.MayStandForOthers(job) {
 		return nil
 	}
 	duplicate, err := t.covered(job)
-	isOutdated := errors.Is(err, store.ErrGone) || err == nil && !t.Host.Entitled()
+	isOutdated := errors.Is(err, store.ErrGone) || err == nil && !t.host.Entitled()
 	switch {
 	case errors.Is(err, errSentAgain), attempt.Refused(err):
 		return err
@@ -42,7 +42,7 @@ func (t *Executor) takeDuplicate(s *effects.Step, job *store.InboxEntry) error {
 		return fault.Unreachable(err)
 	case duplicate != nil:
 		s.Commit.Take(duplicate)
-		t.duplicate = duplicate
+		t.batch.duplicate = duplicate
 	}
 	return nil
 }
@@ -58,7 +58,7 @@ func (t *Executor) covered(job *store.InboxEntry) (*store.InboxEntry, error) {
 		cover.Seq = last.Seq
 	}
 	value, _ := json.Marshal(cover) // a number cannot fail
-	stored, err := t.Store.SaveCheckpoint(t.Ctx, *job, store.Checkpoint{Name: record.UniqueCheckpoint, Value: string(value)})
+	stored, err := t.store.SaveCheckpoint(t.ctx, *job, store.Checkpoint{Name: record.UniqueCheckpoint, Value: string(value)})
 	if err != nil || stored.Value == string(value) {
 		return last, err
 	}
@@ -71,11 +71,11 @@ func (t *Executor) coveredEarlier(job *store.InboxEntry, checkpoint store.Checkp
 	if json.Unmarshal([]byte(checkpoint.Value), &cover) != nil || cover.Seq == 0 {
 		return nil, nil
 	}
-	sends, err := t.Entries(t.Ctx, []int64{cover.Seq}, false)
+	sends, err := t.process.Entries(t.ctx, []int64{cover.Seq}, false)
 	if err != nil {
 		return nil, err
 	}
-	if len(sends) == 0 || !lifecycle.IsDuplicate(job, &sends[0], t.Next.Takes) {
+	if len(sends) == 0 || !lifecycle.IsDuplicate(job, &sends[0], t.batch.commit.Takes) {
 		return nil, nil
 	}
 	return &sends[0], nil
@@ -85,7 +85,7 @@ func (t *Executor) coveredEarlier(job *store.InboxEntry, checkpoint store.Checkp
 func (t *Executor) dropAllButLast(job *store.InboxEntry) (last *store.InboxEntry, _ error) {
 	reach := lifecycle.ReachOf(job, time.Now())
 	for range duplicatesPages {
-		m := lifecycle.Merge{Job: job, Reach: reach, Taken: t.Next.Takes}
+		m := lifecycle.Merge{Job: job, Reach: reach, Taken: t.batch.commit.Takes}
 		decision, err := t.decideMerge(&m)
 		switch {
 		case err != nil:
@@ -114,13 +114,13 @@ func (t *Executor) decideMerge(m *lifecycle.Merge) (lifecycle.MergeDecision, err
 		case lifecycle.Decided:
 			return decision, nil
 		case lifecycle.LacksPage:
-			unbegun, begun, err := t.Events().MayDuplicate(t.Ctx, m.Job.Seq, m.Reach.End(), duplicatesPage)
+			unbegun, begun, err := t.inbox.MayDuplicate(t.ctx, m.Job.Seq, m.Reach.End(), duplicatesPage)
 			if err != nil {
 				return decision, err
 			}
 			m.Page = lifecycle.Known(lifecycle.SendsPage{Unbegun: unbegun, Begun: begun})
 		case lifecycle.LacksSends:
-			sends, err := t.Entries(t.Ctx, m.Page.Value.Unbegun, false)
+			sends, err := t.process.Entries(t.ctx, m.Page.Value.Unbegun, false)
 			if err != nil {
 				return decision, err
 			}
@@ -137,6 +137,6 @@ func (t *Executor) sendBehind(e *store.InboxEntry, due time.Time) error {
 	record.KeepSeq(&again)
 	// Both times were rounded to milliseconds, so one more might not be later.
 	again.At = time.UnixMilli(max(due.UnixMilli(), time.Now().UnixMilli()) + 2)
-	_, err := t.Store.Send(t.Ctx, again.Send).Await(t.Ctx)
+	_, err := t.store.Send(t.ctx, again.Send).Await(t.ctx)
 	return cmp.Or(err, errSentAgain)
 }

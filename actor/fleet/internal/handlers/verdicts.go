@@ -16,7 +16,7 @@ import (
 
 // Apply carries out the verdict on an event. The event is taken unless that fails, or it has to wait.
 func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
-	switch x := t.Next.Execution; v {
+	switch x := t.batch.commit.Execution; v {
 	case lifecycle.Handle, lifecycle.Collect:
 		s := t.StepFor(e)
 		if err := t.takeDuplicate(s, e); errors.Is(err, errSentAgain) {
@@ -24,7 +24,7 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		} else if err != nil {
 			return err
 		}
-		if err := t.Step(s, e, t.first, v == lifecycle.Collect); err != nil {
+		if err := t.Step(s, e, t.batch.first, v == lifecycle.Collect); err != nil {
 			return err
 		}
 		return t.Add(s)
@@ -47,7 +47,7 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		return t.stray(x, e)
 	case lifecycle.Ignore:
 		if record.IsWithdrawn(x, e) {
-			t.Drops.Add(t.Log, e, true)
+			t.task.Env.Drops.Add(t.log, e, true)
 		}
 		return nil
 	case lifecycle.Wait:
@@ -64,7 +64,7 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds bool) error {
 	x, kind := s.Commit.Execution, e.Event.Kind
 	if s.First = first; first {
-		x.Priority = t.Def.Priority
+		x.Priority = t.def.Priority
 		record.Begin(x)
 		if err := t.leaveEarlierRun(s); err != nil {
 			return err
@@ -72,7 +72,7 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 	}
 	if childEnds {
 		// An unknown child changes nothing, but the commit finds out whether this state is the newest.
-		if known, err := s.ChildEnded(&e.Event); err != nil || !known && !t.Def.Workflow { // a turn that was cut short may have noted it
+		if known, err := s.ChildEnded(&e.Event); err != nil || !known && !t.def.Workflow { // a turn that was cut short may have noted it
 			return err
 		}
 	}
@@ -80,7 +80,7 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 	if err != nil {
 		return err
 	}
-	switch h := t.Def.handlerFor(e); {
+	switch h := t.def.handlerFor(e); {
 	case h != nil:
 		if err := t.run(h, s, e); fault.IsUnreachable(s.Err) {
 			return s.Err
@@ -107,14 +107,14 @@ func (t *Executor) run(h *Handler, s *effects.Step, e *store.InboxEntry) error {
 	name := e.Event.Kind
 	if lifecycle.IsExhausted(e) {
 		name = "OnFailure"
-	} else if t.Observed && t.Def.Handlers[name] == nil {
+	} else if t.process.Observed && t.def.Handlers[name] == nil {
 		name = lifecycle.AnyKind
 	}
-	c := t.startCall(name, h, s, e)
+	c := t.variant.StartCall(name, h, s, e)
 	err := fault.Safely(func() error { return t.variant.Invoke(c, h, s) })
 	if x := s.Commit.Execution; err == nil && s.Err == nil && x.Status == store.StatusFailed {
 		c.Fails(x.Error)
-		t.failed = true
+		t.batch.failed = true
 	}
 	if c.HasCheckpoints() {
 		h.Alone.Store(true)
@@ -130,38 +130,36 @@ func (*Executor) Invoke(c *invoke.Call, h *Handler, s *effects.Step) error {
 	return c.RunHandler(h.Middleware, s, h.Call)
 }
 
-// startCall begins a call, whose values and span go with the events of its step. A run keeps those of its first turn.
-func (t *Executor) startCall(name string, h *Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
-	x, under := s.Commit.Execution, record.Carried{Values: record.ValuesOf(&s.Event)}
-	begun := t.Def.Workflow && record.IsRun(x)
-	if begun {
-		under = record.CarriedBy(x)
-		record.SetValues(&s.Event, under.Values)
-	}
-	c := t.Start(name, h.Timeout, e, under)
+// StartCall begins a call under the values that its event carries.
+func (t *Executor) StartCall(name string, h *Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
+	c, _ := t.StartCallUnder(record.Carried{Values: record.ValuesOf(&s.Event)}, name, h, s, e)
+	return c
+}
+
+// StartCallUnder begins a call, and returns it with its span. The events that its step sends carry that span.
+func (t *Executor) StartCallUnder(under record.Carried, name string, h *Handler, s *effects.Step, e *store.InboxEntry) (*invoke.Call, record.Span) {
+	x := s.Commit.Execution
+	c := t.task.Start(name, h.Timeout, e, under)
 	c.Creates = x.Version == 0
 	c.ChosenBy = record.ChosenBy(x)
-	span := t.Observer.Span(c.Ctx)
+	span := t.process.Observer.Span(c.Ctx)
 	if span.Parent != "" {
 		s.Check(record.SetSpan(&s.Event, span))
 	}
-	if t.Def.Workflow && (!begun || under.Span.Parent == "" && span.Parent != "") {
-		record.Carried{Values: under.Values, Span: span}.Keep(x)
-	}
-	return c
+	return c, span
 }
 
 // stray drops an event whose execution has finished or is not there, or returns the error that parks it.
 func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
 	facts := lifecycle.StrayEvent{Execution: x}
-	decision, lack := t.Def.DecideStray(&facts)
+	decision, lack := t.def.DecideStray(&facts)
 	if lack == lifecycle.LacksParkedCreator {
-		creator, err := t.Events().FindLasting(t.Ctx, func(other *store.InboxEntry) bool { return t.Def.HoldsUpBeginning(x, other) })
+		creator, err := t.inbox.FindLasting(t.ctx, func(other *store.InboxEntry) bool { return t.def.HoldsUpBeginning(x, other) })
 		if err != nil {
 			return fault.Unreachable(err)
 		}
 		facts.ParkedCreator = lifecycle.Known(creator)
-		decision, _ = t.Def.DecideStray(&facts)
+		decision, _ = t.def.DecideStray(&facts)
 	}
 	switch decision {
 	case lifecycle.ParkStray:
@@ -169,7 +167,7 @@ func (t *Executor) stray(x *store.Execution, e *store.InboxEntry) error {
 	case lifecycle.ParkBehindFirst:
 		return fault.Permanent(record.ErrFirstParked)
 	}
-	t.Drops.Add(t.Log, e, false)
+	t.task.Env.Drops.Add(t.log, e, false)
 	return nil
 }
 
@@ -194,9 +192,9 @@ func (t *Executor) completeEnd(e *store.InboxEntry) error {
 	} else {
 		s.AnswerCallers()
 	}
-	if t.Def.Periodic && t.ID == record.PeriodicPrefix+t.Def.Name && s.Commit.Execution.Status == store.StatusCancelled {
-		t.Log.Warn("fleet: a periodic job was ended, and its schedule goes on; a pause would hold it", "definition", t.Def.Name)
-		s.SendAt(time.Time{}, t.Def.Name, t.ID, record.ScheduleKind, nil)
+	if t.def.Periodic && t.id == record.PeriodicPrefix+t.def.Name && s.Commit.Execution.Status == store.StatusCancelled {
+		t.log.Warn("fleet: a periodic job was ended, and its schedule goes on; a pause would hold it", "definition", t.def.Name)
+		s.SendAt(time.Time{}, t.def.Name, t.id, record.ScheduleKind, nil)
 	}
 	if len(s.Commit.Sends)+len(s.Commit.Replies) == 0 {
 		return s.Err

@@ -12,7 +12,7 @@ import (
 
 // withdraw handles a run's withdrawal of its call. No handler runs for that call meanwhile, since this task has the execution.
 func (t *Executor) withdraw(request *store.InboxEntry) error {
-	w := lifecycle.Withdrawal{CallID: record.WithdrawnCall(&request.Event), Execution: t.Next.Execution}
+	w := lifecycle.Withdrawal{CallID: record.WithdrawnCall(&request.Event), Execution: t.batch.commit.Execution}
 	decision, err := t.decideWithdrawal(&w)
 	if err != nil {
 		return fault.Unreachable(err)
@@ -29,7 +29,7 @@ func (t *Executor) withdraw(request *store.InboxEntry) error {
 	}
 	if decision.ResumeRun {
 		news := record.Wake{Discarded: []int64{call.Seq}}
-		if _, err := t.Send(t.Ctx, time.Time{}, "", t.Def.Name, t.ID, record.ResumeKind, news).Await(t.Ctx); err != nil {
+		if _, err := t.process.Send(t.ctx, time.Time{}, "", t.def.Name, t.id, record.ResumeKind, news).Await(t.ctx); err != nil {
 			return fault.Unreachable(err)
 		}
 	}
@@ -42,18 +42,18 @@ func (t *Executor) withdraw(request *store.InboxEntry) error {
 // decideWithdrawal reads what the rule lacks, until that decides.
 func (t *Executor) decideWithdrawal(w *lifecycle.Withdrawal) (lifecycle.WithdrawalDecision, error) {
 	for {
-		decision, lack := t.Def.DecideWithdrawal(w)
+		decision, lack := t.def.DecideWithdrawal(w)
 		switch lack {
 		case lifecycle.Decided:
 			return decision, nil
 		case lifecycle.LacksCall:
-			call, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool { return lifecycle.IsCallWithID(e, w.CallID) })
+			call, err := t.inbox.Find(t.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsCallWithID(e, w.CallID) })
 			if err != nil {
 				return decision, err
 			}
 			w.Call = lifecycle.Known(call)
 		case lifecycle.LacksOtherStart:
-			start, err := t.Events().Find(t.Ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOtherStart(e, w.CallID) })
+			start, err := t.inbox.Find(t.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOtherStart(e, w.CallID) })
 			if err != nil {
 				return decision, err
 			}

@@ -70,7 +70,7 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 	if under.Values != (store.Object{}) {
 		c.Ctx = process.WithValues(c.Ctx, under.Values)
 	}
-	if t.Observed {
+	if t.Process.Observed {
 		c.shown = new(t.Handling(&e.Event, e.Attempts+1, nil))
 		c.shown.Handler = handler
 		c.shown.Within = under.Span.Parent
@@ -79,7 +79,7 @@ func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry,
 		if since := time.UnixMicro(feed.RowOf(e).Since); c.shown.First && since.After(inboxrow.DelegatedAt) {
 			c.shown.Waited = max(0, c.Began.Sub(since))
 		}
-		c.Ctx = t.Observer.Begin(c.Ctx, *c.shown)
+		c.Ctx = t.Process.Observer.Begin(c.Ctx, *c.shown)
 	}
 	return c
 }
@@ -118,7 +118,7 @@ func (c *Call) expire() {
 	time.AfterFunc(sched.Patience, func() {
 		c.expired.Store(true)
 		if t := c.task; t.Host.Stuck(c) {
-			t.Log.Error("fleet: a handler goes on although its context has ended; its execution stands still", "definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
+			t.Process.Log.Error("fleet: a handler goes on although its context has ended; its execution stands still", "definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
 		}
 	})
 }
@@ -142,7 +142,7 @@ func (c *Call) End(err error) error {
 		if !c.shown.Final && !fault.IsAgain(err) {
 			c.shown.Err = err
 		}
-		c.task.Observer.End(c.Ctx, *c.shown)
+		c.task.Process.Observer.End(c.Ctx, *c.shown)
 	}
 	c.cancel(nil)
 	return err

@@ -106,7 +106,7 @@ func (j *Journal) read() (checkpoints []store.Checkpoint, _ *shelf, _ error) {
 	t := j.call.task
 	var rows, kept []store.Checkpoint
 	err := j.request(func() (err error) {
-		rows, err = t.Store.Sync().Checkpoints(t.Ctx, j.event, "")
+		rows, err = t.Process.Store.Sync().Checkpoints(t.Ctx, j.event, "")
 		return err
 	})
 	if err != nil {
@@ -307,7 +307,7 @@ func (j *Journal) save(c store.Checkpoint) (stored store.Checkpoint, err error) 
 	}
 	t := j.call.task
 	err = j.request(func() (err error) {
-		stored, err = t.Store.SaveCheckpoint(t.Ctx, j.event, c)
+		stored, err = t.Process.Store.SaveCheckpoint(t.Ctx, j.event, c)
 		return err
 	})
 	if err == nil {

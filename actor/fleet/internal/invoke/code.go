@@ -136,7 +136,7 @@ func Send(ctx context.Context, p *process.Process, e store.Send, once string, er
 		case err != nil:
 		case once != "":
 			err = &store.InvalidError{Field: "Once", Reason: "does not go with a commit, which sends its events once anyway"}
-		case p.Store != CodeOf(ctx).Call.task.Store:
+		case p.Store != CodeOf(ctx).Call.task.Process.Store:
 			err = &store.InvalidError{Field: "method", Reason: "is of another fleet, whose database may be another one"}
 		default:
 			s.Adopt(e)

@@ -82,13 +82,13 @@ func (c *Call) TakeBack(keys ...string) {
 	defer cancel()
 	err := c.takeBack(ctx, keys)
 	if err != nil && t.Ctx.Err() == nil {
-		t.Log.Warn("fleet: readers of a stream may keep the entries of a step that has not succeeded", "definition", t.Scheduled.Definition, "execution", t.ID, "error", err)
+		t.Process.Log.Warn("fleet: readers of a stream may keep the entries of a step that has not succeeded", "definition", t.Scheduled.Definition, "execution", t.ID, "error", err)
 	}
 }
 
 func (c *Call) takeBack(ctx context.Context, keys []string) error {
 	t := c.task
-	shown, err := stream.Shown(ctx, t.Store.Sync(), t.ID, keys)
+	shown, err := stream.Shown(ctx, t.Process.Store.Sync(), t.ID, keys)
 	if err != nil {
 		return err
 	}
@@ -112,7 +112,7 @@ func (c *Code) hasReturned() bool {
 func (c *Code) emit(ctx context.Context, a *stream.Append) error {
 	call, t := c.Call, c.Call.task
 	if call.emitter.Load() == nil {
-		first := &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Store, Hub: &t.Streams, Event: *call.Event, Parent: call.ChosenBy}}
+		first := &emitter{make(chan struct{}, 1), stream.Writer{Store: t.Process.Store, Hub: &t.Process.Streams, Event: *call.Event, Parent: call.ChosenBy}}
 		if call.Creates && call.Event.Attempts == 0 {
 			first.ExpectEmpty()
 		}
@@ -162,9 +162,9 @@ func (t *Task) CommitHandled(c *store.Commit) (store.Committed, error) {
 		}
 	}
 	hidden.Of(c).StreamEnd = end
-	committed, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx)
+	committed, err := t.Process.Store.Commit(t.Ctx, c).Await(t.Ctx)
 	if end > 0 && err == nil && c.Execution.Status.Finished() {
-		t.Streams.Committed(t.ID)
+		t.Process.Streams.Committed(t.ID)
 	} else if end > 0 && attempt.Refused(err) {
 		if overtaken, unread := e.Overtaken(t.Ctx, end); overtaken || unread != nil {
 			err = fmt.Errorf("another attempt may have emitted: %w", store.ErrConflict)

@@ -136,11 +136,11 @@ func (j *Journal) keepForCursor(last store.Checkpoint, name string, page []asked
 
 func (j *Journal) saveBundle(b *bundle) error {
 	t := j.call.task
-	if err := checkRequests(t.Store.Sync(), b.items); err != nil {
+	if err := checkRequests(t.Process.Store.Sync(), b.items); err != nil {
 		return fault.Permanent(err)
 	}
 	b.Attempt, b.Fallback = j.call.code.ledger.Attempt(), j.isFallback()
-	rows, err := b.rows(min(maxPartBytes, hidden.Of(t.Store.Sync()).MaxState()/2))
+	rows, err := b.rows(min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2))
 	if err != nil {
 		return fault.Permanent(err)
 	}
@@ -153,7 +153,7 @@ func (j *Journal) saveBundle(b *bundle) error {
 			return aboveLimit("size of what the event's checkpoints keep", bytes, maxShelfBytes)
 		}
 		err := j.request(func() error {
-			_, err := t.Store.SaveCheckpoint(t.Ctx, j.event, row)
+			_, err := t.Process.Store.SaveCheckpoint(t.Ctx, j.event, row)
 			return err
 		})
 		if err != nil {
@@ -186,7 +186,7 @@ func checkRequests(s *store.Store, items []asked.Item) error {
 func (c *Code) warnOfGuesses(account asked.Account) {
 	t := c.Call.task
 	warn := func(text string, r *asked.Request) {
-		t.Log.Warn(text, "definition", t.Scheduled.Definition, "execution", t.ID, "request", r.Describe())
+		t.Process.Log.Warn(text, "definition", t.Scheduled.Definition, "execution", t.ID, "request", r.Describe())
 	}
 	for _, r := range account.Repeated {
 		if r.Kind.Adds() {

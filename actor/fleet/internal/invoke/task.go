@@ -20,11 +20,9 @@ import (
 
 // Env is what the tasks of one call of Run share.
 type Env struct {
-	*process.Process
-	process.News
+	News     process.News
 	Control  control.Operator
 	Drops    DropLog
-	Ctx      context.Context // for requests and handlers; it outlives that of Run
 	Stopping context.Context // ends with that of Run
 }
 
@@ -45,7 +43,9 @@ type Host interface {
 
 // Task is the work on some events of one execution.
 type Task struct {
-	*Env
+	Ctx       context.Context // for requests and handlers; it outlives that of Run
+	Process   *process.Process
+	Env       *Env
 	Host      Host
 	Scheduled *sched.Task
 	ID        string // of the execution
@@ -89,7 +89,7 @@ func (t *Task) Running() (*store.InboxEntry, string) {
 }
 
 // Events selects the events that wait for the execution.
-func (t *Task) Events() lookup.Events { return t.EventsOf(t.Scheduled.Definition, t.ID) }
+func (t *Task) Events() lookup.Events { return t.Process.EventsOf(t.Scheduled.Definition, t.ID) }
 
 // Handling describes an attempt to the observer.
 func (t *Task) Handling(e *store.Event, attempt int, err error) process.Handling {

@@ -30,12 +30,12 @@ type message interface {
 // Define returns what makes the executors of a publisher.
 func Define[M message](target string, policy attempt.Policy, publish func(context.Context, []M) error) func(*invoke.Task) attempt.Executor {
 	o := &outlet[M]{target: target, policy: policy, publish: publish}
-	return func(task *invoke.Task) attempt.Executor { return &relay[M]{Task: task, outlet: o} }
+	return func(task *invoke.Task) attempt.Executor { return &relay[M]{task: task, outlet: o} }
 }
 
 // relay is the [attempt.Executor] of one task.
 type relay[M message] struct {
-	*invoke.Task
+	task      *invoke.Task
 	outlet    *outlet[M]
 	delivered []*store.InboxEntry
 }
@@ -46,6 +46,8 @@ func (*relay[M]) Declines(*store.InboxEntry, bool) bool            { return fals
 func (*relay[M]) Current() (bool, error)                           { return true, nil }
 func (*relay[M]) Interrupt() error                                 { return nil }
 func (*relay[M]) Parking(*store.InboxEntry, attempt.Failure) error { return nil }
+
+func (t *relay[M]) Running() (*store.InboxEntry, string) { return t.task.Running() }
 
 func (t *relay[M]) Explain(_ *store.InboxEntry, err error) attempt.Failure {
 	return fault.Explain(err, t.outlet.policy)
@@ -64,11 +66,11 @@ func (t *relay[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	}
 	messages := make([]M, len(events))
 	for i, e := range events {
-		messages[i] = M{ID: e.Event.ID, Execution: t.ID, Data: e.Event.Data}
+		messages[i] = M{ID: e.Event.ID, Execution: t.task.ID, Data: e.Event.Data}
 	}
 	// Each call has its own timeout. This one is for a publisher that ignores it.
 	const year = 365 * 24 * time.Hour
-	c := t.Start(t.outlet.target, max(t.outlet.policy.Timeout, slowCall+time.Duration(len(events)+2)*min(t.outlet.policy.Timeout, year)), events[0], record.Carried{})
+	c := t.task.Start(t.outlet.target, max(t.outlet.policy.Timeout, slowCall+time.Duration(len(events)+2)*min(t.outlet.policy.Timeout, year)), events[0], record.Carried{})
 	sent, err := t.outlet.deliver(c.Delivery(), messages, events[0].Attempts > 0 || events[0].Crashes > 0)
 	err = c.End(err)
 	if sent == len(events) {
@@ -79,7 +81,7 @@ func (t *relay[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 }
 
 func (t *relay[M]) Commit() (_, _ []string, err error) {
-	if _, err = t.Store.DropEntries(t.Ctx, t.delivered...).Await(t.Ctx); err != nil {
+	if _, err = t.task.Process.Store.DropEntries(t.task.Ctx, t.delivered...).Await(t.task.Ctx); err != nil {
 		err = fault.Unreachable(fmt.Errorf("messages that were delivered may come again: %w", err))
 	}
 	return nil, nil, err

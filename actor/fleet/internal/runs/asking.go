@@ -49,7 +49,7 @@ func (t *runTurn) Spawn(key string, to effects.Address, input json.RawMessage) (
 	if to.ID == "" {
 		return t.step.Spawn(to.Definition, t.pack(input)), nil
 	}
-	return to.ID, t.step.SpawnAs(t.task.Process, to.Definition, to.ID, t.pack(input))
+	return to.ID, t.step.SpawnAs(t.executor.process, to.Definition, to.ID, t.pack(input))
 }
 
 func (t *runTurn) CancelChild(id string) {
@@ -73,7 +73,7 @@ func (t *runTurn) LookUp(entries []*runlog.Entry, audit bool) ([]replies.Result,
 	for i, e := range entries {
 		calls[i] = &replies.Call{Definition: e.Definition, Execution: e.Child, ID: e.Event}
 	}
-	results, err := replies.Find(t.task.Ctx, t.task.Store.Sync(), calls, audit)
+	results, err := replies.Find(t.executor.ctx, t.executor.store.Sync(), calls, audit)
 	return results, fault.Unreachable(err)
 }
 
@@ -89,7 +89,7 @@ func (t *runTurn) Answer(e turn.Event, value json.RawMessage) error {
 }
 
 func (t *runTurn) Reject(e turn.Event, why error) error {
-	rejection := t.task.Rejected(why)
+	rejection := t.executor.process.Rejected(why)
 	if rejection == nil || !record.IsCall(&e.Event) {
 		return refusal(why)
 	}
@@ -112,7 +112,7 @@ func (t *executor) rejectUnasked(e *store.InboxEntry, code, message string) erro
 	if !record.IsCall(&e.Event) {
 		return refusal(errors.New(message))
 	}
-	return replies.Passing(t.Reject(code, message))
+	return replies.Passing(t.process.Reject(code, message))
 }
 
 func (t *runTurn) Continue(h runlog.Header, entries []*runlog.Entry) error {

@@ -26,14 +26,14 @@ var errNoLateRoom = fmt.Errorf("%w: the run has failed, and keeps no more messag
 
 // missesMessage reports whether a stray is a message that a second try should get. A caller hears that its call is a stray.
 func (t *executor) missesMessage(e *store.InboxEntry) bool {
-	x := t.Next.Execution
+	x := t.handlers.Pending().Execution
 	mayGoOn := x.Status == store.StatusFailed && record.IsRun(x) && x.ParentID == ""
-	return mayGoOn && !t.Def.ParkStrays && !record.IsCall(&e.Event) && t.causeOf(e) == turn.Messaged
+	return mayGoOn && !t.def.ParkStrays && !record.IsCall(&e.Event) && t.causeOf(e) == turn.Messaged
 }
 
 // keepLate reports a message as a stray, and adds it to those that the failed run has not received.
 func (t *executor) keepLate(e *store.InboxEntry) error {
-	s := t.StepFor(e)
+	s := t.handlers.StepFor(e)
 	x, value := s.Commit.Execution, json.RawMessage(record.Unpack(e.Event.Data))
 	h, _, err := runlog.HeaderOf(x)
 	if err != nil {
@@ -43,7 +43,7 @@ func (t *executor) keepLate(e *store.InboxEntry) error {
 	if h.LateBytes > lateRoom {
 		return fault.Permanent(errNoLateRoom)
 	}
-	if err := t.Executor.Apply(lifecycle.Stray, e); err != nil {
+	if err := t.handlers.Apply(lifecycle.Stray, e); err != nil {
 		return err
 	}
 	arrived := min(time.Now().UnixMicro(), max(e.Event.CreatedTime.UnixMicro(), e.At.UnixMicro()))
@@ -53,13 +53,13 @@ func (t *executor) keepLate(e *store.InboxEntry) error {
 	if h.Mail == runlog.MailNone {
 		h.Mail = runlog.MailKept
 	}
-	s.Check(fault.Permanent(runlog.Write(t.Store.Sync(), &s.Commit, h, []*runlog.Entry{message}, nil)))
-	return t.Add(s)
+	s.Check(fault.Permanent(runlog.Write(t.store.Sync(), &s.Commit, h, []*runlog.Entry{message}, nil)))
+	return t.handlers.Add(s)
 }
 
 // join answers a call that would start a finished run with that run's outcome.
 func (t *executor) join(e *store.InboxEntry) error {
-	s := t.StepFor(e)
+	s := t.handlers.StepFor(e)
 	x := s.Commit.Execution
 	data, err := effects.OutcomeOfRun(x)
 	if err != nil {
@@ -67,10 +67,10 @@ func (t *executor) join(e *store.InboxEntry) error {
 	}
 	expires := record.ReplyExpiry(&e.Event).Truncate(time.Millisecond) // as it is stored, since a second try finds the row by it
 	reply := store.Reply{CallID: record.CallID(&e.Event), Expires: expires, Data: data}
-	t.Next.Replies = append(t.Next.Replies, reply)
+	t.handlers.Pending().Replies = append(t.handlers.Pending().Replies, reply)
 	if _, byRun := record.CallingRunOf(&e.Event); byRun || !record.NoteTold(x, []store.Reply{reply}) {
 		return nil
 	}
 	record.KeepAsItIs(x)
-	return t.Add(s)
+	return t.handlers.Add(s)
 }

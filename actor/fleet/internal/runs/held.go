@@ -21,8 +21,8 @@ func (t *runTurn) Hold(e turn.Event, until time.Time) {
 }
 
 func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
-	seqs, err := t.task.Events().Lasting(t.task.Ctx, func(e *store.InboxEntry) bool {
-		return !e.Parked && e.At.After(after) && !record.HeldUntil(&e.Event).IsZero() && !t.task.isForNewerCode(e)
+	seqs, err := t.executor.inbox.Lasting(t.executor.ctx, func(e *store.InboxEntry) bool {
+		return !e.Parked && e.At.After(after) && !record.HeldUntil(&e.Event).IsZero() && !t.executor.isForNewerCode(e)
 	})
 	if err != nil {
 		return fault.Unreachable(err)
@@ -35,7 +35,7 @@ func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 		}
 		var events []turn.Event
 		for i := range rows {
-			if rows[i].DefinitionID == t.task.Def.Name && rows[i].ExecutionID == t.task.ID {
+			if rows[i].DefinitionID == t.executor.def.Name && rows[i].ExecutionID == t.executor.id {
 				events = append(events, turn.Event{Cause: turn.Asked, InboxEntry: &rows[i]})
 			}
 		}
@@ -73,7 +73,7 @@ const (
 
 // isForNewerCode reports whether an event is a question that this program has not declared.
 func (t *executor) isForNewerCode(e *store.InboxEntry) bool {
-	return t.causeOf(e) == turn.Asked && !t.Questions.Has(t.Def.Name, e.Event.Kind)
+	return t.causeOf(e) == turn.Asked && !t.process.Questions.Has(t.def.Name, e.Event.Kind)
 }
 
 // wasOfferedInVain reports whether other programs have had their time to take an event.
@@ -90,8 +90,8 @@ func (t *executor) Declines(e *store.InboxEntry, before bool) bool {
 	if t.isForNewerCode(e) && wasOfferedInVain(e) {
 		return false
 	}
-	stillHolds := before && !t.NewMarkers.HasWithin(t.Def.Name, markerIsNewFor)
-	return t.Executor.Declines(e, stillHolds)
+	stillHolds := before && !t.process.NewMarkers.HasWithin(t.def.Name, markerIsNewFor)
+	return t.handlers.Declines(e, stillHolds)
 }
 
 // leaveToNewerCode takes the place of such a question's turn.

@@ -14,15 +14,15 @@ var errOtherInput = errors.New("the run was started with another input; if these
 // warnOfIgnoredInput reports a start that joins a run although its input is not the run's. It is not refused, since a right
 // program may repeat a start with the time in its input.
 func (t *executor) warnOfIgnoredInput(e *store.InboxEntry) {
-	x := t.Next.Execution
-	if e.Event.Kind != record.StartKind || x.DefinitionID != t.Def.Name || record.IsWithdrawn(x, e) {
+	x := t.handlers.Pending().Execution
+	if e.Event.Kind != record.StartKind || x.DefinitionID != t.def.Name || record.IsWithdrawn(x, e) {
 		return
 	}
 	h, begun, err := runlog.HeaderOf(x)
 	if !begun || err != nil || h.Start == e.Event.ID {
 		return
 	}
-	first, err := runlog.Read(t.Ctx, t.Store.Sync(), x, 1)
+	first, err := runlog.Read(t.ctx, t.store.Sync(), x, 1)
 	if err != nil { // a warning is no reason to hold up the event
 		return
 	}

@@ -46,7 +46,7 @@ func (t *runTurn) Later(look turn.Look) (events []turn.Event, all bool, err erro
 		if err != nil && look == turn.Search {
 			return nil, false, fault.Unreachable(err)
 		} else if err != nil { // no reason to interrupt steps
-			t.task.Host.Unreachable(err)
+			t.executor.host.Unreachable(err)
 			t.next = time.Now().Add(pollInterval)
 			return nil, false, nil
 		}
@@ -61,10 +61,10 @@ func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) 
 	if t.bell == nil {
 		t.bell, t.asked = make(chan struct{}, 1), time.Now()
 	}
-	outlook := t.task.Host.Watch(func() { bell.Ring(t.bell) })
+	outlook := t.executor.host.Watch(func() { bell.Ring(t.bell) })
 	if look != turn.Glance || !outlook.Watched && time.Since(t.asked) >= pollInterval {
 		t.asked = time.Now()
-		seqs, all, err = t.task.Events().Later(t.task.Ctx, outlook.UpTo, look == turn.Search)
+		seqs, all, err = t.executor.inbox.Later(t.executor.ctx, outlook.UpTo, look == turn.Search)
 	}
 	if t.next = outlook.Next; !outlook.Watched {
 		t.next = t.asked.Add(pollInterval)
@@ -79,7 +79,7 @@ func (t *runTurn) readUnseen(seqs []int64, parked bool) (rows []store.InboxEntry
 		return nil, false, nil
 	}
 	first := seqs[:min(len(seqs), chunk)]
-	if rows, err = t.task.Entries(t.task.Ctx, slices.Compact(slices.Sorted(slices.Values(first))), parked); err != nil {
+	if rows, err = t.executor.process.Entries(t.executor.ctx, slices.Compact(slices.Sorted(slices.Values(first))), parked); err != nil {
 		return nil, false, err
 	}
 	if t.seen == nil {
@@ -98,11 +98,11 @@ func isNews(c turn.Cause) bool {
 
 // forRun returns such events among rows. The other events keep their own turns.
 func (t *runTurn) forRun(rows []store.InboxEntry) (events []turn.Event) {
-	task := t.task
+	task := t.executor
 	for i := range rows {
 		e := &rows[i]
-		if cause := task.causeOf(e); e.DefinitionID == task.Def.Name && e.ExecutionID == task.ID && isNews(cause) && !task.isForNewerCode(e) {
-			switch task.Def.Decide(t.step.Commit.Execution, false, nil, e) {
+		if cause := task.causeOf(e); e.DefinitionID == task.def.Name && e.ExecutionID == task.id && isNews(cause) && !task.isForNewerCode(e) {
+			switch task.def.Decide(t.step.Commit.Execution, false, nil, e) {
 			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // early only until the turn's first commit
 				events = append(events, turn.Event{Cause: cause, InboxEntry: e})
 			}
@@ -114,7 +114,7 @@ func (t *runTurn) forRun(rows []store.InboxEntry) (events []turn.Event) {
 func (t *runTurn) Take(e turn.Event) {
 	c := &t.step.Commit
 	if c.Take(e.InboxEntry); record.IsCall(&e.Event) && e.Cause != turn.Asked {
-		t.task.Answers.Store(true)
+		t.executor.process.Answers.Store(true)
 		replies.Add(c, &e.Event, replies.CallHandled.To(&e.Event))
 	}
 }

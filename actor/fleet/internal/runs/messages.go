@@ -18,8 +18,8 @@ import (
 var errNotBegun = fmt.Errorf("%w; it gets the message after %q was sent", record.ErrNotStarted, record.StartKind)
 
 func (t *runTurn) Early() ([]turn.Event, error) {
-	seqs, err := t.task.Events().Lasting(t.task.Ctx, func(e *store.InboxEntry) bool {
-		return e.Parked && record.ReasonIn(e.Error) == record.NotStarted && t.task.causeOf(e) == turn.Messaged
+	seqs, err := t.executor.inbox.Lasting(t.executor.ctx, func(e *store.InboxEntry) bool {
+		return e.Parked && record.ReasonIn(e.Error) == record.NotStarted && t.executor.causeOf(e) == turn.Messaged
 	})
 	for more := true; more && err == nil; {
 		var rows []store.InboxEntry
@@ -32,7 +32,7 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 }
 
 func (t *runTurn) Overtakes(e turn.Event) (bool, error) {
-	earlier, err := t.task.Events().FindLasting(t.task.Ctx, func(other *store.InboxEntry) bool {
+	earlier, err := t.executor.inbox.FindLasting(t.executor.ctx, func(other *store.InboxEntry) bool {
 		return other.Parked && other.Event.Kind == e.Event.Kind && record.ReasonIn(other.Error) == record.NoRoom &&
 			(!e.Replayed || other.Event.CreatedTime.Before(e.Event.CreatedTime)) // a replay gives a new number, so only the times tell then
 	})
@@ -43,33 +43,33 @@ func (t *runTurn) Return(message *runlog.Entry) {
 	data, err := record.Pack(message.Value)
 	t.step.Check(fault.Permanent(err))
 	// Urgent, so that it does not come after the start of another run with this id.
-	send := store.Send{DefinitionID: t.task.Def.Name, ExecutionID: t.task.ID, At: inboxrow.UrgentAt}
+	send := store.Send{DefinitionID: t.executor.def.Name, ExecutionID: t.executor.id, At: inboxrow.UrgentAt}
 	send.Event = store.Event{ID: message.Event, Kind: message.Name, Data: data, CreatedTime: time.UnixMicro(message.Began).UTC()}
-	if t.task.Questions.Has(t.task.Def.Name, message.Name) {
+	if t.executor.process.Questions.Has(t.executor.def.Name, message.Name) {
 		record.MarkQuestion(&send.Event)
 	}
 	t.step.Commit.Sends = append(t.step.Commit.Sends, send)
 }
 
 func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
-	task := t.task
-	if task.Def.ParkStrays {
+	task := t.executor
+	if task.def.ParkStrays {
 		t.Return(message)
 	} else {
 		event := store.Event{ID: message.Event, Kind: message.Name}
-		task.Drops.Add(task.Log, &store.InboxEntry{Send: store.Send{DefinitionID: task.Def.Name, ExecutionID: task.ID, Event: event}}, false)
+		task.task.Env.Drops.Add(task.log, &store.InboxEntry{Send: store.Send{DefinitionID: task.def.Name, ExecutionID: task.id, Event: event}}, false)
 	}
-	return task.Def.ParkStrays
+	return task.def.ParkStrays
 }
 
 // strayUnread reports the messages that a run had not received when it was terminated, which takes no turn.
 func (t *executor) strayUnread(wake *store.InboxEntry) error {
-	h, begun, _ := runlog.HeaderOf(t.Next.Execution)
-	if !begun || h.Mail == runlog.MailNone || t.Next.Execution.Outcome != record.Terminated {
+	h, begun, _ := runlog.HeaderOf(t.handlers.Pending().Execution)
+	if !begun || h.Mail == runlog.MailNone || t.handlers.Pending().Execution.Outcome != record.Terminated {
 		return nil
 	}
-	s := t.StepFor(wake)
-	now := &runTurn{task: t, step: s}
+	s := t.handlers.StepFor(wake)
+	now := &runTurn{executor: t, step: s}
 	entries, err := now.Read(h.Entries)
 	if fault.IsUnreachable(err) { // a broken journal must not keep callers and children from hearing of the end
 		return err
@@ -83,5 +83,5 @@ func (t *executor) strayUnread(wake *store.InboxEntry) error {
 	}
 	h.Mail = runlog.MailNone // so that another wake event does not report them again
 	s.Check(record.SetRunHeader(s.Commit.Execution, h))
-	return t.Add(s)
+	return t.handlers.Add(s)
 }

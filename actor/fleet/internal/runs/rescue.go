@@ -24,7 +24,7 @@ func (t *runTurn) Rescue(why error, changed []*runlog.Entry) (mayFinish bool) {
 	defer func() { t.Extend(time.Now()) }()
 	lost := errors.Is(why, store.ErrConflict)
 	t.held.Store(lost) // before the read, or a Resume just after it would go unnoticed
-	status := t.task.rescue(changed)
+	status := t.executor.rescue(changed)
 	return status == store.StatusSuspended || status == store.StatusRunning && !lost
 }
 
@@ -34,10 +34,10 @@ func (t *executor) rescue(changed []*runlog.Entry) store.Status {
 	outcomes := outcomesAmong(append(t.unsaved, changed...))
 	t.unsaved = nil
 	for range 3 { // an operator may act again meanwhile
-		if !t.Host.Entitled() { // it would defeat the turn of the process that has taken over
+		if !t.host.Entitled() { // it would defeat the turn of the process that has taken over
 			break
 		}
-		x, err := t.Store.Load(t.Ctx, t.ID).Await(t.Ctx)
+		x, err := t.store.Load(t.ctx, t.id).Await(t.ctx)
 		if err != nil || x.Status.Finished() {
 			break
 		}
@@ -56,7 +56,7 @@ func (t *executor) addOutcomes(x *store.Execution, outcomes []*runlog.Entry) err
 	if !begun || h.Start != t.start || len(outcomes) == 0 || err != nil {
 		return err
 	}
-	stored, err := runlog.Read(t.Ctx, t.Store.Sync(), x, h.Entries)
+	stored, err := runlog.Read(t.ctx, t.store.Sync(), x, h.Entries)
 	outcomes = slices.DeleteFunc(slices.Clone(outcomes), func(e *runlog.Entry) bool {
 		return e.Place >= len(stored) || stored[e.Place].Name != e.Name || stored[e.Place].State != runlog.Running || stored[e.Place].Attempts+1 != e.Attempts
 	})

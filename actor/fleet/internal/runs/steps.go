@@ -21,7 +21,7 @@ import (
 // which finds the one to blame.
 
 func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
-	s, call, around := t.step.Aside(key), t.call, t.task.Def.AroundSteps
+	s, call, around := t.step.Aside(key), t.call, t.executor.def.AroundSteps
 	return func(ctx context.Context, do func(context.Context, string) (json.RawMessage, error)) (json.RawMessage, *store.Commit, error) {
 		var value json.RawMessage
 		err := call.RunStep(ctx, around, name, nth, s, func(ctx context.Context, _ *effects.Step) (err error) {
@@ -36,10 +36,10 @@ func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
 }
 
 func (t *runTurn) Attach(step *runlog.Entry, asked turn.Effects) {
-	if t.task.asked == nil {
-		t.task.asked = make(map[*runlog.Entry]turn.Effects)
+	if t.executor.asked == nil {
+		t.executor.asked = make(map[*runlog.Entry]turn.Effects)
 	}
-	t.task.asked[step] = asked
+	t.executor.asked[step] = asked
 	join(&t.step.Commit, asked.Commit)
 }
 
@@ -53,7 +53,7 @@ func (t *executor) outcomesOn(x *store.Execution, outcomes ...*runlog.Entry) (*s
 	}
 	h, _, err := runlog.HeaderOf(x) // it counts them, since a commit goes before each step
 	h.Stamp = ""
-	return c, cmp.Or(err, runlog.Write(t.Store.Sync(), c, h, outcomes, nil))
+	return c, cmp.Or(err, runlog.Write(t.store.Sync(), c, h, outcomes, nil))
 }
 
 // keepOutcomes stores only the outcomes of steps from a commit that cannot be stored, so that those steps
@@ -61,7 +61,7 @@ func (t *executor) outcomesOn(x *store.Execution, outcomes ...*runlog.Entry) (*s
 func (t *executor) keepOutcomes(refusal error) error {
 	outcomes := outcomesAmong(t.unsaved)
 	t.unsaved = nil
-	switch err := t.storeOutcomes(t.State, outcomes); {
+	switch err := t.storeOutcomes(t.handlers.State, outcomes); {
 	case fault.IsUnreachable(err):
 		return err
 	case t.parking != nil:
@@ -82,14 +82,14 @@ func (t *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) e
 		if err != nil {
 			return err
 		}
-		committed, err := t.Store.Commit(t.Ctx, c).Await(t.Ctx)
+		committed, err := t.store.Commit(t.ctx, c).Await(t.ctx)
 		if attempt.Refused(err) {
 			return err
 		} else if err != nil {
 			return fault.Unreachable(err)
 		}
-		if x.Version == t.State.Version { // else it has to be noticed that another has changed the run
-			t.State = committed.Execution()
+		if x.Version == t.handlers.State.Version { // else it has to be noticed that another has changed the run
+			t.handlers.State = committed.Execution()
 		}
 		x = committed.Execution()
 		return nil

@@ -22,9 +22,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// runTurn implements [turn.Turn].
+// runTurn implements the parts of a [turn.Turn].
 type runTurn struct {
-	task     *executor
+	executor *executor
 	call     *invoke.Call
 	step     *effects.Step
 	version  int64 // of the execution before the turn
@@ -42,8 +42,12 @@ type runTurn struct {
 	listener
 }
 
+func (t *runTurn) parts() turn.Turn {
+	return turn.Turn{Journal: t, Steps: t, Questions: t, Calls: t, Children: t, Inbox: t, Worker: t}
+}
+
 func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
-	entries, err := runlog.Read(t.task.Ctx, t.task.Store.Sync(), t.step.Commit.Execution, n)
+	entries, err := runlog.Read(t.executor.ctx, t.executor.store.Sync(), t.step.Commit.Execution, n)
 	if err != nil && !errors.Is(err, store.ErrInvalidData) {
 		return nil, fault.Unreachable(err)
 	}
@@ -51,7 +55,7 @@ func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 }
 
 func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
-	s, task, x := t.step, t.task, t.step.Commit.Execution
+	s, task, x := t.step, t.executor, t.step.Commit.Execution
 	var needs *store.InboxEntry
 	if !t.begun {
 		needs = t.call.Event
@@ -66,12 +70,12 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 		t.last = nil
 	}
 	s.Family.Apply(s.Changed)
-	task.SaveFamily(&s.Commit)
+	task.handlers.SaveFamily(&s.Commit)
 	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
-	committed, err := task.Store.Commit(task.Ctx, &s.Commit).Await(task.Ctx)
+	committed, err := task.store.Commit(task.ctx, &s.Commit).Await(task.ctx)
 	t.Extend(time.Now())
 	if err != nil { // the children that have changed must not get into a commit that only parks the run or keeps outcomes
-		*s.Family = effects.NewFamily(task.Ctx, task.Store.Sync(), task.State)
+		*s.Family = effects.NewFamily(task.ctx, task.store.Sync(), task.handlers.State)
 	}
 	if attempt.Refused(err) {
 		return err
@@ -79,19 +83,19 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 		return fault.Unreachable(err) // also for a conflict: the next attempt reads again
 	}
 	if len(s.Commit.Takes) > 0 {
-		task.Host.Taken(s.Commit.Takes)
+		task.host.Taken(s.Commit.Takes)
 	}
 	if len(s.Commit.Replies) > 0 {
-		task.Replies.Deliver(s.Commit.Replies)
+		task.process.Replies.Deliver(s.Commit.Replies)
 	}
 	for _, e := range changed {
 		delete(task.asked, e)
 	}
-	t.begun, t.counted, task.State, task.unsaved = true, h.Entries, committed.Execution(), nil
+	t.begun, t.counted, task.handlers.State, task.unsaved = true, h.Entries, committed.Execution(), nil
 	task.dispensable = omission{}
-	*x = *task.State.Clone() // in place, since the fold holds it
+	*x = *task.handlers.State.Clone() // in place, since the batch holds it
 	s.Commit, s.Changed = store.Commit{Execution: x}, nil
-	*s.Family = effects.NewFamily(task.Ctx, task.Store.Sync(), task.State)
+	*s.Family = effects.NewFamily(task.ctx, task.store.Sync(), task.handlers.State)
 	return nil
 }
 
@@ -108,9 +112,9 @@ func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.InboxEntry) error {
 	// The outcome of a step that began without a commit cannot be stored by itself. changed is in the journal's order.
 	known, _ := slices.BinarySearchFunc(changed, t.counted, func(e *runlog.Entry, place int) int { return e.Place - place })
-	t.task.start, t.task.unsaved = h.Start, changed[:known:known]
-	t.task.dispensable = omission{effects: h.Dispensable, event: t.call.Event.Seq}
-	return fault.Permanent(runlog.Write(t.task.Store.Sync(), &t.step.Commit, h, changed, needs))
+	t.executor.start, t.executor.unsaved = h.Start, changed[:known:known]
+	t.executor.dispensable = omission{effects: h.Dispensable, event: t.call.Event.Seq}
+	return fault.Permanent(runlog.Write(t.executor.store.Sync(), &t.step.Commit, h, changed, needs))
 }
 
 // failureMember is where the result of a failed run holds its error for the parent.
@@ -133,8 +137,8 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 			h.RetryFrom = "" // the parent acts on the failure
 		}
 	}
-	if t.task.Def.LetsStartsJoin(h) && err == nil {
-		last, snapshot, err := lookup.LastSeqAndSnapshot(t.task.Ctx, t.task.Store.Sync())
+	if t.executor.def.LetsStartsJoin(h) && err == nil {
+		last, snapshot, err := lookup.LastSeqAndSnapshot(t.executor.ctx, t.executor.store.Sync())
 		if err != nil {
 			return fault.Unreachable(err)
 		}
@@ -200,19 +204,19 @@ func childEnd(c record.Child) turn.ChildEnd {
 }
 
 func (t *runTurn) Cancelled() <-chan struct{} { return t.cancelled }
-func (t *runTurn) Life() context.Context      { return t.task.Stopping }
-func (t *runTurn) Leaving() bool              { return t.Life().Err() != nil || !t.task.Host.Owned() }
+func (t *runTurn) Life() context.Context      { return t.executor.task.Env.Stopping }
+func (t *runTurn) Leaving() bool              { return t.Life().Err() != nil || !t.executor.host.Owned() }
 func (t *runTurn) Extend(from time.Time)      { t.call.ExpireAfter(time.Until(from.Add(t.call.Timeout))) }
 
-func (t *runTurn) Warn(text string, err error) { t.task.warn(text, err) }
+func (t *runTurn) Warn(text string, err error) { t.executor.warn(text, err) }
 
 func (t *executor) warn(text string, err error) {
-	if t.IsNews(text + "/" + t.Def.Name) {
-		t.Log.Warn("flow: "+text, "definition", t.Def.Name, "execution", t.ID, "error", err)
+	if t.task.Env.News.IsNews(text + "/" + t.def.Name) {
+		t.log.Warn("flow: "+text, "definition", t.def.Name, "execution", t.id, "error", err)
 	}
 }
 
 func (t *runTurn) Retrying(attempt int, err error) {
 	t.Warn("a step has failed and will be retried", err)
-	t.task.Observer.Failed(t.task.Handling(&t.call.Event.Event, attempt, err), false)
+	t.executor.process.Observer.Failed(t.executor.task.Handling(&t.call.Event.Event, attempt, err), false)
 }

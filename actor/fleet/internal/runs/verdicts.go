@@ -23,7 +23,7 @@ func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 	}
 	switch v {
 	case lifecycle.Poke: // not by a commit, which would defeat a turn that the last owner is finishing
-		_, err := t.Send(t.Ctx, time.Time{}, "", t.Def.Name, t.ID, record.ResumeKind, e.Event.Data).Await(t.Ctx)
+		_, err := t.process.Send(t.ctx, time.Time{}, "", t.def.Name, t.id, record.ResumeKind, e.Event.Data).Await(t.ctx)
 		return fault.Unreachable(err)
 	case lifecycle.Retry:
 		return t.retryRun(e)
@@ -47,18 +47,18 @@ func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 		t.sawEarly.Store(true)
 		return fault.Permanent(errNotBegun)
 	case lifecycle.Cancel, lifecycle.Ignore:
-		if lifecycle.CancelsRetries(t.State, e) {
+		if lifecycle.CancelsRetries(t.handlers.State, e) {
 			if err := t.withdrawRetry(e); err != nil {
 				return err
 			}
 		}
 	}
-	return t.Executor.Apply(v, e)
+	return t.handlers.Apply(v, e)
 }
 
 // retryRun lets a failed run go on. To any other it does nothing, so a request may be repeated.
 func (t *executor) retryRun(e *store.InboxEntry) error {
-	s := t.StepFor(e)
+	s := t.handlers.StepFor(e)
 	x := s.Commit.Execution
 	switch h, begun, err := runlog.HeaderOf(x); {
 	case err != nil:
@@ -71,19 +71,36 @@ func (t *executor) retryRun(e *store.InboxEntry) error {
 	case !begun, x.Status != store.StatusRunning && !record.IsHaltedBy(x, e): // otherwise this event's turn was cut short
 		return nil
 	}
-	if err := t.Step(s, e, false, false); err != nil {
+	if err := t.handlers.Step(s, e, false, false); err != nil {
 		return err
 	}
-	return t.Add(s)
+	return t.handlers.Add(s)
 }
 
 // withdrawRetry discards the requests to retry a failed run that a request to cancel has overtaken.
 func (t *executor) withdrawRetry(cancel *store.InboxEntry) error {
-	seqs, err := t.Events().Lasting(t.Ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOvertakenRetry(e, cancel) })
+	seqs, err := t.inbox.Lasting(t.ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOvertakenRetry(e, cancel) })
 	if err == nil {
-		err = t.Control.Discard(t.Ctx, seqs...)
+		err = t.task.Env.Control.Discard(t.ctx, seqs...)
 	}
 	return fault.Unreachable(err)
+}
+
+// StartCall begins a turn. A run keeps the values and the span of its first turn, and takes all later turns under those.
+func (t *executor) StartCall(name string, h *handlers.Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
+	x := s.Commit.Execution
+	begun := record.IsRun(x)
+	under := record.Carried{Values: record.ValuesOf(&s.Event)}
+	if begun {
+		under = record.CarriedBy(x)
+		record.SetValues(&s.Event, under.Values)
+	}
+	c, span := t.handlers.StartCallUnder(under, name, h, s, e)
+	isFirstSpan := under.Span.Parent == "" && span.Parent != ""
+	if !begun || isFirstSpan {
+		record.Carried{Values: under.Values, Span: span}.Keep(x)
+	}
+	return c
 }
 
 const maxCallers = 1000
@@ -118,25 +135,25 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 	// A call that starts a run outlives its event: the commit that ends the run replies.
 	if cause == turn.Started && record.IsCall(&s.Event) {
 		if n, err := record.AddCaller(x, &s.Event); n > maxCallers {
-			return t.Reject("too_many_calls", fmt.Sprintf("%d calls wait for the run already; use flow.Result", maxCallers))
+			return t.process.Reject("too_many_calls", fmt.Sprintf("%d calls wait for the run already; use flow.Result", maxCallers))
 		} else if err != nil {
 			return fault.Permanent(err)
 		}
 	}
-	if t.Def.NeedsReuseMark(x, true) {
+	if t.def.NeedsReuseMark(x, true) {
 		record.MarkReusable(x)
 	}
-	if !begun && t.State.Status.Finished() { // what is parked was sent to an earlier run
+	if !begun && t.handlers.State.Status.Finished() { // what is parked was sent to an earlier run
 		header.Mail = runlog.MailNone
 	}
-	now := &runTurn{task: t, call: c, step: s, begun: begun, counted: header.Entries, hadTimer: header.Wake != 0, version: x.Version, cancelled: make(chan struct{})}
+	now := &runTurn{executor: t, call: c, step: s, begun: begun, counted: header.Entries, hadTimer: header.Wake != 0, version: x.Version, cancelled: make(chan struct{})}
 	if now.parent, _ = record.ParentOf(x); isNews(cause) && !c.Event.Replayed {
 		now.timer = header.Wake
 	}
 	c.InRun = true
 	t.turn.Store(now)
 	defer t.turn.Store(nil)
-	switch err = t.takeTurn(c.Scope(), now, turn.Event{Cause: cause, InboxEntry: c.Event, Header: header, Parked: parked, Preceded: !begun && t.sawEarly.Load()}); {
+	switch err = t.takeTurn(c.Scope(), now.parts(), turn.Event{Cause: cause, InboxEntry: c.Event, Header: header, Parked: parked, Preceded: !begun && t.sawEarly.Load()}); {
 	case errors.Is(err, turn.ErrOtherCode):
 		return fault.Mismatch(err)
 	case cause == turn.Asked:
@@ -186,7 +203,7 @@ func (t *executor) causeOf(e *store.InboxEntry) turn.Cause {
 		return turn.ChildEnded
 	case record.RepliedCall(&e.Event) != "":
 		return turn.Replied
-	case t.Questions.Has(t.Def.Name, kind), record.IsQuestion(&e.Event):
+	case t.process.Questions.Has(t.def.Name, kind), record.IsQuestion(&e.Event):
 		return turn.Asked
 	}
 	return turn.Messaged
@@ -194,11 +211,11 @@ func (t *executor) causeOf(e *store.InboxEntry) turn.Cause {
 
 // replayEnds replays the parked ends of children and replies to calls, for which a cancelled run would wait in vain.
 func (t *executor) replayEnds() error {
-	seqs, err := t.Events().Lasting(t.Ctx, func(e *store.InboxEntry) bool {
+	seqs, err := t.inbox.Lasting(t.ctx, func(e *store.InboxEntry) bool {
 		return e.Parked && (record.EndedChild(&e.Event) != "" || record.RepliedCall(&e.Event) != "")
 	})
 	if err != nil {
 		return err
 	}
-	return t.Control.Replay(t.Ctx, seqs...)
+	return t.task.Env.Control.Replay(t.ctx, seqs...)
 }

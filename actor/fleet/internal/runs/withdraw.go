@@ -24,7 +24,7 @@ func (t *runTurn) HasChildren() bool { return t.step.Running() > 0 }
 
 func (t *runTurn) Withdraw(call *runlog.Entry) error {
 	// Release 0.3 would cancel the whole callee.
-	if previous, err := t.task.HasPreviousRelease(t.task.Ctx, call.Definition); previous || err != nil {
+	if previous, err := t.executor.process.HasPreviousRelease(t.executor.ctx, call.Definition); previous || err != nil {
 		return fault.Unreachable(err)
 	}
 	s := t.step
@@ -33,7 +33,7 @@ func (t *runTurn) Withdraw(call *runlog.Entry) error {
 		return s.Err
 	}
 	request := &s.Commit.Sends[len(s.Commit.Sends)-1].Event
-	record.MarkWithdrawal(request, record.CallingRun{Definition: t.task.Def.Name, ID: t.task.ID}, call.Event)
+	record.MarkWithdrawal(request, record.CallingRun{Definition: t.executor.def.Name, ID: t.executor.id}, call.Event)
 	return nil
 }
 
@@ -59,9 +59,9 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 			marks[row.ID] = true
 		}
 	}
-	task := t.task
+	task := t.executor
 	for _, definition := range slices.Sorted(maps.Keys(targets)) {
-		served, err := task.Control.HasWorkers(task.Ctx, definition)
+		served, err := task.task.Env.Control.HasWorkers(task.ctx, definition)
 		if err != nil {
 			return fault.Unreachable(err)
 		}
@@ -80,12 +80,12 @@ func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
 
 // discardUnbegun discards the events with some ids that have not begun.
 func (t *executor) discardUnbegun(definition string, ids []string, marks map[string]bool) error {
-	refs, err := lookup.OfMany{Store: t.Store.Sync(), Definition: definition, IDs: ids}.Find(t.Ctx)
+	refs, err := lookup.OfMany{Store: t.store.Sync(), Definition: definition, IDs: ids}.Find(t.ctx)
 	if err != nil {
 		return err
 	}
 	var sent []store.InboxEntry
-	err = t.VisitEntries(t.Ctx, refs, func(e *store.InboxEntry) {
+	err = t.process.VisitEntries(t.ctx, refs, func(e *store.InboxEntry) {
 		if marks[e.Event.ID] {
 			sent = append(sent, *e)
 		}
@@ -103,16 +103,16 @@ func (t *executor) discardUnbegun(definition string, ids []string, marks map[str
 			unbegun = append(unbegun, e.Seq)
 		}
 	}
-	return t.Control.Discard(t.Ctx, unbegun...)
+	return t.task.Env.Control.Discard(t.ctx, unbegun...)
 }
 
 // mayHaveBegun reports whether only a worker can take back a call or the start of a child.
 func (t *executor) mayHaveBegun(e *store.InboxEntry) (bool, error) {
-	u := lifecycle.Unserved{Event: e, Rules: t.Rules(e.DefinitionID)}
+	u := lifecycle.Unserved{Event: e, Rules: t.process.Rules(e.DefinitionID)}
 	if begun, lack := lifecycle.MayHaveBegun(&u); lack == lifecycle.Decided {
 		return begun, nil
 	}
-	x, err := t.LoadOf(t.Ctx, e.DefinitionID, e.ExecutionID)
+	x, err := t.process.LoadOf(t.ctx, e.DefinitionID, e.ExecutionID)
 	switch {
 	case errors.Is(err, store.ErrInvalidData):
 		u.Callee = lifecycle.Known(lifecycle.Callee{IsUnreadable: true})

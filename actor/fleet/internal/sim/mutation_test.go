@@ -59,18 +59,18 @@ var lifecycleFaults = []fault{
 	{"Cancel cuts OnJobFailure short", "handlers/executor.go", "job != nil && lifecycle.IsExhausted(job)", "false && lifecycle.IsExhausted(job)"},
 	{"DoAll deletes what runs", "control/parent.go", "err == nil && onlyOver", "false"},
 	{"a child whose start is parked has no parent", "handlers/parking.go", "return t.keepParent(e)", "return nil"},
-	{"Terminate ends a periodic job for good", "handlers/verdicts.go", "if t.Def.Periodic &&", "if false &&"},
+	{"Terminate ends a periodic job for good", "handlers/verdicts.go", "if t.def.Periodic &&", "if false &&"},
 	{"ticks behind a parked one are lost", "effects/schedule.go", "NextTick(c.Expr, c.Zone, until)", "NextTick(c.Expr, c.Zone, notBeforeNow(until))"},
 	{"a debounced payload waits for a failing one", "../debounce.go", "s.to.Postpone(", "s.After("},
 }
 
 // featureFaults are in what handlers, jobs and runs can do. Package model has to find them too.
 var featureFaults = []fault{
-	{"a run gets no reply", "handlers/executor.go", "replies.Forward(&t.Next, t.events)", "_ = replies.Forward"},
-	{"a job that a run has called is parked", "handlers/others.go", "return called && t.Def.Job", "return called && false"},
+	{"a run gets no reply", "handlers/executor.go", "replies.Forward(&t.batch.commit, t.batch.events)", "_ = replies.Forward"},
+	{"a job that a run has called is parked", "handlers/others.go", "return called && t.def.Job", "return called && false"},
 	{"a parent cancels others at its child's id", "lifecycle/cancel.go", "case !record.Cancels(&c.Request.Event, c.Parent.Value):", "case false:"},
 	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},
-	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Show(value)", "_ = value; return nil"},
+	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Journal.Show(value)", "_ = value; return nil"},
 	{"a question that is too late is too early", "../flow/answer.go", "m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil", "false"},
 	{"what code sends carries no values", "effects/step.go", "record.SetValues(&e, record.ValuesOf(&s.Event))", ""},
 	{"the attempts in a stream look alike", "invoke/emit.go", "s.attempt = stream.NewToken()", `s.attempt = "same"`},

@@ -44,7 +44,7 @@ type Event struct {
 	Parked bool
 }
 
-// Look is how far [Turn.Later] goes.
+// Look is how far [Inbox.Later] goes.
 type Look uint8
 
 // The looks.
@@ -55,7 +55,18 @@ const (
 )
 
 // Turn is a run's access to the fleet. It is for the handler's goroutine.
-type Turn interface {
+type Turn struct {
+	Journal   Journal
+	Steps     Steps
+	Questions Questions
+	Calls     Calls
+	Children  Children
+	Inbox     Inbox
+	Worker    Worker
+}
+
+// Journal reads and stores the run.
+type Journal interface {
 	// Read returns the first entries of the journal.
 	Read(entries int) ([]*runlog.Entry, error)
 	// Save commits the run, with the children that were spawned or cancelled. The event stays in the inbox,
@@ -64,22 +75,32 @@ type Turn interface {
 	// Suspend and Finish prepare the commit that takes the event. The handler returns their error.
 	Suspend(h runlog.Header, changed []*runlog.Entry) error
 	Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) error
-
-	// Rescue stores only the outcomes of steps, after a Save has met a conflict or a refusal: those of that commit, and those
-	// among changed. Other steps may finish after a refusal, or while the run is suspended. Cancelled is also closed when that ends.
-	Rescue(why error, changed []*runlog.Entry) (mayFinish bool)
-
 	// Continue is Suspend with a new journal.
 	Continue(h runlog.Header, entries []*runlog.Entry) error
-
+	// Rescue stores only the outcomes of steps, after a Save has met a conflict or a refusal: those of that commit, and those
+	// among changed. Other steps may finish after a refusal, or while the run is suspended. [Inbox.Cancelled] is also closed when that ends.
+	Rescue(why error, changed []*runlog.Entry) (mayFinish bool)
 	// Show sets the state that the next commit stores.
 	Show(value json.RawMessage) error
+}
+
+// Steps runs the code of steps, and collects what that asks for.
+type Steps interface {
 	// Ask adds labels, statements and events to the next commit, unless it returns an error. The ids of events follow from key.
 	Ask(key string, add func(*effects.Step)) error
 	// Attempt prepares the nth attempt of a step. Attach lets what it has asked for be stored with its outcome.
 	Attempt(name, key string, nth int) Attempt
 	Attach(step *runlog.Entry, asked Effects)
+	// Hangs has a function called, in a goroutine of its own, if an operator gives up the hung steps.
+	Hangs(giveUp func())
+	// Extend restarts the handler's timeout, from a time on.
+	Extend(from time.Time)
+	// Retrying tells operators of a step's failed attempt that is not its last.
+	Retrying(attempt int, err error)
+}
 
+// Questions replies to the calls that the run gets.
+type Questions interface {
 	// Answer replies to a question with the next commit.
 	Answer(e Event, value json.RawMessage) error
 	// Reject lets the commit that takes a question, or names it in [runlog.Header.Holding], reply with a rejection. If why
@@ -89,7 +110,10 @@ type Turn interface {
 	Hold(e Event, until time.Time)
 	// Held passes the declared questions that are held beyond a time to a function, some at a time.
 	Held(after time.Time, each func([]Event) error) error
+}
 
+// Calls makes the run's own calls.
+type Calls interface {
 	// CheckID returns why an id cannot be called or spawned.
 	CheckID(id string) error
 	// Call sends a call, whose id follows from key. LookUp reads how calls stand: see [replies.Find].
@@ -103,7 +127,10 @@ type Turn interface {
 	DiscardUnserved(calls []*runlog.Entry) error
 	// ServesAnother reports whether the run has a parent, or a run waits for its result.
 	ServesAnother() bool
+}
 
+// Children starts and cancels the run's children, and tells of their ends.
+type Children interface {
 	// Spawn starts a child. If it has no id, that follows from key. The errors are those of [effects.Step.SpawnAs].
 	Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error)
 	CancelChild(id string)
@@ -113,7 +140,12 @@ type Turn interface {
 	// EndedChildren returns the end that the event reports, and any whose events were discarded.
 	// open is how many children the journal takes for running.
 	EndedChildren(open int) ([]ChildEnd, error)
+	// EndedChild returns the end that an event of [Inbox.Later] reports, unless it is known.
+	EndedChild(Event) ([]ChildEnd, error)
+}
 
+// Inbox has the events that wait behind the turn's own.
+type Inbox interface {
 	// Later returns the next messages, questions, replies and ends of children that wait behind the turn's event, each
 	// once and in order. all tells that no other was stored before the call. With Search it is set unless there are events.
 	Later(Look) (events []Event, all bool, err error)
@@ -121,31 +153,25 @@ type Turn interface {
 	Arrived() (<-chan struct{}, time.Time)
 	// Early is Later for the messages that were parked before the run's start.
 	Early() ([]Event, error)
-	// EndedChild returns the end that such an event reports, unless it is known.
-	EndedChild(Event) ([]ChildEnd, error)
-	// Take lets the next Save remove such an event.
+	// Take lets the next [Journal.Save] remove such an event.
 	Take(Event)
-
 	// Overtakes reports whether an earlier message of the same name is parked with record.ErrNoRoom.
 	Overtakes(Event) (bool, error)
 	// Return lets the next commit put a message back into the inbox.
 	Return(message *runlog.Entry)
 	// Stray reports a message as dropped, or else returns it so that it is parked after the run's end.
 	Stray(message *runlog.Entry) (returned bool)
-
 	// Cancelled is closed when a request to cancel waits behind this turn.
 	Cancelled() <-chan struct{}
-	// Hangs has a function called, in a goroutine of its own, if an operator gives up the hung steps.
-	Hangs(giveUp func())
+}
+
+// Worker is the process in which the turn is taken.
+type Worker interface {
 	// Leaving reports whether this process should start no further step.
 	Leaving() bool
-	// Extend restarts the handler's timeout, from a time on.
-	Extend(from time.Time)
 	// Life ends when the fleet begins to stop.
 	Life() context.Context
 	Warn(text string, err error)
-	// Retrying tells operators of a step's failed attempt that is not its last.
-	Retrying(attempt int, err error)
 }
 
 // Attempt calls a step's function within its middleware, on any goroutine. It returns the result, and what that has asked for

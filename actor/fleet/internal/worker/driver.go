@@ -52,15 +52,15 @@ func (w *worker) startDriver(ctx context.Context) {
 	cfg := sched.Defaults()
 	cfg.Workers, cfg.Grace = cmp.Or(w.Concurrency, cfg.Workers), w.Grace
 	cfg.Active, cfg.Commits = max(cfg.Active, cfg.Workers), max(cfg.Commits, cfg.Workers)
-	cfg.Feed.Concurrent = w.Store.Sync().Traits().Dialect == engine.PostgreSQL
+	cfg.Feed.Concurrent = w.process.Store.Sync().Traits().Dialect == engine.PostgreSQL
 	var definitions []sched.Definition
 	for name, d := range w.definitions {
 		d.labels = pprof.WithLabels(context.Background(), pprof.Labels("definition", name))
 		definitions = append(definitions, sched.Definition{Name: name, Priority: d.Priority, Workers: d.Workers, OwnWorkers: d.Publisher, Knows: d.Knows})
 		w.applyLimits(d, &definitions[len(definitions)-1])
 	}
-	asking, endAsks := context.WithCancel(w.Ctx) // handlers hold permits during the grace too
-	w.Stopping = ctx
+	asking, endAsks := context.WithCancel(w.ctx) // handlers hold permits during the grace too
+	w.env.Stopping = ctx
 	w.driver = driver{
 		asks: make(chan []permit.Ask, 1), endAsks: endAsks, slotsMoved: make(chan struct{}, 1),
 		core: sched.New(cfg, definitions), tenures: make(map[*sched.Slot]tenure), active: make(map[*sched.Task]*task),
@@ -136,7 +136,7 @@ func (w *worker) perform(e sched.Effect) {
 		p.Await = func() (*store.Execution, error) { <-loaded; return x, err }
 		w.tasks.Go(func() {
 			defer close(loaded)
-			x, err = w.Store.Load(w.Stopping, p.Execution).Await(w.Stopping)
+			x, err = w.process.Store.Load(w.env.Stopping, p.Execution).Await(w.env.Stopping)
 		})
 	case sched.Start:
 		t := newTask(w, e.Task, w.tenures[e.Task.Slot].lease)
@@ -157,7 +157,7 @@ func (w *worker) perform(e sched.Effect) {
 			t.ring()
 		}
 	case sched.Cancel:
-		t.Cancel()
+		t.invoker.Cancel()
 		if e.Task.Direct != nil {
 			go e.Task.Direct.Send.Release() // the handler may not return
 		}
@@ -173,12 +173,12 @@ func (w *worker) perform(e sched.Effect) {
 		bell.Ring(w.slotsMoved)
 	case sched.Rollback:
 		w.tasks.Go(func() {
-			w.Log.Warn("fleet: the database may have been rolled back, so the inbox is read again", "reason", e.Text)
+			w.process.Log.Warn("fleet: the database may have been rolled back, so the inbox is read again", "reason", e.Text)
 		})
 	case sched.Overflow:
-		if w.IsNews("overflow/" + e.Text) {
+		if w.env.News.IsNews("overflow/" + e.Text) {
 			w.tasks.Go(func() {
-				w.Log.Warn("fleet: so many executions have events waiting in this process that those of others stay in the database", "definition", e.Text)
+				w.process.Log.Warn("fleet: so many executions have events waiting in this process that those of others stay in the database", "definition", e.Text)
 			})
 		}
 	}

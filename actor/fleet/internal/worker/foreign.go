@@ -35,8 +35,8 @@ func (w *worker) watchChanges(ctx context.Context) {
 		for err == nil && n == changedPage {
 			n, err = w.wakeChanged(ctx)
 		}
-		if err != nil && ctx.Err() == nil && w.IsNews("changed executions") {
-			w.Log.Warn("fleet: cannot look for executions that other services changed", "error", err)
+		if err != nil && ctx.Err() == nil && w.env.News.IsNews("changed executions") {
+			w.process.Log.Warn("fleet: cannot look for executions that other services changed", "error", err)
 		}
 	}
 }
@@ -45,15 +45,15 @@ func (w *worker) watchChanges(ctx context.Context) {
 // after its event is stored, and stays if the execution has changed again. One that is left
 // without a known status has to be repaired first, which labels it again.
 func (w *worker) wakeChanged(ctx context.Context) (int, error) {
-	ctx, cancel := context.WithTimeout(ctx, w.Store.Sync().TimeLimit())
+	ctx, cancel := context.WithTimeout(ctx, w.process.Store.Sync().TimeLimit())
 	defer cancel()
 	var labels []engine.Value
 	for definition := range w.definitions {
 		labels = append(labels, engine.Text(record.ChangedPrefix+definition))
 	}
-	eng := w.Store.Sync().Engine()
+	eng := w.process.Store.Sync().Engine()
 	idColumn := query.InByteOrder(eng.Traits().Dialect, "e.id")
-	rows, err := query.Rows(ctx, w.Store.Sync(), "changed executions",
+	rows, err := query.Rows(ctx, w.process.Store.Sync(), "changed executions",
 		`SELECT l.execution_id AS id,l.name AS name,l.value AS version,(SELECT rtrim(e.quorate_list,'+') FROM executions e WHERE `+idColumn+`=l.execution_id) AS status`+
 			` FROM quorate_labels l WHERE l.name IN (`+query.Marks(len(labels))+`) ORDER BY l.name,l.value LIMIT ?`, append(labels, engine.Int(changedPage))...)
 	if len(rows) == 0 {
@@ -63,7 +63,7 @@ func (w *worker) wakeChanged(ctx context.Context) (int, error) {
 	var removals []engine.Statement
 	for _, row := range rows {
 		if row.Text(3) != "" {
-			woken = append(woken, w.SendUrgent(ctx, strings.TrimPrefix(row.Text(1), record.ChangedPrefix), row.Text(0), record.WakeKind, record.Wake{Outside: true}))
+			woken = append(woken, w.process.SendUrgent(ctx, strings.TrimPrefix(row.Text(1), record.ChangedPrefix), row.Text(0), record.WakeKind, record.Wake{Outside: true}))
 		}
 		removals = append(removals, engine.Statement{Name: "changed executions", Args: []engine.Value{row.At(0), row.At(1), row.At(2)},
 			SQL: `DELETE FROM quorate_labels WHERE execution_id=? AND name=? AND value=?`})

@@ -73,8 +73,8 @@ func (w *worker) groupOf(l *Limit, id string) (group string) {
 	if l.By == nil {
 		return ""
 	}
-	if err := fault.Safely(func() error { group = l.By(id); return nil }); err != nil && w.IsNews("group/"+l.Definition) {
-		go w.Log.Error("fleet: Limit.By panics, so such executions share one group", "definition", l.Definition, "execution", id, "error", err)
+	if err := fault.Safely(func() error { group = l.By(id); return nil }); err != nil && w.env.News.IsNews("group/"+l.Definition) {
+		go w.process.Log.Error("fleet: Limit.By panics, so such executions share one group", "definition", l.Definition, "execution", id, "error", err)
 	}
 	return group
 }

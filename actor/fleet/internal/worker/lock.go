@@ -62,19 +62,19 @@ type heldLock struct {
 }
 
 func (t *task) Lock() (bool, error) {
-	key := t.ID
+	key := t.invoker.ID
 	if t.def.Publisher { // its messages do not wait for an execution's handlers
-		key = t.def.Name + "/" + t.ID
+		key = t.def.Name + "/" + t.invoker.ID
 		// A process of an earlier release would deliver them without the lock.
-		if old, err := lookup.HasOldMember(t.Ctx, t.Store.Sync(), record.SlotsOf(t.def.Name)); old || err != nil {
+		if old, err := lookup.HasOldMember(t.w.ctx, t.w.process.Store.Sync(), record.SlotsOf(t.def.Name)); old || err != nil {
 			return false, err
 		}
 	}
-	held, err := t.w.locks.try(t.Ctx, key)
+	held, err := t.w.locks.try(t.w.ctx, key)
 	if held == nil {
 		return false, err
 	}
-	t.lock.Store(&heldLock{held, context.AfterFunc(held.Context(), t.Cancel)})
+	t.lock.Store(&heldLock{held, context.AfterFunc(held.Context(), t.invoker.Cancel)})
 	if t.abandoned.Load() { // then nobody would release the lock
 		t.Unlock()
 		return false, nil
@@ -85,6 +85,6 @@ func (t *task) Lock() (bool, error) {
 func (t *task) Unlock() {
 	if lock := t.lock.Swap(nil); lock != nil {
 		lock.unwatch()
-		_ = lock.Release(t.Ctx) // or else its lease ends
+		_ = lock.Release(t.w.ctx) // or else its lease ends
 	}
 }

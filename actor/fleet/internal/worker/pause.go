@@ -23,11 +23,11 @@ func (w *worker) serveUnlessPaused(ctx context.Context, serve func(context.Conte
 	stops := make(map[string]context.CancelCauseFunc) // of the definitions that are not paused
 	ended := make(map[string]chan struct{})           // of the last call for each
 	for wait := time.Duration(0); retry.Sleep(ctx, wait); {
-		paused, err := w.Paused(ctx)
+		paused, err := w.process.Paused(ctx)
 		if err != nil {
 			wait = max(wait, time.Second)
 			if ctx.Err() == nil {
-				w.Log.Warn("fleet: cannot look which definitions are paused", "error", err)
+				w.process.Log.Warn("fleet: cannot look which definitions are paused", "error", err)
 			}
 			continue
 		}

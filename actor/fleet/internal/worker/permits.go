@@ -12,8 +12,8 @@ import (
 // exchange performs the scheduler's exchanges of permits until ctx ends. The first one takes a
 // lease, so a fleet without limits has none.
 func (w *worker) exchange(ctx context.Context) {
-	client := permitdb.New(w.Store.Sync(), w.locks.provider, w.Lease)
-	sweep := sync.OnceFunc(func() { w.tasks.Go(func() { permitdb.Sweep(ctx, w.Store.Sync(), w.Log) }) })
+	client := permitdb.New(w.process.Store.Sync(), w.locks.provider, w.Lease)
+	sweep := sync.OnceFunc(func() { w.tasks.Go(func() { permitdb.Sweep(ctx, w.process.Store.Sync(), w.process.Log) }) })
 	var lease *permitdb.Lease
 	unwatch := func() bool { return false }
 	for {
@@ -22,7 +22,7 @@ func (w *worker) exchange(ctx context.Context) {
 		case asks = <-w.asks:
 		case <-ctx.Done():
 			if unwatch() {
-				_ = lease.Release(w.Ctx) // or else it expires
+				_ = lease.Release(w.ctx) // or else it expires
 			}
 			return
 		}
@@ -47,8 +47,8 @@ func (w *worker) exchange(ctx context.Context) {
 		if err == nil {
 			grants, err = client.Exchange(ctx, lease, asks)
 		}
-		if err != nil && ctx.Err() == nil && w.IsNews("permits") {
-			w.Log.Warn("fleet: limited events wait, since permits cannot be had", "error", err)
+		if err != nil && ctx.Err() == nil && w.env.News.IsNews("permits") {
+			w.process.Log.Warn("fleet: limited events wait, since permits cannot be had", "error", err)
 		}
 		w.input(func(c *sched.Core) {
 			if w.permits == nil {

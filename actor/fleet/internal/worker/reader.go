@@ -16,15 +16,15 @@ import (
 
 // read performs the scheduler's reads until ctx ends.
 func (w *worker) read(ctx context.Context) {
-	src := source.NewProber(source.New(ctx, w.Store), w.Log)
+	src := source.NewProber(source.New(ctx, w.process.Store), w.process.Log)
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case read := <-w.reads:
 			res := read.Perform(src)
-			if res.Err != nil && ctx.Err() == nil && w.IsNews("inbox") {
-				w.Log.Warn("fleet: the inbox cannot be read", "error", res.Err)
+			if res.Err != nil && ctx.Err() == nil && w.env.News.IsNews("inbox") {
+				w.process.Log.Warn("fleet: the inbox cannot be read", "error", res.Err)
 			}
 			w.input(func(c *sched.Core) { c.ReadDone(res) })
 		}
@@ -33,7 +33,7 @@ func (w *worker) read(ctx context.Context) {
 
 // listen lets the database tell of others' events, if it can. Otherwise the scheduler polls often.
 func (w *worker) listen(ctx context.Context) {
-	n, ok := w.Store.Sync().Engine().(engine.Notifier)
+	n, ok := w.process.Store.Sync().Engine().(engine.Notifier)
 	for ok {
 		err := w.listenToSlots(ctx, n)
 		w.input(func(c *sched.Core) { c.Notified(false) })
@@ -41,11 +41,11 @@ func (w *worker) listen(ctx context.Context) {
 			continue
 		}
 		if errors.Is(err, errors.ErrUnsupported) {
-			w.Log.Info("fleet: notifications do not work on this connection, so the inbox is polled", "reason", err)
+			w.process.Log.Info("fleet: notifications do not work on this connection, so the inbox is polled", "reason", err)
 			return
 		}
-		if err != nil && ctx.Err() == nil && w.IsNews("listen") {
-			w.Log.Warn("fleet: not told of new events; polling for them meanwhile", "error", err)
+		if err != nil && ctx.Err() == nil && w.env.News.IsNews("listen") {
+			w.process.Log.Warn("fleet: not told of new events; polling for them meanwhile", "error", err)
 		}
 		ok = retry.Sleep(ctx, time.Second)
 	}

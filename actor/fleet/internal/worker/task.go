@@ -23,7 +23,7 @@ import (
 
 // task is one task of the scheduler in this process. It is the Host of its attempt and of its executor.
 type task struct {
-	invoke.Task
+	invoker invoke.Task // starts and cancels the application's code
 	w       *worker
 	def     *Definition
 	lease   *coordination.Slot // nil for a guest
@@ -38,18 +38,18 @@ type task struct {
 
 func newTask(w *worker, st *sched.Task, lease *coordination.Slot) *task {
 	t := &task{w: w, def: w.definitions[st.Definition], lease: lease}
-	t.Env, t.Host, t.Scheduled, t.ID = &w.Env, t, st, st.Execution
-	t.attempt = attempt.Attempt{Task: st, Host: t, Executor: t.def.NewExecutor(&t.Task)}
+	t.invoker = invoke.Task{Ctx: w.ctx, Process: w.process, Env: &w.env, Host: t, Scheduled: st, ID: st.Execution}
+	t.attempt = attempt.Attempt{Task: st, Host: t, Executor: t.def.NewExecutor(&t.invoker)}
 	return t
 }
 
 func (t *task) work() {
 	pprof.SetGoroutineLabels(t.def.labels)
 	defer func() {
-		if c := t.Call(); c != nil {
+		if c := t.invoker.Call(); c != nil {
 			t.attempt.Exited(c.Event, c.End(fault.ErrExited))
 		}
-		t.w.finish(t.Scheduled, t.attempt.Close())
+		t.w.finish(t.invoker.Scheduled, t.attempt.Close())
 		t.answer()
 	}()
 	t.attempt.Run()
@@ -60,7 +60,7 @@ func (t *task) work() {
 func (t *task) Owned() bool {
 	lock := t.lock.Load()
 	switch {
-	case t.Cancelled(),
+	case t.invoker.Cancelled(),
 		t.lease != nil && !t.lease.Valid(),
 		lock != nil && !lock.Valid(),
 		t.permits != nil && !t.permits.Valid():
@@ -76,25 +76,29 @@ func (t *task) Entitled() bool {
 	if lock := t.lock.Load(); lock != nil {
 		leased = lock.Valid()
 	}
-	return leased && !t.Cancelled()
+	return leased && !t.invoker.Cancelled()
 }
 
+func (t *task) Cancelled() bool { return t.invoker.Cancelled() }
+
 func (t *task) Stuck(c *invoke.Call) (stuck bool) {
-	t.w.input(func(core *sched.Core) { stuck = t.Call() == c && core.Stuck(t.Scheduled) })
+	t.w.input(func(core *sched.Core) { stuck = t.invoker.Call() == c && core.Stuck(t.invoker.Scheduled) })
 	return stuck
 }
 
 func (t *task) Watch(ring func()) (o sched.Outlook) {
-	t.w.input(func(c *sched.Core) { t.ring, o = ring, c.Watch(t.Scheduled) })
+	t.w.input(func(c *sched.Core) { t.ring, o = ring, c.Watch(t.invoker.Scheduled) })
 	return o
 }
 
-func (t *task) Taken(seqs []int64) { t.w.input(func(c *sched.Core) { c.Taken(t.Scheduled, seqs) }) }
+func (t *task) Taken(seqs []int64) {
+	t.w.input(func(c *sched.Core) { c.Taken(t.invoker.Scheduled, seqs) })
+}
 
 func (t *task) abandon() {
 	t.abandoned.Store(true)
-	if t.Call() != nil {
-		t.Log.Error("fleet: a handler goes on although its context has ended; others take its execution over", "definition", t.def.Name, "execution", t.ID)
+	if t.invoker.Call() != nil {
+		t.w.process.Log.Error("fleet: a handler goes on although its context has ended; others take its execution over", "definition", t.def.Name, "execution", t.invoker.ID)
 	}
 	t.Unlock()
 }
@@ -104,35 +108,35 @@ func (*task) Random() float64 { return rand.Float64() }
 
 func (t *task) Begin() (ok bool) {
 	if t.Owned() {
-		t.w.input(func(c *sched.Core) { ok = c.Begin(t.Scheduled) })
+		t.w.input(func(c *sched.Core) { ok = c.Begin(t.invoker.Scheduled) })
 	}
 	return ok
 }
 
 func (t *task) Returned() {
-	t.w.input(func(c *sched.Core) { c.Returned(t.Scheduled, t.Calls) })
+	t.w.input(func(c *sched.Core) { c.Returned(t.invoker.Scheduled, t.invoker.Calls) })
 	t.chores.Wait()
 }
 
 func (t *task) Inbox(q store.InboxQuery) ([]store.InboxEntry, error) {
-	return source.New(t.Ctx, t.Store).Inbox(q)
+	return source.New(t.w.ctx, t.w.process.Store).Inbox(q)
 }
 
 func (t *task) Defer(e store.InboxEntry) error {
-	_, err := t.Store.Defer(t.Ctx, e).Await(t.Ctx)
+	_, err := t.w.process.Store.Defer(t.w.ctx, e).Await(t.w.ctx)
 	return err
 }
 
 func (t *task) TellOwner(gone []int64) {
 	// If the last process stops, a wake event would wait and count as late.
-	if t.Scheduled.Guest || t.Stopping.Err() == nil {
-		t.SendUrgent(t.Ctx, t.def.Name, t.ID, record.WakeKind, record.Wake{Discarded: gone, Handled: true})
+	if t.invoker.Scheduled.Guest || t.w.env.Stopping.Err() == nil {
+		t.w.process.SendUrgent(t.w.ctx, t.def.Name, t.invoker.ID, record.WakeKind, record.Wake{Discarded: gone, Handled: true})
 	}
 }
 
 func (t *task) Unreachable(err error) {
-	if t.IsNews("database") {
-		t.Log.Warn("fleet: events have to wait for the database", "execution", t.ID, "error", err)
+	if t.w.env.News.IsNews("database") {
+		t.w.process.Log.Warn("fleet: events have to wait for the database", "execution", t.invoker.ID, "error", err)
 	}
 }
 
@@ -140,24 +144,24 @@ func (t *task) Failed(e *store.InboxEntry, f attempt.Failure) {
 	name := t.def.Name
 	switch f.Kind {
 	case attempt.Unhandled:
-		if t.IsNews("kind/" + name) {
-			t.Log.Warn("fleet: events wait for a process that knows their kind and state", "definition", name, "kind", e.Event.Kind, "execution", t.ID, "reason", f.Text)
+		if t.w.env.News.IsNews("kind/" + name) {
+			t.w.process.Log.Warn("fleet: events wait for a process that knows their kind and state", "definition", name, "kind", e.Event.Kind, "execution", t.invoker.ID, "reason", f.Text)
 		}
 	case attempt.Unreadable:
-		if t.IsNews("unreadable/" + name) {
-			t.Log.Error("fleet: an execution cannot be read, so its events wait", "definition", name, "execution", t.ID, "error", f.Text)
+		if t.w.env.News.IsNews("unreadable/" + name) {
+			t.w.process.Log.Error("fleet: an execution cannot be read, so its events wait", "definition", name, "execution", t.invoker.ID, "error", f.Text)
 		}
 	case attempt.Retry, attempt.Permanent, attempt.Declined:
 		if e.ExhaustedAfter == e.Attempts {
-			t.Log.Warn("fleet: an event goes to its OnFailure handler", "definition", name, "kind", e.Event.Kind, "execution", t.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", f.Text)
+			t.w.process.Log.Warn("fleet: an event goes to its OnFailure handler", "definition", name, "kind", e.Event.Kind, "execution", t.invoker.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", f.Text)
 		}
 		if e.Parked {
 			if record.IsCall(&e.Event) {
-				t.Replies.Check(record.CallID(&e.Event))
+				t.w.process.Replies.Check(record.CallID(&e.Event))
 			}
-			t.Log.Error("fleet: an event is parked", "definition", name, "kind", e.Event.Kind, "execution", t.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", fault.Text(f.Err))
+			t.w.process.Log.Error("fleet: an event is parked", "definition", name, "kind", e.Event.Kind, "execution", t.invoker.ID, "event", e.Event.ID, "attempts", e.Attempts, "error", fault.Text(f.Err))
 		}
-		t.Observer.Failed(t.Handling(&e.Event, e.Attempts, f.Err), e.Parked)
+		t.w.process.Observer.Failed(t.invoker.Handling(&e.Event, e.Attempts, f.Err), e.Parked)
 	}
 }
 
@@ -168,7 +172,7 @@ func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.Done
 	if w == nil || !e.At.IsZero() {
 		return nil
 	}
-	held := hidden.Of(w.Store).Hold(ctx, e)
+	held := hidden.Of(w.process.Store).Hold(ctx, e)
 	if held == nil {
 		return nil
 	}
@@ -182,10 +186,10 @@ func (d *Definition) CallDirectly(ctx context.Context, e store.Send) *actor.Done
 
 // answer follows the end of a task, so that a caller who goes on at once finds the mailbox free.
 func (t *task) answer() {
-	if len(t.Undelivered) > 0 {
-		t.Replies.Deliver(t.Undelivered)
+	if len(t.invoker.Undelivered) > 0 {
+		t.w.process.Replies.Deliver(t.invoker.Undelivered)
 	}
-	if call := t.Scheduled.Direct; call != nil {
+	if call := t.invoker.Scheduled.Direct; call != nil {
 		call.Send.Release()
 	}
 }

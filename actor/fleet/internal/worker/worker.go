@@ -60,8 +60,10 @@ type Config struct {
 
 // worker is one call of Run.
 type worker struct {
-	invoke.Env
 	Config
+	ctx         context.Context // for requests and handlers; it outlives that of Run
+	process     *process.Process
+	env         invoke.Env
 	definitions map[string]*Definition
 	tasks       sync.WaitGroup // background loops
 	locks       executionLocks
@@ -70,9 +72,14 @@ type worker struct {
 }
 
 func newWorker(ctx context.Context, p *process.Process, leases *coordination.Provider, cfg Config, definitions map[string]*Definition) *worker {
-	w := &worker{Config: cfg, definitions: definitions, locks: executionLocks{provider: leases, lease: cfg.Lease}}
-	w.Process, w.Control, w.Ctx = p, control.Operator{Process: p}, process.WithValues(context.WithoutCancel(ctx), store.Object{})
-	return w
+	return &worker{
+		Config:      cfg,
+		ctx:         process.WithValues(context.WithoutCancel(ctx), store.Object{}),
+		process:     p,
+		env:         invoke.Env{Control: control.Operator{Process: p}},
+		definitions: definitions,
+		locks:       executionLocks{provider: leases, lease: cfg.Lease},
+	}
 }
 
 // Run handles events until ctx ends, and returns its cause or why it could not go on.
@@ -84,11 +91,11 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 		}
 	}
 	w := newWorker(ctx, p, leases, cfg, definitions)
-	defer w.Drops.Flush()
+	defer w.env.Drops.Flush()
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	w.startDriver(ctx)
-	defer w.Store.WatchSends(w.sent)()
+	defer w.process.Store.WatchSends(w.sent)()
 	for _, loop := range cfg.Beside {
 		w.tasks.Go(func() { loop(ctx) })
 	}
@@ -133,7 +140,7 @@ func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slo
 	d.tenures[lease.Number].CompareAndSwap(lease, nil)
 	w.input(func(c *sched.Core) { c.Drain(slot) })
 	if errors.Is(context.Cause(ctx), coordination.ErrLost) {
-		w.Observer.Lost(d.Name)
+		w.process.Observer.Lost(d.Name)
 	}
 	<-released
 }
@@ -145,10 +152,10 @@ func (w *worker) schedulePeriodic(ctx context.Context, d *Definition, slot *coor
 		return
 	}
 	for pause := time.Second; ; pause = min(2*pause, time.Minute) {
-		_, err := w.Send(ctx, time.Time{}, "", d.Name, record.PeriodicPrefix+d.Name, record.ScheduleKind, nil).Await(ctx)
+		_, err := w.process.Send(ctx, time.Time{}, "", d.Name, record.PeriodicPrefix+d.Name, record.ScheduleKind, nil).Await(ctx)
 		if err == nil || !retry.Sleep(ctx, pause) {
 			return
 		}
-		w.Log.Warn("fleet: a periodic job could not be scheduled; trying again", "definition", d.Name, "error", err)
+		w.process.Log.Warn("fleet: a periodic job could not be scheduled; trying again", "definition", d.Name, "error", err)
 	}
 }

@@ -13,9 +13,9 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// fold is events that one commit handles.
-type fold struct {
-	Next   store.Commit // what they have made so far
+// batch is events that one commit handles.
+type batch struct {
+	commit store.Commit // what they have made so far
 	events []*store.InboxEntry
 	first  bool // the execution has handled no event before the current one
 	ran    bool // a handler has; otherwise there is nothing to store
@@ -33,47 +33,47 @@ type fold struct {
 }
 
 // hasTaken reports whether it has handled the event with a number.
-func (f *fold) hasTaken(seq int64) bool {
-	return slices.ContainsFunc(f.events, func(e *store.InboxEntry) bool { return e.Seq == seq })
+func (b *batch) hasTaken(seq int64) bool {
+	return slices.ContainsFunc(b.events, func(e *store.InboxEntry) bool { return e.Seq == seq })
 }
 
 // maxWait is for how long what a handler made may wait for later ones to share its commit.
 const maxWait = 100 * time.Millisecond
 
-// maxFoldBytes ends a fold of large events, whose results would be too much for one commit.
-const maxFoldBytes = 4 << 20
+// maxBatchBytes ends a batch of large events, whose results would be too much for one commit.
+const maxBatchBytes = 4 << 20
 
 // Handle lets handlers run, each on the state that the one before it has left.
 func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
-	t.fold = fold{events: events[:0:0], Next: store.Commit{Execution: t.State}, family: effects.NewFamily(t.Ctx, t.Store.Sync(), t.State)}
-	t.Next.Takes, t.Next.Replies = t.oneTake[:0], t.oneReply[:0]
-	if t.Def.Trace {
-		t.tracer = &tracer{payloads: t.Def.Payloads}
+	t.batch = batch{events: events[:0:0], commit: store.Commit{Execution: t.State}, family: effects.NewFamily(t.ctx, t.store.Sync(), t.State)}
+	t.batch.commit.Takes, t.batch.commit.Replies = t.batch.oneTake[:0], t.batch.oneReply[:0]
+	if t.def.Trace {
+		t.batch.tracer = &tracer{payloads: t.def.Payloads}
 	}
 	if err := t.prefetchChildren(events); fault.IsUnreachable(err) { // any other error comes again with its event
 		return attempt.Outcome{Err: err}
 	}
 	began, bytes, started := time.Now(), 0, record.HasStarted(t.State)
 	for i, e := range events {
-		x := t.Next.Execution
+		x := t.batch.commit.Execution
 		// Events are dropped only for an end that is stored.
-		full := bytes > maxFoldBytes || t.tracer.isFull() || t.hasSQL || t.ran && x.Status.Finished()
-		if h := t.Def.handler(e.Event.Kind); i > 0 && (full || time.Since(began) > maxWait || h != nil && !h.isQuick() || !t.Host.Owned()) {
+		full := bytes > maxBatchBytes || t.batch.tracer.isFull() || t.batch.hasSQL || t.batch.ran && x.Status.Finished()
+		if h := t.def.handler(e.Event.Kind); i > 0 && (full || time.Since(began) > maxWait || h != nil && !h.isQuick() || !t.host.Owned()) {
 			break // the others wait for the next commit
 		}
 		bytes += len(e.Event.Data.Raw())
-		if t.Def.Restarts(x, e) { // in memory: nothing of that is stored unless a step succeeds
+		if t.def.Restarts(x, e) { // in memory: nothing of that is stored unless a step succeeds
 			x, started = record.Restarted(x), false
-			t.Next.Execution, t.family = x, effects.NewFamily(t.Ctx, t.Store.Sync(), x)
+			t.batch.commit.Execution, t.batch.family = x, effects.NewFamily(t.ctx, t.store.Sync(), x)
 		}
-		if t.Def.Overtakes(x, e) { // likewise
+		if t.def.Overtakes(x, e) { // likewise
 			x = record.WithoutParent(x)
-			t.Next.Execution = x
+			t.batch.commit.Execution = x
 		}
-		t.tracer.begin(e)
-		t.first = !started && (!t.ran || record.IsPlaceholder(x))
-		verdict, replied := t.Def.Decide(x, t.first, t.Next.Stops, e), len(t.Next.Replies)
-		if t.Scheduled.Direct != nil && (verdict != lifecycle.Handle || t.first) {
+		t.batch.tracer.begin(e)
+		t.batch.first = !started && (!t.batch.ran || record.IsPlaceholder(x))
+		verdict, replied := t.def.Decide(x, t.batch.first, t.batch.commit.Stops, e), len(t.batch.commit.Replies)
+		if t.task.Scheduled.Direct != nil && (verdict != lifecycle.Handle || t.batch.first) {
 			break
 		}
 		out.Err, out.Suspended = t.variant.Apply(verdict, e), verdict == lifecycle.Wait
@@ -83,25 +83,28 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		if out.Err != nil || out.Suspended {
 			break
 		}
-		t.events = events[: i+1 : i+1]
-		t.Next.Take(e)
-		t.tracer.end()
+		t.batch.events = events[: i+1 : i+1]
+		t.batch.commit.Take(e)
+		t.batch.tracer.end()
 	}
-	if t.Def.Reuse {
+	if t.def.Reuse {
 		t.markReusable()
 		if kind := events[0].Event.Kind; kind == record.CancelKind || kind == record.WakeKind {
-			out.Withdrawn = record.WithdrawnUpTo.Of(t.Next.Execution)
-			out.WithdrawnAt = record.WithdrawnAt(t.Next.Execution)
+			out.Withdrawn = record.WithdrawnUpTo.Of(t.batch.commit.Execution)
+			out.WithdrawnAt = record.WithdrawnAt(t.batch.commit.Execution)
 		}
 	}
-	t.SaveFamily(&t.Next)
-	out.Handled = len(t.events)
+	t.SaveFamily(&t.batch.commit)
+	out.Handled = len(t.batch.events)
 	return out
 }
 
+// Pending returns the commit that the batch has made so far.
+func (t *Executor) Pending() *store.Commit { return &t.batch.commit }
+
 // SaveFamily adds the children that have changed to a commit.
 func (t *Executor) SaveFamily(c *store.Commit) {
-	t.family.Save(c, func() bool { return t.IsUpgraded(t.Ctx, t.Def.Name) })
+	t.batch.family.Save(c, func() bool { return t.process.IsUpgraded(t.ctx, t.def.Name) })
 }
 
 // prefetchChildren looks up the children whose ends are among events.
@@ -112,20 +115,20 @@ func (t *Executor) prefetchChildren(events []*store.InboxEntry) error {
 			ids = append(ids, id)
 		}
 	}
-	if len(ids) == 0 || t.Next.Execution.Status != store.StatusRunning {
+	if len(ids) == 0 || t.batch.commit.Execution.Status != store.StatusRunning {
 		return nil
 	}
-	return t.family.Prefetch(ids...)
+	return t.batch.family.Prefetch(ids...)
 }
 
-// StepFor begins the step for an event, on the state that the fold has reached.
+// StepFor begins the step for an event, on the state that the batch has reached.
 func (t *Executor) StepFor(e *store.InboxEntry) *effects.Step {
 	both := &struct { // in one allocation
 		step effects.Step
 		x    store.Execution
-	}{x: *t.Next.Execution}
+	}{x: *t.batch.commit.Execution}
 	record.Adopt(&both.x, e)
-	both.step = effects.Step{ID: t.ID, Attempt: e.Attempts + 1, Event: e.Event, Commit: store.Commit{Execution: &both.x}, Memo: &t.memo, Family: &t.family, Rules: &t.Def.Rules}
+	both.step = effects.Step{ID: t.id, Attempt: e.Attempts + 1, Event: e.Event, Commit: store.Commit{Execution: &both.x}, Memo: &t.memo, Family: &t.batch.family, Rules: &t.def.Rules}
 	return &both.step
 }
 
@@ -134,48 +137,48 @@ func (t *Executor) Add(s *effects.Step) error {
 	if s.Err != nil {
 		return s.Err
 	}
-	t.ran, t.hasSQL = true, s.HasSQL
-	t.tracer.add(&s.Commit)
-	t.family.Apply(s.Changed)
-	t.Next.Join(&s.Commit)
+	t.batch.ran, t.batch.hasSQL = true, s.HasSQL
+	t.batch.tracer.add(&s.Commit)
+	t.batch.family.Apply(s.Changed)
+	t.batch.commit.Join(&s.Commit)
 	return nil
 }
 
-// answer sees to it that a call which the fold takes has a reply, and returns the event's error in place
+// answer sees to it that a call which the batch takes has a reply, and returns the event's error in place
 // of err. before is the number of replies to earlier events.
 func (t *Executor) answer(e *store.InboxEntry, verdict lifecycle.Verdict, before int, err error) error {
-	t.Answers.Store(true)
+	t.process.Answers.Store(true)
 	var r store.Reply
-	switch rejected, stepped := t.Rejected(err), verdict == lifecycle.Handle || verdict == lifecycle.Collect; {
+	switch rejected, stepped := t.process.Rejected(err), verdict == lifecycle.Handle || verdict == lifecycle.Collect; {
 	case rejected != nil:
-		t.tracer.rejected(rejected)
+		t.batch.tracer.rejected(rejected)
 		r, err = replies.Rejection(&e.Event, rejected.Storable(), err)
 		// Only a commit finds out whether the handler saw the newest state.
-		t.ran = t.ran || isRemembered(t.State) && record.HasStarted(t.State)
-		if err == nil && record.IsHaltedBy(t.Next.Execution, e) {
+		t.batch.ran = t.batch.ran || isRemembered(t.State) && record.HasStarted(t.State)
+		if err == nil && record.IsHaltedBy(t.batch.commit.Execution, e) {
 			t.endHalt()
 		}
-	case err != nil, verdict == lifecycle.Wait, len(t.Next.Replies) > before, stepped && t.Def.Workflow: // a run replies when it ends
+	case err != nil, verdict == lifecycle.Wait, len(t.batch.commit.Replies) > before, stepped && t.def.Workflow: // a run replies when it ends
 		return err
 	case stepped && lifecycle.IsExhausted(e):
 		r, err = replies.CallFailed.Encode(&e.Event, record.Storable(e.ExhaustedBy, record.MaxText))
 	case stepped:
 		r = replies.CallHandled.To(&e.Event)
-	case record.IsWithdrawn(t.Next.Execution, e):
+	case record.IsWithdrawn(t.batch.commit.Execution, e):
 		r = replies.CallDiscarded.To(&e.Event)
 	default:
 		r = replies.CallStrayed.To(&e.Event)
 	}
 	if err == nil {
-		t.Next.Replies = append(t.Next.Replies, r)
+		t.batch.commit.Replies = append(t.batch.commit.Replies, r)
 	}
 	return err
 }
 
 // endHalt lets the execution go on when the event that halted it is taken without a step.
 func (t *Executor) endHalt() {
-	x := t.Next.Execution.Clone()
+	x := t.batch.commit.Execution.Clone()
 	record.KeepUnstarted(x)
 	record.GoOn(x)
-	t.Next.Execution, t.ran = x, true
+	t.batch.commit.Execution, t.batch.ran = x, true
 }

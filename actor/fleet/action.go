@@ -207,7 +207,8 @@ func (f *Fleet) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 		return f.queued.Count(ctx, q)
 	}
 	n, err := f.store.Count(ctx, q).Await(ctx)
-	if err != nil || n.More || n.N == 0 || q.DefinitionID != "" {
+	mayIncludeSettings := err == nil && !n.More && n.N > 0 && q.DefinitionID == ""
+	if !mayIncludeSettings {
 		return n, err
 	}
 	q.DefinitionID = record.SettingsID
@@ -221,7 +222,8 @@ func (f *Fleet) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 // [store.Store.List].
 func (f *Fleet) Find(ctx context.Context, q store.ListQuery, limit int) (found []store.Summary, more bool, err error) {
 	for q.Cursor = ""; ; {
-		if q.Limit = min(limit-len(found), math.MaxInt32-1) + 1; !queued.IsSelected(q) { // each of whose pages goes through the backlog
+		q.Limit = min(limit-len(found), math.MaxInt32-1) + 1
+		if !queued.IsSelected(q) { // each of whose pages goes through the backlog
 			q.Limit = min(1000, q.Limit)
 		}
 		page, err := f.List(ctx, q)

@@ -142,7 +142,8 @@ func Define[S any](f *Fleet, name string, opts ...Option) *Definition[S] {
 
 // defining takes the lock for a change of a definition. It panics if Run would not see that.
 func (f *Fleet) defining(name string) (unlock func()) {
-	if f.mu.Lock(); f.life != nil {
+	f.mu.Lock()
+	if f.life != nil {
 		f.mu.Unlock()
 		panic(fmt.Sprintf("fleet: %s is defined while Run is under way; define all before", name))
 	}

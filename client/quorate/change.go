@@ -80,7 +80,8 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 	c.beginBulkChange(ids, oncall.IDs(found))
 	for one, err := range selection.Parts(c, found, 1, c.rate) {
 		i := c.audit.Changed
-		if c.progress.show("%s: %d of %d", a, i, len(found)); err == nil {
+		c.progress.show("%s: %d of %d", a, i, len(found))
+		if err == nil {
 			err = c.Do(c, a, one[0])
 		}
 		if err != nil && len(ids) > 1 {
@@ -126,7 +127,8 @@ func (c *call) changeAll(targets *selection.Targets, verb, warning, done string,
 	}
 	c.beginBulkChange(c.args[:min(len(c.args), 1)], oncall.IDs(found)) // an event's kind, and never its data
 	changed, err := change.All(c, found, c.rate, c.progressOf(len(found)))
-	if c.audit.Changed = changed; err != nil {
+	c.audit.Changed = changed
+	if err != nil {
 		return fmt.Errorf("%d of %d executions were changed: %w", changed, len(found), err)
 	}
 	if changed < len(found) {
@@ -186,7 +188,8 @@ func purge(c *call) error {
 		c.progress.show("purge: %s of %s", words.Thousands(n), words.Count(total))
 		removed, err := c.Store().Sync().Purge(c, q.ListQuery, 0)
 		c.audit.Changed += removed
-		if n += removed; err != nil {
+		n += removed
+		if err != nil {
 			return fmt.Errorf("after %d executions: %w", n, err)
 		}
 		if removed == 0 {

@@ -135,7 +135,8 @@ func entriesJSON(entries []store.InboxEntry) (out []any) {
 		out = make([]any, len(entries))
 	}
 	for i, e := range entries {
-		if out[i] = e; e.Event.ID == "" {
+		out[i] = e
+		if e.Event.ID == "" {
 			out[i] = unreadable{InboxEntry: e}
 		}
 	}
@@ -174,7 +175,8 @@ func (c *call) eachFailed(done string, do func(context.Context, ...int64) error)
 	c.cutsExecutions = len(seqs) > mostNamed
 	c.beginBulkChange(c.args, ids)
 	n, err := selection.OnEvents(do).All(c, seqs, c.rate, c.progressOf(len(seqs)))
-	if c.audit.Changed = n; err != nil {
+	c.audit.Changed = n
+	if err != nil {
 		return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
 	}
 	return c.done("%s: %s", done, number(n, "event"))

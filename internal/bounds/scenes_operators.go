@@ -71,7 +71,8 @@ func (w *world) browse(ui http.Handler, query string) {
 		r.Header.Set("Sec-Fetch-Site", "same-origin")
 	}
 	answer := httptest.NewRecorder()
-	if ui.ServeHTTP(answer, r); answer.Code >= http.StatusBadRequest {
+	ui.ServeHTTP(answer, r)
+	if answer.Code >= http.StatusBadRequest {
 		w.Errorf("%s: status %d: %s", query, answer.Code, answer.Body)
 	}
 }

@@ -166,7 +166,8 @@ func findIndexed(ctx context.Context, db DB, victims []*Victim) error {
 	for some := range slices.Chunk(victims, pageSize) {
 		lasting, received, reusable := plan.Rows{Text: lastingOf}, plan.Rows{Text: receivedOf}, plan.Rows{Text: reusableOf}
 		for _, v := range some {
-			if lasting.Args = append(lasting.Args, engine.Text(v.ID)); v.due {
+			lasting.Args = append(lasting.Args, engine.Text(v.ID))
+			if v.due {
 				reusable.Args = append(reusable.Args, engine.Text(v.ID))
 			}
 		}

@@ -108,7 +108,8 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 		if err != nil {
 			return looked, fmt.Errorf("list finished executions: %w", err)
 		}
-		if reading += time.Since(asked); len(victims) == 0 {
+		reading += time.Since(asked)
+		if len(victims) == 0 {
 			break
 		}
 		last := victims[len(victims)-1]
@@ -150,7 +151,8 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 			return looked, err
 		}
 	}
-	if r.passed = upTo; full {
+	r.passed = upTo
+	if full {
 		r.refused, r.fullPass = refused, began.Add(max(fullPassInterval, restAfter(reading, fullPassShare)))
 	} else {
 		r.refused = cmp.Or(r.refused, refused)

@@ -81,7 +81,8 @@ func Withdraw(x *store.Execution, upTo int64) {
 
 // SetWithdrawnParked replaces the ids of the cancelled events that are parked or were replayed.
 func SetWithdrawnParked(x *store.Execution, ids []string) {
-	if x.History.Delete(withdrawnParked); len(ids) > 0 {
+	x.History.Delete(withdrawnParked)
+	if len(ids) > 0 {
 		_ = x.History.Set(withdrawnParked, ids)
 	}
 }
@@ -91,7 +92,8 @@ func withdrawnParkedOf(x *store.Execution) []string { return get[[]string](x.His
 // IsWithdrawn reports whether an event was cancelled with the execution. One that a request to cancel has
 // left to OnFailure is not, until its run has ended.
 func IsWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
-	if !WithdrawnUpTo.In(x) || IsOwn(e) || e.ExhaustedAfter > 0 && !x.Status.Finished() && x.History.Has(lastFailure) {
+	isLeftToOnFailure := e.ExhaustedAfter > 0 && !x.Status.Finished() && x.History.Has(lastFailure)
+	if !WithdrawnUpTo.In(x) || IsOwn(e) || isLeftToOnFailure {
 		return false
 	}
 	isEarlier := SeqOf(e) <= WithdrawnUpTo.Of(x) && !WithdrawnAt(x).Misses(&e.Event)

@@ -27,7 +27,8 @@ func (do Change[T]) All(ctx context.Context, list []T, r Rate, progress func(int
 			progress(changed)
 		}
 		// One broken execution must not hold up the others.
-		if first = cmp.Or(first, err); err != nil && !errors.Is(err, store.ErrInvalidData) && !errors.Is(err, store.ErrInvalid) {
+		first = cmp.Or(first, err)
+		if err != nil && !errors.Is(err, store.ErrInvalidData) && !errors.Is(err, store.ErrInvalid) {
 			if first != err {
 				first = errors.Join(err, first)
 			}

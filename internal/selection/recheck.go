@@ -99,5 +99,8 @@ func (q Executions) isStillOpen(listed *store.Summary, x *store.Execution) bool 
 // that were listed by their events, which have no version.
 func (q Executions) isStillSelected(listed *store.Summary, x *store.Execution) bool {
 	byEvents := listed.Version == 0 || listed.Status == fleet.StatusQueued
-	return x == nil || byEvents || x.Version == listed.Version || q.stillSelects(listed, x)
+	if x == nil || byEvents {
+		return true
+	}
+	return x.Version == listed.Version || q.stillSelects(listed, x)
 }

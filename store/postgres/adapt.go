@@ -73,13 +73,15 @@ func appendAdapted(b []byte, v engine.Value, p parameter) (_ []byte, format int1
 			return append(b, json...), formatText, oid
 		}
 		zoned, utc := appsql.TimeTexts(text)
-		if oid == oidDate || oid == oidTime || oid == oidTimestamp || oid == oidTimestampTZ || oid >= oidFirstOwn {
+		isDateOrTime := oid == oidDate || oid == oidTime || oid == oidTimestamp || oid == oidTimestampTZ
+		if isDateOrTime || oid >= oidFirstOwn {
 			return append(b, zoned...), formatText, 0
 		}
 		return append(b, utc...), formatText, 0
 	}
 	bytes, _ := v.Bytes()
-	if p.base == oidBytes || p.base >= oidFirstOwn || p.base == oidUUID && len(bytes) == 16 {
+	isBinaryUUID := p.base == oidUUID && len(bytes) == 16
+	if p.base == oidBytes || p.base >= oidFirstOwn || isBinaryUUID {
 		return append(b, bytes...), formatBinary, 0
 	}
 	return append(b, bytes...), formatText, oid

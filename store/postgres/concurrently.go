@@ -27,7 +27,9 @@ func (e *Engine) defineConcurrently(ctx context.Context, sql string) error {
 		if f != nil {
 			// It commits several times, so a failure may leave an invalid index, which another try would accept.
 			// Of two sessions at one index, the server ends one with a deadlock, or with "tuple concurrently updated".
-			if f.outcome, f.again = engine.Unknown, never; f.code == "40P01" || f.code == "XX000" {
+			f.outcome = engine.Unknown
+			f.again = never
+			if f.code == "40P01" || f.code == "XX000" {
 				f.reason = engine.ErrLocked
 			}
 		}

@@ -161,7 +161,9 @@ func tlsFor(host string, cfg *tls.Config) *tls.Config {
 func parseConfig(target string) (*pgconn.Config, error) {
 	cfg, err := pgconn.ParseConfig(target)
 	file, lacksFile := errors.AsType[*fs.PathError](err)
-	if lacksFile && strayPassword.MatchString(file.Path) || err == nil && hasStrayPassword(cfg) {
+	isInFileName := lacksFile && strayPassword.MatchString(file.Path)
+	isInValue := err == nil && hasStrayPassword(cfg)
+	if isInFileName || isInValue {
 		return nil, &engine.InvalidError{Field: "connection string", Reason: "has a password or a URL inside another value: write an empty value as '', and begin the keys of a URL with ?"}
 	}
 	if lacksFile && !isMislaid(target) {
@@ -259,5 +261,6 @@ func isSocket(host string) bool {
 
 func isLocal(host string) bool {
 	ip := net.ParseIP(host)
-	return isSocket(host) || host == "localhost" || ip != nil && ip.IsLoopback()
+	isLoopback := ip != nil && ip.IsLoopback()
+	return isSocket(host) || host == "localhost" || isLoopback
 }

@@ -117,8 +117,11 @@ func (c *conn) finish() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.inUse, c.last = false, time.Now()
-	return !c.interrupted && !c.retired && !c.panicked && c.in.total.Load() < 4*c.maxAnswer &&
-		!c.pg.IsClosed() && !c.pg.IsBusy() && c.pg.TxStatus() == 'I'
+	isSpoilt := c.interrupted || c.retired || c.panicked
+	if isSpoilt || c.in.total.Load() >= 4*c.maxAnswer {
+		return false
+	}
+	return !c.pg.IsClosed() && !c.pg.IsBusy() && c.pg.TxStatus() == 'I'
 }
 
 // wasInterrupted reports whether the call was asked to end.

@@ -49,5 +49,6 @@ func (e *Engine) rearmConstraints(c *conn) ([]engine.Statement, *failure) {
 
 // mayLackConstraint reports whether a constraint that was named may be gone, or its schema gone or closed.
 func mayLackConstraint(f *failure) bool {
-	return f.ofBoundary && (f.code == "42704" || f.code == "3F000" || f.code == "42501")
+	isOutOfReach := f.code == "42704" || f.code == "3F000" || f.code == "42501"
+	return f.ofBoundary && isOutOfReach
 }

@@ -78,13 +78,17 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 			return f
 		}
 		// A deadlock may take as long as the wait for a lock, and come back as often.
-		if tries++; stage.State != heldup.Direct && (f.code == "40P01" || f.again == contended && tries > 2) {
+		tries++
+		isDeadlock := f.code == "40P01"
+		keepsLosing := f.again == contended && tries > 2
+		if stage.State != heldup.Direct && (isDeadlock || keepsLosing) {
 			f.reason = engine.ErrLocked
 		}
 		if errors.Is(f.reason, engine.ErrLocked) {
 			f.again = never
 		}
-		if allowed == firstTry && (f.reason == engine.ErrLocked || f.reason == engine.ErrInterrupted && ctx.Err() == nil) {
+		hasTimedOut := f.reason == engine.ErrInterrupted && ctx.Err() == nil
+		if allowed == firstTry && (f.reason == engine.ErrLocked || hasTimedOut) {
 			e.lanes.metAt.Store(new(time.Now())) // before the next call gets the connection
 		}
 		return f
@@ -215,7 +219,8 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 
 // isIdle reports whether the call can send another transaction on the connection.
 func (c *conn) isIdle() bool {
-	return !c.retired && !c.wasInterrupted() && !c.pg.IsClosed() && c.pg.TxStatus() == 'I'
+	isSpoilt := c.retired || c.wasInterrupted()
+	return !isSpoilt && !c.pg.IsClosed() && c.pg.TxStatus() == 'I'
 }
 
 // leave ends a transaction that a failure has left open.
@@ -290,7 +295,7 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 				f.again = never
 			} else if f != nil {
 				var st *engine.StatementError
-				if errors.As(f.err, &st) && tries < maxStale && (strings.Contains(st.Message, "42P07") || strings.Contains(st.Message, "pg_type_typname_nsp_index") || strings.Contains(st.Message, "pg_class_relname_nsp_index")) {
+				if errors.As(f.err, &st) && tries < maxStale && existsAlready(st.Message) {
 					f.again = contended // another program made it just now, without our lock
 				}
 			}
@@ -302,7 +307,8 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 			return shifted(f, first, len(ddl))
 		})
 		if errors.Is(err, engine.ErrLocked) {
-			if locked++; locked == 4 {
+			locked++
+			if locked == 4 {
 				e.opts.logger.Warn("quorate: a change of the schema waits for another transaction, such as that of pg_dump")
 			}
 			pause := 100 * time.Millisecond << min(locked-1, 3)
@@ -318,4 +324,9 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 			return err
 		}
 	}
+}
+
+// existsAlready reports whether the message of an error says that a table, index or type of that name is there.
+func existsAlready(message string) bool {
+	return strings.Contains(message, "42P07") || strings.Contains(message, "pg_type_typname_nsp_index") || strings.Contains(message, "pg_class_relname_nsp_index")
 }

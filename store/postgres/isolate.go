@@ -98,7 +98,9 @@ func (l limits) deadline() time.Duration {
 // caught, or has replaced with one of its own. took is the time of the whole request.
 func (l limits) mayBeCaught(f *failure, took time.Duration) bool {
 	_, refused := errors.AsType[*engine.StatementError](f.err)
-	return f.overdue || refused && f.ofApplication && l.deadline() > 0 && took >= l.deadline()
+	cameLate := l.deadline() > 0 && took >= l.deadline()
+	mayBeReplaced := refused && f.ofApplication && cameLate
+	return f.overdue || mayBeReplaced
 }
 
 // sessionState is what the login has found out about the settings of a connection.

@@ -26,7 +26,10 @@ func (s *server) renewed(ctx context.Context, o *options) (*server, *failure) {
 		if err != nil {
 			break
 		}
-		if old := one.cfg.TLSConfig; o.tls == nil && old != nil && old.RootCAs != nil && now.TLSConfig != nil && now.TLSConfig.RootCAs != nil {
+		old := one.cfg.TLSConfig
+		hadRoots := old != nil && old.RootCAs != nil
+		hasRoots := now.TLSConfig != nil && now.TLSConfig.RootCAs != nil
+		if o.tls == nil && hadRoots && hasRoots {
 			old.RootCAs = now.TLSConfig.RootCAs
 			if old.VerifyPeerCertificate != nil && now.TLSConfig.VerifyPeerCertificate != nil { // it has the roots of verify-ca
 				old.VerifyPeerCertificate = now.TLSConfig.VerifyPeerCertificate

@@ -41,7 +41,11 @@ func checkArrays(st *engine.Statement) error {
 	for column := range step {
 		element := elementType(st, column)
 		for i := column; i < len(st.Args); i += step {
-			if v := st.Args[i]; !v.IsNull() && (typeOf(v) != element || v.IsUntyped() || v.Kind() == engine.KindNow) {
+			v := st.Args[i]
+			if v.IsNull() {
+				continue
+			}
+			if typeOf(v) != element || v.IsUntyped() || v.Kind() == engine.KindNow {
 				return fmt.Errorf("argument %d does not fit the array of column %d", i+1, column+1)
 			}
 		}
@@ -144,7 +148,8 @@ func appendArray(b []byte, st *engine.Statement, column int) []byte {
 	}
 	for i, step := column, width(st); i < len(st.Args); i += step {
 		at := len(b)
-		if b = binary.BigEndian.AppendUint32(b, null); !st.Args[i].IsNull() {
+		b = binary.BigEndian.AppendUint32(b, null)
+		if !st.Args[i].IsNull() {
 			b = appendValue(b, st.Args[i])
 			binary.BigEndian.PutUint32(b[at:], uint32(len(b)-at-4))
 		}

@@ -204,7 +204,8 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 		if why != nil && ctx.Err() == nil {
 			f.err, f.full = fmt.Errorf("%w; %w", why.err, f.err), f.full || why.full
 		}
-		if why = f; ctx.Err() != nil || f.again == never {
+		why = f
+		if ctx.Err() != nil || f.again == never {
 			break
 		}
 	}
@@ -298,7 +299,8 @@ func (p *pool) open() int {
 func (p *pool) trim(keep int, idle time.Duration) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for !p.closed && len(p.idle) > 0 && len(p.idle)+len(p.busy) > keep && time.Since(p.idle[0].last) >= idle {
+	hasSurplus := func() bool { return len(p.idle) > 0 && len(p.idle)+len(p.busy) > keep }
+	for !p.closed && hasSurplus() && time.Since(p.idle[0].last) >= idle {
 		p.discard(p.idle[0])
 		p.idle = slices.Delete(p.idle, 0, 1)
 	}
@@ -306,7 +308,10 @@ func (p *pool) trim(keep int, idle time.Duration) {
 
 // reapLater sees to it that idle connections are closed even if no call follows. The caller holds mu.
 func (p *pool) reapLater() {
-	if p.reaper != nil || p.closed || len(p.idle) < 2 || !p.e.sharing() {
+	if p.reaper != nil || p.closed {
+		return
+	}
+	if len(p.idle) < 2 || !p.e.sharing() {
 		return
 	}
 	p.reaper = time.AfterFunc(maxIdle-time.Since(p.idle[0].last), func() {

@@ -41,7 +41,8 @@ func splitSettings(params map[string]string) (login, local map[string]string) {
 			rest = append(rest, m[0])
 		}
 	}
-	if login["options"] = strings.Join(rest, " "); len(rest) == 0 {
+	login["options"] = strings.Join(rest, " ")
+	if len(rest) == 0 {
 		delete(login, "options")
 	}
 	for name, value := range params { // as on the server, these win over "options"

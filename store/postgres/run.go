@@ -168,7 +168,11 @@ type unnamed struct {
 // serves reports whether st can run without being parsed again. The commits of a batch often have the same
 // statement, and its tables cannot change while the transaction has them locked.
 func (u *unnamed) serves(st *engine.Statement, types []uint32) bool {
-	return u.st != nil && u.st.Name == appsql.Name && st.Name == appsql.Name && u.st.SQL == st.SQL && slices.Equal(u.types, types)
+	if u.st == nil {
+		return false
+	}
+	areApplications := u.st.Name == appsql.Name && st.Name == appsql.Name
+	return areApplications && u.st.SQL == st.SQL && slices.Equal(u.types, types)
 }
 
 // receive reads the results, up to the word that the transaction has ended.
@@ -303,7 +307,8 @@ func (c *conn) failed(index, last int, lost engine.Outcome, err error) *failure 
 // That holds up this statement alone. A pooler's errors name no routine.
 func (c *conn) ownTrouble(index int, st *engine.Statement, err error) *failure {
 	pg, ok := errors.AsType[*pgconn.PgError](err)
-	if !ok || !runsApplication(st) || st.Name == appsql.TxName || pg.SeverityUnlocalized != "ERROR" || pg.Routine == "" {
+	isServersError := ok && pg.SeverityUnlocalized == "ERROR" && pg.Routine != ""
+	if !isServersError || !runsApplication(st) || st.Name == appsql.TxName {
 		return nil
 	}
 	f := refused(c.scrub, index, pg)
@@ -346,7 +351,8 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 			c.statements.remove(plan)
 			plan = nil
 		}
-		if plans[i] = plan; plan == nil && !among(j.stmts, missing, st) {
+		plans[i] = plan
+		if plan == nil && !among(j.stmts, missing, st) {
 			missing = append(missing, i)
 		}
 	}
@@ -411,7 +417,8 @@ func (c *conn) prepare(j *job, plans []*prepared) *failure {
 // sendSettings sends the job's settings of these names ahead of statements that are to be prepared, and counts them.
 func (c *conn) sendSettings(p *pgconn.Pipeline, j *job, names ...string) (sent int) {
 	for i := range j.stmts {
-		if st, a := &j.stmts[i], &c.args; slices.Contains(names, st.Name) {
+		st, a := &j.stmts[i], &c.args
+		if slices.Contains(names, st.Name) {
 			a.set(st, nil)
 			p.SendQueryParams(j.texts[i].render(st.Args), a.values, a.types, a.formats, nil)
 			sent++

@@ -133,7 +133,9 @@ func (s *share) beginCensus(open int) bool {
 	defer s.mu.Unlock()
 	wantsMore := s.queue.Len() > 0 && s.size < s.max && open >= s.size
 	matters := open+s.listeners > 1 || s.size < baseShare
-	due := wantsMore && s.mayGrow || matters && time.Since(s.counted) >= censusInterval
+	mayAdd := wantsMore && s.mayGrow
+	isStale := matters && time.Since(s.counted) >= censusInterval
+	due := mayAdd || isStale
 	if due {
 		s.counted, s.mayGrow = time.Now(), false
 	}

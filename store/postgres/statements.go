@@ -48,7 +48,10 @@ type prepared struct {
 // Null and untyped texts are of any.
 func (p *prepared) fits(st *engine.Statement) bool {
 	for i, has := range p.desc.ParamOIDs {
-		if oid, now := paramType(st, i); now != p.now[i] || oid != 0 && has != oid && (has != oidVarchar || oid != oidText) {
+		oid, now := paramType(st, i)
+		isTextForVarchar := has == oidVarchar && oid == oidText
+		fitsType := oid == 0 || has == oid || isTextForVarchar
+		if now != p.now[i] || !fitsType {
 			return false
 		}
 	}

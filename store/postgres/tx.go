@@ -41,7 +41,8 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 		return nil, f.toError("begin")
 	}
 	in, allowed, f := e.admit(ctx, stage)
-	if t.in = in; f != nil {
+	t.in = in
+	if f != nil {
 		e.lanes.txs.leave()
 		return nil, f.toError("begin")
 	}
@@ -113,10 +114,12 @@ func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Resul
 		results, f = list.unframe(t.e.runAfter(c, nil, list.stmts, engine.NotApplied))
 		return f
 	})
-	if f != nil && t.opening != nil && *t.opening == firstTry && errors.Is(f.reason, engine.ErrLocked) {
+	isFirstTry := t.opening != nil && *t.opening == firstTry
+	if f != nil && isFirstTry && errors.Is(f.reason, engine.ErrLocked) {
 		t.e.lanes.metAt.Store(new(time.Now()))
 	}
-	if t.opened(); f != nil {
+	t.opened()
+	if f != nil {
 		t.rollback()
 		return nil, f.toError("exec")
 	}

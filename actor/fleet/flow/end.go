@@ -14,7 +14,8 @@ func (m *machine) isClosing() bool { return m.header.Cancelled || m.header.Failu
 // hasReturned reports whether the journal shows that the function has returned.
 func (m *machine) hasReturned() bool {
 	return m.header.Failure != nil || m.log.undos > 0 && slices.ContainsFunc(m.log.entries, func(e *runlog.Entry) bool {
-		return e.Kind == runlog.Undo && (e.State != runlog.Waiting || e.Attempts > 0 || e.Due != 0)
+		hasBegun := e.State != runlog.Waiting || e.Attempts > 0 || e.Due != 0
+		return e.Kind == runlog.Undo && hasBegun
 	})
 }
 
@@ -64,7 +65,9 @@ func (m *machine) cancelOpen() error {
 // conclude takes a run towards its end after its function has returned.
 func (m *machine) conclude() (finished bool, err error) {
 	r := m.run
-	if r.failure == nil && r.lacksEffect || r.next != nil && m.isClosing() {
+	succeedsWithoutEffect := r.failure == nil && r.lacksEffect
+	continuesTooLate := r.next != nil && m.isClosing()
+	if succeedsWithoutEffect || continuesTooLate {
 		r.next, r.failure = nil, runlog.NewError(ErrCancelled)
 	}
 	if r.failure == nil && m.header.Failure == nil {
@@ -90,7 +93,8 @@ func (m *machine) conclude() (finished bool, err error) {
 		if !m.isClosing() {
 			m.turn.Children.CancelChildren()
 		}
-		if r.concluded = true; m.header.Failure == nil {
+		r.concluded = true
+		if m.header.Failure == nil {
 			m.header.Failure = r.failure
 		}
 	}
@@ -130,7 +134,8 @@ func (r *Run) queueUndo(wanted func(*operation) bool) bool {
 func (m *machine) reopenCancelled() {
 	m.run.queue = nil // the run stands at the step that has failed, not at these
 	for _, o := range m.run.declared {
-		if o.State == runlog.Cancelled && (!o.raced || o.Kind == runlog.Sleep || o.Kind == runlog.Receive) {
+		isWait := o.Kind == runlog.Sleep || o.Kind == runlog.Receive
+		if o.State == runlog.Cancelled && (!o.raced || isWait) {
 			o.Ended = 0
 			m.log.set(o.Entry, runlog.Waiting)
 		}
@@ -139,11 +144,13 @@ func (m *machine) reopenCancelled() {
 
 // reopenLosers starts those steps and children after all when the retried function waits for them again.
 func (r *Run) reopenLosers(awaited *operation) {
-	if r.dry || r.m.isClosing() || awaited.Kind == runlog.First && !awaited.Open() {
+	isDecidedRace := awaited.Kind == runlog.First && !awaited.Open()
+	if r.dry || r.m.isClosing() || isDecidedRace {
 		return
 	}
 	for _, o := range awaited.choices() {
-		if o.State == runlog.Cancelled && !o.isDetached && (o.do != nil || len(o.input) > 0) {
+		canStart := o.do != nil || len(o.input) > 0
+		if o.State == runlog.Cancelled && !o.isDetached && canStart {
 			o.Due, o.Ended, r.queue = 0, 0, append(r.queue, o)
 			r.m.log.set(o.Entry, runlog.Waiting)
 		}
@@ -163,8 +170,12 @@ func (m *machine) finish() error {
 // mayRepeat reports whether a step has not succeeded, and the function has begun nothing since it saw that.
 func (r *Run) mayRepeat(name string) bool {
 	o := r.declared[name]
-	return o != nil && o.Kind == runlog.Step && (o.State == runlog.Failed || o.State == runlog.Cancelled) &&
-		!o.raced && (o.seenAt == 0 || o.seenAt == len(r.declared))
+	if o == nil || o.Kind != runlog.Step || o.raced {
+		return false
+	}
+	cameToNothing := o.State == runlog.Failed || o.State == runlog.Cancelled
+	isLastSeen := o.seenAt == 0 || o.seenAt == len(r.declared)
+	return cameToNothing && isLastSeen
 }
 
 // retry lets a failed run go on from a step, and from those that have failed together with it.
@@ -189,7 +200,9 @@ func (m *machine) canRetry(name string) bool {
 		return false
 	}
 	for _, e := range m.log.named {
-		if e.Kind == runlog.Child && e.State == runlog.Failed || e.Kind == runlog.Call && e.State == runlog.Cancelled && e.Event != "" {
+		isFailedChild := e.Kind == runlog.Child && e.State == runlog.Failed
+		isAbandonedCall := e.Kind == runlog.Call && e.State == runlog.Cancelled && e.Event != ""
+		if isFailedChild || isAbandonedCall {
 			return false
 		}
 	}

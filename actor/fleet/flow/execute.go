@@ -42,7 +42,11 @@ const longTurn = 5 * time.Second
 
 // mayStart reports whether this turn may start another step.
 func (m *machine) mayStart() bool {
-	return m.parking == nil && !m.turn.Worker.Leaving() && (len(m.executing) > 0 || m.since.IsZero() || time.Since(m.since) < longTurn)
+	if m.parking != nil || m.turn.Worker.Leaving() {
+		return false
+	}
+	hasTimeLeft := m.since.IsZero() || time.Since(m.since) < longTurn
+	return len(m.executing) > 0 || hasTimeLeft
 }
 
 // launch starts the children and steps that are due. A commit goes before each step. It stores what the
@@ -217,7 +221,8 @@ func (m *machine) recordFailure(o *operation, f attempt.Failure) {
 // countFailure notes a failed attempt in its entry, and returns the state that follows.
 func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.State {
 	next := f.Next(store.InboxEntry{Attempts: e.Attempts - e.Forgiven}, time.Now(), rand.Float64())
-	if e.Attempts = e.Forgiven + next.Attempts; f.Kind != attempt.Snooze {
+	e.Attempts = e.Forgiven + next.Attempts
+	if f.Kind != attempt.Snooze {
 		e.Error = runlog.NewError(f.Err)
 	}
 	switch {

@@ -30,7 +30,8 @@ func (m *machine) voidEndedSteps() {
 // cameToNothing reports whether an entry is a step that has failed for good, was withdrawn, or was left behind by the
 // run's end. One that was cancelled with its run keeps its entries: who stops an answer wants to see how far it has come.
 func cameToNothing(e *runlog.Entry, runIsCancelled bool) bool {
-	return e.Kind == runlog.Step && (e.State == runlog.Failed || e.State == runlog.Cancelled && !runIsCancelled)
+	wasGivenUp := e.State == runlog.Cancelled && !runIsCancelled
+	return e.Kind == runlog.Step && (e.State == runlog.Failed || wasGivenUp)
 }
 
 // voidIfRefusedForGood adds the taking back to [turn.Effects.Refused], whose commit comes after the turn.

@@ -194,7 +194,8 @@ func (c *census) doubted(repeated map[*Item]bool, pages, pastPages int) *Request
 	// What the last attempt has asked for before its first cursor may be what an earlier one has asked for with any.
 	mayRepeat := func(i *Item) bool {
 		isOpening := i.Standing == Opening || i.Standing == Outside && pages == 0
-		return c.isOfLast(i) && isOpening && !repeated[i] && (i.Kind.Adds() || i.Kind == Entry)
+		countsTwice := i.Kind.Adds() || i.Kind == Entry
+		return c.isOfLast(i) && isOpening && !repeated[i] && countsTwice
 	}
 	isOfPastPage := func(i *Item) bool { return !c.isOfLast(i) && i.Page > 0 && !i.Unread }
 	for _, equals := range c.equals {
@@ -217,7 +218,8 @@ func (c *census) doubted(repeated map[*Item]bool, pages, pastPages int) *Request
 	hasLaterPages := pages+pastPages > len(openedBy)
 	for _, item := range c.items {
 		u := c.usages[item]
-		if hasLaterPages && mayRepeat(item) && item.Kind != Entry && pastOpenings[u] && u.least == 0 {
+		isOnlyInOpenings := pastOpenings[u] && u.least == 0
+		if hasLaterPages && isOnlyInOpenings && item.Kind != Entry && mayRepeat(item) {
 			return &item.Request
 		}
 	}

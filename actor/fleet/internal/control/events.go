@@ -93,7 +93,8 @@ func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
 			if err := o.discardTick(ctx, &e); err != nil {
 				return err
 			}
-			if all = append(all, &e); record.IsCall(&e.Event) {
+			all = append(all, &e)
+			if record.IsCall(&e.Event) {
 				answers = append(answers, replies.CallDiscarded.To(&e.Event))
 			}
 		}

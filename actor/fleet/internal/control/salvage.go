@@ -45,7 +45,8 @@ func (o Operator) salvage(ctx context.Context, id string, broken error) (*store.
 			record.SetParent(x, record.Parent{Definition: p.DefinitionID, ID: p.ID})
 			break
 		}
-		if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalid) && !errors.Is(err, store.ErrInvalidData) {
+		isNoParent := errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalid) || errors.Is(err, store.ErrInvalidData)
+		if err != nil && !isNoParent {
 			return nil, "", err
 		}
 	}
@@ -84,7 +85,9 @@ func (o Operator) children(ctx context.Context, id string) (found []store.Summar
 	q := store.ListQuery{ParentID: id, Limit: 1000, Status: []store.Status{store.StatusPending, store.StatusRunning, store.StatusSuspended, store.StatusCancelling}}
 	for {
 		page, err := o.Store.List(ctx, q).Await(ctx)
-		if found, q.Cursor = append(found, page.Items...), page.Next; err != nil || q.Cursor == "" {
+		found = append(found, page.Items...)
+		q.Cursor = page.Next
+		if err != nil || q.Cursor == "" {
 			return found, err
 		}
 	}

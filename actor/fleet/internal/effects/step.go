@@ -154,7 +154,8 @@ func (s *Step) At(name string, t time.Time) {
 
 // Postpone sets a timer that each further event sets again. Those do not wait for it if it fails.
 func (s *Step) Postpone(name string, d time.Duration) {
-	if s.At(name, time.Now().Add(d)); s.Err == nil {
+	s.At(name, time.Now().Add(d))
+	if s.Err == nil {
 		s.Check(record.MarkReplaceable(&s.Commit.Sends[len(s.Commit.Sends)-1].Event))
 	}
 }

@@ -70,7 +70,8 @@ func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 			return err
 		}
 		for _, row := range rows {
-			if v, parent := s.byID[row.Text(0)], row.Text(1); s.covers(parent) {
+			v, parent := s.byID[row.Text(0)], row.Text(1)
+			if s.covers(parent) {
 				v.writers = append(v.writers, parent)
 			} else {
 				v.shared = true

@@ -56,9 +56,7 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	began, bytes, started := time.Now(), 0, record.HasStarted(t.State)
 	for i, e := range events {
 		x := t.batch.commit.Execution
-		// Events are dropped only for an end that is stored.
-		full := bytes > maxBatchBytes || t.batch.tracer.isFull() || t.batch.hasSQL || t.batch.ran && x.Status.Finished()
-		if h := t.def.handler(e.Event.Kind); i > 0 && (full || time.Since(began) > maxWait || h != nil && !h.isQuick() || !t.host.Owned()) {
+		if i > 0 && !t.hasRoomFor(e, bytes, began) {
 			break // the others wait for the next commit
 		}
 		bytes += len(e.Event.Data.Raw())
@@ -97,6 +95,19 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	t.SaveFamily(&t.batch.commit)
 	out.Handled = len(t.batch.events)
 	return out
+}
+
+// hasRoomFor reports whether another event may join a batch that began at a time, and whose events have so many bytes.
+func (t *Executor) hasRoomFor(e *store.InboxEntry, bytes int, began time.Time) bool {
+	b := &t.batch
+	isFull := bytes > maxBatchBytes || b.tracer.isFull() || b.hasSQL
+	// Events are dropped only for an end that is stored.
+	hasUnstoredEnd := b.ran && b.commit.Execution.Status.Finished()
+	if isFull || hasUnstoredEnd || time.Since(began) > maxWait {
+		return false
+	}
+	h := t.def.handler(e.Event.Kind)
+	return (h == nil || h.isQuick()) && t.host.Owned()
 }
 
 // Pending returns the commit that the batch has made so far.

@@ -152,7 +152,9 @@ func (t *Executor) Declines(e *store.InboxEntry, before bool) bool {
 // isUnheard reports whether the end of a child has waited for so long that there is no program any more
 // that handles it.
 func isUnheard(e *store.InboxEntry) bool {
-	return e.Passed && e.Attempts == 0 && strings.HasPrefix(e.Event.Kind, record.ChildPrefix) && time.Since(e.Event.CreatedTime) > 5*time.Minute
+	isChildEnd := strings.HasPrefix(e.Event.Kind, record.ChildPrefix)
+	nobodyTookIt := e.Passed && e.Attempts == 0
+	return isChildEnd && nobodyTookIt && time.Since(e.Event.CreatedTime) > 5*time.Minute
 }
 
 func (t *Executor) Commit() (stopped, set []string, err error) {
@@ -234,7 +236,11 @@ func (t *Executor) Interrupt() error {
 func (t *Executor) InterruptDeleted() error {
 	c := t.task.Call()
 	wake, err := t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool {
-		return e.Event.Kind == record.WakeKind && record.WakeIn(e).Deleted && (c == nil || slices.Contains(record.WakeIn(e).Discarded, c.Event.Seq))
+		if e.Event.Kind != record.WakeKind {
+			return false
+		}
+		news := record.WakeIn(e)
+		return news.Deleted && (c == nil || slices.Contains(news.Discarded, c.Event.Seq))
 	})
 	if wake != nil {
 		t.task.Cancel()

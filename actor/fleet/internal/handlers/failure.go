@@ -30,7 +30,9 @@ func (t *Executor) Explain(e *store.InboxEntry, err error) attempt.Failure {
 // reachesHandler reports whether a failed event has a handler, and a state for it to work on.
 func (t *Executor) reachesHandler(e *store.InboxEntry, err error) bool {
 	x := t.State
-	return e.Err == nil && e.Event.Kind != record.WakeKind && t.def.handler(e.Event.Kind) != nil &&
-		x != nil && x.DefinitionID == t.def.Name && (!x.Status.Finished() || t.def.Restarts(x, e)) &&
-		!isStray(err)
+	if x == nil || x.DefinitionID != t.def.Name || isStray(err) {
+		return false
+	}
+	hasHandler := e.Err == nil && e.Event.Kind != record.WakeKind && t.def.handler(e.Event.Kind) != nil
+	return hasHandler && (!x.Status.Finished() || t.def.Restarts(x, e))
 }

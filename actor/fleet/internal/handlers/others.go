@@ -23,7 +23,8 @@ func (t *Executor) isCalledJob(e *store.InboxEntry) bool {
 
 // failCalledJob ends such a job as failed if err is that of its last attempt. Otherwise it returns err.
 func (t *Executor) failCalledJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
-	if err == nil || v != lifecycle.Handle || !t.isCalledJob(e) || t.task.Cancelled() || t.process.Rejected(err) != nil {
+	hasFailed := err != nil && v == lifecycle.Handle && t.isCalledJob(e)
+	if !hasFailed || t.task.Cancelled() || t.process.Rejected(err) != nil {
 		return err
 	}
 	switch f := t.Explain(e, err); {
@@ -34,7 +35,8 @@ func (t *Executor) failCalledJob(e *store.InboxEntry, v lifecycle.Verdict, err e
 	}
 	s := t.StepFor(e)
 	x := s.Commit.Execution
-	if record.Begin(x); record.IsHaltedBy(x, e) {
+	record.Begin(x)
+	if record.IsHaltedBy(x, e) {
 		record.GoOn(x)
 	}
 	s.End(store.StatusFailed, record.Failed, fault.Text(err))

@@ -38,8 +38,12 @@ func (t *Executor) commitBatch() (store.Committed, error) {
 // needsNoRecord reports whether the batch is such a job.
 func (t *Executor) needsNoRecord() bool {
 	x := t.batch.commit.Execution
-	return t.def.Unrecorded && t.State.Version == 0 && x.Status == store.StatusDone && x.ParentID == "" && !record.WithdrawnUpTo.In(x) &&
-		!t.batch.hasSQL && len(t.batch.commit.Sends)+len(t.batch.commit.Labels) == 0 && t.host.Entitled()
+	if !t.def.Unrecorded || t.State.Version != 0 {
+		return false
+	}
+	isPlainSuccess := x.Status == store.StatusDone && x.ParentID == "" && !record.WithdrawnUpTo.In(x)
+	hasEffects := t.batch.hasSQL || len(t.batch.commit.Sends) > 0 || len(t.batch.commit.Labels) > 0
+	return isPlainSuccess && !hasEffects && t.host.Entitled()
 }
 
 // dropUnrecorded removes the batch's events, and the one that a unique job stands for.

@@ -136,7 +136,8 @@ func (t *Executor) trace() error {
 // traceParking records why an event is parked, since a replay forgets that. An execution that was never
 // stored gets no step, because nothing would delete it.
 func (t *Executor) traceParking(e *store.InboxEntry, failure string) {
-	if !t.def.Trace || t.State == nil || t.State.Version == 0 || t.State.DefinitionID != t.def.Name {
+	isStored := t.State != nil && t.State.Version > 0 && t.State.DefinitionID == t.def.Name
+	if !t.def.Trace || !isStored {
 		return
 	}
 	parked := tracedEvent(e, t.def.Payloads)

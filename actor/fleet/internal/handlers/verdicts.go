@@ -16,7 +16,8 @@ import (
 
 // Apply carries out the verdict on an event. The event is taken unless that fails, or it has to wait.
 func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
-	switch x := t.batch.commit.Execution; v {
+	x := t.batch.commit.Execution
+	switch v {
 	case lifecycle.Handle, lifecycle.Collect:
 		s := t.StepFor(e)
 		if err := t.takeDuplicate(s, e); errors.Is(err, errSentAgain) {
@@ -63,7 +64,8 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 // Step lets the handler of an event run. first tells that the execution has handled no event yet.
 func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds bool) error {
 	x, kind := s.Commit.Execution, e.Event.Kind
-	if s.First = first; first {
+	s.First = first
+	if first {
 		x.Priority = t.def.Priority
 		record.Begin(x)
 		if err := t.leaveEarlierRun(s); err != nil {
@@ -82,9 +84,11 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 	}
 	switch h := t.def.handlerFor(e); {
 	case h != nil:
-		if err := t.run(h, s, e); fault.IsUnreachable(s.Err) {
+		err := t.run(h, s, e)
+		if fault.IsUnreachable(s.Err) {
 			return s.Err
-		} else if err != nil {
+		}
+		if err != nil {
 			return err
 		}
 	case kind == record.CancelKind:

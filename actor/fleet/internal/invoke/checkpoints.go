@@ -139,7 +139,8 @@ func (j *Journal) request(try func() error) error {
 		case err == nil, attempt.Refused(err):
 			return err
 		default:
-			if j.call.task.Host.Unreachable(err); !retry.Sleep(j.call.Ctx, pauses.NextBackOff()) {
+			j.call.task.Host.Unreachable(err)
+			if !retry.Sleep(j.call.Ctx, pauses.NextBackOff()) {
 				return fault.Unreachable(err)
 			}
 		}
@@ -291,7 +292,8 @@ func (j *Journal) SaveCursor(ctx context.Context, name, text string) error {
 // than before, so the page goes on. The write only finds out whether the event is still this attempt's. The turn is held.
 func (j *Journal) confirmIfUnmoved(name, text string) (stays bool, err error) {
 	last, _ := j.LookUp(name)
-	if j.superseded || !j.recalled[name] || last.Revision == 0 || last.Value != text {
+	hasValue := last.Revision != 0 && last.Value == text
+	if j.superseded || !j.recalled[name] || !hasValue {
 		return false, nil
 	}
 	stored, err := j.save(last)

@@ -142,7 +142,8 @@ func (c *Code) emit(ctx context.Context, a *stream.Append) error {
 		case attempt.Refused(err), errors.Is(err, store.ErrClosed):
 			return err
 		}
-		if t.Host.Unreachable(err); !retry.Sleep(ctx, pauses.NextBackOff()) {
+		t.Host.Unreachable(err)
+		if !retry.Sleep(ctx, pauses.NextBackOff()) {
 			return fault.Unreachable(failure.WithEnd(ctx, err))
 		}
 	}

@@ -155,7 +155,8 @@ func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
 func (c *stepCursors) isUnmoved(name, text string) bool {
 	last, found := c.entry.Cursor(name)
 	_, isFull := c.unstored[name]
-	return c.recalled[name] && found && !isFull && last == text
+	hasValue := found && last == text
+	return c.recalled[name] && !isFull && hasValue
 }
 
 // keptWith returns what the step's cursors keep once that of a name is stored.

@@ -56,7 +56,7 @@ func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *stor
 	switch {
 	case wake && !ours, !wake && e.Name != "" && slices.Contains(stopped, e.Name):
 		return Ignore
-	case record.ClaimsID(x, e) && (!ours || x.ParentID != "" || record.IsWithdrawn(x, e)): // even if it is queued
+	case record.ClaimsID(x, e) && r.holdsID(x, e):
 		return Decline
 	case !ours:
 		return Foreign
@@ -77,6 +77,11 @@ func (r *Rules) Decide(x *store.Execution, first bool, stopped []string, e *stor
 		return row[active]
 	}
 	return row[phase]
+}
+
+// holdsID reports whether a child cannot have the id that its start claims, even if x is only queued.
+func (r *Rules) holdsID(x *store.Execution, start *store.InboxEntry) bool {
+	return x.DefinitionID != r.Name || x.ParentID != "" || record.IsWithdrawn(x, start)
 }
 
 func (r *Rules) input(x *store.Execution, e *store.InboxEntry) Input {
@@ -106,19 +111,37 @@ func (r *Rules) forRun(x *store.Execution, e *store.InboxEntry) Verdict {
 	if !r.Workflow || x.DefinitionID != r.Name {
 		return ""
 	}
-	switch kind, begun, finished := e.Event.Kind, record.IsRun(x), x.Status.Finished(); {
-	case kind == record.WakeKind && begun && x.Status == store.StatusRunning && needsTurn(record.WakeIn(e)):
+	kind, begun, finished := e.Event.Kind, record.IsRun(x), x.Status.Finished()
+	isRunning := begun && x.Status == store.StatusRunning
+	awaitsStart := !begun && !finished && x.Status != store.StatusSuspended
+	switch {
+	case isRunning && kind == record.WakeKind && needsTurn(record.WakeIn(e)):
 		return Poke
 	case kind == record.RetryKind:
 		return Retry
 	case kind == record.ResumeKind && (finished || !begun):
 		return Ignore
-	case kind == record.StartKind && finished && record.IsCall(&e.Event) && (!r.Reuse || joins(x, e)):
-		return Join
-	case kind == record.StartKind && finished && !record.StartsChild(e) && (joins(x, e) || !r.Reuse && begun && !e.Replayed && sentBefore(x, e)):
-		return Ignore
-	case kind != record.StartKind && !begun && !finished && !record.IsOwn(e) && x.Status != store.StatusSuspended:
+	case kind == record.StartKind && finished:
+		return r.forLateStart(x, e)
+	case kind != record.StartKind && awaitsStart && !record.IsOwn(e):
 		return Early
+	}
+	return ""
+}
+
+// forLateStart is forRun for the start of a run that has finished.
+func (r *Rules) forLateStart(x *store.Execution, e *store.InboxEntry) Verdict {
+	switch {
+	case record.IsCall(&e.Event) && (!r.Reuse || joins(x, e)):
+		return Join
+	case record.StartsChild(e):
+		return ""
+	case joins(x, e):
+		return Ignore
+	}
+	mayRepeatStart := !r.Reuse && record.IsRun(x) && !e.Replayed
+	if mayRepeatStart && sentBefore(x, e) {
+		return Ignore
 	}
 	return ""
 }
@@ -127,7 +150,11 @@ func (r *Rules) forRun(x *store.Execution, e *store.InboxEntry) Verdict {
 // do so in a newer program.
 func (r *Rules) MayCreate(e *store.InboxEntry) bool {
 	kind := e.Event.Kind
-	return !record.IsOwn(e) && (len(r.CreatedBy) == 0 || kind == record.StartKind || slices.Contains(r.CreatedBy, kind) || !r.Knows(kind))
+	if record.IsOwn(e) {
+		return false
+	}
+	isCreating := len(r.CreatedBy) == 0 || kind == record.StartKind || slices.Contains(r.CreatedBy, kind)
+	return isCreating || !r.Knows(kind)
 }
 
 // sentBefore is joins by the sender's clock. That will do where it only decides whether an event is reported.
@@ -147,7 +174,10 @@ func IsExhausted(e *store.InboxEntry) bool { return e.ExhaustedAfter > 0 }
 
 // IsCancelRequest reports whether an event asks to cancel before all others.
 func IsCancelRequest(e *store.InboxEntry) bool {
-	return e.Event.Kind == record.CancelKind && !e.Parked && IsUrgent(e) && record.WithdrawnCall(&e.Event) == ""
+	if e.Event.Kind != record.CancelKind || e.Parked {
+		return false
+	}
+	return IsUrgent(e) && record.WithdrawnCall(&e.Event) == ""
 }
 
 // IsRetryRequest reports whether an event is going to let a failed run go on.

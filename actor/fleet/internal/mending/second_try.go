@@ -84,7 +84,8 @@ func sendUnreadAgain(step *effects.Step, s *Subject) (n int) {
 		return 0
 	}
 	for _, e := range s.events { // those that wait in the inbox are later, and must not overtake them
-		if isFromApplication(e) && !e.Parked && e.At.IsZero() && e.Err == nil {
+		isWaiting := !e.Parked && e.At.IsZero() && e.Err == nil
+		if isWaiting && isFromApplication(e) {
 			step.Commit.Take(e)
 			send(e.Event)
 		}

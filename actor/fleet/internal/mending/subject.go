@@ -79,7 +79,8 @@ func (m Mender) readEvents(ctx context.Context, subjects []*Subject) error {
 	}
 	ids := make(map[group][]string)
 	for _, s := range subjects {
-		if g := (group{s.DefinitionID, !s.hasFailed()}); s.unreadable == nil {
+		if s.unreadable == nil {
+			g := group{s.DefinitionID, !s.hasFailed()}
 			ids[g] = append(ids[g], s.ID)
 		}
 	}

@@ -54,7 +54,8 @@ func (t *runTurn) Spawn(key string, to effects.Address, input json.RawMessage) (
 
 func (t *runTurn) CancelChild(id string) {
 	row, runs, err := t.step.RunningChild(id)
-	if t.step.Check(err); runs {
+	t.step.Check(err)
+	if runs {
 		t.step.CancelChild(row)
 	}
 }
@@ -62,7 +63,8 @@ func (t *runTurn) CancelChild(id string) {
 func (t *runTurn) Call(key string, to effects.Address, input json.RawMessage, mayAsk bool) string {
 	defer t.step.Keyed(key)()
 	id := t.step.Call(to.Definition, to.ID, to.Kind, t.pack(input))
-	if sends := t.step.Commit.Sends; id != "" && mayAsk {
+	if id != "" && mayAsk {
+		sends := t.step.Commit.Sends
 		record.MarkQuestion(&sends[len(sends)-1].Event)
 	}
 	return id

@@ -147,7 +147,8 @@ func (t *executor) Interrupt() error {
 		asked = asked || lifecycle.InterruptsTurn(e, now.call.Event, now.parent)
 		return false
 	})
-	if asked || now.held.Load() && x != nil && x.Status != store.StatusSuspended {
+	wasResumed := now.held.Load() && x != nil && x.Status != store.StatusSuspended
+	if asked || wasResumed {
 		now.cancel.Do(func() { close(now.cancelled) })
 	}
 	return err

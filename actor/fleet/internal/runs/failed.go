@@ -28,7 +28,8 @@ var errNoLateRoom = fmt.Errorf("%w: the run has failed, and keeps no more messag
 func (t *executor) missesMessage(e *store.InboxEntry) bool {
 	x := t.handlers.Pending().Execution
 	mayGoOn := x.Status == store.StatusFailed && record.IsRun(x) && x.ParentID == ""
-	return mayGoOn && !t.def.ParkStrays && !record.IsCall(&e.Event) && t.causeOf(e) == turn.Messaged
+	isMessage := !record.IsCall(&e.Event) && t.causeOf(e) == turn.Messaged
+	return mayGoOn && isMessage && !t.def.ParkStrays
 }
 
 // keepLate reports a message as a stray, and adds it to those that the failed run has not received.

@@ -22,7 +22,8 @@ func (t *runTurn) Hold(e turn.Event, until time.Time) {
 
 func (t *runTurn) Held(after time.Time, each func([]turn.Event) error) error {
 	seqs, err := t.executor.inbox.Lasting(t.executor.ctx, func(e *store.InboxEntry) bool {
-		return !e.Parked && e.At.After(after) && !record.HeldUntil(&e.Event).IsZero() && !t.executor.isForNewerCode(e)
+		isHeld := !e.Parked && e.At.After(after) && !record.HeldUntil(&e.Event).IsZero()
+		return isHeld && !t.executor.isForNewerCode(e)
 	})
 	if err != nil {
 		return fault.Unreachable(err)
@@ -54,7 +55,8 @@ func overtakesHeld(h runlog.Header, e *store.InboxEntry) bool {
 	until, wake := time.UnixMicro(h.HeldUntil), time.UnixMicro(h.Wake)
 	areHeldForTimer := h.HeldUntil != 0 && until.Sub(wake).Abs() < time.Millisecond
 	isBegun := e.Replayed || h.Holding == e.Event.ID
-	return areHeldForTimer && !isBegun && e.At.Before(until) && time.Until(until) < turnsStart
+	mayEndBackoff := e.At.Before(until) && time.Until(until) < turnsStart
+	return areHeldForTimer && !isBegun && mayEndBackoff
 }
 
 // holdBehindOthers takes the place of such a call's turn.

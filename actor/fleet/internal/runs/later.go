@@ -66,7 +66,8 @@ func (t *runTurn) findLater(look turn.Look) (seqs []int64, all bool, err error) 
 		t.asked = time.Now()
 		seqs, all, err = t.executor.inbox.Later(t.executor.ctx, outlook.UpTo, look == turn.Search)
 	}
-	if t.next = outlook.Next; !outlook.Watched {
+	t.next = outlook.Next
+	if !outlook.Watched {
 		t.next = t.asked.Add(pollInterval)
 	}
 	return append(outlook.Due, seqs...), all, err
@@ -101,7 +102,9 @@ func (t *runTurn) forRun(rows []store.InboxEntry) (events []turn.Event) {
 	task := t.executor
 	for i := range rows {
 		e := &rows[i]
-		if cause := task.causeOf(e); e.DefinitionID == task.def.Name && e.ExecutionID == task.id && isNews(cause) && !task.isForNewerCode(e) {
+		isOurs := e.DefinitionID == task.def.Name && e.ExecutionID == task.id
+		cause := task.causeOf(e)
+		if isOurs && isNews(cause) && !task.isForNewerCode(e) {
 			switch task.def.Decide(t.step.Commit.Execution, false, nil, e) {
 			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // early only until the turn's first commit
 				events = append(events, turn.Event{Cause: cause, InboxEntry: e})
@@ -113,7 +116,8 @@ func (t *runTurn) forRun(rows []store.InboxEntry) (events []turn.Event) {
 
 func (t *runTurn) Take(e turn.Event) {
 	c := &t.step.Commit
-	if c.Take(e.InboxEntry); record.IsCall(&e.Event) && e.Cause != turn.Asked {
+	c.Take(e.InboxEntry)
+	if record.IsCall(&e.Event) && e.Cause != turn.Asked {
 		t.executor.process.Answers.Store(true)
 		replies.Add(c, &e.Event, replies.CallHandled.To(&e.Event))
 	}

@@ -32,7 +32,8 @@ func UnlessResuming(ctx context.Context, p *process.Process, x *store.Execution)
 	resumes := lifecycle.IsRetryRequest
 	if record.PhaseOf(x) == record.Halted {
 		resumes = func(e *store.InboxEntry) bool {
-			return !e.Parked && (record.IsHaltedBy(x, e) || e.Event.Kind == record.CancelKind && lifecycle.IsUrgent(e))
+			isUrgentCancel := e.Event.Kind == record.CancelKind && lifecycle.IsUrgent(e)
+			return !e.Parked && (record.IsHaltedBy(x, e) || isUrgentCancel)
 		}
 	} else if h, _, _ := runlog.HeaderOf(x); h.RetryFrom == "" {
 		return x, nil

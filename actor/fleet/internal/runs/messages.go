@@ -33,8 +33,10 @@ func (t *runTurn) Early() ([]turn.Event, error) {
 
 func (t *runTurn) Overtakes(e turn.Event) (bool, error) {
 	earlier, err := t.executor.inbox.FindLasting(t.executor.ctx, func(other *store.InboxEntry) bool {
-		return other.Parked && other.Event.Kind == e.Event.Kind && record.ReasonIn(other.Error) == record.NoRoom &&
-			(!e.Replayed || other.Event.CreatedTime.Before(e.Event.CreatedTime)) // a replay gives a new number, so only the times tell then
+		lackedRoom := other.Parked && other.Event.Kind == e.Event.Kind && record.ReasonIn(other.Error) == record.NoRoom
+		// A replay gives an event a new number, so only the times tell then.
+		isEarlier := !e.Replayed || other.Event.CreatedTime.Before(e.Event.CreatedTime)
+		return lackedRoom && isEarlier
 	})
 	return earlier != nil, fault.Unreachable(err)
 }

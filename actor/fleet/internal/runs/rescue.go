@@ -15,7 +15,10 @@ import (
 
 func outcomesAmong(entries []*runlog.Entry) []*runlog.Entry {
 	return slices.DeleteFunc(entries, func(e *runlog.Entry) bool {
-		return e.Kind != runlog.Step && e.Kind != runlog.Undo || e.State != runlog.Done && (e.State != runlog.Failed || e.Withdrawn)
+		runsCode := e.Kind == runlog.Step || e.Kind == runlog.Undo
+		hasFailed := e.State == runlog.Failed && !e.Withdrawn
+		hasOutcome := e.State == runlog.Done || hasFailed
+		return !runsCode || !hasOutcome
 	})
 }
 
@@ -53,12 +56,18 @@ func (t *executor) rescue(changed []*runlog.Entry) store.Status {
 // addOutcomes commits those whose attempts the stored journal takes for running.
 func (t *executor) addOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
 	h, begun, err := runlog.HeaderOf(x)
-	if !begun || h.Start != t.start || len(outcomes) == 0 || err != nil {
+	isSameRun := err == nil && begun && h.Start == t.start
+	if !isSameRun || len(outcomes) == 0 {
 		return err
 	}
 	stored, err := runlog.Read(t.ctx, t.store.Sync(), x, h.Entries)
 	outcomes = slices.DeleteFunc(slices.Clone(outcomes), func(e *runlog.Entry) bool {
-		return e.Place >= len(stored) || stored[e.Place].Name != e.Name || stored[e.Place].State != runlog.Running || stored[e.Place].Attempts+1 != e.Attempts
+		if e.Place >= len(stored) {
+			return true
+		}
+		before := stored[e.Place]
+		isSameAttempt := before.Name == e.Name && before.State == runlog.Running && before.Attempts+1 == e.Attempts
+		return !isSameAttempt
 	})
 	if err != nil {
 		return err

@@ -109,7 +109,8 @@ func (t *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) e
 	}
 	for _, e := range asking {
 		err := commit(e)
-		if t.blamed = true; attempt.Refused(err) {
+		t.blamed = true
+		if attempt.Refused(err) {
 			t.warn("the database refuses what a step has asked for", fmt.Errorf("step %q: %w", e.Name, err))
 			failed, parks := t.asked[e].Refused(err)
 			t.parking, err = cmp.Or(t.parking, parks), commit(failed)

@@ -60,7 +60,8 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	if !t.begun {
 		needs = t.call.Event
 	}
-	if s.Check(t.write(h, changed, needs)); s.Err != nil {
+	s.Check(t.write(h, changed, needs))
+	if s.Err != nil {
 		return s.Err
 	}
 	if h.Holding == t.call.Event.Event.ID { // no other attempt will decide the question
@@ -100,7 +101,8 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 }
 
 func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
-	switch s := t.step; {
+	s := t.step
+	switch {
 	case h.Wake == 0 && t.hadTimer:
 		s.Stop(record.RunTimer)
 	case h.Wake != t.timer:
@@ -125,14 +127,16 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 	switch {
 	case h.Failure == nil:
 		s.Check(fault.Permanent(record.KeepShown(x)))
-		if x.Context, err = record.Pack(result); x.ParentID != "" {
+		x.Context, err = record.Pack(result)
+		if x.ParentID != "" {
 			s.Result(x.Context)
 		}
 		s.End(store.StatusDone, record.Done, "")
 	case h.Cancelled:
 		s.End(store.StatusCancelled, record.Cancelled, "")
 	default:
-		if s.End(store.StatusFailed, record.Failed, h.Failure.Error()); x.ParentID != "" {
+		s.End(store.StatusFailed, record.Failed, h.Failure.Error())
+		if x.ParentID != "" {
 			s.Result(map[string]*runlog.Error{failureMember: h.Failure})
 			h.RetryFrom = "" // the parent acts on the failure
 		}

@@ -147,7 +147,8 @@ func (t *executor) Invoke(c *invoke.Call, _ *handlers.Handler, s *effects.Step) 
 		header.Mail = runlog.MailNone
 	}
 	now := &runTurn{executor: t, call: c, step: s, begun: begun, counted: header.Entries, hadTimer: header.Wake != 0, version: x.Version, cancelled: make(chan struct{})}
-	if now.parent, _ = record.ParentOf(x); isNews(cause) && !c.Event.Replayed {
+	now.parent, _ = record.ParentOf(x)
+	if isNews(cause) && !c.Event.Replayed {
 		now.timer = header.Wake
 	}
 	c.InRun = true

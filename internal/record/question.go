@@ -21,10 +21,9 @@ func IsQuestion(e *store.Event) bool { return e.Meta.Has(questionMeta) }
 // Hold returns what puts a question back into the inbox, due at a time. It is the same event to its caller, and to a
 // request to cancel.
 func Hold(e store.InboxEntry, until time.Time) store.Send {
-	KeepSeq(&e)
 	MarkQuestion(&e.Event)
 	_ = e.Event.Meta.Set(heldMeta, until.UnixMilli())
-	return store.Send{DefinitionID: e.DefinitionID, ExecutionID: e.ExecutionID, Event: e.Event, At: until}
+	return sendAgain(e, until)
 }
 
 // HeldUntil returns the time that [Hold] was last given for an event, or zero.

@@ -91,6 +91,7 @@ func (m *machine) conclude() (finished bool, err error) {
 			return false, err
 		}
 		if !m.isClosing() {
+			m.warnOfEarlierChildren()
 			m.turn.Children.CancelChildren()
 		}
 		r.concluded = true
@@ -109,6 +110,15 @@ func (m *machine) conclude() (finished bool, err error) {
 		m.reopenCancelled()
 	}
 	return true, nil
+}
+
+var errEarlierChildren = errors.New("neither a mend nor a restart begins them again")
+
+// warnOfEarlierChildren reports that a failure cancels children which the journal lacks.
+func (m *machine) warnOfEarlierChildren() {
+	if m.turn.Children.RunningChildren() > len(m.log.children) {
+		m.turn.Worker.Warn("a run that fails cancels its children from before ContinueAsNew", errEarlierChildren)
+	}
 }
 
 // overlooksPanic reports whether a function that has panicked counts as cancelled. Code behind the panic may register

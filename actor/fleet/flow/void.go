@@ -2,6 +2,8 @@ package flow
 
 import (
 	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/stream"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 )
 
@@ -16,15 +18,25 @@ func (m *machine) takeChanged() []*runlog.Entry {
 
 // voidEndedSteps takes back the entries of the steps that have come to nothing since the last commit.
 func (m *machine) voidEndedSteps() {
-	var keys []string
+	var voids []stream.Void
 	for _, e := range m.log.changed {
 		if cameToNothing(e, m.header.Cancelled) {
-			keys = append(keys, m.keyPrefix+e.KeySuffix())
+			mayGoOn := m.run == nil || m.run.mayRepeat(e.Name)
+			voids = append(voids, voidOf(m.keyPrefix, e, mayGoOn))
 		}
 	}
-	if len(keys) > 0 {
-		invoke.CallOf(m.ctx).TakeBack(keys...)
+	if len(voids) > 0 {
+		invoke.CallOf(m.ctx).TakeBack(voids...)
 	}
+}
+
+// voidOf selects the entries of a step. If a retry of the run may go on with it, the pages before its cursors stay.
+func voidOf(keyPrefix string, step *runlog.Entry, mayGoOn bool) stream.Void {
+	v := stream.Void{Key: keyPrefix + step.KeySuffix()}
+	if mayGoOn && len(step.Cursors) > 0 {
+		v.FromPage = invoke.OpenPage(step.Cursors[record.KeptByCursors])
+	}
+	return v
 }
 
 // cameToNothing reports whether an entry is a step that has failed for good, was withdrawn, or was left behind by the
@@ -40,7 +52,7 @@ func (m *machine) voidIfRefusedForGood(refused func(error) (*runlog.Entry, error
 	return func(refusal error) (*runlog.Entry, error) {
 		e, parking := refused(refusal)
 		if cameToNothing(e, false) {
-			call.TakeBack(prefix + e.KeySuffix())
+			call.TakeBack(voidOf(prefix, e, true))
 		}
 		return e, parking
 	}

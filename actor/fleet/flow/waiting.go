@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/turn"
+	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 )
 
@@ -94,7 +95,7 @@ func (m *machine) recallHeld() error {
 func (m *machine) recall(calls []turn.Event) error {
 	for _, e := range calls {
 		m.turn.Inbox.Take(e)
-		m.turn.Questions.Hold(e, sentAt(e))
+		m.turn.Questions.Hold(e, record.FirstDue(e.InboxEntry))
 		m.unsaved = true
 		m.log.changedBytes += len(e.Event.Data.Raw())
 		if err := m.saveIfLarge(); err != nil {
@@ -125,15 +126,6 @@ func (m *machine) recallMistaken(answer *operation) error {
 	return m.save()
 }
 
-// sentAt returns the due time with which a call has its first place in the inbox.
-func sentAt(e turn.Event) time.Time {
-	now, created := time.Now(), e.Event.CreatedTime
-	if created.Unix() <= 0 || created.After(now) {
-		created = now
-	}
-	return created.Truncate(time.Millisecond)
-}
-
 // ownWaits reports whether the turn's own event is a call that is not decided.
 func (m *machine) ownWaits() bool { return len(m.waiting) > 0 && m.waiting[0].Event.ID == m.event }
 
@@ -148,9 +140,9 @@ func (m *machine) noteOutrun() {
 func (m *machine) keepOwnCall(until int64) {
 	switch {
 	case m.ownCall == ownUnfit:
-		m.turn.Questions.Hold(m.unfit, sentAt(m.unfit))
+		m.turn.Questions.Hold(m.unfit, record.FirstDue(m.unfit.InboxEntry))
 	case m.ownWaits() && until == 0:
-		m.turn.Questions.Hold(m.waiting[0], sentAt(m.waiting[0]))
+		m.turn.Questions.Hold(m.waiting[0], record.FirstDue(m.waiting[0].InboxEntry))
 	case m.ownWaits():
 		m.turn.Questions.Hold(m.waiting[0], time.UnixMicro(until))
 	}

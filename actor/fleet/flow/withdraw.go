@@ -25,7 +25,7 @@ func (m *machine) withdrawWork() error {
 		return nil
 	}
 	m.header.AwaitsCalls = len(m.log.calls) > 0 && m.mayCompensate()
-	if m.header.AwaitsCalls || m.turn.Children.HasChildren() {
+	if m.header.AwaitsCalls || m.turn.Children.RunningChildren() > 0 {
 		m.header.Closed = time.Now().UnixMicro()
 	}
 	if !m.header.AwaitsCalls {
@@ -70,7 +70,7 @@ func (m *machine) outlastsClosing(e *runlog.Entry) bool {
 // hasWorkUnderWay reports whether compensations have to wait. The journal lacks the children of earlier rounds.
 func (m *machine) hasWorkUnderWay() bool {
 	awaitsCalls := m.header.AwaitsCalls && len(m.log.calls) > 0
-	return len(m.log.children) > 0 || m.turn.Children.HasChildren() || awaitsCalls
+	return len(m.log.children) > 0 || m.turn.Children.RunningChildren() > 0 || awaitsCalls
 }
 
 // nextCheck returns when a closing run looks after its children and calls, or 0.

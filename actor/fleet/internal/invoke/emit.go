@@ -75,20 +75,20 @@ func Emit[T any](ctx context.Context, value T) error {
 // takeBackLimit bounds the wait of [Call.TakeBack] in an outage.
 const takeBackLimit = 30 * time.Second
 
-// TakeBack lets readers drop what steps of the call's turn have emitted under their keys. The call may have ended.
-func (c *Call) TakeBack(keys ...string) {
+// TakeBack lets readers drop what steps of the call's turn have emitted. The call may have ended.
+func (c *Call) TakeBack(voids ...stream.Void) {
 	t := c.task
 	ctx, cancel := context.WithTimeout(t.Ctx, takeBackLimit)
 	defer cancel()
-	err := c.takeBack(ctx, keys)
+	err := c.takeBack(ctx, voids)
 	if err != nil && t.Ctx.Err() == nil {
 		t.Process.Log.Warn("fleet: readers of a stream may keep the entries of a step that has not succeeded", "definition", t.Scheduled.Definition, "execution", t.ID, "error", err)
 	}
 }
 
-func (c *Call) takeBack(ctx context.Context, keys []string) error {
+func (c *Call) takeBack(ctx context.Context, voids []stream.Void) error {
 	t := c.task
-	shown, err := stream.Shown(ctx, t.Process.Store.Sync(), t.ID, keys)
+	shown, err := stream.Shown(ctx, t.Process.Store.Sync(), t.ID, voids)
 	if err != nil {
 		return err
 	}

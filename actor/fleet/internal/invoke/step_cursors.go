@@ -78,6 +78,17 @@ func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
 	return c, nil
 }
 
+// OpenPage returns the number of the page that no cursor of a step covers yet. kept is that of [StepEntry.Kept].
+func OpenPage(kept json.RawMessage) int64 {
+	var cursors map[string]keptByCursor
+	_ = json.Unmarshal(kept, &cursors) // release 0.4 stores none, and then the page is the first
+	page := int64(1)
+	for _, c := range cursors {
+		page = max(page, c.Count)
+	}
+	return page
+}
+
 func unreadableRequests(err error) error {
 	return fault.Permanent(fmt.Errorf("%w: the requests that checkpoints keep: %v", store.ErrInvalidData, err))
 }

@@ -1,6 +1,8 @@
 package lifecycle
 
 import (
+	"strings"
+
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
@@ -52,6 +54,21 @@ func joins(x *store.Execution, e *store.InboxEntry) bool {
 // LetsStartsJoin reports whether the starts that were stored so far join a run that ends with this header. A start that
 // follows a request to cancel is meant for a new run.
 func (r *Rules) LetsStartsJoin(h runlog.Header) bool { return r.Reuse && !h.Cancelled }
+
+// IsForNextRun reports whether an event that has got the verdict [Handle] has to wait for the end of a cancelled run. That
+// holds for a start, since the request to cancel has withdrawn all earlier ones, and for the messages behind that start.
+func (r *Rules) IsForNextRun(x *store.Execution, e *store.InboxEntry) bool {
+	if !r.Reuse || record.StartsChild(e) {
+		return false
+	}
+	isStart := e.Event.Kind == record.StartKind
+	followsStart := record.NextRunWaits(x) && !record.IsOwn(e) && !strings.HasPrefix(e.Event.Kind, record.OwnPrefix)
+	if !isStart && !followsStart {
+		return false
+	}
+	h, begun, _ := runlog.HeaderOf(x)
+	return begun && h.Cancelled && h.Start != e.Event.ID
+}
 
 // NeedsReuseMark reports whether an execution has to be marked as reusable now. isCommitted tells that it is about to be
 // stored anyway. One that was terminated before its first step gets a commit for the mark.

@@ -52,6 +52,8 @@ type leftovers struct {
 	finished []store.Summary
 	// running is a child that has to go and has not ended, or "".
 	running string
+	// opaque is a descendant whose own offspring cannot all be found, or "". It is gone, or has continued as new.
+	opaque string
 }
 
 // findLeftovers goes through all that descends from a failed try.
@@ -99,6 +101,7 @@ func (l *leftovers) search(ctx context.Context, maker *store.Execution, all []of
 			x, err := load.Await(ctx)
 			switch {
 			case errors.Is(err, store.ErrNotFound):
+				l.opaque = some[i].id
 			case err != nil:
 				return err
 			case some[i].isOwn(x, maker.ID) && !l.seen[x.ID]:
@@ -119,6 +122,9 @@ func (l *leftovers) visit(ctx context.Context, o offspring, x *store.Execution) 
 	run, err := l.ReadRun(ctx, x)
 	if err != nil {
 		return err
+	}
+	if run != nil && len(run.Entries) > 0 && runlog.HasContinued(run.Entries[0]) {
+		l.opaque = x.ID
 	}
 	below, err := l.offspringOf(ctx, x, run)
 	if err != nil {

@@ -45,21 +45,34 @@ func Restart(m Mender, ctx context.Context, s *Subject) Plan {
 		return refuse(fmt.Sprintf("the event %d (%q) would be deleted with its descendant %s; discard it, and send it again after the restart",
 			unhandled.Seq, unhandled.Event.Kind, unhandled.ExecutionID))
 	}
+	undone := compensationsOf(s.run)
+	// Without a compensation, an outcome of the first try still holds.
+	mayMeetUndoneWork := left.opaque != "" && len(undone) > 0
 	p := Plan{Trouble: "not compensated", Cause: s.x.Error, do: func(ctx context.Context) error {
 		if err := left.remove(ctx); err != nil {
 			return err
 		}
+		if mayMeetUndoneWork {
+			m.Log.Warn("fleet: a restart cannot find the workflows that a descendant has begun at chosen ids, since that is gone or has continued as new; "+
+				"delete any such runs, or the second try gets their outcomes from before the compensation", "execution", s.ID, "descendant", left.opaque)
+		}
 		return m.beginAnew(ctx, s)
 	}}
-	// They are named, since they may cover only some steps, and the journal does not tell them from Finally.
-	var undone []string
-	for _, e := range s.run.Entries {
-		if e.Kind == runlog.Undo && e.State == runlog.Done {
-			undone = append(undone, strings.TrimSuffix(e.Name, "#undo"))
-		}
-	}
 	if len(undone) > 0 {
 		p.Trouble = "compensated only by " + record.Storable(strings.Join(undone, ", "), 100)
 	}
+	if mayMeetUndoneWork {
+		p.Trouble += "; what a descendant has begun at chosen ids may not run again"
+	}
 	return p
+}
+
+// compensationsOf names those that have succeeded, since they may cover only some steps. The journal does not tell them from Finally.
+func compensationsOf(run *Run) (names []string) {
+	for _, e := range run.Entries {
+		if e.Kind == runlog.Undo && e.State == runlog.Done {
+			names = append(names, strings.TrimSuffix(e.Name, "#undo"))
+		}
+	}
+	return names
 }

@@ -8,7 +8,13 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/internal/runlog"
 	"github.com/quorate/quorate/store"
@@ -31,10 +37,12 @@ func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
 	step.Check(m.clearStream(ctx, step, s))
 	unread := sendUnreadAgain(step, s)
 
-	// Keys cannot be freed one by one. They stay while one of them keeps a message from arriving twice, or a
+	// The keys of messages cannot be freed one by one. They stay while one of them keeps a message from arriving twice, or a
 	// repeated start from beginning a further run. What an earlier round has received is in the input already.
 	if unread == 0 && s.find(isFromApplication) == nil && !s.hasPast() {
 		step.Check(m.freeKeys(ctx, step))
+	} else {
+		takeBackAnswers(step, s)
 	}
 	if step.Err != nil {
 		return step.Err
@@ -83,14 +91,43 @@ func sendUnreadAgain(step *effects.Step, s *Subject) (n int) {
 	if n == 0 {
 		return 0
 	}
-	for _, e := range s.events { // those that wait in the inbox are later, and must not overtake them
-		isWaiting := !e.Parked && e.At.IsZero() && e.Err == nil
-		if isWaiting && isFromApplication(e) {
-			step.Commit.Take(e)
-			send(e.Event)
-		}
+	for _, e := range s.dueEvents() { // they are later, and must not overtake those messages
+		step.Commit.Take(e)
+		send(e.Event)
 	}
 	return n
+}
+
+// dueEvents returns the application's events that wait for their turn, in their order.
+func (s *Subject) dueEvents() []*store.InboxEntry {
+	now := time.Now()
+	var due []store.InboxEntry
+	for _, e := range s.events {
+		isDue := !e.Parked && !e.At.After(now) && !lifecycle.IsUrgent(e)
+		if isDue && e.Err == nil && isFromApplication(e) {
+			due = append(due, *e)
+		}
+	}
+	inboxrow.Sort(due, now, feed.RowOf)
+	events := make([]*store.InboxEntry, len(due))
+	for i := range due {
+		events[i] = &due[i]
+	}
+	return events
+}
+
+// takeBackAnswers lets the calls be decided anew that the failed try has accepted, if they are repeated with their keys.
+// Their replies become rejections that pass: see [replies.Passing].
+func takeBackAnswers(step *effects.Step, s *Subject) {
+	rejection := process.Rejection{Code: turn.TooLate, Message: "the run was restarted, and has forgotten this call"}
+	for _, e := range s.run.Entries {
+		if e.Kind != runlog.Answer || len(e.Event) < record.CallIDLength {
+			continue
+		}
+		data, err := replies.PassingRejection(e.Event, rejection)
+		step.Check(err)
+		step.Commit.Exec(`UPDATE quorate_replies SET data=? WHERE execution_id=? AND call_id=?`, data.Raw(), s.ID, e.Event[:record.CallIDLength])
+	}
 }
 
 // freeKeys lets the second try get the messages and calls again that the first has had under a key.

@@ -31,6 +31,16 @@ func Rejection(e *store.Event, stored any, why error) (store.Reply, error) {
 	return r, err
 }
 
+// PassingRejection returns the data of a passing rejection of the call with an event's id.
+func PassingRejection(eventID string, stored any) (store.Object, error) {
+	data, err := CallRejected.With(stored)
+	if err != nil {
+		return data, err
+	}
+	err = data.Set(passingMember, eventID)
+	return data, err
+}
+
 // isForEarlierTry reports whether a result is the passing rejection of another event with the call's key.
 func (c *Call) isForEarlierTry(r Result) bool {
 	if c.Event == "" || r.State != Answered || !strings.Contains(r.Text, passingMember) {

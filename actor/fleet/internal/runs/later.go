@@ -104,7 +104,8 @@ func (t *runTurn) forRun(rows []store.InboxEntry) (events []turn.Event) {
 		e := &rows[i]
 		isOurs := e.DefinitionID == task.def.Name && e.ExecutionID == task.id
 		cause := task.causeOf(e)
-		if isOurs && isNews(cause) && !task.isForNewerCode(e) {
+		isForOthers := task.isForNewerCode(e) || task.def.IsForNextRun(t.step.Commit.Execution, e)
+		if isOurs && isNews(cause) && !isForOthers {
 			switch task.def.Decide(t.step.Commit.Execution, false, nil, e) {
 			case lifecycle.Handle, lifecycle.Collect, lifecycle.Early: // early only until the turn's first commit
 				events = append(events, turn.Event{Cause: cause, InboxEntry: e})

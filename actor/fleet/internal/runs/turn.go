@@ -149,6 +149,7 @@ func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.R
 		h.JoinedUpTo = last
 		record.SetJoinedAt(x, last, snapshot)
 	}
+	s.Check(t.releaseNextRun())
 	h.Wake = 0
 	return cmp.Or(fault.Permanent(err), t.Suspend(h, changed))
 }

@@ -18,6 +18,9 @@ import (
 )
 
 func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
+	if v == lifecycle.Handle && t.def.IsForNextRun(t.handlers.Pending().Execution, e) {
+		return t.putOff(e)
+	}
 	if v == lifecycle.Handle || v == lifecycle.Join || v == lifecycle.Ignore {
 		t.warnOfIgnoredInput(e)
 	}

@@ -20,7 +20,7 @@ func (t *runTurn) ServesAnother() bool {
 	return x.ParentID != "" || len(record.CallingRuns(x)) > 0
 }
 
-func (t *runTurn) HasChildren() bool { return t.step.Running() > 0 }
+func (t *runTurn) RunningChildren() int { return t.step.Running() }
 
 func (t *runTurn) Withdraw(call *runlog.Entry) error {
 	// Release 0.3 would cancel the whole callee.

@@ -3,6 +3,10 @@ package stream
 import (
 	"context"
 	"encoding/json"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/quorate/quorate/internal/record"
@@ -17,8 +21,30 @@ func EncodeVoid(key string) string {
 	return strings.TrimSuffix(text, "}") + `,"void":true}`
 }
 
-// Shown returns those of some keys that have entries which no void one has taken back. It reads all that is kept.
-func Shown(ctx context.Context, s *store.Store, id string, keys []string) ([]string, error) {
+// Void selects the entries of a step: those under its key, and those of its pages from a number on.
+type Void struct {
+	Key      string
+	FromPage int64
+}
+
+// pageSuffix follows the key of a step in that of a page. It has the name of a cursor that was not found, and the page's number.
+var pageSuffix = regexp.MustCompile(`^/[^/]*@(\d+)$`)
+
+func (v Void) selects(key string) bool {
+	if key == record.Storable(v.Key, maxKey) {
+		return true
+	}
+	suffix, hasPrefix := strings.CutPrefix(key, v.Key)
+	match := pageSuffix.FindStringSubmatch(suffix)
+	if !hasPrefix || match == nil {
+		return false
+	}
+	page, err := strconv.ParseInt(match[1], 10, 64)
+	return err == nil && page >= v.FromPage
+}
+
+// Shown returns the selected keys that have entries which no void one has taken back. It reads all that is kept.
+func Shown(ctx context.Context, s *store.Store, id string, voids []Void) ([]string, error) {
 	shows := make(map[string]bool)
 	err := visit(ctx, s, id, func(_ int64, e Entry[json.RawMessage]) bool {
 		shows[e.Key] = !e.Void
@@ -28,11 +54,9 @@ func Shown(ctx context.Context, s *store.Store, id string, keys []string) ([]str
 		return nil, err
 	}
 	var shown []string
-	for _, key := range keys {
-		stored := record.Storable(key, maxKey)
-		if shows[stored] {
+	for _, key := range slices.Sorted(maps.Keys(shows)) {
+		if shows[key] && slices.ContainsFunc(voids, func(v Void) bool { return v.selects(key) }) {
 			shown = append(shown, key)
-			delete(shows, stored) // a key may be given twice
 		}
 	}
 	return shown, nil

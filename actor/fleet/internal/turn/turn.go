@@ -135,8 +135,8 @@ type Children interface {
 	Spawn(key string, to effects.Address, input json.RawMessage) (id string, err error)
 	CancelChild(id string)
 	CancelChildren()
-	// HasChildren reports whether some have not ended.
-	HasChildren() bool
+	// RunningChildren counts those that have not ended, also of earlier rounds.
+	RunningChildren() int
 	// EndedChildren returns the end that the event reports, and any whose events were discarded.
 	// open is how many children the journal takes for running.
 	EndedChildren(open int) ([]ChildEnd, error)

@@ -1,4 +1,4 @@
-package trial
+package crosstest
 
 import (
 	"context"
@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-func TestSecondTryKeepsChildOfEarlierRound(t *testing.T) {
+func TestFailureReportsChildOfEarlierRound(t *testing.T) {
 	for _, action := range []fleet.Action{fleet.ActionMend, fleet.ActionRestart} {
 		t.Run(string(action), func(t *testing.T) {
 			try(t, func(w *world) {
@@ -32,13 +32,9 @@ func TestSecondTryKeepsChildOfEarlierRound(t *testing.T) {
 				w.run(w.f)
 				w.sent(m.Send(w.ctx, "x", ""))
 				w.awaitFailure("x")
-				w.fixed.Store(true)
-				if err := w.f.Do(w.ctx, action, w.summary("x")); err != nil {
-					return // a refusal is no silent loss
-				}
-				time.Sleep(40 * sec)
+				w.wantWarning("cancels its children from before ContinueAsNew")
+				w.again(action, "x")
 				w.want("result", w.result(m, "x"), "done")
-				w.want("effects", &w.did, "mail")
 			})
 		})
 	}
@@ -79,9 +75,14 @@ func family(t *testing.T, byCall, continues bool, opts ...fleet.Option) {
 			time.Sleep(3 * time.Minute)
 		}
 		w.again(fleet.ActionRestart, "x")
+		if continues || len(opts) > 0 { // nothing leads from the child to the booking any more
+			w.wantWarning("a restart cannot find the workflows that a descendant has begun")
+			return
+		}
 		time.Sleep(5 * sec)
 		w.want("result", w.result(m, "x"), "booked")
 		w.want("effects", &w.did, "book unbook book")
+		w.want("warns", strings.Contains(w.log.String(), "a restart cannot find"), "false")
 	})
 }
 
@@ -90,12 +91,12 @@ func TestRestartRepeatsGrandchild(t *testing.T) {
 	t.Run("spawn", func(t *testing.T) { family(t, false, false) })
 }
 
-func TestRestartRepeatsGrandchildOfEarlierRound(t *testing.T) {
+func TestRestartReportsGrandchildOfEarlierRound(t *testing.T) {
 	t.Run("call", func(t *testing.T) { family(t, true, true) })
 	t.Run("spawn", func(t *testing.T) { family(t, false, true) })
 }
 
-func TestRestartRepeatsGrandchildAfterRetention(t *testing.T) {
+func TestRestartReportsGrandchildAfterRetention(t *testing.T) {
 	t.Run("call", func(t *testing.T) { family(t, true, false, fleet.WithRetention(time.Minute, time.Hour)) })
 	t.Run("spawn", func(t *testing.T) { family(t, false, false, fleet.WithRetention(time.Minute, time.Hour)) })
 }

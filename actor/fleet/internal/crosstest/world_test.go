@@ -1,11 +1,10 @@
-package trial
+package crosstest
 
 import (
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
-	"os"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -65,15 +64,12 @@ type world struct {
 	fixed    atomic.Bool
 }
 
-// silent has no notifications, so a process learns of the sends of others only by its polls. TRIAL_NOTIFY=1 turns them on.
+// silent has no notifications, so a process learns of the sends of others only by its polls.
 type silent struct{ engine.Engine }
 
 func try(t *testing.T, test func(w *world)) {
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		w := &world{T: t, ctx: t.Context(), eng: silent{eng}}
-		if os.Getenv("TRIAL_NOTIFY") != "" {
-			w.eng = eng
-		}
 		w.f = w.open()
 		defer func() {
 			if t.Failed() {
@@ -112,6 +108,13 @@ func (w *world) want(what string, got any, want string) {
 	w.Helper()
 	if s := fmt.Sprint(got); s != want {
 		w.Errorf("%s: got %q, want %q", what, s, want)
+	}
+}
+
+func (w *world) wantWarning(text string) {
+	w.Helper()
+	if !strings.Contains(w.log.String(), text) {
+		w.Errorf("no warning says %q", text)
 	}
 }
 

@@ -1,0 +1,58 @@
+package record
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/store"
+)
+
+// An event is put off if it is for the next run of an id whose cancelled run has not ended.
+
+const (
+	putOffMeta   = "quorate_put_off"
+	firstDueMeta = "quorate_first_due"      // in milliseconds since 1970
+	nextRunWaits = "quorate_next_run_waits" // in the History of the cancelled run
+)
+
+// MarkNextRunWaits notes in a run that events are put off until its end.
+func MarkNextRunWaits(x *store.Execution) { _ = x.History.Set(nextRunWaits, true) }
+
+// NextRunWaits reports whether [MarkNextRunWaits] was called for a run.
+func NextRunWaits(x *store.Execution) bool { return x.History.Has(nextRunWaits) }
+
+// PutOff returns what puts an event back into the inbox, due at a time. It stays the same event to a request to cancel.
+func PutOff(e store.InboxEntry, until time.Time) store.Send {
+	_ = e.Event.Meta.Set(putOffMeta, true)
+	return sendAgain(e, until)
+}
+
+// IsPutOff reports whether an event is from [PutOff].
+func IsPutOff(e *store.Event) bool { return e.Meta.Has(putOffMeta) }
+
+// Release undoes [PutOff], and gives the event a place in the inbox by a time that has passed.
+func Release(e store.InboxEntry, at time.Time) store.Send {
+	e.Event.Meta.Delete(putOffMeta)
+	return sendAgain(e, at)
+}
+
+// sendAgain keeps the first number and the first due time of an event.
+func sendAgain(e store.InboxEntry, at time.Time) store.Send {
+	KeepSeq(&e)
+	_ = e.Event.Meta.Set(firstDueMeta, FirstDue(&e).UnixMilli())
+	return store.Send{DefinitionID: e.DefinitionID, ExecutionID: e.ExecutionID, Event: e.Event, At: at}
+}
+
+// FirstDue returns the time by which an event that has fallen due got its first place in the inbox.
+func FirstDue(e *store.InboxEntry) time.Time {
+	if e.Event.Meta.Has(firstDueMeta) {
+		return time.UnixMilli(get[int64](e.Event.Meta, firstDueMeta))
+	}
+	now, due := time.Now(), e.Event.CreatedTime
+	if e.At.After(due) {
+		due = e.At
+	}
+	if due.Unix() <= 0 || due.After(now) { // the sender's clock is wrong
+		due = now
+	}
+	return due.Truncate(time.Millisecond)
+}

@@ -4,8 +4,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"path"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/internal/statejson"
 	"github.com/quorate/quorate/internal/strictjson"
@@ -62,7 +64,17 @@ func typeName(t reflect.Type) string {
 	if t.Kind() == reflect.Pointer {
 		return "*" + typeName(t.Elem())
 	}
-	return t.PkgPath() + "." + t.Name()
+	return storedPath(t.PkgPath()) + "." + t.Name()
+}
+
+// storedPath leaves out the folders that group this module's internal packages, so that moving one changes no journal.
+func storedPath(pkg string) string {
+	const module = "github.com/quorate/quorate/"
+	parent, _, isInternal := strings.Cut(pkg, "/internal/")
+	if !isInternal || !strings.HasPrefix(pkg, module) {
+		return pkg
+	}
+	return parent + "/internal/" + path.Base(pkg)
 }
 
 // errorFields returns the exported fields of the type error, if v is a struct.

@@ -126,9 +126,9 @@ func (m *machine) decideCalls() (news bool, err error) {
 func (m *machine) whyNotNow(question string) error {
 	hasAsked := m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil
 	if hasAsked || m.run.awaited == nil || m.isClosing() {
-		return replies.Passing(fleet.Reject(turn.TooLate, "the run has stopped waiting for this call"))
+		return replies.Passing(fleet.Reject(replies.TooLate, "the run has stopped waiting for this call"))
 	}
-	return replies.Passing(fleet.Reject(turn.TooEarly, "the run does not take this call yet"))
+	return replies.Passing(fleet.Reject(replies.TooEarly, "the run does not take this call yet"))
 }
 
 // offer lets the function of an answer decide about a call. If that accepts it, the run goes on to its next wait.

@@ -12,7 +12,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/replies"
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
 	"github.com/quorate/quorate/internal/hidden"
 	"github.com/quorate/quorate/internal/inboxrow"
 	"github.com/quorate/quorate/internal/record"
@@ -119,7 +118,7 @@ func (s *Subject) dueEvents() []*store.InboxEntry {
 // takeBackAnswers lets the calls be decided anew that the failed try has accepted, if they are repeated with their keys.
 // Their replies become rejections that pass: see [replies.Passing].
 func takeBackAnswers(step *effects.Step, s *Subject) {
-	rejection := process.Rejection{Code: turn.TooLate, Message: "the run was restarted, and has forgotten this call"}
+	rejection := process.Rejection{Code: replies.TooLate, Message: "the run was restarted, and has forgotten this call"}
 	for _, e := range s.run.Entries {
 		if e.Kind != runlog.Answer || len(e.Event) < record.CallIDLength {
 			continue

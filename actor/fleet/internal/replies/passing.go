@@ -12,6 +12,12 @@ import (
 // finds it, and names its event. A caller who repeats the call with its key, and finds such a rejection of another event, frees the key
 // and sends the call again.
 
+// The codes of the rejections of a question that the run does not wait for.
+const (
+	TooEarly = "too_early"
+	TooLate  = "too_late"
+)
+
 // passingMember follows the verdict of such a reply, where earlier releases do not look.
 const passingMember = "passing"
 

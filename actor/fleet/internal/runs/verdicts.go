@@ -41,11 +41,11 @@ func (t *executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 			return t.keepLate(e)
 		}
 		if t.causeOf(e) == turn.Asked && record.IsCall(&e.Event) {
-			return t.rejectUnasked(e, turn.TooLate, "the run has ended")
+			return t.rejectUnasked(e, replies.TooLate, "the run has ended")
 		}
 	case lifecycle.Early:
 		if t.causeOf(e) == turn.Asked {
-			return t.rejectUnasked(e, turn.TooEarly, "the run has not started")
+			return t.rejectUnasked(e, replies.TooEarly, "the run has not started")
 		}
 		t.sawEarly.Store(true)
 		return fault.Permanent(errNotBegun)

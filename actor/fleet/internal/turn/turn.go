@@ -186,12 +186,6 @@ type Effects struct {
 	Refused func(refusal error) (failed *runlog.Entry, parking error)
 }
 
-// The codes of the rejections of a question that the run does not wait for.
-const (
-	TooEarly = "too_early"
-	TooLate  = "too_late"
-)
-
 // ChildEnd is a child's result or error.
 type ChildEnd struct {
 	ID    string

@@ -85,15 +85,15 @@ vet-platforms: ## Vet the library and the CLI for macOS and Windows
 .PHONY: compat
 compat: ## Compare the API, commands and schema with those of all releases, and upgrade their databases
 	GO=$(GO) .ci/api
-	$(GO) test ./internal/compat ./examples/order
+	$(GO) test ./internal/testing/compat ./examples/order
 	$(GO) test -run '^TestCompat' ./client/quorate ./bench/...
 
 .PHONY: baseline
 baseline: ## Record this tree as the release RELEASE, for make compat (needs RQLITED, QUORATE_POSTGRES_URL and pg_dump)
 	@test -n "$(RELEASE)" && test -n "$$QUORATE_POSTGRES_URL" || { echo "set RELEASE and QUORATE_POSTGRES_URL"; exit 2; }
-	mkdir internal/compat/testdata/$(RELEASE)
+	mkdir internal/testing/compat/testdata/$(RELEASE)
 	GO=$(GO) .ci/api record $(RELEASE)
-	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Orders)$$)' ./internal/compat ./examples/order ./client/quorate ./bench/...
+	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Orders)$$)' ./internal/testing/compat ./examples/order ./client/quorate ./bench/...
 
 .PHONY: vuln
 vuln: ## Look for known vulnerabilities in what the code uses
@@ -134,14 +134,14 @@ chaos-fleet: ## Kill, stop and cut off processes that run a fleet, and check tha
 
 .PHONY: simulate
 simulate: ## Simulate the scheduler with SEEDS (default 10000) seeds from FROM on, or FOR a time such as 10m; then run the whole fleet through STORMS (100) seeds, compare it with its model in SCRIPTS (2000), and disturb PROGRAMS (500) generated programs
-	$(GO) test ./actor/fleet/internal/sim -count 1 -timeout 0 -v -run Seeds -from $${FROM:-1} -seeds $${SEEDS:-10000} -for $${FOR:-0}
-	$(GO) test ./actor/fleet/internal/jobstest -count 1 -timeout 0 -run JobsInAStorm -from $${FROM:-1} -seeds $${STORMS:-100}
-	$(GO) test ./actor/fleet/internal/model -count 1 -timeout 0 -run Seeds -from $${FROM:-1} -seeds $${SCRIPTS:-2000}
-	$(GO) test ./actor/fleet/internal/metamorphic -count 1 -timeout 0 -run Seeds -from $${FROM:-1} -seeds $${PROGRAMS:-500}
+	$(GO) test ./actor/fleet/internal/testing/sim -count 1 -timeout 0 -v -run Seeds -from $${FROM:-1} -seeds $${SEEDS:-10000} -for $${FOR:-0}
+	$(GO) test ./actor/fleet/internal/testing/jobstest -count 1 -timeout 0 -run JobsInAStorm -from $${FROM:-1} -seeds $${STORMS:-100}
+	$(GO) test ./actor/fleet/internal/testing/model -count 1 -timeout 0 -run Seeds -from $${FROM:-1} -seeds $${SCRIPTS:-2000}
+	$(GO) test ./actor/fleet/internal/testing/metamorphic -count 1 -timeout 0 -run Seeds -from $${FROM:-1} -seeds $${PROGRAMS:-500}
 
 .PHONY: simulate-faults
 simulate-faults: ## Put known faults into the fleet, one at a time, and see the simulation find each; FAULTS is a pattern for their names
-	$(GO) test ./actor/fleet/internal/sim -count 1 -timeout 0 -v -run 'Faults/($(FAULTS))' -mutate
+	$(GO) test ./actor/fleet/internal/testing/sim -count 1 -timeout 0 -v -run 'Faults/($(FAULTS))' -mutate
 
 .PHONY: fuzz
 fuzz: ## Fuzz every decoder, FUZZTIME (default 10s) each

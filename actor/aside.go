@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/batcher"
-	"github.com/quorate/quorate/internal/heldup"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // maxWaiting bounds the writes of a lane that wait for a lock or are slow. It is half of the commits

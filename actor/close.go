@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/batcher"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // CloseError says that Close gave up waiting, and how many operations it left: of those

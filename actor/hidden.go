@@ -3,7 +3,7 @@ package actor
 import (
 	"context"
 
-	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client/rqlitetest"
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"

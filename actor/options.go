@@ -5,7 +5,7 @@ import (
 	"context"
 	"log/slog"
 
-	"github.com/quorate/quorate/internal/option"
+	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/store"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/batcher"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // reads is a lane in which equal reads share a request. A read joins another only

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/batcher"
-	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

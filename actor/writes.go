@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/batcher"
-	"github.com/quorate/quorate/internal/heldup"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/hidden"
-	"github.com/quorate/quorate/internal/option"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/option"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // Errors of submission and of items that leave unsent. Test with errors.Is.

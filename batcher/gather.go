@@ -4,7 +4,7 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/quorate/quorate/internal/bell"
+	"github.com/quorate/quorate/internal/base/bell"
 )
 
 // Gathering is what a worker does between two batches: it waits a moment, so that

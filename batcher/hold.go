@@ -1,6 +1,6 @@
 package batcher
 
-import "github.com/quorate/quorate/internal/hidden"
+import "github.com/quorate/quorate/internal/base/hidden"
 
 // inside is what this module reaches through [hidden.Of]. It is no part of the API.
 type inside[T any] = hidden.Field[holder[T]]

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/bench/internal/database"
-	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/internal/ops/words"
 )
 
 // The layout of the bar chart, in pixels.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/bench/internal/shape"
-	"github.com/quorate/quorate/internal/compat"
+	"github.com/quorate/quorate/internal/testing/compat"
 )
 
 func TestCompatFlagsAndJSON(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"github.com/quorate/quorate/bench/internal/shape"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"go.uber.org/goleak"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/meter"
-	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/internal/ops/words"
 )
 
 // result is what a mode reached in a contest, over all its rounds.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -15,7 +15,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/internal/scrub"
+	"github.com/quorate/quorate/internal/base/scrub"
 	"github.com/quorate/quorate/store/engine"
 )
 

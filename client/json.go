@@ -3,7 +3,7 @@ package client
 import (
 	"fmt"
 
-	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/option"
+	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/store/engine"
 )
 

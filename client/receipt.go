@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -3,8 +3,8 @@ package client
 import (
 	"testing"
 
-	"github.com/quorate/quorate/internal/bounds"
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/bounds"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestReceiptsAreBounded(t *testing.T) {

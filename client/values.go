@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/internal/sqllex"
+	"github.com/quorate/quorate/internal/sql/sqllex"
 	"github.com/quorate/quorate/store/engine"
 )
 

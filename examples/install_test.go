@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 const module = "github.com/quorate/quorate"

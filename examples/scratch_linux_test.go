@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // scratch is a read-only root that has static programs and the writable folder /data, but no /tmp,

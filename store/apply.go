@@ -7,12 +7,12 @@ import (
 
 	"github.com/cenkalti/backoff/v4"
 
-	"github.com/quorate/quorate/internal/failure"
-	"github.com/quorate/quorate/internal/heldup"
-	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/replicated"
-	"github.com/quorate/quorate/internal/retry"
-	"github.com/quorate/quorate/internal/topic"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/replicated"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/base/topic"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/store/engine"
 )
 

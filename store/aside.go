@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/quorate/quorate/internal/heldup"
-	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/clock"
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/query"
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 

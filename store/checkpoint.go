@@ -6,9 +6,9 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/quorate/quorate/internal/clock"
-	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/query"
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/appsql"
-	"github.com/quorate/quorate/internal/hidden"
-	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/appsql"
+	"github.com/quorate/quorate/internal/sql/plan"
 )
 
 // Commit is one atomic step of an execution: its new state, and everything that

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/sql/plan"
 )
 
 func TestSecondsSurviveAsTimes(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/quorate/quorate/internal/cleanup"
-	"github.com/quorate/quorate/internal/failure"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store/engine"
 )
 

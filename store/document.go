@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/json/jsontext"
 )
 
 // A jsonDocument is a JSON object with some known fields, kept as the compact text

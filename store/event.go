@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/internal/base/ids"
 )
 
 // Event is a message to or from an Execution, as the outbox holds it.

@@ -3,7 +3,7 @@ package store
 import (
 	"slices"
 
-	"github.com/quorate/quorate/internal/appsql"
+	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/json/jsontext"
 )
 
 // sample returns an Execution's JSON of about size bytes, with a context as

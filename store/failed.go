@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/quorate/quorate/internal/clock"
-	"github.com/quorate/quorate/internal/errortext"
-	"github.com/quorate/quorate/internal/query"
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/internal/jsontext"
-	"github.com/quorate/quorate/internal/names"
-	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/sql/plan"
 )
 
 // After a failover or a restore a database hands out sequence numbers again, so a number

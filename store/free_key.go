@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"github.com/quorate/quorate/internal/clock"
-	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/quorate/quorate/internal/cleanup"
-	"github.com/quorate/quorate/internal/hidden"
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/query"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 

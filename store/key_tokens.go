@@ -3,7 +3,7 @@ package store
 import (
 	"context"
 
-	"github.com/quorate/quorate/internal/cleanup"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 )
 
 // KeyTokens returns the rows of quorate_sent that stand for the keys of an execution's events. Some may be missing there.

@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/sync/semaphore"
 
-	"github.com/quorate/quorate/internal/failure"
-	"github.com/quorate/quorate/internal/query"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -6,8 +6,8 @@ import (
 	"math"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/internal/names"
-	"github.com/quorate/quorate/internal/option"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/base/option"
 )
 
 // Limits bounds what one call may carry. Zero fields take their defaults.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"unicode"
 
-	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/base/names"
 )
 
 func TestBlobLiteralShapes(t *testing.T) {

@@ -15,9 +15,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/internal/ids"
-	"github.com/quorate/quorate/internal/names"
-	"github.com/quorate/quorate/internal/query"
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 

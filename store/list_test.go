@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/internal/jsontext"
-	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/json/strictjson"
 )
 
 // Object is a JSON object kept as its literal text: what you do not touch stays

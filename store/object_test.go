@@ -11,7 +11,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/internal/jsontext"
+	"github.com/quorate/quorate/internal/json/jsontext"
 )
 
 // pair is a member of an object as encoding/json sees it.

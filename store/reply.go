@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/sql/plan"
 )
 
 // Reply is an execution's answer to a call. Package actor/fleet reads replies, and removes those

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/replicated"
+	"github.com/quorate/quorate/internal/base/replicated"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -1,8 +1,8 @@
 package store
 
 import (
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/migration"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/migration"
 )
 
 // The step down looks for runs of workflows by the text of their journals, since release 0.4 marks only some of those that

@@ -1,7 +1,7 @@
 package store
 
 import (
-	"github.com/quorate/quorate/internal/migration"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
 )
 

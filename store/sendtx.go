@@ -6,9 +6,9 @@ import (
 	"database/sql"
 	"fmt"
 
-	"github.com/quorate/quorate/internal/clock"
-	"github.com/quorate/quorate/internal/ids"
-	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -9,13 +9,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/internal/cleanup"
-	"github.com/quorate/quorate/internal/commitwatch"
-	"github.com/quorate/quorate/internal/failure"
-	"github.com/quorate/quorate/internal/option"
-	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/query"
-	"github.com/quorate/quorate/internal/turns"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/option"
+	"github.com/quorate/quorate/internal/base/turns"
+	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/commitwatch"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -1,6 +1,6 @@
 package store
 
-import "github.com/quorate/quorate/internal/plan"
+import "github.com/quorate/quorate/internal/sql/plan"
 
 // PrepareAppend prepares to write a row to the stream of an event's execution. marked is [plan.Append.Marked].
 // Once the write is reported as applied, written tells whether the row is known to be stored.

@@ -8,8 +8,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/internal/jsontext"
-	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/json/jsontext"
 )
 
 // Summary is what a list shows of an execution. The store sets the times itself, by the

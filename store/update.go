@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/failure"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -3,7 +3,7 @@ package store
 import (
 	"fmt"
 
-	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/sql/plan"
 )
 
 // Committed is what a won commit reports.

@@ -3,12 +3,12 @@ package fleet
 import (
 	"context"
 
-	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/runs"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/actor/fleet/internal/replies"
-	"github.com/quorate/quorate/actor/fleet/internal/runs"
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
-	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 

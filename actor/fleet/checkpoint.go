@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 )
 
 // Memo calls do and stores its result as a checkpoint of the event that is handled. Later attempts

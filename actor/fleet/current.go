@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
-	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/internal/hidden"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/format/record"
 )
 
 // Work is one attempt of a handler, a job or a workflow's step.

@@ -7,15 +7,15 @@ import (
 	"reflect"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
-	"github.com/quorate/quorate/actor/fleet/internal/handlers"
-	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/handlers"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/actor/fleet/internal/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/retry"
-	"github.com/quorate/quorate/internal/statejson"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
 

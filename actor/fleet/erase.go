@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/actor/fleet/internal/erasure"
-	"github.com/quorate/quorate/internal/cleanup"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 )
 
 // Erased counts what an erasure has removed: stored executions, with their descendants; events, timers and messages that

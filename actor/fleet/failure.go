@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/quorate/quorate/actor/fleet/internal/handlers"
-	"github.com/quorate/quorate/actor/fleet/internal/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/handlers"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/store"
 )
 

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
-	"github.com/quorate/quorate/actor/fleet/internal/fault"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/statejson"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/json/statejson"
 	"github.com/quorate/quorate/store"
 )
 

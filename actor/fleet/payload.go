@@ -6,9 +6,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/statejson"
-	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/json/statejson"
+	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"
 )
 

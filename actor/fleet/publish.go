@@ -3,8 +3,8 @@ package fleet
 import (
 	"context"
 
-	"github.com/quorate/quorate/actor/fleet/internal/publishing"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/publishing"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/cleanup"
-	"github.com/quorate/quorate/internal/failure"
-	"github.com/quorate/quorate/internal/standing"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/ops/standing"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

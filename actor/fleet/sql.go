@@ -6,7 +6,7 @@ import (
 	"iter"
 	"time"
 
-	"github.com/quorate/quorate/internal/hidden"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -3,7 +3,7 @@ package fleet
 import (
 	"fmt"
 
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

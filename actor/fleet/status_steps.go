@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/standing"
+	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/standing"
 	"github.com/quorate/quorate/store"
 )
 

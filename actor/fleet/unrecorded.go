@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // successesInterval is the shortest pause between two reports of the jobs that have succeeded without a record, and the

@@ -6,15 +6,15 @@ import (
 	"errors"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
-	"github.com/quorate/quorate/actor/fleet/internal/invoke"
-	"github.com/quorate/quorate/actor/fleet/internal/lookup"
-	"github.com/quorate/quorate/actor/fleet/internal/queued"
-	"github.com/quorate/quorate/actor/fleet/internal/replies"
-	"github.com/quorate/quorate/actor/fleet/internal/runs"
-	"github.com/quorate/quorate/internal/hidden"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/runs"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

@@ -14,8 +14,8 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/hidden"
-	"github.com/quorate/quorate/internal/option"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/store"
 )
 

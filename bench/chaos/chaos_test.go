@@ -11,7 +11,7 @@ import (
 
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/client/rqlitetest"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // short is a run for tests: eight seconds of fake time.

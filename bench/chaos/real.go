@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // actual is a cluster of real nodes on this machine.

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/client"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 type simulated struct {

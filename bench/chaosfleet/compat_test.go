@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/internal/compat"
+	"github.com/quorate/quorate/internal/testing/compat"
 )
 
 func TestCompatFlags(t *testing.T) {

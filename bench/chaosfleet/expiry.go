@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // limited is the definition whose handlers have limits over all processes.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"go.uber.org/goleak"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // A sprint is a workflow whose steps share commits, and draw other numbers each time that they run. One of them writes

@@ -10,8 +10,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/lease"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // In a rolling upgrade the first workers are an older build of this program. So the types job and

@@ -8,7 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // A whisper is a job without a record. Each fourth writes a row with its end, and so needs one.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 func TestJudgeWorkflows(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/quorate/quorate/bench/internal/database"
 	"github.com/quorate/quorate/bench/internal/meter"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 const (

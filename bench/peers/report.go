@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/bench/internal/meter"
-	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/internal/ops/words"
 )
 
 var commonCaveats = []string{

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/quorate/quorate/internal/auditlog"
-	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/ops/auditlog"
+	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/store/engine"
 )
 

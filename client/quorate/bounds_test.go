@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/internal/bounds"
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/bounds"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// No statement of any package reads or writes more rows than internal/bounds/table.go says.
+// No statement of any package reads or writes more rows than internal/testing/bounds/table.go says.
 func TestBounds(t *testing.T) {
 	t.Parallel()
 	bounds.Run(t, testkit.Size(3000, 30_000), runOn)

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/oncall"
-	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/ops/words"
 )
 
 // command is one of the program's commands.

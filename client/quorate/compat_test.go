@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/internal/compat"
+	"github.com/quorate/quorate/internal/testing/compat"
 )
 
 // releasedFleet returns a SQLite file with a fleet in mid-flight, and a replacer that puts the

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/selection"
+	"github.com/quorate/quorate/internal/ops/selection"
 )
 
 // completeCommand is what the scripts call, with the words up to the cursor. They fall back to file

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/cleanup"
-	"github.com/quorate/quorate/internal/hidden"
-	"github.com/quorate/quorate/internal/names"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
 )
 

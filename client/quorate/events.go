@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/oncall"
-	"github.com/quorate/quorate/internal/selection"
-	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/selection"
-	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/store"
 )
 

@@ -3,7 +3,7 @@ package main
 import (
 	"strings"
 
-	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/ops/oncall"
 )
 
 // showList returns the command that prints a list.

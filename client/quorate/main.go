@@ -46,9 +46,9 @@ import (
 	"syscall"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/auditlog"
-	"github.com/quorate/quorate/internal/migration"
-	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/ops/auditlog"
+	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/store"
 )
 

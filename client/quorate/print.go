@@ -10,9 +10,9 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/internal/errortext"
-	"github.com/quorate/quorate/internal/selection"
-	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/store"
 )
 

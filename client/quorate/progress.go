@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/internal/ops/words"
 )
 
 // progressAfter is how long a command may be silent.

@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"strings"
 
-	"github.com/quorate/quorate/internal/migration"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store"
 )
 

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/compat"
-	"github.com/quorate/quorate/internal/lease"
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/sql/lease"
+	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 

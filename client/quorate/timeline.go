@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/oncall"
-	"github.com/quorate/quorate/internal/timeline"
+	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/ops/timeline"
 	"github.com/quorate/quorate/store"
 )
 

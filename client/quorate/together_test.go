@@ -10,8 +10,8 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/internal/compat"
-	"github.com/quorate/quorate/internal/transfer"
+	"github.com/quorate/quorate/internal/ops/transfer"
+	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 const (

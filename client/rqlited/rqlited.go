@@ -27,7 +27,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // EnvBinary names the environment variable that holds the path of the binary.

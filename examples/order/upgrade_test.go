@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/compat"
-	"github.com/quorate/quorate/internal/pgcluster"
+	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/pgcluster"
 	"github.com/quorate/quorate/store"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 

@@ -14,9 +14,9 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgtype"
 
-	"github.com/quorate/quorate/internal/ids"
-	"github.com/quorate/quorate/internal/pgcluster"
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/testing/pgcluster"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"

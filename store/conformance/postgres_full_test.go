@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/pgcluster"
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/pgcluster"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/postgres"
 )
 

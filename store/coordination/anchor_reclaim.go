@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store/engine"
 )
 

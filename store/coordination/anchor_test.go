@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/lease"
-	"github.com/quorate/quorate/internal/migration"
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/sql/lease"
+	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/internal/base/heldup"
 )
 
 // setAside sends operations in a request that takes none of the lane's slots.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/quorate/quorate/internal/cron"
+	"github.com/quorate/quorate/internal/base/cron"
 )
 
 // CronError names a cron expression that was refused, and why. It matches [ErrInvalid].

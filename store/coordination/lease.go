@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/lease"
-	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store/engine"
 )
 

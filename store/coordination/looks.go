@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 

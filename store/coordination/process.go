@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/sql/lease"
 )
 
 // Each token ends in @ and the identity of the process that made it: the host, since

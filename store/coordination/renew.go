@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/bell"
-	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/internal/base/bell"
+	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
 

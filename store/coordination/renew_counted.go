@@ -3,7 +3,7 @@ package coordination
 import (
 	"encoding/json"
 
-	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/compat"
-	"github.com/quorate/quorate/internal/lease"
-	"github.com/quorate/quorate/internal/migration"
+	"github.com/quorate/quorate/internal/sql/lease"
+	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/cron"
+	"github.com/quorate/quorate/internal/base/cron"
 )
 
 // RunnerOptions set up a [Runner]. The zero value means the defaults.

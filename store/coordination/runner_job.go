@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/cron"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/cron"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/cron"
+	"github.com/quorate/quorate/internal/base/cron"
 )
 
 // minorSkew is how far a clock may seem to be off because a request was slow.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // process runs a job as a process on rqlite does, by a clock of its own.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store/engine"
 )
 

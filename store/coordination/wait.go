@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/bell"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/bell"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 

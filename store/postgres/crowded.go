@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/store/engine"
 )
 

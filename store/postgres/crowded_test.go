@@ -5,8 +5,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/quorate/quorate/internal/appsql"
-	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )

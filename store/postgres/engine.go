@@ -13,8 +13,8 @@ import (
 
 	"github.com/cenkalti/backoff/v4"
 
-	"github.com/quorate/quorate/internal/retry"
-	"github.com/quorate/quorate/internal/topic"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -15,8 +15,8 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgproto3"
 
-	"github.com/quorate/quorate/internal/retry"
-	"github.com/quorate/quorate/internal/scrub"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/base/scrub"
 	"github.com/quorate/quorate/store/engine"
 )
 

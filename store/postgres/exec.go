@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/heldup"
-	"github.com/quorate/quorate/internal/replicated"
-	"github.com/quorate/quorate/internal/retry"
-	"github.com/quorate/quorate/internal/sequences"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/replicated"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/store/engine"
 )
 

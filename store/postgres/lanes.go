@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/internal/base/heldup"
 )
 
 // lanes bound the connections of calls that may wait for long, so that any number of them leave

@@ -9,7 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"github.com/quorate/quorate/internal/scrub"
+	"github.com/quorate/quorate/internal/base/scrub"
 	"github.com/quorate/quorate/store/engine"
 )
 

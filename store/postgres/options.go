@@ -8,7 +8,7 @@ import (
 	"net"
 	"time"
 
-	"github.com/quorate/quorate/internal/option"
+	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"github.com/quorate/quorate/internal/sqllex"
+	"github.com/quorate/quorate/internal/sql/sqllex"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"github.com/quorate/quorate/internal/appsql"
-	"github.com/quorate/quorate/internal/heldup"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 

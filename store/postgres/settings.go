@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/appsql"
-	"github.com/quorate/quorate/internal/plan"
+	"github.com/quorate/quorate/internal/sql/appsql"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 

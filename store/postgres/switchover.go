@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/sequences"
+	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 
-	"github.com/quorate/quorate/internal/testkit"
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 func TestBackupHasNothingOfDeletedRows(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 
-	"github.com/quorate/quorate/internal/bell"
+	"github.com/quorate/quorate/internal/base/bell"
 )
 
 // Sizes of the write-ahead log, in pages of 4 KiB.

@@ -7,7 +7,7 @@ import (
 	"github.com/ncruces/go-sqlite3"
 	"github.com/ncruces/go-sqlite3/driver"
 
-	"github.com/quorate/quorate/internal/appsql"
+	"github.com/quorate/quorate/internal/sql/appsql"
 )
 
 func TestRecommendedDriverSharesTheFile(t *testing.T) {

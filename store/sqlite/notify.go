@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/bell"
-	"github.com/quorate/quorate/internal/topic"
+	"github.com/quorate/quorate/internal/base/bell"
+	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store/engine"
 )
 

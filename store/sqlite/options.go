@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/quorate/quorate/internal/option"
+	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/store/engine"
 )
 

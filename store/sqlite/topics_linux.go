@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/quorate/quorate/internal/topic"
+	"github.com/quorate/quorate/internal/base/topic"
 )
 
 // Each topic that somebody listens to is an empty file in a folder beside the database. Nothing depends

@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/quorate/quorate/internal/topic"
+	"github.com/quorate/quorate/internal/base/topic"
 )
 
 // watch calls ring after each touch of the file at path or of one of its topics, until stop is called.

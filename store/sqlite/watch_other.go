@@ -7,7 +7,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/quorate/quorate/internal/topic"
+	"github.com/quorate/quorate/internal/base/topic"
 )
 
 // watch is not available: listeners look at the file instead.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

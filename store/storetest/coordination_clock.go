@@ -4,7 +4,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/internal/clock"
+	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/store/coordination"
 )
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/quorate/quorate/internal/failure"
-	"github.com/quorate/quorate/internal/heldup"
-	"github.com/quorate/quorate/internal/ids"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/store/engine"
 )
 

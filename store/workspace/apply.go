@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/quorate/quorate/internal/failure"
-	"github.com/quorate/quorate/internal/heldup"
-	"github.com/quorate/quorate/internal/ids"
-	"github.com/quorate/quorate/internal/query"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -7,11 +7,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/quorate/quorate/internal/failure"
-	"github.com/quorate/quorate/internal/ids"
-	"github.com/quorate/quorate/internal/query"
-	"github.com/quorate/quorate/internal/replicated"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/base/replicated"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/quorate/quorate/internal/failure"
+	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/ids"
-	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/json/strictjson"
 )
 
 // Entry is what a caller appends to a log.

@@ -5,8 +5,8 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/quorate/quorate/internal/ids"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 

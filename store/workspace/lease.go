@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/clock"
-	"github.com/quorate/quorate/internal/lease"
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
 )

@@ -5,7 +5,7 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/quorate/quorate/internal/option"
+	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/internal/names"
+	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/store/engine"
 )
 

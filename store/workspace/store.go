@@ -8,13 +8,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/internal/clock"
-	"github.com/quorate/quorate/internal/failure"
-	"github.com/quorate/quorate/internal/heldup"
-	"github.com/quorate/quorate/internal/migration"
-	"github.com/quorate/quorate/internal/option"
-	"github.com/quorate/quorate/internal/retry"
-	"github.com/quorate/quorate/internal/turns"
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/option"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/base/turns"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"iter"
 
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 

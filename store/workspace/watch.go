@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/internal/bell"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/bell"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store/engine"
 )
 

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/stream"
+	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 )
 
 // Follow returns a route that answers a GET with an execution's stream, as server-sent events: see [fleet.Follow].

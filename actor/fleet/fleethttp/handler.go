@@ -19,7 +19,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/internal/json/strictjson"
 )
 
 // Config sets up a handler. Zero fields take their defaults.

@@ -5,7 +5,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/quorate/quorate/actor/fleet/internal/harness"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/feed"
-	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
-	"github.com/quorate/quorate/internal/hidden"
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/json/strictjson"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 

@@ -42,7 +42,7 @@ func stacks(bubble string, wanted func(state, calls string) bool) string {
 
 // handles reports whether a goroutine runs a handler or a publisher.
 func handles(_, calls string) bool {
-	return strings.Contains(calls, "/actor/fleet.(*Definition[") || strings.Contains(calls, "/actor/fleet/internal/fault.Safely(")
+	return strings.Contains(calls, "/actor/fleet.(*Definition[") || strings.Contains(calls, "/actor/fleet/internal/rules/fault.Safely(")
 }
 
 // watchdog ends a test that stands still: while a goroutine in its bubble waits for something

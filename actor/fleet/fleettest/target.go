@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/internal/json/strictjson"
 )
 
 // Target stands in for what messages are published to, such as a mail server, and keeps those

@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
-	"github.com/quorate/quorate/internal/ids"
-	"github.com/quorate/quorate/internal/jsontext"
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/internal/json/jsontext"
 )
 
 // Another build may leave out a step or give a child another input. If the build that stored them does,

@@ -8,13 +8,13 @@ import (
 	"reflect"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/attempt"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
-	"github.com/quorate/quorate/internal/hidden"
-	"github.com/quorate/quorate/internal/runlog"
-	"github.com/quorate/quorate/internal/statejson"
-	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/internal/json/statejson"
+	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"
 )
 

@@ -3,7 +3,7 @@ package flow
 import (
 	"fmt"
 
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 // A replay ends where the run waits. This file lets [Check] look beyond that, for stored things that the code will trip over.

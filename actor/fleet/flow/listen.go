@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 // Events wait in the inbox until the turn before theirs has ended, which takes as long as steps execute. This

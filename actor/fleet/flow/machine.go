@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/fault"
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/store"
 )
 

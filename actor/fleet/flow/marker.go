@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 // Changed marks a change of code. It reports false to runs that had gone past this place before the

@@ -3,8 +3,8 @@ package flow
 import (
 	"time"
 
-	"github.com/quorate/quorate/internal/jsontext"
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/internal/json/jsontext"
 )
 
 // This file decides when the function's wait is over.

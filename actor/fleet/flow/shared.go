@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 // WithSharedCommit lets a cheap step begin without a commit before it. Such steps in a row are stored together: before

@@ -1,10 +1,10 @@
 package flow
 
 import (
-	"github.com/quorate/quorate/actor/fleet/internal/invoke"
-	"github.com/quorate/quorate/actor/fleet/internal/stream"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 // What a step has emitted is taken back if the step comes to nothing. That happens before the commit which stores its

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/turn"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 // A call that finds its run busy waits until the function next waits for something else than a step. It is never in the journal.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/internal/runlog"
+	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 // A compensation has to come after all that it compensates, also after a call that waits in another execution's inbox. So

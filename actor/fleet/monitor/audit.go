@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/quorate/quorate/internal/auditlog"
-	"github.com/quorate/quorate/internal/oncall"
+	"github.com/quorate/quorate/internal/ops/auditlog"
+	"github.com/quorate/quorate/internal/ops/oncall"
 )
 
 // WithOperator names who sends a request, for the audit log of changes. By default, or if name returns

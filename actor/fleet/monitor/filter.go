@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/selection"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/store"
 )
 

@@ -19,9 +19,9 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/oncall"
-	"github.com/quorate/quorate/internal/option"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/base/option"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/store"
 )
 

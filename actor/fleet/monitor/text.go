@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/errortext"
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/oncall"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/runview"
-	"github.com/quorate/quorate/internal/selection"
-	"github.com/quorate/quorate/internal/words"
+	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/ops/runview"
+	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 

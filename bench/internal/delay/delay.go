@@ -7,7 +7,7 @@ import (
 	"net"
 	"time"
 
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // Dialer returns a function that opens connections whose round trips take at least rtt longer. For

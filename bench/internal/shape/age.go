@@ -12,10 +12,10 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/bench/internal/database"
 	"github.com/quorate/quorate/bench/internal/meter"
-	"github.com/quorate/quorate/internal/cleanup"
-	"github.com/quorate/quorate/internal/clock"
-	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
 

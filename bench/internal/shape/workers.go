@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // worker is a process that runs [Serve].

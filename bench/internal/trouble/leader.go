@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client/rqlited"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // FailLeader kills, stops or pauses the node that leads a cluster, and brings it back after one to

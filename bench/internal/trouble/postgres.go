@@ -6,8 +6,8 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/quorate/quorate/internal/pgcluster"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/testing/pgcluster"
 )
 
 // Faults of a [Deployment], as a report counts them.

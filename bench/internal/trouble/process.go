@@ -11,7 +11,7 @@ import (
 	"os/exec"
 	"time"
 
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
 // Process is this program, started again as a worker.

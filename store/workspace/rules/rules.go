@@ -24,7 +24,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/quorate/quorate/internal/migration"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/workspace"
 )

@@ -6,8 +6,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/quorate/quorate/internal/names"
-	"github.com/quorate/quorate/internal/strictjson"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/workspace"
 )

@@ -9,9 +9,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/quorate/quorate/actor/fleet/internal/fault"
-	"github.com/quorate/quorate/internal/jsontext"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/store"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/quorate/quorate/internal/auditlog"
+	"github.com/quorate/quorate/internal/ops/auditlog"
 	"github.com/quorate/quorate/store/engine"
 )
 

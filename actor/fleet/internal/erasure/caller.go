@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/fault"
-	"github.com/quorate/quorate/actor/fleet/internal/invoke"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 )
 

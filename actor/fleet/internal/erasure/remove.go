@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/cleanup"
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/record"
-	"github.com/quorate/quorate/internal/retry"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

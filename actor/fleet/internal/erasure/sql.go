@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/quorate/quorate/actor/fleet/internal/lookup"
-	"github.com/quorate/quorate/internal/cleanup"
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/plan"
-	"github.com/quorate/quorate/internal/query"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

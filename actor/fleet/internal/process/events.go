@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/actor/fleet/internal/lookup"
-	"github.com/quorate/quorate/actor/fleet/internal/source"
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/data/source"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

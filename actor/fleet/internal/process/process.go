@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
-	"github.com/quorate/quorate/actor/fleet/internal/lifecycle"
-	"github.com/quorate/quorate/actor/fleet/internal/replies"
-	"github.com/quorate/quorate/actor/fleet/internal/stream"
-	"github.com/quorate/quorate/internal/cleanup"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

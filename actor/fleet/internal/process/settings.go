@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/lookup"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 

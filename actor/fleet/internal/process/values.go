@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/quorate/quorate/internal/jsontext"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/store"
 )
 

@@ -11,8 +11,8 @@ import (
 	"maps"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/feed"
-	"github.com/quorate/quorate/actor/fleet/internal/permit"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 	"github.com/quorate/quorate/store"
 )
 

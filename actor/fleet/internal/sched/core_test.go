@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/feed"
-	"github.com/quorate/quorate/actor/fleet/internal/permit"
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 

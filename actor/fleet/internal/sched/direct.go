@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 

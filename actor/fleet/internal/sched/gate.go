@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/permit"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
 // MaxLimits is how many limits can apply to one event.

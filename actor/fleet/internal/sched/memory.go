@@ -1,7 +1,7 @@
 package sched
 
 import (
-	"github.com/quorate/quorate/actor/fleet/internal/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/store"
 )
 

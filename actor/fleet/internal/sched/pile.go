@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
 // pile holds plain events without their bodies, by sequence number, in about 6 bytes each. The

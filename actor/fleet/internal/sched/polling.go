@@ -3,7 +3,7 @@ package sched
 import (
 	"time"
 
-	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
 // A timer or delayed event that was read ahead waits for a poll when it falls due: see feed/heard.go.

@@ -3,8 +3,8 @@ package sched
 import (
 	"slices"
 
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
 type item = inboxrow.Item[body]

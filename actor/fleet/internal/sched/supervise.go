@@ -3,7 +3,7 @@ package sched
 import (
 	"time"
 
-	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
 // right is what entitles a task to run.

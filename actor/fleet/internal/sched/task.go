@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/quorate/quorate/internal/inboxrow"
-	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 

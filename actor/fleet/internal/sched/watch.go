@@ -3,7 +3,7 @@ package sched
 import (
 	"time"
 
-	"github.com/quorate/quorate/internal/inboxrow"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
 // A task that runs for long may take events that wait behind its own.

@@ -4,9 +4,9 @@ import (
 	"context"
 	"sync"
 
-	"github.com/quorate/quorate/actor/fleet/internal/permit"
-	"github.com/quorate/quorate/actor/fleet/internal/permitdb"
+	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
 // exchange performs the scheduler's exchanges of permits until ctx ends. The first one takes a

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/data/source"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
-	"github.com/quorate/quorate/actor/fleet/internal/source"
-	"github.com/quorate/quorate/internal/retry"
-	"github.com/quorate/quorate/internal/topic"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )

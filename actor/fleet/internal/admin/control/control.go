@@ -1,0 +1,238 @@
+// Package control carries out what operators do to executions and to their events.
+//
+// It does not queue behind the events of an execution. What must hold at once changes the execution itself,
+// so that a handler which runs meanwhile cannot store anything; an event tells its owner, which might go on
+// with what it remembers. Methods that fleet.Fleet has too are described there.
+package control
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/coordination"
+)
+
+// Operator acts through one process.
+type Operator struct{ *process.Process }
+
+// Terminate ends an execution.
+func (o Operator) Terminate(ctx context.Context, id string) error {
+	return o.retryConflicts(ctx, func() error {
+		err := o.changeOrCreate(ctx, id, lifecycle.Terminate)
+		if errors.Is(err, store.ErrInvalidData) {
+			if _, broken := o.Store.Load(ctx, id).Await(ctx); errors.Is(broken, store.ErrInvalidData) {
+				last, err := lookup.LastSeq(ctx, o.Store.Sync())
+				if err != nil {
+					return err
+				}
+				return o.EndUnreadable(ctx, id, record.Terminated, last, broken)
+			}
+		}
+		return err
+	})
+}
+
+// Suspend holds an execution.
+func (o Operator) Suspend(ctx context.Context, id string) error {
+	return o.retryConflicts(ctx, func() error { return o.changeOrCreate(ctx, id, lifecycle.Suspend) })
+}
+
+// Resume lets an execution go on.
+func (o Operator) Resume(ctx context.Context, id string) error {
+	// An execution that cannot be loaded here is left to change, which loads it again.
+	if x, err := o.Store.Load(ctx, id).Await(ctx); err == nil {
+		switch target := o.targetOf(x); target.Verdict(lifecycle.Resume) {
+		case lifecycle.GoOn:
+			if err := o.reportEnds(ctx, x); err != nil {
+				return err
+			}
+			if replayed, err := o.replayRun(ctx, x); replayed || err != nil {
+				return err
+			}
+		case lifecycle.Hurry:
+			return o.hurry(ctx, target)
+		}
+	}
+	if err := o.change(ctx, id, lifecycle.Resume); !errors.Is(err, store.ErrNotFound) {
+		return err
+	}
+	first, err := o.EventsOf("", id).Find(ctx, func(*store.InboxEntry) bool { return true })
+	if err != nil {
+		return err
+	}
+	if first == nil {
+		return o.change(ctx, id, lifecycle.Resume) // the event may have been handled meanwhile
+	}
+	return o.Wake(ctx, first.DefinitionID, id)
+}
+
+// hurry has the event tried now that begins the next run. That run is not stored, since the event may yet come to nothing.
+func (o Operator) hurry(ctx context.Context, target *lifecycle.Target) error {
+	decision, err := o.decideAction(ctx, lifecycle.Resume, target)
+	if decision != lifecycle.ChangeNextRun {
+		return err
+	}
+	return o.Wake(ctx, target.Stored.DefinitionID, target.Stored.ID)
+}
+
+// change applies an input to an execution that is stored.
+func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) error {
+	if err := process.ErrIfOwn(id); err != nil {
+		return err
+	}
+	_, err := o.Store.Update(ctx, id, func(c *store.Commit) error {
+		x := c.Execution
+		target := o.targetOf(x)
+		decision, err := o.decideAction(ctx, in, target)
+		if err != nil {
+			return err
+		}
+		switch decision {
+		case lifecycle.ChangeNothing:
+			return store.ErrSkip
+		case lifecycle.TerminateAgain:
+			return o.withdrawAll(ctx, x)
+		case lifecycle.ChangeNextRun:
+			x = record.Restarted(x)
+			record.Adopt(x, target.NextRun.Value)
+		}
+		s := o.apply(ctx, x, in)
+		*c = s.Commit
+		return s.Err
+	}).Await(ctx)
+	return err
+}
+
+// changeOrCreate is change, but stores a new execution if there is only an event for it so far.
+// The commit of that event's handler then loses, or this one does.
+func (o Operator) changeOrCreate(ctx context.Context, id string, in lifecycle.Input) error {
+	if err := o.change(ctx, id, in); !errors.Is(err, store.ErrNotFound) {
+		return err
+	}
+	first, err := o.EventsOf("", id).Find(ctx, func(e *store.InboxEntry) bool {
+		return !record.IsOwn(e) && !strings.HasPrefix(e.DefinitionID, record.PublisherPrefix)
+	})
+	if err != nil {
+		return err
+	}
+	if first == nil {
+		return o.change(ctx, id, in) // the event may have been handled meanwhile
+	}
+	x := record.New(first.DefinitionID, id)
+	record.Adopt(x, first)
+	return o.commitStep(ctx, o.apply(ctx, x, in))
+}
+
+// apply returns the step that carries out the verdict on an input, and tells the owner.
+func (o Operator) apply(ctx context.Context, x *store.Execution, in lifecycle.Input) *effects.Step {
+	s := effects.New(ctx, o.Store.Sync(), x)
+	switch lifecycle.On(in, x) {
+	case lifecycle.End:
+		s.Check(o.FindParent(ctx, x))
+		s.Check(o.withdrawAll(ctx, x))
+		s.Abort(record.Terminated, !record.HasStarted(x))
+		s.Ended()
+	case lifecycle.Hold:
+		record.Suspend(x)
+	case lifecycle.GoOn:
+		record.Resume(x)
+	}
+	s.Check(o.addWake(ctx, s))
+	return s
+}
+
+func (o Operator) commitStep(ctx context.Context, s *effects.Step) error {
+	if s.Err != nil {
+		return s.Err
+	}
+	_, err := o.Store.Commit(ctx, &s.Commit).Await(ctx)
+	return err
+}
+
+// retryConflicts calls do until it meets no conflict, within the store's time limit. A second time
+// it must do no harm.
+func (o Operator) retryConflicts(ctx context.Context, do func() error) error {
+	pause, began := retry.Pauses(), time.Now()
+	for {
+		err := do()
+		if !errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrGone) || time.Since(began) > o.Store.Sync().TimeLimit() {
+			return err
+		}
+		if !retry.Sleep(ctx, pause.NextBackOff()) {
+			return fmt.Errorf("%w: %w", retry.Ended(ctx), err)
+		}
+	}
+}
+
+// untilKnown calls do again, a few times, if it is not known whether it has worked. A second time it
+// must change nothing.
+func untilKnown(ctx context.Context, do func() error) error {
+	err := do()
+	for pause := 100 * time.Millisecond; errors.Is(err, store.ErrOutcomeUnknown) && pause < 5*time.Second && retry.Sleep(ctx, pause); pause *= 2 {
+		// A request that was not taken says nothing about the one before.
+		if again := do(); !errors.Is(again, store.ErrUnavailable) {
+			err = again
+		}
+	}
+	return err
+}
+
+// addWake lets a step tell the owner of its execution.
+func (o Operator) addWake(ctx context.Context, s *effects.Step) error {
+	definition := s.Commit.Execution.DefinitionID
+	needed, err := o.needsWake(ctx, definition, s.ID)
+	if needed {
+		s.SendUrgent(definition, s.ID, record.WakeKind)
+	}
+	return err
+}
+
+// needsWake reports whether anybody has to hear that an execution has changed. A wake event would stay
+// for ever where its definition is another service's, or retired.
+func (o Operator) needsWake(ctx context.Context, definition, id string) (bool, error) {
+	if o.Defines(definition) {
+		return true, nil
+	}
+	if runs, err := o.HasWorkers(ctx, definition); runs || err != nil {
+		return runs, err
+	}
+	return o.EventsOf(definition, id).MayBeDue(ctx)
+}
+
+// HasWorkers reports whether a process runs a definition.
+func (o Operator) HasWorkers(ctx context.Context, definition string) (bool, error) {
+	shares, err := coordination.LookAtSlots(ctx, o.Store.Sync().Engine(), record.SlotsOf(definition))
+	_, runs := shares[record.SlotsOf(definition)]
+	return runs, err
+}
+
+// replayRun replays the event that has parked a workflow's run, and reports whether there is one. The run
+// stays halted until that is handled, so no other event overtakes it.
+func (o Operator) replayRun(ctx context.Context, x *store.Execution) (bool, error) {
+	id := record.RunParkedBy(x)
+	if id == "" {
+		return false, nil
+	}
+	e, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, func(e *store.InboxEntry) bool { return e.Parked && e.Event.ID == id })
+	if e == nil {
+		return false, err
+	}
+	if !record.IsHaltedBy(x, e) { // an operator has suspended it since
+		halted := x.Clone()
+		record.Halt(halted, e, "the run was resumed, and waits for a process to take the event")
+		if err := o.commitStep(ctx, effects.New(ctx, o.Store.Sync(), halted)); err != nil {
+			return false, err
+		}
+	}
+	return true, o.Replay(ctx, e.Seq)
+}

@@ -1,0 +1,268 @@
+package control
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Replay lets parked events be handled again.
+func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
+	return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) error {
+		if err := o.tellOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
+			return err
+		}
+		kept, err := o.dropObsolete(ctx, parked) // one that was parked since has had its attempt, and is not replayed unseen
+		if err != nil {
+			return err
+		}
+		return untilKnown(ctx, func() error { return o.Store.Sync().Replay(ctx, kept...) })
+	})
+}
+
+// dropObsolete removes the parked events of runs that are over, while their numbers and names still tell. It returns the others.
+func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry) (kept []int64, _ error) {
+	var gone []*store.InboxEntry
+	for i, load := range o.loadAll(ctx, parked) {
+		e := &parked[i]
+		obsolete, err := o.isObsolete(ctx, load, e)
+		switch {
+		case err != nil:
+			return nil, err
+		case obsolete:
+			gone = append(gone, e)
+		default:
+			kept = append(kept, e.Seq)
+		}
+	}
+	if len(gone) == 0 {
+		return kept, nil
+	}
+	o.Log.Warn("fleet: parked events are dropped instead of replayed, since they were cancelled or their runs have ended",
+		"count", len(gone), "definition", gone[0].DefinitionID, "execution", gone[0].ExecutionID)
+	return kept, o.dropAsDiscarded(ctx, gone)
+}
+
+// isObsolete reports whether a parked event belongs to a run that is over. load is that of its execution.
+func (o Operator) isObsolete(ctx context.Context, load *actor.Future[*store.Execution], e *store.InboxEntry) (bool, error) {
+	x, err := load.Await(ctx)
+	switch {
+	case errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
+		return false, nil
+	case errors.Is(err, store.ErrNotFound):
+		x = record.New(e.DefinitionID, e.ExecutionID)
+	case err != nil:
+		return false, err
+	}
+	return o.judgeLeftover(ctx, lifecycle.IsObsolete, x, e)
+}
+
+// dropAsDiscarded removes events, and tells the callers among their senders.
+func (o Operator) dropAsDiscarded(ctx context.Context, events []*store.InboxEntry) error {
+	var answers []store.Reply
+	for _, e := range events {
+		if record.IsCall(&e.Event) {
+			answers = append(answers, replies.CallDiscarded.To(&e.Event))
+		}
+	}
+	return o.Drop(ctx, events, answers)
+}
+
+// Discard removes events.
+func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
+	return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) error {
+		var all []*store.InboxEntry
+		var answers []store.Reply
+		for _, e := range slices.Concat(waiting, parked) {
+			if record.StartsChild(&e) || record.EndedChild(&e.Event) != "" {
+				err := o.retryConflicts(ctx, func() error { return o.discardForChild(ctx, &e) })
+				if err != nil && !errors.Is(err, store.ErrGone) {
+					return err
+				}
+			}
+			if err := o.discardTick(ctx, &e); err != nil {
+				return err
+			}
+			all = append(all, &e)
+			if record.IsCall(&e.Event) {
+				answers = append(answers, replies.CallDiscarded.To(&e.Event))
+			}
+		}
+		if err := o.Drop(ctx, all, answers); err != nil {
+			return err
+		}
+		return o.tellOwners(ctx, append(waiting, o.ofPlaceholders(ctx, parked)...), func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs} })
+	})
+}
+
+// ofPlaceholders returns the events whose executions are stored, run and have not begun. Without those events,
+// their owners may have to remove them.
+func (o Operator) ofPlaceholders(ctx context.Context, events []store.InboxEntry) (some []store.InboxEntry) {
+	for i, load := range o.loadAll(ctx, events) {
+		if x, err := load.Await(ctx); err == nil && record.PhaseOf(x) == record.Queued {
+			some = append(some, events[i])
+		}
+	}
+	return some
+}
+
+// loadAll loads the execution of each event.
+func (o Operator) loadAll(ctx context.Context, events []store.InboxEntry) []*actor.Future[*store.Execution] {
+	return process.LoadAll(ctx, o.Store, events, func(e store.InboxEntry) string { return e.ExecutionID })
+}
+
+// discardForChild removes the start or the end of a child with a commit that keeps the parent from
+// waiting for it. Where none is needed, it leaves the event.
+func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry) error {
+	x, err := o.Store.Load(ctx, e.ExecutionID).Await(ctx)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		x = record.New(e.DefinitionID, e.ExecutionID)
+	case errors.Is(err, store.ErrInvalidData):
+		return nil
+	case err != nil:
+		return err
+	case x.DefinitionID != e.DefinitionID:
+		return nil
+	}
+	if record.StartsChild(e) {
+		return o.discardStart(ctx, x, e)
+	}
+	return o.discardEnd(ctx, x, e)
+}
+
+// discardStart removes the start of a child, and tells its parent. x is the execution that has the child's id.
+func (o Operator) discardStart(ctx context.Context, x *store.Execution, start *store.InboxEntry) error {
+	s := effects.New(ctx, o.Store.Sync(), x)
+	hadParent := x.ParentID != ""
+	record.Adopt(x, start)
+	switch lifecycle.DecideDiscardedStart(x, hadParent, start) {
+	case lifecycle.DeclineChild:
+		s.Decline(start, record.Discarded)
+	case lifecycle.AbortChild:
+		s.Abort(record.Discarded, !record.HasStarted(x))
+		s.Ended()
+		if x.Version > 0 {
+			s.Check(o.addWake(ctx, s))
+		}
+	case lifecycle.ReportEnd:
+		s.TellParent()
+	case lifecycle.ParentKnows:
+		return nil
+	}
+	s.Commit.Take(start)
+	return o.commitStep(ctx, s)
+}
+
+// discardEnd removes the end of a child, and lets its parent count the child as finished.
+func (o Operator) discardEnd(ctx context.Context, parent *store.Execution, end *store.InboxEntry) error {
+	s := effects.New(ctx, o.Store.Sync(), parent)
+	known, err := s.ChildEnded(&end.Event)
+	if fault.IsUnreachable(err) {
+		return err
+	}
+	if !known || parent.Status.Finished() {
+		return nil
+	}
+	s.Changed[0].Child.Result = store.Object{} // the result may be why the event was parked
+	s.Family.Apply(s.Changed)
+	// Only the parent's owner decides whether its children move to rows of their own.
+	s.Family.Save(&s.Commit, func() bool { return false })
+	s.Commit.Take(end)
+	return o.commitStep(ctx, s)
+}
+
+// discardTick replaces a pending tick with the next. It leaves other events alone.
+func (o Operator) discardTick(ctx context.Context, e *store.InboxEntry) error {
+	err := o.retryConflicts(ctx, func() error {
+		s, err := o.SkipTick(ctx, e)
+		if s == nil || err != nil {
+			return err
+		}
+		s.Commit.Take(e)
+		return o.commitStep(ctx, s)
+	})
+	if errors.Is(err, store.ErrGone) {
+		return nil
+	}
+	return err
+}
+
+// SkipTick returns a step that lets a schedule go on without its tick e, or nil if none is needed. The
+// ticks that have passed since e was set become one.
+func (o Operator) SkipTick(ctx context.Context, e *store.InboxEntry) (*effects.Step, error) {
+	if !record.IsTick(&e.Event) {
+		return nil, nil
+	}
+	x, err := o.Store.Load(ctx, e.ExecutionID).Await(ctx)
+	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrInvalidData) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	next, err := effects.SuccessorOf(x, e, e.Event.CreatedTime)
+	if next == nil {
+		return nil, err
+	}
+	s := effects.New(ctx, o.Store.Sync(), x)
+	s.Repeat(next)
+	return s, s.Err
+}
+
+// tellOwners wakes the executions that events are for, with data that follows from the numbers of their
+// events.
+func (o Operator) tellOwners(ctx context.Context, events []store.InboxEntry, data func(seqs []int64) record.Wake) error {
+	seqs := make(map[[2]string][]int64)
+	for _, e := range events {
+		if e.Event.Kind != record.WakeKind {
+			of := [2]string{e.DefinitionID, e.ExecutionID}
+			seqs[of] = append(seqs[of], e.Seq)
+		}
+	}
+	var told []*actor.DoneFuture
+	needed := make(map[string]bool) // by definition
+	for of, seqs := range seqs {
+		if !needed[of[0]] {
+			needs, err := o.needsWake(ctx, of[0], of[1])
+			needed[of[0]] = needs || err != nil // one too many does less harm than one too few
+		}
+		if needed[of[0]] {
+			told = append(told, o.SendUrgent(ctx, of[0], of[1], record.WakeKind, data(seqs)))
+		}
+	}
+	_, err := actor.AwaitAll(ctx, told...)
+	return err
+}
+
+// inParts reads events and hands them to do, some at a time, so that none of its transactions is long.
+func (o Operator) inParts(ctx context.Context, seqs []int64, do func(waiting, parked []store.InboxEntry) error) error {
+	n := 0
+	for part := range slices.Chunk(seqs, 500) {
+		waiting, err := o.Entries(ctx, part, false)
+		var parked []store.InboxEntry
+		if err == nil {
+			parked, err = o.Entries(ctx, part, true) // second, so that one which is parked meanwhile is not missed
+		}
+		if err == nil {
+			err = do(waiting, parked)
+		}
+		if err != nil && n > 0 {
+			return fmt.Errorf("after %d of %d events: %w", n, len(seqs), err)
+		} else if err != nil {
+			return err
+		}
+		n += len(part)
+	}
+	return nil
+}

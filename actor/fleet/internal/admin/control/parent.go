@@ -1,0 +1,187 @@
+package control
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// A child learns of its parent from its first event. This file sees to it that the parent hears of
+// the end also if that event is never handled.
+
+// FindParent gives an execution its parent if its Start event is parked.
+func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
+	if x.ParentID != "" || len(x.ID) != 32 || strings.Trim(x.ID, "0123456789abcdef") != "" { // not an id from Spawn
+		return nil
+	}
+	start, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, record.StartsChild)
+	record.Adopt(x, start)
+	return err
+}
+
+// Delete removes an execution, and tells its parent if that has not been done. With onlyOver it is a
+// conflict if the execution has not finished, or an event waits that begins its next run.
+func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) error {
+	x, err := o.Store.Load(ctx, it.ID).Await(ctx)
+	if err == nil && effects.HasChildrenToCancel(x) && record.CancelledUpTo.In(x) {
+		return fmt.Errorf("a worker has yet to cancel some of its children: %w: %w", store.ErrConflict, engine.ErrNotApplied)
+	} else if err == nil && onlyOver {
+		if over, err := o.isOver(ctx, x); !over {
+			return cmp.Or[error](err, &store.ConflictError{ID: it.ID, Expected: it.Version, Found: x.Version})
+		}
+	}
+	if errors.Is(err, store.ErrInvalidData) {
+		x, _, err = o.salvage(ctx, it.ID, err)
+	}
+	var remembered bool
+	if err == nil {
+		if remembered, err = o.mayBeRemembered(ctx, x); err != nil {
+			return err
+		}
+	}
+	var end []store.Send
+	if abandon := err == nil && lifecycle.On(lifecycle.Delete, x) == lifecycle.Abandon; abandon || err == nil && x.ParentID == "" {
+		err = o.FindParent(ctx, x)
+		s := effects.New(ctx, o.Store.Sync(), x)
+		if abandon {
+			s.End(store.StatusCancelled, record.Deleted, "")
+		}
+		s.TellParent()
+		end = s.Commit.Sends
+	}
+	if err == nil {
+		end = append(end, replies.LoseCallers(x)...)
+		_, err = o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool {
+			end = append(end, o.wordOfDeletion(ctx, x, e)...)
+			return false
+		})
+	}
+	if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalidData) {
+		return err
+	}
+	if err := untilKnown(ctx, func() error { return o.Store.Sync().Delete(ctx, &store.Execution{ID: it.ID, Version: it.Version}) }); err != nil {
+		return err
+	}
+	// These errors are not wrapped: they must not read as "nothing has happened".
+	ctx = context.WithoutCancel(ctx)
+	if len(end) > 0 {
+		if _, err := o.Store.Send(ctx, end...).Await(ctx); err != nil {
+			return fmt.Errorf("the execution %q is deleted, but its parent or a caller may not have heard of that; resume %q: %v", it.ID, end[0].ExecutionID, err)
+		}
+	}
+	if remembered {
+		if err := o.Wake(ctx, x.DefinitionID, x.ID); err != nil {
+			return fmt.Errorf("the execution %q is deleted, but a worker may still call a handler for it: %v", it.ID, err)
+		}
+	}
+	return nil
+}
+
+// wordOfDeletion returns the events for those who wait for e, which is deleted with x: a run that has called, or a
+// parent that has chosen the id for another child.
+func (o Operator) wordOfDeletion(ctx context.Context, x *store.Execution, e *store.InboxEntry) []store.Send {
+	if !record.ClaimsID(x, e) {
+		return replies.LoseCall(&e.Event)
+	}
+	s := effects.New(ctx, o.Store.Sync(), record.New(e.DefinitionID, x.ID))
+	s.Decline(e, record.Deleted)
+	return s.Commit.Sends
+}
+
+// mayBeRemembered reports whether a worker may have the state or the events of an execution in memory.
+func (o Operator) mayBeRemembered(ctx context.Context, x *store.Execution) (bool, error) {
+	if runs, err := o.HasWorkers(ctx, x.DefinitionID); !runs || !x.Status.Finished() {
+		return runs, err
+	}
+	e, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return !e.Parked })
+	return e != nil, err
+}
+
+// Unreported returns the ends of those children for which a parent waits in vain, since they were
+// ended or deleted without the fleet.
+func (o Operator) Unreported(ctx context.Context, x *store.Execution, running []store.ChildRow) (ends []record.Child, err error) {
+	for _, row := range running {
+		end, ended, err := o.endOf(ctx, &row)
+		if err != nil {
+			return nil, err
+		}
+		if !ended {
+			continue
+		}
+		sent, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return record.EndedChild(&e.Event) == row.ID })
+		if err != nil {
+			return nil, err
+		}
+		if sent == nil {
+			ends = append(ends, end)
+		}
+	}
+	return ends, nil
+}
+
+// endOf returns the end of a child, if that has ended or is gone. A child that cannot be read has not ended.
+func (o Operator) endOf(ctx context.Context, row *store.ChildRow) (end record.Child, ended bool, _ error) {
+	stored, err := o.loadOrNil(ctx, row.ID)
+	if err == nil && lifecycle.MayBeUnstarted(&row.Child, stored) {
+		var start *store.InboxEntry
+		start, err = o.EventsOf(row.Child.RootPath, row.ID).Find(ctx, record.StartsChild)
+		if start != nil {
+			return record.Child{}, false, nil
+		}
+		if err == nil {
+			stored, err = o.loadOrNil(ctx, row.ID) // the child may have started meanwhile
+		}
+	}
+	switch {
+	case errors.Is(err, store.ErrInvalidData):
+		return record.Child{}, false, nil
+	case err != nil:
+		return record.Child{}, false, err
+	}
+	end, ended = lifecycle.EndOfChild(row, stored)
+	return end, ended, nil
+}
+
+// loadOrNil returns an execution, or nil if nothing is stored under its id.
+func (o Operator) loadOrNil(ctx context.Context, id string) (*store.Execution, error) {
+	x, err := o.Store.Load(ctx, id).Await(ctx)
+	if errors.Is(err, store.ErrNotFound) {
+		return nil, nil
+	}
+	return x, err
+}
+
+// CheckedChildren is how many of the oldest running children are checked at a time.
+const CheckedChildren = 10
+
+// reportEnds sends a parent the ends that it has missed. It ignores those that it knows by then.
+func (o Operator) reportEnds(ctx context.Context, x *store.Execution) error {
+	s := effects.New(ctx, o.Store.Sync(), x)
+	for after := int64(0); s.Running() > 0; {
+		running, err := s.Family.FirstRunning(after, CheckedChildren, nil)
+		if err != nil {
+			return err
+		}
+		ends, err := o.Unreported(ctx, x, running)
+		if len(ends) == 0 {
+			return err
+		}
+		for _, c := range ends {
+			if _, err := o.Send(ctx, time.Time{}, "", x.DefinitionID, x.ID, record.ChildPrefix+c.Definition, c).Await(ctx); err != nil {
+				return err
+			}
+		}
+		after = running[len(running)-1].Position
+	}
+	return nil
+}

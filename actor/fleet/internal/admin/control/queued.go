@@ -1,0 +1,114 @@
+package control
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+var errNotQueued = fmt.Errorf("it is not queued any more: %w: %w", store.ErrConflict, engine.ErrNotApplied)
+
+var errReuseUnknown = fmt.Errorf("it was terminated, and no worker has told yet whether its id can be reused: %w: %w", store.ErrConflict, engine.ErrNotApplied)
+
+// IsOpen reports whether an execution is stored, and has not finished.
+func (o Operator) IsOpen(ctx context.Context, id string) (bool, error) {
+	x, err := o.Store.Load(ctx, id).Await(ctx)
+	return err == nil && !x.Status.Finished(), err
+}
+
+// ChangeQueued is Terminate or Suspend without a search for the first event.
+func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in lifecycle.Input) error {
+	if x := q.Stored; x != nil && o.targetOf(x).IsReuseUnknown() {
+		if in == lifecycle.Suspend { // that would take back an end which may be for good
+			return errReuseUnknown
+		}
+		return o.Terminate(ctx, x.ID)
+	}
+	err := o.commitStep(ctx, o.apply(ctx, q.Next(), in))
+	switch {
+	case !errors.Is(err, store.ErrConflict):
+		return err
+	case in == lifecycle.Suspend: // it has begun meanwhile
+		return o.Suspend(ctx, q.First.ExecutionID)
+	}
+	return o.Terminate(ctx, q.First.ExecutionID)
+}
+
+// CancelQueued sends a request to cancel that spares the owner a search for the first event.
+func (o Operator) CancelQueued(ctx context.Context, q *queued.Execution) error {
+	s, err := process.NewSend(q.First.DefinitionID, q.First.ExecutionID, record.CancelKind, nil)
+	if err != nil {
+		return err
+	}
+	s.At = inboxrow.UrgentAt
+	record.NameFirst(&s.Event, q.First.Seq)
+	_ = o.Complete(ctx, &s) // as for any request to cancel
+	o.AskForSnapshot(&s)
+	_, err = o.Store.Send(ctx, s).Await(ctx)
+	return err
+}
+
+// DeleteQueued removes a queued execution with its events, and the run before it. It ends it first, so that
+// either that commit or the one of the first event loses. After a crash in between it is cancelled. q is nil
+// for one that is not queued any more, and may be a later run than the one that was listed.
+func (o Operator) DeleteQueued(ctx context.Context, listed store.Summary, q *queued.Execution) error {
+	if q == nil || !listed.CreatedAt.IsZero() && !listed.CreatedAt.Equal(q.First.Event.CreatedTime) {
+		return errNotQueued
+	}
+	x := q.Next()
+	seqs, last := make([]int64, len(q.Events)), q.First.Seq
+	for i, e := range q.Events {
+		seqs[i], last = e.Seq, max(last, e.Seq)
+	}
+	s := effects.New(ctx, o.Store.Sync(), x)
+	record.Withdraw(x, last)
+	s.Abort(record.Deleted, true)
+	s.Ended()
+	s.Commit.Sends = append(s.Commit.Sends, replies.LoseCall(&q.First.Event)...)
+	others := slices.DeleteFunc(slices.Clone(seqs), func(seq int64) bool { return seq == q.First.Seq })
+	s.Check(o.inParts(ctx, others, func(waiting, parked []store.InboxEntry) error {
+		for _, e := range slices.Concat(waiting, parked) {
+			s.Commit.Sends = append(s.Commit.Sends, o.wordOfDeletion(ctx, x, &e)...)
+		}
+		return nil
+	}))
+	s.Commit.Take(q.First) // else it would not notice that another has deleted it
+	if err := o.commitStep(ctx, s); err != nil {
+		return err
+	}
+	ctx = context.WithoutCancel(ctx)
+	err := o.retryConflicts(ctx, func() error { // its owner may mark it as reusable
+		x, err := o.Store.Load(ctx, x.ID).Await(ctx)
+		if err == nil && x.Outcome == record.Deleted { // else a later send has begun the next run
+			err = untilKnown(ctx, func() error { return hidden.Of(o.Store.Sync()).DeleteWith(ctx, x, seqs) })
+		}
+		if errors.Is(err, store.ErrNotFound) {
+			return nil
+		}
+		return err
+	})
+	if err == nil { // the owner may hold the events in memory
+		events := make([]store.InboxEntry, len(seqs))
+		for i, seq := range seqs {
+			events[i] = store.InboxEntry{Seq: seq, Send: store.Send{DefinitionID: x.DefinitionID, ExecutionID: x.ID}}
+		}
+		err = o.tellOwners(ctx, events, func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs, Deleted: true} })
+	}
+	if err != nil {
+		// Not wrapped: it must not read as "nothing has happened".
+		return fmt.Errorf("the execution %q is cancelled, but may not be deleted: %v", x.ID, err)
+	}
+	return nil
+}

@@ -1,0 +1,121 @@
+package control
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// This file reads the facts that the rules on reused ids lack. Package lifecycle has those, in its file of the same name.
+
+func (o Operator) targetOf(x *store.Execution) *lifecycle.Target {
+	return &lifecycle.Target{Stored: x, Rules: o.Rules(x.DefinitionID)}
+}
+
+// findNextRun looks for an event that is about to begin the next run under a finished id.
+func (o Operator) findNextRun(ctx context.Context, target *lifecycle.Target) error {
+	x := target.Stored
+	first, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, func(e *store.InboxEntry) bool { return lifecycle.MayRestart(x, e) })
+	if err != nil {
+		return err
+	}
+	target.NextRun = lifecycle.Known(first)
+	return nil
+}
+
+// decideAction returns what an operator's action applies to.
+func (o Operator) decideAction(ctx context.Context, in lifecycle.Input, target *lifecycle.Target) (lifecycle.ActionDecision, error) {
+	decision, lack := lifecycle.DecideAction(in, target)
+	if lack == lifecycle.LacksNextRun {
+		if err := o.findNextRun(ctx, target); err != nil {
+			return "", err
+		}
+		decision, _ = lifecycle.DecideAction(in, target)
+	}
+	return decision, nil
+}
+
+// IsOver reports whether an execution has finished, and no event waits that begins its next run.
+func (o Operator) IsOver(ctx context.Context, id string) (bool, error) {
+	x, err := o.Store.Load(ctx, id).Await(ctx)
+	if err != nil {
+		return false, err
+	}
+	return o.isOver(ctx, x)
+}
+
+func (o Operator) isOver(ctx context.Context, x *store.Execution) (bool, error) {
+	target := o.targetOf(x)
+	over, lack := lifecycle.IsOver(target)
+	if lack == lifecycle.LacksNextRun {
+		if err := o.findNextRun(ctx, target); err != nil {
+			return false, err
+		}
+		over, _ = lifecycle.IsOver(target)
+	}
+	return over, nil
+}
+
+// CancelsNothing reports whether a parked request to cancel covers no event that waits for the next run of x.
+func (o Operator) CancelsNothing(ctx context.Context, x *store.Execution, request *store.InboxEntry) (bool, error) {
+	return o.judgeLeftover(ctx, lifecycle.CancelsNothing, x, request)
+}
+
+// judgeLeftover asks a rule about a parked event of x.
+func (o Operator) judgeLeftover(ctx context.Context, rule func(*lifecycle.Leftover) (bool, lifecycle.Lack), x *store.Execution, e *store.InboxEntry) (bool, error) {
+	leftover := &lifecycle.Leftover{Event: e, Stored: x}
+	holds, lack := rule(leftover)
+	if lack == lifecycle.LacksCovered {
+		covered, err := o.EventsOf(x.DefinitionID, x.ID).Find(ctx, leftover.Covers)
+		if err != nil {
+			return false, err
+		}
+		leftover.Covered = lifecycle.Known(covered)
+		holds, _ = rule(leftover)
+	}
+	return holds, nil
+}
+
+// withdrawAll keeps the events that wait from restarting an execution that is terminated.
+func (o Operator) withdrawAll(ctx context.Context, x *store.Execution) error {
+	if !lifecycle.TerminationWithdraws(x) {
+		return nil
+	}
+	last, snapshot, err := lookup.LastSeqAndSnapshot(ctx, o.Store.Sync())
+	if err != nil {
+		return err
+	}
+	err = o.withdraw(ctx, x, last)
+	record.SpareUncommitted(x, snapshot)
+	return err
+}
+
+// WithdrawBefore cancels the events that were accepted before a request to cancel.
+func (o Operator) WithdrawBefore(ctx context.Context, x *store.Execution, request *store.InboxEntry) error {
+	snapshot, err := o.SnapshotOf(ctx, request)
+	if err != nil {
+		return err
+	}
+	err = o.withdraw(ctx, x, request.Seq)
+	record.SpareUncommitted(x, snapshot)
+	return err
+}
+
+// withdraw cancels the events up to a number for good. A replay gives an event a higher one, so those
+// that are parked or were replayed are named. Where they are too many, [Operator.Replay] spares the rest.
+func (o Operator) withdraw(ctx context.Context, x *store.Execution, upTo int64) error {
+	const maxNamed = 1000
+	var ids []string
+	_, err := o.EventsOf(x.DefinitionID, x.ID).FindLasting(ctx, func(e *store.InboxEntry) bool {
+		if lifecycle.MayEscapeByReplay(e, upTo) {
+			ids = append(ids, e.Event.ID)
+		}
+		return len(ids) == maxNamed
+	})
+	record.Withdraw(x, upTo)
+	record.SetWithdrawnParked(x, ids)
+	return err
+}

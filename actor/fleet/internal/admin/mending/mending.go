@@ -1,0 +1,130 @@
+// Package mending has the actions that depend on more than an execution's status: mend, retry-step and restart.
+// Each makes a plan for an execution, or refuses. So what an operator is asked about is what is done.
+//
+// Plans only send events and store states that release 0.3 knows too.
+package mending
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
+	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Mender acts through one process.
+type Mender struct {
+	control.Operator
+	Queued queued.Reader
+	// ReadRun returns nil for an execution without a journal.
+	ReadRun func(context.Context, *store.Execution) (*Run, error)
+}
+
+// Run is the run of a workflow.
+type Run struct {
+	Entries []*runlog.Entry
+	// RetryFrom and NoRetry are as in fleet.Journal.
+	RetryFrom, NoRetry string
+}
+
+// Action makes the plan for an execution.
+type Action func(Mender, context.Context, *Subject) Plan
+
+// Plan is what an action would do to an execution.
+type Plan struct {
+	// Err is why it would do nothing. A refusal matches [store.ErrConflict].
+	Err error
+	// Trouble is how the execution stands, such as "parked", and Cause the error behind that.
+	Trouble, Cause string
+	// CreatedAt is zero unless the execution is stored.
+	CreatedAt time.Time
+
+	replay []int64
+	do     func(context.Context) error // or nil
+}
+
+type refusal struct{ id, done, why string }
+
+func (e refusal) Error() string { return fmt.Sprintf("%q cannot be %s: %s", e.id, e.done, e.why) }
+func (refusal) Unwrap() []error { return []error{store.ErrConflict, engine.ErrNotApplied} }
+
+// batch is how many executions are read and changed at a time.
+const batch = 250
+
+// Plans returns one for each of a list. It only reads.
+func (m Mender) Plans(ctx context.Context, a Action, list []store.Summary) (plans []Plan, _ error) {
+	for part := range slices.Chunk(list, batch) {
+		subjects, err := m.read(ctx, part)
+		if err != nil {
+			return nil, err
+		}
+		for _, s := range subjects {
+			p := Plan{Err: s.unreadable}
+			if p.Err == nil {
+				p = a(m, ctx, s)
+			}
+			if s.x != nil {
+				p.CreatedAt = s.x.CreatedAt
+			}
+			plans = append(plans, p)
+		}
+	}
+	return plans, nil
+}
+
+// Do applies an action to one execution.
+func (m Mender) Do(ctx context.Context, a Action, it store.Summary) error {
+	plans, err := m.Plans(ctx, a, []store.Summary{it})
+	if err != nil {
+		return err
+	}
+	return m.carryOut(ctx, plans)[0]
+}
+
+// DoAll applies it to those of a list for which it has a plan, and returns their number and the first error.
+func (m Mender) DoAll(ctx context.Context, a Action, list []store.Summary) (n int, first error) {
+	for part := range slices.Chunk(list, batch) {
+		plans, err := m.Plans(ctx, a, part)
+		if err != nil {
+			return n, cmp.Or(first, err)
+		}
+		for _, err := range m.carryOut(ctx, plans) {
+			if err == nil {
+				n++
+			} else if !errors.Is(err, store.ErrConflict) && !errors.Is(err, store.ErrNotFound) {
+				first = cmp.Or(first, err)
+			}
+		}
+	}
+	return n, first
+}
+
+// carryOut returns the outcome of each plan.
+func (m Mender) carryOut(ctx context.Context, plans []Plan) []error {
+	var seqs []int64
+	for _, p := range plans {
+		seqs = append(seqs, p.replay...)
+	}
+	replayed := m.Replay(ctx, seqs...)
+	outcomes := make([]error, len(plans))
+	var running sync.WaitGroup // they share transactions
+	for i, p := range plans {
+		outcomes[i] = p.Err
+		if len(p.replay) > 0 {
+			outcomes[i] = replayed
+		}
+		if outcomes[i] == nil && p.do != nil {
+			running.Go(func() { outcomes[i] = p.do(ctx) })
+		}
+	}
+	running.Wait()
+	return outcomes
+}

@@ -1,0 +1,78 @@
+package mending
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// Restart begins a failed run anew with its input. One commit makes it queued and sends its start. That event's
+// id is new, and so are the idempotency keys, which follow from it. Before that, the ids are freed that the failed try has used.
+func Restart(m Mender, ctx context.Context, s *Subject) Plan {
+	refuse := func(why string) Plan { return Plan{Err: refusal{s.ID, "restarted", why}} }
+	switch x := s.x; {
+	case x == nil && s.Status != record.StatusQueued:
+		return Plan{Err: &store.NotFoundError{ID: s.ID}}
+	case !s.hasFailed():
+		return refuse("it has not failed")
+	case s.run == nil:
+		return refuse("only the runs of workflows keep their input")
+	case x.ParentID != "":
+		return refuse("its parent was told of its end, and would not get its result; restart " + x.ParentID)
+	case len(s.run.Entries) == 0:
+		return refuse("its input is unreadable")
+	case s.awaits(record.StartKind), s.awaits(record.RetryKind), s.awaits(record.CancelKind):
+		return refuse("a request to start, retry or cancel it waits for a process to take it")
+	case x.Version != s.Version: // it may have been restarted, and have failed again
+		return refuse("it has changed since it was listed")
+	}
+	left, err := m.findLeftovers(ctx, s.x, s.run)
+	if err != nil {
+		return Plan{Err: err}
+	}
+	if left.running != "" {
+		return refuse("its descendant " + left.running + " still runs, and a second try would delete it or its parent; cancel that, or wait for its end")
+	}
+	unhandled, err := left.findUnhandled(ctx)
+	if err != nil {
+		return Plan{Err: err}
+	}
+	if unhandled != nil {
+		return refuse(fmt.Sprintf("the event %d (%q) would be deleted with its descendant %s; discard it, and send it again after the restart",
+			unhandled.Seq, unhandled.Event.Kind, unhandled.ExecutionID))
+	}
+	undone := compensationsOf(s.run)
+	// Without a compensation, an outcome of the first try still holds.
+	mayMeetUndoneWork := left.opaque != "" && len(undone) > 0
+	p := Plan{Trouble: "not compensated", Cause: s.x.Error, do: func(ctx context.Context) error {
+		if err := left.remove(ctx); err != nil {
+			return err
+		}
+		if mayMeetUndoneWork {
+			m.Log.Warn("fleet: a restart cannot find the workflows that a descendant has begun at chosen ids, since that is gone or has continued as new; "+
+				"delete any such runs, or the second try gets their outcomes from before the compensation", "execution", s.ID, "descendant", left.opaque)
+		}
+		return m.beginAnew(ctx, s)
+	}}
+	if len(undone) > 0 {
+		p.Trouble = "compensated only by " + record.Storable(strings.Join(undone, ", "), 100)
+	}
+	if mayMeetUndoneWork {
+		p.Trouble += "; what a descendant has begun at chosen ids may not run again"
+	}
+	return p
+}
+
+// compensationsOf names those that have succeeded, since they may cover only some steps. The journal does not tell them from Finally.
+func compensationsOf(run *Run) (names []string) {
+	for _, e := range run.Entries {
+		if e.Kind == runlog.Undo && e.State == runlog.Done {
+			names = append(names, strings.TrimSuffix(e.Name, "#undo"))
+		}
+	}
+	return names
+}

@@ -1,0 +1,147 @@
+package mending
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// beginAnew stores the commit of a restart.
+func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
+	input, err := record.Pack(s.run.Entries[0].Value)
+	if err != nil {
+		return err
+	}
+	step := effects.New(ctx, m.Store.Sync(), record.Requeued(s.x))
+	record.SetValues(&step.Event, record.CarriedBy(s.x).Values)
+	step.SendAt(time.Time{}, s.DefinitionID, s.ID, record.StartKind, input)
+	step.TakeBackFailure(s.x)
+	if s.hasContinued() {
+		record.MarkContinued(step.Commit.Execution)
+	}
+	removeLabels(step, s)
+	step.Check(m.clearStream(ctx, step, s))
+	unread := sendUnreadAgain(step, s)
+
+	// The keys of messages cannot be freed one by one. They stay while one of them keeps a message from arriving twice, or a
+	// repeated start from beginning a further run. What an earlier round has received is in the input already.
+	if unread == 0 && s.find(isFromApplication) == nil && !s.hasPast() {
+		step.Check(m.freeKeys(ctx, step))
+	} else {
+		takeBackAnswers(step, s)
+	}
+	if step.Err != nil {
+		return step.Err
+	}
+	_, err = m.Store.Commit(ctx, &step.Commit).Await(ctx)
+	return err
+}
+
+// hasPast reports whether work that has succeeded came before the failed try at its id: earlier runs, or earlier rounds
+// of its own. A restart does not repeat that work, so all that it has left stays.
+func (s *Subject) hasPast() bool { return record.IsReusable(s.x) || s.hasContinued() }
+
+func (s *Subject) hasContinued() bool {
+	return runlog.HasContinued(s.run.Entries[0]) || record.IsMarkedContinued(s.x)
+}
+
+func isFromApplication(e *store.InboxEntry) bool {
+	return !record.IsOwn(e) && !strings.HasPrefix(e.Event.Kind, record.OwnPrefix)
+}
+
+// removeLabels removes those of the failed try.
+func removeLabels(step *effects.Step, s *Subject) {
+	if !s.hasPast() {
+		step.Commit.Exec(`DELETE FROM quorate_labels WHERE execution_id=? AND name NOT LIKE '.%'`, s.ID)
+		return
+	}
+	h, _, _ := runlog.HeaderOf(s.x)
+	for _, name := range slices.Sorted(maps.Keys(h.Labels)) {
+		step.Label(name, "")
+	}
+}
+
+// sendUnreadAgain hands the second try the messages that the first has not received, and returns their number.
+func sendUnreadAgain(step *effects.Step, s *Subject) (n int) {
+	send := func(e store.Event) {
+		step.Commit.Sends = append(step.Commit.Sends, store.Send{DefinitionID: s.DefinitionID, ExecutionID: s.ID, Event: e})
+	}
+	for _, e := range s.run.Entries {
+		if e.Kind == runlog.Message && e.Open() {
+			data, err := record.Pack(e.Value)
+			step.Check(err)
+			send(store.Event{ID: e.Event, Kind: e.Name, Data: data, CreatedTime: time.UnixMicro(e.Began).UTC()})
+			n++
+		}
+	}
+	if n == 0 {
+		return 0
+	}
+	for _, e := range s.dueEvents() { // they are later, and must not overtake those messages
+		step.Commit.Take(e)
+		send(e.Event)
+	}
+	return n
+}
+
+// dueEvents returns the application's events that wait for their turn, in their order.
+func (s *Subject) dueEvents() []*store.InboxEntry {
+	now := time.Now()
+	var due []store.InboxEntry
+	for _, e := range s.events {
+		isDue := !e.Parked && !e.At.After(now) && !lifecycle.IsUrgent(e)
+		if isDue && e.Err == nil && isFromApplication(e) {
+			due = append(due, *e)
+		}
+	}
+	inboxrow.Sort(due, now, feed.RowOf)
+	events := make([]*store.InboxEntry, len(due))
+	for i := range due {
+		events[i] = &due[i]
+	}
+	return events
+}
+
+// takeBackAnswers lets the calls be decided anew that the failed try has accepted, if they are repeated with their keys.
+// Their replies become rejections that pass: see [replies.Passing].
+func takeBackAnswers(step *effects.Step, s *Subject) {
+	rejection := process.Rejection{Code: replies.TooLate, Message: "the run was restarted, and has forgotten this call"}
+	for _, e := range s.run.Entries {
+		if e.Kind != runlog.Answer || len(e.Event) < record.CallIDLength {
+			continue
+		}
+		data, err := replies.PassingRejection(e.Event, rejection)
+		step.Check(err)
+		step.Commit.Exec(`UPDATE quorate_replies SET data=? WHERE execution_id=? AND call_id=?`, data.Raw(), s.ID, e.Event[:record.CallIDLength])
+	}
+}
+
+// freeKeys lets the second try get the messages and calls again that the first has had under a key.
+func (m Mender) freeKeys(ctx context.Context, step *effects.Step) error {
+	tokens, err := hidden.Of(m.Store.Sync()).KeyTokens(ctx, step.ID)
+	if len(tokens) == 0 {
+		return err
+	}
+	for some := range slices.Chunk(tokens, 100) {
+		args := make([]any, len(some))
+		for i, token := range some {
+			args[i] = token
+		}
+		step.Commit.Exec(`DELETE FROM quorate_sent WHERE token IN (?`+strings.Repeat(",?", len(some)-1)+`)`, args...)
+	}
+	step.Commit.Exec(`DELETE FROM quorate_replies WHERE execution_id=?`, step.ID)
+	return nil
+}

@@ -1,0 +1,92 @@
+package queued
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// PhaseOf returns the definition of an id, and its phase as operators see it. x is what is stored under it, or nil
+// if only events wait.
+func (r Reader) PhaseOf(x *store.Execution, waiting []store.InboxEntry) (definition, phase string) {
+	first := slices.IndexFunc(waiting, func(e store.InboxEntry) bool { return r.Begins(x, &e) })
+	switch {
+	case first >= 0:
+		definition, phase = waiting[first].DefinitionID, record.Queued.String()
+	case x == nil:
+		return waiting[0].DefinitionID, ""
+	case x.Status.Finished():
+		return x.DefinitionID, record.Finished.String()
+	default:
+		definition, phase = x.DefinitionID, record.PhaseOf(x).String()
+	}
+	cancels := func(e store.InboxEntry) bool {
+		if e.DefinitionID != definition || !lifecycle.IsCancelRequest(&e) {
+			return false
+		}
+		// A request to cancel does not cover an event that was sent after it.
+		return first < 0 || waiting[first].Seq < e.Seq || waiting[first].Replayed
+	}
+	if slices.ContainsFunc(waiting, cancels) || x != nil && x.Status == store.StatusCancelling {
+		phase = record.Cancelling
+	}
+	return definition, phase
+}
+
+// Latest returns the run of an id that was accepted last. If that is queued, it has [record.StatusQueued] and no
+// state. Unless the stored one rules that out, it goes through the definition's backlog.
+func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execution, error) {
+	x, err := r.LoadOf(ctx, definition, id)
+	for err == nil && (x == nil || r.mayBegin(x)) {
+		var first *store.InboxEntry
+		if first, err = r.EventsOf(definition, id).Find(ctx, func(e *store.InboxEntry) bool { return r.Begins(x, e) && !IsSuperseded(x, e) }); err != nil {
+			break
+		}
+		before := x
+		if x, err = r.LoadOf(ctx, definition, id); err != nil || first == nil { // the event may have been handled meanwhile
+			break
+		}
+		stillAbsent := x == nil && before == nil
+		sameVersion := x != nil && before != nil && x.Version == before.Version
+		if stillAbsent || sameVersion {
+			next := (&Execution{Stored: x, First: first}).Next()
+			next.Status, next.CreatedAt = record.StatusQueued, first.Event.CreatedTime
+			return next, nil
+		}
+	}
+	if err != nil {
+		return nil, err
+	} else if x == nil {
+		return nil, &store.NotFoundError{ID: id}
+	}
+	return x, nil
+}
+
+// IsSuperseded reports whether an event is parked, and a later run has begun and finished under its id.
+func IsSuperseded(x *store.Execution, e *store.InboxEntry) bool {
+	if !e.Parked || x == nil || !x.Status.Finished() {
+		return false
+	}
+	parkedLater := record.ParkedFrom.In(x) && e.Seq >= record.ParkedFrom.Of(x)
+	sentBeforeRun := e.Event.CreatedTime.Truncate(time.Millisecond).Before(x.CreatedAt.Truncate(time.Millisecond))
+	return !parkedLater && sentBeforeRun
+}
+
+// ErrQueued is what a definition's Load returns for a queued execution, if it was asked to by [Tell].
+var ErrQueued = fmt.Errorf("the execution is queued: %w", store.ErrNotFound)
+
+type tellKey struct{}
+
+// Tell asks a definition's Load to tell whether an id is queued. That travels in the context, since the
+// application's own function may stand between the two.
+func Tell(ctx context.Context, id string) context.Context {
+	return context.WithValue(ctx, tellKey{}, id)
+}
+
+// ShallTell reports whether [Tell] has asked about an id.
+func ShallTell(ctx context.Context, id string) bool { return ctx.Value(tellKey{}) == id }

@@ -1,0 +1,73 @@
+// Package handlers is the executor of definitions that have a state. It lets the events of an execution
+// share a commit, asks package lifecycle what each one does, and carries that out.
+package handlers
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/store"
+)
+
+// Definition is what a process knows of a kind of execution.
+type Definition struct {
+	lifecycle.Rules
+	Policy               attempt.Policy // of events without a handler
+	Priority             int
+	Periodic, Unrecorded bool
+	Trace, Payloads      bool
+	HasDirect            bool                // one of its handlers
+	Handlers             map[string]*Handler // by the kind of event
+	OnFailure            *Handler            // or nil
+	AroundSteps          []invoke.Middleware // of a workflow
+}
+
+// Handler handles an event: it changes the step's execution and says what else shall happen.
+type Handler struct {
+	attempt.Policy
+	Call       invoke.Func
+	Middleware []invoke.Middleware
+	// Alone tells that it writes while it runs, which should not rest on a state that is not stored.
+	Alone atomic.Bool
+	// Direct tells that it has no outside effects, and has not needed its event's row so far.
+	Direct atomic.Bool
+	took   atomic.Int64 // how long it ran the last time, in nanoseconds; 0 before
+}
+
+// isQuick reports whether what was handled before may wait for this one to share its commit.
+func (h *Handler) isQuick() bool {
+	took := h.took.Load()
+	return took > 0 && took < int64(5*time.Millisecond) && !h.Alone.Load()
+}
+
+// handler returns the one for a kind of event, or nil.
+func (d *Definition) handler(kind string) *Handler {
+	h, _ := lifecycle.ForKind(d.Handlers, kind)
+	return h
+}
+
+// handlerFor returns the handler whose turn it is for an event, or nil.
+func (d *Definition) handlerFor(e *store.InboxEntry) *Handler {
+	switch h := d.handler(e.Event.Kind); {
+	case h == nil, !lifecycle.IsExhausted(e):
+		return h
+	case d.OnFailure == nil:
+		return declining
+	}
+	return d.OnFailure
+}
+
+// ErrDeclined is returned by an OnFailure handler that leaves its event to be parked.
+var ErrDeclined = errors.New("no OnFailure handler takes the event")
+
+// declining stands in where a newer program has given up an event, and this one has no OnFailure.
+var declining = &Handler{
+	Policy: attempt.Policy{MaxAttempts: 1, Timeout: time.Minute},
+	Call:   func(context.Context, *effects.Step) error { return ErrDeclined },
+}

@@ -1,0 +1,40 @@
+package handlers
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// ticksToLose returns the ticks that are parked or overdue, and that the batch's commit removes with their schedule. It
+// reads only if the batch ends or replaces one.
+func (t *Executor) ticksToLose() (lost []store.InboxEntry, err error) {
+	hasSchedule := func(timer string) bool {
+		_, found, _ := record.ScheduleOf(t.State, timer)
+		return found
+	}
+	if !slices.ContainsFunc(t.batch.commit.Stops, hasSchedule) {
+		return nil, nil
+	}
+	_, err = t.inbox.FindLasting(t.ctx, func(e *store.InboxEntry) bool {
+		stopped := record.IsTick(&e.Event) && slices.Contains(t.batch.commit.Stops, strings.TrimPrefix(e.Event.Kind, record.TimerPrefix))
+		owed := e.Parked || record.TickOf(&e.Event).Before(time.Now())
+		if stopped && owed && !t.batch.hasTaken(e.Seq) {
+			lost = append(lost, *e)
+		}
+		return false
+	})
+	return lost, fault.Unreachable(err)
+}
+
+// reportLostTicks names work that will never be done.
+func (t *Executor) reportLostTicks(lost []store.InboxEntry) {
+	for _, e := range lost {
+		t.log.Warn("fleet: a tick that was not handled is removed with its schedule", "definition", t.def.Name, "execution", t.id,
+			"timer", strings.TrimPrefix(e.Event.Kind, record.TimerPrefix), "tick", record.TickOf(&e.Event), "parked", e.Parked, "error", e.Error)
+	}
+}

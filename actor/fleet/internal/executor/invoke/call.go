@@ -1,0 +1,149 @@
+package invoke
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Call is a handler that runs.
+type Call struct {
+	Event   *store.InboxEntry
+	Began   time.Time
+	Timeout time.Duration
+	Ctx     context.Context
+	// InRun tells that it is a workflow's turn, which has no checkpoints.
+	InRun bool
+	// Creates tells that nothing is stored under the id of its execution.
+	Creates bool
+	// ChosenBy is [record.ChosenBy] of its execution.
+	ChosenBy string
+
+	task    *Task
+	cancel  context.CancelCauseFunc
+	shown   *process.Handling // to the observer, if there is one
+	code    Code
+	expired atomic.Bool             // it goes on well after its timeout
+	rowless atomic.Bool             // it has asked for the row that a direct call lacks
+	journal atomic.Pointer[Journal] // nil until the handler uses a checkpoint
+	emitter atomic.Pointer[emitter] // nil until it emits
+
+	mu    sync.Mutex // keeps a restart of the timer from undoing its end
+	timer *time.Timer
+}
+
+type callKey struct{}
+
+// CallOf returns the call of a handler that ctx is derived from, or nil. It may have ended.
+func CallOf(ctx context.Context) *Call {
+	c, _ := ctx.Value(callKey{}).(*Call)
+	return c
+}
+
+// InHandler reports whether ctx belongs to a handler that runs.
+func InHandler(ctx context.Context) bool {
+	c := CallOf(ctx)
+	return c != nil && c.task.Call() == c
+}
+
+// Start makes the context for a handler that is about to run, whose name is for the observer. Call
+// [Call.End] with its error.
+func (t *Task) Start(handler string, timeout time.Duration, e *store.InboxEntry, under record.Carried) *Call {
+	t.Calls++
+	c := &Call{task: t, Event: e, Began: time.Now(), Timeout: timeout}
+	c.Ctx, c.cancel = context.WithCancelCause(t.Ctx)
+	t.call.Store(c)
+	if t.Cancelled() {
+		c.cancel(fault.ErrStopped)
+	}
+	c.timer = time.AfterFunc(timeout, c.expire)
+	if under.Values != (store.Object{}) {
+		c.Ctx = process.WithValues(c.Ctx, under.Values)
+	}
+	if t.Process.Observed {
+		c.shown = new(t.Handling(&e.Event, e.Attempts+1, nil))
+		c.shown.Handler = handler
+		c.shown.Within = under.Span.Parent
+		c.shown.WithinTracestate = under.Span.State
+		c.shown.First = e.Attempts == 0 && (e.RetryAt.IsZero() || e.Passed) // or it waited for a process that knows its kind
+		if since := time.UnixMicro(feed.RowOf(e).Since); c.shown.First && since.After(inboxrow.DelegatedAt) {
+			c.shown.Waited = max(0, c.Began.Sub(since))
+		}
+		c.Ctx = t.Process.Observer.Begin(c.Ctx, *c.shown)
+	}
+	return c
+}
+
+// Scope returns Ctx with a way back to the call: see [CallOf].
+func (c *Call) Scope() context.Context { return context.WithValue(c.Ctx, callKey{}, c) }
+
+// HasCheckpoints reports whether the handler has used any.
+func (c *Call) HasCheckpoints() bool { return c.journal.Load() != nil }
+
+// needRow stops a direct call, which then goes through the inbox.
+func (c *Call) needRow() error {
+	if c.task.Scheduled.Direct == nil {
+		return nil
+	}
+	c.rowless.Store(true)
+	c.task.Cancel()
+	return fault.ErrStopped
+}
+
+// LackedRow reports whether the handler was stopped because its event is not stored.
+func (c *Call) LackedRow() bool { return c.rowless.Load() }
+
+// ExpireAfter moves the end of the timeout, unless that has passed.
+func (c *Call) ExpireAfter(d time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.timer.Stop() {
+		c.timer.Reset(d)
+	}
+}
+
+// expire cancels a handler's context, and frees its worker if it goes on all the same.
+func (c *Call) expire() {
+	c.cancel(fault.ErrTimeout)
+	time.AfterFunc(sched.Patience, func() {
+		c.expired.Store(true)
+		if t := c.task; t.Host.Stuck(c) {
+			t.Process.Log.Error("fleet: a handler goes on although its context has ended; its execution stands still", "definition", t.Scheduled.Definition, "kind", c.Event.Event.Kind, "execution", t.ID)
+		}
+	})
+}
+
+// Fails tells the observer, with the end of the call, that the handler has ended its execution as failed.
+func (c *Call) Fails(reason string) {
+	if c.shown != nil {
+		c.shown.Err, c.shown.Final = errors.New(reason), true
+	}
+}
+
+// End returns the handler's error, with the reason if its context has ended.
+func (c *Call) End(err error) error {
+	c.task.call.Store(nil)
+	c.mu.Lock()
+	c.timer.Stop()
+	c.mu.Unlock()
+	err = fault.WithCause(c.Ctx, err)
+	if c.shown != nil {
+		c.shown.Took = time.Since(c.Began)
+		if !c.shown.Final && !fault.IsAgain(err) {
+			c.shown.Err = err
+		}
+		c.task.Process.Observer.End(c.Ctx, *c.shown)
+	}
+	c.cancel(nil)
+	return err
+}

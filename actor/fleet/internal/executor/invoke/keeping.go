@@ -1,0 +1,200 @@
+package invoke
+
+import (
+	"context"
+	"math/rand/v2"
+
+	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/store"
+)
+
+// This file lets the checkpoints of a handler keep requests and give them back: see package asked.
+
+const (
+	maxPartBytes = 256 << 10
+	// maxShelfBytes is well above what one commit can carry.
+	maxShelfBytes = 128 << 20
+)
+
+// memoIn is the value of memoKey.
+type memoIn struct {
+	code *Code
+	memo *asked.Memo
+}
+
+type memoKey struct{}
+
+// memoOf returns the Memo of this code whose function ctx is for, or nil.
+func (c *Code) memoOf(ctx context.Context) *asked.Memo {
+	if in, _ := ctx.Value(memoKey{}).(memoIn); in.code == c {
+		return in.memo
+	}
+	return nil
+}
+
+// Enter returns the context for the function of a Memo. Call leave on the same goroutine when that has ended.
+func (j *Journal) Enter(ctx context.Context, name string) (within context.Context, leave func()) {
+	code := &j.call.code
+	m := code.ledger.Enter(name, stream.NewToken(), code.memoOf(ctx))
+	return context.WithValue(ctx, memoKey{}, memoIn{code, m}), func() { code.ledger.Leave(m) }
+}
+
+// isFallback reports whether the journal is that of OnFailure.
+func (j *Journal) isFallback() bool { return lifecycle.IsExhausted(&j.event) }
+
+// restoreResult gives back what the function of a Memo has asked for.
+func (j *Journal) restoreResult(ctx context.Context, result store.Checkpoint) {
+	j.mu.Lock()
+	bundles := j.shelf.ofResult(result)
+	j.mu.Unlock()
+	var items []asked.Item
+	for _, b := range bundles {
+		items = append(items, b.items...)
+	}
+	code := &j.call.code
+	code.ledger.Restore(items, code.memoOf(ctx))
+}
+
+// Recall returns what is stored under a name, and gives back what that keeps. OnFailure gets nothing that the
+// handler has asked for: that has failed for good.
+func (j *Journal) Recall(ctx context.Context, name string) (text string, found bool, err error) {
+	j.turn <- struct{}{}
+	defer func() { <-j.turn }()
+	stored, found := j.LookUp(name)
+	var items []asked.Item
+	if _, isUsed := j.links[name]; found && !isUsed {
+		items, err = j.keptBy(stored)
+		if err != nil {
+			return "", false, fault.Permanent(err)
+		}
+	}
+	ledger, in := &j.call.code.ledger, j.call.code.memoOf(ctx)
+	if ledger.Recall(name, items, in) {
+		j.links[name] = linkOf(stored.Revision)
+	}
+	j.recalled[name] = true
+	switch {
+	case stored.Revision > 0:
+		ledger.Reach(countOf(stored.Revision), in)
+	case !found && !j.isFallback():
+		ledger.Miss(name, in)
+	}
+	return stored.Value, found, nil
+}
+
+func (j *Journal) keptBy(c store.Checkpoint) (items []asked.Item, _ error) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	bundles, err := j.shelf.of(c)
+	for _, b := range bundles {
+		if b.Fallback == j.isFallback() {
+			items = append(items, b.items...)
+		}
+	}
+	return items, err
+}
+
+// keepForResult stores what the function of a Memo has asked for, and reports whether there was anything.
+func (j *Journal) keepForResult(m *asked.Memo, name, text string) (kept bool, err error) {
+	items, err := j.call.code.ledger.Keep(m)
+	if err != nil {
+		return false, err
+	}
+	j.mu.Lock()
+	hasOrphan := len(j.shelf.byName[name]) > 0
+	j.mu.Unlock()
+	if len(items) == 0 && !hasOrphan {
+		return false, nil
+	}
+	return len(items) > 0, j.saveBundle(&bundle{Name: name, Digest: digestOf(text), items: items})
+}
+
+// keepForCursor stores the requests of a page, and returns the link for the cursor that replaces last. The turn is held.
+func (j *Journal) keepForCursor(last store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
+	before := j.links[name]
+	j.links[name] = before // from now on Recall has nothing to give back
+	if len(page) == 0 && before >= linkOf(last.Revision) {
+		return before, nil
+	}
+	// The gap makes it unlikely that an attempt which has lost its lease takes the same link.
+	const maxGap = 1 << 10
+	j.mu.Lock()
+	link = max(j.shelf.lastLink, linkOf(last.Revision)) + 1 + rand.Int64N(maxGap)
+	j.shelf.lastLink = link
+	j.mu.Unlock()
+	if err := j.saveBundle(&bundle{Name: name, Link: link, Before: before, items: page}); err != nil {
+		return 0, err
+	}
+	j.links[name] = link
+	j.call.code.ledger.Stored(name)
+	return link, nil
+}
+
+func (j *Journal) saveBundle(b *bundle) error {
+	t := j.call.task
+	if err := checkRequests(t.Process.Store.Sync(), b.items); err != nil {
+		return fault.Permanent(err)
+	}
+	b.Attempt, b.Fallback = j.call.code.ledger.Attempt(), j.isFallback()
+	rows, err := b.rows(min(maxPartBytes, hidden.Of(t.Process.Store.Sync()).MaxState()/2))
+	if err != nil {
+		return fault.Permanent(err)
+	}
+	for _, row := range rows {
+		j.mu.Lock()
+		j.shelf.bytes += len(row.Value)
+		bytes := j.shelf.bytes
+		j.mu.Unlock()
+		if bytes > maxShelfBytes {
+			return aboveLimit("size of what the event's checkpoints keep", bytes, maxShelfBytes)
+		}
+		err := j.request(func() error {
+			_, err := t.Process.Store.SaveCheckpoint(t.Ctx, j.event, row)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkRequests finds labels and events that the store would refuse. Once they are kept, no new code could mend them.
+func checkRequests(s *store.Store, items []asked.Item) error {
+	var labels []store.Label
+	var sends []store.Send
+	for i := range items {
+		switch r := &items[i].Request; r.Kind {
+		case asked.Label:
+			labels = append(labels, store.Label{Name: r.Name, Value: r.Value})
+		case asked.Send, asked.Timer, asked.Child:
+			send, err := r.Send()
+			if err != nil {
+				return err
+			}
+			sends = append(sends, send)
+		}
+	}
+	return hidden.Of(s).Check(labels, sends)
+}
+
+// warnOfGuesses tells where it had to be guessed whether attempts have made one request or several.
+func (c *Code) warnOfGuesses(account asked.Account) {
+	t := c.Call.task
+	warn := func(text string, r *asked.Request) {
+		t.Process.Log.Warn(text, "definition", t.Scheduled.Definition, "execution", t.ID, "request", r.Describe())
+	}
+	for _, r := range account.Repeated {
+		if r.Kind.Adds() {
+			warn("fleet: several attempts have made the same request beside a checkpoint, and it takes effect once; make it before Recall if that is meant, and otherwise in a Memo", r)
+			break
+		}
+	}
+	if account.Doubted != nil {
+		warn("fleet: several attempts have made such a request beside a cursor, and each takes effect; make it before Recall if it is meant once", account.Doubted)
+	}
+}

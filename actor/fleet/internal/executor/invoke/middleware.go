@@ -1,0 +1,95 @@
+package invoke
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/format/record"
+)
+
+// Middleware is what fleet.WithMiddleware takes.
+type Middleware = func(ctx context.Context, next func(context.Context) error) error
+
+// The mistakes of a middleware.
+var (
+	errSkipped      = fault.Permanent(errors.New("a middleware has returned nil without calling next"))
+	errCalledAgain  = fault.Permanent(errors.New("a middleware has called next twice, or after it returned"))
+	errOtherContext = fault.Permanent(errors.New("a middleware has given next a context that is not derived from its own"))
+)
+
+// layer is one call of a middleware. Whatever that does, the code within runs at most once, has ended when
+// the layer does, and succeeds only by itself.
+type layer struct {
+	code   *Code
+	within []Middleware
+	do     Func
+
+	used  atomic.Bool    // next was called, or it is too late for that
+	ended sync.WaitGroup // next, which may be on another goroutine
+	err   error          // of next
+}
+
+func (c *Code) through(ctx context.Context, around []Middleware, do Func) (err error) {
+	l := &layer{code: c, within: around[1:], do: do}
+	l.ended.Add(1)
+	defer func() {
+		if !l.used.Swap(true) {
+			err = cmp.Or(err, errSkipped)
+			return
+		}
+		l.ended.Wait()
+		if err == nil || isFleets(l.err) {
+			err = l.err
+		}
+	}()
+	return around[0](ctx, l.next)
+}
+
+// isFleets reports whether an error is no failure of the code, but tells the fleet to let the event wait.
+func isFleets(err error) bool {
+	return err != nil && (fault.IsUnreachable(err) || errors.Is(err, record.ErrUnhandled))
+}
+
+func (l *layer) next(ctx context.Context) error {
+	if l.used.Swap(true) {
+		return errCalledAgain
+	}
+	defer l.ended.Done()
+	l.err = fault.ErrExited // unless it returns
+	l.err = fault.Safely(func() error {
+		switch c := l.code; {
+		case ctx == nil || CodeOf(ctx) != c:
+			return errOtherContext
+		case len(l.within) > 0:
+			return c.through(ctx, l.within, l.do)
+		default:
+			return c.innermost(ctx, l.do)
+		}
+	})
+	return l.err
+}
+
+// innermost calls the code itself, whose events carry the values that its middleware has left in ctx.
+func (c *Code) innermost(ctx context.Context, do Func) error {
+	before, _ := process.ValuesIn(c)
+	if values, err := process.ValuesIn(ctx); err != nil || values != before {
+		if err := Ask(ctx, func(s *effects.Step) {
+			s.Check(fault.Permanent(err))
+			record.SetValues(&s.Event, values)
+		}); err != nil {
+			return err
+		}
+	}
+	if err := do(ctx, c.step); err != nil {
+		return err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.step.Err
+}

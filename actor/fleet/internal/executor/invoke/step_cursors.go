@@ -1,0 +1,188 @@
+package invoke
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+
+	"github.com/quorate/quorate/actor/fleet/internal/rules/asked"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/store"
+)
+
+// StepEntry is the entry of a workflow's step in its run's journal, where its cursors are.
+type StepEntry interface {
+	// Cursor returns the one that is stored under a name.
+	Cursor(name string) (text string, found bool)
+	// Kept returns what was last given to SaveCursor, by an earlier attempt.
+	Kept() json.RawMessage
+	// SaveCursor stores a cursor, and in the same commit what all cursors of the step keep.
+	SaveCursor(name, text string, kept json.RawMessage) error
+}
+
+// StepEntryKey is the key of a step's StepEntry in its context.
+type StepEntryKey struct{}
+
+// maxKeptByStep bounds what a step's cursors keep, since each of them writes all of it again. It leaves room for the
+// cursors in a release that counts both against one limit.
+const maxKeptByStep = 768 << 10
+
+// keptByCursor is a stored format.
+type keptByCursor struct {
+	// Count grows with each cursor of any name.
+	Count int64           `json:"count"`
+	Items json.RawMessage `json:"items,omitempty"`
+}
+
+// stepCursors are the [Cursors] of one attempt of a workflow's step.
+type stepCursors struct {
+	code  *Code
+	entry StepEntry
+
+	// turn guards the rest. Waiting for a mutex would stop fake time.
+	turn     chan struct{}
+	kept     map[string]keptByCursor // as it is stored
+	earlier  map[string][]asked.Item // as it was when the attempt began
+	items    map[string][]asked.Item // what this attempt's cursors keep
+	recalled map[string]bool
+	unstored map[string]string // cursors that keep too much
+	count    int64
+}
+
+func newStepCursors(code *Code, entry StepEntry) (*stepCursors, error) {
+	c := &stepCursors{
+		code: code, entry: entry, turn: make(chan struct{}, 1),
+		count: 1, earlier: map[string][]asked.Item{}, items: map[string][]asked.Item{}, recalled: map[string]bool{}, unstored: map[string]string{},
+	}
+	if text := entry.Kept(); len(text) > 0 {
+		if err := json.Unmarshal(text, &c.kept); err != nil {
+			return nil, unreadableRequests(err)
+		}
+	}
+	var all []asked.Item
+	for name, kept := range c.kept {
+		c.count = max(c.count, kept.Count)
+		if len(kept.Items) == 0 {
+			continue
+		}
+		items, err := asked.Decode(kept.Items)
+		if err != nil {
+			return nil, unreadableRequests(err)
+		}
+		c.earlier[name] = items
+		all = append(all, items...)
+	}
+	code.ledger.Track(all, int(c.count-1))
+	return c, nil
+}
+
+// OpenPage returns the number of the page that no cursor of a step covers yet. kept is that of [StepEntry.Kept].
+func OpenPage(kept json.RawMessage) int64 {
+	var cursors map[string]keptByCursor
+	_ = json.Unmarshal(kept, &cursors) // release 0.4 stores none, and then the page is the first
+	page := int64(1)
+	for _, c := range cursors {
+		page = max(page, c.Count)
+	}
+	return page
+}
+
+func unreadableRequests(err error) error {
+	return fault.Permanent(fmt.Errorf("%w: the requests that checkpoints keep: %v", store.ErrInvalidData, err))
+}
+
+// RestartTimeout does nothing: the context has a deadline, which must not move.
+func (*stepCursors) RestartTimeout() {}
+
+func (c *stepCursors) Recall(ctx context.Context, name string) (text string, found bool, err error) {
+	c.turn <- struct{}{}
+	defer func() { <-c.turn }()
+	ledger, in := &c.code.ledger, c.code.memoOf(ctx)
+	if ledger.Recall(name, c.earlier[name], in) {
+		c.items[name] = c.earlier[name]
+	}
+	c.recalled[name] = true
+	text, found = c.unstored[name]
+	if !found {
+		text, found = c.entry.Cursor(name)
+	}
+	if found {
+		ledger.Reach(max(c.kept[name].Count, 1), in) // an earlier release stores no count
+	} else {
+		ledger.Miss(name, in)
+	}
+	return text, found, nil
+}
+
+func (c *stepCursors) SaveCursor(ctx context.Context, name, text string) error {
+	c.turn <- struct{}{}
+	defer func() { <-c.turn }()
+	if c.isUnmoved(name, text) {
+		kept, err := json.Marshal(c.kept)
+		if err != nil {
+			return fault.Permanent(err)
+		}
+		return c.entry.SaveCursor(name, text, kept)
+	}
+	ledger, in, t := &c.code.ledger, c.code.memoOf(ctx), c.code.Call.task
+	page, err := ledger.Cover(name, in)
+	if err != nil {
+		return err
+	}
+	if err := checkRequests(t.Process.Store.Sync(), page); err != nil {
+		return fault.Permanent(err)
+	}
+	c.items[name] = append(c.items[name], page...)
+	ledger.Stored(name)
+	if _, isFull := c.unstored[name]; isFull {
+		c.unstored[name] = text
+		return nil
+	}
+	c.count++
+	next, encoded, err := c.keptWith(name)
+	if err != nil {
+		return fault.Permanent(err)
+	}
+	if len(encoded) > min(maxKeptByStep, hidden.Of(t.Process.Store.Sync()).MaxState()/4) && len(c.items[name]) > 0 {
+		// The step may well succeed. If it does not, the last stored cursor and its requests still agree.
+		t.Process.Log.Warn("fleet: a step has asked for more than its cursor can keep, so another attempt would go on from an earlier cursor; use several steps, or a job",
+			"definition", t.Scheduled.Definition, "execution", t.ID, "step", c.code.name, "cursor", name)
+		c.unstored[name] = text
+		return nil
+	}
+	if err := c.entry.SaveCursor(name, text, encoded); err != nil {
+		return err
+	}
+	c.kept = next
+	if c.recalled[name] {
+		ledger.Reach(c.count, in)
+	}
+	return nil
+}
+
+// isUnmoved is as for [Journal.confirmIfUnmoved].
+func (c *stepCursors) isUnmoved(name, text string) bool {
+	last, found := c.entry.Cursor(name)
+	_, isFull := c.unstored[name]
+	hasValue := found && last == text
+	return c.recalled[name] && !isFull && hasValue
+}
+
+// keptWith returns what the step's cursors keep once that of a name is stored.
+func (c *stepCursors) keptWith(name string) (map[string]keptByCursor, json.RawMessage, error) {
+	own := keptByCursor{Count: c.count}
+	if items := c.items[name]; len(items) > 0 {
+		var err error
+		own.Items, err = json.Marshal(items)
+		if err != nil {
+			return nil, nil, err
+		}
+	}
+	next := make(map[string]keptByCursor, len(c.kept)+1)
+	maps.Copy(next, c.kept)
+	next[name] = own
+	encoded, err := json.Marshal(next)
+	return next, encoded, err
+}

@@ -1,0 +1,89 @@
+package runs
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// This file has the messages that a run cannot take at once, or never.
+
+var errNotBegun = fmt.Errorf("%w; it gets the message after %q was sent", record.ErrNotStarted, record.StartKind)
+
+func (t *runTurn) Early() ([]turn.Event, error) {
+	seqs, err := t.executor.inbox.Lasting(t.executor.ctx, func(e *store.InboxEntry) bool {
+		return e.Parked && record.ReasonIn(e.Error) == record.NotStarted && t.executor.causeOf(e) == turn.Messaged
+	})
+	for more := true; more && err == nil; {
+		var rows []store.InboxEntry
+		rows, more, err = t.readUnseen(slices.Clone(seqs), true)
+		if events := t.forRun(rows); len(events) > 0 {
+			return events, nil
+		}
+	}
+	return nil, fault.Unreachable(err)
+}
+
+func (t *runTurn) Overtakes(e turn.Event) (bool, error) {
+	earlier, err := t.executor.inbox.FindLasting(t.executor.ctx, func(other *store.InboxEntry) bool {
+		lackedRoom := other.Parked && other.Event.Kind == e.Event.Kind && record.ReasonIn(other.Error) == record.NoRoom
+		// A replay gives an event a new number, so only the times tell then.
+		isEarlier := !e.Replayed || other.Event.CreatedTime.Before(e.Event.CreatedTime)
+		return lackedRoom && isEarlier
+	})
+	return earlier != nil, fault.Unreachable(err)
+}
+
+func (t *runTurn) Return(message *runlog.Entry) {
+	data, err := record.Pack(message.Value)
+	t.step.Check(fault.Permanent(err))
+	// Urgent, so that it does not come after the start of another run with this id.
+	send := store.Send{DefinitionID: t.executor.def.Name, ExecutionID: t.executor.id, At: inboxrow.UrgentAt}
+	send.Event = store.Event{ID: message.Event, Kind: message.Name, Data: data, CreatedTime: time.UnixMicro(message.Began).UTC()}
+	if t.executor.process.Questions.Has(t.executor.def.Name, message.Name) {
+		record.MarkQuestion(&send.Event)
+	}
+	t.step.Commit.Sends = append(t.step.Commit.Sends, send)
+}
+
+func (t *runTurn) Stray(message *runlog.Entry) (returned bool) {
+	task := t.executor
+	if task.def.ParkStrays {
+		t.Return(message)
+	} else {
+		event := store.Event{ID: message.Event, Kind: message.Name}
+		task.task.Env.Drops.Add(task.log, &store.InboxEntry{Send: store.Send{DefinitionID: task.def.Name, ExecutionID: task.id, Event: event}}, false)
+	}
+	return task.def.ParkStrays
+}
+
+// strayUnread reports the messages that a run had not received when it was terminated, which takes no turn.
+func (t *executor) strayUnread(wake *store.InboxEntry) error {
+	h, begun, _ := runlog.HeaderOf(t.handlers.Pending().Execution)
+	if !begun || h.Mail == runlog.MailNone || t.handlers.Pending().Execution.Outcome != record.Terminated {
+		return nil
+	}
+	s := t.handlers.StepFor(wake)
+	now := &runTurn{executor: t, step: s}
+	entries, err := now.Read(h.Entries)
+	if fault.IsUnreachable(err) { // a broken journal must not keep callers and children from hearing of the end
+		return err
+	}
+	entries = slices.DeleteFunc(entries, func(e *runlog.Entry) bool { return e.Kind != runlog.Message || !e.Open() })
+	if len(entries) == 0 {
+		return nil
+	}
+	for _, e := range entries {
+		now.Stray(e)
+	}
+	h.Mail = runlog.MailNone // so that another wake event does not report them again
+	s.Check(record.SetRunHeader(s.Commit.Execution, h))
+	return t.handlers.Add(s)
+}

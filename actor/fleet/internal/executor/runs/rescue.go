@@ -1,0 +1,76 @@
+package runs
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// Suspend and Resume change the execution, so the next commit of a turn loses. Or the database refuses that commit. The
+// outcomes of its steps are then stored by themselves, on top of what is there.
+
+func outcomesAmong(entries []*runlog.Entry) []*runlog.Entry {
+	return slices.DeleteFunc(entries, func(e *runlog.Entry) bool {
+		runsCode := e.Kind == runlog.Step || e.Kind == runlog.Undo
+		hasFailed := e.State == runlog.Failed && !e.Withdrawn
+		hasOutcome := e.State == runlog.Done || hasFailed
+		return !runsCode || !hasOutcome
+	})
+}
+
+func (t *runTurn) Rescue(why error, changed []*runlog.Entry) (mayFinish bool) {
+	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
+	defer func() { t.Extend(time.Now()) }()
+	lost := errors.Is(why, store.ErrConflict)
+	t.held.Store(lost) // before the read, or a Resume just after it would go unnoticed
+	status := t.executor.rescue(changed)
+	return status == store.StatusSuspended || status == store.StatusRunning && !lost
+}
+
+// rescue stores the outcomes among changed and in the commit that has failed, and returns the run's status. If that
+// fails, it returns none, and the steps run again.
+func (t *executor) rescue(changed []*runlog.Entry) store.Status {
+	outcomes := outcomesAmong(append(t.unsaved, changed...))
+	t.unsaved = nil
+	for range 3 { // an operator may act again meanwhile
+		if !t.host.Entitled() { // it would defeat the turn of the process that has taken over
+			break
+		}
+		x, err := t.store.Load(t.ctx, t.id).Await(t.ctx)
+		if err != nil || x.Status.Finished() {
+			break
+		}
+		if err := t.addOutcomes(x, outcomes); err == nil {
+			return x.Status
+		} else if !errors.Is(err, store.ErrConflict) {
+			break
+		}
+	}
+	return ""
+}
+
+// addOutcomes commits those whose attempts the stored journal takes for running.
+func (t *executor) addOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
+	h, begun, err := runlog.HeaderOf(x)
+	isSameRun := err == nil && begun && h.Start == t.start
+	if !isSameRun || len(outcomes) == 0 {
+		return err
+	}
+	stored, err := runlog.Read(t.ctx, t.store.Sync(), x, h.Entries)
+	outcomes = slices.DeleteFunc(slices.Clone(outcomes), func(e *runlog.Entry) bool {
+		if e.Place >= len(stored) {
+			return true
+		}
+		before := stored[e.Place]
+		isSameAttempt := before.Name == e.Name && before.State == runlog.Running && before.Attempts+1 == e.Attempts
+		return !isSameAttempt
+	})
+	if err != nil {
+		return err
+	}
+	return t.storeOutcomes(x, outcomes)
+}

@@ -1,0 +1,153 @@
+package runs
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"sync"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// What a step asks for through its context is stored with its outcome: in the run's next commit, or without the
+// rest of that one if it loses or is refused. After a refusal each such step gets a commit of its own,
+// which finds the one to blame.
+
+func (t *runTurn) Attempt(name, key string, nth int) turn.Attempt {
+	s, call, around := t.step.Aside(key), t.call, t.executor.def.AroundSteps
+	return func(ctx context.Context, do func(context.Context, string) (json.RawMessage, error)) (json.RawMessage, *store.Commit, error) {
+		var value json.RawMessage
+		err := call.RunStep(ctx, around, name, nth, s, func(ctx context.Context, _ *effects.Step) (err error) {
+			value, err = do(ctx, key)
+			return err
+		})
+		if err != nil || !s.HasSQL && len(s.Commit.Sends)+len(s.Commit.Labels) == 0 {
+			return value, nil, err
+		}
+		return value, &s.Commit, nil
+	}
+}
+
+func (t *runTurn) Attach(step *runlog.Entry, asked turn.Effects) {
+	if t.executor.asked == nil {
+		t.executor.asked = make(map[*runlog.Entry]turn.Effects)
+	}
+	t.executor.asked[step] = asked
+	join(&t.step.Commit, asked.Commit)
+}
+
+// outcomesOn returns a commit that adds only the outcomes of steps to a run.
+func (t *executor) outcomesOn(x *store.Execution, outcomes ...*runlog.Entry) (*store.Commit, error) {
+	c := &store.Commit{Execution: x.Clone()}
+	for _, e := range outcomes {
+		if asked, found := t.asked[e]; found {
+			join(c, asked.Commit)
+		}
+	}
+	h, _, err := runlog.HeaderOf(x) // it counts them, since a commit goes before each step
+	h.Stamp = ""
+	return c, cmp.Or(err, runlog.Write(t.store.Sync(), c, h, outcomes, nil))
+}
+
+// keepOutcomes stores only the outcomes of steps from a commit that cannot be stored, so that those steps
+// do not run again. It returns the refusal, unless the database fails or a step may be to blame.
+func (t *executor) keepOutcomes(refusal error) error {
+	outcomes := outcomesAmong(t.unsaved)
+	t.unsaved = nil
+	switch err := t.storeOutcomes(t.handlers.State, outcomes); {
+	case fault.IsUnreachable(err):
+		return err
+	case t.parking != nil:
+		return refused{t.parking}
+	case t.blamed && err == nil:
+		return fault.Unreachable(store.ErrConflict) // the turn is taken again, and no attempt of its event is counted
+	case t.dispensable.effects != runlog.NoEffects && attempt.Refused(refusal):
+		return t.omitEffects(refusal)
+	}
+	return refusal
+}
+
+// storeOutcomes adds outcomes to a run. Each step that has asked for something gets a commit of its own, and fails if
+// that is refused. The error is another refusal, or one that [fault.IsUnreachable] matches.
+func (t *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) error {
+	commit := func(outcomes ...*runlog.Entry) error {
+		c, err := t.outcomesOn(x, outcomes...)
+		if err != nil {
+			return err
+		}
+		committed, err := t.store.Commit(t.ctx, c).Await(t.ctx)
+		if attempt.Refused(err) {
+			return err
+		} else if err != nil {
+			return fault.Unreachable(err)
+		}
+		if x.Version == t.handlers.State.Version { // else it has to be noticed that another has changed the run
+			t.handlers.State = committed.Execution()
+		}
+		x = committed.Execution()
+		return nil
+	}
+	var plain, asking []*runlog.Entry
+	for _, e := range outcomes {
+		if _, asks := t.asked[e]; asks {
+			asking = append(asking, e)
+		} else {
+			plain = append(plain, e)
+		}
+	}
+	if len(plain) > 0 {
+		if err := commit(plain...); fault.IsUnreachable(err) {
+			return err
+		}
+	}
+	for _, e := range asking {
+		err := commit(e)
+		t.blamed = true
+		if attempt.Refused(err) {
+			t.warn("the database refuses what a step has asked for", fmt.Errorf("step %q: %w", e.Name, err))
+			failed, parks := t.asked[e].Refused(err)
+			t.parking, err = cmp.Or(t.parking, parks), commit(failed)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// refused lets an error count as the database's refusal of a commit.
+type refused struct{ error }
+
+func (r refused) Unwrap() []error { return []error{r.error, store.ErrInvalid} }
+
+// hangs are the steps of a turn that ignore their timeout.
+type hangs struct {
+	mu      sync.Mutex
+	giveUp  []func()
+	granted int64 // the last request, which stays in the inbox until the turn ends
+}
+
+func (t *runTurn) Hangs(giveUp func()) {
+	t.hangs.mu.Lock()
+	defer t.hangs.mu.Unlock()
+	t.hangs.giveUp = append(t.hangs.giveUp, giveUp)
+}
+
+// see gives them up if an event asks for that.
+func (h *hangs) see(e *store.InboxEntry) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if e.Seq > h.granted && e.Event.Kind == record.WakeKind && record.WakeIn(e).Hung {
+		for _, giveUp := range h.giveUp {
+			go giveUp()
+		}
+		h.giveUp, h.granted = nil, e.Seq
+	}
+}

@@ -1,0 +1,227 @@
+package runs
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// runTurn implements the parts of a [turn.Turn].
+type runTurn struct {
+	executor *executor
+	call     *invoke.Call
+	step     *effects.Step
+	version  int64 // of the execution before the turn
+	begun    bool  // the run's header is stored
+	counted  int   // the entries that it counts
+	hadTimer bool
+	timer    int64 // when it is due, if it is surely still set
+	parent   record.Parent
+	last     []store.Reply // for the commit that takes the event, since another attempt might answer differently
+
+	cancelled chan struct{}
+	cancel    sync.Once
+	held      atomic.Bool // it has found its run suspended
+	hangs     hangs
+	listener
+}
+
+func (t *runTurn) parts() turn.Turn {
+	return turn.Turn{Journal: t, Steps: t, Questions: t, Calls: t, Children: t, Inbox: t, Worker: t}
+}
+
+func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
+	entries, err := runlog.Read(t.executor.ctx, t.executor.store.Sync(), t.step.Commit.Execution, n)
+	if err != nil && !errors.Is(err, store.ErrInvalidData) {
+		return nil, fault.Unreachable(err)
+	}
+	return entries, fault.Permanent(err)
+}
+
+func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
+	s, task, x := t.step, t.executor, t.step.Commit.Execution
+	var needs *store.InboxEntry
+	if !t.begun {
+		needs = t.call.Event
+	}
+	s.Check(t.write(h, changed, needs))
+	if s.Err != nil {
+		return s.Err
+	}
+	if h.Holding == t.call.Event.Event.ID { // no other attempt will decide the question
+		for _, r := range t.last {
+			replies.Add(&s.Commit, &t.call.Event.Event, r)
+		}
+		t.last = nil
+	}
+	s.Family.Apply(s.Changed)
+	task.handlers.SaveFamily(&s.Commit)
+	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
+	committed, err := task.store.Commit(task.ctx, &s.Commit).Await(task.ctx)
+	t.Extend(time.Now())
+	if err != nil { // the children that have changed must not get into a commit that only parks the run or keeps outcomes
+		*s.Family = effects.NewFamily(task.ctx, task.store.Sync(), task.handlers.State)
+	}
+	if attempt.Refused(err) {
+		return err
+	} else if err != nil {
+		return fault.Unreachable(err) // also for a conflict: the next attempt reads again
+	}
+	if len(s.Commit.Takes) > 0 {
+		task.host.Taken(s.Commit.Takes)
+	}
+	if len(s.Commit.Replies) > 0 {
+		task.process.Replies.Deliver(s.Commit.Replies)
+	}
+	for _, e := range changed {
+		delete(task.asked, e)
+	}
+	t.begun, t.counted, task.handlers.State, task.unsaved = true, h.Entries, committed.Execution(), nil
+	task.dispensable = omission{}
+	*x = *task.handlers.State.Clone() // in place, since the batch holds it
+	s.Commit, s.Changed = store.Commit{Execution: x}, nil
+	*s.Family = effects.NewFamily(task.ctx, task.store.Sync(), task.handlers.State)
+	return nil
+}
+
+func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
+	s := t.step
+	switch {
+	case h.Wake == 0 && t.hadTimer:
+		s.Stop(record.RunTimer)
+	case h.Wake != t.timer:
+		s.At(record.RunTimer, time.UnixMicro(h.Wake))
+	}
+	return t.write(h, changed, nil)
+}
+
+func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.InboxEntry) error {
+	// The outcome of a step that began without a commit cannot be stored by itself. changed is in the journal's order.
+	known, _ := slices.BinarySearchFunc(changed, t.counted, func(e *runlog.Entry, place int) int { return e.Place - place })
+	t.executor.start, t.executor.unsaved = h.Start, changed[:known:known]
+	t.executor.dispensable = omission{effects: h.Dispensable, event: t.call.Event.Seq}
+	return fault.Permanent(runlog.Write(t.executor.store.Sync(), &t.step.Commit, h, changed, needs))
+}
+
+// failureMember is where the result of a failed run holds its error for the parent.
+const failureMember = "$error"
+
+func (t *runTurn) Finish(h runlog.Header, changed []*runlog.Entry, result json.RawMessage) (err error) {
+	s, x := t.step, t.step.Commit.Execution
+	switch {
+	case h.Failure == nil:
+		s.Check(fault.Permanent(record.KeepShown(x)))
+		x.Context, err = record.Pack(result)
+		if x.ParentID != "" {
+			s.Result(x.Context)
+		}
+		s.End(store.StatusDone, record.Done, "")
+	case h.Cancelled:
+		s.End(store.StatusCancelled, record.Cancelled, "")
+	default:
+		s.End(store.StatusFailed, record.Failed, h.Failure.Error())
+		if x.ParentID != "" {
+			s.Result(map[string]*runlog.Error{failureMember: h.Failure})
+			h.RetryFrom = "" // the parent acts on the failure
+		}
+	}
+	if t.executor.def.LetsStartsJoin(h) && err == nil {
+		last, snapshot, err := lookup.LastSeqAndSnapshot(t.executor.ctx, t.executor.store.Sync())
+		if err != nil {
+			return fault.Unreachable(err)
+		}
+		h.JoinedUpTo = last
+		record.SetJoinedAt(x, last, snapshot)
+	}
+	s.Check(t.releaseNextRun())
+	h.Wake = 0
+	return cmp.Or(fault.Permanent(err), t.Suspend(h, changed))
+}
+
+func (t *runTurn) CancelChildren() {
+	for _, row := range t.step.AllRunning() {
+		t.step.CancelChild(row)
+	}
+}
+
+func (t *runTurn) EndedChildren(open int) (ends []turn.ChildEnd, err error) {
+	s := t.step
+	if len(s.Changed) > 0 { // the event is the end of a running child
+		if ends, err = t.endOfFirstChanged(&s.Event); err != nil {
+			return nil, err
+		}
+	}
+	if open-len(ends) <= s.Running() {
+		return ends, nil
+	}
+	rows, err := s.Family.All(s.Changed)
+	latest := make(map[string]int64, len(rows)) // children may have had the same id
+	for _, row := range rows {
+		latest[row.ID] = row.Position
+	}
+	for _, row := range rows {
+		if row.Child.Finished && row.Position == latest[row.ID] {
+			ends = append(ends, turn.ChildEnd{ID: row.ID, Error: &runlog.Error{Text: "the event with the child's result was discarded"}})
+		}
+	}
+	return ends, err
+}
+
+// endOfFirstChanged returns the end that an event has reported, of the first child that the step has changed.
+func (t *runTurn) endOfFirstChanged(e *store.Event) ([]turn.ChildEnd, error) {
+	var c record.Child
+	if err := e.Data.Decode(&c); err != nil {
+		return nil, fault.Permanent(err)
+	}
+	t.step.Changed[0].Child.Result = store.Object{} // the journal has it
+	return []turn.ChildEnd{childEnd(c)}, nil
+}
+
+func childEnd(c record.Child) turn.ChildEnd {
+	end := turn.ChildEnd{ID: c.ID}
+	switch c.EndStatus() {
+	case store.StatusFailed:
+		if _, err := c.Result.Get(failureMember, &end.Error); err != nil || end.Error == nil {
+			end.Error = runlog.NewError(errors.New(cmp.Or(c.Error, c.Outcome)))
+		}
+	case store.StatusCancelled:
+		end.Error = runlog.NewError(effects.CancelledAs(c.Outcome))
+	default:
+		end.Value = json.RawMessage(record.Unpack(c.Result))
+	}
+	return end
+}
+
+func (t *runTurn) Cancelled() <-chan struct{} { return t.cancelled }
+func (t *runTurn) Life() context.Context      { return t.executor.task.Env.Stopping }
+func (t *runTurn) Leaving() bool              { return t.Life().Err() != nil || !t.executor.host.Owned() }
+func (t *runTurn) Extend(from time.Time)      { t.call.ExpireAfter(time.Until(from.Add(t.call.Timeout))) }
+
+func (t *runTurn) Warn(text string, err error) { t.executor.warn(text, err) }
+
+func (t *executor) warn(text string, err error) {
+	if t.task.Env.News.IsNews(text + "/" + t.def.Name) {
+		t.log.Warn("flow: "+text, "definition", t.def.Name, "execution", t.id, "error", err)
+	}
+}
+
+func (t *runTurn) Retrying(attempt int, err error) {
+	t.Warn("a step has failed and will be retried", err)
+	t.executor.process.Observer.Failed(t.executor.task.Handling(&t.call.Event.Event, attempt, err), false)
+}

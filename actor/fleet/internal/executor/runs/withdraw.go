@@ -1,0 +1,128 @@
+package runs
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// This file has the caller's side of a run's withdrawal of its calls. Package handlers has that of the callee.
+
+func (t *runTurn) ServesAnother() bool {
+	x := t.step.Commit.Execution
+	return x.ParentID != "" || len(record.CallingRuns(x)) > 0
+}
+
+func (t *runTurn) RunningChildren() int { return t.step.Running() }
+
+func (t *runTurn) Withdraw(call *runlog.Entry) error {
+	// Release 0.3 would cancel the whole callee.
+	if previous, err := t.executor.process.HasPreviousRelease(t.executor.ctx, call.Definition); previous || err != nil {
+		return fault.Unreachable(err)
+	}
+	s := t.step
+	s.SendUrgent(call.Definition, call.Child, record.CancelKind)
+	if s.Err != nil {
+		return s.Err
+	}
+	request := &s.Commit.Sends[len(s.Commit.Sends)-1].Event
+	record.MarkWithdrawal(request, record.CallingRun{Definition: t.executor.def.Name, ID: t.executor.id}, call.Event)
+	return nil
+}
+
+// A request to cancel a child or to withdraw a call needs a worker of the other definition. Where there is none, since it
+// is paused or not deployed, the run itself discards what has not begun. That is safe because the request was stored
+// before the run found no worker: one that comes later handles the request first.
+
+// scanWidth is for how many executions one search goes through a backlog.
+const scanWidth = 250
+
+func (t *runTurn) DiscardUnserved(calls []*runlog.Entry) error {
+	targets := make(map[string][]string) // the ids of executions, by definition
+	marks := make(map[string]bool)       // the ids of the events that the run has sent them
+	for _, call := range calls {
+		targets[call.Definition] = append(targets[call.Definition], call.Child)
+		marks[call.Event] = true
+	}
+	for _, row := range t.step.AllRunning() {
+		targets[row.Child.RootPath] = append(targets[row.Child.RootPath], row.ID)
+		if row.Child.Key != "" {
+			marks[row.Child.Key] = true
+		} else {
+			marks[row.ID] = true
+		}
+	}
+	task := t.executor
+	for _, definition := range slices.Sorted(maps.Keys(targets)) {
+		served, err := task.task.Env.Control.HasWorkers(task.ctx, definition)
+		if err != nil {
+			return fault.Unreachable(err)
+		}
+		if served {
+			continue
+		}
+		ids := slices.Compact(slices.Sorted(slices.Values(targets[definition])))
+		for some := range slices.Chunk(ids, scanWidth) {
+			if err := task.discardUnbegun(definition, some, marks); err != nil {
+				return fault.Unreachable(err)
+			}
+		}
+	}
+	return nil
+}
+
+// discardUnbegun discards the events with some ids that have not begun.
+func (t *executor) discardUnbegun(definition string, ids []string, marks map[string]bool) error {
+	refs, err := lookup.OfMany{Store: t.store.Sync(), Definition: definition, IDs: ids}.Find(t.ctx)
+	if err != nil {
+		return err
+	}
+	var sent []store.InboxEntry
+	err = t.process.VisitEntries(t.ctx, refs, func(e *store.InboxEntry) {
+		if marks[e.Event.ID] {
+			sent = append(sent, *e)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	var unbegun []int64
+	for _, e := range sent {
+		begun, err := t.mayHaveBegun(&e)
+		if err != nil {
+			return err
+		}
+		if !begun {
+			unbegun = append(unbegun, e.Seq)
+		}
+	}
+	return t.task.Env.Control.Discard(t.ctx, unbegun...)
+}
+
+// mayHaveBegun reports whether only a worker can take back a call or the start of a child.
+func (t *executor) mayHaveBegun(e *store.InboxEntry) (bool, error) {
+	u := lifecycle.Unserved{Event: e, Rules: t.process.Rules(e.DefinitionID)}
+	if begun, lack := lifecycle.MayHaveBegun(&u); lack == lifecycle.Decided {
+		return begun, nil
+	}
+	x, err := t.process.LoadOf(t.ctx, e.DefinitionID, e.ExecutionID)
+	switch {
+	case errors.Is(err, store.ErrInvalidData):
+		u.Callee = lifecycle.Known(lifecycle.Callee{IsUnreadable: true})
+	case errors.Is(err, store.ErrNotFound): // the id is of another definition
+		u.Callee = lifecycle.Known(lifecycle.Callee{})
+	case err != nil:
+		return false, err
+	default:
+		u.Callee = lifecycle.Known(lifecycle.Callee{Execution: x})
+	}
+	begun, _ := lifecycle.MayHaveBegun(&u)
+	return begun, nil
+}

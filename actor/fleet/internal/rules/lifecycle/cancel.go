@@ -1,0 +1,242 @@
+package lifecycle
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// A request to cancel goes before the other events of its execution. So it may find that the execution is not stored
+// yet, or that the id is another child's for now, and it has to keep the events that it has overtaken from beginning
+// the execution afterwards.
+//
+// It is decided in two parts. [Rules.DecideCancel] tells whom the request is for. If that is the execution, its cleanup
+// runs: OnCancel, a turn of the workflow, or just the end. [Rules.AfterCleanup] then tells what else the commit needs.
+
+// Cancellation is what is known about a request to cancel that has got the verdict [Cancel].
+type Cancellation struct {
+	Request *store.InboxEntry
+	// Stored is the execution as it is stored. Execution is the one that the request's step changes, which is the
+	// next run if a finished id is reused.
+	Stored, Execution *store.Execution
+	// First tells that the execution has handled no event.
+	First bool
+	// HasOnFailure tells that the definition has that handler.
+	HasOnFailure bool
+	// MayHaveCallers tells that this process answers calls. Only [Rules.AfterCleanup] needs it.
+	MayHaveCallers bool
+
+	// Creator is an event that would create the execution, and that the request covers: see [Rules.IsCoveredCreator].
+	Creator Found
+	// Parent is that of the execution, or of its creator. It is zero if there is none.
+	Parent Fact[record.Parent]
+	// Start is the waiting start of the child that the request is for: see [IsStartFor].
+	Start Found
+	// FailedJob is an event for which OnFailure has its turn: see [IsFailedJob].
+	FailedJob Found
+	// ParkedCreator is a parked event that would create the execution: see [Rules.IsParkedCreator].
+	ParkedCreator Found
+}
+
+// CancelDecision is what a request to cancel does.
+type CancelDecision string
+
+// The decisions of [Rules.DecideCancel].
+const (
+	CancelNothing      CancelDecision = "nothing"
+	CancelExecution    CancelDecision = "execution"     // its cleanup runs, and [Rules.AfterCleanup] follows
+	CancelWaitingChild CancelDecision = "waiting child" // Start is removed and its parent is told; the execution is another's
+	CancelChildJob     CancelDecision = "child job"     // the job ends, and of the events at its id only Start is removed
+	CancelOtherJobs    CancelDecision = "other jobs"    // the waiting jobs are withdrawn, but OnFailure ends the one that has failed
+)
+
+// DecideCancel returns what a request to cancel does.
+func (r *Rules) DecideCancel(c *Cancellation) (CancelDecision, Lack) {
+	// Without an execution the request does nothing, unless an event that was sent before it would create one.
+	isUnstored := c.Execution.Version == 0 || c.Stored.Status.Finished()
+	if c.First && isUnstored {
+		if !c.Creator.IsKnown {
+			return "", LacksCreator
+		}
+		if c.Creator.Value == nil {
+			return CancelNothing, Decided
+		}
+	}
+	if !c.Parent.IsKnown {
+		return "", LacksParent
+	}
+	switch {
+	case !record.Cancels(&c.Request.Event, c.Parent.Value):
+		return r.cancelWaitingChild(c)
+	case r.Job && record.IsSigned(&c.Request.Event):
+		return cancelChildJob(c)
+	case r.Job && c.HasOnFailure:
+		return cancelFallibleJob(c)
+	}
+	return CancelExecution, Decided
+}
+
+// cancelFallibleJob leaves a job to OnFailure if it has failed before it was cancelled, since that handler may have
+// undone half of its work.
+func cancelFallibleJob(c *Cancellation) (CancelDecision, Lack) {
+	switch {
+	case !c.FailedJob.IsKnown:
+		return "", LacksFailedJob
+	case c.FailedJob.Value != nil && c.Execution.Status == store.StatusRunning:
+		return CancelOtherJobs, Decided
+	}
+	return CancelExecution, Decided
+}
+
+// FailedJobMayBePlain reports whether the search for FailedJob has to go through the backlog. It need not if the
+// creator has not failed, since no due event has had a turn before that one.
+func (c *Cancellation) FailedJobMayBePlain() bool {
+	return c.Creator.Value == nil || IsExhausted(c.Creator.Value)
+}
+
+// CancelEnding is what follows the cleanup of a cancelled execution.
+type CancelEnding struct {
+	// Repeat tells that the cleanup is not stored. The request is sent again, behind the events that wait.
+	Repeat bool
+	// End ends the execution, which its cleanup has not done.
+	End bool
+	// Withdraw cancels the events that were accepted before the request.
+	Withdraw bool
+	// Wake ends the backoff of those events, which would hold up callers and the next run.
+	Wake bool
+}
+
+// AfterCleanup returns what follows once the cleanup has changed c.Execution.
+func (r *Rules) AfterCleanup(c *Cancellation, now time.Time) (CancelEnding, Lack) {
+	var ending CancelEnding
+	finished := c.Execution.Status.Finished()
+	// The first event must not run after the last cleanup. Either it runs before another cleanup, or never.
+	if c.First && !finished {
+		if c.creatorCanGoFirst(now) {
+			return CancelEnding{Repeat: true}, Decided
+		}
+		ending.End = true
+		finished = true
+	}
+	mayBeginAgain := r.Reuse
+	if c.First && !r.Reuse {
+		// Retention would leave a parked event, whose replay would begin the execution after all.
+		if !c.ParkedCreator.IsKnown {
+			return CancelEnding{}, LacksParkedCreator
+		}
+		mayBeginAgain = c.ParkedCreator.Value != nil
+	}
+	// A run may end in a later turn, after its children or compensations.
+	ending.Withdraw = mayBeginAgain && (finished || r.Workflow)
+	ending.Wake = finished && (r.Reuse || c.MayHaveCallers)
+	return ending, Decided
+}
+
+// creatorCanGoFirst reports whether the creator is due, and would run now had the request not overtaken it.
+func (c *Cancellation) creatorCanGoFirst(now time.Time) bool {
+	creator := c.Creator.Value
+	isDue := creator != nil && !creator.Parked && !creator.At.After(now)
+	return isDue && c.Request.At.Equal(inboxrow.UrgentAt)
+}
+
+// wasAcceptedBefore reports whether an event was stored and committed before a request to cancel that has this snapshot.
+func wasAcceptedBefore(e, request *store.InboxEntry, snapshot record.Snapshot) bool {
+	return e.Seq < request.Seq && !snapshot.Misses(&e.Event)
+}
+
+// IsCoveredCreator reports whether an event would create the execution, and the request covers it.
+func (r *Rules) IsCoveredCreator(c *Cancellation, snapshot record.Snapshot, e *store.InboxEntry) bool {
+	// A replay gives an event a new number, and makes it urgent.
+	isCovered := wasAcceptedBefore(e, c.Request, snapshot) || IsUrgent(e)
+	if !isCovered || !r.MayCreate(e) || record.IsWithdrawn(c.Execution, e) {
+		return false
+	}
+	return !c.Stored.Status.Finished() || MayRestart(c.Stored, e)
+}
+
+// IsParkedCreator reports whether the replay of an event may create its execution.
+func (r *Rules) IsParkedCreator(e *store.InboxEntry) bool { return e.Parked && r.MayCreate(e) }
+
+// AwaitsOnFailure reports whether an event has failed for good, and OnFailure is going to handle it.
+func AwaitsOnFailure(e *store.InboxEntry) bool { return IsExhausted(e) && !e.Parked }
+
+// IsFailedJob reports whether an event awaits OnFailure, and was not cancelled with an earlier job.
+func IsFailedJob(x *store.Execution, e *store.InboxEntry) bool {
+	return AwaitsOnFailure(e) && !record.IsWithdrawn(x, e)
+}
+
+// MayEscapeByReplay reports whether a cancellation of the events up to a number has to name an event, since a replay
+// has given it a higher number, or may do so.
+func MayEscapeByReplay(e *store.InboxEntry, upTo int64) bool {
+	isParkedEarlier := e.Parked && e.Seq <= upTo
+	return !record.IsOwn(e) && (e.Replayed || isParkedEarlier)
+}
+
+// IsCancelledCall reports whether an event is a call that is due later, and was cancelled with its execution. Its
+// caller need not wait for that time.
+func (r *Rules) IsCancelledCall(cancelled *store.Execution, e *store.InboxEntry, now time.Time) bool {
+	isDelayedCall := record.IsCall(&e.Event) && !e.Parked && e.At.After(now)
+	return isDelayedCall && (!r.Reuse || record.IsWithdrawn(cancelled, e))
+}
+
+// InterruptsJob reports whether an event is a request to cancel the job that runs. job is nil before the handler begins.
+func InterruptsJob(e, job *store.InboxEntry) bool {
+	if !IsCancelRequest(e) {
+		return false
+	}
+	if job == nil {
+		return true
+	}
+	parent, _ := record.ParentIn(&job.Event)
+	return wasAcceptedBefore(job, e, record.SnapshotOf(&e.Event)) && record.Cancels(&e.Event, parent)
+}
+
+// InterruptsTurn reports whether an event is a request to cancel a run that has this parent, and is handling an event.
+func InterruptsTurn(e, handled *store.InboxEntry, parent record.Parent) bool {
+	return IsCancelRequest(e) && e.Seq > handled.Seq && record.Cancels(&e.Event, parent)
+}
+
+// RunCleanup is what the cleanup of a workflow's run is.
+type RunCleanup string
+
+// The decisions of [DecideRunCleanup].
+const (
+	EndAtOnce        RunCleanup = "end at once" // no step runs before the header is stored, so there is nothing to undo
+	KeepCompensating RunCleanup = "keep compensating"
+	TakeTurn         RunCleanup = "take a turn"
+	ReplayEndsFirst  RunCleanup = "replay ends first" // the turn would wait in vain for parked replies and ends of children
+)
+
+// DecideRunCleanup returns what a request to cancel does to a run with this header. children is how many of those run.
+func DecideRunCleanup(x *store.Execution, h runlog.Header, request *store.InboxEntry, children int) RunCleanup {
+	if !record.IsRun(x) {
+		return EndAtOnce
+	}
+	isHeld := x.Status == store.StatusSuspended && !record.IsHaltedBy(x, request)
+	wasCancelledAndSuspended := h.Cancelled && record.PhaseOf(x) != record.Halted
+	switch {
+	case isHeld && (h.Failure != nil || wasCancelledAndSuspended):
+		return KeepCompensating
+	case isHeld || children > 0:
+		return ReplayEndsFirst
+	}
+	return TakeTurn
+}
+
+// CancelsRetries reports whether an event is a request to cancel a failed run. That removes the requests to retry the
+// run which it has overtaken: see [IsOvertakenRetry].
+func CancelsRetries(stored *store.Execution, e *store.InboxEntry) bool {
+	if e.Event.Kind != record.CancelKind || stored.Status != store.StatusFailed {
+		return false
+	}
+	parent, _ := record.ParentOf(stored)
+	return record.Cancels(&e.Event, parent)
+}
+
+// IsOvertakenRetry reports whether an event is a request to retry that was sent before a request to cancel.
+func IsOvertakenRetry(e, request *store.InboxEntry) bool {
+	return IsRetryRequest(e) && e.Seq < request.Seq
+}

@@ -1,0 +1,213 @@
+package lifecycle
+
+import (
+	"strings"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// With WithReuse, an id has one run after another, and all of them share its inbox. This file tells to which run an
+// event or an operator's action belongs, and keeps what an earlier run has left from acting on the next.
+//
+// Workers go by the definition. They also mark the execution as reusable, for processes that lack the definition. An
+// execution that was terminated before its first step has no mark until a worker has seen it.
+
+// Restarts reports whether an event is handled as if its finished execution did not exist. That goes by
+// the definition, since an execution may have finished before it was marked as reusable.
+func (r *Rules) Restarts(x *store.Execution, e *store.InboxEntry) bool {
+	isReusable := r.Reuse && x.Status.Finished() && x.DefinitionID == r.Name
+	if !isReusable || table[r.input(x, e)][record.Reusable] != Restart {
+		return false
+	}
+	isCancelledChild := record.ClaimsID(x, e) && record.IsWithdrawn(x, e)
+	return !isCancelledChild && record.WithdrawnCall(&e.Event) == ""
+}
+
+// MayRestart reports whether an event is for the next run of a finished execution, as far as that can
+// be told without the definition.
+func MayRestart(x *store.Execution, e *store.InboxEntry) bool {
+	if e.DefinitionID != x.DefinitionID || record.IsOwn(e) || record.IsWithdrawn(x, e) {
+		return false
+	}
+	if record.StartsChild(e) {
+		return record.ClaimsID(x, e)
+	}
+	return !belongsToRun(x, e)
+}
+
+// belongsToRun reports whether an event has begun or joined a run that has finished.
+func belongsToRun(x *store.Execution, e *store.InboxEntry) bool {
+	h, begun, _ := runlog.HeaderOf(x)
+	beganRun := begun && h.Start == e.Event.ID
+	return beganRun || joins(x, e)
+}
+
+// joins reports whether an event was stored, and due, before a run with WithReuse ended.
+func joins(x *store.Execution, e *store.InboxEntry) bool {
+	h, _, _ := runlog.HeaderOf(x)
+	wasStored := e.Seq <= h.JoinedUpTo && h.JoinedUpTo > 0 && !record.JoinedAt(x, h.JoinedUpTo).Misses(&e.Event)
+	return wasStored && !e.At.After(x.FinishedAt)
+}
+
+// LetsStartsJoin reports whether the starts that were stored so far join a run that ends with this header. A start that
+// follows a request to cancel is meant for a new run.
+func (r *Rules) LetsStartsJoin(h runlog.Header) bool { return r.Reuse && !h.Cancelled }
+
+// IsForNextRun reports whether an event that has got the verdict [Handle] has to wait for the end of a cancelled run. That
+// holds for a start, since the request to cancel has withdrawn all earlier ones, and for the messages behind that start.
+func (r *Rules) IsForNextRun(x *store.Execution, e *store.InboxEntry) bool {
+	if !r.Reuse || record.StartsChild(e) {
+		return false
+	}
+	isStart := e.Event.Kind == record.StartKind
+	followsStart := record.NextRunWaits(x) && !record.IsOwn(e) && !strings.HasPrefix(e.Event.Kind, record.OwnPrefix)
+	if !isStart && !followsStart {
+		return false
+	}
+	h, begun, _ := runlog.HeaderOf(x)
+	return begun && h.Cancelled && h.Start != e.Event.ID
+}
+
+// NeedsReuseMark reports whether an execution has to be marked as reusable now. isCommitted tells that it is about to be
+// stored anyway. One that was terminated before its first step gets a commit for the mark.
+func (r *Rules) NeedsReuseMark(x *store.Execution, isCommitted bool) bool {
+	lacksMark := r.Reuse && !record.IsReusable(x) && x.DefinitionID == r.Name
+	return lacksMark && (isCommitted || x.Status.Finished())
+}
+
+// MayHaveLeftovers reports whether an earlier run may have left timers or parked requests to cancel, which the first
+// step of the next run has to look for.
+func (r *Rules) MayHaveLeftovers(stored *store.Execution) bool {
+	return r.Reuse && !r.Job && stored.Version != 0
+}
+
+// Leftover is what is known about a parked event of an id that may have had several runs.
+type Leftover struct {
+	Event *store.InboxEntry
+	// Stored is the execution. Its Version is 0 if there is none.
+	Stored *store.Execution
+
+	// Covered is an event for the next run that Event covers, if that is a request to cancel: see [Leftover.Covers].
+	Covered Found
+}
+
+// IsObsolete reports whether the event belongs to a run that is over, so that it is dropped instead of replayed. A replay
+// takes a timer's name, so that the timer would begin the next run. And it gives a request to cancel a higher number, so
+// that the request would end that run.
+func IsObsolete(l *Leftover) (bool, Lack) {
+	x, e := l.Stored, l.Event
+	isStored := x.Version > 0
+	if isStored && (x.DefinitionID != e.DefinitionID || !record.IsReusable(x)) {
+		return false, Decided
+	}
+	isOver := !isStored || x.Status.Finished()
+	isTimer := e.Name != "" && !record.IsTick(&e.Event) && (isStored || record.IsOwn(e))
+	switch {
+	case isOver && e.Event.Kind == record.CancelKind:
+		return CancelsNothing(l)
+	case isOver && isTimer:
+		return true, Decided
+	}
+	// Earlier releases have not named the parked events that they cancelled.
+	return record.IsWithdrawn(x, e) && !record.StartsChild(e), Decided
+}
+
+// CancelsNothing reports whether a parked request to cancel covers no event that waits for the next run.
+func CancelsNothing(l *Leftover) (bool, Lack) {
+	switch {
+	case l.Event.Seq <= record.WithdrawnUpTo.Of(l.Stored):
+		return true, Decided
+	case !l.Covered.IsKnown:
+		return false, LacksCovered
+	}
+	return l.Covered.Value == nil, Decided
+}
+
+// Covers reports whether the parked request to cancel covers an event that no other cancellation has covered.
+func (l *Leftover) Covers(e *store.InboxEntry) bool {
+	isCovered := wasAcceptedBefore(e, l.Event, record.SnapshotOf(&l.Event.Event)) || e.Replayed
+	return isCovered && !record.IsOwn(e) && !record.IsWithdrawn(l.Stored, e)
+}
+
+// Target is what is known about a stored execution on which an operator acts.
+type Target struct {
+	Stored *store.Execution
+	// Rules are those of its definition, or nil if this process does not have it.
+	Rules *Rules
+
+	// NextRun is an event that is about to begin the next run under the id: see [MayRestart].
+	NextRun Found
+}
+
+func (t *Target) isDefinedWithReuse() bool { return t.Rules != nil && t.Rules.Reuse }
+
+// Verdict is [On] that goes by the definition too, since no worker may have marked a finished execution yet.
+func (t *Target) Verdict(in Input) Verdict {
+	if t.Stored.Status.Finished() && t.isDefinedWithReuse() {
+		return table[in][record.Reusable]
+	}
+	return On(in, t.Stored)
+}
+
+// ActionDecision is what Terminate, Suspend or Resume applies to.
+type ActionDecision string
+
+// The decisions of [DecideAction].
+const (
+	ChangeNothing ActionDecision = "nothing"
+	ChangeStored  ActionDecision = "stored"
+	ChangeNextRun ActionDecision = "next run" // which is stored in place of the finished one
+	// TerminateAgain keeps the end as it is, and only withdraws the events that have come since. That is right whether or
+	// not the id can be reused.
+	TerminateAgain ActionDecision = "terminate again"
+)
+
+// DecideAction returns what an operator's action applies to.
+func DecideAction(in Input, t *Target) (ActionDecision, Lack) {
+	ifNextRunWaits := ChangeNextRun
+	switch t.Verdict(in) {
+	case Restart, Hurry:
+	case Ignore:
+		mayBeReusable := t.Rules == nil && record.WithdrawnUpTo.In(t.Stored)
+		if in != Terminate || !mayBeReusable {
+			return ChangeNothing, Decided
+		}
+		ifNextRunWaits = TerminateAgain
+	default:
+		return ChangeStored, Decided
+	}
+	switch {
+	case !t.NextRun.IsKnown:
+		return "", LacksNextRun
+	case t.NextRun.Value == nil:
+		return ChangeNothing, Decided
+	}
+	return ifNextRunWaits, Decided
+}
+
+// TerminationWithdraws reports whether Terminate has to keep the events that wait from restarting an execution. Before
+// the first step, nothing in the execution tells whether its id can be reused.
+func TerminationWithdraws(x *store.Execution) bool {
+	return !record.HasStarted(x) || record.IsReusable(x) || record.WithdrawnUpTo.In(x)
+}
+
+// IsOver reports whether an execution has finished, and no event waits that begins its next run.
+func IsOver(t *Target) (bool, Lack) {
+	x := t.Stored
+	// Before its first step, only its definition tells whether the id may be reused.
+	mayLackMark := record.WithdrawnUpTo.In(x) && (t.Rules == nil || t.Rules.Reuse)
+	switch {
+	case On(Delete, x) != Remove:
+		return false, Decided
+	case !record.IsReusable(x) && !mayLackMark:
+		return true, Decided
+	case !t.NextRun.IsKnown:
+		return false, LacksNextRun
+	}
+	return t.NextRun.Value == nil, Decided
+}
+
+// IsReuseUnknown reports whether neither the execution nor this process can tell whether the id can be reused.
+func (t *Target) IsReuseUnknown() bool { return t.Rules == nil && record.IsReuseUnknown(t.Stored) }

@@ -1,0 +1,113 @@
+package lifecycle
+
+import (
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// A child at a chosen id may wait among the jobs or runs that others have sent to that id. Its parent's request to
+// cancel must reach it there, and none of the others.
+//
+// So each such child has a mark, which its parent keeps. The mark goes with the child's start, its end and a
+// request to cancel it, and each of these counts only where the marks agree. The request removes only the start
+// with its mark. A job that overtakes that start has no parent.
+
+// IsStartFor reports whether an event starts the child that a parent asks to cancel.
+func IsStartFor(request, e *store.InboxEntry) bool {
+	parent, startsChild := record.ParentIn(&e.Event)
+	return startsChild && record.Cancels(&request.Event, parent)
+}
+
+// cancelWaitingChild decides about a request to cancel a child while its id is another's.
+func (r *Rules) cancelWaitingChild(c *Cancellation) (CancelDecision, Lack) {
+	// Before the first step the id may yet fall free. Otherwise the start is going to be declined anyway.
+	mayGetTheID := r.Reuse || c.First
+	switch start := c.Start.Value; {
+	case !mayGetTheID:
+		return CancelNothing, Decided
+	case !c.Start.IsKnown:
+		return "", LacksStart
+	case start == nil || AwaitsOnFailure(start):
+		return CancelNothing, Decided
+	}
+	return CancelWaitingChild, Decided
+}
+
+// cancelChildJob decides about a parent's request to cancel the job that has the id now.
+func cancelChildJob(c *Cancellation) (CancelDecision, Lack) {
+	switch start := c.Start.Value; {
+	case !c.Start.IsKnown:
+		return "", LacksStart
+	case start != nil && AwaitsOnFailure(start):
+		return CancelNothing, Decided
+	}
+	return CancelChildJob, Decided
+}
+
+// Overtakes reports whether an event starts another job than the child for which x was stored. That job has no parent.
+func (r *Rules) Overtakes(x *store.Execution, e *store.InboxEntry) bool {
+	return r.Job && x.DefinitionID == r.Name && record.Overtakes(x, e)
+}
+
+// DeclinedAs returns the outcome that a parent hears after the verdict [Decline]: the id is taken, or the child was
+// cancelled with all jobs of that id. x may hold steps that are not stored yet.
+func (r *Rules) DeclinedAs(stored, x *store.Execution, start *store.InboxEntry) string {
+	if r.Job && stored.DefinitionID == r.Name && record.IsWithdrawn(x, start) {
+		return record.Cancelled
+	}
+	return record.Taken
+}
+
+// IsCancelledParkedChild reports whether an event is the parked start of a child that was cancelled with all jobs of
+// its id. Nothing would handle that start, so its parent has to be told.
+func IsCancelledParkedChild(x *store.Execution, e *store.InboxEntry) bool {
+	return e.Parked && record.ClaimsID(x, e) && record.IsWithdrawn(x, e)
+}
+
+// DiscardDecision is how a parent hears that an operator discards the start of its child.
+type DiscardDecision string
+
+// The decisions of [DecideDiscardedStart].
+const (
+	DeclineChild DiscardDecision = "decline"      // the id is another's, which stays as it is
+	AbortChild   DiscardDecision = "abort"        // the child ends, and that tells the parent
+	ReportEnd    DiscardDecision = "report end"   // the child has ended before it knew its parent
+	ParentKnows  DiscardDecision = "parent knows" // the child has told it
+)
+
+// DecideDiscardedStart returns how a parent hears of that. x has adopted the parent that start names, if it could.
+// hadParent tells that x had one before.
+func DecideDiscardedStart(x *store.Execution, hadParent bool, start *store.InboxEntry) DiscardDecision {
+	switch {
+	case record.ClaimsID(x, start):
+		return DeclineChild
+	case !x.Status.Finished():
+		return AbortChild
+	case hadParent:
+		return ParentKnows
+	}
+	return ReportEnd
+}
+
+// MayBeUnstarted reports whether a child that its parent takes for running may still wait for its start. stored is
+// what is stored under its id, or nil. At a chosen id, a finished execution may be another's.
+func MayBeUnstarted(child *store.Child, stored *store.Execution) bool {
+	isChosen := child.Key != ""
+	return stored == nil || isChosen && stored.Status.Finished()
+}
+
+// EndOfChild returns the end that a parent has to hear, if its child has ended or is gone. The start of that child does
+// not wait, and stored is what is stored under its id, or nil.
+func EndOfChild(row *store.ChildRow, stored *store.Execution) (end record.Child, ended bool) {
+	deleted := record.Child{ID: row.ID, Definition: row.Child.RootPath, Finished: true, Outcome: record.Deleted, Status: store.StatusCancelled}
+	isChosen := row.Child.Key != ""
+	switch {
+	case stored == nil:
+		return deleted, true
+	case !stored.Status.Finished():
+		return record.Child{}, false
+	case isChosen && !record.HasMark(stored, row.Child.Key):
+		return deleted, true
+	}
+	return record.EndOf(stored), true
+}

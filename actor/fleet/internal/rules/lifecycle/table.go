@@ -1,0 +1,89 @@
+// Package lifecycle decides what an event or an operator's action does to an execution, by its
+// [record.Phase]. It has no I/O, clock or lock: executors and package control carry its verdicts out.
+// docs/lifecycle.md shows the table, and a test keeps the two equal.
+//
+// Some verdicts depend on more than the phase, and each of those has a rule in a file of its own:
+//
+//   - cancel.go: whom a request to cancel is for, and what it covers
+//   - reuse.go: to which run of an id an event or an action belongs
+//   - shared_id.go: children at ids that others use too
+//   - unique.go: for which sends a unique job stands
+//   - withdrawal.go: what becomes of a call that a run takes back
+//   - unbegun.go: strays, parked events, and executions that have not begun
+//
+// A rule may depend on what else waits in the inbox, which takes a search. Most events need none, so the caller does not
+// read ahead. It passes what it has, and the rule returns either a decision or the [Lack] of one [Fact]. The caller then
+// reads that fact and asks again.
+package lifecycle
+
+import (
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Input is what befalls an execution.
+type Input uint8
+
+// The inputs. The first are events.
+const (
+	Creating   Input = iota // an event of the application that may create the execution
+	Ordinary                // any other of the application's
+	Withdrawn               // one that was cancelled with an earlier run
+	ChildStart              // one that names a parent
+	Claim                   // such a one at an id that the parent has chosen, unless it has made the execution its child
+	Timer
+	ChildEnd
+	CancelRequest
+	Wake
+	Parking // one of its events is about to be parked, and the definition halts
+	Terminate
+	Suspend
+	Resume
+	Delete
+	inputs
+)
+
+// Verdict is what happens.
+type Verdict string
+
+// The verdicts of the table.
+const (
+	Handle     Verdict = "handle"      // the event's handler runs
+	Collect    Verdict = "collect"     // the child counts as finished, and then the handler runs
+	Wait       Verdict = "wait"        // the event stays, and so do those behind it
+	Ignore     Verdict = "ignore"      // nothing changes; an event is removed
+	Stray      Verdict = "stray"       // the event is dropped with a report, or parked
+	Restart    Verdict = "restart"     // the next run takes the input, as a queued one
+	Cancel     Verdict = "cancel"      // OnCancel runs, or the execution ends
+	TellParent Verdict = "tell parent" // unless it knew one when it ended
+	Decline    Verdict = "decline"     // the parent hears that the id is taken
+	Complete   Verdict = "complete"    // parent, children and callers hear of the end, if they have not
+	Halt       Verdict = "halt"
+	End        Verdict = "end"
+	Hold       Verdict = "hold"
+	GoOn       Verdict = "go on"
+	Hurry      Verdict = "hurry"   // the event that starts the next run is tried now
+	Remove     Verdict = "remove"  // the execution is deleted
+	Abandon    Verdict = "abandon" // likewise, and its parent hears that it was cancelled
+)
+
+var table = [inputs][record.Phases]Verdict{
+	// queued, running, suspended, halted, finished, reusable
+	Creating:      {Handle, Handle, Wait, Wait, Stray, Restart},
+	Ordinary:      {Stray, Handle, Wait, Wait, Stray, Stray},
+	Withdrawn:     {Ignore, Ignore, Wait, Wait, Ignore, Ignore},
+	ChildStart:    {Handle, Handle, Wait, Wait, TellParent, TellParent},
+	Claim:         {Handle, Decline, Decline, Decline, Decline, Restart},
+	Timer:         {Ignore, Handle, Wait, Wait, Ignore, Ignore},
+	ChildEnd:      {Ignore, Collect, Wait, Wait, Ignore, Ignore},
+	CancelRequest: {Cancel, Cancel, Wait, Wait, Ignore, Restart},
+	Wake:          {Ignore, Ignore, Ignore, Ignore, Complete, Complete},
+	Parking:       {Halt, Halt, Ignore, Ignore, Ignore, Restart},
+	Terminate:     {End, End, End, End, Ignore, Restart},
+	Suspend:       {Hold, Hold, Hold, Hold, Ignore, Restart},
+	Resume:        {GoOn, GoOn, GoOn, GoOn, Ignore, Hurry},
+	Delete:        {Abandon, Abandon, Abandon, Abandon, Remove, Remove},
+}
+
+// On returns what an input does to an execution as it is stored. For events see [Rules.Decide].
+func On(in Input, x *store.Execution) Verdict { return table[in][record.PhaseOf(x)] }

@@ -1,0 +1,132 @@
+package lifecycle
+
+import (
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// This file decides about events that cannot be handled, and about what they leave of an execution that has not begun.
+
+// StrayEvent is what is known about an event that has got the verdict [Stray].
+type StrayEvent struct {
+	Execution *store.Execution
+
+	// ParkedCreator is an event that holds up the beginning of the execution: see [Rules.HoldsUpBeginning].
+	ParkedCreator Found
+}
+
+// StrayDecision is what becomes of a stray.
+type StrayDecision string
+
+// The decisions of [Rules.DecideStray].
+const (
+	DropStray       StrayDecision = "drop"
+	ParkStray       StrayDecision = "park"
+	ParkBehindFirst StrayDecision = "park behind the first" // it is no stray once that event is replayed
+)
+
+// DecideStray returns what becomes of an event whose execution has finished or is not there.
+func (r *Rules) DecideStray(s *StrayEvent) (StrayDecision, Lack) {
+	mayYetBegin := !s.Execution.Status.Finished() || r.Reuse
+	switch {
+	case r.ParkStrays:
+		return ParkStray, Decided
+	case !mayYetBegin:
+		return DropStray, Decided
+	case !s.ParkedCreator.IsKnown:
+		return "", LacksParkedCreator
+	case s.ParkedCreator.Value != nil:
+		return ParkBehindFirst, Decided
+	}
+	return DropStray, Decided
+}
+
+// HoldsUpBeginning reports whether an event would create x, and is parked or has just been replayed.
+func (r *Rules) HoldsUpBeginning(x *store.Execution, e *store.InboxEntry) bool {
+	wasParked := e.Parked || IsUrgent(e)
+	return wasParked && r.MayCreate(e) && !record.IsWithdrawn(x, e)
+}
+
+// ParkingDecision is what has to be stored before an event is parked.
+type ParkingDecision string
+
+// The decisions of [Rules.DecideParking].
+const (
+	JustPark    ParkingDecision = "just park"
+	HaltStored  ParkingDecision = "halt"
+	HaltNextRun ParkingDecision = "halt the next run"
+	// NoteNextRun tells readers that the event is later than the finished run, where their times say the opposite: the
+	// event has waited behind that run.
+	NoteNextRun ParkingDecision = "note the next run"
+	// KeepParent stores the child that the event would start, so that it knows its parent if other events let it run.
+	KeepParent ParkingDecision = "keep the parent"
+)
+
+// DecideParking returns what has to be stored before an event is parked. isUnwanted tells that the event is a stray or
+// was refused, so that the execution does not need it to go on.
+func (r *Rules) DecideParking(stored *store.Execution, e *store.InboxEntry, isUnwanted bool) ParkingDecision {
+	if stored.DefinitionID != r.Name {
+		return JustPark
+	}
+	restarts := r.Restarts(stored, e)
+	if r.Halt {
+		switch {
+		case isUnwanted:
+			return JustPark
+		case restarts:
+			return HaltNextRun
+		case On(Parking, stored) == Halt || record.IsHaltedBy(stored, e):
+			return HaltStored
+		}
+		return JustPark
+	}
+	if restarts {
+		if e.Event.CreatedTime.Before(stored.CreatedAt) && !record.ParkedFrom.In(stored) {
+			return NoteNextRun
+		}
+		return JustPark
+	}
+	if record.StartsChild(e) && stored.ParentID == "" && !stored.Status.Finished() {
+		return KeepParent
+	}
+	return JustPark
+}
+
+// Placeholder is what is known about an execution that may have been stored only to be suspended.
+type Placeholder struct {
+	// Stored is the execution as it is stored, and Execution is what the events of a commit have made of it.
+	Stored, Execution *store.Execution
+
+	// Creator is an event that may create the execution, and that the commit does not take.
+	Creator Found
+}
+
+// PlaceholderDecision is what becomes of such an execution.
+type PlaceholderDecision string
+
+// The decisions of [Rules.DecidePlaceholder].
+const (
+	KeepExecution     PlaceholderDecision = "keep"
+	RemovePlaceholder PlaceholderDecision = "remove"
+	EndPlaceholder    PlaceholderDecision = "end" // it has replaced an earlier run, whose labels and trace stay
+)
+
+// DecidePlaceholder clears a placeholder away once it is resumed, and no event is left that could start it.
+func (r *Rules) DecidePlaceholder(p *Placeholder) (PlaceholderDecision, Lack) {
+	x := p.Execution
+	// An event that does not start a placeholder changes nothing but its status, so its note is still there.
+	isPlaceholder := p.Stored.Version > 0 && !record.HasStarted(p.Stored) && record.IsPlaceholder(x)
+	isResumed := x.Status == store.StatusRunning
+	isOursAlone := x.DefinitionID == r.Name && x.ParentID == ""
+	switch {
+	case !isPlaceholder || !isResumed || !isOursAlone:
+		return KeepExecution, Decided
+	case !p.Creator.IsKnown:
+		return "", LacksCreator
+	case p.Creator.Value != nil:
+		return KeepExecution, Decided
+	case record.IsReusable(p.Stored):
+		return EndPlaceholder, Decided
+	}
+	return RemovePlaceholder, Decided
+}

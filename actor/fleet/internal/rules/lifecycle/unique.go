@@ -1,0 +1,132 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// A sender of a unique job cannot drop a duplicate: the waiting job may begin before the sender's transaction commits,
+// or be cancelled, or run in a release that records no start. So each send is stored, and a unique job stands for
+// those that it finds before its first attempt, unless they ask for another time: see [Reach]. Senders take no lock,
+// and merging costs the job one read and one checkpoint.
+//
+// The job removes all of its duplicates but the last, which goes with its own commit. If that commit never comes, because
+// the job is parked, discarded or cancelled, the last one runs. A request to cancel that covers the last one covers the others
+// too. A checkpoint names the last one, so later attempts, whose key and checkpoints are old, stand for nothing that came since.
+
+// MayStandForOthers reports whether the event of a job is unique, and goes to the job's own handler.
+func MayStandForOthers(job *store.InboxEntry) bool {
+	return record.IsUnique(&job.Event) && !IsExhausted(job)
+}
+
+// Merge is what is known about a unique job and one page of the other unique sends to its id.
+type Merge struct {
+	Job *store.InboxEntry
+	// Reach is that of the job.
+	Reach Reach
+	// Taken are the numbers of the events that earlier steps of the same commit remove.
+	Taken []int64
+
+	// Page lists the other sends.
+	Page Fact[SendsPage]
+	// Sends are the rows of Page.Unbegun that still exist.
+	Sends Fact[[]store.InboxEntry]
+}
+
+// SendsPage lists unique sends by their numbers.
+type SendsPage struct {
+	// Unbegun have no checkpoint.
+	Unbegun []int64
+	// Begun has when the others are due.
+	Begun map[int64]time.Time
+}
+
+// MergeDecision is what a unique job does about the other sends. The zero value tells that it stands for none.
+type MergeDecision struct {
+	// Yields tells that another job has begun, which is due at the time Behind. A send that commits late is due before
+	// that job, and after a crash it would go first. The job would then end last, with what its checkpoints hold from
+	// before. So the event is sent again, to be due later.
+	Yields bool
+	Behind time.Time
+	// Last goes with the job's own commit, and Others are removed at once.
+	Last   *store.InboxEntry
+	Others []*store.InboxEntry
+}
+
+// DecideMerge returns for which sends a unique job stands.
+func DecideMerge(m *Merge) (MergeDecision, Lack) {
+	if !isUntried(m.Job) {
+		return MergeDecision{}, Decided
+	}
+	if !m.Page.IsKnown {
+		return MergeDecision{}, LacksPage
+	}
+	for seq, due := range m.Page.Value.Begun {
+		if !slices.Contains(m.Taken, seq) {
+			return MergeDecision{Yields: true, Behind: due}, Decided
+		}
+	}
+	if len(m.Page.Value.Unbegun) == 0 {
+		return MergeDecision{}, Decided
+	}
+	if !m.Sends.IsKnown {
+		return MergeDecision{}, LacksSends
+	}
+	var duplicates []*store.InboxEntry
+	for i := range m.Sends.Value {
+		send := &m.Sends.Value[i]
+		if IsDuplicate(m.Job, send, m.Taken) && m.Reach.includes(send) {
+			duplicates = append(duplicates, send)
+		}
+	}
+	if len(duplicates) == 0 {
+		return MergeDecision{}, Decided
+	}
+	latestFirst := func(a, b *store.InboxEntry) int { return cmp.Compare(record.SeqOf(b), record.SeqOf(a)) }
+	slices.SortFunc(duplicates, latestFirst)
+	return MergeDecision{Last: duplicates[0], Others: duplicates[1:]}, Decided
+}
+
+// IsDuplicate reports whether a send is a unique one to the id of a job, waits for its first attempt, and is not taken.
+func IsDuplicate(job, send *store.InboxEntry, taken []int64) bool {
+	hasSameID := send.ExecutionID == job.ExecutionID && send.DefinitionID == job.DefinitionID
+	waits := isUntried(send) && !slices.Contains(taken, send.Seq)
+	return hasSameID && record.IsUnique(&send.Event) && waits
+}
+
+// isUntried reports whether a row shows no attempt.
+func isUntried(e *store.InboxEntry) bool {
+	hasFailed := e.Attempts != 0 || e.Crashes != 0
+	return !hasFailed && e.RetryAt.IsZero() && !e.Replayed
+}
+
+// Reach tells for which sends a unique job stands. Those are the ones that are due, and the ones with the job's own
+// delay, by which senders ask for one run in that time. Any other send asks for a run at a time of its own.
+type Reach struct {
+	now   time.Time
+	delay time.Duration
+	// slack allows for the time between a sender's look at the clock and its send.
+	slack time.Duration
+}
+
+// ReachOf returns the reach of a job that begins now.
+func ReachOf(job *store.InboxEntry, now time.Time) Reach {
+	delay := delayOf(job)
+	return Reach{now: now, delay: delay, slack: min(delay/2, time.Second)}
+}
+
+// delayOf returns for how much later an event was sent.
+func delayOf(e *store.InboxEntry) time.Duration { return max(0, e.At.Sub(e.Event.CreatedTime)) }
+
+// End returns a time by which all sends within the reach are due. It allows for a sender's clock that is ahead.
+func (r Reach) End() time.Time { return r.now.Add(r.delay).Add(time.Minute) }
+
+func (r Reach) includes(send *store.InboxEntry) bool {
+	isDue := !send.At.After(r.now.Add(r.slack))
+	hasSameDelay := (delayOf(send) - r.delay).Abs() <= r.slack
+	return isDue || hasSameDelay
+}

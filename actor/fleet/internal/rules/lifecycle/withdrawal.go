@@ -1,0 +1,139 @@
+package lifecycle
+
+import (
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/store"
+)
+
+// A run that is about to compensate withdraws its calls, so that none takes effect after the compensation. A call that
+// has not begun is removed. The caller waits for the reply to any other. Package record has the form of the request.
+
+// Withdrawal is what is known about a request that has got the verdict [Withdraw].
+type Withdrawal struct {
+	CallID string
+	// Execution is the one that was called. It may hold steps that are not stored yet.
+	Execution *store.Execution
+
+	// Call is the call, if it waits or is parked: see [IsCallWithID].
+	Call Found
+	// OtherStart is a start that is going to join the run: see [IsOtherStart].
+	OtherStart Found
+}
+
+// WithdrawalDecision is what a withdrawal does. The zero value tells that the caller has to wait for the reply.
+type WithdrawalDecision struct {
+	// DropCall removes Call, and answers it as discarded.
+	DropCall bool
+	// ResumeRun gives the run a turn. The call may have had one that was cut short, and that nothing else would repeat.
+	ResumeRun bool
+	// EndHalt lets the execution go on, which the call has halted.
+	EndHalt bool
+	// CancelRun handles the withdrawal as a request to cancel.
+	CancelRun bool
+}
+
+// DecideWithdrawal returns what a withdrawal does.
+func (r *Rules) DecideWithdrawal(w *Withdrawal) (WithdrawalDecision, Lack) {
+	x := w.Execution
+	isOurs := x.DefinitionID == r.Name
+	isOpenRun := r.Workflow && isOurs && record.IsRun(x) && !x.Status.Finished()
+	if isOpenRun {
+		if awaitsEnd(x, w.CallID) {
+			return withdrawStart(w)
+		}
+		if isHolding(x, w.CallID) {
+			return WithdrawalDecision{}, Decided
+		}
+	}
+	if !w.Call.IsKnown {
+		return WithdrawalDecision{}, LacksCall
+	}
+	// A call that is gone has had its reply, and one that has failed for good gets it from OnFailure.
+	drops := w.Call.Value != nil && !AwaitsOnFailure(w.Call.Value)
+	if isOpenRun {
+		return WithdrawalDecision{DropCall: drops, ResumeRun: drops}, Decided
+	}
+	return WithdrawalDecision{DropCall: drops, EndHalt: isOurs && record.IsHaltedByCall(x, w.CallID)}, Decided
+}
+
+// withdrawStart cancels a run that exists only for the call that is withdrawn. Any other run goes on, and the caller
+// waits for its end.
+func withdrawStart(w *Withdrawal) (WithdrawalDecision, Lack) {
+	x := w.Execution
+	h, _, _ := runlog.HeaderOf(x)
+	// A repeated withdrawal must not count as an operator's second request to cancel.
+	isRepetition := h.Cancelled && x.Status == store.StatusSuspended
+	switch {
+	case !record.ServesOnly(x, w.CallID) || isRepetition:
+		return WithdrawalDecision{}, Decided
+	case !w.OtherStart.IsKnown:
+		return WithdrawalDecision{}, LacksOtherStart
+	}
+	return WithdrawalDecision{CancelRun: w.OtherStart.Value == nil}, Decided
+}
+
+// awaitsEnd reports whether a call has started or joined a run, and gets its reply when that ends.
+func awaitsEnd(run *store.Execution, callID string) bool {
+	_, found := record.CallingRuns(run)[callID]
+	return found
+}
+
+// isHolding reports whether a run has taken a call in. The call's event then brings on the rest of that turn.
+func isHolding(run *store.Execution, callID string) bool {
+	h, _, _ := runlog.HeaderOf(run)
+	return h.Holding == callID
+}
+
+// IsCallWithID reports whether an event is the call that a withdrawal names.
+func IsCallWithID(e *store.InboxEntry, callID string) bool {
+	return e.Event.ID == callID && record.IsCall(&e.Event)
+}
+
+// IsOtherStart reports whether an event is a start, but not the call that a withdrawal names.
+func IsOtherStart(e *store.InboxEntry, callID string) bool {
+	return e.Event.Kind == record.StartKind && e.Event.ID != callID
+}
+
+// Unserved is what is known about a run's call, or the start of its child, whose definition has no worker.
+type Unserved struct {
+	Event *store.InboxEntry
+	// Rules are those of the event's definition, or nil if this process does not have it.
+	Rules *Rules
+
+	// Callee is what is stored under the event's id.
+	Callee Fact[Callee]
+}
+
+// Callee is the execution that an event is for.
+type Callee struct {
+	// Execution is nil if none of the event's definition is stored, or if it cannot be read.
+	Execution    *store.Execution
+	IsUnreadable bool
+}
+
+// MayHaveBegun reports whether only a worker can take the event back. Otherwise the run may discard it.
+func MayHaveBegun(u *Unserved) (bool, Lack) {
+	e := u.Event
+	// The handler of a delegated event may outlive its worker's lease.
+	if e.Passed || AwaitsOnFailure(e) {
+		return true, Decided
+	}
+	// OnCancel has to undo a failed attempt.
+	mayHaveOnCancel := u.Rules == nil || !u.Rules.Job && !u.Rules.Workflow
+	if record.StartsChild(e) && mayHaveOnCancel && e.Attempts+e.Crashes > 0 {
+		return true, Decided
+	}
+	switch x := u.Callee.Value.Execution; {
+	case !u.Callee.IsKnown:
+		return false, LacksCallee
+	case u.Callee.Value.IsUnreadable:
+		return true, Decided
+	case x == nil || x.Status.Finished():
+		return false, Decided
+	case record.StartsChild(e):
+		return !record.ClaimsID(x, e) && record.HasStarted(x), Decided
+	default:
+		return awaitsEnd(x, e.Event.ID) || isHolding(x, e.Event.ID) || record.IsHaltedBy(x, e), Decided
+	}
+}

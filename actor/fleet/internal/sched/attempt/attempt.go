@@ -1,0 +1,321 @@
+// Package attempt carries out one task of the scheduler: events and a cached state go in, a result
+// comes out. It reaches the world only through [Host] and [Executor], so the simulation runs it as it is.
+package attempt
+
+import (
+	"cmp"
+	"errors"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Host is the process and its database, for one task. Methods that return an error block.
+type Host interface {
+	Now() time.Time
+	// Random returns a number from 0 up to 1.
+	Random() float64
+	Inbox(store.InboxQuery) ([]store.InboxEntry, error)
+	Defer(store.InboxEntry) error
+	// TellOwner tells the execution's owner which events are gone. It may fail: the owner also polls.
+	TellOwner(gone []int64)
+	// Lock takes the execution's lock, unless another task has it. Unlock releases it if it is held.
+	Lock() (bool, error)
+	Unlock()
+	// Begin reports whether handlers may run. If so, Returned follows, which waits for chores to end.
+	Begin() bool
+	Returned()
+	// Cancelled reports whether the task had to stop, which is not its handler's fault.
+	Cancelled() bool
+	// Unreachable and Failed report to operators.
+	Unreachable(error)
+	Failed(next *store.InboxEntry, f Failure)
+}
+
+// Executor gives events their meaning: it calls handlers or a publisher.
+type Executor interface {
+	// Load reads the execution, unless a cached state will do.
+	Load(cached bool) error
+	// Declines reports whether a delegated event is not for this program. before tells that an attempt
+	// has ended that way.
+	Declines(e *store.InboxEntry, before bool) bool
+	// Handle handles the first events, and Commit stores what came of that and removes them.
+	Handle(events []*store.InboxEntry) Outcome
+	Commit() (stopped, set []string, err error)
+	// Current reports whether the state that a handler failed on is still the stored one.
+	Current() (bool, error)
+	// Explain classifies an error of Handle or Commit.
+	Explain(e *store.InboxEntry, err error) Failure
+	// Parking does what has to be stored before an event is parked.
+	Parking(e *store.InboxEntry, f Failure) error
+	// Cache returns what the next task may use.
+	Cache() sched.Cache
+
+	// Running returns the event whose handler runs, or nil, and the note for its row. Interrupt cancels
+	// that handler if the execution has ended. Both are called during Handle, by chores.
+	Running() (*store.InboxEntry, string)
+	Interrupt() error
+}
+
+// Outcome is how far Handle came.
+type Outcome struct {
+	Handled int
+	// Err is why the next event failed. Suspended tells that it has to wait.
+	Err       error
+	Suspended bool
+	// Withdrawn and WithdrawnAt are those of [sched.Result], once the commit has succeeded.
+	Withdrawn   int64
+	WithdrawnAt record.Snapshot
+}
+
+// Attempt is a task under way. Set the exported fields, call Run, and then Close.
+type Attempt struct {
+	Task     *sched.Task
+	Host     Host
+	Executor Executor
+
+	events []*store.InboxEntry
+	result sched.Result
+	ran    bool                // Handle was called
+	marked []*store.InboxEntry // rows that say that their handlers run, as they are now
+	sharing
+
+	// They spare most tasks an allocation each.
+	one     [1]*store.InboxEntry
+	oneGone [1]int64
+}
+
+// Run handles the task's events, as far as that is possible now.
+func (a *Attempt) Run() {
+	a.result.Gone = a.oneGone[:0]
+	if a.Task.Offer {
+		a.offer()
+		return
+	}
+	if a.Task.Direct != nil {
+		a.direct()
+		return
+	}
+	if !a.prepare(a.Task.Events) {
+		return
+	}
+	if a.Task.Class == inboxrow.Wake {
+		if !a.endBackoffs() {
+			return
+		}
+	} else if !a.share() || !a.recordStart() {
+		return
+	}
+	if !a.Host.Begin() {
+		a.result.Hold = sched.Locked // the slot is about to go
+		return
+	}
+	a.ran = true
+	out := a.Executor.Handle(a.events)
+	a.Host.Returned()
+	if out.Handled > 0 && !a.commit(a.events[:out.Handled]) {
+		return
+	}
+	a.result.Withdrawn = out.Withdrawn
+	a.result.WithdrawnAt = out.WithdrawnAt
+	switch {
+	case out.Handled > 0 && a.handedOver: // with the delegated event gone, the others are the new owner's
+	case out.Err != nil:
+		a.fail(a.events[out.Handled], out.Err)
+	case out.Suspended:
+		a.result.Hold, a.result.Batch = sched.Suspended, 1
+	case out.Handled < len(a.events): // the handlers are slow, and the rest would be read again each time
+		a.result.Batch = 2 * out.Handled
+	}
+}
+
+// Exited takes the place of the rest of Run after a handler has ended its goroutine.
+func (a *Attempt) Exited(e *store.InboxEntry, err error) {
+	a.Host.Returned()
+	if a.Task.Direct == nil && e == a.events[0] {
+		a.fail(e, err)
+	} else {
+		a.result.Batch = 1 // those before it were not stored
+	}
+}
+
+// Close cleans up, and returns the result.
+func (a *Attempt) Close() *sched.Result {
+	a.unmark()
+	a.unshare()
+	if !a.result.Doubt {
+		a.result.Cache = a.Executor.Cache()
+	}
+	return &a.result
+}
+
+// prepare finds the events that can be handled now and loads the execution. It reports whether there
+// is something to handle.
+func (a *Attempt) prepare(batch []sched.Event) bool {
+	events, ok := a.fetch(batch, a.one[:0])
+	if !ok || len(events) == 0 {
+		return false
+	}
+	first := events[0]
+	waits := func(e *store.InboxEntry) bool { // as its row says now; another process may have tried it
+		return !(e.At.IsZero() && e.RetryAt.IsZero()) && !feed.RowOf(e).Due(a.Host.Now())
+	}
+	if waits(first) {
+		a.result.Changed = append(a.result.Changed, first)
+		return false
+	}
+	alone := func(e *store.InboxEntry) bool {
+		tried := e.Attempts > 0 || e.Crashes > 0
+		return tried || e.Passed || waits(e)
+	}
+	if i := slices.IndexFunc(events, alone); i >= 0 {
+		events = events[:max(i, 1)]
+	}
+	a.events = events
+	switch err := a.Executor.Load(!a.result.Doubt); {
+	case errors.Is(err, store.ErrInvalidData):
+		f := a.Executor.Explain(first, err)
+		f.Kind = Unreadable
+		a.record(first, f)
+	case err != nil:
+		a.lost(err)
+	case first.Passed && !feed.IsOffer(first) && a.Executor.Declines(first, a.Task.Declined && first.Seq == a.Task.Events[0].Seq):
+		a.result.Hold, a.result.Sharing = sched.Delegated, sched.Shared
+		a.result.Changed = append(a.result.Changed, first)
+	default:
+		return true
+	}
+	return false
+}
+
+// fetch appends the events that are still there, reading those that came without an entry.
+func (a *Attempt) fetch(batch []sched.Event, events []*store.InboxEntry) ([]*store.InboxEntry, bool) {
+	var unread []int64
+	for _, e := range batch {
+		if e.Entry == nil {
+			unread = append(unread, e.Seq)
+		}
+	}
+	var rows []store.InboxEntry
+	if len(unread) > 0 {
+		var err error
+		if rows, err = a.Host.Inbox(store.InboxQuery{Seqs: unread, Limit: len(unread)}); err != nil {
+			a.lost(err)
+			return nil, false
+		}
+	}
+	for _, e := range batch {
+		for i := 0; e.Entry == nil && i < len(rows); i++ {
+			if e.Is(&rows[i]) && a.owns(&rows[i]) {
+				e.Entry = &rows[i]
+			}
+		}
+		if e.Entry == nil { // another process may have handled it
+			a.result.Gone, a.result.Doubt = append(a.result.Gone, e.Seq), true
+		} else {
+			events = append(events, e.Entry)
+		}
+	}
+	return events, true
+}
+
+func (a *Attempt) owns(e *store.InboxEntry) bool {
+	return e.DefinitionID == a.Task.Definition && e.ExecutionID == a.Task.Execution
+}
+
+// endBackoffs lets events be tried now, if a wake event asks for that. It goes into their rows, so that
+// it reaches a guest and survives a restart.
+func (a *Attempt) endBackoffs() bool {
+	var upTo int64
+	for _, wake := range a.events {
+		if w := record.WakeIn(wake); len(w.Discarded) == 0 {
+			upTo = max(upTo, cmp.Or(w.CancelledUpTo, math.MaxInt64))
+		}
+	}
+	if upTo == 0 {
+		return true
+	}
+	a.result.Doubt = true
+	tried, ok := a.fetch(a.Task.Tried, nil)
+	for _, e := range tried {
+		if now := a.Host.Now(); !feed.RowOf(e).Due(now) && (e.Seq <= upTo || e.Replayed) { // a replay gives a new number
+			e.RetryAt = now.Add(-time.Millisecond)
+			if e.Passed {
+				e.RetryAt = time.Time{} // a guest's clock may be behind
+			}
+			if !a.write(e) {
+				return false
+			}
+		}
+		a.result.Changed = append(a.result.Changed, e)
+	}
+	return ok
+}
+
+// commit stores what the handlers made. If the database refuses it, it may be too much at once, or one
+// event is to blame: so the next task handles fewer.
+func (a *Attempt) commit(events []*store.InboxEntry) bool {
+	stopped, set, err := a.Executor.Commit()
+	switch {
+	case err == nil:
+		for _, e := range events {
+			a.result.Gone = append(a.result.Gone, e.Seq)
+		}
+		a.result.Stopped, a.result.Set = stopped, set
+	case !Refused(err):
+		a.lost(err)
+	case len(events) > 1:
+		a.result.Batch = len(events) / 2
+	default:
+		a.fail(events[0], err)
+	}
+	return err == nil
+}
+
+// Refused reports whether a commit can never be stored as it is.
+func Refused(err error) bool {
+	if err == nil || errors.Is(err, store.ErrConflict) || errors.Is(err, store.ErrOutcomeUnknown) {
+		return false
+	}
+	return errors.Is(err, store.ErrInvalid) || errors.Is(err, store.ErrTooLarge) || failure.Refused(err)
+}
+
+// lost ends the task after a request has failed. No attempt is counted, and the next task reads again.
+func (a *Attempt) lost(err error) {
+	a.result.Doubt, a.result.Hold = true, sched.Conflict
+	if !errors.Is(err, store.ErrConflict) {
+		a.result.Hold = sched.Database
+		a.Host.Unreachable(err)
+	}
+}
+
+func (a *Attempt) write(e *store.InboxEntry) bool {
+	err := a.Host.Defer(*e)
+	if err != nil {
+		a.lost(err)
+	}
+	return err == nil
+}
+
+// direct handles a call that has no row. So it records nothing: unless the commit is stored, the call goes
+// through the inbox, and a failure shows again there.
+func (a *Attempt) direct() {
+	if !a.Host.Begin() {
+		return
+	}
+	out := a.Executor.Handle(append(a.one[:0], &a.Task.Direct.Entry))
+	a.Host.Returned()
+	if out.Handled == 0 || a.Host.Cancelled() {
+		return
+	}
+	var err error
+	a.result.Stopped, a.result.Set, err = a.Executor.Commit()
+	a.result.Doubt = err != nil
+}

@@ -1,0 +1,139 @@
+package attempt
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Kind is what a failure means for its event.
+type Kind uint8
+
+// The kinds.
+const (
+	Retry       Kind = iota // counts as an attempt
+	Permanent               // makes this attempt the last
+	Snooze                  // the handler wants it again later
+	Unhandled               // another program has to handle it
+	Unreadable              // the execution cannot be read
+	Unreachable             // the database did not answer
+	Declined                // the fallback does not take it, so it is parked as if there were none
+)
+
+// Policy is the options of a handler, a publisher or a workflow's step.
+type Policy struct {
+	MaxAttempts      int
+	Backoff, Timeout time.Duration
+	Halt             bool
+	SharedCommit     bool // of a step
+}
+
+// Failure is why an event was not handled, and what its handler's options say about that.
+type Failure struct {
+	Kind Kind
+	Err  error
+	// Text is stored with the event.
+	Text string
+	// Backoff is the wait after the first attempt, or that of a Snooze.
+	Backoff     time.Duration
+	MaxAttempts int
+	// HasFallback tells that after the last attempt the event is not parked but exhausted: its row
+	// keeps Reason, and the Executor calls another handler for it, whose attempts and crashes count anew.
+	HasFallback bool
+	Reason      string
+}
+
+const (
+	// maxBackoff is where doubling ends, unless the first backoff is longer.
+	maxBackoff        = 5 * time.Minute
+	unreadableBackoff = 30 * time.Second
+)
+
+// Next returns the row of an event after a failure. random is from 0 up to 1.
+func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.InboxEntry {
+	before, _ := inboxrow.SplitNote(e.Error)
+	e.Error, e.Crashes, e.RetryAt = f.Text, 0, time.Time{}
+	switch f.Kind {
+	case Unhandled:
+		e.Passed = true
+		if e.Attempts > 0 && before != "" {
+			e.Error = strings.TrimSuffix(before, "\n"+f.Text) + "\n" + f.Text
+		}
+	case Snooze:
+		e.RetryAt = now.Add(f.Backoff)
+	case Unreadable: // it never parks, but shows as failing
+		e.RetryAt, e.Attempts = now.Add(unreadableBackoff), max(1, e.Attempts)
+	case Declined:
+		e.Parked, e.ExhaustedAfter, e.ExhaustedBy = true, 0, ""
+	default:
+		e.Attempts++
+		attempts := e.Attempts - e.ExhaustedAfter
+		switch last := f.Kind == Permanent || attempts >= f.MaxAttempts; {
+		case last && f.HasFallback && e.ExhaustedAfter == 0:
+			e.ExhaustedAfter, e.ExhaustedBy = e.Attempts, f.Reason
+		case last:
+			e.Parked = true
+		default:
+			wait := f.Backoff
+			for n := 1; n < attempts && wait > 0 && wait < maxBackoff; n++ {
+				wait = min(2*wait, maxBackoff)
+			}
+			e.RetryAt = now.Add(wait - time.Duration(random*float64(min(wait, maxBackoff)/2)))
+		}
+	}
+	return e
+}
+
+// fail records the failure of a handler. It does not count if the handler had to stop, if the event is
+// gone, or if somebody else has changed the execution meanwhile.
+func (a *Attempt) fail(e *store.InboxEntry, err error) {
+	if a.Host.Cancelled() {
+		a.result.Doubt = true
+		return
+	}
+	f := a.Executor.Explain(e, err)
+	if f.Kind == Unreachable {
+		a.lost(err)
+		return
+	}
+	if there, _ := a.fetch([]sched.Event{sched.Reread(e)}, nil); len(there) == 0 {
+		return
+	}
+	switch current, err := a.Executor.Current(); {
+	case err != nil:
+		a.lost(err)
+	case !current:
+		a.lost(store.ErrConflict)
+	default:
+		a.record(e, f)
+	}
+}
+
+func (a *Attempt) record(e *store.InboxEntry, f Failure) {
+	next := f.Next(*e, a.Host.Now(), a.Host.Random())
+	if next.Parked {
+		if err := a.Executor.Parking(e, f); err != nil {
+			a.lost(err)
+			return
+		}
+	}
+	if f.Kind == Unhandled { // also if the response is lost
+		a.result.Sharing, a.result.Hold = sched.Shared, sched.Delegated
+	}
+	a.marked = slices.DeleteFunc(a.marked, func(row *store.InboxEntry) bool { return row.Seq == e.Seq }) // this write replaces its marks
+	if !a.write(&next) {
+		next.RetryAt = a.Host.Now() // it keeps its place, and the next task reads what was stored
+		a.result.Changed = append(a.result.Changed, &next)
+		return
+	}
+	a.Host.Failed(&next, f)
+	if next.Parked {
+		a.result.Gone = append(a.result.Gone, e.Seq)
+	} else {
+		a.result.Changed = append(a.result.Changed, &next)
+	}
+}

@@ -1,0 +1,112 @@
+package attempt
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// sharing is the one mechanism by which a handler runs outside its slot's owner. An event is delegated,
+// which shows it to all processes: by an owner that cannot handle it, has no worker for it, or gives the slot up
+// while the handler runs. From then on every handler of the execution runs under the execution's lock,
+// until the owner holds that and finds nothing delegated.
+type sharing struct {
+	locked     bool
+	handedOver bool
+	// delegated are the events that were when the lock was taken; complete tells that they are known.
+	delegated []int64
+	complete  bool
+}
+
+const sharingPage = 1000
+
+// share takes the execution's lock if that is needed, and reports whether the task can go on.
+func (a *Attempt) share() bool {
+	if !a.Task.Shared && !a.events[0].Passed {
+		return true
+	}
+	var err error
+	if a.locked, err = a.Host.Lock(); err != nil {
+		a.lost(err)
+		return false
+	}
+	if !a.locked {
+		a.result.Hold, a.result.Sharing = sched.Locked, sched.Shared
+		return false
+	}
+	a.result.Doubt = true // of all that was read without the lock
+	rows, err := feed.Timed(a.Host.Inbox, []string{a.Task.Execution}, inboxrow.DelegatedAt, sharingPage)
+	if err != nil {
+		a.lost(err)
+		return false
+	}
+	rows = slices.DeleteFunc(rows, func(e store.InboxEntry) bool { return !a.owns(&e) || feed.RowOf(&e).Class == inboxrow.Wake })
+	for i := range rows {
+		if rows[i].Passed {
+			a.delegated = append(a.delegated, rows[i].Seq)
+		}
+	}
+	a.complete = true
+	batch := make([]sched.Event, len(a.events))
+	for i, e := range a.events {
+		batch[i] = sched.Reread(e)
+	}
+	if !a.prepare(batch) {
+		return false
+	}
+	inboxrow.Sort(rows, a.Host.Now(), feed.RowOf)
+	// A guest does not have the whole mailbox, and must let a request to cancel go first.
+	if a.Task.Guest && (len(rows) == 0 || rows[0].Seq != a.events[0].Seq) {
+		a.result.Hold = sched.Locked
+		return false
+	}
+	return true
+}
+
+// handOver lets the running handler outlive the lease of its slot. The next owner sees the delegated row
+// before it starts anything of this execution.
+func (a *Attempt) handOver() bool {
+	if !a.locked {
+		if a.locked, _ = a.Host.Lock(); !a.locked {
+			return false
+		}
+	}
+	a.handedOver = true
+	return a.mark(a.events[0], func(row *store.InboxEntry) { row.Passed = true }) == nil
+}
+
+// offer delegates the task's event, for which this process has no worker.
+func (a *Attempt) offer() {
+	events, _ := a.fetch(a.Task.Events, a.one[:0])
+	if len(events) == 0 || !a.Host.Begin() {
+		return
+	}
+	offered := *events[0]
+	if !offered.Passed {
+		offered.Passed = true
+		a.write(&offered)
+	}
+	a.Host.Returned()
+	a.result.Sharing, a.result.Changed = sched.Shared, append(a.result.Changed, &offered) // also if the response is lost
+}
+
+func (a *Attempt) unshare() {
+	if !a.locked {
+		return
+	}
+	a.Host.Unlock()
+	if a.result.Sharing == sched.SharingUnknown && a.complete && !slices.ContainsFunc(a.delegated, a.stays) {
+		a.result.Sharing = sched.Exclusive
+	} else {
+		a.result.Sharing = sched.Shared
+	}
+	ownedByOther := a.Task.Guest || a.handedOver
+	if ownedByOther && a.ran && len(a.result.Gone) > 0 {
+		a.Host.TellOwner(a.result.Gone)
+	}
+}
+
+func (a *Attempt) stays(seq int64) bool { return !slices.Contains(a.result.Gone, seq) }

@@ -1,0 +1,240 @@
+// Package feed decides what a process reads from the inbox, and when. It delivers an event only
+// together with, or after, those that go before it.
+//
+// A [Feed] has no goroutine, lock, clock or connection. Its caller asks [Feed.Next] for a read, has
+// it performed, and reports back to [Feed.Done]. One read is in flight at a time.
+package feed
+
+import (
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Config sets up a Feed.
+type Config struct {
+	// Page is the number of rows in one read.
+	Page int
+	// Horizon is how far ahead delayed events are read.
+	Horizon time.Duration
+	// Early bounds the events that a sweep delivers before they are due.
+	Early int
+	// Concurrent tells that transactions run concurrently, so that a sequence number may become
+	// visible after a higher one.
+	Concurrent bool
+	// Patience is how long polls reread rows for the sake of a writer that is still open.
+	Patience time.Duration
+}
+
+// Room is how much more a definition can take into memory.
+type Room uint8
+
+// The amounts of room.
+const (
+	Plenty Room = iota
+	Busy        // it has enough to do, so a backlog is read only as it is worked off
+	Full        // even new events stay in the database
+)
+
+// Sink takes what a Feed finds.
+type Sink interface {
+	// Put delivers an event of an owned slot, perhaps again. A stale one may be gone already.
+	Put(e *store.InboxEntry, stale bool)
+	// Offer delivers a delegated event of a slot that this process does not own.
+	Offer(e *store.InboxEntry)
+	// Has reports whether the execution has a mailbox, and whether the event is in it.
+	Has(Ref) (mailbox, event bool)
+	// Room tells how much more the definition can take.
+	Room(definition string) Room
+	// Started counts the tasks of the definition.
+	Started(definition string) int64
+	// Reset forgets all events and states, since the database may have been rolled back.
+	Reset(why string)
+}
+
+// Ref names a row.
+type Ref struct {
+	Seq                   int64
+	Definition, Execution string
+}
+
+// RowOf interprets an entry.
+func RowOf(e *store.InboxEntry) inboxrow.Row {
+	return inboxrow.Columns{
+		Seq: e.Seq, Kind: e.Event.Kind, Created: e.Event.CreatedTime, At: e.At, RetryAt: e.RetryAt,
+		Attempts: e.Attempts, Crashes: e.Crashes, Delegated: e.Passed, Replayed: e.Replayed,
+		Replaceable: e.Attempts > 0 && record.IsReplaceable(&e.Event),
+	}.Row()
+}
+
+// Feed is the reader of one process.
+type Feed struct {
+	Config
+	sink Sink
+
+	slots    map[int64]*slot
+	live     scan    // of the slots that have caught up
+	backlogs []*scan // of the others
+	ahead    sweep   // delayed events of live slots
+	urgent   sweep   // urgent events of the other slots, and delegated ones
+	// covered is the due time up to which all delayed events of live slots were delivered.
+	covered time.Time
+	// cluttered is [Probe.Cluttered].
+	cluttered bool
+
+	top int64 // the highest sequence number that is known to be given out
+	shortcut
+	watermark
+	audit
+	pace
+	hearing
+	delegation
+
+	reads   int64 // how many were begun
+	reading *Read
+	// What changed during the read in flight, whose rows may be older.
+	gone    map[int64]struct{}
+	doubted map[execution]struct{}
+}
+
+type execution struct{ definition, id string }
+
+// slot is live if its scan is the Feed's live one, and catching up otherwise.
+type slot struct {
+	id         int64
+	definition string
+	has        func(execution string) bool // others may own a part of it
+	scan       *scan
+	added      int64 // the last read that began before
+}
+
+// New returns a Feed without slots.
+func New(c Config, sink Sink) *Feed {
+	return &Feed{
+		Config: c, sink: sink, slots: make(map[int64]*slot), gone: make(map[int64]struct{}), doubted: make(map[execution]struct{}),
+		shortcut: shortcut{known: make(map[int64]*store.InboxEntry)}, pace: pace{interval: minInterval, settle: minSettle},
+	}
+}
+
+// Add begins to read a slot from its first event.
+func (f *Feed) Add(now time.Time, definition string, id int64, has func(execution string) bool) {
+	s := &slot{has: has, id: id, definition: definition, added: f.reads}
+	f.slots[id] = s
+	i := slices.IndexFunc(f.backlogs, func(b *scan) bool { return b.definition == definition && b.served == 0 && b.done == 0 })
+	if i < 0 {
+		i = len(f.backlogs)
+		f.backlogs = append(f.backlogs, &scan{definition: definition, start: now.Add(minSettle)}) // slots come in groups
+	}
+	f.backlogs[i].add(s)
+}
+
+// Remove stops reading a slot.
+func (f *Feed) Remove(id int64) {
+	s := f.slots[id]
+	delete(f.slots, id)
+	s.scan.slots = slices.DeleteFunc(s.scan.slots, func(other *slot) bool { return other == s })
+	f.backlogs = slices.DeleteFunc(f.backlogs, func(b *scan) bool { return len(b.slots) == 0 })
+}
+
+// Throttle leaves new events of a definition in the database until it has room again.
+func (f *Feed) Throttle(definition string) {
+	b := &scan{definition: definition, done: f.live.done, at: f.live.done}
+	f.live.slots = slices.DeleteFunc(f.live.slots, func(s *slot) bool {
+		if s.definition == definition {
+			b.add(s)
+		}
+		return s.scan == b
+	})
+	if len(b.slots) > 0 {
+		f.backlogs = append(f.backlogs, b)
+	}
+}
+
+// Gone tells that a row was removed or parked.
+func (f *Feed) Gone(seq int64) {
+	if seq == f.loneCall {
+		f.answered = true
+	}
+	if f.reading != nil {
+		f.gone[seq] = struct{}{}
+	}
+	if f.known[seq] != nil {
+		f.known[seq] = nil
+	}
+}
+
+// Doubt tells that rows of an execution may have changed, such as timers that were stopped.
+func (f *Feed) Doubt(definition, id string) {
+	if f.reading != nil {
+		f.doubted[execution{definition, id}] = struct{}{}
+	}
+}
+
+// slotOf returns the slot of an execution, or nil if this process does not own it.
+func (f *Feed) slotOf(definition, id string) *slot {
+	if s := f.slots[store.Slot(definition, id)]; s != nil && s.definition == definition && s.has(id) {
+		return s
+	}
+	return nil
+}
+
+func (f *Feed) isLive(s *slot) bool { return s != nil && s.scan == &f.live }
+
+// Done takes the result of the read in flight.
+func (f *Feed) Done(now time.Time, res *Result) {
+	r := f.reading
+	switch {
+	case res.Err != nil:
+		f.retryAt = now.Add(retryInterval)
+		f.suspect()
+	case f.rolledBack(now, r, res), f.overtaken(now, r, res):
+		f.Notify(now) // the rows do not count
+	case r.peek:
+		f.peeked(now, res.before.Last)
+	case r.scan != nil:
+		f.scanned(now, r, res)
+	default:
+		f.swept(now, r, res)
+	}
+	f.reading = nil
+	clear(f.gone)
+	clear(f.doubted)
+}
+
+// deliver hands on the rows of owned slots that are wanted, and offers delegated ones of other slots.
+func (f *Feed) deliver(rows []store.InboxEntry, wanted func(*slot, *store.InboxEntry) bool) {
+	for i := range rows {
+		e := &rows[i]
+		f.top = max(f.top, e.Seq)
+		if _, gone := f.gone[e.Seq]; gone {
+			continue
+		}
+		switch s := f.slotOf(e.DefinitionID, e.ExecutionID); {
+		case s == nil && e.Passed:
+			f.sink.Offer(e)
+		case s != nil && wanted(s, e):
+			_, stale := f.doubted[execution{e.DefinitionID, e.ExecutionID}]
+			f.sink.Put(new(*e), stale) // a copy, or one event that waits would keep its whole page
+			if f.isLive(s) && e.Seq > f.live.done {
+				f.known[e.Seq] = nil
+			}
+		}
+	}
+}
+
+// Delivered returns a number up to which all plain rows of an owned slot were delivered.
+func (f *Feed) Delivered(id int64) int64 {
+	upTo := f.slots[id].scan.done
+	for _, s := range f.stragglers {
+		upTo = min(upTo, s.after)
+	}
+	return upTo
+}
+
+// IsCurrent reports whether all that is due in an owned slot was delivered, but for few rows beyond [Feed.Delivered].
+func (f *Feed) IsCurrent(now time.Time, id int64) bool {
+	return f.isLive(f.slots[id]) && f.mayAdvance(now) && f.top-f.live.done <= int64(knownPages*f.Page)
+}

@@ -1,0 +1,160 @@
+package feed
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// scan reads the rows of some slots by sequence number, in passes. Each pass begins after the last
+// number below which no row can appear any more.
+type scan struct {
+	definition string // of a backlog
+	slots      []*slot
+	start      time.Time // of a backlog
+	started    int64     // of a backlog: the tasks of its definition at its last read
+	served     int64     // its last read
+	fallen     fallen    // of a backlog
+
+	done int64 // all rows up to here were delivered
+	at   int64 // how far this pass has come; done between passes
+	// When the pass began: the highest number given out, and the watermark. A row above top may have
+	// been sent after one that an earlier page could not see yet, so only the first page delivers such.
+	top, stable int64
+}
+
+func (s *scan) add(slot *slot) {
+	slot.scan = s
+	s.slots = append(s.slots, slot)
+}
+
+func (s *scan) rewind(to int64) {
+	s.done = min(s.done, to)
+	s.at = s.done
+}
+
+// anySlot is the slot of rows that every process reads: those of other services, and delegated ones.
+const anySlot = -1
+
+func slotsOf(scans ...*scan) []int64 {
+	ids := []int64{anySlot}
+	for _, s := range scans {
+		for _, slot := range s.slots {
+			ids = append(ids, slot.id)
+		}
+	}
+	return ids
+}
+
+// scanRead prepares the next page of a scan.
+func (f *Feed) scanRead(now time.Time, s *scan) *Read {
+	live := s == &f.live
+	if !live {
+		s.started = f.sink.Started(s.definition)
+	}
+	if !live && s.at <= f.stable {
+		s.at = s.done // a new pass settles what this one has read
+	}
+	s.served = f.reads
+	r := &Read{scan: s, fallen: s.fallen, first: s.at == s.done, query: store.InboxQuery{Slots: slotsOf(s), After: s.at, Until: inboxrow.DelegatedAt, Limit: f.Page}}
+	if live {
+		r.query.Until = now.Add(f.Horizon)
+		if r.first {
+			r.peek = f.demand <= soon && len(f.held) == 0 && now.Before(f.sendingUntil)
+			f.demand, f.held = none, f.held[:0]
+			f.beginPass(now)
+		}
+	}
+	if !live || now.After(f.covered) {
+		r.siblingsUntil = now.Add(f.Horizon)
+	}
+	f.planProbes(now, r)
+	return r
+}
+
+// scanned takes a page of a scan.
+func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
+	s, rows := r.scan, res.rows
+	var last int64
+	if len(rows) > 0 {
+		last = rows[len(rows)-1].Seq
+	}
+	f.top = max(f.top, last)
+	f.unmarked += len(rows)
+	if r.first {
+		s.top, s.stable = max(r.top, last), f.stable
+		if res.before != nil {
+			s.top = max(s.top, res.before.Last)
+		}
+		if !f.Concurrent {
+			s.stable = math.MaxInt64
+		}
+	}
+	withheld := last > s.top
+	if withheld {
+		rows = rows[:slices.IndexFunc(rows, func(e store.InboxEntry) bool { return e.Seq > s.top })]
+	}
+	complete := len(rows) < f.Page
+	reached := last
+	if complete {
+		reached = s.top
+	}
+	s.done = max(s.done, min(reached, s.stable))
+	s.at = max(s.done, reached)
+
+	if s != &f.live && !s.fallen.counted {
+		s.fallen = fallen{counted: true, began: f.top, behind: store.InboxEntry{Send: store.Send{At: inboxrow.DelegatedAt.Add(time.Millisecond)}}}
+	}
+	page := rows
+	if res.overdue != nil && !withheld {
+		page, s.fallen.behind = res.overdue.among(rows), res.overdue.behind
+	}
+	f.deliver(page, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
+	if len(res.siblings) > 0 {
+		// Events of the next page may be older than a timer that fell due after those of this one arrived.
+		arrived := int64(math.MinInt64)
+		for i := range rows {
+			arrived = max(arrived, rows[i].Event.CreatedTime.UnixMicro())
+		}
+		f.deliver(res.siblings, func(slot *slot, e *store.InboxEntry) bool {
+			row := RowOf(e)
+			inTurn := complete || row.Class != inboxrow.Delayed || row.Since <= arrived
+			return slot.scan == s && inTurn
+		})
+	}
+	if complete {
+		s.at = s.done
+	}
+	switch {
+	case s == &f.live:
+		if withheld {
+			f.endPassBefore(res.rows[len(rows)].Event.CreatedTime)
+		} else if complete {
+			f.endPass()
+		}
+		f.polled(now, last > r.top, withheld || !complete)
+		f.noteLoneCall(rows, r.top)
+		f.prune()
+		f.advance(now)
+	case complete && len(s.slots) > 0:
+		f.goLive(now, s)
+	}
+}
+
+// goLive merges a backlog that has caught up into the live scan, which has skipped its new rows.
+func (f *Feed) goLive(now time.Time, b *scan) {
+	f.dropKnown()
+	if len(f.live.slots) == 0 {
+		f.live.done = b.done
+	}
+	f.live.rewind(b.done)
+	for _, s := range b.slots {
+		f.live.add(s)
+	}
+	f.backlogs = slices.DeleteFunc(f.backlogs, func(other *scan) bool { return other == b })
+	f.ahead, f.covered, f.heard = sweep{}, time.Time{}, time.Time{}
+	f.Notify(now)
+}

@@ -1,0 +1,148 @@
+package metamorphic
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"go.uber.org/goleak"
+
+	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/postgres"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+var (
+	firstSeed   = flag.Uint64("from", 1, "the first seed")
+	seedCount   = flag.Uint64("seeds", 0, "how many seeds to run, if not the usual few")
+	maxFailures = flag.Int("failures", 3, "stop after so many failing seeds")
+	showLog     = flag.Bool("log", false, "print the mishaps, and what the fleet logs")
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+// signs are what the usual seeds on SQLite have to bring about, as parts of lines and as mishaps.
+var signs = []string{
+	"row write", "row mail of send", "row undo of", "row finally", "row marked", "row handled timer", "of page 3",
+	"message publish", "message record", "label label", "a caller gets desk", "the stream of the run", "the stream of the job",
+	"the run is declined", cancelledLine, "the run returns",
+	string(fails), string(panics), string(defers), string(failsHard), string(deployment), string(crash), string(crashAfter), string(lostAnswer),
+}
+
+func TestSeeds(t *testing.T) {
+	t.Run("sqlite", func(t *testing.T) {
+		seen := judgeSeeds(t, sqlite.File(":memory:", sqlite.WithReaders(1)), testkit.Size[uint64](30, 100))
+		if *firstSeed != 1 || *seedCount != 0 || t.Failed() {
+			return
+		}
+		for _, sign := range signs {
+			if !strings.Contains(seen, sign) {
+				t.Errorf("too little was done: %q was never seen", sign)
+			}
+		}
+	})
+	t.Run("postgres", func(t *testing.T) {
+		judgeSeeds(t, bubble.Outside(t, postgres.Server(postgrestest.Schema(t))), testkit.Size[uint64](3, 10))
+	})
+}
+
+// judgeSeeds returns what the first of the seeds have brought about.
+func judgeSeeds(t *testing.T, source engine.Source, usual uint64) string {
+	const enough = 1 << 20
+	var seen strings.Builder
+	synctest.Test(t, func(t *testing.T) {
+		db, err := source(t.Context())
+		harness.Must(t, err)
+		defer func() { harness.Must(t, db.Close()) }()
+		harness.Must(t, createTables(db))
+		failures := 0
+		for n := range cmp.Or(*seedCount, usual) {
+			seed := *firstSeed + n
+			err := judge(db, seed, func(r result) {
+				if seen.Len() < enough {
+					fmt.Fprintln(&seen, r.lines, r.happened)
+				}
+			})
+			if err != nil {
+				t.Errorf("seed %d: %v\n%v", seed, err, generate(seed))
+				failures++
+			}
+			if failures == *maxFailures {
+				return
+			}
+		}
+	})
+	return seen.String()
+}
+
+// judge runs the program of a seed undisturbed and under each disturbance, and returns the first difference.
+func judge(db engine.Engine, seed uint64, tell func(result)) error {
+	p := generate(seed)
+	run := func(d disturbance) (result, error) {
+		if *showLog {
+			fmt.Println("==", d)
+		}
+		if err := empty(db); err != nil {
+			return result{}, err
+		}
+		r, err := play(db, p, d)
+		tell(r)
+		for _, lines := range r.lines {
+			for _, line := range lines {
+				if strings.HasPrefix(line, wrong) {
+					return r, fmt.Errorf("%s\nunder %v", line, d)
+				}
+			}
+		}
+		if err != nil {
+			return r, fmt.Errorf("%w\nunder %v\n%q", err, d, r.lines)
+		}
+		return r, nil
+	}
+	plain, err := run(disturbance{name: "no disturbance"})
+	if err != nil {
+		return err
+	}
+	for _, d := range disturbances(seed, plain.course) {
+		disturbed, err := run(d)
+		if err != nil {
+			return err
+		}
+		for tenant, lines := range disturbed.lines {
+			if d.cancels && slices.Contains(lines, cancelledLine) {
+				continue
+			}
+			if differences := diff(plain.lines["acme"], lines); differences != "" {
+				return fmt.Errorf("the result of %s differs under %v\n%s", tenant, d, differences)
+			}
+		}
+	}
+	return nil
+}
+
+// diff returns the lines that one side has more often than the other.
+func diff(want, got []string) string {
+	surplus := make(map[string]int)
+	for _, line := range got {
+		surplus[line]++
+	}
+	for _, line := range want {
+		surplus[line]--
+	}
+	var lines []string
+	for line, n := range surplus {
+		if n != 0 {
+			lines = append(lines, fmt.Sprintf("\t%+d %s", n, line))
+		}
+	}
+	slices.Sort(lines)
+	return strings.Join(lines, "\n")
+}

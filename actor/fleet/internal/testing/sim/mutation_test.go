@@ -1,0 +1,139 @@
+package sim
+
+import (
+	"encoding/json"
+	"flag"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+var mutate = flag.Bool("mutate", false, "build the simulation with each known fault, and expect it to fail")
+
+type fault struct{ name, file, right, wrong string }
+
+// faults are put into the scheduler one at a time. The first five are faults that it once had.
+var faults = []fault{
+	{"a timer that is set again during a read is taken for the stopped one", "sched/feed/shortcut.go",
+		"			if wanted {", `			if _, stopped := f.doubted[execution{e.DefinitionID, e.ExecutionID}]; wanted && !(stopped && e.Name != "") {`},
+	{"a timer that is stopped behind a gap fires", "sched/feed/shortcut.go", `f.sink.Put(e, e.Name != "")`, "f.sink.Put(e, false)"},
+	{"numbers that become visible late are skipped", "sched/feed/scan.go", "if !f.Concurrent {", "if true {"},
+	{"mailboxes in backoff take the room of others", "sched/memory.go", "return d.runnable() +", "return d.count[blocked] + d.runnable() +"},
+	{"guests take no lock", "sched/attempt/sharing.go", "if !a.Task.Shared && !a.events[0].Passed {", "if true {"},
+	{"no handler runs", "sched/fairness.go", "if c.commits >= c.cfg.Commits {", "if true {"},
+	{"a handover delegates nothing", "sched/attempt/sharing.go", "row.Passed = true", "row.Passed = false"},
+	{"a read brings back a stopped timer", "sched/feed/feed.go", "f.sink.Put(new(*e), stale)", "f.sink.Put(new(*e), stale && false)"},
+	{"the end of a long transaction goes unnoticed", "sched/feed/watermark.go", "f.live.rewind(s.after)", ""},
+	{"the watermark waits for no writer", "sched/feed/watermark.go", "mark{top, p.Writers, now}", "mark{top, nil, now}"},
+	{"a probe that lists no writers moves the watermark", "sched/feed/read.go", "Writers: r.marks, ", ""},
+	{"a sweep leaps over timers that it has not read", "sched/feed/sweep.go", "At: w.settled}", "At: w.until}"},
+	{"a sweep leaps over delegated events", "sched/feed/sweep.go", "&store.InboxEntry{Passed: true}", "&store.InboxEntry{Passed: true, Seq: 1 << 60}"},
+	{"a rollback goes unnoticed", "sched/feed/audit.go", `if why == "" {`, "if true {"},
+	{"a head that asks keeps the worker that a called one needs", "sched/pool.go", "(p.short || p.called > 0) &&", "p.short &&"},
+	{"permits of other processes are not counted", "sched/permit/ledger.go", "free -= a.Held", ""},
+	{"a rate is not shared", "sched/permit/ledger.go", "first := max(l.Next, ", "first := max(0, "},
+	{"crashes are not counted", "sched/attempt/marks.go", "row.Crashes += weight", "_ = weight"},
+	{"a fallback is never given up", "sched/attempt/failure.go", " && e.ExhaustedAfter == 0", ""},
+	{"a refused statement fails the first event of its commit", "sched/attempt/attempt.go", "case len(events) > 1:", "case false:"},
+	{"an outage during a checkpoint costs an attempt", "sched/attempt/failure.go", "if f.Kind == Unreachable {", "if false {"},
+	{"a tick is parked although the next one is not stored", "sched/attempt/failure.go", "Parking(e, f); err != nil {", "Parking(e, f); false {"},
+}
+
+// stormFaults are in code for which this package has models. TestJobsInAStorm has to find them.
+var stormFaults = []fault{
+	{"the statements of a repeated commit are applied", "../../../internal/sql/plan/application.go", "if guard.Text != nil {", "if false {"},
+	{"calls with different keys share a reply", "../caller.go", "to.Kind, s.once))", `to.Kind, ""))`},
+	{"a reply expires before its key", "../../../internal/format/record/meta.go", "meta == onceCall &&", "false &&"},
+	{"stored checkpoints are not read", "executor/invoke/checkpoints.go", "j.remember(c)", "_ = c"},
+	{"a replaced schedule keeps its tick", "effects/schedule.go", "\ts.stop(name)\n", ""},
+	{"a replayed tick sets another", "effects/schedule.go", "!ok || c.Key != e.Event.ID", "!ok"},
+}
+
+// lifecycleFaults are about what events mean. The fleet has had them, and package model has to find them.
+var lifecycleFaults = []fault{
+	{"retention takes a job that was sent after Terminate", "../../../internal/sql/cleanup/retention.go", "v.due || v.restarts || v.sent && r.Reuse", "false"},
+	{"a replay revives a cancelled job", "../../../internal/format/record/history.go", "if !WithdrawnUpTo.In(x) ||", "if e.Parked || e.Replayed || !WithdrawnUpTo.In(x) ||"},
+	{"Cancel cuts OnJobFailure short", "executor/handlers/executor.go", "job != nil && lifecycle.IsExhausted(job)", "false && lifecycle.IsExhausted(job)"},
+	{"DoAll deletes what runs", "admin/control/parent.go", "err == nil && onlyOver", "false"},
+	{"a child whose start is parked has no parent", "executor/handlers/parking.go", "return t.keepParent(e)", "return nil"},
+	{"Terminate ends a periodic job for good", "executor/handlers/verdicts.go", "if t.def.Periodic &&", "if false &&"},
+	{"ticks behind a parked one are lost", "effects/schedule.go", "NextTick(c.Expr, c.Zone, until)", "NextTick(c.Expr, c.Zone, notBeforeNow(until))"},
+	{"a debounced payload waits for a failing one", "../debounce.go", "s.to.Postpone(", "s.After("},
+}
+
+// featureFaults are in what handlers, jobs and runs can do. Package model has to find them too.
+var featureFaults = []fault{
+	{"a run gets no reply", "executor/handlers/executor.go", "replies.Forward(&t.batch.commit, t.batch.events)", "_ = replies.Forward"},
+	{"a job that a run has called is parked", "executor/handlers/others.go", "return called && t.def.Job", "return called && false"},
+	{"a parent cancels others at its child's id", "rules/lifecycle/cancel.go", "case !record.Cancels(&c.Request.Event, c.Parent.Value):", "case false:"},
+	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},
+	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Journal.Show(value)", "_ = value; return nil"},
+	{"a question that is too late is too early", "../flow/answer.go", "m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil", "false"},
+	{"what code sends carries no values", "effects/step.go", "record.SetValues(&e, record.ValuesOf(&s.Event))", ""},
+	{"the attempts in a stream look alike", "executor/invoke/emit.go", "s.attempt = stream.NewToken()", `s.attempt = "same"`},
+	{"a follower misses that its stream is gone", "data/stream/sql.go", "*p = page{gap: true}", "*p = page{}"},
+	{"a unique job leaves its last duplicate", "executor/handlers/unique.go", "s.Commit.Take(duplicate)", ""},
+	{"a run that continues is not woken", "../flow/continue.go", "Wake: time.Now().UnixMicro()", "Wake: 0 * time.Now().UnixMicro()"},
+	{"an erasure leaves children", "erasure/children.go", "v.whole, v.listed = true, true", "_ = v"},
+	{"Check takes Show for a fault", "../flow/check.go", "Show(json.RawMessage) error { return nil }", "Show(json.RawMessage) error { return errNoWorkflow }"},
+}
+
+// metamorphicFaults change a result only under a disturbance. The fleet has had them, and its manual described most.
+var metamorphicFaults = []fault{
+	{"metamorphic: a checkpoint skips work whose writes are gone", "rules/asked/ledger.go", "requests = append(requests, e.Request)", "l.pending = nil\n\t\t\treturn nil"},
+	{"metamorphic: the reply to a call that has waited is stored alone", "../flow/answer.go",
+		"m.answering = true", "if e.Event.ID != m.event {\n\t\treturn m.save()\n\t}\n\tm.answering = true"},
+	{"metamorphic: old code misses a marker behind an added step", "../flow/marker.go", "return !r.mayComeTo(marker)",
+		"before := r.m.log.neighbour(marker, -1)\n\treturn (before == nil || r.declared[before.Name] != nil) && !r.mayComeTo(marker)"},
+	{"metamorphic: a busy run refuses a call", "../flow/waiting.go", "case m.isClosing():", "case true:"},
+}
+
+// Without -mutate this only checks that the faults still fit the code.
+func TestFaultsAreFound(t *testing.T) {
+	plant(t, faults, "-run", "TestSeeds", ".", "-seeds", "5000", "-failures", "1")
+	plant(t, stormFaults, "-run", "TestJobsInAStorm//rqlitetest", "-failfast", "../jobstest", "-seeds", "20")
+	plant(t, lifecycleFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
+	plant(t, featureFaults, "-failfast", "../model", "-failures", "1", "-shrink=false")
+	plant(t, metamorphicFaults, "-run", "TestSeeds/sqlite", "../metamorphic", "-seeds", "200", "-failures", "1")
+}
+
+// plant expects go test with args to name a failing seed or case for each fault.
+func plant(t *testing.T, faults []fault, args ...string) {
+	for _, f := range faults {
+		t.Run(f.name, func(t *testing.T) {
+			file, err := filepath.Abs(filepath.Join("..", "..", f.file))
+			must(t, err)
+			source, err := os.ReadFile(file)
+			must(t, err)
+			if n := strings.Count(string(source), f.right); n != 1 {
+				t.Fatalf("%s has %q %d times", f.file, f.right, n)
+			}
+			if !*mutate {
+				return
+			}
+			dir := t.TempDir()
+			mutant, overlay := filepath.Join(dir, "mutant.go"), filepath.Join(dir, "overlay.json")
+			replace, err := json.Marshal(map[string]map[string]string{"Replace": {file: mutant}})
+			must(t, err)
+			must(t, os.WriteFile(overlay, replace, 0o600))
+			must(t, os.WriteFile(mutant, []byte(strings.Replace(string(source), f.right, f.wrong, 1)), 0o600))
+			cmd := exec.Command("go", append([]string{"test", "-vet=off", "-overlay", overlay}, args...)...)
+			cmd.Env = append(os.Environ(), "TMPDIR="+dir)
+			out, _ := cmd.CombinedOutput()
+			found := regexp.MustCompile(`(seed \d+|case ".*?"): [^;\n]*`).Find(out)
+			if t.Logf("%s", found); found == nil {
+				t.Errorf("not found:\n%s", out)
+			}
+		})
+	}
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,202 @@
+package record
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// The keys of an event's Meta.
+const (
+	parentMeta  = "parent"
+	firstMeta   = "quorate_first"
+	traceparent = "traceparent"  // the span that sent it, as W3C Trace Context writes it
+	tracestate  = "tracestate"   // what goes with that span
+	callMeta    = "quorate_call" // asks for a reply: plainCall or onceCall
+
+	TickKey = inboxrow.TickKey // the time of its tick
+)
+
+// Span is the two headers of W3C Trace Context. The zero value is no span.
+type Span struct{ Parent, State string }
+
+// SpanOf returns the span that has sent an event.
+func SpanOf(e *store.Event) Span {
+	return Span{Parent: TraceOf(e), State: get[string](e.Meta, tracestate)}
+}
+
+// SetSpan replaces it.
+func SetSpan(e *store.Event, s Span) error {
+	if err := e.Meta.Set(traceparent, s.Parent); err != nil {
+		return err
+	}
+	if s.State == "" {
+		e.Meta.Delete(tracestate)
+		return nil
+	}
+	return e.Meta.Set(tracestate, s.State)
+}
+
+// TraceOf returns the traceparent of that span, or "".
+func TraceOf(e *store.Event) string { return get[string](e.Meta, traceparent) }
+
+// SetTrace is SetSpan for a span of which only the traceparent is known.
+func SetTrace(e *store.Event, parent string) error { return SetSpan(e, Span{Parent: parent}) }
+
+// NameFirst lets a request to cancel name the event that begins its execution, which saves a search.
+func NameFirst(cancel *store.Event, seq int64) { _ = cancel.Meta.Set(firstMeta, seq) }
+
+// NamedFirst returns the number that [NameFirst] has set, or 0.
+func NamedFirst(cancel *store.Event) int64 { return get[int64](cancel.Meta, firstMeta) }
+
+// MarkReplaceable tells of a timer that each plain event of its execution replaces it.
+func MarkReplaceable(timer *store.Event) error { return timer.Meta.Set(inboxrow.Replaceable, true) }
+
+// IsReplaceable reports whether it was marked so.
+func IsReplaceable(timer *store.Event) bool { return timer.Meta.Has(inboxrow.Replaceable) }
+
+// Schedule is a repeating timer. It names one pending tick, and only the end of that tick sets the
+// next, in a commit of the execution. So nothing that is repeated or replayed can double it.
+type Schedule struct {
+	Expr string    `json:"expr"`
+	Zone string    `json:"zone,omitempty"`
+	Tick time.Time `json:"tick"`
+	Key  string    `json:"key"` // the id of the tick's event
+}
+
+// ScheduleOf returns the schedule of a timer, and whether it has one that can be read.
+func ScheduleOf(x *store.Execution, timer string) (c Schedule, ok bool, err error) {
+	found, err := x.History.Get(schedulePrefix+timer, &c)
+	return c, found && err == nil, err
+}
+
+// Scheduled returns the timers that have a schedule.
+func Scheduled(x *store.Execution) (timers []string) {
+	for _, key := range x.History.Keys() {
+		if timer, ok := strings.CutPrefix(key, schedulePrefix); ok {
+			timers = append(timers, timer)
+		}
+	}
+	return timers
+}
+
+// SetSchedule stores a schedule, and makes an event its pending tick.
+func SetSchedule(x *store.Execution, timer string, c Schedule, tick *store.Event) error {
+	c.Tick, c.Key = c.Tick.UTC(), tick.ID
+	return cmp.Or(tick.Meta.Set(TickKey, c.Tick), x.History.Set(schedulePrefix+timer, c))
+}
+
+// Unschedule removes a timer's schedule, if it has one.
+func Unschedule(x *store.Execution, timer string) { x.History.Delete(schedulePrefix + timer) }
+
+// IsTick reports whether an event is the tick of a schedule.
+func IsTick(e *store.Event) bool {
+	return strings.HasPrefix(e.Kind, TimerPrefix) && e.Meta.Has(TickKey)
+}
+
+// TickOf returns the time for which a tick was scheduled. It is zero for other events.
+func TickOf(e *store.Event) (t time.Time) {
+	if IsTick(e) {
+		_, _ = e.Meta.Get(TickKey, &t)
+	}
+	return t
+}
+
+const (
+	// CallIDLength is the length of a call's id, with which the id of its event begins.
+	CallIDLength = 32
+	// CallerPrefix goes before the id of a call among the [Callers] of a run.
+	CallerPrefix = "quorate_caller:"
+	// ReplyLife is how long a reply is kept at least.
+	ReplyLife = 10 * time.Minute
+
+	plainCall, onceCall = "plain", "once"
+	onceLife            = 24 * time.Hour // from the call on, so that the reply does not outlive its key
+)
+
+// AskForReply makes an event a call. once tells that it has a key.
+func AskForReply(e *store.Event, once bool) {
+	if once {
+		_ = e.Meta.Set(callMeta, onceCall)
+	} else {
+		_ = e.Meta.Set(callMeta, plainCall)
+	}
+}
+
+// IsCall reports whether an event's sender has asked for a reply.
+func IsCall(e *store.Event) bool { return e.Meta.Has(callMeta) && len(e.ID) >= CallIDLength }
+
+// CallID returns the id of a call.
+func CallID(e *store.Event) string { return e.ID[:CallIDLength] }
+
+// ReplyExpiry returns when the reply to a call expires, if it is given now.
+func ReplyExpiry(e *store.Event) time.Time {
+	expires := time.Now().Add(ReplyLife)
+	if meta := get[string](e.Meta, callMeta); meta == onceCall && e.CreatedTime.Add(onceLife).After(expires) {
+		return e.CreatedTime.Add(onceLife)
+	}
+	return expires
+}
+
+// Callers holds for each call that waits for the end of a run, under its id behind [CallerPrefix], the
+// earliest expiry of its reply, in milliseconds since 1970.
+type Callers map[string]int64
+
+// AddCaller notes a call, and returns how many there are.
+func AddCaller(x *store.Execution, call *store.Event) (int, error) {
+	var all Callers
+	if _, err := x.History.Get(callers, &all); err != nil {
+		return 0, err
+	} else if all == nil {
+		all = make(Callers)
+	}
+	all[CallerPrefix+CallID(call)] = ReplyExpiry(call).UnixMilli()
+	if run, ok := CallingRunOf(call); ok {
+		runs := CallingRuns(x)
+		runs[CallID(call)] = run
+		if err := SetCallingRuns(x, runs); err != nil {
+			return 0, err
+		}
+	}
+	return len(all), SetCallers(x, all)
+}
+
+// SetCallers replaces the calls that wait.
+func SetCallers(x *store.Execution, all Callers) error { return x.History.Set(callers, all) }
+
+// TakeCallers removes and returns them. Those of a broken list get no reply.
+func TakeCallers(x *store.Execution) Callers {
+	defer x.History.Delete(callers)
+	return get[Callers](x.History, callers)
+}
+
+const (
+	// UniqueKey is in the Meta of a job's start that others like it may stand for; for SQL.
+	UniqueKey = "quorate_unique"
+	// UniqueCheckpoint is the name of the checkpoint that such an event gets before its first attempt. Its value is a [Cover].
+	UniqueCheckpoint = OwnPrefix + "unique"
+)
+
+// MarkUnique makes an event unique.
+func MarkUnique(e *store.Event) { _ = e.Meta.Set(UniqueKey, true) }
+
+// IsUnique reports whether it is.
+func IsUnique(e *store.Event) bool { return e.Meta.Has(UniqueKey) }
+
+// firstSeq is in the Meta of an event that was sent again.
+const firstSeq = "quorate_first_seq"
+
+// KeepSeq prepares an event for being sent again, so that [SeqOf] stays the same.
+func KeepSeq(e *store.InboxEntry) { _ = e.Event.Meta.Set(firstSeq, SeqOf(e)) }
+
+// SeqOf returns the number that an event got when it was first sent, by which a request to cancel covers it.
+func SeqOf(e *store.InboxEntry) int64 { return cmp.Or(get[int64](e.Event.Meta, firstSeq), e.Seq) }
+
+// Cover tells for which other event a unique job runs.
+type Cover struct {
+	// Seq is its number, or 0 if none waited when the job began.
+	Seq int64 `json:"stands_for_event,omitempty"`
+}

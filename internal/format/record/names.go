@@ -1,0 +1,157 @@
+// Package record is the format in which a fleet stores its executions and events: their names and kinds,
+// the keys of History and Meta, and the phase that follows from them. No other package reads or writes
+// those keys. Processes of earlier releases share the database, so none of this may change.
+package record
+
+import (
+	"cmp"
+	"encoding/base64"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/json/strictjson"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// The kinds of events that mean something to the fleet.
+const (
+	StartKind    = "start" // begins a child, a job or a run
+	CancelKind   = inboxrow.CancelKind
+	WakeKind     = inboxrow.WakeKind
+	ResumeKind   = "fleet:resume" // gives a run the turn that a wake event does not, and has that one's data
+	RetryKind    = "fleet:retry"  // lets a failed run go on
+	ScheduleKind = "schedule"     // makes the owner of a periodic job store its expression
+	OwnPrefix    = "fleet:"
+	TimerPrefix  = "timer:" // and the timer's name
+	ChildPrefix  = "child:" // and the definition of the child that has ended
+)
+
+// The names of what the fleet keeps for itself.
+const (
+	SettingsID      = "quorate/fleet"  // the execution that holds the pauses; its trace is the audit log
+	PublisherPrefix = "publisher:"     // and a target: the definition of its messages
+	PeriodicPrefix  = "periodic/"      // and a job's name: its one execution
+	SlotsPrefix     = "fleet/"         // see [SlotsOf]
+	PermitsPrefix   = "fleet/permits/" // and a number: the lock under which a process holds permits
+	ChangedPrefix   = ".changed:"      // and a definition: the label of an execution whose status another service has set
+	RunTimer        = "workflow"       // a run's only timer
+)
+
+const (
+	lockLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._:/-"
+	encodedMark = "::"
+)
+
+// SlotsOf returns the name of a definition's slots. It is encoded if it has other letters than a lock's may.
+func SlotsOf(definition string) string {
+	if strings.Trim(definition, lockLetters) != "" {
+		definition = encodedMark + base64.RawURLEncoding.EncodeToString([]byte(definition))
+	}
+	return SlotsPrefix + definition
+}
+
+// DefinitionOf is the inverse of [SlotsOf].
+func DefinitionOf(slots string) string {
+	name := strings.TrimPrefix(slots, SlotsPrefix)
+	if decoded, _ := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(name, encodedMark)); SlotsOf(string(decoded)) == slots {
+		return string(decoded)
+	}
+	return name
+}
+
+// Wake is the data of a wake event. Unless it names events that are gone, it ends the backoff of the execution's events.
+type Wake struct {
+	Discarded []int64 `json:"discarded,omitempty"`
+	// Handled tells that another process has handled or parked those, so that nothing is missed.
+	Handled bool `json:"handled,omitempty"`
+	// Deleted tells that their execution went with them, so that a handler which runs for one is interrupted.
+	Deleted bool `json:"deleted,omitempty"`
+	// CancelledUpTo is the request to cancel that it follows. The id's next run may have begun before it is read,
+	// so it ends only the backoff of events that the request has covered.
+	CancelledUpTo int64 `json:"cancelled_up_to,omitempty"`
+	// GivenUp is an event whose handler is called again if it hangs. Hung asks the same for the steps of a run.
+	// Release 0.3 ignores both.
+	GivenUp int64 `json:"given_up,omitempty"`
+	Hung    bool  `json:"give_up_hung,omitempty"`
+	// Outside tells that another service has changed the status.
+	Outside bool `json:"outside,omitempty"`
+}
+
+// WakeIn returns the data of a wake event. If that is broken it is zero, after which all rows are read again.
+func WakeIn(e *store.InboxEntry) (w Wake) {
+	if e.Event.Data.Decode(&w) != nil {
+		return Wake{}
+	}
+	w.Discarded = slices.DeleteFunc(w.Discarded, func(seq int64) bool { return seq >= e.Seq }) // from before a rollback
+	return w
+}
+
+// IsOwn reports whether the fleet itself has sent an event. The kind alone does not tell: an
+// application may have kinds such as "child:added".
+func IsOwn(e *store.InboxEntry) bool {
+	switch kind := e.Event.Kind; {
+	case kind == CancelKind, kind == WakeKind, RepliedCall(&e.Event) != "":
+		return true
+	case strings.HasPrefix(kind, TimerPrefix):
+		return e.Name != "" || IsTick(&e.Event) // a replay drops the name
+	}
+	return EndedChild(&e.Event) != ""
+}
+
+// LastDue is the latest time that every engine, and JSON, can hold.
+var LastDue = time.Date(9999, time.December, 31, 0, 0, 0, 0, time.UTC)
+
+// DueAt returns what is stored for a time of the application's: the zero time for one that has
+// passed, since the earliest times mark urgent events.
+func DueAt(t time.Time) time.Time {
+	switch {
+	case t.Unix() >= LastDue.Unix(): // After overflows for the largest times
+		return LastDue
+	case t.After(time.Now()):
+		return t
+	}
+	return time.Time{}
+}
+
+// packed is the only member of an object that stands for another JSON value.
+const packed = "$value"
+
+// Pack encodes any JSON value as an object. An object stays as it is, so untyped senders can send it too.
+func Pack(v any) (store.Object, error) {
+	text, err := strictjson.Marshal(v)
+	if err != nil {
+		return store.Object{}, err
+	}
+	if text[0] == '{' {
+		if o, err := store.ParseObject(text); err != nil || !o.Has(packed) {
+			return o, err
+		}
+	}
+	return store.ParseObject(`{"` + packed + `":` + text + `}`)
+}
+
+// Unpack returns the JSON value that an object stands for.
+func Unpack(o store.Object) string {
+	first := ""
+	for key, text := range jsontext.Parts(o.Raw()) {
+		if !jsontext.Is(key, packed) {
+			return o.Raw()
+		}
+		first = cmp.Or(first, text)
+	}
+	return cmp.Or(first, o.Raw())
+}
+
+// MaxText is how much of an error is kept. It may quote whatever it likes.
+const MaxText = 16 << 10
+
+// Storable returns a text as valid UTF-8, cut after limit bytes with a mark that says so.
+func Storable(text string, limit int) string {
+	if text = strings.ToValidUTF8(text, "\uFFFD"); len(text) > limit {
+		return strings.ToValidUTF8(text[:limit], "") + "..."
+	}
+	return text
+}

@@ -1,0 +1,169 @@
+package record
+
+import (
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/store"
+)
+
+// StepState is what a run does at its step.
+type StepState string
+
+// The states.
+const (
+	StepParked    StepState = "parked"
+	StepHung      StepState = "hung"     // it goes on after its timeout
+	StepRetrying  StepState = "retrying" // it has failed, and waits for another attempt or makes one
+	StepRunning   StepState = "running"
+	StepReceiving StepState = "receiving"
+	StepAwaiting  StepState = "awaiting" // a child
+	StepSleeping  StepState = "sleeping"
+	StepSuspended StepState = "suspended"
+	StepFailed    StepState = "failed"
+)
+
+// StepStates are all of them, the most urgent first.
+var StepStates = []StepState{StepParked, StepHung, StepRetrying, StepRunning, StepReceiving, StepAwaiting, StepSleeping, StepSuspended, StepFailed}
+
+// HoldsUp reports whether a run in this state has an error although it is running.
+func (s StepState) HoldsUp() bool { return s == StepHung || s == StepRetrying }
+
+// Position is where the run of a workflow stands. The zero value is unknown.
+//
+// It is stored in the execution's ActivePath, which lists have and each commit writes anyway, as in
+// "/charge;is=retrying;since=1767225600;failed=3;left=22;v=7". The version makes it void when a release that does
+// not know it moves the run. A run that is held up also has an Error, so the index of errors finds it.
+type Position struct {
+	Step  string // empty between two steps
+	State StepState
+	Since time.Time
+	// Of a step that holds the run up: its failed attempts, those that are left, and the last error.
+	Failed, Left int
+	Error        string
+}
+
+const (
+	// HeldUp begins the error of each run that is held up.
+	HeldUp = "held up in "
+	// VersionMark goes before the version, which ends a path. It is for SQL.
+	VersionMark = ";v="
+)
+
+// stepLength is how much of a step's name a position keeps.
+const stepLength = 100
+
+// IsAt reports whether a name is that of the step, whole or as it is shown.
+func (p Position) IsAt(step string) bool {
+	return step == p.Step || Storable(step, stepLength) == p.Step
+}
+
+// IsHoldUp tells the error of a run that is held up from one of the application's that begins alike.
+func IsHoldUp(text string) bool {
+	return strings.HasPrefix(text, HeldUp) && strings.Contains(text, ` at step "`)
+}
+
+// HeldUpIn returns how the errors of a workflow's runs begin while they are held up.
+func HeldUpIn(definition string) string { return HeldUp + Storable(definition, 60) + " at step " }
+
+// HeldUpAt returns what goes before the error of a step in that of its run.
+func HeldUpAt(definition, step string) string {
+	return HeldUpIn(definition) + strconv.Quote(step) + ": "
+}
+
+// Stand notes the position for the next commit of a run.
+func Stand(x *store.Execution, p Position) {
+	switch {
+	case x.Status == store.StatusFailed:
+		p = Position{Step: p.Step, State: StepFailed, Since: x.FinishedAt}
+	case x.Status.Finished():
+		x.ActivePath = ""
+		return
+	case p.State == "", x.Status != store.StatusRunning:
+		return
+	}
+	p.Step = Storable(p.Step, stepLength)
+	path := append(append(make([]byte, 0, 96), '/'), url.PathEscape(p.Step)...)
+	number := func(name string, n int64) { path = strconv.AppendInt(append(path, name...), n, 10) }
+	path = append(append(path, ";is="...), p.State...)
+	number(";since=", p.Since.Unix())
+	forgetHoldUp(x)
+	if p.State.HoldsUp() {
+		number(";failed=", int64(p.Failed))
+		number(";left=", int64(p.Left))
+		x.Error = HeldUpAt(x.DefinitionID, p.Step) + Storable(errortext.FirstLine(p.Error), 1000)
+	}
+	number(VersionMark, x.Version+1)
+	x.ActivePath = string(path)
+}
+
+func forgetHoldUp(x *store.Execution) {
+	if !x.Status.Finished() && strings.HasPrefix(x.Error, HeldUp) {
+		x.Error = ""
+	}
+}
+
+// PositionOf returns the position of a listed run. It is zero for other executions, for runs that are done or
+// cancelled, and for those that release 0.3 has moved last.
+func PositionOf(it *store.Summary) (p Position) {
+	path, rest, found := strings.Cut(it.ActivePath, ";is=")
+	step, err := url.PathUnescape(strings.TrimPrefix(path, "/"))
+	if !found || err != nil {
+		return Position{}
+	}
+	state, rest, _ := strings.Cut(rest, ";")
+	p.Step, p.State = step, StepState(state)
+	current := false
+	for field := range strings.SplitSeq(rest, ";") {
+		name, value, _ := strings.Cut(field, "=")
+		n, _ := strconv.ParseInt(value, 10, 64)
+		switch name {
+		case "since":
+			p.Since = time.Unix(n, 0).UTC()
+		case "failed":
+			p.Failed = int(n)
+		case "left":
+			p.Left = int(n)
+		case "v":
+			current = n == it.Version
+		}
+	}
+	switch {
+	case IsHalted(it): // by a commit that is no turn's, as a suspension is
+		reason := strings.TrimPrefix(strings.TrimPrefix(it.Error, haltPrefix), "step "+strconv.Quote(step)+": ")
+		return Position{Step: step, State: StepParked, Since: it.MovedAt, Error: reason}
+	case it.Status == store.StatusSuspended:
+		return Position{Step: step, State: StepSuspended, Since: it.MovedAt}
+	case it.Status == store.StatusFailed && p.State == StepFailed:
+	case it.Status != store.StatusRunning || !current:
+		return Position{}
+	case p.State.HoldsUp():
+		p.Error = strings.TrimPrefix(it.Error, HeldUpAt(it.DefinitionID, step))
+	}
+	return p
+}
+
+// PositionIn is [PositionOf] for an execution that was loaded.
+func PositionIn(x *store.Execution) Position {
+	return PositionOf(&store.Summary{DefinitionID: x.DefinitionID, Status: x.Status, ActivePath: x.ActivePath, Error: x.Error, Version: x.Version})
+}
+
+// CausePrefixes begin the errors of executions that an event has halted or a step holds up, in order.
+var CausePrefixes = []string{haltPrefix, HeldUp}
+
+// Causes returns what such an error quotes: that of the event, and that of the step. It is nil for other errors.
+func Causes(text string) (causes []string) {
+	if reason, halted := strings.CutPrefix(text, haltPrefix); halted {
+		causes = append(causes, reason)
+		if !strings.HasPrefix(reason, `step "`) {
+			return causes
+		}
+	} else if !IsHoldUp(text) {
+		return nil
+	}
+	_, cause, _ := strings.Cut(text, `": `) // a long name may leave nothing of it in a list
+	return append(causes, cause)
+}

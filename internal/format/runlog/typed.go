@@ -1,0 +1,170 @@
+package runlog
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/json/statejson"
+	"github.com/quorate/quorate/internal/json/strictjson"
+)
+
+// Typed is an error whose exported fields hold all of its data.
+type Typed struct {
+	Type  string          `json:"type"`
+	Value json.RawMessage `json:"value"`
+	// Wrapped are its fields of the type error, by name.
+	Wrapped map[string]*Error `json:"wrapped,omitempty"`
+}
+
+const (
+	maxTyped      = 16
+	maxRepeated   = 4        // from then on, only the first of each type is kept
+	maxTypedBytes = 16 << 10 // of all values
+)
+
+func (e *Error) collectTyped(err error) {
+	if err == nil || len(e.Typed) >= maxTyped {
+		return
+	} else if stored, ok := err.(*Error); ok {
+		for _, typed := range stored.Typed {
+			e.addTyped(typed)
+		}
+		return
+	}
+	if typed, ok := newTyped(err); ok {
+		e.addTyped(typed)
+	}
+	e.collectTyped(errors.Unwrap(err))
+	if joined, ok := err.(interface{ Unwrap() []error }); ok {
+		for _, inner := range joined.Unwrap() {
+			e.collectTyped(inner)
+		}
+	}
+}
+
+func (e *Error) addTyped(t Typed) {
+	bytes, most := len(t.Value), maxTyped
+	for _, kept := range e.Typed {
+		bytes += len(kept.Value)
+		if kept.Type == t.Type {
+			most = maxRepeated
+		}
+	}
+	if len(e.Typed) < most && bytes <= maxTypedBytes {
+		e.Typed = append(e.Typed, t)
+	}
+}
+
+func typeName(t reflect.Type) string {
+	if t.Kind() == reflect.Pointer {
+		return "*" + typeName(t.Elem())
+	}
+	return storedPath(t.PkgPath()) + "." + t.Name()
+}
+
+// storedPath leaves out the folders that group this module's internal packages, so that moving one changes no journal.
+func storedPath(pkg string) string {
+	const module = "github.com/quorate/quorate/"
+	parent, _, isInternal := strings.Cut(pkg, "/internal/")
+	if !isInternal || !strings.HasPrefix(pkg, module) {
+		return pkg
+	}
+	return parent + "/internal/" + path.Base(pkg)
+}
+
+// errorFields returns the exported fields of the type error, if v is a struct.
+func errorFields(v reflect.Value) map[string]reflect.Value {
+	fields := make(map[string]reflect.Value)
+	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
+		if f := v.Type().Field(i); f.IsExported() && f.Type == reflect.TypeFor[error]() {
+			fields[f.Name] = v.Field(i)
+		}
+	}
+	return fields
+}
+
+func newTyped(err error) (t Typed, ok bool) {
+	defer func() { _ = recover() }() // of the application's methods for JSON
+	v := reflect.Indirect(reflect.ValueOf(err))
+	if !v.IsValid() || slices.ContainsFunc(outcomes, func(outcome error) bool { return errors.Is(err, outcome) }) {
+		return t, false
+	}
+	data := reflect.New(v.Type())
+	data.Elem().Set(v)
+	t = Typed{Type: typeName(reflect.TypeOf(err)), Wrapped: make(map[string]*Error)}
+	for name, field := range errorFields(data.Elem()) {
+		if inner, ok := field.Interface().(error); ok {
+			t.Wrapped[name] = &Error{Text: cut(inner.Error(), maxCause)}
+			t.Wrapped[name].collect(inner)
+			field.SetZero()
+		}
+	}
+	text, refused := statejson.New(v.Type()).Encode("{}", new(string), data.Interface())
+	t.Value = json.RawMessage(text)
+	return t, refused == nil
+}
+
+// rebuild returns the outermost cause of a type.
+func (e *Error) rebuild(of reflect.Type) (v reflect.Value, found bool) {
+	i := slices.IndexFunc(e.Typed, func(t Typed) bool { return t.Type == typeName(of) })
+	if i < 0 {
+		return v, false
+	}
+	t, p := e.Typed[i], reflect.New(of)
+	if len(t.Value) == 0 || t.decode(p) != nil {
+		return v, false
+	}
+	for name, field := range errorFields(reflect.Indirect(p.Elem())) {
+		if inner := t.Wrapped[name]; inner != nil {
+			field.Set(reflect.ValueOf(&Error{Text: inner.Text, Causes: inner.Causes, Typed: e.Typed[i+1:]}))
+		}
+	}
+	return p.Elem(), reflect.Indirect(p.Elem()).IsValid()
+}
+
+// Misfit returns an error if a cause has the name of a type, and its stored fields do not fit that type any more.
+func (e *Error) Misfit(of reflect.Type) error {
+	i := slices.IndexFunc(e.Typed, func(t Typed) bool { return t.Type == typeName(of) })
+	if i < 0 || len(e.Typed[i].Value) == 0 {
+		return nil
+	}
+	return e.Typed[i].decode(reflect.New(of))
+}
+
+// decode sets what a pointer points to.
+func (t Typed) decode(p reflect.Value) error {
+	if err := strictjson.Unmarshal(string(t.Value), p.Interface()); err != nil {
+		return fmt.Errorf("the value does not fit %s: %w", p.Type().Elem(), err)
+	}
+	return statejson.CheckRenamed(string(t.Value), p.Type().Elem())
+}
+
+// As finds a cause that is among Typed.
+func (e *Error) As(target any) bool {
+	to := reflect.ValueOf(target).Elem()
+	v, found := e.rebuild(to.Type())
+	if found {
+		to.Set(v)
+	}
+	return found
+}
+
+// HasLost reports whether [errors.As] finds a type only in the error that e was made from.
+func (e *Error) HasLost(of reflect.Type) bool {
+	return e.original != nil && !e.As(reflect.New(of).Interface()) && errors.As(e.original, reflect.New(of).Interface())
+}
+
+// isByMethod asks a cause of the target's own type.
+func (e *Error) isByMethod(target error) bool {
+	v, found := e.rebuild(reflect.TypeOf(target))
+	if !found {
+		return false
+	}
+	cause, ok := v.Interface().(interface{ Is(error) bool })
+	return ok && cause.Is(target)
+}

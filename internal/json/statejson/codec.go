@@ -1,0 +1,182 @@
+// Package statejson stores the state of an execution as JSON, under two rules.
+//
+// Decoding what was stored gives the state that the handler left, or the state is refused.
+//
+// A stored field that the state's type does not declare stays with the value that it belongs to.
+// Where that value cannot be identified after the handler's changes, the step is left to a program
+// that declares the field.
+package statejson
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"strings"
+
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/json/jsontype"
+	"github.com/quorate/quorate/internal/json/strictjson"
+)
+
+// Codec handles the states of one Go type. All texts are valid compact JSON, and all states are
+// pointers to that type. Apart from Retire its methods are safe for concurrent use.
+type Codec struct {
+	// OnLoss, if set, hears from Encode of each field that was decoded with fewer digits or elements than are stored.
+	// That is no error, since the type may have been narrowed on purpose.
+	OnLoss func(field string)
+	// OnDrop, if set, hears from Encode of each type with JSON methods of its own that does not write a stored field again.
+	// That is no error either, since its methods may have read the field as an old form of another.
+	OnDrop func(of reflect.Type)
+
+	root    *jsontype.Type
+	retired map[member]bool
+}
+
+// member is a JSON name in a struct type.
+type member struct {
+	of   *jsontype.Type
+	name string
+}
+
+// New returns the codec for states of type t.
+func New(t reflect.Type) *Codec {
+	return &Codec{root: jsontype.Of(t)}
+}
+
+// ErrMismatch says that a stored state needs a program with another version of the type.
+var ErrMismatch = errors.New("waits for a program that knows the stored state")
+
+// Decode sets state to what text holds, and returns text without its retired fields, for Encode.
+// memo is what Encode last left for this execution, or "".
+func (c *Codec) Decode(text, memo string, state any) (stored string, err error) {
+	if len(c.retired) > 0 && text != memo {
+		text = c.prune(text, place{t: c.root})
+	}
+	return text, strictjson.Unmarshal(text, state)
+}
+
+// Encode returns the text to store for a state that was decoded from stored and then changed.
+// Errors name the field; they match [ErrMismatch] if another program could do the step.
+//
+// memo remembers a text that holds nothing unknown, so that the next step needs no merge.
+func (c *Codec) Encode(stored string, memo *string, state any) (string, error) {
+	next, err := strictjson.Marshal(state)
+	if err != nil {
+		return "", err
+	}
+	if err := c.check(next, state); err != nil {
+		return "", err
+	}
+	if stored != *memo && stored != "{}" {
+		merged, err := c.merge(stored, next)
+		if err != nil {
+			return "", fmt.Errorf("%w: %w", ErrMismatch, err)
+		}
+		if merged != next {
+			return merged, nil
+		}
+	}
+	*memo = next
+	return next, nil
+}
+
+// check returns an error that names the field if text, the encoding of state, would not decode to
+// state again. It costs nothing for a type that always does.
+func (c *Codec) check(text string, state any) error {
+	v := reflect.ValueOf(state).Elem()
+	if c.root.Contains(jsontype.Skips) {
+		if err := jsontype.Walk(v, c.root, jsontype.Skips|jsontype.Unmarshaler, checkSkipped); err != nil {
+			return err
+		}
+	}
+	if !c.root.Contains(custom | jsontype.Fragile) {
+		return nil
+	}
+	back := reflect.New(c.root.Type)
+	if err := strictjson.Unmarshal(text, back.Interface()); err != nil {
+		return fmt.Errorf("could not be read back: %w", err)
+	}
+	return compare(v, back.Elem(), c.root)
+}
+
+// merge returns next, the encoding of a state that was decoded from stored and then changed,
+// together with what the type does not know of stored. It fails if that cannot be done with
+// certainty, usually with an [*UnknownFieldError].
+func (c *Codec) merge(stored, next string) (string, error) {
+	base, err := reencode(stored, c.root)
+	if err != nil || base == stored {
+		return next, err
+	}
+	root := place{t: c.root}
+	if err := checkSpellings(stored, root); err != nil {
+		return "", err
+	}
+	if c.OnLoss != nil {
+		findLosses(stored, root, c.OnLoss)
+	}
+	m := merger{written: make(map[*jsontype.Type]map[string]bool)}
+	merged, err := m.merge(stored, base, next, root)
+	if err != nil {
+		return "", err
+	}
+	if err := m.checkMoves(); err != nil {
+		return "", err
+	}
+	for _, t := range m.dropping {
+		if c.OnDrop != nil {
+			c.OnDrop(t)
+		}
+	}
+	return merged, nil
+}
+
+// reencode returns what t understands of text.
+func reencode(text string, t *jsontype.Type) (string, error) {
+	v := reflect.New(t.Type).Interface()
+	if err := strictjson.Unmarshal(text, v); err != nil {
+		return "", err
+	}
+	return strictjson.Marshal(v)
+}
+
+// Retire makes Decode remove a field, given as in [UnknownFieldError], from the struct type that the
+// path leads to, wherever that type occurs.
+func (c *Codec) Retire(path string) error {
+	t, name := c.root, path
+descend:
+	for {
+		for seen := map[*jsontype.Type]bool{}; t.Item != nil && !t.Is(custom) && !seen[t]; t = t.Item {
+			seen[t] = true
+		}
+		if !isStruct(t) || name == "" {
+			return fmt.Errorf("%q does not name a field of a struct without JSON methods", path)
+		}
+		for _, f := range t.Members {
+			if f.Name == name {
+				return fmt.Errorf("%q is still declared by %s", path, t)
+			}
+			if rest, ok := strings.CutPrefix(name, f.Name+"."); ok {
+				t, name = f.Type, rest
+				continue descend
+			}
+		}
+		if c.retired == nil {
+			c.retired = make(map[member]bool)
+		}
+		c.retired[member{t, name}] = true
+		return nil
+	}
+}
+
+// prune returns text without the retired fields.
+func (c *Codec) prune(text string, p place) string {
+	return jsontext.Rewrite(text, func(key, part string) (string, bool) {
+		if key != "" && c.retired[member{p.t.Deref(), jsontext.Unquote(key)}] {
+			return "", false
+		}
+		if inner, ok := p.child(key); ok {
+			part = c.prune(part, inner)
+		}
+		return part, true
+	})
+}

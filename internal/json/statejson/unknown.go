@@ -1,0 +1,108 @@
+package statejson
+
+import (
+	"fmt"
+	"iter"
+	"reflect"
+
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/json/jsontype"
+)
+
+// UnknownFieldError says that a step might misplace or erase a field that the type does not declare.
+type UnknownFieldError struct {
+	// Path is the JSON names that lead to the field, joined by dots, without indexes and map keys.
+	Path   string
+	reason string
+}
+
+func (e *UnknownFieldError) Error() string {
+	return fmt.Sprintf("field %s is unknown to this program, and %s", e.Path, e.reason)
+}
+
+// custom types have a format of their own. It is taken as a whole: they may write their parts in
+// any order, and understand what they do not write.
+const custom = jsontype.Marshaler | jsontype.Unmarshaler
+
+func isStruct(t *jsontype.Type) bool {
+	return t.Kind() == reflect.Struct && !t.Is(custom|jsontype.Time)
+}
+
+// place is a position in the state's type.
+type place struct {
+	t      *jsontype.Type
+	prefix string // of the paths of its fields
+}
+
+// child returns the place of a part that [jsontext.Parts] yields, if the type has one for it.
+func (p place) child(key string) (place, bool) {
+	switch t := p.t.Deref(); {
+	case t.Is(custom):
+	case t.Item != nil:
+		return place{t.Item, p.prefix}, true
+	case key != "":
+		if f := t.Member(jsontext.Unquote(key)); f != nil {
+			return place{f.Type, p.prefix + f.Name + "."}, true
+		}
+	}
+	return place{}, false
+}
+
+// containers yields each object and list in text, including text itself, that decodes into a struct,
+// map, slice or array without JSON methods.
+func containers(text string, p place) iter.Seq2[string, place] {
+	return func(yield func(string, place) bool) { yieldContainers(text, p, yield) }
+}
+
+func yieldContainers(text string, p place, yield func(string, place) bool) bool {
+	if p.t = p.t.Deref(); p.t.Is(custom|jsontype.Interface) || text[0] != '{' && text[0] != '[' {
+		return true
+	}
+	if !yield(text, p) {
+		return false
+	}
+	for key, part := range jsontext.Parts(text) {
+		if inner, ok := p.child(key); ok && !yieldContainers(part, inner, yield) {
+			return false
+		}
+	}
+	return true
+}
+
+// unknownWithin returns the path of a field in text, at any depth, that its struct does not declare.
+func unknownWithin(text string, p place) (path string, found bool) {
+	for object, p := range containers(text, p) {
+		if !isStruct(p.t) {
+			continue
+		}
+		for key := range jsontext.Parts(object) {
+			if name := jsontext.Unquote(key); p.t.Member(name) == nil {
+				return p.prefix + name, true
+			}
+		}
+	}
+	return "", false
+}
+
+// checkSpellings refuses two names that differ only in case, such as "id" and "ID", where the type
+// declares one: encoding/json has decoded both into it, so the handler saw a wrong value.
+func checkSpellings(stored string, root place) error {
+	for object, p := range containers(stored, root) {
+		if !isStruct(p.t) {
+			continue
+		}
+		spelled := make(map[*jsontype.Field]string)
+		for key := range jsontext.Parts(object) {
+			name := jsontext.Unquote(key)
+			f := p.t.Member(name)
+			if other, seen := spelled[f]; f != nil && seen && other != name {
+				if name == f.Name {
+					name = other
+				}
+				return &UnknownFieldError{p.prefix + name, "would be mistaken for " + f.Name}
+			}
+			spelled[f] = name
+		}
+	}
+	return nil
+}

@@ -1,0 +1,86 @@
+package oncall
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/internal/ops/auditlog"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Audit lists operators' changes, the newest first.
+var Audit = List[Change]{
+	Title: "Audit log", Empty: "No change is recorded.",
+	About:    "Changes made with the CLI and the web UI, and erasures, the newest first. The latest 1,000 are kept.",
+	Headings: []string{"Time", "Operator", "Change", "Result"},
+	read:     changes,
+}
+
+const maxIDs = 100
+
+// Change is an entry of the audit log.
+type Change auditlog.Change
+
+// Cells implements [Row].
+func (c Change) Cells() []string {
+	if c.At.IsZero() {
+		return []string{"-", "-", "-", c.Error}
+	}
+	result := fmt.Sprintf("%d changed", c.Changed)
+	if c.Unknown {
+		result += ", then an unknown outcome: " + c.Error
+	} else if c.Error != "" {
+		result += ", then failed: " + c.Error
+	}
+	return []string{words.Stamp(c.At), c.Who + " (" + c.Via + ")", c.Action + " " + c.Target, result}
+}
+
+// Record is [auditlog.Record].
+func Record(ctx context.Context, s *store.Store, c Change, outcome error) error {
+	return auditlog.Record(ctx, s, auditlog.Change(c), outcome)
+}
+
+// IDs returns the Executions of a change to executions.
+func IDs(found []store.Summary) (ids []string) {
+	for _, it := range found[:min(len(found), maxIDs)] {
+		ids = append(ids, it.ID)
+	}
+	return ids
+}
+
+// Receivers returns the Executions of a change to events. Call it while they still wait.
+func Receivers(ctx context.Context, s *store.Store, seqs []int64) (ids []string, err error) {
+	if len(seqs) == 0 {
+		return nil, nil
+	}
+	args := query.Args(engine.Int, seqs[:min(len(seqs), maxIDs)]...)
+	rows, err := query.Rows(ctx, s, statement, `SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (`+query.Marks(len(args))+`) ORDER BY 1`, args...)
+	for _, row := range rows {
+		ids = append(ids, row.Text(0))
+	}
+	return ids, err
+}
+
+func changes(ctx context.Context, s *store.Store, q Query) (found []Change, err error) {
+	sql, args := `SELECT idx,entry FROM trace WHERE execution_id=?`, []engine.Value{engine.Text(auditlog.ID)}
+	if q.Execution != "" {
+		quoted, _ := json.Marshal(q.Execution) // a string always encodes
+		sql, args = sql+" AND "+query.Instr(s.Traits().Dialect)+"(entry,?)>0", append(args, engine.Text(string(quoted)))
+		q.Limit = auditlog.MaxChanges // the text may be in another field
+	}
+	rows, err := query.Rows(ctx, s, statement, sql+` ORDER BY idx DESC LIMIT ?`, append(args, engine.Int(int64(q.Limit)))...)
+	for _, row := range rows {
+		var c Change
+		if json.Unmarshal([]byte(row.Text(1)), &c) != nil || c.At.IsZero() {
+			found = append(found, Change{Error: fmt.Sprintf("entry %d is unreadable", row.Int(0))})
+		} else if q.Execution == "" || slices.Contains(c.Executions, q.Execution) {
+			found = append(found, c)
+		}
+	}
+	return found, err
+}

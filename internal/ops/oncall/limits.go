@@ -1,0 +1,118 @@
+package oncall
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Limits lists the ledgers of fleet.WithLimit, those in use first.
+var Limits = List[Limit]{
+	Title: "Limits", Empty: "No limit has been used recently.",
+	About:    "Concurrency and rate limits that were used recently, with a row for each group.",
+	Headings: []string{"Definition", "Limit", "Group", "Allows", "State"},
+	read:     limits,
+}
+
+// Limit is a limit for one group.
+type Limit struct {
+	DefinitionID, Name, Group string
+	// Running is the bound of a concurrency limit, and Held the permits that live workers hold.
+	Running, Held int
+	// Interval is the time between two starts under a rate limit.
+	Interval time.Duration
+	// Reached tells that a further event would wait.
+	Reached bool
+	// Waiting is how many executions wait for it while it is reached, of those that workers have read.
+	Waiting int
+	// Err is why the row cannot be read.
+	Err string `json:",omitempty"`
+}
+
+// Cells implements [Row].
+func (l Limit) Cells() []string {
+	allows, state := "a start every "+l.Interval.String(), "not reached"
+	if l.Reached {
+		state = "reached"
+	}
+	if l.Err != "" {
+		allows, state = "-", "unreadable: "+l.Err
+	} else if l.Running > 0 {
+		allows, state = fmt.Sprintf("%d at a time", l.Running), fmt.Sprintf("%s, %d held", state, l.Held)
+	}
+	if l.Waiting > 0 {
+		state += ", " + words.Thousands(l.Waiting) + " waiting"
+	}
+	return []string{l.DefinitionID, l.Name, l.Group, allows, state}
+}
+
+// ledger is the part of the stored format of the fleet's permit.Ledger that is shown.
+type ledger struct {
+	Accounts []struct {
+		Lock, Fence int64
+		Held, Need  int
+	}
+	Queues []struct {
+		Lock, Fence int64
+		Waiting     int
+	}
+	Next     int64
+	Limit    int
+	Interval time.Duration
+}
+
+const (
+	permitLocks = record.PermitsPrefix
+	holdersSQL  = `SELECT name,fence FROM quorate_locks WHERE name>='` + permitLocks + `' AND name<'fleet/permits0' AND deadline_us>?`
+	limitsSQL   = `SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now FROM quorate_permits`
+)
+
+func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
+	sql, args := limitsSQL, []engine.Value{engine.Now(0), engine.Int(int64(q.Limit))}
+	if q.Definition != "" {
+		sql, args = sql+` WHERE definition_id=?3`, append(args, engine.Text(q.Definition))
+	}
+	rows, err := queryOptional(ctx, s, "quorate_permits", sql+` ORDER BY until<=?1,definition_id,name,group_id LIMIT ?2`, args...)
+	if len(rows) == 0 {
+		return nil, err
+	}
+	holders, err := query.Rows(ctx, s, statement, holdersSQL, engine.Now(0))
+	if err != nil {
+		return nil, err
+	}
+	fences := make(map[string]int64)
+	for _, row := range holders {
+		fences[row.Text(0)] = row.Int(1)
+	}
+	found := make([]Limit, len(rows))
+	for i, row := range rows {
+		l := &found[i]
+		l.DefinitionID, l.Name, l.Group = row.Text(0), row.Text(1), row.Text(2)
+		var stored ledger
+		if err := json.Unmarshal([]byte(row.Text(3)), &stored); err != nil {
+			l.Err = err.Error()
+			continue
+		}
+		needed := 0
+		for _, a := range stored.Accounts {
+			if fences[fmt.Sprint(permitLocks, a.Lock)] == a.Fence { // a dead worker's account stays until the next exchange
+				l.Held, needed = l.Held+a.Held, needed+a.Need
+			}
+		}
+		l.Running, l.Interval = stored.Limit, stored.Interval
+		l.Reached = stored.Next/1000 > row.Int(4) || l.Running > 0 && needed >= l.Running
+		for _, q := range stored.Queues {
+			if l.Reached && fences[fmt.Sprint(permitLocks, q.Lock)] == q.Fence {
+				l.Waiting += q.Waiting
+			}
+		}
+	}
+	return found, nil
+}

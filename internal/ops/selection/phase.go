@@ -1,0 +1,116 @@
+package selection
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Standing is how an execution stands, for operators.
+type Standing struct {
+	// Status is what a filter finds it by.
+	Status store.Status
+	// Phase is halted or cancelling, which no status tells, or "".
+	Phase string
+	// At is where a listed run stands, if that is known.
+	At record.Position
+}
+
+// String returns the status, as in "running" or "suspended (halted)".
+func (s Standing) String() string {
+	name := strings.ToLower(string(s.Status))
+	if name == "" {
+		return "unreadable"
+	} else if s.Phase == "" || s.Phase == name {
+		return name
+	}
+	return name + " (" + s.Phase + ")"
+}
+
+// Step returns the step with its state, as in "charge (retrying, 22 attempts left)", or "".
+func (s Standing) Step() string {
+	switch at := s.At; {
+	case at.Step == "", at.State == record.StepFailed, at.State == record.StepSuspended:
+		return at.Step
+	case at.State == record.StepRetrying:
+		return at.Step + " (retrying, " + words.Number(store.Count{N: at.Left}, "attempt") + " left)"
+	default:
+		return at.Step + " (" + string(at.State) + ")"
+	}
+}
+
+// HaveSteps reports whether any execution of a list stands at a step.
+func HaveSteps(all map[string]Standing) bool {
+	for _, s := range all {
+		if s.At.Step != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// IsQueued reports whether the latest run of an id has not begun.
+func IsQueued(in *fleet.Inspection) bool {
+	if in.Phase == record.Cancelling {
+		x := in.Execution
+		return x == nil || x.Status.Finished() || record.PhaseOf(x) == record.Queued
+	}
+	return in.Phase == record.Queued.String()
+}
+
+// StandingOf returns that of an execution. It is zero if only events wait that cannot begin one.
+func StandingOf(in *fleet.Inspection) (s Standing) {
+	if IsQueued(in) {
+		s.Status = fleet.StatusQueued
+	} else if in.Execution != nil {
+		s.Status = in.Execution.Status
+	}
+	if in.Phase == record.Cancelling || in.Phase == record.Halted.String() {
+		s.Phase = in.Phase
+	}
+	return s
+}
+
+// Standings returns those of a list, by id.
+func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string]Standing, error) {
+	all := make(map[string]Standing, len(list))
+	for some := range slices.Chunk(list, 500) {
+		open, sent := []string{}, make(map[string]time.Time)
+		for _, it := range some {
+			s := Standing{Status: it.Status, At: record.PositionOf(&it)}
+			if record.IsHalted(&it) {
+				s.Phase = record.Halted.String()
+			}
+			all[it.ID] = s
+			if it.Status == fleet.StatusQueued || it.Status.Valid() && !it.Status.Finished() {
+				open = append(open, it.ID)
+			}
+			if it.Status == fleet.StatusQueued {
+				sent[it.ID] = it.CreatedAt
+			}
+		}
+		for q := (store.InboxQuery{Executions: open, Delayed: true, Until: inboxrow.DelegatedAt, Limit: 100}); ; {
+			urgent, err := f.Store().Sync().Inbox(ctx, q)
+			if err != nil {
+				return nil, err
+			}
+			for _, e := range urgent {
+				if e.Event.Kind == record.CancelKind && !e.Event.CreatedTime.Before(sent[e.ExecutionID]) { // it does not cover what was sent after it
+					all[e.ExecutionID] = Standing{all[e.ExecutionID].Status, record.Cancelling, all[e.ExecutionID].At}
+				}
+			}
+			if len(urgent) < q.Limit {
+				break
+			}
+			q.Behind = &urgent[len(urgent)-1]
+		}
+	}
+	return all, nil
+}

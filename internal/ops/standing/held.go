@@ -1,0 +1,168 @@
+// Package standing reads how runs stand: which are held up by a step, and how many executions end as failed.
+// The work grows neither with the executions that are well nor with the past.
+package standing
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Run is one that a step holds up.
+type Run struct {
+	ExecutionID, DefinitionID string
+	record.Position
+	// More tells that others like it may have been left out.
+	More bool `json:"-"`
+
+	group string // of its error in the store's index
+}
+
+// heldPages is how many pages [HeldUp] reads of a definition. One error takes at most one.
+const heldPages = 5
+
+// heldSQL passes over runs that an earlier release has moved on without removing their error.
+func heldSQL(d engine.Dialect) string {
+	join := `executions e WHERE e.id=l.execution_id AND`
+	if d == engine.PostgreSQL {
+		join = `LATERAL (SELECT * FROM executions x WHERE x.id=l.execution_id OFFSET 0) e WHERE`
+	}
+	return `SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary FROM quorate_labels l CROSS JOIN ` + join +
+		` l.name='.error' AND l.value>? AND l.value<? AND e.definition_id||''=? AND e.quorate_list IN ('RUNNING','RUNNING+')` +
+		` AND e.quorate_summary LIKE '%` + record.VersionMark + `'||e.version||'"%' ORDER BY l.value LIMIT ?`
+}
+
+// errorRange returns two texts between which the store's index has the errors of runs that are held up, of one
+// definition or of all.
+func errorRange(definition string) (after, before string) {
+	after = record.HeldUp
+	if definition != "" {
+		after = store.ErrorGroup(record.HeldUpIn(definition))
+	}
+	return after, after + string(utf8.MaxRune)
+}
+
+// HeldUp returns the runs of some definitions that are held up: up to limit with each error, and whether there may be
+// more. If there are none, that takes one request.
+func HeldUp(ctx context.Context, s *store.Store, definitions []string, limit int) (runs []Run, more bool, err error) {
+	after, sql := make(map[string]string), heldSQL(s.Traits().Dialect)
+	for page := 1; len(definitions) > 0; page++ {
+		stmts := make([]engine.Statement, len(definitions))
+		for i, name := range definitions {
+			first, end := errorRange(name)
+			stmts[i] = engine.Statement{Name: "held-up runs", SQL: sql,
+				Args: []engine.Value{engine.Text(cmp.Or(after[name], first)), engine.Text(end), engine.Text(name), engine.Int(int64(limit) + 1)}}
+		}
+		results, err := query.All(ctx, s, stmts...)
+		if err != nil {
+			return nil, false, fmt.Errorf("look for runs that are held up: %w", err)
+		}
+		var longer []string
+		for i, name := range definitions {
+			found := runsIn(results[i], name)
+			if len(found) > limit {
+				last := found[limit].group
+				whole := slices.IndexFunc(found, func(r Run) bool { return r.group == last })
+				if whole > 0 && page < heldPages { // the next page begins with the last error
+					found = found[:whole]
+				} else {
+					found, more = found[:limit], true
+					for k := min(whole, limit-1); k < limit; k++ {
+						found[k].More = true
+					}
+				}
+				after[name] = found[len(found)-1].group
+				if page < heldPages {
+					longer = append(longer, name)
+				}
+			}
+			runs = append(runs, found...)
+		}
+		definitions = longer
+	}
+	return slices.DeleteFunc(runs, func(r Run) bool { return !r.State.HoldsUp() }), more, nil
+}
+
+func runsIn(res engine.Result, definition string) (runs []Run) {
+	for _, row := range query.RowsOf(res) {
+		var fields [4]string // as the store writes them; a row of another shape has no position
+		_ = json.Unmarshal([]byte(row.Text(3)), &fields)
+		it := store.Summary{ID: row.Text(1), DefinitionID: definition, Status: store.StatusRunning, Version: row.Int(2), ActivePath: fields[1], Error: fields[3]}
+		runs = append(runs, Run{ExecutionID: it.ID, DefinitionID: definition, Position: record.PositionOf(&it), group: row.Text(0)})
+	}
+	return runs
+}
+
+// NextError returns the next error after one, or the first, by which a [store.ListQuery] finds runs that are held
+// up. It is empty after the last. definition may be empty.
+func NextError(ctx context.Context, s *store.Store, definition, after string) (string, error) {
+	prefix, _ := errorRange(definition)
+	return NextErrorWith(ctx, s, prefix, after)
+}
+
+// NextErrorWith is NextError among those with any prefix.
+func NextErrorWith(ctx context.Context, s *store.Store, prefix, after string) (string, error) {
+	row, err := query.First(ctx, s, "next error", `SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1`,
+		engine.Text(max(prefix, after)), engine.Text(prefix+string(utf8.MaxRune)))
+	return row.Text(0), err
+}
+
+// HeldUpChild returns a child that a step holds up, of the first thousand that run; nil if there is none.
+func HeldUpChild(ctx context.Context, s *store.Store, parent string) (*store.Summary, error) {
+	if first, err := NextError(ctx, s, "", ""); first == "" { // as most of the time
+		return nil, err
+	}
+	q := store.ListQuery{ParentID: parent, Status: []store.Status{store.StatusRunning}, Limit: counted}
+	page, err := s.List(ctx, q)
+	if i := slices.IndexFunc(page.Items, func(it store.Summary) bool { return record.PositionOf(&it).State.HoldsUp() }); i >= 0 {
+		return &page.Items[i], nil
+	}
+	return nil, err
+}
+
+// Group converts to fleet.FailingStep.
+type Group struct {
+	DefinitionID, Step, Error string
+	Hung                      bool
+	Runs                      store.Count
+	Since                     time.Time
+	AttemptsLeft              int
+	Example                   string
+}
+
+// Groups counts runs by step and error: those that hang first, then the most frequent.
+func Groups(runs []Run) (groups []Group) {
+	at := make(map[[4]string]int)
+	for _, r := range runs {
+		key := [4]string{r.DefinitionID, r.Step, string(r.State), errortext.Kind(r.Error)}
+		i, known := at[key]
+		if !known {
+			i, at[key] = len(groups), len(groups)
+			groups = append(groups, Group{DefinitionID: r.DefinitionID, Step: r.Step, Hung: r.State == record.StepHung, AttemptsLeft: r.Left})
+		}
+		g := &groups[i]
+		g.Runs, g.AttemptsLeft = store.Count{N: g.Runs.N + 1, More: g.Runs.More || r.More}, min(g.AttemptsLeft, r.Left)
+		if !known || r.Since.Before(g.Since) {
+			g.Since, g.Error, g.Example = r.Since, r.Error, r.ExecutionID
+		}
+	}
+	slices.SortStableFunc(groups, func(a, b Group) int {
+		if a.Hung == b.Hung {
+			return b.Runs.N - a.Runs.N
+		} else if a.Hung {
+			return -1
+		}
+		return 1
+	})
+	return groups
+}

@@ -1,0 +1,169 @@
+package cleanup
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Victim is an execution to be removed, if it is still at this version.
+type Victim struct {
+	ID, Definition string
+	Version        int64
+	// Token is that of its commit, or nil if that is not known.
+	Token *string
+
+	moved          int64          // when it finished, for retention
+	events, spawns []engine.Value // numbers of what waits for it, and of children to create
+	tokens         []string       // of events that it accepted once
+	received       bool           // it has rows in quorate_received
+	due            bool           // an event waits that could be handled now
+	sent           bool           // an event waits that is neither a timer nor parked
+	restarts       bool           // an event waits that may start it again, or a parked one would start or cancel another once it is gone
+}
+
+func (v *Victim) at() string {
+	if v.Token == nil {
+		return strconv.FormatInt(v.Version, 10)
+	}
+	return strconv.FormatInt(v.Version, 10) + ":" + *v.Token
+}
+
+// Delete removes an execution with all that is its own, and reports whether it was still as expected.
+func Delete(ctx context.Context, db DB, v Victim) (bool, error) {
+	found, err := db.Rows(ctx, "definition", `SELECT definition_id AS definition FROM executions WHERE id=?`, engine.Text(v.ID))
+	if err != nil {
+		return false, fmt.Errorf("delete execution %q: %w", v.ID, err)
+	} else if len(found) > 0 {
+		v.Definition = found[0].Text(0)
+	}
+	return deleteOne(ctx, db, &v, findAll)
+}
+
+// DeleteWith is Delete for a caller that knows the numbers of the due events.
+func DeleteWith(ctx context.Context, db DB, v Victim, events []int64) (bool, error) {
+	v.events = query.Args(engine.Int, events...)
+	return deleteOne(ctx, db, &v, findAllButDue)
+}
+
+// deleteOne removes a victim with its tokens, and with what find gives it.
+func deleteOne(ctx context.Context, db DB, v *Victim, find func(context.Context, DB, []*Victim) error) (bool, error) {
+	victims := []*Victim{v}
+	err := find(ctx, db, victims)
+	if err == nil {
+		v.tokens, err = findTokens(ctx, db, linksOf, v.ID)
+	}
+	if err != nil {
+		return false, fmt.Errorf("delete execution %q: %w", v.ID, err)
+	}
+	n, err := remove(ctx, db, victims, deleting)
+	return n > 0, err
+}
+
+// Uncreate is Delete for an execution that was stored by mistake: what waits for its id stays.
+func Uncreate(ctx context.Context, db DB, v Victim) (bool, error) {
+	n, err := remove(ctx, db, []*Victim{&v}, purging)
+	return n > 0, err
+}
+
+// extent is how much goes with an execution.
+type extent uint8
+
+const (
+	purging  extent = iota // its replies and parked events stay, except timers
+	deleting               // they go too
+)
+
+// The executions go first. What belongs to one goes if it is not there any more, so nothing
+// can be left of it, and nothing is taken from one that has moved on.
+var (
+	deleteExecutions = dialects{
+		engine.SQLite: plan.NewText("delete", `WITH w(id,at) AS (VALUES {(?,?)}) DELETE FROM executions`+
+			` WHERE id IN (SELECT w.id FROM w) AND EXISTS(SELECT 1 FROM w WHERE w.id=executions.id AND w.at IN (version||':'||commit_token,CAST(version AS TEXT)))`).Chunked(),
+		// The array is for the planner, as in the statements of commits.
+		engine.PostgreSQL: plan.NewText("delete", `WITH w(id,at) AS (VALUES {(?,?)}) DELETE FROM executions e USING w`+
+			` WHERE e.id=ANY(ARRAY[w.id]) AND w.at IN (e.version||':'||e.commit_token,e.version::text)`),
+	}
+	deleteOwn = [...]dialects{
+		deleteGone("processed_events", "execution_id"), deleteGone("timers", "execution_id"),
+		deleteGone("trace", "execution_id"), deleteGone("quorate_labels", "execution_id"),
+		deleteGone("quorate_children", "parent_id"),
+	}
+	deleteReceived = deleteGone("quorate_received", "execution_id")
+	deleteReplies  = deleteGone("quorate_replies", "execution_id")
+	deleteTokens   = deleteGone("quorate_sent", "token")
+
+	// A failover may have given their numbers to other rows since they were read. IS TRUE keeps
+	// the planner from finding the rows by that condition.
+	deleteEvents = [...]dialects{
+		deleting: deleteGoneIf("quorate_inbox", "seq", `(execution_id IN (SELECT w.id FROM w)) IS TRUE`),
+		purging:  deleteGoneIf("quorate_inbox", "seq", `(execution_id IN (SELECT w.id FROM w) AND (parked=0 OR name<>'')) IS TRUE`),
+	}
+	deleteSpawns = deleteGoneIf("spawns", "seq", `(parent_id IN (SELECT w.id FROM w)) IS TRUE`)
+)
+
+// dialects is a statement in each of them.
+type dialects [2]*plan.Text
+
+// deleteGone returns the text that removes rows, found by a column, of executions that are gone. It
+// looks for each execution once, not for each row, and compares its id with no other table's: tables
+// of others may have another collation.
+func deleteGone(table, by string) dialects { return deleteGoneIf(table, by, "true") }
+
+func deleteGoneIf(table, by, condition string) dialects {
+	begin := `WITH w(own,id) AS (VALUES {(?,?)}) DELETE FROM ` + table + ` WHERE ` + condition + ` AND ` + by
+	const gone = `(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL)`
+	return dialects{
+		engine.SQLite:     plan.NewText("delete", begin+` IN `+gone).Chunked(),
+		engine.PostgreSQL: plan.NewText("delete", begin+`=ANY(ARRAY`+gone+`)`),
+	}
+}
+
+// remove deletes executions in one transaction, and returns how many were still as expected.
+func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, error) {
+	traits := db.Engine.Traits()
+	rows := func(of dialects) plan.Rows { return plan.Rows{Text: of[traits.Dialect]} }
+	executions, events, spawns := rows(deleteExecutions), rows(deleteEvents[extent]), rows(deleteSpawns)
+	received, replies, tokens := rows(deleteReceived), rows(deleteReplies), rows(deleteTokens)
+	var ids []engine.Value
+	victims = slices.SortedFunc(slices.Values(victims), func(v, w *Victim) int { return strings.Compare(v.ID, w.ID) }) // as commits lock them
+	for _, v := range victims {
+		id := engine.Text(v.ID)
+		ids = append(ids, id, id)
+		executions.Args = append(executions.Args, id, engine.Text(v.at()))
+		for _, seq := range v.events {
+			events.Args = append(events.Args, seq, id)
+		}
+		if extent == deleting {
+			replies.Args = append(replies.Args, id, id)
+		}
+		if v.received {
+			received.Args = append(received.Args, id, id)
+		}
+		for _, token := range v.tokens {
+			tokens.Args = append(tokens.Args, engine.Text(token), id)
+		}
+		for _, seq := range v.spawns {
+			spawns.Args = append(spawns.Args, seq, id)
+		}
+	}
+	stmts := executions.Emit(nil, &traits)
+	for _, text := range deleteOwn {
+		own := plan.Rows{Text: text[traits.Dialect], Args: ids}
+		stmts = own.Emit(stmts, &traits)
+	}
+	for _, rows := range []*plan.Rows{&events, &spawns, &received, &replies, &tokens} {
+		stmts = rows.Emit(stmts, &traits)
+	}
+	results, err := db.Exec(ctx, stmts)
+	if err != nil {
+		return 0, fmt.Errorf("delete execution %q: %w", victims[0].ID, err)
+	}
+	return affected(results, &executions), nil
+}

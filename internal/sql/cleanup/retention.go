@@ -1,0 +1,185 @@
+package cleanup
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Ending is how executions have finished, as far as retention tells that apart.
+type Ending string
+
+// Done includes executions that were cancelled.
+const (
+	Done   Ending = "done"
+	Failed Ending = "failed"
+)
+
+// lists are the values of quorate_list for each ending.
+var lists = map[Ending][]string{Done: {"DONE", "DONE+", "CANCELLED", "CANCELLED+"}, Failed: {"FAILED", "FAILED+"}}
+
+// Interval is the pause between two looks for what is to be removed.
+const Interval = 10 * time.Second
+
+const (
+	// usualShare is the part of the database's time that retention takes while it keeps up.
+	usualShare = 0.1
+	// lookShare is the part that it may spend on going through the backlog.
+	lookShare = 0.05
+	// overlap is how far a pass goes back into the last one, for commits that were under way then.
+	overlap = 30 * time.Second
+	// A pass starts with the oldest execution at most this often, and for at most this part of the time.
+	// That finds those that had to stay, and those that a slow clock dated back.
+	fullPassInterval, fullPassShare = time.Minute, 0.01
+)
+
+// Retention removes the executions of a definition some time after they have finished.
+//
+// It works in passes. A pass takes all that have expired when it begins, so one look at the definition's
+// backlog would serve it, however many they are. An event that the look misses was accepted after they had
+// expired, and counts as sent after their removal. But if its handler runs meanwhile, it has to run again,
+// so a long pass renews the look as often as that is cheap. An execution stays while an event is due for
+// it: only its owner can tell whether that is a stray or starts it again.
+//
+// The look is needed because due events have no index by execution. It reads the ids of all due events of the
+// definition, and holds four bytes for each. Beside a large backlog there are fewer looks, and each serves more
+// removals.
+type Retention struct {
+	Definition string
+	Ending     Ending
+	// Keep is for how long they stay; 0 for ever.
+	Keep time.Duration
+	// Reuse tells that an event may start any of them again, also one that is not marked so.
+	Reuse bool
+
+	purger   Purger
+	passed   time.Time // the last pass took those that had finished before
+	refused  time.Time // when the oldest finished that the database would not let go; zero if none
+	fullPass time.Time // when the next one is due
+	notice   notice
+}
+
+// Run removes executions until ctx ends, and reports what fails.
+func (r *Retention) Run(ctx context.Context, db DB, report func(error)) {
+	for ctx.Err() == nil {
+		next := time.Now().Add(Interval)
+		var err error
+		if r.Keep > 0 {
+			var looked time.Duration
+			looked, err = r.pass(ctx, db)
+			next = next.Add(restAfter(max(looked-quickRead, 0), lookShare))
+		}
+		unposted := r.notice.post(ctx, db, r)
+		if err = cmp.Or(err, unposted); err != nil && ctx.Err() == nil {
+			report(err)
+		} else if r.Keep == 0 {
+			return
+		}
+		retry.Sleep(ctx, time.Until(next))
+	}
+}
+
+// through returns the time before which retention has dealt with all that finished.
+func (r *Retention) through() time.Time { return cmp.Or(r.refused, r.passed) }
+
+// pass removes what has expired, and returns how long it has looked at the backlog.
+func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err error) {
+	began := time.Now()
+	upTo, full := db.now().Add(-r.Keep), !began.Before(r.fullPass)
+	at := position{moved: max(1, r.passed.Add(-overlap).UnixMicro())} // 0 is not known
+	if full {
+		at.moved = 1
+	}
+	var reading time.Duration
+	var events, children members
+	var first int64
+	var refused time.Time
+	var refusal error
+	for more := true; more; {
+		asked, size := time.Now(), r.purger.appetite()
+		victims, err := r.page(ctx, db, at, upTo, size)
+		if err != nil {
+			return looked, fmt.Errorf("list finished executions: %w", err)
+		}
+		reading += time.Since(asked)
+		if len(victims) == 0 {
+			break
+		}
+		last := victims[len(victims)-1]
+		at, more, r.notice.outdated = position{last.moved, last.ID}, len(victims) == size, true
+		if first == 0 {
+			asked := time.Now()
+			if events, err = dueEvents(db, r.Definition).members(ctx, db); err == nil {
+				children, err = waitingChildren.members(ctx, db)
+			}
+			looked, first = time.Since(asked), victims[0].moved
+		} else if events.stale() {
+			events, err = dueEvents(db, r.Definition).members(ctx, db)
+		}
+		if err != nil {
+			return looked, fmt.Errorf("look at the backlog: %w", err)
+		}
+		victims = slices.DeleteFunc(victims, events.has)
+		parents := slices.DeleteFunc(slices.Clone(victims), func(v *Victim) bool { return !children.has(v) })
+		if err = findChildren(ctx, db, parents); err == nil {
+			err = findIndexed(ctx, db, victims)
+		}
+		if err != nil {
+			return looked, fmt.Errorf("look for what waits: %w", err)
+		}
+		// A large backlog may take its time, so that nobody notices. But executions have to go well
+		// faster than they finished, whatever share that takes. Those of one interval are spread over
+		// the next, or others would have to wait for them all at its end.
+		span := time.Duration(at.moved-first) * time.Microsecond
+		pace := pace{usualShare, began.Add(looked + Interval/10 + min(span, Interval)/3 + span/2)}
+		victims = slices.DeleteFunc(victims, func(v *Victim) bool { return v.due || v.restarts || v.sent && r.Reuse })
+		r.notice.announce(ctx, db, r, victims)
+		_, err = r.purger.removeAll(ctx, db, victims, pace, func(v *Victim, err error) {
+			refused, refusal = cmp.Or(refused, time.UnixMicro(v.moved)), cmp.Or(refusal, err)
+		})
+		if err == nil && more { // a pass may take days
+			err = r.notice.post(ctx, db, r)
+		}
+		if err != nil {
+			return looked, err
+		}
+	}
+	r.passed = upTo
+	if full {
+		r.refused, r.fullPass = refused, began.Add(max(fullPassInterval, restAfter(reading, fullPassShare)))
+	} else {
+		r.refused = cmp.Or(r.refused, refused)
+	}
+	return looked, refusal
+}
+
+// position is a place among finished executions.
+type position struct {
+	moved int64
+	id    string
+}
+
+// page returns the next executions that finished before a time, the oldest first. They have to be old enough by the
+// database's clock too, so that a process whose clock is ahead removes nothing early.
+func (r *Retention) page(ctx context.Context, db DB, after position, before time.Time, size int) ([]*Victim, error) {
+	id, behind := query.InByteOrder(db.Engine.Traits().Dialect, "id"), "substr(?3,2)" // rqlite would take some ids for blobs
+	var parts []string
+	for _, list := range lists[r.Ending] {
+		parts = append(parts, `SELECT * FROM (SELECT `+id+` AS id,version AS version,commit_token AS token,quorate_moved AS moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
+			`' AND (quorate_moved,`+id+`)>(?2,`+behind+`) AND quorate_moved<?4 AND quorate_moved<?6 ORDER BY quorate_moved,`+id+` LIMIT ?5) q`)
+	}
+	rows, err := db.Rows(ctx, "expired executions", strings.Join(parts, " UNION ALL ")+` ORDER BY moved,id LIMIT ?5`,
+		engine.Text(r.Definition), engine.Int(after.moved), query.Bound(after.id), engine.Int(before.UnixMicro()), engine.Int(int64(size)), engine.Now(-r.Keep))
+	victims := make([]*Victim, len(rows))
+	for i, row := range rows {
+		victims[i] = &Victim{ID: row.Text(0), Definition: r.Definition, Version: row.Int(1), Token: new(row.Text(2)), moved: row.Int(3)}
+	}
+	return victims, err
+}

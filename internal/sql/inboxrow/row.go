@@ -1,0 +1,124 @@
+// Package inboxrow says what a row of the inbox means, and in which order the rows of one
+// execution are handled. The scheduler, the store's listings and fleettest all take the order from here.
+package inboxrow
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Kinds of the events with which the fleet controls an execution.
+const (
+	// WakeKind tells an owner that somebody changed the execution or its events.
+	WakeKind = "fleet:wake"
+	// CancelKind asks the execution to end.
+	CancelKind = "fleet:cancel"
+)
+
+// Reusable is in the History of an execution that an event may start again after it has finished.
+const Reusable = "quorate_reusable"
+
+// Withdrawn is in the History of an execution whose waiting events were cancelled with it. Whether later
+// ones start it again, only its definition tells.
+const Withdrawn = "withdrawn_up_to"
+
+// RunFormat is in the History of a workflow's run whose journal needs a store of version 6 or later.
+const RunFormat = "quorate_run_format"
+
+// Replaceable is in the Meta of a timer that each plain event of its execution replaces.
+const Replaceable = "quorate_replaceable"
+
+// The stored format reserves the two earliest due times.
+var (
+	// UrgentAt is the due time of rows that have priority.
+	UrgentAt = time.UnixMilli(1).UTC()
+	// DelegatedAt is the due time of rows that any process may handle. A query up to this time
+	// leaves out all delayed events.
+	DelegatedAt = time.UnixMilli(2).UTC()
+)
+
+// Class is a row's place in the order. An earlier class goes first, except that Delayed and Plain
+// rows are interleaved: see [Queue.All].
+type Class uint8
+
+// The classes.
+const (
+	Wake    Class = iota // runs no handler
+	Cancel               // a request to cancel that was not tried yet
+	Urgent               // a replayed event, or a request to cancel that was tried
+	Started              // tried or delegated, so no ordinary event may come before its next attempt
+	Delayed              // a timer, or sent for later
+	Plain
+)
+
+// Columns is what decides the meaning of a row.
+type Columns struct {
+	Seq                  int64
+	Kind                 string
+	Created, At, RetryAt time.Time
+	Attempts, Crashes    int
+	Delegated, Replayed  bool
+	Replaceable          bool // it matters only after an attempt
+}
+
+// Row is what the order needs of a row. Times are microseconds since 1970.
+type Row struct {
+	Seq int64
+	// Since is when the event arrived or fell due, whichever is later.
+	Since int64
+	// NotBefore is its due time or the end of its backoff.
+	NotBefore int64
+	Class     Class
+	// Yields tells that it has failed and is [Replaceable], so all rows that are due go before its next attempt.
+	Yields bool
+}
+
+// Row interprets the columns.
+func (c Columns) Row() Row {
+	r := Row{Seq: c.Seq, Since: max(c.Created.UnixMicro(), c.At.UnixMicro()), NotBefore: max(c.At.UnixMicro(), c.RetryAt.UnixMicro())}
+	tried := c.Attempts > 0 || c.Crashes > 0 || !c.RetryAt.IsZero()
+	started := tried || c.Delegated
+	delegatedUrgent := c.Delegated && (c.Replayed || c.Kind == CancelKind)
+	urgent := c.At.Equal(UrgentAt) || delegatedUrgent
+	switch {
+	case urgent && c.Kind == WakeKind:
+		r.Class = Wake
+	case urgent && c.Kind == CancelKind && !started:
+		r.Class = Cancel
+	case urgent:
+		r.Class = Urgent
+	case started:
+		onlyFailed := c.Attempts > 0 && c.Crashes == 0 && !c.Delegated
+		r.Class, r.Yields = Started, c.Replaceable && onlyFailed
+	case c.At.IsZero():
+		r.Class = Plain
+	default:
+		r.Class = Delayed
+	}
+	return r
+}
+
+// Due reports whether the row may be handled now.
+func (r Row) Due(now time.Time) bool { return r.NotBefore <= now.UnixMicro() }
+
+// The conditions of the indexes by which operators find rows among a million timers. A query has to repeat one to the
+// letter. They imply that of no other index, which leaves the planner no choice.
+
+// SQLPlain and SQLLasting are those of the indexes by definition and by execution.
+const (
+	SQLPlain   = `due=0 AND parked=0`
+	SQLLasting = `(name IS NOT NULL OR due>0 OR parked=1)`
+)
+
+// SQLAside selects the events that are delayed, urgent or parked, without timers.
+const SQLAside = `name IS NULL AND due+parked>0`
+
+// SQLTick selects the timers that may be the tick of a schedule.
+func SQLTick(d engine.Dialect) string {
+	return `name IS NOT NULL AND ` + query.Instr(d) + `(event,'"` + TickKey + `"')>0`
+}
+
+// TickKey is in the Meta of a tick.
+const TickKey = "cron_tick"

@@ -1,0 +1,172 @@
+// Package migration creates the tables of Quorate's parts, and brings the tables of older
+// releases up to date, on every engine.
+//
+// The table quorate_migrations records the version of each component. The execution
+// store is not among them: it shares its tables with services in other languages, and
+// looks after them itself.
+package migration
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+const (
+	ddlMigrations = `CREATE TABLE IF NOT EXISTS quorate_migrations(component TEXT NOT NULL,version BIGINT NOT NULL,PRIMARY KEY(component,version))`
+	sqlVersion    = `SELECT coalesce(max(quorate_migrations.version),0) AS version FROM quorate_migrations WHERE quorate_migrations.component=?`
+	sqlRecord     = `INSERT INTO quorate_migrations(component,version) VALUES(?,?) ON CONFLICT(component,version) DO NOTHING`
+)
+
+// Hint says what to do about tables that a process may not create or upgrade itself.
+const Hint = `run "quorate migrate" as a user who may change the tables`
+
+// Component is a set of tables with a version.
+type Component struct {
+	Name string
+	// Version must grow with the first change to DDL after a release.
+	Version int
+	// DDL creates the tables. Its statements are idempotent, and in SQL that SQLite and
+	// PostgreSQL both take, with the types TEXT and BIGINT.
+	DDL []string
+	// Upgrade, if set, runs after DDL and converts what older releases left. It may be
+	// interrupted anywhere, repeated, and run by several processes at once.
+	Upgrade func(context.Context, engine.Engine) error
+	// Down is needed as soon as Version is above that of the release [Previous].
+	Down *Step
+}
+
+// All lists the components.
+var All = []Component{Coordination, Workspace, Rules}
+
+// Run makes sure that the component's tables are there, in this version. It only reads when
+// nothing is missing, and any number of processes may call it at once. It blocks until the
+// tables are there or ctx ends.
+//
+// The error is [engine.ErrSchema] if a newer release made the tables, or if they need a change
+// that the user may not make; others are the engine's.
+func (c Component) Run(ctx context.Context, eng engine.Engine) error {
+	at, complete, err := look(ctx, eng, c.Name, c.DDL)
+	switch {
+	case err != nil:
+		return fmt.Errorf("read the schema of %s: %w", c.Name, err)
+	case at > c.Version:
+		return fmt.Errorf("%w: the tables of %s have version %d, made by a newer release; this one knows up to %d", engine.ErrSchema, c.Name, at, c.Version)
+	case at == c.Version && complete:
+		return nil
+	}
+	for pause := retry.Pauses(); ; {
+		err := c.apply(ctx, eng)
+		switch {
+		case err == nil:
+			return nil
+		case errors.Is(err, engine.ErrUnauthorized):
+			return fmt.Errorf("%w: the tables of %s are missing or out of date: %s: %w", engine.ErrSchema, c.Name, Hint, err)
+		}
+		passing := errors.Is(err, engine.ErrOutcomeUnknown) || errors.Is(err, engine.ErrApplied) || engine.HeldUp(err)
+		if !passing || !retry.Sleep(ctx, pause.NextBackOff()) {
+			return fmt.Errorf("create the schema of %s: %w", c.Name, err)
+		}
+	}
+}
+
+// apply records the version last, so that the next process finishes an interrupted upgrade.
+func (c Component) apply(ctx context.Context, eng engine.Engine) error {
+	ddl, err := skipTablesOnPath(ctx, eng, append([]string{ddlMigrations}, c.DDL...))
+	if err != nil {
+		return err
+	}
+	if err := define(ctx, eng, ddl...); err != nil {
+		return err
+	}
+	if c.Upgrade != nil {
+		if err := c.Upgrade(ctx, eng); err != nil {
+			return err
+		}
+	}
+	_, err = eng.Exec(ctx, []engine.Statement{statement(sqlRecord, engine.Text(c.Name), engine.Int(int64(c.Version)))})
+	return err
+}
+
+// Statements returns SQL that creates all components in an empty database. It records no version
+// where there is one, so that it cannot make old tables pass for upgraded.
+func Statements(d engine.Dialect) []string {
+	all := []string{ddlMigrations}
+	for _, c := range All {
+		all = append(all, c.DDL...)
+		all = append(all, fmt.Sprintf(`INSERT INTO quorate_migrations(component,version) SELECT '%[1]s',%[2]d`+
+			` WHERE NOT EXISTS(SELECT 1 FROM quorate_migrations WHERE component='%[1]s')`, c.Name, c.Version))
+	}
+	return forDialect(d, all)
+}
+
+var created = regexp.MustCompile(`^CREATE TABLE IF NOT EXISTS (\w+)`)
+
+// look returns the version on record, 0 if there is none, and whether all tables are
+// there.
+func look(ctx context.Context, eng engine.Engine, component string, ddl []string) (at int, complete bool, err error) {
+	ask := []engine.Statement{{SQL: sqlVersion, Args: []engine.Value{engine.Text(component)}}}
+	for _, sql := range ddl {
+		if m := created.FindStringSubmatch(sql); m != nil {
+			ask = append(ask, engine.Statement{SQL: "SELECT 1 AS one FROM " + m[1] + " WHERE 1=0"})
+		}
+	}
+	results, err := eng.Query(ctx, engine.Linearizable, ask)
+	complete = err == nil
+	if isMissing(err) {
+		results, err = eng.Query(ctx, engine.Linearizable, ask[:1])
+	}
+	if isMissing(err) {
+		return 0, false, nil // there is no record at all
+	}
+	if err != nil {
+		return 0, false, err
+	}
+	if len(results) == 0 || results[0].Len() != 1 {
+		return 0, false, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrProtocol, Err: errors.New("no single row of an aggregate")}
+	}
+	return int(query.FirstOf(results[0]).Int(0)), complete, nil
+}
+
+// isMissing tells a table that is not there from one that the user may not read.
+func isMissing(err error) bool {
+	return failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized)
+}
+
+// skipTablesOnPath leaves out the creation of tables that PostgreSQL finds further down the
+// search path. IF NOT EXISTS looks at the first schema only, and would hide them behind empty ones.
+func skipTablesOnPath(ctx context.Context, eng engine.Engine, ddl []string) ([]string, error) {
+	if eng.Traits().Dialect != engine.PostgreSQL {
+		return ddl, nil
+	}
+	found, err := read(ctx, eng, `SELECT c.relname::text AS name FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace`+
+		` WHERE c.relname LIKE 'quorate%' AND n.nspname<>current_schema() AND pg_table_is_visible(c.oid)`)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(ddl, func(sql string) bool {
+		m := created.FindStringSubmatch(sql)
+		return m != nil && slices.ContainsFunc(found, func(row query.Row) bool { return row.Text(0) == m[1] })
+	}), nil
+}
+
+// postgres gives texts the order of their bytes, which they have in SQLite, and lets a
+// column be there already, which SQLite's engines do by themselves.
+var postgres = strings.NewReplacer(" TEXT", ` TEXT COLLATE "C"`, " ADD COLUMN ", " ADD COLUMN IF NOT EXISTS ")
+
+func forDialect(d engine.Dialect, ddl []string) []string {
+	if d == engine.PostgreSQL {
+		for i := range ddl {
+			ddl[i] = postgres.Replace(ddl[i])
+		}
+	}
+	return ddl
+}

@@ -1,0 +1,105 @@
+package plan
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/sql/appsql"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// The application's statements cannot be given a condition. So they come last, behind a guard that
+// fails the transaction unless each commit that has some has won in it. The second copy of a request
+// fails there too. The forms together and optimistic need no guard: they check all commits.
+var (
+	guardApart = NewText("check", `WITH w(id) AS (VALUES {(?)}) INSERT INTO quorate_lost(id) SELECT NULL FROM w WHERE NOT `+isNotLost)
+	// The cast fails, with a text for whoever reads the server's log.
+	guardInterleaved = NewText("check", `WITH w(id,token) AS (VALUES {(?,?)}) SELECT ('quorate repeats this batch without the commits that lost: '||count(*))::int`+
+		` FROM w WHERE (`+isWinner+`) IS NOT TRUE HAVING count(*)>0`)
+)
+
+// takeTurn keeps batches from deadlocking on the application's rows, which they lock in no
+// particular order. A single commit does without, so that it holds up nobody while it waits for a
+// row. The first number is arbitrary, the second tells stores apart.
+var takeTurn = engine.Statement{Name: TurnName, SQL: `SELECT pg_advisory_xact_lock(1366650738,'executions'::regclass::oid::int)::text`}
+
+// TurnName is the name of the statement by which batches take turns.
+const TurnName = "turn"
+
+// HasStatements reports whether the write is a commit with statements of the application.
+func (w *Write) HasStatements() bool {
+	return w.Kind == KindCommit && w.Beside != nil && len(w.Statements) > 0
+}
+
+func (p *Plan) emitApplication() {
+	var guard Rows
+	var stmts []engine.Statement
+	commits := 0
+	for _, w := range p.commits {
+		if !w.HasStatements() {
+			continue
+		}
+		stmts = append(stmts, w.Statements...)
+		if commits > 0 && p.traits.Dialect == engine.PostgreSQL {
+			stmts[len(stmts)-len(w.Statements)].Name = appsql.NextName
+		}
+		commits++
+		switch p.form {
+		case &apart:
+			guard.Text, guard.Args = guardApart, append(guard.Args, engine.Text(w.ID))
+		case &interleaved:
+			guard.Text, guard.Args = guardInterleaved, append(guard.Args, engine.Text(w.ID), engine.Text(w.Token))
+		}
+	}
+	if guard.Text != nil {
+		p.Statements = guard.Emit(p.Statements, p.traits)
+	}
+	if p.traits.Dialect == engine.PostgreSQL && commits > 1 {
+		p.Statements = append(p.Statements, takeTurn)
+	}
+	p.Statements = append(p.Statements, stmts...)
+}
+
+// SkipTurn is for a request that gives up too soon for a deadlock, and must not wait for batches that
+// are held up.
+func (p *Plan) SkipTurn() {
+	p.Statements = slices.DeleteFunc(p.Statements, func(st engine.Statement) bool { return st.Name == TurnName })
+}
+
+// Guarded reports whether only a commit with statements can undo the plan. No form helps then: the
+// batch has to go without that commit.
+func (p *Plan) Guarded() bool { return p.form != &together && !p.Optimistic() }
+
+// Blame restates the error of a plan that was not applied, if a statement of the application caused
+// it. With one commit, the index becomes that among its statements. A deferred constraint counts
+// against the last one.
+func (p *Plan) Blame(err error) error {
+	cause, ok := errors.AsType[*engine.Error](err)
+	if !ok || !slices.ContainsFunc(p.commits, (*Write).HasStatements) {
+		return err
+	}
+	// SQLite and rqlite report this for the COMMIT, not for a statement.
+	const deferred = "FOREIGN KEY constraint failed"
+	last := len(p.Statements) - 1
+	refused, ok := errors.AsType[*engine.StatementError](err)
+	if !ok {
+		if cause.Reason != nil || !strings.Contains(err.Error(), deferred) {
+			return err
+		}
+		refused = &engine.StatementError{Index: last, Message: deferred}
+	}
+	at := min(refused.Index, last) // a notification may follow
+	first := len(p.Statements)
+	for _, w := range p.commits {
+		if w.HasStatements() {
+			first -= len(w.Statements)
+		}
+	}
+	if at < first {
+		return err
+	}
+	return &engine.Error{Op: cause.Op, Outcome: engine.NotApplied, Reason: cause.Reason,
+		Err: fmt.Errorf("%w, in %.60q", &engine.StatementError{Index: at - first, Message: refused.Message}, p.Statements[at].SQL)}
+}

@@ -1,0 +1,167 @@
+package plan
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Each request that sends events leaves a token behind, so that a second copy of it sends
+// nothing. One token stands for all its events; so after a request without a clear answer they
+// stay together. A token may be forgotten once its request can no longer be on its way. Only the
+// process that made it can tell when that is: the clocks of others may differ, and each may
+// jump. So a process gives its tokens a name that changes every minute, and later forgets
+// the names one by one, by its monotonic clock. What it leaves behind when it ends is
+// forgotten by the others, after so long that their clocks may well be wrong.
+
+const (
+	// sentLife is how long a token is kept beyond the time that its request may take.
+	sentLife = 10 * time.Minute
+	// nameLife is how long a name is given to new tokens.
+	nameLife = time.Minute
+	// abandonedLife is how long one is kept whose process is gone.
+	abandonedLife = 24 * time.Hour
+)
+
+// LeavesTokens reports whether requests that send events need tokens: in this process no answer
+// is lost.
+func LeavesTokens(traits *engine.Traits) bool {
+	return traits.Dialect != engine.SQLite || traits.RowsPerStatement > 1
+}
+
+// MayBeRepeated reports whether a request may arrive twice unknown to its sender, as one over HTTP may.
+func MayBeRepeated(traits *engine.Traits) bool {
+	return traits.Dialect == engine.SQLite && LeavesTokens(traits)
+}
+
+// Share lets the events of a batch share a token that were not sent before.
+func Share(batch []*Write) {
+	var first *Write
+	for _, w := range batch {
+		if w.Kind == KindSend && w.Other == "" && !w.IsBound() {
+			if first == nil {
+				first = w
+			}
+			w.Request = first
+		}
+	}
+}
+
+// IsBound reports whether events may have arrived with an earlier request, so that they have to
+// stay with the others of that.
+func (w *Write) IsBound() bool { return w.Kind == KindSend && (w.Uncertain || w.Undone) }
+
+// Sender makes the tokens of a process. The zero value is ready.
+type Sender struct {
+	mu    sync.Mutex
+	names []senderName // oldest first; the last one is in use
+	sends int          // under that one
+}
+
+type senderName struct {
+	text  string
+	since time.Time
+}
+
+// Tokens are those from one text up to another.
+type Tokens struct{ From, To string }
+
+// Chore is what the sends of a process have left to clean up. The zero value is nothing.
+type Chore struct {
+	// Sends is how many there were since the last chore.
+	Sends int
+	// Forget are the process's own tokens that can go now.
+	Forget []Tokens
+}
+
+// Token returns a new token, and once a minute a chore. now is the time of day, limit how long the
+// request may take.
+func (s *Sender) Token(now time.Time, limit time.Duration) (token string, chore Chore) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if n := len(s.names); n == 0 || time.Since(s.names[n-1].since) >= nameLife {
+		s.names = append(s.names, senderName{ids.OrderedAt(now)[:20], time.Now()})
+		chore.Sends, s.sends = s.sends, 0
+		for ; time.Since(s.names[0].since) > nameLife+limit+sentLife; s.names = s.names[1:] {
+			chore.Forget = append(chore.Forget, Tokens{s.names[0].text, s.names[0].text + "g"}) // behind all digits
+		}
+	}
+	s.sends++
+	return ids.RandomAfter(s.names[len(s.names)-1].text), chore
+}
+
+// AbandonedTokens returns the tokens of requests that are so old that their processes must be gone.
+func AbandonedTokens(now time.Time) Tokens {
+	return Tokens{To: ids.OrderedAt(now.Add(-abandonedLife))[:12]}
+}
+
+// An event whose sender chose its id is accepted once. Its token consists of that id and the
+// period of time in which it was sent, and sorts behind all others. It is left behind for two
+// periods, so that another sending finds one of them within a day, also if the clocks of the
+// two processes differ.
+
+const (
+	clockError = 3 * time.Hour
+	// OncePeriod is the length of a period.
+	OncePeriod = 24*time.Hour + 2*clockError
+)
+
+func oncePeriod(t time.Time) int64 { return t.Unix() / int64(OncePeriod/time.Second) }
+
+func onceToken(period int64, key string) string { return fmt.Sprintf("~%08d/%s", period, key) }
+
+// ExpiredKeys returns the tokens and links of the periods that have ended on every clock.
+func ExpiredKeys(now time.Time) Tokens {
+	return Tokens{"~", onceToken(oncePeriod(now.Add(-clockError)), "")}
+}
+
+// OnceTokens returns the tokens of an event that is accepted once. The first tells whether it
+// was sent before. Both are left behind.
+func OnceTokens(now time.Time, key string) (token, other string) {
+	period := oncePeriod(now)
+	beside := period + 1
+	if oncePeriod(now.Add(-clockError)) < period {
+		beside = period - 1
+	}
+	return onceToken(period, key), onceToken(beside, key)
+}
+
+// The tokens of a key do not tell its execution. So a third one, the link, lets the deletion of
+// an execution find them. It is forgotten with the later of the two.
+
+func linkPrefix(execution string) string {
+	sum := sha256.Sum256([]byte(execution))
+	return "@" + hex.EncodeToString(sum[:12]) + "/"
+}
+
+// link returns the link of an event that is accepted once.
+func (w *Write) link() string {
+	period, key, _ := strings.Cut(max(w.Token, w.Other), "/")
+	return period + "/" + linkPrefix(w.Plain.Sends[0].ID) + key
+}
+
+// OnceLinks returns where the links of an execution are, as far as their keys still count.
+func OnceLinks(now time.Time, execution string) []Tokens {
+	var ranges []Tokens
+	prefix := linkPrefix(execution)
+	for period := oncePeriod(now.Add(-clockError)); period <= oncePeriod(now.Add(clockError))+1; period++ {
+		from := onceToken(period, prefix)
+		ranges = append(ranges, Tokens{from, from + "g"}) // behind all digits
+	}
+	return ranges
+}
+
+// LinkedTokens returns a link and the tokens that it stands for.
+func LinkedTokens(link string) []string {
+	digits, rest, _ := strings.Cut(strings.TrimPrefix(link, "~"), "/")
+	_, key, _ := strings.Cut(rest, "/")
+	period, _ := strconv.ParseInt(digits, 10, 64) // as OnceLinks wrote it
+	return []string{link, onceToken(period, key), onceToken(period-1, key)}
+}

@@ -1,0 +1,32 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/internal/base/topic"
+)
+
+// Topics returns the topics of the events that the plan sends, or nil if it should wake every process.
+func (p *Plan) Topics() []topic.Topic {
+	var topics []topic.Topic
+	for _, w := range p.writes {
+		var sends []Send
+		switch {
+		case w.Kind == KindSend && len(w.Plain.Sends) == 0, w.Kind == KindDefer && w.Plain.Defer.Passed:
+			return nil
+		case w.Kind == KindSend:
+			sends = w.Plain.Sends
+		case w.Kind == KindCommit && w.Beside != nil:
+			sends = w.Beside.Sends
+		}
+		for i := range sends {
+			if t := topic.Of(Slot(sends[i].Definition, sends[i].ID)); !slices.Contains(topics, t) {
+				if len(topics) == topic.Max {
+					return nil
+				}
+				topics = append(topics, t)
+			}
+		}
+	}
+	return topics
+}

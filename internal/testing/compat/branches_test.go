@@ -1,0 +1,117 @@
+package compat_test
+
+import (
+	"bytes"
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store"
+)
+
+// sameSchema is the release to which a rollback needs no step down.
+const sameSchema = "1d8a329"
+
+func runTool(t *testing.T, dir string, input []byte, args ...string) {
+	cmd := exec.CommandContext(t.Context(), args[0], args[1:]...)
+	cmd.Dir = dir
+	cmd.Stdin = bytes.NewReader(input)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %v\n%s", args, err, out)
+	}
+}
+
+// unpackRelease returns a folder with the tree of a release, and the program branches in it.
+func unpackRelease(t *testing.T, release string) string {
+	archive := exec.CommandContext(t.Context(), "git", "archive", release)
+	archive.Dir = filepath.Join("..", "..", "..")
+	tar, err := archive.Output()
+	if err != nil {
+		t.Skipf("git has no history with release %s here: %v", release, err)
+	}
+	tree := t.TempDir()
+	runTool(t, tree, tar, "tar", "-x", "-f", "-")
+	check(t, os.CopyFS(filepath.Join(tree, "branches"), os.DirFS("branches")))
+	return tree
+}
+
+func buildBranches(t *testing.T, tree string) string {
+	program := filepath.Join(t.TempDir(), "branches")
+	runTool(t, tree, nil, "go", "build", "-o", program, "./branches")
+	return program
+}
+
+// shift lets a process of the program branches carry out commands for a run, and returns the steps that it has executed.
+func shift(t *testing.T, program string, db compat.Database, version, id string, commands ...string) (steps []string) {
+	p := start(t, program, db, "open")
+	defer p.kill()
+	ask := func(line string) { steps = append(steps, strings.Fields(strings.Trim(p.ask(line), "[]"))...) }
+	ask("run " + version)
+	for _, command := range commands {
+		ask(command + " " + id)
+	}
+	ask("stop now")
+	return steps
+}
+
+// A run begins with this tree and ends with an earlier release. It has to execute the same steps as with this tree alone.
+func TestRunKeepsItsBranchInARollback(t *testing.T) {
+	testkit.LongOnly(t)
+	current := buildBranches(t, ".")
+	programs := make(map[string]string)
+	for _, release := range []string{migration.Previous, sameSchema} {
+		programs[release] = buildBranches(t, unpackRelease(t, release))
+	}
+	for _, c := range []struct {
+		id      string
+		refused bool // by the step down
+	}{{"type", true}, {"method", true}, {"sentinel", false}, {"marker", false}, {"added", false}, {"missed", true}} {
+		// begin leaves the run waiting for its last message.
+		begin := func(t *testing.T) (compat.Database, []string) {
+			db := compat.NewDatabase(t, compat.SQLite)
+			if c.id != "missed" {
+				return db, shift(t, current, db, "marked", c.id, "start", "note")
+			}
+			steps := shift(t, current, db, "marked", c.id, "start")
+			return db, append(steps, shift(t, current, db, "unmarked", c.id, "note")...)
+		}
+		finish := func(t *testing.T, program string, db compat.Database, steps []string) string {
+			return strings.Join(append(steps, shift(t, program, db, "marked", c.id, "note", "await")...), " ")
+		}
+		db, steps := begin(t)
+		want := finish(t, current, db, steps)
+
+		t.Run(c.id+"/"+sameSchema, func(t *testing.T) {
+			db, steps := begin(t)
+			expect(t, "the steps", want, finish(t, programs[sameSchema], db, steps))
+		})
+		t.Run(c.id+"/"+migration.Previous, func(t *testing.T) {
+			db, steps := begin(t)
+			eng := db.Open(t)
+			err := store.MigrateDown(t.Context(), eng)
+			if err == nil {
+				expect(t, "the steps", want, finish(t, programs[migration.Previous], db, steps))
+				return
+			}
+			if !c.refused || !errors.Is(err, store.ErrSchema) || !strings.Contains(err.Error(), `["`+c.id+`"]`) {
+				t.Fatalf("the step down: %v", err)
+			}
+			expect(t, "the steps after a refusal", want, finish(t, current, db, steps))
+			check(t, store.MigrateDown(t.Context(), eng))
+		})
+	}
+
+	t.Run("the workflow's code goes back too", func(t *testing.T) {
+		db := compat.NewDatabase(t, compat.SQLite)
+		steps := shift(t, current, db, "marked", "added", "start")
+		steps = append(steps, shift(t, programs[sameSchema], db, "unmarked", "added", "note")...)
+		steps = append(steps, shift(t, current, db, "marked", "added", "note", "await")...)
+		expect(t, "the steps", "reserve screen invoice ship", strings.Join(steps, " "))
+	})
+}

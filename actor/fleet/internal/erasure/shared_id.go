@@ -121,7 +121,7 @@ var repliedTo = plan.NewText("erased ids", `WITH w(id) AS (VALUES {(?)}) SELECT 
 func (s *survey) findOtherCallers(ctx context.Context, some []*victim) error {
 	var jobs []string
 	for _, v := range some {
-		if v.row != nil && !v.row.isRun {
+		if v.row != nil && s.mayBeJob(v.row) {
 			jobs = append(jobs, v.id)
 		}
 	}
@@ -140,6 +140,14 @@ func (s *survey) findOtherCallers(ctx context.Context, some []*victim) error {
 		s.byID[id].shared = true
 	}
 	return nil
+}
+
+// mayBeJob goes by the definition if this process has it. The row alone does not tell a job from a handler with WithReuse.
+func (s *survey) mayBeJob(r *row) bool {
+	if rules := s.Rules(r.definition); rules != nil {
+		return rules.Job
+	}
+	return r.isReusable && !r.isRun
 }
 
 // warnOfReused names the ids at which another execution has replaced a child, since nothing tells what that has left there.

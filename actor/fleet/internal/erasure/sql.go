@@ -103,7 +103,7 @@ type row struct {
 	created               int64
 	finished, hasChildren bool
 	chosen, called        bool // by a parent, and by a run
-	isRun                 bool // of a workflow
+	isRun, isReusable     bool // of a workflow, and of a definition with WithReuse
 }
 
 // has is null unless JSON has a key, or a text that looks like it.
@@ -115,7 +115,7 @@ func selectRows(d engine.Dialect) *plan.Text {
 	return plan.NewText("erased executions", `SELECT id AS id,definition_id AS definition,quorate_created AS created,quorate_list AS list,`+
 		`(SELECT l.value FROM quorate_labels l WHERE l.execution_id=CAST(executions.id AS TEXT) AND l.`+isParent+`) AS parent,`+has("data", string(record.RunningChildren))+` AS children,`+
 		has("data", record.ParentMarkKey)+` AS chosen,`+has("data", record.CallingRunsKey)+` AS called,`+
-		record.SQLBehalfOfExecution(d)+` AS behalf,`+has("data", record.RunHeaderKey)+` AS run FROM executions WHERE id IN ({?})`)
+		record.SQLBehalfOfExecution(d)+` AS behalf,`+has("data", record.RunHeaderKey)+` AS run,`+has("data", inboxrow.Reusable)+` AS reusable FROM executions WHERE id IN ({?})`)
 }
 
 func (e *Erasure) readRows(ctx context.Context, ids []string) (map[string]*row, error) {
@@ -126,7 +126,7 @@ func (e *Erasure) readRows(ctx context.Context, ids []string) (map[string]*row, 
 			definition: values.Text(1), created: values.Int(2), finished: store.Status(strings.TrimSuffix(values.Text(3), "+")).Finished(),
 			origin:      origin{parent: values.Text(4), onBehalfOf: values.Text(8)},
 			hasChildren: !values.At(5).IsNull(), chosen: !values.At(6).IsNull(), called: !values.At(7).IsNull(),
-			isRun: !values.At(9).IsNull(),
+			isRun: !values.At(9).IsNull(), isReusable: !values.At(10).IsNull(),
 		}
 	}
 	return rows, err

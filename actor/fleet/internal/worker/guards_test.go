@@ -67,7 +67,7 @@ func (r *rig) send() {
 	for store.Slot("order", id) != slotOf("order", r.slot.Number) {
 		id = store.NewID()
 	}
-	_, err := r.Send(r.t.Context(), time.Time{}, "", "order", id, "go", nil).Await(r.t.Context())
+	_, err := r.process.Send(r.t.Context(), time.Time{}, "", "order", id, "go", nil).Await(r.t.Context())
 	must(r.t, err)
 	time.Sleep(3 * time.Second)
 	synctest.Wait()
@@ -91,10 +91,10 @@ func TestNoHandlerRunsAfterTheLeaseOfItsPermits(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		handled := 0
 		r := newRig(t, func(context.Context) error { handled++; return nil })
-		p, err := coordination.New(t.Context(), r.Store.Sync().Engine())
+		p, err := coordination.New(t.Context(), r.process.Store.Sync().Engine())
 		must(t, err)
 		defer p.Close(context.Background())
-		permits, err := permitdb.New(r.Store.Sync(), p, 0).Join(t.Context())
+		permits, err := permitdb.New(r.process.Store.Sync(), p, 0).Join(t.Context())
 		must(t, err)
 		r.input(func(*sched.Core) { r.permits = permits })
 		if r.send(); handled != 1 {

@@ -188,6 +188,11 @@ var cases = map[string]script{
 		{verb: cancel, id: "a"},
 		{verb: wait},
 	}},
+	"the replies of an erased child that is no job go with it": {rules{shape: handlers, child: handlers, chosen: true}, []step{
+		{verb: send, id: "a", n: 1, do: spawn},
+		{verb: call, id: "c1", n: 2},
+		{verb: erase, id: "a"},
+	}},
 	"another's job runs again when the child before it is erased": {rules{shape: workflow, child: job, chosen: true}, []step{
 		{verb: send, id: "a", n: 1, do: spawn, common: true},
 		{verb: send, id: "c0", n: 2, slow: true},

@@ -54,6 +54,30 @@ func (w *world) deliverToRun(x *execution, e *event) {
 		} else {
 			w.end(x, failed, "failed")
 		}
+		x.releaseNextRun()
+	}
+}
+
+// isForNextRun reports whether an event has to wait for the end of a cancelled run.
+func (x *execution) isForNextRun(e event) bool {
+	isClosing := x.cancelledIn > 0 && !x.finished()
+	return isClosing && e.kind == sent && (!e.note || x.nextWaits)
+}
+
+// putOff lets such an event wait for a minute, which ends within the third epoch from now.
+func (w *world) putOff(x *execution, e *event) {
+	x.nextWaits = true
+	e.putOff, e.place, e.due = true, later, due{w.epoch + 4, 0}
+	e.replayed, e.attempts = false, 0
+}
+
+// releaseNextRun gives those events their places back.
+func (x *execution) releaseNextRun() {
+	for i := range x.events {
+		if e := &x.events[i]; e.putOff && e.place == later {
+			e.putOff, e.joined = false, false
+			e.place, e.due = ready, due{}
+		}
 	}
 }
 

@@ -30,6 +30,12 @@ func (w *world) moves(x *execution) (moves []move) {
 	if x.nextDue(w.epoch) != nil {
 		must(func(w *world, x *execution) { x.join(x.nextDue(w.epoch)) })
 	}
+	isLeftAlone := x.cancelledIn == 0 || x.status != running || !w.live(x)
+	for i, e := range x.events { // what was put off comes back by itself, at some step of the epoch before it is due
+		if e.putOff && e.place == later && e.due.epoch == w.epoch+1 && isLeftAlone {
+			moves = append(moves, move{func(_ *world, x *execution) { x.join(&x.events[i]) }, true})
+		}
+	}
 	if r.shape == workflow && w.waitsForParkedChild(x) {
 		for _, n := range x.unanswered() { // each hears of it after a while
 			moves = append(moves, move{func(_ *world, x *execution) { x.callers[n].answer = "parked" }, true})
@@ -296,6 +302,8 @@ func (w *world) deliver(x *execution) {
 		x.take(*e, "discarded")
 	case e.kind == childEnd && !strings.Contains(x.children, nameOfChild(e.end.id, e.mark)), e.kind != sent && !active:
 		x.take(*e, "")
+	case r.reuse && x.isForNextRun(*e):
+		w.putOff(x, e)
 	case r.shape == workflow && e.note:
 		w.question(x, e)
 	case r.shape == workflow && (active || x.finished() && (e.joined || !r.reuse && e.verb == call)):

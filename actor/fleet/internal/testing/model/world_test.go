@@ -70,6 +70,7 @@ type run struct {
 	spawned                string // the ids of all its children
 	awaits                 deed   // what a workflow does after its step, once it has come to that
 	cancelledIn            int    // the step, if a workflow was cancelled and waits for its child
+	nextWaits              bool   // a start has come since
 	abortedUpTo            int    // the last step that its Cancel or Terminate covers
 }
 
@@ -100,6 +101,8 @@ type event struct {
 	covered, withdrawn bool
 	// joined tells that it waited when its workflow's run ended, and so belongs to that run.
 	joined bool
+	// putOff tells that it waits for the end of a cancelled run.
+	putOff bool
 	// kept tells that its step has succeeded, or failed for good, while an operator changed the run.
 	kept bool
 	// landed tells that what its code has asked for is stored, and byRun that it is the call of a run.

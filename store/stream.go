@@ -2,8 +2,11 @@ package store
 
 import "github.com/quorate/quorate/internal/sql/plan"
 
-// PrepareAppend prepares to write a row to the stream of an event's execution. marked is [plan.Append.Marked].
-// Once the write is reported as applied, written tells whether the row is known to be stored.
+// PrepareAppend prepares to write a row to the stream of an event's execution. marked tells that an earlier append has
+// marked the event's row in the inbox, which saves a statement: see [plan.Append.Marked].
+//
+// Once the write is reported as applied, written tells whether this request has stored the row. If not, the event is
+// gone, or the stream has gone on, perhaps by an earlier copy of the same request.
 func (b bridge) PrepareAppend(e *InboxEntry, row plan.StreamRow, marked bool) (w *Write, written func() bool, err error) {
 	if err := b.s.limits.name("ExecutionID", e.ExecutionID); err != nil {
 		return nil, nil, err
@@ -14,5 +17,6 @@ func (b bridge) PrepareAppend(e *InboxEntry, row plan.StreamRow, marked bool) (w
 	return w, func() bool { return w.rows.Won }, nil
 }
 
-// Fingerprint returns the text by which an event's row is known.
+// Fingerprint returns the piece of an event's stored text that identifies the event. SQL compares it beside the
+// sequence number, since a failover may have given that number to another event.
 func (bridge) Fingerprint(e *InboxEntry) string { return e.fingerprint }

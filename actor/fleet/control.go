@@ -9,11 +9,13 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Cancel asks an execution to end, as soon as a handler that runs has returned; [Fleet.Terminate]
-// does not wait for that, and a [Job] has its context cancelled. Its definition may handle that, see [OnCancel]; otherwise
-// it is cancelled, and so are its children. Where there is no such execution, nor an event that was
-// sent to create it, the request does nothing. The future resolves when the request is stored.
-// The errors are those of [actor.Store.Send].
+// Cancel asks an execution to end. The request goes before the execution's other events, but waits until a running
+// handler has returned; [Fleet.Terminate] does not wait. A running [Job], and the running steps of a workflow, have
+// their contexts cancelled.
+//
+// The definition may handle the request, see [OnCancel]; otherwise the execution is cancelled, and so are its
+// children. Where there is no such execution, nor an event that was sent to create it, the request does nothing. The
+// future resolves when the request is stored. The errors are those of [actor.Store.Send].
 func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFuture {
 	return f.process.SendUrgent(ctx, definition, id, record.CancelKind, nil)
 }

@@ -33,8 +33,8 @@ type Observer interface {
 	// Request is called after each request to the database, as [store.WithOnRequest] says. A
 	// store that was given to [New] needs that option itself.
 	Request(r store.Request)
-	// Status is called every 15 seconds with what [Fleet.Status] returns, in one of all the
-	// processes that run the fleet with an Observer; and with nil when that is to be another one.
+	// Status is called every 15 seconds with what [Fleet.Status] returns. Of the processes that run the fleet with an
+	// Observer, only one is elected to get these calls. When its term ends, it gets a last call with nil.
 	Status(all []Status)
 	// Lost is called when this process has lost executions of a definition to others,
 	// because it did not renew its lease in time.
@@ -45,8 +45,8 @@ type Observer interface {
 type Handling struct {
 	// Definition, Execution and Kind say what is handled. Key is as for [Step.Key].
 	Definition, Execution, Kind, Key string
-	// Handler is the kind for which the handler was set: Kind, [AnyKind] or "OnFailure". So there are
-	// few of them, whatever is sent. For Begin and End.
+	// Handler is the kind for which the handler was set: Kind, [AnyKind] or "OnFailure". Unlike Kind it has few
+	// values, whatever is sent, so it suits the label of a metric. It is set for Begin and End.
 	Handler string
 	// Attempt is 1 for the first try.
 	Attempt int
@@ -101,8 +101,8 @@ func (o *options) isObserved() bool { return o.observer != Observer(NoObserver{}
 // statusInterval is the pause between two calls of an observer's Status.
 const statusInterval = 15 * time.Second
 
-// reportStatus tells the observer how all definitions stand until ctx ends, as long as this
-// process is the one that does so. Paused definitions have no owner, so it is not one of these.
+// reportStatus tells the observer how all definitions stand, while this process leads an election and until ctx ends.
+// The owners of the definitions could not report instead, since a paused definition has no owner.
 func (f *Fleet) reportStatus(ctx context.Context, p *coordination.Provider) {
 	var news process.News
 	election, err := p.Election("fleet-status", coordination.ElectionOptions{Lease: 4 * statusInterval, RenewDeadline: 3 * statusInterval, RetryInterval: statusInterval})

@@ -21,8 +21,8 @@ import (
 //     sweep of a value that has ended.
 //   - the greatest mark of its tags. The invalidations of a cache are counted, in a row
 //     whose tag and key are empty. An invalidated tag has a row with an empty key and that
-//     count as its mark. Clear marks the tag *. No caller's tag is called that, since those
-//     are stored behind a slash, as are keys.
+//     count as its mark. Clear marks the tag *. Callers' tags and keys are stored with a
+//     leading slash, so they never collide with * or with the empty text.
 //
 // Tombstones and marks are kept for an hour, so the result of a computation that takes more
 // than half of that is never stored.
@@ -55,6 +55,8 @@ WHERE space=?1 AND key IN (SELECT key FROM quorate_cache_tags WHERE space=?1 AND
 	cacheClearSQL    = `DELETE FROM quorate_cache WHERE space=?1`
 	cacheClearTags   = `DELETE FROM quorate_cache_tags WHERE space=?1 AND key<>''`
 
+	// These two change a key's tags only if its row has the version ?3, so a computation whose result was not stored
+	// leaves the tags of the newer value alone.
 	cacheUntagMineSQL = cacheUntagSQL + ` AND EXISTS (SELECT 1 FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3)`
 	cacheTagMineSQL   = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
 SELECT space,?4,key,0,until FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3
@@ -64,19 +66,20 @@ ON CONFLICT(space,tag,key) DO UPDATE SET until=excluded.until`
 // entry is a row as one request saw it; the zero entry is no row.
 type entry struct {
 	value     []byte
-	expires   int64
+	expires   int64 // 0 in a tombstone
 	version   int64
-	took      time.Duration
+	took      time.Duration // how long the computation ran, or 0 for a value that was set
 	remaining time.Duration // until the value ends
-	reserve   time.Duration // until it may not even stand in for another
-	mark      int64         // the greatest of its tags
+	reserve   time.Duration // until the value is too old even to be served stale
+	mark      int64         // the greatest mark of the caller's tags; only peek reads it
 }
 
 func (e *entry) live() bool { return e.expires != 0 && e.remaining > 0 }
 
-// spare reports whether the value may stand in where no other can be had.
+// spare reports whether the value may still be served stale, when its computation fails.
 func (e *entry) spare() bool { return e.expires != 0 && e.reserve > 0 }
 
+// stored returns a caller's key or tag as the tables have it. The slash keeps it apart from the cache's own rows.
 func stored(text string) engine.Value { return engine.Text("/" + text) }
 
 func (c *Cache) space() engine.Value { return engine.Text(c.name) }
@@ -92,6 +95,7 @@ func (c *Cache) getStatement(key string) engine.Statement {
 	return statement(cacheGetSQL, c.space(), stored(key), c.p.now(0))
 }
 
+// entry decodes the result of getStatement. The indexes are those of the columns of cacheGetSQL.
 func (c *Cache) entry(res *engine.Result) (entry, error) {
 	if res.Len() == 0 {
 		return entry{}, nil
@@ -105,7 +109,9 @@ func (c *Cache) entry(res *engine.Result) (entry, error) {
 		ok = ok && isInt
 	}
 	e := entry{expires: n[1], took: time.Duration(n[2]) * time.Microsecond, version: n[3]}
-	if n[6] <= micros(maxSkew) { // otherwise a wrong clock wrote it, and nobody knows when it ends
+	// A row that was written far in the future comes from a wrong clock. Its true end is unknown, so it counts as
+	// ended.
+	if n[6] <= micros(maxSkew) {
 		e.remaining, e.reserve = time.Duration(n[4])*time.Microsecond, time.Duration(n[5])*time.Microsecond
 	}
 	if ok && e.expires != 0 {
@@ -136,7 +142,7 @@ func (c *Cache) deleteStatements(key string) []engine.Statement {
 	}
 }
 
-// begin is the first statement of all that writes; n is 1 for an invalidation.
+// begin returns the first statement of each request that writes. n is 1 for an invalidation, and otherwise 0.
 func (c *Cache) begin(n int64) engine.Statement { return beginCache(c.name, n) }
 
 func beginCache(space string, n int64) engine.Statement {
@@ -163,8 +169,8 @@ func (c *Cache) clearStatements() []engine.Statement {
 	}
 }
 
-// marked is the condition of rows that are marks of a computation's tags, which
-// are the parameters from number first on.
+// marked returns the condition that selects the marks of a computation's tags, and the mark of Clear. tags is the
+// number of those tags, and first is the number of the parameter that holds the first tag.
 func marked(tags, first int) string {
 	var b strings.Builder
 	b.WriteString("space=?1 AND key='' AND tag IN ('" + clearedTag + "'")
@@ -186,8 +192,8 @@ func (c *Cache) marksStatement(tags []string) engine.Statement {
 	return engine.Statement{SQL: "SELECT COALESCE(max(mark),0) AS mark FROM quorate_cache_tags WHERE " + marked(len(tags), 2), Args: args}
 }
 
-// keepStatements stores the result of a computation that began from e, unless
-// there is a newer fact. The second of them reports whether it did.
+// keepStatements stores the result of a computation that began from e, unless there is a newer fact. The second
+// statement changes a row only if the result was stored.
 func (c *Cache) keepStatements(key string, value []byte, e *entry, took, ttl time.Duration, tags []string) []engine.Statement {
 	version := nonce()
 	sql := `INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written)

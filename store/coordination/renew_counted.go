@@ -12,9 +12,11 @@ import (
 // lease is live, and the new deadline is not before the old one. If a count falls short, the
 // ordinary renewals follow and tell which lease it was, and why.
 
-// countedRenewal returns the statement that renews some slots, or some memberships. They travel as
-// one JSON object, so that the text is short and the same for any number. With tying, it ties
-// the slots to their anchors, unless the schema was taken down to a version that knows none.
+// countedRenewal returns the statement that renews some slots, or some memberships. Their names and tokens travel as
+// one JSON object, so that the SQL is short and the same for any number.
+//
+// With tying, the statement ties the slots to the process's anchor (see anchor.go), so that they need no further
+// renewals. It then changes no row if a down migration has removed the version of the schema that knows anchors.
 func (p *Provider) countedRenewal(holds []*hold, tying bool) engine.Statement {
 	tokens := make(map[string]string, len(holds))
 	for _, h := range holds {
@@ -22,6 +24,7 @@ func (p *Provider) countedRenewal(holds []*hold, tying bool) engine.Statement {
 	}
 	object, _ := json.Marshal(tokens) // sorted by name, which is the order of locking
 	table, filter := "quorate_locks", ""
+	// A slot is a lock, and a membership is a reader's hold. The caller never mixes the two.
 	if holds[0].kind != kindLock {
 		table, filter = "quorate_rwlock_holders", ` AND kind='r'`
 	}

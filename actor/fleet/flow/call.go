@@ -26,10 +26,12 @@ import (
 // has started it too: then it is awaited. A withdrawn call gives [ErrCancelled], and one that succeeds all the same its reply.
 //
 // If no compensation could follow, neither of the run nor of one that waits for it, the run only stops waiting, and its
-// calls take effect. So they do after a run that succeeds. One that fails before its next wait sends nothing.
+// calls take effect. The calls of a run that succeeds take effect too. A run that fails before its next wait never
+// sends the call.
 //
-// If the callee is deleted or erased, the run gets [fleet.ErrNoReply]. Where no fleet did that, it does on [fleet.Fleet.Resume], or when
-// the call's age has doubled, after an hour at the earliest.
+// If the callee is deleted or erased, the run gets [fleet.ErrNoReply]. If no fleet took part in the deletion, the run
+// finds out on [fleet.Fleet.Resume], or by itself: it polls each time that the call's age has doubled, and gives a call
+// up after an hour at the earliest.
 func Call[In, Out any](r *Run, name string, method *fleet.Method[In, Out], id string, in In) *Future[Out] {
 	r.requireID(runlog.Call, name, id)
 	return request(r, runlog.Call, name, method, id, in)
@@ -73,7 +75,8 @@ func request[In, Out any](r *Run, kind runlog.Kind, name string, method *fleet.M
 	o.to = effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}
 	_, expectsNothing := any((*Out)(nil)).(*struct{})
 	o.mayAsk = to.IsQuestion() || !expectsNothing && to.Kind != fleet.Start
-	if o.State == runlog.Waiting || o.State == runlog.Cancelled && o.Event == "" { // see reopenLosers
+	// A request that was cancelled before it was sent keeps its input, since reopenLosers may send it after all.
+	if o.State == runlog.Waiting || o.State == runlog.Cancelled && o.Event == "" {
 		o.input = input
 	}
 	if o.State == runlog.Waiting {
@@ -115,9 +118,12 @@ func (m *machine) takeReply(e turn.Event) {
 	}
 }
 
-// endCall leaves the value empty if the handler does not reply.
+// endCall ends a call's entry with its reply. If the handler has succeeded without a value, the entry succeeds with an
+// empty value, and Await turns that into errNoValue where the caller expects a value.
 func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
-	if call.Withdrawn { // the function has had its error
+	// The function has cancelled the future, and has got its error then. Note only that the call can no longer take
+	// effect.
+	if call.Withdrawn {
 		call.Settled = true
 		delete(m.log.calls, call.Event)
 		m.log.touch(call)
@@ -138,11 +144,12 @@ func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
 
 var errNoValue = errors.New("the handler does not reply: it was not set with OnCall")
 
-// A reply comes as an event. But release 0.3 only stores it, as does a process that dies just after it has dropped
-// a call; and a call may be deleted. So a run also looks for itself, each time that a call's age has doubled.
+// A reply normally comes as an event. But release 0.3 only stores the reply, as does a process that dies just after it
+// has dropped a call; and a call may be deleted. So a run also polls ("looks") for replies, each time that a call's
+// age has doubled.
 const (
 	firstLook = time.Minute
-	// auditFrom is the age from which a call may be found to be lost, which goes through the backlog.
+	// auditFrom is the age from which a poll also checks whether a call is lost. That check searches the backlog.
 	auditFrom = time.Hour
 )
 
@@ -156,7 +163,8 @@ func (m *machine) nextLook() (at int64) {
 	return earlier(at, m.nextCheck())
 }
 
-// lookForReplies ends the calls that have a stored reply, or will never get one. An operator's request is thorough.
+// lookForReplies ends the calls that have a stored reply, or will never get one. With thorough, as after an operator's
+// Resume, it polls before the time is due, and checks for lost calls whatever their age.
 func (m *machine) lookForReplies(thorough bool) error {
 	now := time.Now().UnixMicro()
 	if next := m.nextLook(); next == 0 || next > now && !thorough {
@@ -177,7 +185,8 @@ func (m *machine) lookForReplies(thorough bool) error {
 	if err != nil {
 		return err
 	}
-	// A reply that was sent is not stored, and may wait behind this turn's event.
+	// A reply that travels as an event is not stored, so its call seems lost while that event waits behind this
+	// turn's. Take all waiting events before giving up any call.
 	for all := !slices.ContainsFunc(results, func(r replies.Result) bool { return r.State == replies.Lost }); !all; {
 		var events []turn.Event
 		if events, all, err = m.turn.Inbox.Later(turn.Search); err != nil {

@@ -13,37 +13,46 @@ import (
 // So a loop without end stays within [WithJournalLimit], and its replays stay short.
 //
 // It is still the same run: it keeps its id, parent, callers, labels, what it shows, the messages that it has not received,
-// and the children that run, which it can no longer await. Its compensations are forgotten. If it was cancelled, it ends so instead.
+// and the children that run, which it can no longer await. Its compensations are forgotten. A run that was cancelled
+// does not begin again, but ends as cancelled.
 func (r *Run) ContinueAsNew(in any) error {
 	input, err := encodeAny(in)
 	if err == nil {
 		err = r.m.accepts(input)
 	}
+	// A closing run does not continue, so a bad input must not park it.
 	if !r.dry && !r.m.isClosing() {
 		r.require("the next input of", r.m.name, err)
 	}
 	return continuation{input}
 }
 
+// continuation is the error that carries the next input from the function to Run.call.
 type continuation struct{ input json.RawMessage }
 
 func (continuation) Error() string { return "the run continues as new" }
 
-// continueAsNew ends the turn with a new journal. The run's timer brings the next one.
+// continueAsNew ends the turn with a new journal, which has only the next input and the unread messages. The run's
+// timer is set to now, and brings the next turn.
 func (m *machine) continueAsNew() error {
-	if err := m.saveOutcomes(); err != nil { // they could not be kept if the commit were refused
+	// Store the outcomes of steps first. The commit with the new journal lacks them, so nothing could rescue them if
+	// that commit were refused.
+	if err := m.saveOutcomes(); err != nil {
 		return err
 	}
 	m.voidEndedSteps()
 	old, next := m.lastHeader(), newJournal(nil)
+	// The new input keeps the digest of the run's first input, with which later starts are compared.
 	next.succeed(next.add(&runlog.Entry{Kind: runlog.Input, Digest: runlog.StartDigest(m.log.entries[0])}), m.run.next)
 	for _, e := range m.log.entries {
 		if e.Kind == runlog.Message && e.Open() {
 			next.add(new(*e))
 		}
 	}
+	// The prefix of the keys is derived from Start, so the old prefix as Start gives the next round keys of its own.
 	h := runlog.Header{Start: strings.TrimSuffix(m.keyPrefix, "/"), Entries: len(next.entries), Wake: time.Now().UnixMicro()}
 	h.Mail, h.Holding, h.Position = old.Mail, old.Holding, old.Position
+	// This machine has the old journal. Without a stamp it is not kept in memory.
 	m.header.Stamp = ""
 	return m.turn.Journal.Continue(h, next.takeChanged())
 }

@@ -19,13 +19,15 @@ func (m *machine) hasReturned() bool {
 	})
 }
 
-// cancel ends all that the function could wait for. The journal has that, so each replay meets the
-// cancellation at the same steps.
+// cancel ends all that the function could wait for, except the children and calls that have to end first. The journal
+// records which entries were cancelled, so each replay meets the cancellation at the same steps.
 func (m *machine) cancel() error {
 	if m.isClosing() {
 		return nil
 	}
-	if m.parking != nil { // a replay finds out whether the reason outlasts the cancellation
+	// The run was about to be parked. Drop the function's state, so that a replay finds out whether the reason
+	// outlasts the cancellation.
+	if m.parking != nil {
 		m.run.unwind()
 		m.run = nil
 	}
@@ -48,7 +50,8 @@ func (m *machine) closeWork() error {
 	return m.cancelOpen()
 }
 
-// cancelOpen ends the open entries, except compensations, running children and withdrawn calls.
+// cancelOpen ends the open entries, except compensations, running children, and the calls whose replies a closing run
+// awaits.
 func (m *machine) cancelOpen() error {
 	if err := m.stopSteps(); err != nil {
 		return err
@@ -62,7 +65,11 @@ func (m *machine) cancelOpen() error {
 	return nil
 }
 
-// conclude takes a run towards its end after its function has returned.
+// conclude takes a run towards its end after its function has returned. drive calls it until it reports finished, and
+// executes in between what it has queued.
+//
+// A run that succeeds finishes the steps that nobody has awaited, and then those of Finally. A run that fails ends its
+// work, waits for its children and calls, and then executes all its compensations, one at a time.
 func (m *machine) conclude() (finished bool, err error) {
 	r := m.run
 	succeedsWithoutEffect := r.failure == nil && r.lacksEffect
@@ -121,8 +128,9 @@ func (m *machine) warnOfEarlierChildren() {
 	}
 }
 
-// overlooksPanic reports whether a function that has panicked counts as cancelled. Code behind the panic may register
-// further compensations, so that takes an operator's second request. It must have come to all that is stored.
+// overlooksPanic reports whether a function that has panicked counts as cancelled, instead of parking the run. Code
+// behind the panic might register further compensations, so this takes an operator's second request to cancel. The
+// function must also have come to every step that the journal has.
 func (r *Run) overlooksPanic(fault error) bool {
 	_, panicked := errors.AsType[*actor.PanicError](fault)
 	return panicked && r.m.header.CancelledTwice && r.lastUnreached() == 0
@@ -139,8 +147,9 @@ func (r *Run) queueUndo(wanted func(*operation) bool) bool {
 	return false
 }
 
-// reopenCancelled leaves a retry what the run's failure has cancelled, with the deadlines of waits. A step or
-// child that has lost in First stays cancelled: it may be what the winner was to prevent.
+// reopenCancelled reopens the entries that the run's failure has cancelled, so that an operator's retry can go on with
+// them. Waits keep their deadlines. A step or child that has lost in First stays cancelled, since it may be what the
+// winner was to prevent.
 func (m *machine) reopenCancelled() {
 	m.run.queue = nil // the run stands at the step that has failed, not at these
 	for _, o := range m.run.declared {
@@ -152,7 +161,8 @@ func (m *machine) reopenCancelled() {
 	}
 }
 
-// reopenLosers starts those steps and children after all when the retried function waits for them again.
+// reopenLosers starts the steps and children that reopenCancelled has left cancelled, if the retried function waits
+// for them again.
 func (r *Run) reopenLosers(awaited *operation) {
 	isDecidedRace := awaited.Kind == runlog.First && !awaited.Open()
 	if r.dry || r.m.isClosing() || isDecidedRace {
@@ -204,7 +214,8 @@ func (m *machine) retry(from *runlog.Entry) error {
 	return m.takeBackDisplay()
 }
 
-// canRetry reports whether the run would be sound if a step had not failed yet.
+// canRetry reports whether an operator may retry the failed run from a step. That is sound only if the step's failure
+// has had no consequence that a retry cannot take back.
 func (m *machine) canRetry(name string) bool {
 	if !m.run.mayRepeat(name) || m.header.Cancelled || m.log.undos > 0 {
 		return false

@@ -19,22 +19,22 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// execution is an attempt of a step that is under way.
+// execution is an attempt of a step that is under way. It has nothing to do with a [store.Execution].
 type execution struct {
 	ctx      *stepContext
 	cancel   context.CancelFunc
 	deadline time.Time
-	hung     bool // it has ignored the deadline
+	hung     bool // the step has ignored its deadline
 }
 
 // outcome is how an attempt has ended.
 type outcome struct {
 	step        *operation
 	value       json.RawMessage
-	asked       *store.Commit // through its context, or nil
+	asked       *store.Commit // what the step has asked for through its context, or nil
 	failure     attempt.Failure
-	interrupted bool    // its failure does not count
-	report      *report // in place of all that, from an attempt that goes on
+	interrupted bool    // the step's context was cancelled, so a failure counts as no attempt
+	report      *report // a cursor to store, from an attempt that has not ended; nil in a real outcome
 }
 
 // longTurn is when a run makes way, between two steps, for its other events and for other runs.
@@ -49,8 +49,8 @@ func (m *machine) mayStart() bool {
 	return len(m.executing) > 0 || hasTimeLeft
 }
 
-// launch starts the children and steps that are due. A commit goes before each step. It stores what the
-// step rests on, and proves that no other process has moved the run. Only [WithSharedCommit] does without.
+// launch starts the children and steps that are due. A commit goes before each step. That commit stores
+// what the step rests on, and proves that no other process has moved the run. Only [WithSharedCommit] does without.
 func (m *machine) launch() error {
 	if err := m.spawnChildren(); err != nil || !m.mayStart() {
 		return err
@@ -59,12 +59,15 @@ func (m *machine) launch() error {
 	now := time.Now().UnixMicro()
 	for _, o := range m.run.queue {
 		if len(m.executing)+len(due) < maxParallel && !m.isExecuting(o) && o.Due <= now {
-			if m.log.bytes >= m.MaxBytes && !m.isClosing() { // it was declared before the results of others came
+			// The journal had room when the step was declared, but the results of other steps may have filled it
+			// since.
+			if m.log.bytes >= m.MaxBytes && !m.isClosing() {
 				m.parking = fleet.Permanent(fmt.Errorf("step %q: %w", o.Name, m.log.errFull()))
 				return nil
 			}
 			if o.Kind == runlog.Undo && o.Attempts == 0 && o.Due == 0 {
-				o.Began = now // until here, when it was registered
+				// Until a compensation first starts, Began is when it was registered.
+				o.Began = now
 			}
 			o.Due, due = 0, append(due, o)
 			m.log.set(o.Entry, runlog.Running)
@@ -89,7 +92,8 @@ func (m *machine) launch() error {
 	return nil
 }
 
-// spawnChildren starts children and sends calls. It leaves only open steps in the queue, unless the run has to wait for that.
+// spawnChildren starts children and sends calls, and then leaves only open steps in the queue. If a request has to
+// wait for the end of an upgrade, it sets m.parking and leaves the queue as it is.
 func (m *machine) spawnChildren() error {
 	for _, o := range m.run.queue {
 		if isRequest(o.Entry) && o.State == runlog.Waiting {
@@ -116,6 +120,9 @@ func (m *machine) isExecuting(o *operation) bool {
 
 var errExited error = mistake{errors.New("the step has ended its goroutine")}
 
+// execute is the goroutine of one attempt of a step. It must not be inlined, since Run.enter looks for it on the
+// stack.
+//
 //go:noinline
 func execute(ctx *stepContext, within turn.Attempt) {
 	out := outcome{step: ctx.step, failure: attempt.Failure{Err: errExited}}
@@ -131,7 +138,8 @@ func execute(ctx *stepContext, within turn.Attempt) {
 	}
 }
 
-// extendTimeout leaves the handler's timeout for code that ignores the end of its context.
+// extendTimeout restarts the timeout of the turn's handler from the last deadline of the executing steps. So that
+// timeout hits only a step that ignores the end of its own context.
 func (m *machine) extendTimeout() {
 	last := time.Now()
 	for _, x := range m.executing {
@@ -171,10 +179,12 @@ func (m *machine) release(e *runlog.Entry) {
 	delete(m.executing, e)
 }
 
+// record notes the outcome of an attempt in the journal. A later commit stores it.
 func (m *machine) record(o outcome) {
 	e := o.step.Entry
 	m.release(e)
-	m.heard = min(m.heard, time.Now().UnixMicro()-1) // it may have sent a message this very moment
+	// The step may have sent the run a message this very moment, which is not delivered yet.
+	m.heard = min(m.heard, time.Now().UnixMicro()-1)
 	if o.step.policy.SharedCommit && o.failure.Err == nil && o.asked == nil {
 		m.putOff()
 	} else {
@@ -235,7 +245,8 @@ func countFailure(e *runlog.Entry, p attempt.Policy, f attempt.Failure) runlog.S
 	return runlog.Failed
 }
 
-// parkedAt has only the text, since the step's error says nothing about the turn's event.
+// parkedAt returns the error that parks a run at a step. It quotes the step's error without wrapping it, so that the
+// fleet does not take that error for a verdict on the turn's event.
 func parkedAt(step string, err error) error {
 	return fleet.Permanent(fmt.Errorf("step %q: %s", step, err.Error()))
 }
@@ -259,7 +270,7 @@ func (m *machine) cancelSteps() {
 	}
 }
 
-// stopSteps cancels the executing steps and waits for them. One that succeeds all the same is done.
+// stopSteps cancels the executing steps and waits for them. A step that succeeds all the same counts as done.
 func (m *machine) stopSteps() error {
 	m.cancelSteps()
 	for len(m.executing) > 0 {
@@ -271,8 +282,8 @@ func (m *machine) stopSteps() error {
 	return nil
 }
 
-// windDown keeps the outcomes of steps after a commit has lost or was refused. Those that execute may finish, unless
-// somebody else goes on with the run.
+// windDown keeps the outcomes of steps after a commit has met a conflict or was refused. The executing steps may
+// finish, unless somebody else goes on with the run.
 func (m *machine) windDown(why error) {
 	mayFinish, cancelled := m.turn.Journal.Rescue(why, m.takeChanged()), m.turn.Inbox.Cancelled()
 	for len(m.executing) > 0 {

@@ -20,8 +20,8 @@ import (
 
 const (
 	maxName     = 200
-	maxValue    = 1 << 20
-	maxParallel = 100 // steps of a run
+	maxValue    = 1 << 20 // bytes of JSON
+	maxParallel = 100     // steps of a run that execute at once
 )
 
 // workflow is a definition without its types.
@@ -30,12 +30,12 @@ type workflow struct {
 	name    string
 	fleet   *fleet.Fleet
 	process *process.Process
-	build   string
+	build   string // identifies this program: see build.go
 	policy  func([]fleet.Option) (attempt.Policy, error)
 	accepts func(input json.RawMessage) error
 	run     func(r *Run, input *runlog.Entry) (json.RawMessage, error)
 
-	sameResult  func(a, b json.RawMessage) bool // although their texts differ
+	sameResult  func(a, b json.RawMessage) bool // whether two results decode to the same value
 	seenMarkers markerSet
 }
 
@@ -59,7 +59,8 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 		}
 		r.returned = &out
 		result, err := encode(out)
-		if err != nil && r.m.header.Cancelled { // it cannot succeed, and must not stay parked
+		// A result that cannot be encoded parks the run, but a cancelled run has to end.
+		if err != nil && r.m.header.Cancelled {
 			return nil, ErrCancelled
 		}
 		r.require("the result of", name, err)
@@ -140,13 +141,19 @@ func fits[T any](text json.RawMessage) error {
 	return err
 }
 
-// starts refuses an input that would start a run on zero values, because its fields have other names.
+// starts returns why a text cannot be the input of a run, or nil. Beyond a text that does not decode, it refuses one
+// whose fields have other names, which would start the run on zero values.
 func starts[T any](text json.RawMessage) error {
 	return cmp.Or(fits[T](text), statejson.CheckKnown(string(text), reflect.TypeFor[T]()))
 }
 
-// read decodes an entry's value, unless a field seems to have been renamed since it was stored. A value
-// from outside the run may never have had the type's fields, so its entry notes those of the type that first reads it.
+// read decodes an entry's value, and returns an error if a field seems to have been renamed since the value was
+// stored.
+//
+// A step's result was written by the workflow's own type, so its text shows which fields that type had. A value from
+// outside the run may never have had the type's fields. So the first read of such a value notes the type's fields in
+// the entry, for later reads to compare, and only warns of a mismatch. The exception is the result of a child or call
+// that [statejson.CheckKnown] refuses.
 func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 	t, text := reflect.TypeFor[T](), string(e.Value)
 	if value, err = decode[T](text); err != nil || !statejson.HasFields(t) {
@@ -173,7 +180,8 @@ func read[T any](r *Run, e *runlog.Entry) (value T, err error) {
 // maxDeclared bounds what an entry notes of a type. Beyond it, a renamed field is only logged.
 const maxDeclared = 200
 
-// noteFields takes the result of [statejson.Declared].
+// noteFields notes in an entry the fields of the type that has read its value. declared comes from
+// [statejson.Declared], and is nil if the value shows those fields by itself.
 func (l *journal) noteFields(e *runlog.Entry, declared []string) {
 	switch {
 	case declared == nil && !e.Fitted:

@@ -18,6 +18,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// The way of one step: Do declares the step, queues it, and pauses the function (step.go, run.go). drive then calls
+// launch, which commits the step's start and executes the step in a goroutine (execute.go). collect notes the outcome
+// in the journal, and advance lets the function go on. The outcome is stored by the next commit: before the next step,
+// before a wait for other steps, or at the end of the turn. Package runs makes these commits (turn.go).
+
 // machine drives one run. It belongs to the handler's goroutine, and is lent to the function's while
 // that executes.
 type machine struct {
@@ -26,7 +31,7 @@ type machine struct {
 	header        runlog.Header
 	log           *journal
 	run           *Run        // nil until the function is replayed
-	misused       atomic.Bool // by another goroutine than the function's
+	misused       atomic.Bool // another goroutine than the function's has used the Run
 	unverified    int         // pauses of the function since verify
 
 	executing map[*runlog.Entry]execution
@@ -38,20 +43,20 @@ type machine struct {
 type turnState struct {
 	turn  turn.Turn
 	ctx   context.Context
-	event string    // its id
+	event string    // the id of the turn's event
 	due   time.Time // when that event fell due, if it was delayed
 	began time.Time
-	since time.Time // when its first step started
+	since time.Time // when the turn's first step started
 	// heard is the time up to which all events of the run are known to have been delivered, or 0.
 	heard    int64
 	unsaved  bool            // the outcome of an attempt, the start of a child, a cancellation or a taken event is not stored yet
 	commitBy int64           // when steps that share a commit have to be stored, or 0 if none waits for that
-	crowded  map[string]bool // the names of messages that it has refused for lack of room
-	returned bool            // it has sent a message back, which is parked only if the run has not ended by then
+	crowded  map[string]bool // the names of messages that the turn has refused for lack of room
+	returned bool            // a message was put back into the inbox; the run must not end before that message is parked
 	parking  error           // why the run is parked when its executing steps have ended
-	alarm    *time.Timer     // for all its waits, or nil
+	alarm    *time.Timer     // shared by all waits of the turn, or nil
 
-	wasParked bool // until the turn's request to cancel
+	wasParked bool // the run was parked until this turn's request to cancel came
 	questions
 }
 
@@ -103,7 +108,8 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 	m.claim()
 	m.keyPrefix = runlog.KeyPrefix(e.DefinitionID, m.id, m.header.Start)
 	for _, entry := range entries {
-		if entry.State == runlog.Parked { // the run gets no turn until an operator says so
+		// A parked run gets no turn until an operator says so. So this turn means that the step is to be tried afresh.
+		if entry.State == runlog.Parked {
 			m.log.forgive(entry)
 		}
 	}
@@ -112,7 +118,8 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 
 func refuse(why error) error { return fleet.Permanent(fmt.Errorf("%w: %w", record.ErrRefused, why)) }
 
-// deliver applies the turn's event to the journal. A second time it changes nothing.
+// deliver applies the turn's event to the journal. After a crash the same event comes again, and must then change
+// nothing.
 func (m *machine) deliver(e turn.Event) error {
 	ends, err := m.turn.Children.EndedChildren(len(m.log.children))
 	if err != nil {
@@ -170,6 +177,8 @@ func (m *machine) takeMessage(e turn.Event) error {
 	return m.keepMessage(e)
 }
 
+// isCall reports whether an entry calls a function of the application: a step or a compensation. It is false for the
+// kind [runlog.Call], for which see isRequest.
 func isCall(e *runlog.Entry) bool { return e.Kind == runlog.Step || e.Kind == runlog.Undo }
 
 // arrival returns when an event was sent or fell due, which may be long before its turn.
@@ -236,7 +245,7 @@ func (m *machine) drive() error {
 	}
 }
 
-// suspend ends the turn of a run that has to wait.
+// suspend ends the turn of a run that has to wait. It has nothing to do with an operator's [fleet.Fleet.Suspend].
 func (m *machine) suspend() error {
 	wake := m.nextWake()
 	until := m.holdUntil(wake)

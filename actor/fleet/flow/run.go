@@ -23,23 +23,24 @@ type Run struct {
 	m *machine
 
 	// The function has a goroutine of its own, so that runtime.Goexit can unwind it, which recover cannot
-	// stop. It and the machine take turns.
+	// stop. The function and the machine never execute at the same time: each hands over through a channel.
 	resume    chan struct{}
 	paused    chan struct{}
 	executing atomic.Bool
 	unwinding bool
 
-	uses      map[string]int
-	declared  map[string]*operation
-	promised  map[string]string // by NextKey: the end of the key, by the name's first use
-	queue     []*operation      // steps and children to start or finish
-	undos     []*operation
-	sawCancel bool
-	refusals  int // how often the function has got ErrCancelled
+	uses      map[string]int        // how often the function has used each name
+	declared  map[string]*operation // what the function has come to, by the entry's numbered name
+	promised  map[string]string     // the ends of the keys that NextKey has returned, by the step's unnumbered name
+	queue     []*operation          // steps and children to start or finish
+	undos     []*operation          // in the order in which the function has registered them
+	sawCancel bool                  // a wait has returned ErrCancelled to the function
+	refusals  int                   // how often the function has got ErrCancelled
 	path
 	display
 
-	// Why the function has paused: it waits, cannot go on, or else has returned.
+	// These tell why the function has paused. It waits if awaited is set, and cannot go on if fault is set, which
+	// parks the run or leaves it to other code. Otherwise it has returned result, next or failure.
 	awaited *operation
 	fault   error
 	result  json.RawMessage
@@ -49,11 +50,11 @@ type Run struct {
 
 	returned any // a pointer to what result encodes, or nil
 
-	concluded   bool // what was open at its return has been ended
-	compensates bool // it has come to an Undo or Finally
+	concluded   bool // the entries that were open at the function's return have been ended
+	compensates bool // the function has come to an Undo or Finally
 	lacksEffect bool // the cancelled run has left out an Exec or Publish, so it must not succeed
 
-	dry     bool // it must not change the journal
+	dry     bool // this is a dry run, which must not change the journal
 	unknown int  // operations of a dry run that the journal lacks
 	search  *undoSearch
 	scout   *scout
@@ -63,9 +64,9 @@ type Run struct {
 type operation struct {
 	*runlog.Entry
 	run        *Run
-	isDetached bool
+	isDetached bool // the entry is not in the journal, and never runs
 	raced      bool // it was given to First
-	seenAt     int  // how many were declared when the function first got its error
+	seenAt     int  // how many operations were declared when the function first got this one's error
 	position
 
 	do     func(ctx context.Context, key string) (json.RawMessage, error) // of a step or compensation
@@ -77,7 +78,7 @@ type operation struct {
 	to     effects.Address // of a child or call; of an answer, the kind
 	input  json.RawMessage
 	digest string // of this replay's input
-	mayAsk bool   // a call is for a question, if it goes to a workflow
+	mayAsk bool   // if the callee is a workflow, it must take the call for a question, not for a message
 
 	decide func(input json.RawMessage) (reply json.RawMessage, err error) // of an answer
 
@@ -96,7 +97,9 @@ func (r *Run) NextKey(step string) string {
 	}
 	base := runlog.Name(runlog.Step, step, 1)
 	last := r.declared[runlog.Name(runlog.Step, step, r.uses[base])]
-	if r.promised[base] == "" || last != nil && !r.m.knowsOrder(last.Entry) { // as the release that added it has answered
+	// A promise holds until its step is declared. But if release 0.3 has added the last use of the name, the key is
+	// worked out anew, so that a replay gets the key that release 0.3 has returned.
+	if r.promised[base] == "" || last != nil && !r.m.knowsOrder(last.Entry) {
 		r.promised[base] = runlog.Name(runlog.Step, step, r.uses[base]+1)
 	}
 	for nth := r.uses[base] + 1; ; nth++ { // waits and children share the numbering
@@ -112,7 +115,8 @@ func (r *Run) NextKey(step string) string {
 // replay calls the function from its first line, until it pauses.
 func (m *machine) replay() *Run { return m.start(new(Run)) }
 
-// dryRun is a replay that changes nothing, and does not go on. search and scout may be nil.
+// dryRun is a replay that changes nothing, and whose function is unwound at its first pause. search and scout may be
+// nil.
 func (m *machine) dryRun(search *undoSearch, scout *scout) *Run {
 	r := m.start(&Run{dry: true, search: search, scout: scout})
 	r.unwind()
@@ -128,8 +132,11 @@ func (m *machine) start(r *Run) *Run {
 	return r
 }
 
+// call is the function's goroutine. It must not be inlined, since enter looks for it on the stack.
+//
 //go:noinline
 func (r *Run) call() {
+	// broken keeps this value only if runtime.Goexit ends the goroutine. Otherwise it becomes a panic's error, or nil.
 	broken := errors.New("the workflow has ended its goroutine")
 	defer func() {
 		if !r.unwinding {
@@ -176,7 +183,8 @@ func (r *Run) unwind() {
 
 // The methods below are for the function's goroutine.
 
-// require parks the run if there is an error.
+// require parks the run if there is an error. It then ends the function's goroutine, and does not return. It returns
+// all the same in a goroutine of the application's: see enter.
 func (r *Run) require(what, name string, err error) {
 	if err != nil {
 		r.abort(fleet.Permanent(fmt.Errorf("%s %.250q: %w", what, name, err)))
@@ -190,7 +198,8 @@ func (r *Run) abort(fault error) {
 	}
 }
 
-// declare finds the entry for the next use of a name, or adds one.
+// declare finds the entry for the next use of a name, or adds one. Where no entry may be added, as in a dry run, it
+// returns a detached operation, which looks cancelled.
 func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) {
 	if !r.enter() {
 		return r.detached(kind, name), false
@@ -244,7 +253,8 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 	return o, !found
 }
 
-// closingSteps is how far a run may exceed its limit in order to end.
+// closingSteps is by how many entries a closing run may exceed its journal's limit in order to end. It also bounds how
+// far a dry run goes beyond the journal.
 const closingSteps = 1000
 
 func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
@@ -256,7 +266,9 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 	over := len(m.log.named) - m.MaxSteps
 	isFull := over >= 0 || m.log.bytes >= m.MaxBytes
 	if over >= closingSteps || isFull && !m.isClosing() {
-		m.header.Build = "" // whatever mends a runaway loop leaves its steps unreached
+		// Whatever mends a runaway loop leaves the loop's steps unreached. Forget the build, so that this is not taken
+		// for a function that is not deterministic.
+		m.header.Build = ""
 		r.require(string(kind), name, m.log.errFull())
 	}
 	e := m.log.add(&runlog.Entry{Kind: kind, Name: name, Skips: r.lastUnreached()})

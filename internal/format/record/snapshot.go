@@ -9,38 +9,42 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A cancellation covers the events up to a number, and so does the end of a run that starts may join. On PostgreSQL an
-// event with a lower number may still be in an open transaction then. It is accepted later, so it is not covered.
-// Package plan explains the stamps that tell.
+// Two things cover an execution's events up to a sequence number: a cancellation withdraws them, and the end of a run
+// counts the starts among them as having joined that run. On PostgreSQL an event with a lower number may still be in
+// an open transaction at that moment. Such an event is accepted later, so it must not be covered. A snapshot is
+// therefore stored beside the number, and compared with the event's transaction. See stamp.go in package plan.
 
-// The keys of History.
+// These keys of History each hold a cutoff.
 const (
-	withdrawnSnapshot = "withdrawn_snapshot" // a cutoff
-	joinedSnapshot    = "joined_snapshot"    // likewise
+	withdrawnSnapshot = "withdrawn_snapshot"
+	joinedSnapshot    = "joined_snapshot"
 )
 
 // Snapshot tells which transactions had ended at some moment. It is empty where that is not known, or of no use.
 type Snapshot string
 
-// cutoff is the snapshot that goes with a number. An earlier release changes only the number, which makes it void.
+// cutoff is the snapshot that goes with a sequence number. An earlier release changes the number without knowing of
+// the snapshot, so the cutoff repeats the number, and counts only while the two agree.
 type cutoff struct {
 	UpTo     int64    `json:"up_to"`
 	Snapshot Snapshot `json:"snapshot"`
 }
 
-// AskForTransaction lets PostgreSQL stamp an event with the application's transaction. Its Meta must not change afterwards.
+// AskForTransaction lets PostgreSQL stamp an event with the application's transaction. The event's Meta must not
+// change afterwards, since the SQL looks for the key only at the end of the event's text.
 func AskForTransaction(e *store.Event) { _ = e.Meta.Set(plan.TransactionKey, "") }
 
-// HasTransaction reports whether an event has that stamp.
+// HasTransaction reports whether an event has asked for the stamp of its transaction, or has got that stamp.
 func HasTransaction(e *store.Event) bool { return e.Meta.Has(plan.TransactionKey) }
 
 // AskForSnapshot lets PostgreSQL stamp an urgent event with the snapshot under which it is stored.
 func AskForSnapshot(e *store.Event) { _ = e.Meta.Set(plan.SnapshotKey, "") }
 
-// SnapshotOf returns that stamp.
+// SnapshotOf returns the snapshot with which PostgreSQL has stamped an event, or "".
 func SnapshotOf(e *store.Event) Snapshot { return Snapshot(get[string](e.Meta, plan.SnapshotKey)) }
 
-// LacksSnapshot reports whether an event has asked for one, and is its sender's copy instead of the stored row.
+// LacksSnapshot reports whether an event has asked for a snapshot and has none. It is then the sender's copy, and only
+// the stored row has the stamp.
 func LacksSnapshot(e *store.Event) bool { return e.Meta.Has(plan.SnapshotKey) && SnapshotOf(e) == "" }
 
 // Misses reports whether the transaction that has sent an event had not committed at the snapshot's moment.
@@ -48,6 +52,8 @@ func (s Snapshot) Misses(e *store.Event) bool {
 	if s == "" {
 		return false
 	}
+	// The stamps are "server/xmin:xmax:open,open" and "server/transaction". Ids of different servers cannot be
+	// compared.
 	server, snapshot, _ := strings.Cut(string(s), "/")
 	sentOn, transaction, _ := strings.Cut(get[string](e.Meta, plan.TransactionKey), "/")
 	parts := strings.Split(snapshot, ":")
@@ -66,7 +72,8 @@ func (s Snapshot) Misses(e *store.Event) bool {
 	return id >= firstUnseen || slices.Contains(open, transaction)
 }
 
-// SpareUncommitted follows [Withdraw], and excepts the events that a snapshot misses.
+// SpareUncommitted excepts from a withdrawal the events that a snapshot misses. Call it after [Withdraw], whose number
+// it reads.
 func SpareUncommitted(x *store.Execution, s Snapshot) {
 	setCutoff(x, withdrawnSnapshot, cutoff{WithdrawnUpTo.Of(x), s})
 }
@@ -81,7 +88,7 @@ func SetJoinedAt(run *store.Execution, upTo int64, s Snapshot) {
 	setCutoff(run, joinedSnapshot, cutoff{upTo, s})
 }
 
-// JoinedAt returns it.
+// JoinedAt returns the snapshot that [SetJoinedAt] has noted for the same number, or "".
 func JoinedAt(run *store.Execution, upTo int64) Snapshot {
 	return snapshotFor(run, joinedSnapshot, upTo)
 }

@@ -21,7 +21,8 @@ import (
 
 // Header is what a run stores in its execution.
 type Header struct {
-	// Start is the id of the event that began the run.
+	// Start is the id of the event that began the run. After the run has continued as new, it is the previous
+	// [KeyPrefix] without the slash.
 	Start string `json:"start"`
 	// Entries is the length of its journal. Rows beyond it are left from an earlier run with the same id.
 	Entries int `json:"entries"`

@@ -11,7 +11,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file carries out a request to cancel. Package lifecycle has the rule, in its file of the same name.
+// This file carries out a request to cancel. Package lifecycle has the rule, in its file of the same name. The rule
+// does no I/O: it names a fact that it lacks, and is asked again once that fact has been read.
+//
+// A workflow's run comes this way too. Its cleanup is a turn, which Executor.Step reaches through Invoke of package
+// runs, and which package flow begins in machine.cancel.
 
 // cancel handles a request that has got the verdict [lifecycle.Cancel].
 func (t *Executor) cancel(request *store.InboxEntry) error {
@@ -59,13 +63,17 @@ func (t *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) e
 		ending, lack = t.def.AfterCleanup(c, time.Now())
 	}
 	if ending.Repeat {
-		// The new request has a new key, so that nobody takes the second cleanup for a repetition of the first.
+		// The step is dropped, and an ordinary request follows the events that wait. It is a new event, so the second
+		// cleanup has another Step.Key, and nobody takes it for a repetition of the first. The old event's id only
+		// keeps a second attempt from sending the request twice.
 		_, err := t.process.Send(t.ctx, time.Time{}, c.Request.Event.ID, t.def.Name, t.id, record.CancelKind, nil).Await(t.ctx)
 		return fault.Unreachable(err)
 	}
 	if ending.End {
 		s.End(store.StatusCancelled, record.Cancelled, "")
-		record.CancelledUpTo.Set(c.Execution, s.Spawned()) // children of the cleanup go on
+		// Count all children as already asked to end, so that Ended does not cancel those that the cleanup has
+		// spawned.
+		record.CancelledUpTo.Set(c.Execution, s.Spawned())
 		s.Ended()
 	}
 	if ending.Withdraw {
@@ -94,7 +102,8 @@ func (t *Executor) withdrawCovered(s *effects.Step, c *lifecycle.Cancellation) {
 	s.Check(fault.Unreachable(err))
 }
 
-// readForCancel reads a fact that the rule lacks. The execution gets its parent on the way.
+// readForCancel reads a fact that the rule lacks. Reading the creator or the parent also gives c.Execution its parent,
+// which has to hear of the end even if the child's start is never handled.
 func (t *Executor) readForCancel(c *lifecycle.Cancellation, lack lifecycle.Lack) error {
 	x := c.Execution
 	switch lack {

@@ -22,22 +22,25 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// runTurn implements the parts of a [turn.Turn].
+// runTurn implements the parts of a [turn.Turn], where their methods are documented.
+//
+// A turn has two sorts of commit. Save commits at once, and leaves the turn's event in the inbox. Suspend and Finish
+// only fill in the step's commit: executor.Commit sends that one after the turn has returned, and it takes the event.
 type runTurn struct {
 	executor *executor
 	call     *invoke.Call
-	step     *effects.Step
-	version  int64 // of the execution before the turn
-	begun    bool  // the run's header is stored
-	counted  int   // the entries that it counts
+	step     *effects.Step // gathers the next commit; it is no step of the workflow
+	version  int64         // of the execution before the turn
+	begun    bool          // the run's header is stored
+	counted  int           // how many entries the stored header counts
 	hadTimer bool
-	timer    int64 // when it is due, if it is surely still set
+	timer    int64 // when the run's timer is due, if the timer is surely still set; otherwise 0
 	parent   record.Parent
-	last     []store.Reply // for the commit that takes the event, since another attempt might answer differently
+	last     []store.Reply // replies that wait for the turn's last commit, since another attempt might answer differently
 
 	cancelled chan struct{}
 	cancel    sync.Once
-	held      atomic.Bool // it has found its run suspended
+	held      atomic.Bool // the turn has found its run suspended
 	hangs     hangs
 	listener
 }
@@ -56,6 +59,7 @@ func (t *runTurn) Read(n int) ([]*runlog.Entry, error) {
 
 func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	s, task, x := t.step, t.executor, t.step.Commit.Execution
+	// A run's first commit has no version to compare, so it depends on the event still being in the inbox.
 	var needs *store.InboxEntry
 	if !t.begun {
 		needs = t.call.Event
@@ -72,7 +76,8 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	}
 	s.Family.Apply(s.Changed)
 	task.handlers.SaveFamily(&s.Commit)
-	t.call.ExpireAfter(time.Until(record.LastDue)) // the store has a time limit of its own
+	// Stop the handler's timeout during the commit, for which the store has a time limit of its own.
+	t.call.ExpireAfter(time.Until(record.LastDue))
 	committed, err := task.store.Commit(task.ctx, &s.Commit).Await(task.ctx)
 	t.Extend(time.Now())
 	if err != nil { // the children that have changed must not get into a commit that only parks the run or keeps outcomes
@@ -111,8 +116,10 @@ func (t *runTurn) Suspend(h runlog.Header, changed []*runlog.Entry) error {
 	return t.write(h, changed, nil)
 }
 
+// write adds the header and the changed entries to the step's commit, without sending it.
 func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.InboxEntry) error {
-	// The outcome of a step that began without a commit cannot be stored by itself. changed is in the journal's order.
+	// Remember which entries keepOutcomes could store by themselves if this commit fails. Those are the entries that
+	// the stored header counts, which leaves out steps that began without a commit. changed is in the journal's order.
 	known, _ := slices.BinarySearchFunc(changed, t.counted, func(e *runlog.Entry, place int) int { return e.Place - place })
 	t.executor.start, t.executor.unsaved = h.Start, changed[:known:known]
 	t.executor.dispensable = omission{effects: h.Dispensable, event: t.call.Event.Seq}

@@ -79,8 +79,8 @@ func (r *Rules) DecideCancel(c *Cancellation) (CancelDecision, Lack) {
 	return CancelExecution, Decided
 }
 
-// cancelFallibleJob leaves a job to OnFailure if it has failed before it was cancelled, since that handler may have
-// undone half of its work.
+// cancelFallibleJob decides for a job that has OnFailure. A job that has failed before it was cancelled is left to
+// that handler, which may have undone half of the job's work already.
 func cancelFallibleJob(c *Cancellation) (CancelDecision, Lack) {
 	switch {
 	case !c.FailedJob.IsKnown:
@@ -91,8 +91,9 @@ func cancelFallibleJob(c *Cancellation) (CancelDecision, Lack) {
 	return CancelExecution, Decided
 }
 
-// FailedJobMayBePlain reports whether the search for FailedJob has to go through the backlog. It need not if the
-// creator has not failed, since no due event has had a turn before that one.
+// FailedJobMayBePlain reports whether FailedJob may be a plain event: neither parked, delayed nor urgent. No index
+// finds those, so the search has to go through the backlog. That is needless if there is a creator which has not
+// failed, since no due event has had a turn before the creator.
 func (c *Cancellation) FailedJobMayBePlain() bool {
 	return c.Creator.Value == nil || IsExhausted(c.Creator.Value)
 }
@@ -113,7 +114,9 @@ type CancelEnding struct {
 func (r *Rules) AfterCleanup(c *Cancellation, now time.Time) (CancelEnding, Lack) {
 	var ending CancelEnding
 	finished := c.Execution.Status.Finished()
-	// The first event must not run after the last cleanup. Either it runs before another cleanup, or never.
+	// The cleanup has left the execution open before its first event, which must not run after the last cleanup. So
+	// either that event runs now and the cleanup is repeated behind it, or the execution ends and the event never
+	// runs.
 	if c.First && !finished {
 		if c.creatorCanGoFirst(now) {
 			return CancelEnding{Repeat: true}, Decided
@@ -204,13 +207,14 @@ type RunCleanup string
 
 // The decisions of [DecideRunCleanup].
 const (
-	EndAtOnce        RunCleanup = "end at once" // no step runs before the header is stored, so there is nothing to undo
-	KeepCompensating RunCleanup = "keep compensating"
-	TakeTurn         RunCleanup = "take a turn"
+	EndAtOnce        RunCleanup = "end at once"       // no step runs before the header is stored, so there is nothing to undo
+	KeepCompensating RunCleanup = "keep compensating" // the run is closing already; it gets no turn, and stays parked or suspended
+	TakeTurn         RunCleanup = "take a turn"       // the run's function meets the cancellation
 	ReplayEndsFirst  RunCleanup = "replay ends first" // the turn would wait in vain for parked replies and ends of children
 )
 
-// DecideRunCleanup returns what a request to cancel does to a run with this header. children is how many of those run.
+// DecideRunCleanup returns what a request to cancel does to a run with this header. children is the number of the
+// run's children that have not ended.
 func DecideRunCleanup(x *store.Execution, h runlog.Header, request *store.InboxEntry, children int) RunCleanup {
 	if !record.IsRun(x) {
 		return EndAtOnce

@@ -151,7 +151,7 @@ func (m *machine) deliver(e turn.Event) error {
 		return m.cancel()
 	case turn.Resumed:
 		for _, entry := range m.log.entries {
-			if isCall(entry) && entry.Open() && entry.Due != 0 {
+			if runsCode(entry) && entry.Open() && entry.Due != 0 {
 				entry.Due = 0
 				m.log.set(entry, runlog.Waiting)
 			}
@@ -177,9 +177,9 @@ func (m *machine) takeMessage(e turn.Event) error {
 	return m.keepMessage(e)
 }
 
-// isCall reports whether an entry calls a function of the application: a step or a compensation. It is false for the
+// runsCode reports whether an entry calls a function of the application: a step or a compensation. It is false for the
 // kind [runlog.Call], for which see isRequest.
-func isCall(e *runlog.Entry) bool { return e.Kind == runlog.Step || e.Kind == runlog.Undo }
+func runsCode(e *runlog.Entry) bool { return e.Kind == runlog.Step || e.Kind == runlog.Undo }
 
 // arrival returns when an event was sent or fell due, which may be long before its turn.
 func arrival(e turn.Event) int64 {

@@ -52,7 +52,7 @@ func (m *machine) momentOf(o *operation) moment {
 	switch message := m.messageFor(o); {
 	case message != nil:
 		return moment{message.Began, byEvent, message.Order}
-	case o.Open() && (isCall(o.Entry) || o.Due == 0):
+	case o.Open() && (runsCode(o.Entry) || o.Due == 0):
 		return moment{}
 	case o.Open():
 		return moment{at: o.Due, by: byDeadline}

@@ -29,7 +29,7 @@ func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 // that succeeds first finishes its steps, except those that have lost in [First]. The failure of a
 // step that is never awaited is only logged.
 func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) *Future[T] {
-	o := r.declareCall(runlog.Step, name, do != nil, opts)
+	o := r.declareCode(runlog.Step, name, do != nil, opts)
 	if o.Open() || o.State == runlog.Cancelled { // see reopenLosers
 		o.do = func(ctx context.Context, key string) (json.RawMessage, error) {
 			result, err := do(ctx, key)
@@ -59,7 +59,7 @@ func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error
 }
 
 func (r *Run) register(name string, undo func(ctx context.Context, key string) error, final bool, opts []fleet.Option) {
-	o := r.declareCall(runlog.Undo, name, undo != nil, opts)
+	o := r.declareCode(runlog.Undo, name, undo != nil, opts)
 	r.compensates = true
 	if o.Final != final && !r.dry && !o.isDetached {
 		o.Final = final
@@ -72,7 +72,7 @@ func (r *Run) register(name string, undo func(ctx context.Context, key string) e
 	}
 }
 
-func (r *Run) declareCall(kind runlog.Kind, name string, hasFunction bool, opts []fleet.Option) *operation {
+func (r *Run) declareCode(kind runlog.Kind, name string, hasFunction bool, opts []fleet.Option) *operation {
 	policy, err := r.m.policy(opts)
 	if !hasFunction {
 		err = errors.New("the function is nil")

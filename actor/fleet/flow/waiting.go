@@ -49,7 +49,7 @@ func (m *machine) isBusy() bool {
 }
 
 func (m *machine) hasOpenSteps() bool {
-	return slices.ContainsFunc(m.run.queue, func(o *operation) bool { return o.Open() && isCall(o.Entry) })
+	return slices.ContainsFunc(m.run.queue, func(o *operation) bool { return o.Open() && runsCode(o.Entry) })
 }
 
 // awaitedAnswer returns the [Answer] in which the function waits, or nil.

@@ -22,6 +22,8 @@ import (
 const (
 	teller      = "teller"
 	callsDirect = "calls in effect that were never stored"
+	// calmLeases is for how many leases the tellers are still visited once the other senders and the faults have stopped.
+	calmLeases = 5
 )
 
 func (w *worker) defineTeller() {

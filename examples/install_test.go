@@ -17,7 +17,11 @@ import (
 	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
-const module = "github.com/quorate/quorate"
+const (
+	module = "github.com/quorate/quorate"
+	// Each way of publishing has the same version, so that the build cache serves all but the first.
+	version = "v0.0.1"
+)
 
 // newcomer is a user with an empty folder and an empty module cache. Quorate comes from this
 // source tree and its dependencies from the real module cache, so nothing needs the network.
@@ -71,13 +75,13 @@ func (u *newcomer) fromGit() {
 		write(u.t, origin.dir, name, text)
 	}
 	origin.run("git init -q; git add .; git -c user.name=test -c user.email=test@example.com -c maintenance.auto=false commit -qm snapshot")
+	origin.run("git tag " + version)
 	u.env = append(u.env, "GONOPROXY="+module, "GIT_CONFIG_COUNT=1",
 		"GIT_CONFIG_KEY_0=url.file://"+origin.dir+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+module)
 }
 
 // fromZip makes the go command download Quorate as a module zip, which leaves out nested modules.
 func (u *newcomer) fromZip() {
-	const version = "v0.0.1"
 	files := repository(u.t, "")
 	var archive bytes.Buffer
 	w := zip.NewWriter(&archive)

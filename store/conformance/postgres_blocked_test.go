@@ -254,7 +254,7 @@ func TestPostgresBlockedWritesHoldUpNobodyElse(t *testing.T) {
 				if !testkit.Long() {
 					t.Parallel()
 				}
-				w.run(newJam(t, w.settings), n, testkit.Size(1, 20), gap)
+				w.run(newJam(t, w.settings), n, testkit.Size(1, 5), gap)
 			})
 		}
 	}

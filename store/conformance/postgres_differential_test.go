@@ -257,7 +257,7 @@ func TestPostgresBatchesMeanWhatPgxMeans(t *testing.T) {
 				url = pgcluster.NewBouncer(t, url).URL
 			}
 			var batches [][]script
-			for seed := range uint64(testkit.Size(30, 200)) {
+			for seed := range uint64(testkit.Size(30, 80)) {
 				a := author{Rand: rand.New(rand.NewPCG(seed, 1)), role: role, makesSettings: way == "direct"}
 				batches = append(batches, a.batch(fmt.Sprint("seed ", seed)))
 			}

@@ -24,9 +24,10 @@ VET_SHIPPED = vet -gcflags='all=-N -l -dwarf=false' ./actor/... ./batcher/... ./
 # It mostly waits for servers, so it starts first instead of running alone in the end.
 SLOWEST = ./store/conformance
 
-# The race detector triples what a test costs. So test-race leaves out the tools and examples, and
-# the subtests that repeat a test on another engine. The engines' own tests and conformance stay.
-SHIPPED = $(shell $(GO) list ./actor/... ./batcher/... ./client/... ./store/... ./internal/... | grep -Ev '/(compat|quoratevet)(/|$$)')
+# The race detector triples what a test costs. So test-race takes the fleet, the store and the engines, without the
+# suites that repeat their tests with generated programs or on other engines. make test races everything.
+CONCURRENT = ./actor/... ./batcher ./client ./store ./store/coordination ./store/postgres ./store/sqlite ./store/workspace
+RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic)$$')
 OTHER_ENGINES = /^(postgres|rqlitetest)$$|//^(postgres|rqlitetest)$$
 
 .DEFAULT_GOAL := help
@@ -63,8 +64,8 @@ test-long: ## Run go test ./... with each test at its full size
 	QUORATE_LONG=1 $(GO) test -timeout 40m $(SLOWEST) ./...
 
 .PHONY: test-race
-test-race: ## Run the tests of the library and the CLI with the race detector; a test that repeats itself for each engine runs on SQLite
-	$(GO) test -race $(PLAIN_SQLITE) -timeout 30m -skip '$(OTHER_ENGINES)' $(SLOWEST) $(SHIPPED)
+test-race: ## Run the tests of the fleet, the store and the engines with the race detector; a test that repeats itself for each engine runs on SQLite
+	$(GO) test -race $(PLAIN_SQLITE) -timeout 30m -skip '$(OTHER_ENGINES)' $(RACED)
 
 .PHONY: lint
 lint: ## Check formatting, vet, staticcheck and the workflows

@@ -31,7 +31,7 @@ func (c *call) open(writes bool) error {
 	}
 	log := slog.New(slog.DiscardHandler)
 	if c.name == "backup" { // the engine warns if deleted rows may be in the copy
-		log = slog.New(slog.NewTextHandler(c.stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
+		log = c.warnings()
 	}
 	source, err := loggingSourceOf(c.db, a, log)
 	if err != nil {
@@ -44,9 +44,18 @@ func (c *call) open(writes bool) error {
 	return err
 }
 
+// warnings returns a log that shows the operator all from warnings up.
+func (c *call) warnings() *slog.Logger {
+	return slog.New(slog.NewTextHandler(c.stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
+}
+
 func (c *call) openSource(source engine.Source) (err error) {
 	quiet := slog.New(slog.DiscardHandler)
-	c.Fleet, err = fleet.Open(c, source, fleet.WithLogger(quiet),
+	log := quiet
+	if c.name == "restart" { // the fleet warns if a second try may meet work that was compensated
+		log = c.warnings()
+	}
+	c.Fleet, err = fleet.Open(c, source, fleet.WithLogger(log),
 		fleet.WithStore(actor.WithLogger(quiet), actor.WithStore(store.WithMustExist())))
 	if err != nil {
 		return err

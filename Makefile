@@ -24,6 +24,9 @@ VET_SHIPPED = vet -gcflags='all=-N -l -dwarf=false' ./actor/... ./batcher/... ./
 # It mostly waits for servers, so it starts first instead of running alone in the end.
 SLOWEST = ./store/conformance
 
+# These runs last a fixed time, and fail if too little has happened in it. So they get the machine to themselves.
+ALONE = ^TestLongerRuns$$
+
 # The race detector triples what a test costs. So test-race takes the fleet, the store and the engines, without the
 # suites that repeat their tests with generated programs or on other engines. make test races everything.
 CONCURRENT = ./actor/... ./batcher ./client ./store ./store/coordination ./store/postgres ./store/sqlite ./store/workspace
@@ -61,7 +64,8 @@ test-postgres: ## The same with a private PostgreSQL (needs Debian's postgresql,
 
 .PHONY: test-long
 test-long: ## Run go test ./... with each test at its full size
-	QUORATE_LONG=1 $(GO) test -timeout 40m $(SLOWEST) ./...
+	QUORATE_LONG=1 $(GO) test -timeout 40m -skip '$(ALONE)' $(SLOWEST) ./...
+	QUORATE_LONG=1 $(GO) test -run '$(ALONE)' ./bench/chaosfleet
 
 .PHONY: test-race
 test-race: ## Run the tests of the fleet, the store and the engines with the race detector; a test that repeats itself for each engine runs on SQLite

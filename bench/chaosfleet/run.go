@@ -115,7 +115,7 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 func (r *run) requireWork(left *remains) {
 	r.report.Require(20, eventsAcknowledged)
 	r.report.Require(1, eventsSentOn, timersFired, childrenSpawned, messagesPublished)
-	if r.workers.Duration >= 15*time.Second && r.cfg.upgradeFrom == "" {
+	if r.workers.Duration >= 30*time.Second && r.cfg.upgradeFrom == "" {
 		r.report.Require(1, callsDirect)
 	}
 	if r.workers.Duration >= 30*time.Second {

@@ -36,7 +36,8 @@ func TestBatchBounds(t *testing.T) {
 		for i, size := range []int{10, 10, 10, 10, 60, 40, 500, 1, 99, 1} {
 			mustSubmit(t, b, &ticket{Item: i + 1, Size: size})
 		}
-		g.open()
+		// Close comes first. Until then, small items would get the slot after each large batch.
+		time.AfterFunc(time.Millisecond, g.open)
 		mustClose(t, b)
 		want := "[[0] [1 2 3] [4 5] [6] [7] [9] [8 10]]" // small and large apart
 		if got := fmt.Sprint(l.seen()); got != want {

@@ -76,6 +76,8 @@ func (m *machine) conclude() (finished bool, err error) {
 	continuesTooLate := r.next != nil && m.isClosing()
 	if succeedsWithoutEffect || continuesTooLate {
 		r.next, r.failure = nil, runlog.NewError(ErrCancelled)
+		// The request to cancel may have come during a step of Finally, when the run was concluded as a success.
+		r.concluded = false
 	}
 	if r.failure == nil && m.header.Failure == nil {
 		if err := m.spawnChildren(); err != nil || m.parking != nil || slices.ContainsFunc(r.queue, func(o *operation) bool { return !o.raced }) {

@@ -58,6 +58,10 @@ type display struct {
 // present lets the next commit store the function's display. A display that cannot be stored does not keep a
 // cancelled run from compensating.
 func (m *machine) present() error {
+	// The last display was stored with the failure. A replay for the compensations may end earlier, if the code has changed.
+	if m.header.Failure != nil {
+		return nil
+	}
 	err := m.storeDisplay()
 	if err != nil && m.header.Cancelled {
 		m.turn.Worker.Warn("a cancelled run goes on without its status or labels", err)

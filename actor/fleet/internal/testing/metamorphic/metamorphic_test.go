@@ -54,6 +54,26 @@ func TestSeeds(t *testing.T) {
 	})
 }
 
+// These seeds lie beyond the usual ones, and have each found a fault.
+func TestKnownSeeds(t *testing.T) {
+	for name, seed := range map[string]uint64{
+		"a cancel during Finally, before ContinueAsNew": 2263,
+		"other code compensates, and shows less":        2642,
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				db, err := sqlite.File(":memory:", sqlite.WithReaders(1))(t.Context())
+				harness.Must(t, err)
+				defer func() { harness.Must(t, db.Close()) }()
+				harness.Must(t, createTables(db))
+				if err := judge(db, seed, func(result) {}); err != nil {
+					t.Errorf("seed %d: %v\n%v", seed, err, generate(seed))
+				}
+			})
+		})
+	}
+}
+
 // judgeSeeds returns what the first of the seeds have brought about.
 func judgeSeeds(t *testing.T, source engine.Source, usual uint64) string {
 	const enough = 1 << 20

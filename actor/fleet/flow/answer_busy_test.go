@@ -245,6 +245,7 @@ func TestCallsAreAnsweredOnceAcrossACrash(t *testing.T) {
 						r.Exec("row", insert, strconv.Itoa(n))
 						story = append(story, strconv.Itoa(n))
 					}
+					slices.Sort(story) // calls may change places if an outage outlasts a backoff
 					return strings.Join(story, " "), nil
 				})
 				go func() { _ = f.Run(t.Context()) }() // a dead process has an error of its own

@@ -52,6 +52,15 @@ func (j *uniqueJob) send(payloads ...int) {
 	must(j.t, err)
 }
 
+// sendTogether is for a job that is free to begin. The sends are due a moment later, so that none runs before the last is stored.
+func (j *uniqueJob) sendTogether(payloads ...int) {
+	j.t.Helper()
+	due := time.Now().Add(10 * time.Millisecond)
+	for _, n := range payloads {
+		enqueue(j.t, j.t.Context(), j.Method, "j", n, fleet.Unique(), fleet.At(due))
+	}
+}
+
 func (j *uniqueJob) awaitRuns(n int) {
 	j.t.Helper()
 	until(j.t, "the job runs", func() bool { j.mu.Lock(); defer j.mu.Unlock(); return len(j.lines) >= n })
@@ -104,11 +113,11 @@ func TestUniqueLosesNothing(t *testing.T) {
 			j.send(4)
 			_, err := f.Cancel(t.Context(), "sync", "j").Await(t.Context())
 			must(t, err)
-			j.send(5, 6)
+			j.sendTogether(5, 6)
 		}, []string{"1", "5"}},
 		"terminate": {1, func(t *testing.T, f *fleet.Fleet, j *uniqueJob, _ func()) {
 			must(t, f.Terminate(t.Context(), "j"))
-			j.send(5, 6)
+			j.sendTogether(5, 6)
 		}, []string{"1", "5"}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -2,7 +2,7 @@ package cleanup
 
 import (
 	"context"
-	"errors"
+	"crypto/rand"
 	"fmt"
 	"maps"
 	"slices"
@@ -17,17 +17,20 @@ import (
 
 // A job without a record leaves nothing when it succeeds, so its failures would seem to be all that have ended. Workers
 // therefore keep the times of the latest successes in one notice for each definition. The times have a fixed width
-// and the newest come first, so that any process can add its own by one statement.
+// and the newest come first, so that any process can add its own by one statement. Each report begins with a random
+// mark of the same width, so that it counts once however often it is sent.
 
 // Endings is how many of a definition's latest endings others compare.
 const Endings = 200
 
 const (
-	timeWidth = 16 // digits of microseconds since 1970
+	timeWidth   = 16 // digits of microseconds since 1970
+	markPrefix  = "#"
+	noticeWidth = 2 * Endings * timeWidth // at worst, each time has a mark of its own
 
 	addSuccesses = `INSERT INTO quorate_cache(space,key,value,expires,until,took,version,written) VALUES('~retention',?1,?2,?3,?3,0,0,?4)` +
 		` ON CONFLICT(space,key) DO UPDATE SET value=substr(excluded.value||quorate_cache.value,1,%d),` +
-		`expires=excluded.expires,until=excluded.until,written=excluded.written`
+		`expires=excluded.expires,until=excluded.until,written=excluded.written WHERE quorate_cache.value NOT LIKE ?5`
 )
 
 func successesKey(definition string) string { return "unrecorded/" + definition }
@@ -44,6 +47,9 @@ func encodeTimes(times []time.Time) string {
 // decodeTimes returns the times in the value of a notice, as far as they can be read.
 func decodeTimes(text string) (times []time.Time) {
 	for ; len(text) >= timeWidth; text = text[timeWidth:] {
+		if strings.HasPrefix(text, markPrefix) {
+			continue
+		}
 		micros, err := strconv.ParseInt(text[:timeWidth], 10, 64)
 		if err != nil {
 			break
@@ -58,6 +64,7 @@ type Successes struct {
 	added    chan struct{}
 	mu       sync.Mutex
 	unposted map[string][]time.Time // by definition, oldest first
+	doubtful []engine.Statement     // a report that may not have arrived
 }
 
 // NewSuccesses returns one that holds none.
@@ -69,11 +76,7 @@ func NewSuccesses() *Successes {
 func (s *Successes) Add(definition string, at time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.keep(definition, append(s.unposted[definition], at))
-}
-
-// keep is called with the lock held.
-func (s *Successes) keep(definition string, times []time.Time) {
+	times := append(s.unposted[definition], at)
 	s.unposted[definition] = times[max(0, len(times)-Endings):]
 	bell.Ring(s.added)
 }
@@ -81,36 +84,56 @@ func (s *Successes) keep(definition string, times []time.Time) {
 // Added returns a channel that is ready when there may be something to post.
 func (s *Successes) Added() <-chan struct{} { return s.added }
 
-// Unposted returns the times that [Look] cannot find yet.
+// Unposted returns the times that no report holds yet.
 func (s *Successes) Unposted(definition string) []time.Time {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Clone(s.unposted[definition])
 }
 
-// Post adds them to the notices. It keeps them only if they have surely not arrived, so that none counts twice.
+// Post adds the successes to the notices. After an error, the next call repeats the report before it makes a new one.
 func (s *Successes) Post(ctx context.Context, db DB) error {
-	s.mu.Lock()
-	taken := s.unposted
-	s.unposted = make(map[string][]time.Time)
-	s.mu.Unlock()
-	if len(taken) == 0 {
+	if err := s.send(ctx, db, s.takeDoubtful()); err != nil {
+		return err
+	}
+	return s.send(ctx, db, s.takeUnposted())
+}
+
+func (s *Successes) send(ctx context.Context, db DB, report []engine.Statement) error {
+	if len(report) == 0 {
 		return nil
 	}
-
-	sql := fmt.Sprintf(addSuccesses, Endings*timeWidth)
-	var stmts []engine.Statement
-	for _, definition := range slices.Sorted(maps.Keys(taken)) { // all processes lock in one order
-		args := []engine.Value{engine.Text(successesKey(definition)), engine.Text(encodeTimes(taken[definition])), engine.Now(Lately), engine.Now(0)}
-		stmts = append(stmts, engine.Statement{Name: "unrecorded successes", SQL: sql, Args: args})
-	}
-	_, err := db.Exec(ctx, stmts)
-	if errors.Is(err, engine.ErrNotApplied) {
+	_, err := db.Exec(ctx, report)
+	if err != nil {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		for definition, times := range taken {
-			s.keep(definition, append(times, s.unposted[definition]...))
-		}
+		s.doubtful = report
+		bell.Ring(s.added)
 	}
 	return err
+}
+
+func (s *Successes) takeDoubtful() []engine.Statement {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	report := s.doubtful
+	s.doubtful = nil
+	return report
+}
+
+// takeUnposted turns the unposted successes into a report.
+func (s *Successes) takeUnposted() (report []engine.Statement) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	sql := fmt.Sprintf(addSuccesses, noticeWidth)
+	mark := markPrefix + rand.Text()[:timeWidth-len(markPrefix)]
+	for _, definition := range slices.Sorted(maps.Keys(s.unposted)) { // all processes lock in one order
+		value := mark + encodeTimes(s.unposted[definition])
+		args := []engine.Value{
+			engine.Text(successesKey(definition)), engine.Text(value), engine.Now(Lately), engine.Now(0), engine.Text("%" + mark + "%"),
+		}
+		report = append(report, engine.Statement{Name: "unrecorded successes", SQL: sql, Args: args})
+	}
+	clear(s.unposted)
+	return report
 }

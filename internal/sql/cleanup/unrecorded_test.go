@@ -8,6 +8,7 @@ import (
 
 func FuzzTimesOfSuccesses(f *testing.F) {
 	f.Add("17672256000000021767225600000001")
+	f.Add("#ABCDEFGHIJKLMNO1767225600000001")
 	f.Add("keep 1 through 2")
 	f.Fuzz(func(t *testing.T, text string) {
 		times := decodeTimes(text)

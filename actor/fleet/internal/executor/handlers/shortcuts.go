@@ -53,12 +53,13 @@ func (t *Executor) dropUnrecorded() error {
 	if takesDuplicate {
 		events = append(slices.Clip(events), d)
 	}
+	// The success counts before the removal, whose outcome may stay unknown. A job that runs again counts again.
+	t.process.Successes.Add(t.def.Name, clock.Now(t.store.Sync().Engine()))
 	if err := t.process.Drop(t.ctx, events, t.batch.commit.Replies); err != nil {
 		return err
 	}
 	if takesDuplicate {
 		t.host.Taken([]int64{d.Seq})
 	}
-	t.process.Successes.Add(t.def.Name, clock.Now(t.store.Sync().Engine()))
 	return nil
 }

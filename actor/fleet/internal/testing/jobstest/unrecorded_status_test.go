@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -15,10 +16,12 @@ import (
 func TestStatusCountsTheSuccessesOfJobsWithoutRecord(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		worker, operator := open(t, eng), open(t, eng)
+		var successes atomic.Int64 // over the number of jobs if a troubled database makes one run again
 		job := plainJob(worker, "mail", func(_ context.Context, fails bool) error {
 			if fails {
 				return fleet.Permanent(errors.New("no such address"))
 			}
+			successes.Add(1)
 			return nil
 		}, fleet.WithoutRecord())
 		fleet.OnJobFailure(job, func(context.Context, bool, fleet.Failure) error { return nil })
@@ -39,7 +42,9 @@ func TestStatusCountsTheSuccessesOfJobsWithoutRecord(t *testing.T) {
 			t.Helper()
 			for _, f := range []*fleet.Fleet{worker, operator} {
 				s := statusNamed(t, f, "mail")
-				if s.FailedLately != failed || s.EndedLately != ended || s.OftenFails() != alarm {
+				mostEnded := min(200, failed+int(successes.Load()))
+				hasEnded := ended <= s.EndedLately && s.EndedLately <= mostEnded
+				if s.FailedLately != failed || !hasEnded || s.OftenFails() != alarm {
 					t.Errorf("%d of %d have failed, want %d of %d; the alarm is %v", s.FailedLately, s.EndedLately, failed, ended, s.OftenFails())
 				}
 			}

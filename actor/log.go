@@ -89,7 +89,7 @@ func (l *Log) Append(ctx context.Context, ref workspace.Ref, entries ...workspac
 	case len(entries) == 0:
 		f.resolve(nil, nil, nil)
 	default:
-		// The key keeps them behind one that is held up.
+		// The key keeps the appends to a workspace in order, also when an earlier append is held up.
 		f.sent.ticket.Key, f.sent.ticket.Joins, f.sent.ticket.Size = ref.Tenant+"\x00"+ref.Workspace, true, a.Size()
 		f.sent.submit(ctx, l.try)
 	}

@@ -16,9 +16,9 @@ import (
 // scans is the lane of reads over many rows. Each is a request of its own, so that a long one
 // does not hold up the loads.
 //
-// singleflight runs one of the equal scans and gives its result to all. That one waits for its
-// turn in the batcher, and the key is forgotten just before it is sent: so nobody gets what was
-// read before their call. singleflight knows neither bounds nor contexts; the lane adds those.
+// Scans with the same key share a request: singleflight runs one scan and gives the result to all callers. That scan
+// waits for its turn in the batcher, and its key is forgotten just before the request is sent, so no caller gets what
+// was read before its call. singleflight knows neither bounds nor contexts; the lane adds those.
 type scans struct {
 	b         *batcher.Batcher[*scan]
 	limit     time.Duration
@@ -78,8 +78,8 @@ func newScans(st *store.Store, o *options) (*scans, error) {
 	return l, err
 }
 
-// submit admits a scan. As many may join others as may be queued; beyond that, each needs room
-// in the queue.
+// submit admits a scan. Up to maxJoined scans may join a queued scan with the same key, without a ticket of their own.
+// Any other scan needs room in the batcher's queue.
 func (l *scans) submit(ctx context.Context, s *scan, try bool) {
 	if ctx.Err() != nil {
 		s.reader.fail(nil) // with the context's error
@@ -158,8 +158,8 @@ func (s *scan) perform(request context.Context) (value any, err error) {
 	return value, err
 }
 
-// forget keeps later calls from joining those of s. If several of them have a ticket, only the
-// first one counts; its holder must call finish.
+// forget keeps later calls from joining the callers of s. Several of those callers may have a ticket, so forget may be
+// called again for the same callers. Only the first call reports first, and has to be followed by finish.
 func (l *scans) forget(s *scan) (c *scanCallers, first bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -171,7 +171,7 @@ func (l *scans) forget(s *scan) (c *scanCallers, first bool) {
 	return c, first
 }
 
-// send gives a scan its turn, unless all its callers have left. The request ends with the last.
+// send gives a scan its turn, unless all its callers have left. The request is cancelled when the last caller leaves.
 func (l *scans) send(ctx context.Context, s *scan) {
 	c, first := l.forget(s)
 	if !first {

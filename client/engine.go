@@ -42,6 +42,8 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if len(stmts) == 0 {
 		return nil, e.usable("exec")
 	}
+	// A gateway may forward a write twice, so a write through a gateway needs a receipt: see receipt.go. Try without a
+	// receipt unless the way to the leader is already known to be a gateway.
 	if n := e.c.lead.proven.Load(); n == nil || !n.forwards {
 		if results, err := e.exec(ctx, stmts, 0); !errors.Is(err, errNeedsReceipt) {
 			return results, err
@@ -65,8 +67,8 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 	for i := range stmts {
 		returning = returning || stmts[i].Returning
 		if stmts[i].Returning && i < len(stmts)-1 {
-			// Its rows may be what cannot be answered, and a later statement
-			// may have undone the list.
+			// The server may fail to encode the rows of this statement. The lost results then do not prove that the
+			// write was applied, since a later statement may have rolled the transaction back.
 			cl.whole = false
 		}
 	}

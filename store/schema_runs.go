@@ -5,9 +5,10 @@ import (
 	"github.com/quorate/quorate/internal/sql/migration"
 )
 
-// The step down looks for runs of workflows by the text of their journals, since release 0.4 marks only some of those that
-// 0.3 cannot go on with. An entry is in a row, or in the execution's data with the other latest ones. There a pattern can
-// match across entries, which errs on the side of a refusal.
+// The migration back to the previous release (stepDown) is refused while there are workflow runs that release 0.3
+// cannot go on with. Release 0.4 marks only some of those runs, so the conditions below search the text of the
+// journals. An entry is in a row of quorate_journal, or, with the other latest entries, in the execution's data. In the
+// data a pattern can match across entries, which errs on the side of a refusal.
 
 const (
 	isUnfinished = `rtrim(quorate_list,'+') IN ('RUNNING','SUSPENDED') AND data LIKE '%"quorate_workflow":%'`

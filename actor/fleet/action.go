@@ -61,7 +61,8 @@ const (
 
 var unfinished = []store.Status{store.StatusPending, store.StatusRunning, store.StatusSuspended, store.StatusCancelling}
 
-// actions says what DoAll applies each to. With a plan, the status does not tell all.
+// actions tells to which executions DoAll applies each action: those with one of the statuses, and queued executions if
+// queued is set. An action with a plan also examines each execution, and may refuse it.
 var actions = map[Action]struct {
 	statuses []store.Status
 	queued   bool
@@ -223,7 +224,8 @@ func (f *Fleet) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 func (f *Fleet) Find(ctx context.Context, q store.ListQuery, limit int) (found []store.Summary, more bool, err error) {
 	for q.Cursor = ""; ; {
 		q.Limit = min(limit-len(found), math.MaxInt32-1) + 1
-		if !queued.IsSelected(q) { // each of whose pages goes through the backlog
+		// Each page of queued executions goes through the whole backlog, so those pages are not capped.
+		if !queued.IsSelected(q) {
 			q.Limit = min(1000, q.Limit)
 		}
 		page, err := f.List(ctx, q)

@@ -100,9 +100,9 @@ func (m *Method[In, Out]) Send(ctx context.Context, id string, in In, opts ...Se
 	return hidden.Of(m).Fleet.send(ctx, &s, err)
 }
 
-// Load tells how the job or the workflow's run stands that was last sent to an id, without waiting for it. The
-// Status of x is [StatusQueued] until its first step is stored, which for a job is its end. result is zero unless it
-// is done. Load may go through the due events of the definition. The errors are those of [Definition.Load],
+// Load returns the state of the latest job or workflow run that was sent to an id, without waiting for its end. The
+// Status of x is [StatusQueued] until the first step is stored, which for a job is its end. result is zero unless the
+// job or run is done. Load may go through the due events of the definition. The errors are those of [Definition.Load],
 // and [store.ErrInvalid] unless the method's kind is [Start].
 func (m *Method[In, Out]) Load(ctx context.Context, id string) (result Out, x *store.Execution, err error) {
 	to := hidden.Of(m)

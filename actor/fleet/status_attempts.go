@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// describeAttemptsLeft says how often the step that holds a run up is tried again, or is empty. x may be nil.
+// describeAttemptsLeft returns a sentence on how many attempts are left to the step that a run is retrying, or "" if
+// the run retries no step. x may be nil.
 func describeAttemptsLeft(x *store.Execution) string {
 	if x == nil {
 		return ""

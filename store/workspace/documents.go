@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Document is JSON that a workspace keeps beside its log, under a kind and a name: a
-// consumer's position, the state of an order, a schedule's last run. Its bytes are kept.
+// Document is JSON that a workspace keeps beside its log, under a kind and a name: a consumer's position, the state of
+// an order, a schedule's last run. The value is stored byte for byte.
 type Document struct {
 	Name  string
 	Value json.RawMessage
@@ -119,6 +119,8 @@ func (t *Tx) List(ctx context.Context, kind string) ([]Document, error) {
 
 func byName(a, b Document) int { return strings.Compare(a.Name, b.Name) }
 
+// documents reads the stored documents that stmts select, without the transaction's own writes. A workspace at revision
+// 0 has no commit yet, so nothing is read.
 func (t *Tx) documents(ctx context.Context, kind string, stmts []engine.Statement) ([]Document, error) {
 	if err := checkName("kind", kind); err != nil || t.base.revision == 0 {
 		return nil, err

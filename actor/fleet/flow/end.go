@@ -19,6 +19,11 @@ func (m *machine) hasReturned() bool {
 	})
 }
 
+// The way of a cancellation: Fleet.Cancel stores an urgent event. If no turn is under way, that event gets a turn, in
+// which deliver calls cancel. Otherwise the scheduler has the executor look at the inbox (Interrupt in package runs),
+// which closes the turn's Cancelled channel, and wait calls cancel. The function then gets ErrCancelled from its waits.
+// Once the function has returned, conclude waits for the children and withdrawn calls, and queues the compensations.
+
 // cancel ends all that the function could wait for, except the children and calls that have to end first. The journal
 // records which entries were cancelled, so each replay meets the cancellation at the same steps.
 func (m *machine) cancel() error {
@@ -39,7 +44,8 @@ func (m *machine) cancel() error {
 	return nil
 }
 
-// closeWork ends or withdraws all that a run has under way when it is cancelled or fails.
+// closeWork ends or withdraws the steps, waits and calls of a run that is cancelled or fails. The caller cancels the
+// children.
 func (m *machine) closeWork() error {
 	if err := m.stopSteps(); err != nil {
 		return err

@@ -37,7 +37,8 @@ type outcome struct {
 	report      *report // a cursor to store, from an attempt that has not ended; nil in a real outcome
 }
 
-// longTurn is when a run makes way, between two steps, for its other events and for other runs.
+// longTurn is how long a turn goes on starting steps. After that time the turn ends between two steps, so that the
+// run's other events and other runs get a worker.
 const longTurn = 5 * time.Second
 
 // mayStart reports whether this turn may start another step.
@@ -49,8 +50,9 @@ func (m *machine) mayStart() bool {
 	return len(m.executing) > 0 || hasTimeLeft
 }
 
-// launch starts the children and steps that are due. A commit goes before each step. That commit stores
-// what the step rests on, and proves that no other process has moved the run. Only [WithSharedCommit] does without.
+// launch starts the children and steps that are due. A commit goes before each step. That commit stores the results on
+// which the step depends, and proves that no other process has moved the run. Only a step with [WithSharedCommit] may
+// start without that commit.
 func (m *machine) launch() error {
 	if err := m.spawnChildren(); err != nil || !m.mayStart() {
 		return err
@@ -138,8 +140,8 @@ func execute(ctx *stepContext, within turn.Attempt) {
 	}
 }
 
-// extendTimeout restarts the timeout of the turn's handler from the last deadline of the executing steps. So that
-// timeout hits only a step that ignores the end of its own context.
+// extendTimeout makes the timeout of the whole turn count from the latest deadline of the executing steps. So the turn
+// times out only if a step ignores the end of its own context.
 func (m *machine) extendTimeout() {
 	last := time.Now()
 	for _, x := range m.executing {
@@ -251,7 +253,8 @@ func parkedAt(step string, err error) error {
 	return fleet.Permanent(fmt.Errorf("step %q: %s", step, err.Error()))
 }
 
-// ifRefused returns [turn.Effects.Refused] for a step as it was before its success.
+// ifRefused returns the [turn.Effects.Refused] of a step that has succeeded. If the database refuses what the step has
+// asked for, the success has to count as a failed attempt. So e is a copy of the entry from before the success.
 func ifRefused(e runlog.Entry, p attempt.Policy) func(error) (*runlog.Entry, error) {
 	return func(refusal error) (*runlog.Entry, error) {
 		switch e.State = countFailure(&e, p, fault.Classify(refusal, p)); e.State {
@@ -282,8 +285,9 @@ func (m *machine) stopSteps() error {
 	return nil
 }
 
-// windDown keeps the outcomes of steps after a commit has met a conflict or was refused. The executing steps may
-// finish, unless somebody else goes on with the run.
+// windDown stores the outcomes of steps after a commit has met a conflict or was refused, so that those steps do not
+// run again. The executing steps may finish after a refusal, or while the run is suspended. Otherwise they are
+// cancelled, since another turn may already go on with the run, or the run has ended.
 func (m *machine) windDown(why error) {
 	mayFinish, cancelled := m.turn.Journal.Rescue(why, m.takeChanged()), m.turn.Inbox.Cancelled()
 	for len(m.executing) > 0 {

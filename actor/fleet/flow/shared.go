@@ -42,7 +42,8 @@ func (m *machine) mustSave() bool {
 	return m.unsaved || m.commitBy != 0 && time.Now().UnixMicro() >= m.commitBy
 }
 
-// saveStarts is the commit before steps. It is put off while nothing has changed but steps that share theirs.
+// saveStarts makes the commit that goes before steps start. The commit is put off while the only changed entries are
+// those of steps with [WithSharedCommit].
 func (m *machine) saveStarts() error {
 	binds := func(e *runlog.Entry) bool { // the input is in the turn's event too
 		o := m.run.declared[e.Name]
@@ -57,8 +58,9 @@ func (m *machine) saveStarts() error {
 	return nil
 }
 
-// saveBeforeEffects stores the start of a step that has asked for something, if that may have been put off. Should the
-// database refuse the commit with its outcome, that is stored by itself, which takes an entry that the header counts.
+// saveBeforeEffects stores the start of a step that has asked for effects, if the commit of that start may have been
+// put off. Should the database refuse the effects, the step's outcome is stored separately, and that works only for an
+// entry that the stored header already counts.
 func (m *machine) saveBeforeEffects(o outcome) error {
 	if o.asked == nil || !o.step.policy.SharedCommit || m.commitBy == 0 {
 		return nil

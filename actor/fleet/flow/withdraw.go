@@ -10,16 +10,18 @@ import (
 	"github.com/quorate/quorate/internal/format/runlog"
 )
 
-// A compensation has to come after all that it compensates, also after a call that waits in another execution's inbox. So
-// a run that is cancelled or fails withdraws its calls, and waits for their replies as it does for its children. Those
-// stay open meanwhile, and the function gets the result of one that succeeds all the same.
+// A compensation has to come after the work that it undoes, and that work includes a call that still waits in another
+// execution's inbox. So a closing run, which is a run that is cancelled or has failed, withdraws its calls: it asks
+// each callee to drop the call. The run then waits for the replies, as it waits for its children. The entries of those
+// calls and children stay open meanwhile, so the function gets the result of any that succeeds all the same.
 //
-// If nobody could compensate, the run only stops waiting, and its calls take effect.
+// If no compensation could follow, the run only stops waiting, and its calls take effect.
 
-// firstCheck is when a closing run first looks why its children and calls have not ended.
+// firstCheck is how long a closing run waits before it first checks why its children and calls have not ended.
 const firstCheck = 5 * time.Second
 
-// withdrawWork asks the children and callees of a run that is cancelled or has failed to end. No step may be executing.
+// withdrawWork withdraws the calls of a closing run if a compensation could follow them, and notes when the run began
+// to wait for its calls and children. The caller cancels the children. No step may be executing.
 func (m *machine) withdrawWork() error {
 	if m.header.Closed != 0 {
 		return nil
@@ -39,8 +41,8 @@ func (m *machine) withdrawWork() error {
 	return nil
 }
 
-// mayCompensate reports whether a compensation could follow the run's calls: one that it has registered, one that its
-// function would register once it has their replies, or one of a run that waits for it.
+// mayCompensate reports whether a compensation could follow the run's calls. The run may have registered a
+// compensation, its function may register one after the replies, or a parent or calling run may compensate.
 func (m *machine) mayCompensate() bool {
 	if m.log.undos > 0 || m.turn.Calls.ServesAnother() {
 		return true
@@ -49,7 +51,9 @@ func (m *machine) mayCompensate() bool {
 		return false
 	}
 	ahead := m.dryRun(nil, &scout{inputs: make(map[string]bool)})
-	_, astray := errors.AsType[*actor.PanicError](ahead.fault) // by a zero value in place of a reply
+	// The dry run gets zero values in place of the replies. If such a value makes the function panic, the code behind
+	// the panic is unknown, and may register a compensation.
+	_, astray := errors.AsType[*actor.PanicError](ahead.fault)
 	return ahead.compensates || astray
 }
 
@@ -59,7 +63,8 @@ func (m *machine) awaitedCalls() []*runlog.Entry {
 	return slices.DeleteFunc(calls, func(call *runlog.Entry) bool { return !m.awaitsReply(call) })
 }
 
-// awaitsReply is for a call that has no reply yet. One whose future was cancelled matters only to compensations.
+// awaitsReply reports whether the run waits for a call that has no reply yet. After the call's future was cancelled,
+// only compensations have to wait for the reply.
 func (m *machine) awaitsReply(call *runlog.Entry) bool { return call.Open() || m.header.AwaitsCalls }
 
 // outlastsClosing reports whether an open entry ends only by an event, also in a run that is cancelled or has failed.
@@ -67,13 +72,15 @@ func (m *machine) outlastsClosing(e *runlog.Entry) bool {
 	return m.log.children[e.Child] == e || m.header.AwaitsCalls && m.log.calls[e.Event] == e
 }
 
-// hasWorkUnderWay reports whether compensations have to wait. The journal lacks the children of earlier rounds.
+// hasWorkUnderWay reports whether compensations have to wait for children or calls. It also asks the turn, since the
+// journal lacks the children from before ContinueAsNew.
 func (m *machine) hasWorkUnderWay() bool {
 	awaitsCalls := m.header.AwaitsCalls && len(m.log.calls) > 0
 	return len(m.log.children) > 0 || m.turn.Children.RunningChildren() > 0 || awaitsCalls
 }
 
-// nextCheck returns when a closing run looks after its children and calls, or 0.
+// nextCheck returns when a closing run next checks on its children and calls, or 0. Each check comes twice as long
+// after the closing as the check before.
 func (m *machine) nextCheck() int64 {
 	if m.header.Closed == 0 || !m.hasWorkUnderWay() {
 		return 0

@@ -33,7 +33,8 @@ func newEffect(k kind, source ast.Expr) effect {
 	return effect{Kind: k, Source: types.ExprString(source)}
 }
 
-// effectIn returns the first effect of a function without a Run. The others get their own reports.
+// effectIn returns the first effect of a function that has no Run. It returns none for a function that has a Run,
+// since the effects of such a function are reported where they occur.
 func (c *checker) effectIn(fn cursor) effect {
 	return c.effects.of(fn, func() effect {
 		if c.isWorkflow(fn) {
@@ -132,7 +133,8 @@ func (c *checker) outlivesReplay(at cursor, e ast.Expr) bool {
 	return !c.isWorkflows(v)
 }
 
-// kindOfGlobal judges the use of a package's variable: as a setting, if the program sets it.
+// kindOfGlobal judges a read of a package-level variable. A variable of the checked package counts only if its value
+// comes from the environment or changes after initialization, since a replay could then read another value.
 func (c *checker) kindOfGlobal(at cursor, v *types.Var) kind {
 	if v.Pkg() != c.pass.Pkg {
 		if name := v.Pkg().Path() + "." + v.Name(); name == "os.Args" || name == "os.Stdin" || name == "crypto/rand.Reader" {

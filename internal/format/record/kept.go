@@ -1,8 +1,9 @@
 package record
 
-// KeptPrefix begins the names of the rows among an event's checkpoints that hold what its handler has asked for.
+// KeptPrefix begins the names of the checkpoint rows that hold a handler's requests: the sends, timers and other
+// effects of the work that a later attempt skips.
 const KeptPrefix = OwnPrefix + "kept/"
 
-// KeptByCursors is the name under which the cursors of a workflow's step hold the same. Every release leaves it there
-// until the step succeeds.
+// KeptByCursors is the name of the entry among the cursors of a workflow's step that holds the step's requests. Every
+// release leaves that entry in place until the step succeeds.
 const KeptByCursors = KeptPrefix + "all"

@@ -11,9 +11,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// An erasure may cover the execution whose code has called it, and the removal of that ends its context. So the caller
-// goes last: until then it is there to repeat the erasure after an error or a crash. From then on nothing would
-// repeat it, so the rest is done without the caller's context.
+// An erasure may cover the execution whose code has called the erasure, and removing that execution cancels the
+// caller's context. So the caller is removed last: as long as the caller exists, its next attempt repeats the erasure
+// after an error or a crash. Once the caller's removal has begun, nothing would repeat the erasure, so the remaining
+// passes ignore the cancellation of the context.
 
 // caller is the handler, job, step or publisher that has called the erasure.
 type caller struct {
@@ -42,8 +43,9 @@ func callerBehind(ctx context.Context) *caller {
 	return c
 }
 
-// notice finds out whether the caller is a victim. A direct call is then stopped with an error: nothing of it is
-// stored, so nothing would repeat the erasure, and its commit would begin the id anew.
+// notice finds out whether the caller is a victim, and spares the caller if so. A direct call, whose event is not in
+// the inbox, is then stopped with an error and comes again through the inbox. Without a stored event nothing would
+// repeat the erasure, and the call's commit would create the erased id anew.
 func (c *caller) notice(s *survey) error {
 	if c == nil || c.stage != callerApart {
 		return nil
@@ -60,10 +62,11 @@ func (c *caller) isSpared(id string) bool {
 	return c != nil && c.stage == callerSpared && id == c.id
 }
 
-// isStopped reports whether its owner has interrupted it.
+// isStopped reports whether the worker that runs the caller has cancelled the caller's context.
 func (c *caller) isStopped() bool { return errors.Is(context.Cause(c.Ctx), fault.ErrStopped) }
 
-// holdsUp reports whether a wake event has done its work, and only waits for the caller to return.
+// holdsUp reports whether a wake event has already stopped the caller, and stays in the inbox only until the caller
+// returns. The erasure must not wait for that event, since the caller is waiting for the erasure.
 func (c *caller) holdsUp(wake event) bool {
 	if c == nil || c.stage != callerGoing {
 		return false
@@ -91,7 +94,8 @@ func (e *Erasure) runWithCallerLast(ctx context.Context) error {
 // lastPatience is for how long the passes that remove the caller are repeated while the database fails.
 const lastPatience = time.Minute
 
-// finishAlone runs the last passes. It repeats them itself, since a request that failed may have removed the caller.
+// finishAlone runs the passes that remove the caller, and retries them while the database fails. No later attempt of
+// the caller can be relied on, since even a request that failed may have removed the caller.
 func (e *Erasure) finishAlone(ctx context.Context) error {
 	pause, began := retry.Pauses(), time.Now()
 	for {
@@ -108,8 +112,9 @@ func (e *Erasure) finishAlone(ctx context.Context) error {
 	}
 }
 
-// hasLostCaller reports whether another erasure has removed the caller. That may be one of the same customer, whose own caller
-// this one has removed, so that neither would be repeated. Whatever else stops a caller leaves its execution or its event.
+// hasLostCaller reports whether another erasure has removed the caller. Two erasures of the same customer may each
+// remove the other's caller. Neither erasure would then be repeated, so each has to finish alone. Any other reason to
+// stop a caller leaves the caller's execution or event in the database.
 func (e *Erasure) hasLostCaller(ctx context.Context) bool {
 	c := e.caller
 	mayBeVictim := c.stage == callerSpared || e.Target.covers(c.id) || e.noted[c.id] != nil

@@ -38,18 +38,19 @@ type gate struct {
 	pools []*pool
 	head  *mailbox
 	queue list
-	// lacks is the index of the pool that the head waits for, while it is asking or throttled.
+	// lacks is the index of the pool that the head waits for, while the head's state is asking or throttled.
 	lacks int
 	// reserved are the pools that keep a permit for the head while it is asking.
 	reserved []*pool
-	// called tells that the pool which the head lacked has woken it, and it has not tried again yet.
+	// called tells that the pool at index lacks has woken the head, and the head has not tried again yet.
 	called bool
-	// passed counts the pools at which the head has had its turn. It keeps that if an earlier permit
-	// has expired meanwhile.
+	// passed is the number of leading pools at which the head has already waited for its turn. The head does not yield
+	// to other waiters there again, even if it has to go back for an earlier permit that has expired.
 	passed int
 }
 
-// leads puts a mailbox at the gate of its needs, and reports whether it is the head there.
+// leads puts a mailbox at the gate of its needs, and reports whether the mailbox is the head there. A mailbox without
+// needs has no gate, and always leads.
 func (c *Core) leads(m *mailbox, needs *Needs) bool {
 	if m.gate != nil && !m.gate.needs.equal(needs) {
 		c.enter(m, closed)
@@ -128,11 +129,11 @@ func (c *Core) admit(m *mailbox, limit int) int {
 	}
 	for i, p := range g.pools {
 		free := p.free(c.now)
-		// Those who wait go first, or a group whose own permit comes back together with a shared one
-		// would always take both.
+		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
+		// with a shared permit would always take both.
 		if free == 0 || i >= g.passed && free <= p.called+p.waiters.len {
 			g.lacks = i
-			// Two heads must not each keep what the other waits for.
+			// Only an asking head reserves permits, and two heads must not each reserve what the other waits for.
 			othersGoFirst := p.reserved > 0 || p.called > 0 || free > 0
 			if p.short || othersGoFirst {
 				c.enter(m, throttled)
@@ -145,14 +146,17 @@ func (c *Core) admit(m *mailbox, limit int) int {
 			}
 			return 0
 		}
-		if p.Running == 0 { // later events of a batch may not run, so they take only what nobody waits for
+		// A pool without a limit on running handlers is a rate. Later events of a batch may never run, so they take
+		// only the starts that nobody waits for.
+		if p.Running == 0 {
 			limit = min(limit, max(1, free-g.queue.len-p.waiters.len))
 		}
 	}
 	return limit
 }
 
-// uncall ends the turn of a head that a pool has woken.
+// uncall notes that a woken head no longer claims a permit of the pool that woke it, so the pool can wake the next
+// waiter.
 func (c *Core) uncall(g *gate) {
 	p := g.pools[g.lacks]
 	g.called = false

@@ -12,7 +12,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// This file lets the checkpoints of a handler keep requests and give them back: see package asked.
+// A request is an effect that a handler asks its commit for, such as a send, a timer or a label. A later attempt skips
+// the work behind a checkpoint, and would lose the requests of that work. So this file stores the requests with the
+// checkpoint ("keeps" them), and adds them to the attempt that reads the checkpoint ("gives them back"). Package asked
+// has the rules, and kept.go has the stored format: bundles, links and the shelf.
 
 const (
 	maxPartBytes = 256 << 10
@@ -28,7 +31,8 @@ type memoIn struct {
 
 type memoKey struct{}
 
-// memoOf returns the Memo of this code whose function ctx is for, or nil.
+// memoOf returns the Memo in whose function ctx is used. It returns nil outside a Memo, or if the Memo belongs to other
+// code than c.
 func (c *Code) memoOf(ctx context.Context) *asked.Memo {
 	if in, _ := ctx.Value(memoKey{}).(memoIn); in.code == c {
 		return in.memo
@@ -59,8 +63,8 @@ func (j *Journal) restoreResult(ctx context.Context, result store.Checkpoint) {
 	code.ledger.Restore(items, code.memoOf(ctx))
 }
 
-// Recall returns what is stored under a name, and gives back what that keeps. OnFailure gets nothing that the
-// handler has asked for: that has failed for good.
+// Recall returns the value of the checkpoint with a name, and gives back the requests that the checkpoint keeps.
+// OnFailure gets none of the handler's requests, since the handler has failed for good.
 func (j *Journal) Recall(ctx context.Context, name string) (text string, found bool, err error) {
 	j.turn <- struct{}{}
 	defer func() { <-j.turn }()
@@ -105,6 +109,8 @@ func (j *Journal) keepForResult(m *asked.Memo, name, text string) (kept bool, er
 		return false, err
 	}
 	j.mu.Lock()
+	// An earlier attempt may have stored a bundle and died before its result. An equal result would refer to that
+	// bundle, so a newer bundle has to supersede it, even an empty one.
 	hasOrphan := len(j.shelf.byName[name]) > 0
 	j.mu.Unlock()
 	if len(items) == 0 && !hasOrphan {
@@ -113,7 +119,8 @@ func (j *Journal) keepForResult(m *asked.Memo, name, text string) (kept bool, er
 	return len(items) > 0, j.saveBundle(&bundle{Name: name, Digest: digestOf(text), items: items})
 }
 
-// keepForCursor stores the requests of a page, and returns the link for the cursor that replaces last. The turn is held.
+// keepForCursor stores page, the requests made since the previous cursor, and returns the link for the cursor that
+// replaces last. The caller holds the semaphore j.turn.
 func (j *Journal) keepForCursor(last store.Checkpoint, name string, page []asked.Item) (link int64, err error) {
 	before := j.links[name]
 	j.links[name] = before // from now on Recall has nothing to give back
@@ -163,7 +170,8 @@ func (j *Journal) saveBundle(b *bundle) error {
 	return nil
 }
 
-// checkRequests finds labels and events that the store would refuse. Once they are kept, no new code could mend them.
+// checkRequests finds labels and events that the store would refuse. Every later attempt would get such a request back
+// from the checkpoint, so not even corrected code could commit.
 func checkRequests(s *store.Store, items []asked.Item) error {
 	var labels []store.Label
 	var sends []store.Send
@@ -182,7 +190,8 @@ func checkRequests(s *store.Store, items []asked.Item) error {
 	return hidden.Of(s).Check(labels, sends)
 }
 
-// warnOfGuesses tells where it had to be guessed whether attempts have made one request or several.
+// warnOfGuesses logs the cases in which the ledger had to guess whether several attempts have repeated one request or
+// made separate requests.
 func (c *Code) warnOfGuesses(account asked.Account) {
 	t := c.Call.task
 	warn := func(text string, r *asked.Request) {

@@ -10,15 +10,18 @@ import (
 )
 
 // A sender of a unique job cannot drop a duplicate: the waiting job may begin before the sender's transaction commits,
-// or be cancelled, or run in a release that records no start. So each send is stored, and a unique job stands for
-// those that it finds before its first attempt, unless they ask for another time: see [Reach]. Senders take no lock,
-// and merging costs the job one read and one checkpoint.
+// or be cancelled, or run in a release that records no start. So each send is stored, and the job merges the duplicates
+// that it finds before its first attempt: the job runs once, and "stands for" all of them. A send that asks for another
+// time is not merged: see [Reach]. Senders take no lock, and merging costs the job one read and one checkpoint.
 //
-// The job removes all of its duplicates but the last, which goes with its own commit. If that commit never comes, because
-// the job is parked, discarded or cancelled, the last one runs. A request to cancel that covers the last one covers the others
-// too. A checkpoint names the last one, so later attempts, whose key and checkpoints are old, stand for nothing that came since.
+// The job removes all duplicates but the last at once. The last duplicate is removed by the job's own commit. If that
+// commit never comes, because the job is parked, discarded or cancelled, the last duplicate runs. A request to cancel
+// that covers the last duplicate covers the others too. A checkpoint names the last duplicate, so a later attempt
+// merges no send that came since: that attempt reuses the old idempotency key and checkpoints, and would not do the new
+// send's work.
 
-// MayStandForOthers reports whether the event of a job is unique, and goes to the job's own handler.
+// MayStandForOthers reports whether a job may merge duplicates: its event is unique, and goes to the job's handler
+// rather than to OnFailure.
 func MayStandForOthers(job *store.InboxEntry) bool {
 	return record.IsUnique(&job.Event) && !IsExhausted(job)
 }
@@ -26,7 +29,7 @@ func MayStandForOthers(job *store.InboxEntry) bool {
 // Merge is what is known about a unique job and one page of the other unique sends to its id.
 type Merge struct {
 	Job *store.InboxEntry
-	// Reach is that of the job.
+	// Reach selects the sends that the job may merge.
 	Reach Reach
 	// Taken are the numbers of the events that earlier steps of the same commit remove.
 	Taken []int64
@@ -41,18 +44,19 @@ type Merge struct {
 type SendsPage struct {
 	// Unbegun have no checkpoint.
 	Unbegun []int64
-	// Begun has when the others are due.
+	// Begun has the due times of the sends that have a checkpoint.
 	Begun map[int64]time.Time
 }
 
 // MergeDecision is what a unique job does about the other sends. The zero value tells that it stands for none.
 type MergeDecision struct {
-	// Yields tells that another job has begun, which is due at the time Behind. A send that commits late is due before
-	// that job, and after a crash it would go first. The job would then end last, with what its checkpoints hold from
-	// before. So the event is sent again, to be due later.
+	// Yields tells that the job has to go behind another job of its id, which has already begun and is due at the time
+	// Behind. A send whose transaction commits late can be due before the begun job, and would go first after a crash.
+	// The begun job would then end last, with stale results from its checkpoints. So the event of the yielding job is
+	// sent again, to be due later.
 	Yields bool
 	Behind time.Time
-	// Last goes with the job's own commit, and Others are removed at once.
+	// Last is removed by the job's own commit, and Others are removed at once.
 	Last   *store.InboxEntry
 	Others []*store.InboxEntry
 }
@@ -104,8 +108,8 @@ func isUntried(e *store.InboxEntry) bool {
 	return !hasFailed && e.RetryAt.IsZero() && !e.Replayed
 }
 
-// Reach tells for which sends a unique job stands. Those are the ones that are due, and the ones with the job's own
-// delay, by which senders ask for one run in that time. Any other send asks for a run at a time of its own.
+// Reach tells which sends a unique job merges: the sends that are due, and the sends with the same delay as the job.
+// Senders that use the same delay ask for one run within that time. Any other send asks for a run at a time of its own.
 type Reach struct {
 	now   time.Time
 	delay time.Duration

@@ -50,7 +50,7 @@ func (m *machine) closeWork() error {
 	if err := m.stopSteps(); err != nil {
 		return err
 	}
-	if err := m.withdrawWork(); err != nil {
+	if err := m.withdrawCalls(); err != nil {
 		return err
 	}
 	return m.cancelOpen()

@@ -19,8 +19,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// execution is an attempt of a step that is under way. It has nothing to do with a [store.Execution].
-type execution struct {
+// runningAttempt is an attempt of a step that is under way. It has nothing to do with a [store.Execution].
+type runningAttempt struct {
 	ctx      *stepContext
 	cancel   context.CancelFunc
 	deadline time.Time
@@ -85,7 +85,7 @@ func (m *machine) launch() error {
 	for _, o := range due {
 		deadline := time.Now().Add(o.policy.Timeout)
 		ctx, cancel := context.WithDeadlineCause(m.ctx, deadline, fleet.ErrTimeout)
-		x := execution{cancel: cancel, deadline: deadline}
+		x := runningAttempt{cancel: cancel, deadline: deadline}
 		x.ctx = &stepContext{Context: ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
 		m.executing[o.Entry] = x
 		key, nth := m.keyPrefix+o.KeySuffix(), o.Attempts-o.Forgiven+1

@@ -34,7 +34,7 @@ type machine struct {
 	misused       atomic.Bool // another goroutine than the function's has used the Run
 	unverified    int         // pauses of the function since verify
 
-	executing map[*runlog.Entry]execution
+	executing map[*runlog.Entry]runningAttempt
 	outcomes  chan outcome
 	turnState
 }
@@ -96,7 +96,7 @@ func (w *workflow) load(t turn.Turn, e turn.Event) (*machine, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &machine{workflow: w, id: e.ExecutionID, header: e.Header, log: newJournal(entries), executing: make(map[*runlog.Entry]execution), outcomes: make(chan outcome)}
+	m := &machine{workflow: w, id: e.ExecutionID, header: e.Header, log: newJournal(entries), executing: make(map[*runlog.Entry]runningAttempt), outcomes: make(chan outcome)}
 	if len(entries) == 0 {
 		input := json.RawMessage(record.Unpack(e.Event.Data))
 		if err := cmp.Or(checkSize(len(input)), w.accepts(input)); err != nil {
@@ -240,13 +240,13 @@ func (m *machine) drive() error {
 		case m.parking != nil:
 			return cmp.Or(m.saveOutcomes(), m.parking)
 		default:
-			return m.suspend()
+			return m.endTurnWaiting()
 		}
 	}
 }
 
-// suspend ends the turn of a run that has to wait. It has nothing to do with an operator's [fleet.Fleet.Suspend].
-func (m *machine) suspend() error {
+// endTurnWaiting ends the turn of a run that has to wait.
+func (m *machine) endTurnWaiting() error {
 	wake := m.nextWake()
 	until := m.holdUntil(wake)
 	if until != m.header.HeldUntil { // held calls are all due together, which keeps their order

@@ -20,9 +20,9 @@ import (
 // firstCheck is how long a closing run waits before it first checks why its children and calls have not ended.
 const firstCheck = 5 * time.Second
 
-// withdrawWork withdraws the calls of a closing run if a compensation could follow them, and notes when the run began
+// withdrawCalls withdraws the calls of a closing run if a compensation could follow them, and notes when the run began
 // to wait for its calls and children. The caller cancels the children. No step may be executing.
-func (m *machine) withdrawWork() error {
+func (m *machine) withdrawCalls() error {
 	if m.header.Closed != 0 {
 		return nil
 	}

@@ -65,9 +65,9 @@ func (c *caller) isSpared(id string) bool {
 // isStopped reports whether the worker that runs the caller has cancelled the caller's context.
 func (c *caller) isStopped() bool { return errors.Is(context.Cause(c.Ctx), fault.ErrStopped) }
 
-// holdsUp reports whether a wake event has already stopped the caller, and stays in the inbox only until the caller
+// isAwaitedBy reports whether a wake event has already stopped the caller, and stays in the inbox only until the caller
 // returns. The erasure must not wait for that event, since the caller is waiting for the erasure.
-func (c *caller) holdsUp(wake event) bool {
+func (c *caller) isAwaitedBy(wake event) bool {
 	if c == nil || c.stage != callerGoing {
 		return false
 	}

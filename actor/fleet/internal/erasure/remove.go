@@ -188,7 +188,7 @@ func (e *Erasure) awaitOwners(ctx context.Context, ids []string) error {
 			for _, ev := range events {
 				if ev.wake {
 					wakes = append(wakes, ev.Event)
-					worthWaiting = worthWaiting || !e.caller.holdsUp(ev)
+					worthWaiting = worthWaiting || !e.caller.isAwaitedBy(ev)
 				}
 			}
 			if len(wakes) == 0 {

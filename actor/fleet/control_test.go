@@ -16,13 +16,6 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 // What is paused is kept as an execution, which nobody can end or suspend by its id.
 func TestSettingsAreNoExecution(t *testing.T) {
 	f := open(t, sqlite.File(":memory:"))

@@ -2,18 +2,15 @@ package fleet_test
 
 import (
 	"context"
-	"errors"
 	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
@@ -29,6 +26,18 @@ import (
 // and by live in real time. The other tests are about what is above the store (options, the merging of
 // states, observers, whose turn it is), or about the process itself, and need no other engine than
 // SQLite.
+
+var engines = harness.Engines{Parallel: true, Cluster: realCluster}
+
+var (
+	everywhere = engines.Everywhere
+	fleets     = engines.Fleets
+	onSQLite   = harness.InMemory
+	run        = harness.Run
+	until      = harness.Until
+	surely     = harness.Surely
+	must       = harness.Must
+)
 
 // live runs a test on each engine in real time, with processes that a database wakes. The test gets
 // what database takes.
@@ -55,47 +64,6 @@ func on(t *testing.T, test func(t *testing.T, source engine.Source)) {
 	t.Helper()
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		test(t, func(context.Context) (engine.Engine, error) { return notifying(&user{Engine: eng}, eng), nil })
-	})
-}
-
-// everywhere runs a test on each engine in fake time. Processes of the test may share its engine.
-func everywhere(t *testing.T, test func(t *testing.T, eng engine.Engine)) {
-	t.Helper()
-	each(t, func(t *testing.T, source engine.Source) {
-		synctest.Test(t, func(t *testing.T) {
-			eng, err := source(t.Context())
-			must(t, err)
-			t.Cleanup(func() { must(t, eng.Close()) })
-			test(t, eng)
-		})
-	})
-}
-
-// fleets runs a test on each engine in fake time, with a fleet.
-func fleets(t *testing.T, test func(t *testing.T, f *fleettest.Fleet), opts ...fleet.Option) {
-	t.Helper()
-	each(t, func(t *testing.T, source engine.Source) { fleettest.RunOn(t, source, test, opts...) })
-}
-
-// each runs a test on each engine. The sources are for one call within a bubble.
-func each(t *testing.T, test func(t *testing.T, source engine.Source)) {
-	t.Run("sqlite", func(t *testing.T) {
-		t.Parallel()
-		test(t, sqlite.File(":memory:"))
-	})
-	t.Run("rqlitetest", func(t *testing.T) {
-		t.Parallel()
-		test(t, bubble.Troubled)
-	})
-	t.Run("rqlited", func(t *testing.T) {
-		urls := realCluster(t)
-		t.Parallel()
-		test(t, bubble.Outside(t, client.Cluster(urls)))
-	})
-	t.Run("postgres", func(t *testing.T) {
-		postgrestest.Require(t)
-		t.Parallel()
-		test(t, bubble.Outside(t, postgres.Server(postgrestest.Schema(t))))
 	})
 }
 
@@ -126,17 +94,6 @@ func remote(t *testing.T) {
 	t.Helper()
 	if strings.HasSuffix(t.Name(), "/sqlite") {
 		t.Skip("an embedded database loses no answers: this runs on rqlitetest, and on PostgreSQL and real nodes if they are there")
-	}
-}
-
-// surely calls what may be called again until a database in trouble has taken it.
-func surely(t *testing.T, f func() error) {
-	t.Helper()
-	for err := f(); err != nil; err = f() {
-		if !errors.Is(err, engine.ErrUnavailable) {
-			t.Fatal(err)
-		}
-		time.Sleep(time.Millisecond)
 	}
 }
 

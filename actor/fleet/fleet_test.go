@@ -33,34 +33,6 @@ func open(t *testing.T, source engine.Source, opts ...fleet.Option) *fleet.Fleet
 	return f
 }
 
-// run runs the fleet until the returned function is called.
-func run(t *testing.T, f *fleet.Fleet) (stop func()) {
-	t.Helper()
-	ctx, cancel := context.WithCancel(context.Background())
-	ended := make(chan error, 1)
-	go func() { ended <- f.Run(ctx) }()
-	stop = sync.OnceFunc(func() {
-		cancel()
-		if err := <-ended; !errors.Is(err, context.Canceled) {
-			t.Errorf("Run: %v", err)
-		}
-	})
-	t.Cleanup(stop)
-	return stop
-}
-
-// until waits for a condition.
-func until(t *testing.T, what string, ok func() bool) {
-	t.Helper()
-	began := time.Now()
-	for !ok() {
-		if time.Since(began) > 2*time.Minute {
-			t.Fatalf("%s: not within 2 minutes", what)
-		}
-		<-time.After(time.Millisecond + time.Since(began)/10)
-	}
-}
-
 type order struct {
 	Items []int `json:"items"`
 	Paid  bool  `json:"paid"`

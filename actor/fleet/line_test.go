@@ -9,14 +9,12 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
-	"github.com/quorate/quorate/store/sqlite"
 )
 
 // charged defines orders that are charged a minute after they were placed, and may get a discount.
@@ -258,17 +256,6 @@ func parkedNow(t *testing.T, f *fleettest.Fleet) []int64 {
 	}
 	f.Waiting("a")
 	return seqs
-}
-
-// onSQLite runs a test in fake time on an engine in memory.
-func onSQLite(t *testing.T, test func(t *testing.T, eng engine.Engine)) {
-	t.Helper()
-	synctest.Test(t, func(t *testing.T) {
-		eng, err := sqlite.File(":memory:")(t.Context())
-		must(t, err)
-		t.Cleanup(func() { must(t, eng.Close()) })
-		test(t, eng)
-	})
 }
 
 // lame is an engine whose first reads of the delayed events fail.

@@ -159,7 +159,7 @@ func TestTypeThatHoldsLessThanIsStoredIsReported(t *testing.T) {
 			var log testkit.Buffer
 			f := harness.Open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
 			cartProgram(func(i *item) { i.Qty++ })(f)
-			harness.Run(t, f)
+			run(t, f)
 			x := store.NewExecution("order")
 			x.ID, x.Status = "a", store.StatusRunning
 			must(t, x.Context.UnmarshalJSON([]byte(`{"Items":[`+stored+`]}`)))

@@ -23,40 +23,78 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-// Each runs a test on an empty database of each engine. Open the source once, within a bubble.
-func Each(t *testing.T, test func(t *testing.T, source engine.Source)) {
-	t.Run("sqlite", func(t *testing.T) { test(t, sqlite.File(":memory:")) })
-	t.Run("rqlitetest", func(t *testing.T) { test(t, bubble.Troubled) })
-	t.Run("rqlited", func(t *testing.T) {
-		c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1})
-		Must(t, err)
-		t.Cleanup(func() { Must(t, c.Close()) })
-		test(t, bubble.Outside(t, client.Cluster(c.URLs())))
+// Engines says how a test is run on each engine. The zero value takes one engine after the other, and
+// starts a real rqlite node for each test.
+type Engines struct {
+	// Parallel makes the subtests parallel.
+	Parallel bool
+	// Cluster, if set, returns the URLs of a real rqlite that is empty. It is called before the subtest
+	// becomes parallel.
+	Cluster func(t *testing.T) []string
+}
+
+// each runs a test on an empty database of each engine. Open the source once, within a bubble.
+func (e Engines) each(t *testing.T, test func(t *testing.T, source engine.Source)) {
+	t.Run("sqlite", func(t *testing.T) {
+		e.begin(t)
+		test(t, sqlite.File(":memory:"))
 	})
-	t.Run("postgres", func(t *testing.T) { test(t, bubble.Outside(t, postgres.Server(postgrestest.Schema(t)))) })
+	t.Run("rqlitetest", func(t *testing.T) {
+		e.begin(t)
+		test(t, bubble.Troubled)
+	})
+	t.Run("rqlited", func(t *testing.T) {
+		urls := e.cluster(t)
+		e.begin(t)
+		test(t, bubble.Outside(t, client.Cluster(urls)))
+	})
+	t.Run("postgres", func(t *testing.T) {
+		postgrestest.Require(t)
+		e.begin(t)
+		test(t, bubble.Outside(t, postgres.Server(postgrestest.Schema(t))))
+	})
+}
+
+func (e Engines) begin(t *testing.T) {
+	if e.Parallel {
+		t.Parallel()
+	}
+}
+
+func (e Engines) cluster(t *testing.T) []string {
+	if e.Cluster != nil {
+		return e.Cluster(t)
+	}
+	c, err := rqlited.Start(t.Context(), rqlited.Options{Binary: rqlited.Require(t), Nodes: 1})
+	Must(t, err)
+	t.Cleanup(func() { Must(t, c.Close()) })
+	return c.URLs()
 }
 
 // Fleets runs a test on each engine in fake time, with one fleet.
-func Fleets(t *testing.T, test func(t *testing.T, f *fleettest.Fleet), opts ...fleet.Option) {
-	Each(t, func(t *testing.T, source engine.Source) { fleettest.RunOn(t, source, test, opts...) })
+func (e Engines) Fleets(t *testing.T, test func(t *testing.T, f *fleettest.Fleet), opts ...fleet.Option) {
+	e.each(t, func(t *testing.T, source engine.Source) { fleettest.RunOn(t, source, test, opts...) })
 }
 
 // Everywhere runs a test on each engine in fake time. Call Open for each process.
-func Everywhere(t *testing.T, test func(t *testing.T, eng engine.Engine)) {
-	Each(t, func(t *testing.T, source engine.Source) {
-		synctest.Test(t, func(t *testing.T) {
-			eng, err := source(t.Context())
-			Must(t, err)
-			t.Cleanup(func() { Must(t, eng.Close()) })
-			test(t, eng)
-		})
-	})
+func (e Engines) Everywhere(t *testing.T, test func(t *testing.T, eng engine.Engine)) {
+	e.each(t, func(t *testing.T, source engine.Source) { inBubble(t, source, test) })
 }
+
+// Fleets and Everywhere take one engine after the other.
+var (
+	Fleets     = Engines{}.Fleets
+	Everywhere = Engines{}.Everywhere
+)
 
 // InMemory runs a test on SQLite in fake time.
 func InMemory(t *testing.T, test func(*testing.T, engine.Engine)) {
+	inBubble(t, sqlite.File(":memory:"), test)
+}
+
+func inBubble(t *testing.T, source engine.Source, test func(*testing.T, engine.Engine)) {
 	synctest.Test(t, func(t *testing.T) {
-		eng, err := sqlite.File(":memory:")(t.Context())
+		eng, err := source(t.Context())
 		Must(t, err)
 		t.Cleanup(func() { Must(t, eng.Close()) })
 		test(t, eng)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -84,9 +84,9 @@ func TestReplyIsStoredWithAllThatFollows(t *testing.T) {
 		for _, next := range []string{"step", "shared step", "message", "end"} {
 			t.Run(before+", then "+next, func(t *testing.T) {
 				inMemory(t, func(t *testing.T, eng engine.Engine) {
-					outside, wire := open(t, eng), &harness.Wire{Engine: eng}
+					outside, link := open(t, eng), &wire.Wire{Engine: eng}
 					createLedger(t, outside, "")
-					f := open(t, wire)
+					f := open(t, link)
 					f.Publisher("bus", func(context.Context, []fleet.Message) error { return fleet.Again(time.Hour) })
 					child := fleet.NewMethod[string, string](f, "child", fleet.Start)
 					reserve := flow.Question[string, string](f, "w", "reserve")
@@ -123,9 +123,9 @@ func TestReplyIsStoredWithAllThatFollows(t *testing.T) {
 							count(t, outside, "quorate_inbox WHERE definition_id='child'"))
 					}
 					const none, all = "0 0 0 0 0 0", "1 1 1 1 1 1"
-					wire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
+					link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
 						results, err := send()
-						if harness.Has(stmts, "reply") && stored() != all {
+						if wire.Has(stmts, "reply") && stored() != all {
 							t.Errorf("the reply is stored with %s", stored())
 						}
 						return results, err

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -255,10 +255,10 @@ func TestCheapStepsOfAStalledWorkerAreNotKept(t *testing.T) {
 				return flow.Do(r, "X", func(ctx context.Context, key string) (string, error) { return result, s.undo(ctx, key) })
 			})
 		}
-		wire, thaw := &harness.Wire{Engine: eng}, make(chan struct{})
-		stalled, other := open(t, wire, fleet.WithLease(3*time.Second)), open(t, eng, fleet.WithLease(3*time.Second))
+		link, thaw := &wire.Wire{Engine: eng}, make(chan struct{})
+		stalled, other := open(t, link, fleet.WithLease(3*time.Second)), open(t, eng, fleet.WithLease(3*time.Second))
 		define(stalled, func(ctx context.Context, key string) (string, error) {
-			wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) { <-thaw; return send() })
+			link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) { <-thaw; return send() })
 			return "stalled", s.undo(ctx, key)
 		})
 		w := define(other, s.do)
@@ -278,15 +278,15 @@ func TestALostResponseRepeatsNoCheapStep(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		var lost atomic.Int32
-		wire := &harness.Wire{Engine: eng}
-		wire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
+		link := &wire.Wire{Engine: eng}
+		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
 			results, err := send()
-			if harness.Has(stmts, "take") && lost.Add(1) == 1 {
-				return nil, harness.ErrLost
+			if wire.Has(stmts, "take") && lost.Add(1) == 1 {
+				return nil, wire.ErrLost
 			}
 			return results, err
 		})
-		f := open(t, wire)
+		f := open(t, link)
 		w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) { return cheap(r, "abc", s.do) })
 		run(t, f)
 		result, err := w.Call(t.Context(), "1", "").Await(t.Context())

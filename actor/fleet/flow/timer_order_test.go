@@ -8,7 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -19,7 +19,7 @@ func TestTimerOvertakesNoEventThatHasNotBeenPolled(t *testing.T) {
 		}
 		var handled till
 		// A wire carries no notifications, so only a poll finds what the other process has sent.
-		worker, sender := open(t, &harness.Wire{Engine: eng}), open(t, &harness.Wire{Engine: eng})
+		worker, sender := open(t, &wire.Wire{Engine: eng}), open(t, &wire.Wire{Engine: eng})
 		deadline := time.Now().Add(5321 * time.Millisecond)
 
 		orders := fleet.Define[struct{}](worker, "order")

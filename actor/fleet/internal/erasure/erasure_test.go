@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -255,12 +256,12 @@ func TestEraseTakesOneIDAndIsRecorded(t *testing.T) {
 func TestRunningCodeIsStoppedAndStoresNothing(t *testing.T) {
 	t.Parallel()
 	harness.Everywhere(t, func(t *testing.T, eng engine.Engine) {
-		wire := &harness.Wire{Engine: eng}
-		ctx, f, operator := t.Context(), open(t, eng), open(t, wire)
+		link := &wire.Wire{Engine: eng}
+		ctx, f, operator := t.Context(), open(t, eng), open(t, link)
 		var first sync.Once
-		wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+		link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 			results, err := send()
-			first.Do(func() { results, err = nil, harness.ErrLost }) // so the erasure has to be repeated
+			first.Do(func() { results, err = nil, wire.ErrLost }) // so the erasure has to be repeated
 			return results, err
 		})
 		var running atomic.Int64
@@ -349,17 +350,17 @@ func TestParentThatStaysHearsOfTheEnd(t *testing.T) {
 func TestEraseGoesOnAfterAnInterruptionAtAnyWrite(t *testing.T) {
 	for stopAt, interrupted := int64(1), true; interrupted; stopAt++ {
 		harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-			wire := &harness.Wire{Engine: eng}
-			f, operator := open(t, eng), open(t, wire)
+			link := &wire.Wire{Engine: eng}
+			f, operator := open(t, eng), open(t, link)
 			defineTree(f)
 			stop := run(t, f)
 			await(t, f.Send(t.Context(), "tree", "root", fleet.Start, note{"alice", 3}))
 			until(t, "the tree", func() bool { return count(t, f, "executions") == 15 })
 			stop()
 			var writes atomic.Int64
-			wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+			link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 				if writes.Add(1) > stopAt {
-					return nil, harness.ErrNotTaken
+					return nil, wire.ErrNotTaken
 				}
 				return send()
 			})
@@ -380,8 +381,8 @@ func TestEraseGoesOnAfterAnInterruptionAtAnyWrite(t *testing.T) {
 func TestWorkThatGoesOnMeanwhileIsErasedToo(t *testing.T) {
 	for growAt, reached := int64(1), true; reached; growAt += int64(testkit.Size(4, 1)) {
 		harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-			wire := &harness.Wire{Engine: eng}
-			f, operator := open(t, eng), open(t, wire)
+			link := &wire.Wire{Engine: eng}
+			f, operator := open(t, eng), open(t, link)
 			grow := make(chan struct{})
 			fleet.On(fleet.Define[note](f, "tree"), fleet.Start, func(_ context.Context, s *step, n note) error {
 				if s.State = n; n.Depth < 2 {
@@ -397,15 +398,15 @@ func TestWorkThatGoesOnMeanwhileIsErasedToo(t *testing.T) {
 			await(t, f.Send(t.Context(), "tree", "c/queued", fleet.Start, note{"alice", 1}))
 			time.Sleep(2 * time.Second)
 			var requests atomic.Int64
-			hook := func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
+			hook := func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
 				if requests.Add(1) == growAt {
 					close(grow)
 					time.Sleep(time.Second)
 				}
 				return send()
 			}
-			wire.OnRead(hook)
-			wire.OnWrite(hook)
+			link.OnRead(hook)
+			link.OnWrite(hook)
 			erasePrefix(t, operator, "c/")
 			if reached = growAt < 45; requests.Load() < growAt {
 				close(grow)
@@ -418,9 +419,9 @@ func TestWorkThatGoesOnMeanwhileIsErasedToo(t *testing.T) {
 
 func TestSenderThatGoesOnIsReported(t *testing.T) {
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-		wire := &harness.Wire{Engine: eng}
-		f, operator := open(t, eng), open(t, wire)
-		wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+		link := &wire.Wire{Engine: eng}
+		f, operator := open(t, eng), open(t, link)
+		link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 			defer func() { await(t, f.Send(t.Context(), "tree", "x", "more", nil)) }()
 			return send()
 		})
@@ -434,14 +435,14 @@ func TestSenderThatGoesOnIsReported(t *testing.T) {
 func TestRequestThatArrivesLateLeavesTheNextExecution(t *testing.T) {
 	t.Parallel()
 	harness.Everywhere(t, func(t *testing.T, eng engine.Engine) {
-		ctx, wire := t.Context(), &harness.Wire{Engine: eng}
-		f, operator := open(t, eng), open(t, wire)
+		ctx, link := t.Context(), &wire.Wire{Engine: eng}
+		f, operator := open(t, eng), open(t, link)
 		say := fleet.Job(f, "say", func(ctx context.Context, text string) (string, error) { return text, fleet.Emit(ctx, text) })
 		run(t, f)
 		await(t, say.Call(ctx, "x", "alice"))
-		var copies []harness.Request
-		wire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
-			if harness.Has(stmts, "erase") {
+		var copies []wire.Request
+		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if wire.Has(stmts, "erase") {
 				copies = append(copies, send)
 			}
 			return send()
@@ -461,8 +462,8 @@ func TestRequestThatArrivesLateLeavesTheNextExecution(t *testing.T) {
 
 func TestLargeErasureIsThrottledAndInSmallTransactions(t *testing.T) {
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-		wire := &harness.Wire{Engine: eng}
-		f := open(t, wire)
+		link := &wire.Wire{Engine: eng}
+		f := open(t, link)
 		ids, queue := testkit.Size(1200, 25_000), 2500
 		const numbers = `WITH RECURSIVE g(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM g WHERE i<%d) `
 		_, err := eng.Exec(t.Context(), []engine.Statement{
@@ -471,7 +472,7 @@ func TestLargeErasureIsThrottledAndInSmallTransactions(t *testing.T) {
 		})
 		must(t, err)
 		var busy time.Duration
-		wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+		link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 			time.Sleep(10 * time.Millisecond)
 			busy += 10 * time.Millisecond
 			results, err := send()

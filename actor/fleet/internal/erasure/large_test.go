@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/erasure"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -24,11 +25,11 @@ func fill(t *testing.T, eng engine.Engine, n int, inserts ...string) {
 func TestLongQueueIsErasedFromItsEnd(t *testing.T) {
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 		const events = 4500
-		wire := &harness.Wire{Engine: eng}
-		f, watcher := open(t, wire), open(t, eng)
+		link := &wire.Wire{Engine: eng}
+		f, watcher := open(t, link), open(t, eng)
 		fill(t, eng, events, `INSERT INTO quorate_inbox(seq,definition_id,execution_id,slot,event) SELECT i,'d','x',0,'{}' FROM g`)
 		parts := 0
-		wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+		link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 			results, err := send()
 			left := count(t, watcher, "quorate_inbox")
 			if left > 0 && left < events {
@@ -73,13 +74,13 @@ func TestErasureReadsInProportionToWhatItRemoves(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-				wire := &harness.Wire{Engine: eng}
-				f := open(t, wire)
+				link := &wire.Wire{Engine: eng}
+				f := open(t, link)
 				fill(t, eng, n, c.inserts...)
 				read := 0
-				wire.OnRead(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
+				link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
 					results, err := send()
-					if err == nil && harness.Has(stmts, "erased events") {
+					if err == nil && wire.Has(stmts, "erased events") {
 						read += results[0].Len()
 					}
 					return results, err

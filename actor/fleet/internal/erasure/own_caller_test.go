@@ -10,22 +10,23 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // forgetting is a customer with 40 executions, and code of each kind that erases that customer.
 type forgetting struct {
 	*fleet.Fleet
-	wire  *harness.Wire
+	link  *wire.Wire
 	ended atomic.Int64 // erasures that have returned nil
 }
 
 func newForgetting(t *testing.T, eng engine.Engine) *forgetting {
-	wire := &harness.Wire{Engine: eng}
-	f := &forgetting{Fleet: open(t, wire, fleet.WithRetryPause(time.Second)), wire: wire}
+	link := &wire.Wire{Engine: eng}
+	f := &forgetting{Fleet: open(t, link, fleet.WithRetryPause(time.Second)), link: link}
 	// Without this an erasure takes no fake time, and is over before anybody hears of it.
-	wire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
-		if harness.Has(stmts, "erase") {
+	link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+		if wire.Has(stmts, "erase") {
 			time.Sleep(100 * time.Millisecond)
 		}
 		return send()
@@ -78,8 +79,8 @@ func (f *forgetting) wantAllGone(t *testing.T) {
 	t.Helper()
 	until(t, "the end of the erasure", func() bool { return f.ended.Load() > 0 })
 	time.Sleep(20 * time.Second)
-	wantNone(t, f.wire, "alice")
-	wantNone(t, f.wire, "c7/")
+	wantNone(t, f.link, "alice")
+	wantNone(t, f.link, "c7/")
 	if n := count(t, f.Fleet, "executions") + count(t, f.Fleet, "quorate_inbox"); n > 0 {
 		t.Errorf("%d executions and events are left", n)
 	}
@@ -128,9 +129,9 @@ func TestCallerStaysToRepeatAnErasureThatFails(t *testing.T) {
 		harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
 			f := newForgetting(t, eng)
 			var erasures atomic.Int64
-			f.wire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
-				if harness.Has(stmts, "erase") && erasures.Add(1) == 3 {
-					return nil, harness.ErrNotTaken
+			f.link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+				if wire.Has(stmts, "erase") && erasures.Add(1) == 3 {
+					return nil, wire.ErrNotTaken
 				}
 				return send()
 			})

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/ops/transfer"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -18,8 +19,8 @@ import (
 // interrupted leaves an erasure of "root" that has removed it, but not all of its descendants. One of those is at the id
 // "shared", where bob's job has emitted before it.
 func interrupted(t *testing.T, eng engine.Engine) {
-	wire := &harness.Wire{Engine: eng}
-	ctx, f, operator := t.Context(), open(t, eng), open(t, wire)
+	link := &wire.Wire{Engine: eng}
+	ctx, f, operator := t.Context(), open(t, eng), open(t, link)
 	say := fleet.Job(f, "say", func(ctx context.Context, text string) (string, error) { return text, fleet.Emit(ctx, text) })
 	var chain *fleet.Method[note, string]
 	chain = flow.Define(f, "chain", func(r *flow.Run, n note) (string, error) {
@@ -33,12 +34,12 @@ func interrupted(t *testing.T, eng engine.Engine) {
 	await(t, chain.Call(ctx, "root", note{"alice", 3}))
 	stop()
 	cut := false
-	wire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
+	link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
 		if cut {
-			return nil, harness.ErrNotTaken
+			return nil, wire.ErrNotTaken
 		}
 		results, err := send()
-		cut = err == nil && harness.Has(stmts, "erase")
+		cut = err == nil && wire.Has(stmts, "erase")
 		return results, err
 	})
 	for !cut {

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -21,19 +22,19 @@ import (
 func TestUnknownOutcomesLeaveNoGapAndNoRepeat(t *testing.T) {
 	t.Parallel()
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
-		wire := &harness.Wire{Engine: eng}
-		f := open(t, wire, fleet.WithStore(actor.WithStore(store.WithTimeLimit(time.Second))))
+		link := &wire.Wire{Engine: eng}
+		f := open(t, link, fleet.WithStore(actor.WithStore(store.WithTimeLimit(time.Second))))
 		say := speaker(f)
 		var late sync.WaitGroup
 		defer late.Wait()
 		var n atomic.Int64
 		var silence atomic.Pointer[time.Time]
 		silence.Store(new(time.Now()))
-		wire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
-			if !harness.Has(stmts, "append") {
+		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if !wire.Has(stmts, "append") {
 				return send()
 			} else if time.Now().Before(*silence.Load()) {
-				return nil, harness.ErrLost
+				return nil, wire.ErrLost
 			}
 			switch n.Add(1) % 12 {
 			case 1:
@@ -51,7 +52,7 @@ func TestUnknownOutcomesLeaveNoGapAndNoRepeat(t *testing.T) {
 			default:
 				return send()
 			}
-			return nil, harness.ErrLost
+			return nil, wire.ErrLost
 		})
 		run(t, f)
 		var words []string
@@ -69,16 +70,16 @@ func TestUnknownOutcomesLeaveNoGapAndNoRepeat(t *testing.T) {
 
 func TestEmitTellsWhatBecameOfItsEntry(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
-		wire := &harness.Wire{Engine: eng}
-		f := open(t, wire)
+		link := &wire.Wire{Engine: eng}
+		f := open(t, link)
 		job := fleet.Job(f, "job", func(ctx context.Context, _ none) (none, error) {
 			for _, c := range []struct {
 				value     string
 				fault     error
 				want, not error
-			}{{"refused", harness.ErrNotTaken, engine.ErrNotApplied, store.ErrOutcomeUnknown}, {"unknown", harness.ErrLost, store.ErrOutcomeUnknown, engine.ErrNotApplied}} {
-				wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
-					if c.fault == harness.ErrLost {
+			}{{"refused", wire.ErrNotTaken, engine.ErrNotApplied, store.ErrOutcomeUnknown}, {"unknown", wire.ErrLost, store.ErrOutcomeUnknown, engine.ErrNotApplied}} {
+				link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+					if c.fault == wire.ErrLost {
 						_, _ = send()
 					}
 					return nil, c.fault
@@ -89,7 +90,7 @@ func TestEmitTellsWhatBecameOfItsEntry(t *testing.T) {
 				}
 				cancel()
 			}
-			wire.OnWrite(nil)
+			link.OnWrite(nil)
 			return none{}, fleet.Emit(ctx, "next")
 		})
 		run(t, f)
@@ -100,11 +101,11 @@ func TestEmitTellsWhatBecameOfItsEntry(t *testing.T) {
 
 func TestFollowerWaitsThroughAnOutage(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
-		wire := &harness.Wire{Engine: eng}
-		f, other := open(t, eng), open(t, wire)
+		link := &wire.Wire{Engine: eng}
+		f, other := open(t, eng), open(t, link)
 		say := speaker(f)
 		run(t, f)
-		wire.OnRead(func([]engine.Statement, harness.Request) ([]engine.Result, error) { return nil, harness.ErrNotTaken })
+		link.OnRead(func([]engine.Statement, wire.Request) ([]engine.Result, error) { return nil, wire.ErrNotTaken })
 		send(t, say, "x", []string{"a"})
 		r := follow(t, other, "x", "")
 		short, cancel := context.WithTimeout(t.Context(), 5*time.Second)
@@ -114,22 +115,22 @@ func TestFollowerWaitsThroughAnOutage(t *testing.T) {
 				t.Error(err)
 			}
 		}
-		wire.OnRead(nil)
+		link.OnRead(nil)
 		wantData(t, r.all(t), "a")
 	})
 }
 
 func TestOutageWhileAskingForTheEndDoesNotDelayIt(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
-		wire := &harness.Wire{Engine: eng}
-		f, other := open(t, eng), open(t, wire)
+		link := &wire.Wire{Engine: eng}
+		f, other := open(t, eng), open(t, link)
 		job := fleet.Job(f, "job", func(ctx context.Context, _ none) (none, error) { return none{}, fleet.Emit(ctx, "a") })
 		run(t, f)
 		var failed atomic.Bool
-		wire.OnRead(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
-			if harness.Has(stmts, "find event") && !failed.Swap(true) {
+		link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if wire.Has(stmts, "find event") && !failed.Swap(true) {
 				time.Sleep(10 * time.Second)
-				return nil, harness.ErrNotTaken
+				return nil, wire.ErrNotTaken
 			}
 			return send()
 		})
@@ -157,9 +158,9 @@ func TestWorkerThatLostItsLeaseCannotMixIn(t *testing.T) {
 				on = everywhere
 			}
 			on(t, func(t *testing.T, eng engine.Engine) {
-				oldWire, newWire := &harness.Wire{Engine: eng}, &harness.Wire{Engine: eng}
+				oldWire, newWire := &wire.Wire{Engine: eng}, &wire.Wire{Engine: eng}
 				stalled, successor := open(t, oldWire, fleet.WithLease(3*time.Second)), open(t, newWire)
-				held, stopped := make(chan harness.Request, 1), make(chan error, 1)
+				held, stopped := make(chan wire.Request, 1), make(chan error, 1)
 				arrive := sync.OnceFunc(func() {
 					send := <-held
 					surely(t, func() error { _, err := send(); return err })
@@ -167,11 +168,11 @@ func TestWorkerThatLostItsLeaseCannotMixIn(t *testing.T) {
 				job := fleet.Job(stalled, "job", func(ctx context.Context, _ none) (none, error) {
 					err := fleet.Emit(ctx, "old 1")
 					var first sync.Once
-					oldWire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
-						if harness.Has(stmts, "append") {
+					oldWire.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+						if wire.Has(stmts, "append") {
 							first.Do(func() { held <- send })
 						}
-						return nil, harness.ErrLost
+						return nil, wire.ErrLost
 					})
 					err = errors.Join(err, fleet.Emit(ctx, "old 2"))
 					time.Sleep(8 * time.Second)
@@ -184,8 +185,8 @@ func TestWorkerThatLostItsLeaseCannotMixIn(t *testing.T) {
 					case "before":
 						arrive()
 					case "race":
-						newWire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
-							if harness.Has(stmts, "append") {
+						newWire.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+							if wire.Has(stmts, "append") {
 								arrive()
 							}
 							return send()
@@ -244,12 +245,12 @@ func TestLateCommitLosesOnceItsSuccessorHasEmitted(t *testing.T) {
 // lateCommit holds the stalled worker's writes back, or loses them, so that it repeats its commit.
 func lateCommit(lost bool) func(*testing.T, engine.Engine) {
 	return func(t *testing.T, eng engine.Engine) {
-		wire, back := &harness.Wire{Engine: eng}, make(chan struct{})
-		stalled, successor := open(t, wire, fleet.WithLease(3*time.Second)), open(t, eng)
+		link, back := &wire.Wire{Engine: eng}, make(chan struct{})
+		stalled, successor := open(t, link, fleet.WithLease(3*time.Second)), open(t, eng)
 		job := fleet.Job(stalled, "job", func(ctx context.Context, _ none) (string, error) {
-			defer wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+			defer link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 				if lost {
-					return nil, harness.ErrLost
+					return nil, wire.ErrLost
 				}
 				<-back
 				return send()
@@ -258,7 +259,7 @@ func lateCommit(lost bool) func(*testing.T, engine.Engine) {
 		}, fleet.WithMaxAttempts(1))
 		fleet.Job(successor, "job", func(ctx context.Context, _ none) (string, error) {
 			err := fleet.Emit(ctx, "new 1")
-			wire.OnWrite(nil)
+			link.OnWrite(nil)
 			close(back)
 			time.Sleep(3 * time.Second)
 			return "new", errors.Join(err, fleet.Emit(ctx, "new 2"))

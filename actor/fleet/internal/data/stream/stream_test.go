@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -365,15 +366,15 @@ func TestRequestsAreSharedAndNobodyWaitsForASlowFollower(t *testing.T) {
 		const streams, latency = 40, 10 * time.Millisecond
 		words := strings.Fields("a b c d e f g h i j k l")
 		var appends, polls atomic.Int64
-		counting := func(n *atomic.Int64, name string) harness.Hook {
-			return func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
-				if time.Sleep(latency); harness.Has(stmts, name) {
+		counting := func(n *atomic.Int64, name string) wire.Hook {
+			return func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+				if time.Sleep(latency); wire.Has(stmts, name) {
 					n.Add(1)
 				}
 				return send()
 			}
 		}
-		near, far := &harness.Wire{Engine: eng}, &harness.Wire{Engine: eng}
+		near, far := &wire.Wire{Engine: eng}, &wire.Wire{Engine: eng}
 		f, other := open(t, near), open(t, far)
 		say := speaker(f)
 		run(t, f)

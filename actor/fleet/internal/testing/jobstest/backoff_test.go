@@ -10,7 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -27,8 +27,8 @@ func TestCancelLeavesTheBackoffOfTheNextRun(t *testing.T) {
 	} {
 		t.Run(sort, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
-				wire := &harness.Wire{Engine: eng}
-				ctx, sender, worker := t.Context(), open(t, eng), open(t, wire, fleet.WithRetryPause(time.Minute))
+				link := &wire.Wire{Engine: eng}
+				ctx, sender, worker := t.Context(), open(t, eng), open(t, link, fleet.WithRetryPause(time.Minute))
 				var attempts atomic.Int32
 				define(worker, func() error { attempts.Add(1); return errors.New("broken") })
 				m := fleet.NewMethod[int, int](sender, "main", fleet.Start)
@@ -38,11 +38,11 @@ func TestCancelLeavesTheBackoffOfTheNextRun(t *testing.T) {
 				must(t, errors.Join(first, cancel, next))
 
 				// Behind an event of another process, the worker gets those of its own commits only by a poll, which is slow.
-				wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+				link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 					_, _ = sender.Send(ctx, "other", "b", "note", nil).Await(ctx) // which fails after the test's end
 					return send()
 				})
-				wire.OnRead(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
+				link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
 					if stmts[0].Name == "inbox" && strings.Contains(stmts[0].SQL, "slot") {
 						time.Sleep(100 * time.Millisecond)
 					}

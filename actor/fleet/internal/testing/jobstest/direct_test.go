@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -30,31 +30,31 @@ type (
 type desk struct {
 	*fleet.Fleet
 	t     *testing.T
-	wire  *harness.Wire
+	link  *wire.Wire
 	d     *fleet.Definition[tally]
 	add   *fleet.Method[int, []int]
 	stop  func()
 	ids   int
 	next  atomic.Pointer[func(context.Context, *tallyStep) error] // see during
-	ahead atomic.Pointer[harness.Hook]                            // for the commits of direct calls
+	ahead atomic.Pointer[wire.Hook]                               // for the commits of direct calls
 	tried atomic.Int64                                            // such requests
 	sent  atomic.Int64                                            // requests that send
 }
 
 func openDesk(t *testing.T, eng engine.Engine, opts ...fleet.Option) *desk {
-	k := &desk{t: t, wire: &harness.Wire{Engine: eng}}
-	k.wire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
-		if harness.Has(stmts, "send") {
+	k := &desk{t: t, link: &wire.Wire{Engine: eng}}
+	k.link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+		if wire.Has(stmts, "send") {
 			k.sent.Add(1)
 		}
-		if harness.Has(stmts, "ahead") {
+		if wire.Has(stmts, "ahead") {
 			if k.tried.Add(1); k.ahead.Load() != nil {
 				return (*k.ahead.Load())(stmts, send)
 			}
 		}
 		return send()
 	})
-	k.Fleet = open(t, k.wire, opts...)
+	k.Fleet = open(t, k.link, opts...)
 	k.d = fleet.Define[tally](k.Fleet, "desk", fleet.WithTrace())
 	handle := func(ctx context.Context, s *tallyStep, n int) ([]int, error) {
 		if n != 0 {
@@ -84,8 +84,8 @@ func openDesk(t *testing.T, eng engine.Engine, opts ...fleet.Option) *desk {
 func (k *desk) during(do func(context.Context, *tallyStep) error) { k.next.Store(&do) }
 
 // once lets a hook take the next commit of a direct call.
-func (k *desk) once(h harness.Hook) {
-	k.ahead.Store(new(harness.Hook(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
+func (k *desk) once(h wire.Hook) {
+	k.ahead.Store(new(wire.Hook(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
 		k.ahead.Store(nil)
 		return h(stmts, send)
 	})))
@@ -302,9 +302,9 @@ func TestDirectCallLosesItsResponse(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		ctx, k, other := t.Context(), openDesk(t, eng), open(t, eng)
 		id := k.warm()
-		k.once(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+		k.once(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 			_, _ = send()
-			return nil, harness.ErrLost
+			return nil, wire.ErrLost
 		})
 		k.want(id, 1, 1)
 		k.want(id, 0, 1)
@@ -312,11 +312,11 @@ func TestDirectCallLosesItsResponse(t *testing.T) {
 		// The first copy of the request is delayed, and the second loses to an event. That goes without a step, so
 		// the first could win after all.
 		id = k.warm()
-		var late harness.Request
-		k.once(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+		var late wire.Request
+		k.once(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 			late = send
 			_, err := other.Send(ctx, "desk", id, "unknown", nil).Await(ctx)
-			return nil, errors.Join(harness.ErrLost, err)
+			return nil, errors.Join(wire.ErrLost, err)
 		})
 		call := k.call(id, 1)
 		until(t, "the call in the inbox", func() bool { return count(t, other, "quorate_inbox") == 2 })
@@ -345,7 +345,7 @@ func TestDirectCallIsSentTwice(t *testing.T) {
 		k, other := openDesk(t, eng), open(t, eng)
 		for _, between := range []int{0, 2} { // commits of others
 			id := k.warm()
-			k.once(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+			k.once(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 				answer := func() (results []engine.Result, err error) {
 					until(t, "an answer", func() bool { results, err = send(); return !errors.Is(err, engine.ErrUnavailable) })
 					return results, err
@@ -374,11 +374,11 @@ func TestDirectCallOfACrashedProcess(t *testing.T) {
 			everywhere(t, func(t *testing.T, eng engine.Engine) {
 				k := openDesk(t, eng, fleet.WithStore(actor.WithStore(store.WithTimeLimit(3*time.Second))))
 				id := k.warm()
-				k.ahead.Store(new(harness.Hook(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+				k.ahead.Store(new(wire.Hook(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 					if applied {
 						_, _ = send()
 					}
-					return nil, harness.ErrLost
+					return nil, wire.ErrLost
 				})))
 				wantCallError(t, k.call(id, 1), store.ErrOutcomeUnknown, engine.Unknown)
 				k.took(true, false)
@@ -397,7 +397,7 @@ func TestDirectCallLosesItsLease(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		k := openDesk(t, eng, fleet.WithLease(2*time.Second))
 		id, stalled := k.warm(), make(chan struct{})
-		k.wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+		k.link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 			<-stalled
 			return send()
 		})

@@ -8,7 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -26,9 +26,9 @@ func (e *distant) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.
 }
 
 func (e *distant) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if harness.Has(stmts, "replies") {
+	if wire.Has(stmts, "replies") {
 		e.replies.Add(1)
-	} else if harness.Has(stmts, "inbox") {
+	} else if wire.Has(stmts, "inbox") {
 		e.polls.Add(1)
 	}
 	time.Sleep(moment)

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
@@ -14,12 +14,12 @@ import (
 // A dump keeps the transaction ids that its rows name, and the cluster that it is restored into gives them out again.
 func TestOnceHoldsWhenATransactionIDComesAgain(t *testing.T) {
 	eng := openForTest(t, postgres.Server(postgrestest.Schema(t)))
-	wire := &harness.Wire{Engine: eng}
-	f := open(t, wire)
+	link := &wire.Wire{Engine: eng}
+	f := open(t, link)
 	job := fleet.NewMethod[int, struct{}](f, "charge", fleet.Start)
 	enqueue(t, t.Context(), job, "c", 1, fleet.Once("payment-81"))
 
-	wire.OnWrite(func(stmts []engine.Statement, _ harness.Request) ([]engine.Result, error) {
+	link.OnWrite(func(stmts []engine.Statement, _ wire.Request) ([]engine.Result, error) {
 		return execAfterRestore(t.Context(), eng, stmts)
 	})
 	enqueue(t, t.Context(), job, "c", 2, fleet.Once("payment-81"))

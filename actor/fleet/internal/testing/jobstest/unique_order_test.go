@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -56,8 +57,8 @@ func TestUniqueSendDoesNotOvertakeAnInterruptedJob(t *testing.T) {
 // Such a send gets a new row, whose number is higher than that of a request to cancel which came just before.
 func TestUniqueSendThatIsPutBehindStaysCancelled(t *testing.T) {
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-		wire := &harness.Wire{Engine: eng}
-		f, operator := harness.Open(t, wire), harness.Open(t, eng)
+		link := &wire.Wire{Engine: eng}
+		f, operator := harness.Open(t, link), harness.Open(t, eng)
 		var ran []int
 		job := fleet.Job(f, "sync", func(_ context.Context, n int) (int, error) { ran = append(ran, n); return n, nil })
 		for n := range 2 {
@@ -67,8 +68,8 @@ func TestUniqueSendThatIsPutBehindStaysCancelled(t *testing.T) {
 		_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: "UPDATE quorate_inbox SET checkpoints=seq WHERE seq=2"}}) // it has begun
 		harness.Must(t, err)
 		var cancelled atomic.Bool
-		wire.OnRead(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
-			if harness.Has(stmts, "duplicates") && !cancelled.Swap(true) {
+		link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if wire.Has(stmts, "duplicates") && !cancelled.Swap(true) {
 				if _, err := operator.Cancel(t.Context(), "sync", "a").Await(t.Context()); err != nil {
 					t.Error(err)
 				}

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -210,14 +210,14 @@ func TestUnrecordedJobsUnderControl(t *testing.T) {
 func TestUnrecordedJobsOutliveTheirWorker(t *testing.T) {
 	for _, dies := range []bool{true, false} {
 		inMemory(t, func(t *testing.T, eng engine.Engine) {
-			ctx, wire, thaw := t.Context(), &harness.Wire{Engine: eng}, make(chan struct{})
-			first, second := open(t, wire, fleet.WithLease(3*time.Second)), open(t, eng, fleet.WithLease(3*time.Second))
+			ctx, link, thaw := t.Context(), &wire.Wire{Engine: eng}, make(chan struct{})
+			first, second := open(t, link, fleet.WithLease(3*time.Second)), open(t, eng, fleet.WithLease(3*time.Second))
 			var ran notes
 			fleet.Job(first, "job", func(_ context.Context, n int) (string, error) {
 				ran.add("first %d", n)
-				wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
+				link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
 					if <-thaw; dies {
-						return nil, harness.ErrNotTaken
+						return nil, wire.ErrNotTaken
 					}
 					return send()
 				})
@@ -240,7 +240,7 @@ func TestUnrecordedJobsOutliveTheirWorker(t *testing.T) {
 				t.Errorf("replies, error and later jobs: %s", got)
 			}
 			wantNoRows(t, second, "executions")
-			wire.OnWrite(nil)
+			link.OnWrite(nil)
 		})
 	}
 }
@@ -248,15 +248,15 @@ func TestUnrecordedJobsOutliveTheirWorker(t *testing.T) {
 func TestALostResponseRepeatsNoUnrecordedJob(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var drops atomic.Int32
-		wire := &harness.Wire{Engine: eng}
-		wire.OnWrite(func(stmts []engine.Statement, send harness.Request) ([]engine.Result, error) {
+		link := &wire.Wire{Engine: eng}
+		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
 			results, err := send()
-			if harness.Has(stmts, "drop") && drops.Add(1)%2 == 1 {
-				return nil, harness.ErrLost
+			if wire.Has(stmts, "drop") && drops.Add(1)%2 == 1 {
+				return nil, wire.ErrLost
 			}
 			return results, err
 		})
-		f := open(t, wire)
+		f := open(t, link)
 		j := newUniqueJob(t, f, fleet.WithoutRecord())
 		run(t, f)
 		enqueue(t, t.Context(), j.Method, "j", 1)

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -232,8 +233,8 @@ func TestMessageForAStoppedRunDoesNotReachTheNext(t *testing.T) {
 // Replay wakes the owner first. If it is slow after that, the timer may be parked and its run over.
 func TestSlowReplayOfAFailingTimerBeginsNoRun(t *testing.T) {
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-		ctx, wire := t.Context(), &harness.Wire{Engine: eng}
-		worker, operator := harness.Open(t, eng), harness.Open(t, wire)
+		ctx, link := t.Context(), &wire.Wire{Engine: eng}
+		worker, operator := harness.Open(t, eng), harness.Open(t, link)
 		var calls atomic.Int32
 		defineSessions(worker, func() error {
 			if calls.Add(1) == 1 {
@@ -254,8 +255,8 @@ func TestSlowReplayOfAFailingTimerBeginsNoRun(t *testing.T) {
 		_, err = worker.Send(ctx, "session", "a", "close", nil).Await(ctx)
 		must(t, err)
 		time.Sleep(5 * time.Second)
-		wire.OnWrite(func(_ []engine.Statement, send harness.Request) ([]engine.Result, error) {
-			wire.OnWrite(nil)
+		link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			link.OnWrite(nil)
 			defer time.Sleep(2 * time.Second) // the response is late
 			return send()
 		})

@@ -1,4 +1,6 @@
-package harness
+// Package wire lets a test watch, delay, fail and lose the requests to an engine. It imports only
+// store/engine, so the tests of every layer may use it.
+package wire
 
 import (
 	"context"
@@ -14,19 +16,21 @@ type Request func() ([]engine.Result, error)
 // Hook takes the place of a request.
 type Hook func(stmts []engine.Statement, send Request) ([]engine.Result, error)
 
-// Wire is a process's way to the database, on which a test can watch, delay and lose requests.
+// Wire is a process's way to the database, on which a test can watch, delay and lose requests. It
+// hides the optional interfaces of its engine, such as [engine.Notifier].
 type Wire struct {
 	engine.Engine
 	writes, reads atomic.Pointer[Hook]
 }
 
-// OnWrite and OnRead set the hooks. Nil removes one.
+// OnWrite and OnRead set the hooks. Nil removes one. A write that a hook sends ignores the end of its
+// context, so that it can arrive late.
 func (w *Wire) OnWrite(h Hook) { w.writes.Store(&h) }
 func (w *Wire) OnRead(h Hook)  { w.reads.Store(&h) }
 
 func (w *Wire) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	if h := w.writes.Load(); h != nil && *h != nil {
-		return (*h)(stmts, func() ([]engine.Result, error) { return w.Engine.Exec(context.WithoutCancel(ctx), stmts) }) // it may arrive late
+		return (*h)(stmts, func() ([]engine.Result, error) { return w.Engine.Exec(context.WithoutCancel(ctx), stmts) })
 	}
 	return w.Engine.Exec(ctx, stmts)
 }

@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -68,28 +69,14 @@ func TestActionOnMany(t *testing.T) {
 	})
 }
 
-// lossy loses the answers to some requests that delete or replay.
-type lossy struct {
-	engine.Engine
-	lose atomic.Int32
-}
-
-func (e *lossy) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	res, err := e.Engine.Exec(ctx, stmts)
-	if name := stmts[0].Name; (name == "delete" || name == "replay") && e.lose.Add(-1) >= 0 {
-		return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown, Reason: engine.ErrUnavailable}
-	}
-	return res, err
-}
-
 // Whoever deletes or replays hears that it has worked, also if answers were lost.
 func TestActionsWhoseAnswersAreLost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		e := new(lossy)
+		link := new(wire.Wire)
 		f := open(t, func(context.Context) (engine.Engine, error) {
 			inner, err := sqlite.Open(":memory:")
-			e.Engine = inner
-			return e, err
+			link.Engine = inner
+			return link, err
 		})
 		orders := fleet.Define[order](f, "order")
 		fleet.On(orders, "item", func(context.Context, *fleet.Step[order], item) error { return fleet.Permanent(errors.New("no")) })
@@ -108,13 +95,22 @@ func TestActionsWhoseAnswersAreLost(t *testing.T) {
 		})
 		stop()
 
-		e.lose.Store(2)
+		var lose atomic.Int32
+		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			results, err := send()
+			name := stmts[0].Name
+			if (name == "delete" || name == "replay") && lose.Add(-1) >= 0 {
+				return nil, wire.ErrLost
+			}
+			return results, err
+		})
+		lose.Store(2)
 		must(t, f.Replay(t.Context(), parked[0].Seq))
 		left, err := f.Store().Inbox(t.Context(), store.InboxQuery{}).Await(t.Context())
 		if err != nil || len(left) != 1 {
 			t.Errorf("%d events wait: %v", len(left), err)
 		}
-		e.lose.Store(2)
+		lose.Store(2)
 		found, _, err := f.Find(t.Context(), store.ListQuery{DefinitionID: "order"}, 10)
 		must(t, err)
 		if n, err := f.DoAll(t.Context(), fleet.ActionDelete, found); n != 1 || err != nil {

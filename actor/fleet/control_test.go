@@ -340,13 +340,13 @@ func TestCancelOfWhatIsNotThereBesideAMessage(t *testing.T) {
 // A request to cancel what is not there does nothing, also if the database does not answer for a moment.
 func TestCancelOfWhatIsNotThereWhileAReadFails(t *testing.T) {
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
-		n := noWaiting{eng, new(atomic.Int64)}
-		f := fleetOn(t, n)
+		var fail atomic.Int64
+		f := fleetOn(t, failingReads(eng, "find event", &fail))
 		var handled atomic.Int64
 		handling(func(_ context.Context, s *fleet.Step[order]) error { handled.Add(1); return nil })(f)
 		run(t, f)
 		time.Sleep(5 * time.Second)
-		n.fail.Store(1)
+		fail.Store(1)
 		cancel(t, f, "a")
 		time.Sleep(time.Minute)
 		send(t, f, "a", "go", nil)
@@ -355,19 +355,6 @@ func TestCancelOfWhatIsNotThereWhileAReadFails(t *testing.T) {
 			t.Errorf("handled %d times; the execution is %s", handled.Load(), x.Status)
 		}
 	})
-}
-
-// noWaiting is an engine that cannot tell what waits for an execution, a few times.
-type noWaiting struct {
-	engine.Engine
-	fail *atomic.Int64
-}
-
-func (n noWaiting) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if stmts[0].Name == "find event" && n.fail.Add(-1) >= 0 {
-		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: errors.New("cut off")}
-	}
-	return n.Engine.Query(ctx, level, stmts)
 }
 
 // An event that is put off for an hour is not tried before, whatever else comes, and also if there was no

@@ -3,38 +3,31 @@ package fleet_test
 import (
 	"context"
 	"slices"
-	"sync/atomic"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
-
-// twice is an engine to which a write goes a second time, as if its answer had been lost.
-type twice struct {
-	engine.Engine
-	on *atomic.Bool
-}
-
-func (e twice) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	if e.on.Load() {
-		if _, err := e.Engine.Exec(ctx, stmts); err != nil {
-			return nil, err
-		}
-	}
-	return e.Engine.Exec(ctx, stmts)
-}
 
 // Events whose sender did not get the database's answer at first are there once, and in order.
 func TestSendWithLostAnswer(t *testing.T) {
 	on(t, func(t *testing.T, source engine.Source) {
 		remote(t)
-		var again atomic.Bool
+		link := new(wire.Wire)
 		f := open(t, func(ctx context.Context) (engine.Engine, error) {
 			e, err := source(ctx)
-			return twice{e, &again}, err
+			link.Engine = e
+			return link, err
 		})
-		again.Store(true)
+		// Each write goes a second time, as if its answer had been lost.
+		link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			_, err := send()
+			if err != nil {
+				return nil, err
+			}
+			return send()
+		})
 		want := []string{"0", "1", "2", "3", "4"}
 		sends := make([]store.Send, len(want))
 		for i, kind := range want {

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -311,24 +312,6 @@ func TestResumeEndsAPause(t *testing.T) {
 	})
 }
 
-// stale is an engine whose next answer about an execution comes late.
-type stale struct {
-	engine.Engine
-	next chan time.Duration
-}
-
-func (s stale) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	res, err := s.Engine.Query(ctx, level, stmts)
-	if stmts[0].Name == "load" {
-		select {
-		case d := <-s.next:
-			time.Sleep(d)
-		default:
-		}
-	}
-	return res, err
-}
-
 func storeOn(t *testing.T, eng engine.Engine) *actor.Store {
 	t.Helper()
 	st, err := store.New(t.Context(), eng)
@@ -346,7 +329,19 @@ func storeOn(t *testing.T, eng engine.Engine) *actor.Store {
 // An execution that is resumed while its owner still reads that it is suspended goes on at once.
 func TestResumeWhileItsOwnerLooks(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
-		slow := stale{eng, make(chan time.Duration, 1)}
+		delay := make(chan time.Duration, 1) // The next answer about an execution comes so much later.
+		slow := &wire.Wire{Engine: eng}
+		slow.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			results, err := send()
+			if stmts[0].Name == "load" {
+				select {
+				case d := <-delay:
+					time.Sleep(d)
+				default:
+				}
+			}
+			return results, err
+		})
 		owner, other := storeOn(t, slow), storeOn(t, eng)
 		var tried tries
 		stop := process(t, owner, handling(func(context.Context, *fleet.Step[order]) error { tried.add("a"); return nil }))
@@ -361,12 +356,12 @@ func TestResumeWhileItsOwnerLooks(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(5 * time.Second)
-		slow.next <- 5 * time.Second
+		delay <- 5 * time.Second
 		control.Send(t.Context(), "order", "a", "go", nil)
 		time.Sleep(2 * time.Second)
 		must(t, control.Resume(t.Context(), "a"))
 		time.Sleep(10 * time.Second)
-		if len(slow.next) > 0 {
+		if len(delay) > 0 {
 			t.Error("the test delays nothing")
 		}
 		tried.paused(t, 1, 0)

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -112,6 +113,18 @@ func execute(t *testing.T, f *fleet.Fleet, s engine.Statement) {
 		_, err := f.Store().Sync().Engine().Exec(t.Context(), []engine.Statement{s})
 		return err
 	})
+}
+
+// failingReads returns an engine on which the reads of that name fail, as many times as left says.
+func failingReads(eng engine.Engine, name string, left *atomic.Int64) engine.Engine {
+	link := &wire.Wire{Engine: eng}
+	link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+		if stmts[0].Name == name && left.Add(-1) >= 0 {
+			return nil, wire.ErrNotTaken
+		}
+		return send()
+	})
+	return link
 }
 
 // user is one of those who use an engine, which stays open when one of them closes it.

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -520,28 +521,19 @@ func TestBadTargetsHoldUpNoOthers(t *testing.T) {
 	})
 }
 
-// gated is an engine that answers writes when it is told to.
-type gated struct {
-	engine.Engine
-	gate *atomic.Pointer[chan struct{}]
-}
-
-func (e gated) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	if gate := e.gate.Load(); gate != nil {
-		<-*gate
-	}
-	return e.Engine.Exec(ctx, stmts)
-}
-
 // Try refuses an event at once where Send would wait for room, and the event is not there later.
 func TestTry(t *testing.T) {
-	var gate atomic.Pointer[chan struct{}]
+	link := new(wire.Wire)
 	f := open(t, func(ctx context.Context) (engine.Engine, error) {
 		e, err := sqlite.File(":memory:")(ctx)
-		return gated{e, &gate}, err
+		link.Engine = e
+		return link, err
 	}, fleet.WithStore(actor.WithMaxPending(1, 0)))
 	shut := make(chan struct{})
-	gate.Store(&shut)
+	link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+		<-shut
+		return send()
+	})
 	first := f.Send(t.Context(), "order", "a", "first", nil, fleet.Try())
 	if _, err := f.Send(t.Context(), "order", "a", "second", nil, fleet.Try()).Await(t.Context()); !errors.Is(err, store.ErrOverloaded) {
 		t.Errorf("while the store is full: %v", err)

@@ -287,23 +287,10 @@ func TestChildrenStayInlineBesideAnEarlierRelease(t *testing.T) {
 	})
 }
 
-// noChildren is an engine whose reads of children fail a few times.
-type noChildren struct {
-	engine.Engine
-	fail *atomic.Int64
-}
-
-func (n noChildren) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if stmts[0].Name == "children" && n.fail.Add(-1) >= 0 {
-		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: errors.New("cut off")}
-	}
-	return n.Engine.Query(ctx, level, stmts)
-}
-
 func TestReadsOfChildrenFail(t *testing.T) {
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
-		n := noChildren{eng, new(atomic.Int64)}
-		f := fleetOn(t, n)
+		var fail atomic.Int64
+		f := fleetOn(t, failingReads(eng, "children", &fail))
 		defineFamily(f)
 		run(t, f)
 		state := func() (s brood) {
@@ -314,10 +301,10 @@ func TestReadsOfChildrenFail(t *testing.T) {
 		send(t, f, "a", "spawn", spawnRequest{"elsewhere", manyChildren, false})
 		send(t, f, "a", "spawn", spawnRequest{"parcel", 1, false})
 		until(t, "it has spawned", func() bool { return len(state().Spawned) > manyChildren })
-		n.fail.Store(2)
+		fail.Store(2)
 		send(t, f, "a", "list", nil)
 		until(t, "it lists all, with its only attempt", func() bool { return len(state().Listed) == manyChildren+1 })
-		if n.fail.Swap(2) > 0 {
+		if fail.Swap(2) > 0 {
 			t.Error("no read has failed")
 		}
 		f.Send(t.Context(), "parcel", state().Spawned[manyChildren], "end", nil)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -80,7 +81,16 @@ func TestOverdueTimerFirst(t *testing.T) {
 			time.Sleep(time.Hour)
 			var fail atomic.Int64
 			fail.Store(failures)
-			defer process(t, storeOn(t, lame{eng, &fail}), define)()
+			link := &wire.Wire{Engine: eng}
+			link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+				for _, s := range stmts {
+					if s.Name == "inbox" && strings.Contains(s.SQL, "AND due>0") && fail.Add(-1) >= 0 {
+						return nil, wire.ErrNotTaken
+					}
+				}
+				return send()
+			})
+			defer process(t, storeOn(t, link), define)()
 			time.Sleep(3 * time.Second)
 			send("a", "discount", nil)
 			time.Sleep(time.Minute)
@@ -256,21 +266,6 @@ func parkedNow(t *testing.T, f *fleettest.Fleet) []int64 {
 	}
 	f.Waiting("a")
 	return seqs
-}
-
-// lame is an engine whose first reads of the delayed events fail.
-type lame struct {
-	engine.Engine
-	fail *atomic.Int64
-}
-
-func (l lame) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	for _, s := range stmts {
-		if s.Name == "inbox" && strings.Contains(s.SQL, "AND due>0") && l.fail.Add(-1) >= 0 {
-			return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable}
-		}
-	}
-	return l.Engine.Query(ctx, level, stmts)
 }
 
 // slowReads is an engine whose inbox takes a while to read.

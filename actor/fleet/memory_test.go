@@ -10,24 +10,11 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
-
-// rows counts the rows that are read from an engine.
-type rows struct {
-	engine.Engine
-	read atomic.Int64
-}
-
-func (r *rows) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	results, err := r.Engine.Query(ctx, level, stmts)
-	for i := range results {
-		r.read.Add(int64(results[i].Len()))
-	}
-	return results, err
-}
 
 // However many executions have events that wait, a process holds those that are next.
 func TestBacklogStaysInTheDatabase(t *testing.T) {
@@ -35,8 +22,16 @@ func TestBacklogStaysInTheDatabase(t *testing.T) {
 		eng, err := sqlite.Open(":memory:")
 		must(t, err)
 		defer eng.Close()
-		counted := &rows{Engine: eng}
-		s := storeOn(t, counted)
+		var rows atomic.Int64
+		link := &wire.Wire{Engine: eng}
+		link.OnRead(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			results, err := send()
+			for i := range results {
+				rows.Add(int64(results[i].Len()))
+			}
+			return results, err
+		})
+		s := storeOn(t, link)
 		const events = 8_000
 		sends := make([]store.Send, events)
 		for i := range sends {
@@ -51,7 +46,7 @@ func TestBacklogStaysInTheDatabase(t *testing.T) {
 		free := make(chan struct{})
 		defer process(t, s, handling(func(context.Context, *fleet.Step[order]) error { <-free; handled.Add(1); return nil }))()
 		time.Sleep(10 * time.Second)
-		if n := counted.read.Load(); n > 7_000 {
+		if n := rows.Load(); n > 7_000 {
 			t.Errorf("%d rows were read while 256 events are handled", n)
 		}
 		close(free)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -63,8 +64,8 @@ func (n noLoads) Query(ctx context.Context, level engine.Consistency, stmts []en
 // between the two.
 func TestHaltIsCutShort(t *testing.T) {
 	onSQLite(t, func(t *testing.T, eng engine.Engine) {
-		n := noDefers{eng, new(atomic.Bool)}
-		f := fleetOn(t, n)
+		link := &wire.Wire{Engine: eng}
+		f := fleetOn(t, link)
 		var mended atomic.Bool
 		var handled atomic.Int64
 		handling(func(context.Context, *fleet.Step[order]) error {
@@ -76,10 +77,17 @@ func TestHaltIsCutShort(t *testing.T) {
 		}, fleet.WithHalt(), fleet.WithMaxAttempts(1))(f)
 		run(t, f)
 		time.Sleep(5 * time.Second)
-		n.off.Store(true)
+		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			for _, s := range stmts {
+				if strings.Contains(s.Name, "defer") {
+					return nil, wire.ErrNotTaken
+				}
+			}
+			return send()
+		})
 		send(t, f, "a", "go", nil)
 		time.Sleep(2 * time.Minute)
-		n.off.Store(false)
+		link.OnWrite(nil)
 		time.Sleep(7 * time.Minute)
 		x, _ := load(t, f, "a")
 		parked, err := f.Parked(t.Context(), 0, 0)
@@ -97,21 +105,6 @@ func TestHaltIsCutShort(t *testing.T) {
 			t.Errorf("replayed, it is handled %d times", handled.Load())
 		}
 	})
-}
-
-// noDefers is an engine that can put no events off for a while.
-type noDefers struct {
-	engine.Engine
-	off *atomic.Bool
-}
-
-func (n noDefers) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	for _, s := range stmts {
-		if n.off.Load() && strings.Contains(s.Name, "defer") {
-			return nil, &engine.Error{Op: "exec", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable, Err: errors.New("cut off")}
-		}
-	}
-	return n.Engine.Exec(ctx, stmts)
 }
 
 // A process that handles an event in its owner's place pauses if the execution cannot be read.

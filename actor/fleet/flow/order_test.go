@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -34,21 +34,6 @@ func sendAbort(t *testing.T, f *fleet.Fleet, id string, opts ...fleet.SendOption
 	if _, err := flow.Send(t.Context(), w, id, abort, "stop", opts...).Await(t.Context()); err != nil {
 		t.Error(err)
 	}
-}
-
-// deafEngine hides that an engine notifies, so that a process hears late of what others send. It counts reads.
-type deafEngine struct {
-	engine.Engine
-	asked atomic.Int32
-}
-
-func (e *deafEngine) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if slices.ContainsFunc(stmts, func(s engine.Statement) bool {
-		return s.Name == "later events" || s.Name == "find event"
-	}) {
-		e.asked.Add(1)
-	}
-	return e.Engine.Query(ctx, level, stmts)
 }
 
 func TestEventsReachARunWhileAStepExecutes(t *testing.T) {
@@ -114,7 +99,8 @@ func TestMessageThatWasStoredBeforeAStepEndedWins(t *testing.T) {
 	everywhere(t, func(t *testing.T, eng engine.Engine) {
 		var s service
 		outside := open(t, eng)
-		_, w, _ := deploy(t, &deafEngine{Engine: eng}, func(r *flow.Run, _ string) (string, error) {
+		// A wire carries no notifications, so the process hears late of what others send.
+		_, w, _ := deploy(t, &wire.Wire{Engine: eng}, func(r *flow.Run, _ string) (string, error) {
 			send := func(context.Context, string) (string, error) { sendAbort(t, outside, r.ID()); return "", nil }
 			var rival flow.Awaitable
 			switch r.ID() {
@@ -159,7 +145,8 @@ func TestMessageThatWasStoredBeforeAStepEndedWins(t *testing.T) {
 func TestMessageWinsBehindABacklog(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
-		outside, deaf := open(t, eng), &deafEngine{Engine: eng}
+		// A wire carries no notifications, so the process hears late of what others send.
+		outside, deaf := open(t, eng), &wire.Wire{Engine: eng}
 		f, w, _ := deploy(t, deaf, func(r *flow.Run, _ string) (string, error) {
 			rivals := []flow.Awaitable{flow.Go(r, "send", func(context.Context, string) (string, error) {
 				_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: `WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM n WHERE i<1100)` +
@@ -277,7 +264,14 @@ func TestStartsThatAreForTheNextRun(t *testing.T) {
 func TestOnlyRacesWithEventsAskForThem(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var s service
-		deaf := &deafEngine{Engine: eng}
+		var asked atomic.Int32
+		deaf := &wire.Wire{Engine: eng}
+		deaf.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if wire.Has(stmts, "later events") || wire.Has(stmts, "find event") {
+				asked.Add(1)
+			}
+			return send()
+		})
 		deploy(t, deaf, func(r *flow.Run, _ string) (string, error) {
 			for range 5 {
 				_, _ = flow.Do(r, "a", s.taking(time.Second))
@@ -290,10 +284,10 @@ func TestOnlyRacesWithEventsAskForThem(t *testing.T) {
 		})
 		w := fleet.NewMethod[string, string](open(t, eng), "w", fleet.Start)
 		for id, want := range map[string]int32{"plain": 0, "races": 1 + 5} {
-			deaf.asked.Store(0)
+			asked.Store(0)
 			_, err := actor.AwaitAll(t.Context(), w.Call(t.Context(), id, ""))
-			if must(t, err); deaf.asked.Load() != want {
-				t.Errorf("%s: %d reads, want %d", id, deaf.asked.Load(), want)
+			if must(t, err); asked.Load() != want {
+				t.Errorf("%s: %d reads, want %d", id, asked.Load(), want)
 			}
 		}
 	})

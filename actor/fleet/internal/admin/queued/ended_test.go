@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -130,26 +131,17 @@ func TestDeleteInterruptsRunningJob(t *testing.T) {
 	})
 }
 
-// overtaken calls a function before its next write.
-type overtaken struct {
-	engine.Engine
-	before atomic.Pointer[func()]
-}
-
-func (o *overtaken) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	if do := o.before.Swap(nil); do != nil {
-		(*do)()
-	}
-	return o.Engine.Exec(ctx, stmts)
-}
-
 func TestTwoOperatorsDeleteOneJob(t *testing.T) {
 	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
-		late := &overtaken{Engine: eng}
+		late := &wire.Wire{Engine: eng}
 		f, slow := harness.Open(t, eng), harness.Open(t, late)
 		defineReports(f).send(t, "1", "")
 		found := find(t, f, onlyQueued)
-		late.before.Store(new(func() { wantChanged(t, f, fleet.ActionDelete, found, 1) }))
+		late.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			late.OnWrite(nil)
+			wantChanged(t, f, fleet.ActionDelete, found, 1)
+			return send()
+		})
 		wantChanged(t, slow, fleet.ActionDelete, found, 0)
 	})
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -150,26 +151,21 @@ func TestCallRepliesExpire(t *testing.T) {
 	})
 }
 
-type replyReads struct {
-	engine.Engine
-	n atomic.Int64
-}
-
-func (e *replyReads) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if stmts[0].Name == "replies" {
-		e.n.Add(1)
-	}
-	return e.Engine.Query(ctx, level, stmts)
-}
-
 func TestCallsNeedFewReads(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx := t.Context()
 		inner, err := sqlite.File(":memory:")(ctx)
 		must(t, err)
 		t.Cleanup(func() { must(t, inner.Close()) })
-		reads := &replyReads{Engine: inner}
-		worker := open(t, reads)
+		var reads atomic.Int64
+		link := &wire.Wire{Engine: inner}
+		link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if stmts[0].Name == "replies" {
+				reads.Add(1)
+			}
+			return send()
+		})
+		worker := open(t, link)
 		local := fleet.Job(worker, "slow", func(_ context.Context, n int) (int, error) {
 			time.Sleep(10 * time.Millisecond)
 			return n, nil
@@ -185,12 +181,12 @@ func TestCallsNeedFewReads(t *testing.T) {
 				t.Fatal(got, err)
 			}
 			time.Sleep(5 * time.Second)
-			return reads.n.Swap(0)
+			return reads.Swap(0)
 		}
 		if n := callAll(local); n != 0 {
 			t.Errorf("%d reads for replies of this process", n)
 		}
-		if n := callAll(fleet.NewMethod[int, int](open(t, reads), "slow", fleet.Start)); n == 0 || n > 30 {
+		if n := callAll(fleet.NewMethod[int, int](open(t, link), "slow", fleet.Start)); n == 0 || n > 30 {
 			t.Errorf("%d reads for 50 replies of another process", n)
 		}
 	})

@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -32,16 +33,6 @@ var creditTables = []string{
 }
 
 const insertCredit = "INSERT INTO credits(id,amount) VALUES($1,$2)"
-
-// tappedEngine lets a test carry out the writes.
-type tappedEngine struct {
-	engine.Engine
-	exec func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error)
-}
-
-func (e tappedEngine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	return e.exec(ctx, stmts)
-}
 
 // creditStore is a store with creditTables, in real time.
 type creditStore struct {
@@ -123,24 +114,24 @@ func TestExecInCommits(t *testing.T) {
 func execOnce(t *testing.T, eng engine.Engine) {
 	rng := rand.New(rand.NewPCG(1, 2))
 	remote := eng.Traits().Name != "sqlite"
-	tapped := tappedEngine{Engine: eng, exec: eng.Exec}
+	link := &wire.Wire{Engine: eng}
 	var s creditStore
 	var recovered, conflicts uint64
 	for round := range 18 {
 		if round%6 == 0 { // a new store expects no conflict
-			tapped.exec = eng.Exec
-			s = newCreditStore(t, &tapped)
+			link.OnWrite(nil)
+			s = newCreditStore(t, link)
 		}
-		tapped.exec = func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-			results, err := eng.Exec(ctx, stmts)
+		link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			results, err := send()
 			switch fault := rng.IntN(5); {
 			case remote && fault == 0:
 				return nil, &engine.Error{Op: "exec", Reason: engine.ErrUnavailable}
 			case remote && fault == 1:
-				return eng.Exec(ctx, stmts)
+				return send()
 			}
 			return results, err
-		}
+		})
 		var commits []*store.Commit
 		var want []error
 		for i := range 1 + rng.IntN(5) {

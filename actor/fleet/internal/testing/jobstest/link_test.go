@@ -10,19 +10,6 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// mortal is the engine of a process that can die: after that, none of its writes arrives.
-type mortal struct {
-	engine.Engine
-	dead atomic.Bool
-}
-
-func (m *mortal) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	if m.dead.Load() {
-		return nil, &engine.Error{Op: "exec", Outcome: engine.NotApplied, Reason: engine.ErrUnavailable}
-	}
-	return m.Engine.Exec(ctx, stmts)
-}
-
 // lossy is the way to a database that delays writes. If the database is remote, it also loses requests
 // and responses, and delivers requests twice.
 type lossy struct {

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -21,12 +22,14 @@ var forAMinute = fleet.WithRetention(time.Minute, time.Minute)
 // beforeRemoval returns an engine that calls do before it first removes an execution.
 func beforeRemoval(eng engine.Engine, do func()) engine.Engine {
 	do = sync.OnceFunc(do)
-	return tappedEngine{eng, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	link := &wire.Wire{Engine: eng}
+	link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
 		if strings.Contains(stmts[0].SQL, "DELETE FROM executions") {
 			do()
 		}
-		return eng.Exec(ctx, stmts)
-	}}
+		return send()
+	})
+	return link
 }
 
 // finishedLongAgo stores n executions of a definition that are done.
@@ -200,20 +203,6 @@ func TestNoAlarmForAJobThatWaitsForItsNextRun(t *testing.T) {
 	})
 }
 
-// refusing does not let its user read a table.
-type refusing struct {
-	engine.Engine
-	table string
-	err   error
-}
-
-func (e refusing) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if slices.ContainsFunc(stmts, func(s engine.Statement) bool { return strings.Contains(s.SQL, e.table) }) {
-		return nil, e.err
-	}
-	return e.Engine.Query(ctx, level, stmts)
-}
-
 func TestStatusSaysThatItCannotSeeRetention(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		ctx, f := t.Context(), open(t, eng)
@@ -222,7 +211,15 @@ func TestStatusSaysThatItCannotSeeRetention(t *testing.T) {
 		stop()
 		time.Sleep(time.Hour)
 		refusal := &engine.Error{Op: "query", Outcome: engine.NotApplied, Reason: engine.ErrUnauthorized, Err: &engine.StatementError{Message: "permission denied"}}
-		if found := findings(t, open(t, refusing{eng, "FROM quorate_cache", refusal})); len(found) != 1 || !strings.Contains(found[0].Advice, "permission denied") {
+		link := &wire.Wire{Engine: eng}
+		link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if slices.ContainsFunc(stmts, func(s engine.Statement) bool { return strings.Contains(s.SQL, "FROM quorate_cache") }) {
+				return nil, refusal
+			}
+			return send()
+		})
+		found := findings(t, open(t, link))
+		if len(found) != 1 || !strings.Contains(found[0].Advice, "permission denied") {
 			t.Errorf("%+v", found)
 		}
 	})

@@ -15,6 +15,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -111,7 +112,7 @@ func (s *storm) run() {
 
 // start starts a process.
 func (s *storm) start() (end func(killed bool)) {
-	link := &mortal{Engine: s.link}
+	link := &wire.Wire{Engine: s.link}
 	f := open(s.t, link, fleet.WithLease(2*time.Second), fleet.WithGrace(300*time.Millisecond))
 	d := fleet.Define[stormAccount](f, "account", fleet.WithLimit(fleet.Limit{Running: 8}))
 	fleet.OnCall(d, "pay", s.pay)
@@ -122,7 +123,10 @@ func (s *storm) start() (end func(killed bool)) {
 	})
 	stop := run(s.t, f)
 	return func(killed bool) {
-		link.dead.Store(killed)
+		if killed {
+			// None of its writes arrives from now on.
+			link.OnWrite(func([]engine.Statement, wire.Request) ([]engine.Result, error) { return nil, wire.ErrNotTaken })
+		}
 		stop()
 	}
 }

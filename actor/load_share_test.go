@@ -11,25 +11,16 @@ import (
 	"testing/synctest"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-type queryCounter struct {
-	engine.Engine
-	queries atomic.Int64
-}
-
-func (e *queryCounter) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	e.queries.Add(1)
-	return e.Engine.Query(ctx, level, stmts)
-}
-
 func TestLoadsShareRequestsOnABusyProcessor(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	synctest.Test(t, func(t *testing.T) {
-		eng := &queryCounter{}
+		eng := new(wire.Wire)
 		s, err := actor.Open(t.Context(), func(ctx context.Context) (_ engine.Engine, err error) {
 			eng.Engine, err = sqlite.File(":memory:")(ctx)
 			return eng, err
@@ -38,7 +29,11 @@ func TestLoadsShareRequestsOnABusyProcessor(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer s.Close(t.Context())
-		eng.queries.Store(0)
+		var queries atomic.Int64
+		eng.OnRead(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			queries.Add(1)
+			return send()
+		})
 		const loads = 100
 		var all sync.WaitGroup
 		for i := range loads {
@@ -49,7 +44,7 @@ func TestLoadsShareRequestsOnABusyProcessor(t *testing.T) {
 			})
 		}
 		all.Wait()
-		if n := eng.queries.Load(); n > loads*3/4 {
+		if n := queries.Load(); n > loads*3/4 {
 			t.Errorf("%d requests for %d loads", n, loads)
 		}
 	})

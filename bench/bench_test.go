@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime"
-	"sync/atomic"
 	"testing"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -210,20 +210,6 @@ func BenchmarkPrepareCommit(b *testing.B) {
 	}
 }
 
-// heldEngine keeps batches back until it is let go.
-type heldEngine struct {
-	engine.Engine
-	held atomic.Bool
-	gate chan struct{}
-}
-
-func (e *heldEngine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	if e.held.Load() {
-		<-e.gate
-	}
-	return e.Engine.Exec(ctx, stmts)
-}
-
 // BenchmarkPendingFutures measures the memory of a commit that waits to be sent:
 // its future, its place in the queue, and its encoded state of 512 bytes.
 func BenchmarkPendingFutures(b *testing.B) {
@@ -231,7 +217,7 @@ func BenchmarkPendingFutures(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	eng := &heldEngine{Engine: null, gate: make(chan struct{})}
+	eng := &wire.Wire{Engine: null}
 	st := benchStore(b, eng)
 	d, err := newDataset(512, 1)
 	if err != nil {
@@ -243,7 +229,11 @@ func BenchmarkPendingFutures(b *testing.B) {
 	}
 	var perFuture float64
 	for b.Loop() {
-		eng.held.Store(true)
+		gate := make(chan struct{})
+		eng.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			<-gate
+			return send()
+		})
 		s := benchActor(b, st)
 		before := heap()
 		futures := make([]*actor.CommitFuture, len(execs))
@@ -251,14 +241,13 @@ func BenchmarkPendingFutures(b *testing.B) {
 			futures[i] = s.Commit(context.Background(), &store.Commit{Execution: e})
 		}
 		perFuture = float64(heap()-before) / float64(len(futures))
-		eng.held.Store(false)
-		close(eng.gate)
+		eng.OnWrite(nil)
+		close(gate)
 		for _, f := range futures {
 			if _, err := f.Await(context.Background()); err != nil {
 				b.Fatal(err)
 			}
 		}
-		eng.gate = make(chan struct{})
 	}
 	b.ReportMetric(perFuture, "bytes/future")
 }

@@ -1,30 +1,15 @@
 package store_test
 
 import (
-	"context"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
-
-// backlogged takes as long to find events as if a million were due.
-type backlogged struct {
-	engine.Engine
-	took time.Duration
-}
-
-func (b *backlogged) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	for _, s := range stmts {
-		if s.Name == "backlog" {
-			time.Sleep(b.took)
-		}
-	}
-	return b.Engine.Query(ctx, level, stmts)
-}
 
 // Purge also rests from what it reads, if that is much.
 func TestPurgeRestsFromReading(t *testing.T) {
@@ -34,8 +19,8 @@ func TestPurgeRestsFromReading(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer inner.Close()
-		b := &backlogged{Engine: inner}
-		s, err := store.New(t.Context(), b)
+		link := &wire.Wire{Engine: inner}
+		s, err := store.New(t.Context(), link)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -55,7 +40,16 @@ func TestPurgeRestsFromReading(t *testing.T) {
 		if took := purge(); took != 0 {
 			t.Errorf("it took %v where there is nothing to read", took)
 		}
-		if b.took = 10 * time.Second; purge() < 19*time.Second {
+		// Finding events now takes as long as if a million were due.
+		link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			for _, st := range stmts {
+				if st.Name == "backlog" {
+					time.Sleep(10 * time.Second)
+				}
+			}
+			return send()
+		})
+		if purge() < 19*time.Second {
 			t.Error("it has not rested as long as it has read")
 		}
 	})

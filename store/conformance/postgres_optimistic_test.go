@@ -1,34 +1,16 @@
 package conformance
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
-
-// watching counts optimistic requests, and may send each of them twice.
-type watching struct {
-	engine.Engine
-	twice      bool
-	optimistic int
-}
-
-func (e *watching) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	if slices.ContainsFunc(stmts, func(s engine.Statement) bool { return s.Expect > 0 }) {
-		if e.optimistic++; e.twice {
-			if _, err := e.Engine.Exec(ctx, stmts); err != nil {
-				return nil, err
-			}
-		}
-	}
-	return e.Engine.Exec(ctx, stmts)
-}
 
 // Whatever undoes an optimistic batch, only the commit that caused it fails, and all else happens once.
 func TestPostgresOptimisticBatchFallsBack(t *testing.T) {
@@ -56,8 +38,8 @@ func TestPostgresOptimisticBatchFallsBack(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			watch := &watching{Engine: eng}
-			st, err := store.New(t.Context(), watch)
+			link := &wire.Wire{Engine: eng}
+			st, err := store.New(t.Context(), link)
 			check(st, err)
 			check(eng.Exec(t.Context(), []engine.Statement{{SQL: "DELETE FROM executions"}, {SQL: "DELETE FROM quorate_inbox"}, {SQL: "DELETE FROM app"}}))
 			send := func(definition, id string) *store.Write {
@@ -90,14 +72,27 @@ func TestPostgresOptimisticBatchFallsBack(t *testing.T) {
 				check(eng.Exec(t.Context(), []engine.Statement{{SQL: c.meanwhile}}))
 				winners--
 			}
-			watch.twice, watch.optimistic = c.twice, 0
+			optimistic := 0
+			link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+				if !slices.ContainsFunc(stmts, func(s engine.Statement) bool { return s.Expect > 0 }) {
+					return send()
+				}
+				optimistic++
+				if c.twice {
+					_, err := send()
+					if err != nil {
+						return nil, err
+					}
+				}
+				return send()
+			})
 			st.Apply(t.Context(), writes, func(i int, err error) {
 				if loses := i > 0 && writes[i].Key() == c.loser; loses && !errors.Is(err, store.ErrConflict) || !loses && err != nil {
 					t.Errorf("write %d: %v", i, err)
 				}
 			})
-			if watch.optimistic != 1 {
-				t.Errorf("%d optimistic requests, want 1", watch.optimistic)
+			if optimistic != 1 {
+				t.Errorf("%d optimistic requests, want 1", optimistic)
 			}
 			for rows, want := range map[string]int64{
 				"app": winners,

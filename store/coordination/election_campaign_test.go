@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -419,11 +420,15 @@ func TestFlagIsClearedBeforeTheReleaseIsSent(t *testing.T) {
 	inBubble(t, func(f *fixture) {
 		var leading []bool
 		v := f.voter("a", second, f.same()...)
-		spy := &spyEngine{Engine: f.tap.Engine, seen: func(sql string) {
-			if sql == vacateSQL {
-				leading = append(leading, v.IsLeader())
+		spy := &wire.Wire{Engine: f.tap.Engine}
+		spy.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			for _, st := range stmts {
+				if st.SQL == vacateSQL {
+					leading = append(leading, v.IsLeader())
+				}
 			}
-		}}
+			return send()
+		})
 		v.p.eng = spy
 		f.campaign(v)
 		after(time.Second)
@@ -438,18 +443,6 @@ func TestFlagIsClearedBeforeTheReleaseIsSent(t *testing.T) {
 			f.Errorf("led while the releases were sent: %v", leading)
 		}
 	})
-}
-
-type spyEngine struct {
-	engine.Engine
-	seen func(sql string)
-}
-
-func (e *spyEngine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	for i := range stmts {
-		e.seen(stmts[i].SQL)
-	}
-	return e.Engine.Exec(ctx, stmts)
 }
 
 func TestResignLetsOthersGoFirst(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -296,8 +297,8 @@ func TestReadIsNeverJoinedAfterItWasSent(t *testing.T) {
 func TestReaderLeavesAndOthersGetTheirAnswer(t *testing.T) {
 	bubble(t, func(f *fixture) {
 		net := &network{Engine: f.tap}
-		var refuse atomic.Pointer[atomic.Int32]
-		p, err := New(f.ctx, &pickyEngine{net, &refuse})
+		link := &wire.Wire{Engine: net}
+		p, err := New(f.ctx, link)
 		if err != nil {
 			f.Fatal(err)
 		}
@@ -319,7 +320,13 @@ func TestReaderLeavesAndOthersGetTheirAnswer(t *testing.T) {
 		// shared it, their five round trips must fit into its time limit.
 		net.set(nil, constant(p.reads.limit/10), nil)
 		var failed atomic.Int32
-		refuse.Store(&failed)
+		link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if len(stmts) > 1 {
+				failed.Add(1)
+				return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: errors.New("broken")}
+			}
+			return send()
+		})
 		for range 5 {
 			all.Go(func() { f.has(c, map[string]string{"k": "v"}) })
 		}
@@ -331,18 +338,4 @@ func TestReaderLeavesAndOthersGetTheirAnswer(t *testing.T) {
 		_, _, err = c.Get(f.ctx, "k")
 		f.is(err, ErrClosed)
 	})
-}
-
-// pickyEngine refuses shared queries, and counts them.
-type pickyEngine struct {
-	engine.Engine
-	refuse *atomic.Pointer[atomic.Int32]
-}
-
-func (e *pickyEngine) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
-	if n := e.refuse.Load(); n != nil && len(stmts) > 1 {
-		n.Add(1)
-		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: errors.New("broken")}
-	}
-	return e.Engine.Query(ctx, level, stmts)
 }

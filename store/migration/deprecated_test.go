@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/migration"
 	"github.com/quorate/quorate/store/postgres"
@@ -232,26 +233,6 @@ func TestAStepThatIsRefusedLeavesNothingBehind(t *testing.T) {
 	})
 }
 
-// lossy loses the answers of writes, after or before they were applied.
-type lossy struct {
-	engine.Engine
-	losses int
-	before bool
-}
-
-func (e *lossy) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	if e.losses == 0 {
-		return e.Engine.Exec(ctx, stmts)
-	}
-	e.losses--
-	if !e.before {
-		if _, err := e.Engine.Exec(ctx, stmts); err != nil {
-			return nil, err
-		}
-	}
-	return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown}
-}
-
 func TestALostAnswerDoesNotRepeatAStep(t *testing.T) {
 	for _, before := range []bool{true, false} {
 		engines(t, func(t *testing.T, fresh func(t *testing.T) database) {
@@ -259,7 +240,20 @@ func TestALostAnswerDoesNotRepeatAStep(t *testing.T) {
 			eng := db.open(t)
 			run(t, eng, parts[:1])
 			exec(t, eng, "INSERT INTO part(id,n) VALUES('a',1)")
-			if err := migration.Run(t.Context(), &lossy{Engine: eng, losses: 1, before: before}, "parts", parts); err != nil {
+			// The first write gets no answer, before or after it was applied.
+			link := &wire.Wire{Engine: eng}
+			link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+				link.OnWrite(nil)
+				if !before {
+					_, err := send()
+					if err != nil {
+						return nil, err
+					}
+				}
+				return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown}
+			})
+			err := migration.Run(t.Context(), link, "parts", parts)
+			if err != nil {
 				t.Fatal(err)
 			}
 			if got := ask(t, eng, "SELECT n AS n FROM part"); got != "[10]\n" {

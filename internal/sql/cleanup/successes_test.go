@@ -1,29 +1,14 @@
 package cleanup_test
 
 import (
-	"context"
 	"errors"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 )
-
-// unanswered applies each write a number of times, and loses the answer.
-type unanswered struct {
-	engine.Engine
-	applied int
-}
-
-func (u unanswered) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	for range u.applied {
-		if _, err := u.Engine.Exec(ctx, stmts); err != nil {
-			return nil, err
-		}
-	}
-	return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: errors.New("the answer is lost")}
-}
 
 func TestSuccessesCountOnceWhateverBecomesOfTheirReport(t *testing.T) {
 	onEachEngine(t, func(t *testing.T, d *database) {
@@ -31,7 +16,17 @@ func TestSuccessesCountOnceWhateverBecomesOfTheirReport(t *testing.T) {
 		now, want := time.Now(), 0
 		for applied := range 3 {
 			successes.Add("mail", now)
-			troubled := cleanup.Over(unanswered{d, applied}, time.Minute, func(bool, time.Duration, error) {})
+			link := &wire.Wire{Engine: d}
+			link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+				for range applied {
+					_, err := send()
+					if err != nil {
+						return nil, err
+					}
+				}
+				return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown, Err: errors.New("the answer is lost")}
+			})
+			troubled := cleanup.Over(link, time.Minute, func(bool, time.Duration, error) {})
 			if err := successes.Post(t.Context(), troubled); err == nil {
 				t.Fatal("a report without an answer has succeeded")
 			}

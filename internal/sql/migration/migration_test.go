@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
@@ -196,31 +197,27 @@ func TestADroppedTableIsMadeAgain(t *testing.T) {
 	})
 }
 
-// lossy loses the answers of writes, after or before they were applied.
-type lossy struct {
-	engine.Engine
-	losses int
-	before bool
-}
-
-func (e *lossy) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	if e.losses == 0 {
-		return e.Engine.Exec(ctx, stmts)
-	}
-	e.losses--
-	if !e.before {
-		if _, err := e.Engine.Exec(ctx, stmts); err != nil {
-			return nil, err
-		}
-	}
-	return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown}
-}
-
 func TestALostAnswerIsAskedForAgain(t *testing.T) {
 	for _, before := range []bool{true, false} {
 		eng, err := sqlite.Open(":memory:")
 		closing(t, eng, err)
-		if err := migrate(t.Context(), &lossy{Engine: eng, losses: 2, before: before}, "parts", 2, versions[1]); err != nil {
+		losses := 2 // So many writes get no answer, before or after they were applied.
+		link := &wire.Wire{Engine: eng}
+		link.OnWrite(func(_ []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if losses == 0 {
+				return send()
+			}
+			losses--
+			if !before {
+				_, err := send()
+				if err != nil {
+					return nil, err
+				}
+			}
+			return nil, &engine.Error{Op: "exec", Outcome: engine.Unknown}
+		})
+		err = migrate(t.Context(), link, "parts", 2, versions[1])
+		if err != nil {
 			t.Fatal(err)
 		}
 		if got := ask(t, eng, "SELECT version AS v FROM quorate_migrations"); got != "[2]\n" {

@@ -47,6 +47,7 @@ const (
 	ActionRetryStep Action = "retry-step"
 	// ActionMend retries whatever holds an execution up: its parked events, those that wait for another attempt,
 	// the step that [ActionRetryStep] would retry, and steps and handlers that ignore their timeout, whose goroutines are left behind.
+	// A job that has ended as failed runs again with its input, unless a workflow has called it. Its parent hears nothing more.
 	// Nothing that has succeeded runs again, and idempotency keys stay.
 	// With the definition of a publisher (see [Fleet.Pause]) it retries the execution's messages. If nothing can be
 	// retried, or an operator has suspended the execution, the error matches [store.ErrConflict] and says why.
@@ -222,6 +223,9 @@ func (f *Fleet) Count(ctx context.Context, q store.ListQuery) (store.Count, erro
 // and Cursor mean nothing. It blocks for a read per thousand. The errors are those of
 // [store.Store.List].
 func (f *Fleet) Find(ctx context.Context, q store.ListQuery, limit int) (found []store.Summary, more bool, err error) {
+	if limit < 0 {
+		return nil, false, &store.InvalidError{Field: "limit", Reason: "is negative"}
+	}
 	for q.Cursor = ""; ; {
 		q.Limit = min(limit-len(found), math.MaxInt32-1) + 1
 		// Each page of queued executions goes through the whole backlog, so those pages are not capped.

@@ -23,6 +23,9 @@ func TestActionOnMany(t *testing.T) {
 		fleet.On(orders, "item", add)
 		fleet.On(orders, "end", func(_ context.Context, s *fleet.Step[order], _ struct{}) error { s.Finish("ended"); return nil })
 		must(t, f.Pause(t.Context(), "other"))
+		if _, _, err := f.Find(t.Context(), store.ListQuery{}, -1); !errors.Is(err, store.ErrInvalid) {
+			t.Errorf("a negative limit: %v", err)
+		}
 		before, err := f.Store().Sync().Accepted(t.Context())
 		must(t, err)
 		for i := range 10 {

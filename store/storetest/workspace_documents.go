@@ -26,6 +26,17 @@ func (w *wsEnv) shown(docs []workspace.Document, err error) string {
 }
 
 var wsDocumentCases = []workspaceCase{
+	{promise: "a document that was read is the reader's own", run: func(w *wsEnv) {
+		w.transact(ws1, func(ctx context.Context, tx *workspace.Tx) {
+			w.must(tx.Put("r", document("a", "1")))
+			got, err := tx.Get(ctx, "r", "a")
+			w.must(err)
+			listed, err := tx.List(ctx, "r")
+			w.must(err)
+			got[0].Value[0], listed[0].Value[0] = '2', '3'
+		})
+		w.equal("stored", w.shown(w.ws.Documents(w.ctx, ws1, "r")), "a=1 ")
+	}},
 	{promise: "documents come in the order asked for, without those missing", run: func(w *wsEnv) {
 		w.transact(ws1, func(ctx context.Context, tx *workspace.Tx) {
 			w.must(tx.Put("r", document("a", `{"z":1, "a":2}`), document("b", "2")))

@@ -81,7 +81,7 @@ func (t *Tx) Get(ctx context.Context, kind string, names ...string) ([]Document,
 	for _, name := range names {
 		value := found[name]
 		if own != nil && own.has(name) {
-			value = own.own[name]
+			value = slices.Clone(own.own[name])
 		}
 		if value != nil {
 			out = append(out, Document{name, value})
@@ -109,7 +109,7 @@ func (t *Tx) List(ctx context.Context, kind string) ([]Document, error) {
 		out = slices.DeleteFunc(out, func(d Document) bool { return own.has(d.Name) })
 		for name, value := range own.own {
 			if value != nil {
-				out = append(out, Document{name, value})
+				out = append(out, Document{name, slices.Clone(value)})
 			}
 		}
 	}

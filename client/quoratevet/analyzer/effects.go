@@ -171,9 +171,10 @@ func (c *checker) changedGlobals() map[*types.Var]bool {
 		if strings.HasSuffix(c.lineOf(fn.Pos()).file.Name(), "_test.go") {
 			continue
 		}
+		initializesPackage := fn.Name() == "init" && fn.Signature().Recv() == nil
 		for at := range source.Preorder() {
 			for _, a := range assignmentsAt(at) {
-				if v := c.base(a.target); isGlobal(v) && a.changes() && fn.Name() != "init" {
+				if v := c.base(a.target); isGlobal(v) && a.changes() && !initializesPackage {
 					c.changed[v] = true
 				}
 			}

@@ -140,3 +140,14 @@ func aCommentSilencesOne(*flow.Run) {
 	//quoratevet:ignored
 	_ = Now() // want `reads the clock`
 }
+
+var dataCenter string
+
+type server struct{}
+
+// init is a method, so it may run at any time.
+func (server) init() { dataCenter = "west" }
+
+func setByAMethodNamedInit(r *flow.Run) {
+	_ = dataCenter // want `can change`
+}

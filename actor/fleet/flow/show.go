@@ -12,13 +12,15 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/store"
 )
 
 // Show sets what [Load] returns: any value of up to 1 MiB of JSON. It is encoded whenever the function waits or
 // returns, and stored with the run's next commit. So after r.Show(&status), changes of status show by themselves.
-// It is not in the journal, so code may add and remove it freely.
+// It is not in the journal, so code may add and remove it freely. While a run makes up for a step that a deployment has
+// added further up, it keeps the status that it had reached.
 func (r *Run) Show(value any) {
 	if r.enter() {
 		r.shown = &value
@@ -62,12 +64,33 @@ func (m *machine) present() error {
 	if m.header.Failure != nil {
 		return nil
 	}
+	if m.run.isCatchingUp() {
+		return nil
+	}
 	err := m.storeDisplay()
 	if err != nil && m.header.Cancelled {
 		m.turn.Worker.Warn("a cancelled run goes on without its status or labels", err)
 		return nil
 	}
 	return err
+}
+
+// isCatchingUp reports whether the function waits for a step that a deployment has added above the place where the run
+// stands. The display of that moment is out of date, and would take back a status that callers have already seen.
+func (r *Run) isCatchingUp() bool {
+	o := r.awaited
+	hasDisplay := r.shown != nil || len(r.labels) > 0
+	if !hasDisplay || o == nil || o.Kind != runlog.Step {
+		return false
+	}
+	if o.Skips == 0 || r.lastUnreached() == 0 {
+		return false
+	}
+	// The steps that the function has not come to may also have been removed. Then the run is moving on.
+	ahead := r.lookAhead()
+	return slices.ContainsFunc(r.m.log.entries[:o.Skips+1], func(e *runlog.Entry) bool {
+		return isStep(e) && r.declared[e.Name] == nil && ahead[e.Name] != nil
+	})
 }
 
 func (m *machine) storeDisplay() error {

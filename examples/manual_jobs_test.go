@@ -23,15 +23,16 @@ func TestManualRetriesForDays(t *testing.T) {
 			attempts++
 			return struct{}{}, errDown
 		}
-		notify := fleet.Job(f, "notify", post, fleet.WithRetryPause(time.Hour), fleet.WithMaxAttempts(72))
+		squares := func(attempt int, err error) time.Duration { return time.Duration(attempt*attempt) * time.Minute }
+		notify := fleet.Job(f, "notify", post, fleet.WithBackoff(squares), fleet.WithMaxAttempts(25))
 		notify.Send(t.Context(), "notify/1", "paid")
 
-		test.Advance(68 * time.Hour)
+		test.Advance(72 * time.Hour)
 		if waiting := test.Waiting("notify/1"); len(waiting) != 1 || waiting[0].Parked {
 			t.Fatalf("after %d attempts: %v", attempts, waiting)
 		}
-		test.Advance(4 * time.Hour)
-		if waiting := test.Waiting("notify/1"); len(waiting) != 1 || !waiting[0].Parked || attempts != 72 {
+		test.Advance(10 * time.Hour)
+		if waiting := test.Waiting("notify/1"); len(waiting) != 1 || !waiting[0].Parked || attempts != 25 {
 			t.Errorf("after %d attempts: %v", attempts, waiting)
 		}
 	})

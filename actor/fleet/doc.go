@@ -76,7 +76,7 @@
 // kept as a dead letter until [Fleet.Replay] or [Fleet.Discard]. Later events then pass it, unless the
 // definition has [WithHalt].
 //
-//   - [WithMaxAttempts], [WithRetryPause] and [WithTimeout] set the policy.
+//   - [WithMaxAttempts], [WithRetryPause], [WithBackoff] and [WithTimeout] set the policy.
 //   - [Permanent] parks the event at once, and [Again] defers it without using an attempt.
 //   - [OnFailure] runs in place of parking, for example to compensate.
 //   - [Memo] and [Progress] store checkpoints, so that the next attempt can skip finished work.

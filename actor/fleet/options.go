@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
@@ -26,6 +27,7 @@ type options struct {
 	log      *slog.Logger
 	observer Observer
 	guarded  *guardedObserver // by which it is called
+	news     *process.News    // of the whole fleet
 	lease    time.Duration
 	grace    time.Duration
 	store    []actor.Option
@@ -45,12 +47,14 @@ type options struct {
 
 	keepDone, keepFailed time.Duration
 
-	limits     []worker.Limit
-	middleware []invoke.Middleware
+	limits      []worker.Limit
+	namedLimits []Limit
+	middleware  []invoke.Middleware
 	flowOptions
 
 	maxAttempts int
 	firstPause  time.Duration
+	backoff     func(attempt int, err error) time.Duration // or nil
 	timeout     time.Duration
 }
 
@@ -189,9 +193,15 @@ func WithMaxAttempts(n int) Option {
 
 // WithRetryPause sets the backoff after the first failure of an event. It doubles up to 5 minutes; a
 // longer one stays as it is. Jitter shortens each by up to half, and by 2.5 minutes at most. 0 means
-// the default of 100 ms. For all levels.
+// the default of 100 ms. [WithBackoff] sets any other schedule. For all levels.
 func WithRetryPause(d time.Duration) Option {
-	return func(o *options) { o.at(anywhere, "WithRetryPause", d >= 0); o.firstPause = d }
+	return func(o *options) {
+		o.at(anywhere, "WithRetryPause", d >= 0)
+		o.firstPause = d
+		if d > 0 {
+			o.backoff = nil
+		}
+	}
 }
 
 // WithTimeout sets how long a handler may run before its context ends, with the cause
@@ -216,6 +226,7 @@ func WithDirectCalls() Option {
 func unwrapped(o *options) {
 	o.middleware = nil
 	o.limits = nil
+	o.namedLimits = nil
 }
 
 const anywhere = ofFleet | ofDefinition | ofHandler | ofPublisher | ofStep
@@ -250,6 +261,7 @@ func (o *options) with(l level, opts []Option) (options, error) {
 	preset(&next.observer, Observer(NoObserver{}))
 	if l == ofFleet {
 		next.guarded = &guardedObserver{to: next.observer, log: next.log}
+		next.news = new(process.News)
 	}
 	preset(&next.grace, 20*time.Second)
 	preset(&next.maxAttempts, o.maxAttempts)
@@ -259,7 +271,14 @@ func (o *options) with(l level, opts []Option) (options, error) {
 }
 
 func (o *options) policy() attempt.Policy {
-	return attempt.Policy{MaxAttempts: o.maxAttempts, Backoff: o.firstPause, Timeout: o.timeout, Halt: o.halt, SharedCommit: hidden.Of(&o.flowOptions).SharedCommit}
+	return attempt.Policy{
+		MaxAttempts:  o.maxAttempts,
+		Backoff:      o.firstPause,
+		Schedule:     o.schedule(),
+		Timeout:      o.timeout,
+		Halt:         o.halt,
+		SharedCommit: hidden.Of(&o.flowOptions).SharedCommit,
+	}
 }
 
 // presets are what the options of a fleet begin with.

@@ -127,6 +127,9 @@ type Inspection struct {
 	// Phase is where it stands: queued (see [StatusQueued]), running, suspended, halted by a parked event, or finished.
 	// It is cancelling while a request of [Fleet.Cancel] waits, and empty if only events wait that cannot begin it.
 	Phase string `json:",omitempty"`
+	// Job is what [Method.Info] tells, if it is a job. A process without the definition also sets it for any other
+	// execution whose [Start] has not been handled.
+	Job *JobInfo `json:",omitempty"`
 	// Why says in a few sentences why it does not move at this moment.
 	Why string
 	// Definition is how its definition stands.
@@ -208,6 +211,7 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	}
 	var name string
 	name, in.Phase = f.queued.PhaseOf(x, in.Waiting)
+	in.Job = f.inspectJob(name, in)
 	var waits childWaits
 	if x != nil && !x.Status.Finished() {
 		if waits, err = f.inspectChildren(ctx, in, room); err != nil {

@@ -6,12 +6,12 @@ import (
 	"errors"
 	"time"
 
-	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/runs"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/format/record"
@@ -95,7 +95,7 @@ func (f *Fleet) unlessStarting(ctx context.Context, before *store.Execution) (*s
 	switch {
 	case x != nil && parked == nil:
 		return x, nil
-	case x != nil && (!f.queued.Begins(x, parked) || queued.IsSuperseded(x, parked)):
+	case x != nil && (!f.queued.Begins(x, parked) || lifecycle.IsSuperseded(x, parked)):
 		return x, nil
 	case parked != nil:
 		return nil, decodeResult(replies.Result{State: replies.Parked, Text: parked.Error}, nil)

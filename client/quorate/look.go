@@ -294,6 +294,7 @@ func show(c *call) error {
 	if err := c.suggest(id, in); err != nil {
 		return err
 	}
+	c.showJob(id, in.Job)
 	c.printJournal(in.Journal)
 	if len(in.Waiting) > 0 {
 		fmt.Fprintln(c.out, "\nWaiting")

@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Route is an operation that a handler exposes: see [Send], [Call], [Read] and [Follow]. Each takes a path as for
-// [http.ServeMux], such as "/orders/{n}/paid", and the execution's id with the same wildcards, such as
+// Route is an operation that a handler exposes: see [Send], [Call], [Read], [ReadJob] and [Follow]. Each takes a path
+// as for [http.ServeMux], such as "/orders/{n}/paid", and the execution's id with the same wildcards, such as
 // "order/{n}".
 type Route struct {
 	method, path, id string

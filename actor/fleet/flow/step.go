@@ -15,7 +15,7 @@ import (
 // key. do must not use r, nor change variables of the workflow, since replays skip it.
 //
 // Errors and panics are retried as a handler's are, with [fleet.Permanent], [fleet.Again] and the options
-// [fleet.WithMaxAttempts], [fleet.WithRetryPause] and [fleet.WithTimeout]. With [fleet.WithHalt], a step that
+// [fleet.WithMaxAttempts], [fleet.WithRetryPause], [fleet.WithBackoff] and [fleet.WithTimeout]. With [fleet.WithHalt], a step that
 // runs out of attempts parks the run instead of returning its error. Cheap steps may have [WithSharedCommit].
 func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) (T, error) {
 	f := Go(r, name, do, opts...)

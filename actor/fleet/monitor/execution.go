@@ -2,6 +2,7 @@ package monitor
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"html/template"
 	"net/http"
@@ -33,6 +34,8 @@ type one struct {
 	MoreWaiting  int
 	Stream       []emitted
 	State, Shown template.HTML
+	Input        template.HTML // of a job
+	InputCut     bool
 	Labels       map[string]string
 	Carried      map[string]string
 	Timeline     timeline.Timeline
@@ -105,6 +108,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 	v.flatten(in.Children, 0)
 	v.Carried = r.visible(in.Definition.DefinitionID, record.ValuesFor(in.Execution, in.Waiting))
 	v.Stream = r.stream(in.Definition.DefinitionID, in.Stream)
+	if in.Job != nil && in.Job.Input != nil {
+		v.Input, v.InputCut = pretty(r.h.data(r.Request, in.Definition.DefinitionID, packed(in.Job.Input)), longData)
+	}
 	if x := in.Execution; x != nil {
 		data := r.h.data(r.Request, x.DefinitionID, x.Context.Raw())
 		v.Hidden = data == ""
@@ -134,6 +140,13 @@ func (r *request) execution(w http.ResponseWriter) error {
 	}
 	r.Title, r.Page, r.Body = id, "", v
 	return r.show(w, http.StatusOK, "execution.html")
+}
+
+// packed returns a job's input as its event has it. The function of WithData expects an object, and must find the same
+// members before and after the job's end.
+func packed(input json.RawMessage) string {
+	o, _ := record.Pack(input) // it has come from an object
+	return o.Raw()
 }
 
 // parents returns those above an execution, up to ten.

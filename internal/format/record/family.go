@@ -45,6 +45,9 @@ func Adopt(x *store.Execution, e *store.InboxEntry) {
 		SetParent(x, p)
 		keepBehalf(x, &e.Event)
 		SetSpawnValues(x, ValuesOf(&e.Event))
+		if MendsOf(&e.Event) > 0 {
+			_ = x.History.Set(parentTold, true)
+		}
 	}
 }
 

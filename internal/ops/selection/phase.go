@@ -17,7 +17,7 @@ import (
 type Standing struct {
 	// Status is what a filter finds it by.
 	Status store.Status
-	// Phase is halted or cancelling, which no status tells, or "".
+	// Phase is halted, cancelling or the state of a job that has not ended, which no status tells, or "".
 	Phase string
 	// At is where a listed run stands, if that is known.
 	At record.Position
@@ -74,6 +74,8 @@ func StandingOf(in *fleet.Inspection) (s Standing) {
 	}
 	if in.Phase == record.Cancelling || in.Phase == record.Halted.String() {
 		s.Phase = in.Phase
+	} else if in.Job != nil && s.Status == fleet.StatusQueued {
+		s.Phase = string(in.Job.State)
 	}
 	return s
 }

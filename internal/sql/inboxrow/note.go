@@ -45,6 +45,15 @@ func Hung(note string) string { return note + hungMark }
 // IsHung reports whether a note says so.
 func IsHung(note string) bool { return strings.HasSuffix(note, hungMark) }
 
+// SaysRunning reports whether a note tells that its handler runs now. One that has lapsed was left by a crash.
+func SaysRunning(note string, now time.Time) bool {
+	at := strings.LastIndex(note, untilMark)
+	if at < 0 {
+		return note != ""
+	}
+	return note[at:] >= Until(now)
+}
+
 // Describe returns a note for a sentence.
 func Describe(note string) string {
 	if IsHung(note) {

@@ -91,7 +91,7 @@ func (s *Step) ChildEnded(e *store.Event) (bool, error) {
 // TellParent sends the end of the execution to its parent, if it has one in a fleet.
 func (s *Step) TellParent() {
 	x := s.Commit.Execution
-	if p, ok := record.ParentOf(x); ok {
+	if p, ok := record.ParentOf(x); ok && !record.WasParentTold(x) {
 		s.tell(p, record.EndOf(x), record.SpawnValues(x))
 	}
 }

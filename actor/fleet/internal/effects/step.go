@@ -135,9 +135,15 @@ func (s *Step) newEvent(kind string, data any) (store.Event, error) {
 }
 
 func (s *Step) nextID() string {
+	// A mended job has the key of its first try. Its events need ids of their own, or their receivers would take them
+	// for repetitions of those that were sent with the failure.
+	key := s.Event.ID
+	if mends := record.MendsOf(&s.Event); mends > 0 {
+		key = fmt.Sprintf("%s/mend %d", key, mends)
+	}
 	for {
 		s.events++
-		sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d", s.Event.ID, s.events))
+		sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d", key, s.events))
 		if id := hex.EncodeToString(sum[:16]); !s.Ledger.IsReserved(id) {
 			return id
 		}

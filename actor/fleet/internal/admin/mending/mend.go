@@ -42,6 +42,7 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	default:
 		stuck = m.beginning(s.x, stuck)
 	}
+	job, isFailedJob := s.failedJob()
 	switch hangs := s.find(isHung); {
 	case hangs != nil && hangs.Passed: // only the owner hears of wake events
 		return refuse("its handler is " + noteOf(hangs) + "; that process may not own it, so restart the process")
@@ -53,6 +54,8 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 			p.do = m.retry(s).do
 		}
 		return p
+	case isFailedJob:
+		return m.runAgain(s, job)
 	case s.run != nil && s.run.NoRetry == "":
 		return m.retry(s)
 	case s.run != nil && phase != record.Running:

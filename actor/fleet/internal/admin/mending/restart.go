@@ -20,7 +20,7 @@ func Restart(m Mender, ctx context.Context, s *Subject) Plan {
 	case !s.hasFailed():
 		return refuse("it has not failed")
 	case s.run == nil:
-		return refuse("only the runs of workflows keep their input")
+		return refuse("it is no run of a workflow; mend runs a failed job again")
 	case x.ParentID != "":
 		return refuse("its parent was told of its end, and would not get its result; restart " + x.ParentID)
 	case len(s.run.Entries) == 0:

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/format/record"
@@ -44,7 +43,7 @@ func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execu
 	x, err := r.LoadOf(ctx, definition, id)
 	for err == nil && (x == nil || r.mayBegin(x)) {
 		var first *store.InboxEntry
-		if first, err = r.EventsOf(definition, id).Find(ctx, func(e *store.InboxEntry) bool { return r.Begins(x, e) && !IsSuperseded(x, e) }); err != nil {
+		if first, err = r.EventsOf(definition, id).Find(ctx, func(e *store.InboxEntry) bool { return r.Begins(x, e) && !lifecycle.IsSuperseded(x, e) }); err != nil {
 			break
 		}
 		before := x
@@ -65,16 +64,6 @@ func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execu
 		return nil, &store.NotFoundError{ID: id}
 	}
 	return x, nil
-}
-
-// IsSuperseded reports whether an event is parked, and a later run has begun and finished under its id.
-func IsSuperseded(x *store.Execution, e *store.InboxEntry) bool {
-	if !e.Parked || x == nil || !x.Status.Finished() {
-		return false
-	}
-	parkedLater := record.ParkedFrom.In(x) && e.Seq >= record.ParkedFrom.Of(x)
-	sentBeforeRun := e.Event.CreatedTime.Truncate(time.Millisecond).Before(x.CreatedAt.Truncate(time.Millisecond))
-	return !parkedLater && sentBeforeRun
 }
 
 // ErrQueued is what a definition's Load returns for a queued execution, if it was asked to by [Tell].

@@ -76,6 +76,7 @@ func (t *Executor) cancelExecution(s *effects.Step, c *lifecycle.Cancellation) e
 		record.CancelledUpTo.Set(c.Execution, s.Spawned())
 		s.Ended()
 	}
+	t.keepJob(c.Execution, c.Creator.Value)
 	if ending.Withdraw {
 		t.withdrawCovered(s, c)
 	}
@@ -91,6 +92,7 @@ func (t *Executor) cancelChildJob(s *effects.Step, c *lifecycle.Cancellation) er
 		return err
 	}
 	if start := c.Start.Value; start != nil {
+		t.keepJob(c.Execution, start)
 		s.Commit.Take(start)
 	}
 	return t.Add(s)

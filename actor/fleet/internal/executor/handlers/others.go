@@ -1,8 +1,6 @@
 package handlers
 
 import (
-	"time"
-
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
@@ -30,7 +28,9 @@ func (t *Executor) failCalledJob(e *store.InboxEntry, v lifecycle.Verdict, err e
 	switch f := t.Explain(e, err); {
 	case f.Kind == attempt.Declined: // it was given up after a refused commit or a crash
 		err = f.Err
-	case f.Kind != attempt.Retry && f.Kind != attempt.Permanent, f.Next(*e, time.Now(), 0).ExhaustedAfter == 0:
+	case f.Kind != attempt.Retry && f.Kind != attempt.Permanent:
+		return err
+	case !lifecycle.IsExhausted(e) && !(f.HasFallback && f.IsLast(e)):
 		return err
 	}
 	s := t.StepFor(e)
@@ -40,6 +40,7 @@ func (t *Executor) failCalledJob(e *store.InboxEntry, v lifecycle.Verdict, err e
 		record.GoOn(x)
 	}
 	s.End(store.StatusFailed, record.Failed, fault.Text(err))
+	t.keepJob(x, e)
 	s.Ended()
 	reply, err := replies.CallEnded.Encode(&e.Event, runlog.NewError(err))
 	s.Check(err)

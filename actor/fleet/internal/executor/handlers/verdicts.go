@@ -101,6 +101,7 @@ func (t *Executor) Step(s *effects.Step, e *store.InboxEntry, first, childEnds b
 		record.GoOn(x) // somebody has mended what it needed
 	}
 	if x.Status.Finished() {
+		t.keepJob(x, e)
 		s.Ended()
 	}
 	return s.Err

@@ -69,7 +69,7 @@ func is[E error](err error) bool {
 
 // Classify returns what the application has said about its error.
 func Classify(err error, p attempt.Policy) attempt.Failure {
-	f := attempt.Failure{Err: err, Backoff: p.Backoff, MaxAttempts: p.MaxAttempts}
+	f := attempt.Failure{Err: err, Backoff: p.Backoff, Schedule: p.Schedule, MaxAttempts: p.MaxAttempts}
 	if wait, ok := errors.AsType[again](err); ok {
 		f.Kind, f.Backoff = attempt.Snooze, wait.after
 	} else if is[permanent](err) {

@@ -30,7 +30,12 @@ type Policy struct {
 	Backoff, Timeout time.Duration
 	Halt             bool
 	SharedCommit     bool // of a step
+	// Schedule takes the place of doubling Backoff, or is nil.
+	Schedule Schedule
 }
+
+// Schedule returns the backoff after an attempt, from 1, that has failed with an error. It returns false if it has none.
+type Schedule func(attempt int, err error) (time.Duration, bool)
 
 // Failure is why an event was not handled, and what its handler's options say about that.
 type Failure struct {
@@ -40,6 +45,7 @@ type Failure struct {
 	Text string
 	// Backoff is the wait after the first attempt, or that of a Snooze.
 	Backoff     time.Duration
+	Schedule    Schedule
 	MaxAttempts int
 	// HasFallback tells that after the last attempt the event is not parked but exhausted: its row
 	// keeps Reason, and the Executor calls another handler for it, whose attempts and crashes count anew.
@@ -70,22 +76,39 @@ func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.I
 	case Declined:
 		e.Parked, e.ExhaustedAfter, e.ExhaustedBy = true, 0, ""
 	default:
+		last := f.IsLast(&e)
 		e.Attempts++
-		attempts := e.Attempts - e.ExhaustedAfter
-		switch last := f.Kind == Permanent || attempts >= f.MaxAttempts; {
+		switch {
 		case last && f.HasFallback && e.ExhaustedAfter == 0:
 			e.ExhaustedAfter, e.ExhaustedBy = e.Attempts, f.Reason
 		case last:
 			e.Parked = true
 		default:
-			wait := f.Backoff
-			for n := 1; n < attempts && wait > 0 && wait < maxBackoff; n++ {
-				wait = min(2*wait, maxBackoff)
-			}
-			e.RetryAt = now.Add(wait - time.Duration(random*float64(min(wait, maxBackoff)/2)))
+			e.RetryAt = now.Add(f.backoffAfter(e.Attempts-e.ExhaustedAfter, random))
 		}
 	}
 	return e
+}
+
+// IsLast reports whether the failure ends the attempts of an event, whose row does not count the failure yet.
+func (f Failure) IsLast(e *store.InboxEntry) bool {
+	attempt := e.Attempts - e.ExhaustedAfter + 1
+	return f.Kind == Permanent || f.Kind == Retry && attempt >= f.MaxAttempts
+}
+
+// backoffAfter returns the wait after an attempt. What a schedule says gets no jitter, since a server may have asked
+// for just that time.
+func (f Failure) backoffAfter(attempt int, random float64) time.Duration {
+	if f.Schedule != nil {
+		if wait, ok := f.Schedule(attempt, f.Err); ok {
+			return wait
+		}
+	}
+	wait := f.Backoff
+	for n := 1; n < attempt && wait > 0 && wait < maxBackoff; n++ {
+		wait = min(2*wait, maxBackoff)
+	}
+	return wait - time.Duration(random*float64(min(wait, maxBackoff)/2))
 }
 
 // fail records the failure of a handler. It does not count if the handler had to stop, if the event is

@@ -10,10 +10,32 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// Calm opens a double of rqlite within a bubble.
+func Calm(ctx context.Context) (engine.Engine, error) {
+	c, err := newCluster()
+	if err != nil {
+		return nil, err
+	}
+	return connect(ctx, c)
+}
+
+func newCluster() (*rqlitetest.Cluster, error) {
+	return rqlitetest.New(rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0), rqlitetest.ElectionTimeout(200*time.Millisecond))
+}
+
+// connect returns a double whose elections have not begun.
+func connect(ctx context.Context, c *rqlitetest.Cluster) (*double, error) {
+	eng, err := client.Open(ctx, c.URLs(), client.WithDialContext(c.DialContext), client.WithLogger(slog.New(slog.DiscardHandler)))
+	d := &double{Engine: eng, cluster: c}
+	d.elections = time.AfterFunc(time.Hour, d.elect)
+	d.elections.Stop()
+	return d, err
+}
+
 // Troubled opens a double of rqlite within a bubble. Now and then it loses the answer to a write, does
 // not take one, or applies it twice, and every few seconds it loses its leader.
 func Troubled(ctx context.Context) (engine.Engine, error) {
-	c, err := rqlitetest.New(rqlitetest.InMemoryNetwork(), rqlitetest.LogLimit(0), rqlitetest.ElectionTimeout(200*time.Millisecond))
+	c, err := newCluster()
 	if err != nil {
 		return nil, err
 	}
@@ -23,9 +45,7 @@ func Troubled(ctx context.Context) (engine.Engine, error) {
 	} {
 		c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute, Probability: 0.02}, a)
 	}
-	eng, err := client.Open(ctx, c.URLs(), client.WithDialContext(c.DialContext), client.WithLogger(slog.New(slog.DiscardHandler)))
-	d := &double{Engine: eng, cluster: c}
-	d.elections = time.AfterFunc(time.Hour, d.elect)
+	d, err := connect(ctx, c)
 	d.elections.Reset(electionPause)
 	return d, err
 }

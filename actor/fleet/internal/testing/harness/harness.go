@@ -28,6 +28,8 @@ import (
 type Engines struct {
 	// Parallel makes the subtests parallel.
 	Parallel bool
+	// Calm keeps random faults away from the double of rqlite, for tests that count attempts or measure fake time.
+	Calm bool
 	// Cluster, if set, returns the URLs of a real rqlite that is empty. It is called before the subtest
 	// becomes parallel.
 	Cluster func(t *testing.T) []string
@@ -41,7 +43,11 @@ func (e Engines) each(t *testing.T, test func(t *testing.T, source engine.Source
 	})
 	t.Run("rqlitetest", func(t *testing.T) {
 		e.begin(t)
-		test(t, bubble.Troubled)
+		if e.Calm {
+			test(t, bubble.Calm)
+		} else {
+			test(t, bubble.Troubled)
+		}
 	})
 	t.Run("rqlited", func(t *testing.T) {
 		urls := e.cluster(t)
@@ -81,10 +87,11 @@ func (e Engines) Everywhere(t *testing.T, test func(t *testing.T, eng engine.Eng
 	e.each(t, func(t *testing.T, source engine.Source) { inBubble(t, source, test) })
 }
 
-// Fleets and Everywhere take one engine after the other.
+// These take one engine after the other.
 var (
 	Fleets     = Engines{}.Fleets
 	Everywhere = Engines{}.Everywhere
+	Untroubled = Engines{Calm: true}.Everywhere
 )
 
 // InMemory runs a test on SQLite in fake time.

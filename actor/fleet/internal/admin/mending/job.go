@@ -1,0 +1,44 @@
+package mending
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// runAgain is for a job that has ended as failed. One commit makes it queued and sends its start once more, so of two
+// operators only one succeeds.
+func (m Mender) runAgain(s *Subject, job record.Job) Plan {
+	refuse := func(why string) Plan { return Plan{Err: refusal{s.ID, "mended", why}} }
+	start, kept := job.StartAgain()
+	if !kept {
+		return refuse("its input was too large to keep")
+	}
+	if run, called := record.CallingRunOf(&start); called {
+		return refuse("the run that has called it has acted on its failure; mend or restart " + run.ID)
+	}
+	if s.awaits(record.StartKind) {
+		return refuse("a later job is about to take its id")
+	}
+	p := Plan{Trouble: failed, Cause: s.x.Error}
+	p.do = func(ctx context.Context) error {
+		send := store.Send{DefinitionID: s.DefinitionID, ExecutionID: s.ID, Event: start}
+		c := &store.Commit{Execution: record.Requeued(s.x), Sends: []store.Send{send}}
+		record.Adopt(c.Execution, &store.InboxEntry{Send: send})
+		if record.IsCall(&start) { // a caller that repeats its key gets the new outcome
+			c.Exec(`DELETE FROM quorate_replies WHERE execution_id=? AND call_id=?`, s.ID, record.CallID(&start))
+		}
+		_, err := m.Store.Commit(ctx, c).Await(ctx)
+		return err
+	}
+	return p
+}
+
+// failedJob returns what the subject has kept, if it is a job that has ended as failed.
+func (s *Subject) failedJob() (record.Job, bool) {
+	if !s.hasFailed() {
+		return record.Job{}, false
+	}
+	return record.JobOf(s.x)
+}

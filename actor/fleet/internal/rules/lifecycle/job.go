@@ -1,0 +1,128 @@
+package lifecycle
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// A job's state is not stored. Until the job ends it follows from the row of its start, and afterwards from the status
+// of its execution. So the jobs of earlier releases have one too.
+
+// JobState is fleet.JobState.
+type JobState string
+
+// The states, which package fleet describes.
+const (
+	JobScheduled JobState = "scheduled"
+	JobQueued    JobState = "queued"
+	JobRunning   JobState = "running"
+	JobRetrying  JobState = "retrying"
+	JobParked    JobState = "parked"
+	JobDone      JobState = "done"
+	JobFailed    JobState = "failed"
+	JobCancelled JobState = "cancelled"
+)
+
+// StateOfJob returns the state of the job whose start waits. If start is nil, it returns that of the stored execution x.
+func StateOfJob(x *store.Execution, start *store.InboxEntry, now time.Time) JobState {
+	if start == nil {
+		return stateOfStored(x)
+	}
+	_, note := inboxrow.SplitNote(start.Error)
+	switch {
+	case start.Parked:
+		return JobParked
+	case inboxrow.SaysRunning(note, now):
+		return JobRunning
+	case start.Attempts > 0:
+		return JobRetrying
+	case start.At.After(now), start.RetryAt.After(now):
+		return JobScheduled
+	}
+	return JobQueued
+}
+
+func stateOfStored(x *store.Execution) JobState {
+	switch {
+	case x.Status == store.StatusDone:
+		return JobDone
+	case x.Status == store.StatusFailed:
+		return JobFailed
+	case x.Status == store.StatusCancelled:
+		return JobCancelled
+	case record.PhaseOf(x) == record.Halted:
+		return JobParked
+	case record.HasStarted(x):
+		return JobRunning
+	}
+	return JobQueued
+}
+
+// NextJob returns the start of the job whose turn it is at an id, or nil if no job waits there. x is what is stored
+// under the id, or nil. waiting are the id's events in the order in which they are handled, and then the parked ones.
+func NextJob(definition string, x *store.Execution, waiting []store.InboxEntry) *store.InboxEntry {
+	var next *store.InboxEntry
+	for i := range waiting {
+		e := &waiting[i]
+		if e.DefinitionID != definition || !IsOpenJob(x, e) {
+			continue
+		}
+		if x != nil && record.IsHaltedBy(x, e) {
+			return e
+		}
+		next = cmp.Or(next, e)
+	}
+	return next
+}
+
+// IsOpenJob reports whether an event is the start of a job that has not ended. x is what is stored under its id, or nil.
+func IsOpenJob(x *store.Execution, e *store.InboxEntry) bool {
+	switch {
+	case e.Event.Kind != record.StartKind:
+		return false
+	case x == nil:
+		return true
+	}
+	return !record.IsWithdrawn(x, e) && !IsSuperseded(x, e)
+}
+
+// IsSuperseded reports whether an event is parked, and a later run has begun and finished under its id.
+func IsSuperseded(x *store.Execution, e *store.InboxEntry) bool {
+	if !e.Parked || x == nil || !x.Status.Finished() {
+		return false
+	}
+	parkedLater := record.ParkedFrom.In(x) && e.Seq >= record.ParkedFrom.Of(x)
+	sentBeforeRun := e.Event.CreatedTime.Truncate(time.Millisecond).Before(x.CreatedAt.Truncate(time.Millisecond))
+	return !parkedLater && sentBeforeRun
+}
+
+// FailuresOf returns how many attempts of a job have failed, and the error of the last one. The attempts of OnFailure
+// are not the job's.
+func FailuresOf(start *store.InboxEntry) (attempts int, lastError string) {
+	if IsExhausted(start) {
+		return start.ExhaustedAfter, start.ExhaustedBy
+	}
+	if start.Attempts == 0 && !start.Replayed {
+		return 0, ""
+	}
+	lastError, _ = inboxrow.SplitNote(start.Error)
+	return start.Attempts, lastError
+}
+
+// EndOfJob returns what a job keeps that has just finished x.
+func EndOfJob(x *store.Execution, start *store.InboxEntry) record.JobEnd {
+	end := record.JobEnd{Start: &start.Event}
+	end.Attempts, end.LastError = FailuresOf(start)
+	endedByAttempt := x.Status != store.StatusCancelled && !IsExhausted(start)
+	if endedByAttempt {
+		end.Attempts++
+	}
+	if x.Status == store.StatusFailed {
+		end.LastError = x.Error
+	}
+	return end
+}

@@ -1,0 +1,126 @@
+package fleet
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// JobState is how a job stands: see [Method.Info].
+type JobState string
+
+// The states of a job.
+const (
+	// JobScheduled is due later, by [At] or [Again].
+	JobScheduled = JobState(lifecycle.JobScheduled)
+	// JobQueued is due, and waits for a worker, a limit, or the end of a pause.
+	JobQueued = JobState(lifecycle.JobQueued)
+	// JobRunning has been in its function for a second or more. A shorter attempt is not seen.
+	JobRunning = JobState(lifecycle.JobRunning)
+	// JobRetrying has failed, and has a next attempt.
+	JobRetrying = JobState(lifecycle.JobRetrying)
+	// JobParked has run out of attempts, and waits for an operator.
+	JobParked = JobState(lifecycle.JobParked)
+	// JobDone has succeeded.
+	JobDone = JobState(lifecycle.JobDone)
+	// JobFailed has ended through [OnJobFailure], or has failed the call of a workflow.
+	JobFailed = JobState(lifecycle.JobFailed)
+	// JobCancelled was cancelled or terminated.
+	JobCancelled = JobState(lifecycle.JobCancelled)
+)
+
+// JobInfo is what there is to know about a job. One that release 0.4 or an operator has ended has kept neither its
+// attempts, nor its input, nor SentAt.
+type JobInfo struct {
+	State JobState
+	// Attempts is how many have ended. A mend begins the count anew.
+	Attempts int
+	// NextAttempt is when a job is due that is scheduled or retrying.
+	NextAttempt time.Time `json:",omitzero"`
+	// Error is that of the last attempt that has failed, even if a later one has succeeded.
+	Error string `json:",omitempty"`
+	// SentAt is when it was sent, and FinishedAt when it has ended.
+	SentAt, FinishedAt time.Time `json:",omitzero"`
+	// Input is what it was sent. After its end it is nil if it had over 64 KiB, unless the job has failed.
+	Input json.RawMessage `json:",omitempty"`
+	// Result is nil unless it is done.
+	Result json.RawMessage `json:",omitempty"`
+}
+
+// Info tells how the job at an id stands, without waiting for it. If several jobs wait there, it is the one whose turn it
+// is, and if none waits, the one that has ended last. Info may go through the due events of the definition. The errors
+// are those of [Method.Load], and [store.ErrInvalid] for a method that has come from a workflow.
+func (m *Method[In, Out]) Info(ctx context.Context, id string) (JobInfo, error) {
+	to := hidden.Of(m)
+	if to.Kind != Start || to.Workflow != nil {
+		return JobInfo{}, &store.InvalidError{Field: "method", Reason: "is not that of a job"}
+	}
+	x, start, err := to.Fleet.queued.Job(ctx, to.Definition, id)
+	if err != nil {
+		return JobInfo{}, err
+	}
+	return jobInfo(x, start), nil
+}
+
+// jobInfo describes the job whose start waits. If start is nil, it describes the one that x has stored.
+func jobInfo(x *store.Execution, start *store.InboxEntry) JobInfo {
+	info := JobInfo{State: JobState(lifecycle.StateOfJob(x, start, time.Now()))}
+	if start != nil {
+		info.Attempts, info.Error = lifecycle.FailuresOf(start)
+		info.SentAt = start.Event.CreatedTime.Truncate(time.Millisecond)
+		info.Input = json.RawMessage(record.Unpack(start.Event.Data))
+		if info.State == JobScheduled || info.State == JobRetrying {
+			info.NextAttempt = cmp.Or(start.RetryAt, start.At)
+		}
+		return info
+	}
+	job, _ := record.JobOf(x)
+	info.Attempts = job.Attempts
+	info.SentAt, info.FinishedAt = job.SentAt(), x.FinishedAt
+	info.Error = x.Error
+	if last := len(job.Errors) - 1; last >= 0 && info.Error == "" {
+		info.Error = job.Errors[last]
+	}
+	if job.Input != nil {
+		info.Input = json.RawMessage(record.Unpack(*job.Input))
+	}
+	if info.State == JobDone {
+		info.Result = json.RawMessage(record.Unpack(x.Context))
+	}
+	return info
+}
+
+// inspectJob returns the [Inspection.Job] of an execution of a definition.
+func (f *Fleet) inspectJob(definition string, in *Inspection) *JobInfo {
+	x, rules := in.Execution, f.rulesOf(definition)
+	if rules != nil && !rules.Job {
+		return nil
+	}
+	start := lifecycle.NextJob(definition, x, in.Waiting)
+	if start == nil && x == nil {
+		return nil
+	}
+	if rules == nil && !mayBeJob(x, start) {
+		return nil
+	}
+	return new(jobInfo(x, start))
+}
+
+// mayBeJob is for a process that lacks the definition. Until a start has been handled, such a process cannot tell a job's
+// from that of a workflow or a child.
+func mayBeJob(x *store.Execution, start *store.InboxEntry) bool {
+	if x == nil {
+		return true
+	}
+	if _, kept := record.JobOf(x); kept {
+		return true
+	}
+	mayBegin := !record.HasStarted(x) || record.PhaseOf(x) == record.Reusable
+	return start != nil && mayBegin && !record.IsRun(x)
+}

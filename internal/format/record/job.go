@@ -1,0 +1,123 @@
+package record
+
+import (
+	"encoding/json"
+	"strconv"
+	"time"
+
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/store"
+)
+
+// A job's start is removed with the commit that ends the job. So that commit keeps in History what operators want to
+// know later, and what a failed job needs to run again. Releases up to 0.4 neither write nor mind it.
+
+const (
+	jobKey     = "quorate_job"     // in History: a [Job]
+	mendsMeta  = "quorate_mends"   // in the Meta of a start: how often its job was mended after it had ended as failed
+	parentTold = "quorate_told_of" // in History: the parent has heard of an earlier end of this job
+)
+
+const (
+	// maxJobInput bounds the input that is kept only to be shown. That of a failed job may be as large as there is room.
+	maxJobInput = 64 << 10
+	maxJobError = 1 << 10
+)
+
+// Job is what a finished job has kept of its start.
+type Job struct {
+	Sent     int64 `json:"sent"` // milliseconds since 1970; 0 if the sender has given no time
+	Attempts int   `json:"attempts"`
+	// Errors are those of the latest attempts that failed, the last one last.
+	Errors []string `json:"errors"`
+	// Input is the data of the start, or nil if that was not kept.
+	Input *store.Object `json:"input"`
+	// Key and Meta are those of the start. Only a failed job keeps them.
+	Key  string       `json:"key"`
+	Meta store.Object `json:"meta"`
+}
+
+// SentAt returns when the job was sent, or the zero time.
+func (j Job) SentAt() time.Time {
+	if j.Sent == 0 {
+		return time.Time{}
+	}
+	return time.UnixMilli(j.Sent).UTC()
+}
+
+// JobEnd is what [KeepJob] needs to know of a job that has ended.
+type JobEnd struct {
+	Start    *store.Event
+	Attempts int
+	// LastError is that of the last attempt that failed, or "".
+	LastError    string
+	WithoutInput bool
+}
+
+// KeepJob notes a job in the execution that it has finished. A job must not fail for its record, so the record leaves
+// out what would let the execution grow beyond room bytes, or what is nested too deeply.
+func KeepJob(x *store.Execution, end JobEnd, room int) {
+	room -= len(x.Context.Raw()) + len(x.History.Raw()) + len(x.Error)
+	keep := func(text json.RawMessage) bool { return len(text) <= room && x.History.Set(jobKey, text) == nil }
+	hasFailed := x.Status == store.StatusFailed
+	wantsInput := !end.WithoutInput && (hasFailed || len(end.Start.Data.Raw()) <= maxJobInput)
+	if !keep(end.encode(wantsInput, hasFailed)) {
+		keep(end.encode(false, false))
+	}
+}
+
+// encode writes the JSON of a [Job] by hand, since every job pays for it.
+func (end JobEnd) encode(withInput, withKey bool) json.RawMessage {
+	start := end.Start
+	text := make([]byte, 0, 64+len(start.Data.Raw()))
+	text = append(text, `{"attempts":`...)
+	text = strconv.AppendInt(text, int64(end.Attempts), 10)
+	if !start.CreatedTime.IsZero() {
+		text = append(text, `,"sent":`...)
+		text = strconv.AppendInt(text, start.CreatedTime.UnixMilli(), 10)
+	}
+	if end.LastError != "" {
+		text = append(text, `,"errors":[`...)
+		text = jsontext.AppendQuoted(text, Storable(end.LastError, maxJobError))
+		text = append(text, ']')
+	}
+	if withInput {
+		text = append(text, `,"input":`...)
+		text = append(text, start.Data.Raw()...)
+	}
+	if withKey {
+		text = append(text, `,"key":`...)
+		text = jsontext.AppendQuoted(text, start.ID)
+		text = append(text, `,"meta":`...)
+		text = append(text, start.Meta.Raw()...)
+	}
+	return append(text, '}')
+}
+
+// JobOf returns what a finished job has kept, if it has, and if that can be read.
+func JobOf(x *store.Execution) (job Job, found bool) {
+	found, err := x.History.Get(jobKey, &job)
+	if err != nil {
+		return Job{}, false
+	}
+	return job, found
+}
+
+// StartAgain returns the event that lets a failed job run again, with its input and its key. It returns false if the
+// job has not kept those.
+func (j Job) StartAgain() (store.Event, bool) {
+	if j.Input == nil || j.Key == "" {
+		return store.Event{}, false
+	}
+	start := store.Event{ID: j.Key, Kind: StartKind, Data: *j.Input, Meta: j.Meta, CreatedTime: j.SentAt()}
+	// The event takes a new place in line, and no other send may stand for it.
+	start.Meta.Delete(firstSeq)
+	start.Meta.Delete(UniqueKey)
+	return start, start.Meta.Set(mendsMeta, MendsOf(&start)+1) == nil
+}
+
+// MendsOf returns how often [Job.StartAgain] has made an event.
+func MendsOf(start *store.Event) int64 { return get[int64](start.Meta, mendsMeta) }
+
+// WasParentTold reports whether an execution is a child that runs again after its parent has heard of its failure.
+func WasParentTold(x *store.Execution) bool { return x.History.Has(parentTold) }

@@ -161,6 +161,7 @@ func (f *Fleet) define(d *definition) *definition {
 	if d.name == "" || f.definitions[d.name] != nil {
 		panic(fmt.Sprintf("fleet: %q is empty or defined twice", d.name))
 	}
+	f.useLimits(d.name, d.namedLimits)
 	f.definitions[d.name] = d
 	return d
 }
@@ -223,6 +224,7 @@ func (d *Definition[S]) on(kind string, opts []Option, handle func(ctx context.C
 	if d.d.handlers.Handlers[kind] != nil {
 		panic(fmt.Sprintf("fleet: %s has two handlers for %q", d.d.name, kind))
 	}
+	d.f.useLimits(d.d.name, o.namedLimits)
 	d.d.handlers.Handlers[kind], d.d.worker.Kinds[kind] = d.newHandler(o, handle), o.limits
 	d.d.handlers.Handlers[kind].Direct.Store(o.direct)
 	d.d.handlers.HasDirect = d.d.handlers.HasDirect || o.direct

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/control"
 	"github.com/quorate/quorate/actor/fleet/internal/admin/queued"
+	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/worker"
 	"github.com/quorate/quorate/internal/base/hidden"
@@ -39,6 +40,7 @@ type Fleet struct {
 
 	mu          sync.Mutex
 	definitions map[string]*definition
+	namedLimits map[string]permitdb.Named
 	life        context.Context // of Run; nil while it is not under way
 	stop        context.CancelCauseFunc
 	ended       chan struct{} // closed when Run returns
@@ -79,7 +81,7 @@ func New(s *actor.Store, opts ...Option) (*Fleet, error) {
 }
 
 func newFleet(s *actor.Store, o options, owned bool) *Fleet {
-	f := &Fleet{options: o, store: s, owned: owned, definitions: make(map[string]*definition)}
+	f := &Fleet{options: o, store: s, owned: owned, definitions: make(map[string]*definition), namedLimits: make(map[string]permitdb.Named)}
 	f.process = process.Process{Store: s, Log: o.log, Observer: o.guarded, Observed: o.isObserved(), Rules: f.rulesOf, Reject: Reject, Rejected: rejection}
 	f.process.Successes = cleanup.NewSuccesses()
 	f.control.Process, f.queued.Process, hidden.Of(&f.inside).f = &f.process, &f.process, f
@@ -230,6 +232,9 @@ func (f *Fleet) Run(ctx context.Context) error {
 	}
 	cfg := worker.Config{Lease: f.options.lease, Grace: f.options.grace, Concurrency: f.options.concurrency}
 	cfg.Beside = append(cfg.Beside, f.reportSuccesses)
+	if len(f.namedLimits) > 0 {
+		cfg.Beside = append(cfg.Beside, f.announceLimits)
+	}
 	if f.process.Observed {
 		cfg.Beside = append(cfg.Beside, func(ctx context.Context) { f.reportStatus(ctx, p) })
 	}

@@ -20,9 +20,9 @@ import (
 type flags struct {
 	json, yes, all, roots, change, retrying, exact bool
 	definition, parent, errorText, exec            string
-	prefix, contains, step                         string
+	prefix, contains, step, group                  string
 	state                                          record.StepState
-	newest, down                                   bool
+	newest, down, named                            bool
 	db, by, listen                                 string
 	statuses                                       []store.Status
 	labels                                         []store.Label
@@ -70,6 +70,8 @@ func (f *flags) set() *flag.FlagSet {
 		f.state = state
 		return err
 	})
+	s.Func("group", "only for this `GROUP` of the limit", textFilter(&f.group))
+	s.BoolVar(&f.named, "named", false, "list the numbers of named limits instead, with what was set")
 	s.BoolVar(&f.newest, "newest", false, "list the newest first")
 	s.Func("late", "exit with 5 if an event has been due for longer than this `TIME`", func(text string) (err error) {
 		f.late, err = selection.ParseDuration(text)

@@ -43,6 +43,7 @@ var moreCommands = []helpGroup{
 	{"Try again", []string{"restart", "replay", "retry", "retry-step"}},
 	{"Remove", []string{"discard", "purge", "erase"}},
 	{"Hold or end", []string{"suspend", "resume", "terminate"}},
+	{"Set limits", []string{"set-limit", "reset-limit"}},
 	{"The database", []string{"migrate", "schema", "backup", "copy", "check"}},
 	{"This program", []string{"completion", "version"}},
 }

@@ -33,7 +33,7 @@ type deed struct {
 }
 
 var deeds = []deed{
-	{"mend", "Mend", "Parked events, those in backoff, failed steps, and steps and handlers that hang are tried now. What has succeeded does not run again, and idempotency keys stay.", "To be retried", "execution", false},
+	{"mend", "Mend", "Parked events, those in backoff, failed jobs and steps, and steps and handlers that hang are tried now. What has succeeded does not run again, and idempotency keys stay.", "To be retried", "execution", false},
 	{"restart", "Restart", selection.Warning(fleet.ActionRestart), "Restarted", "execution", true},
 	{"send", "Send to", "A run takes the message at a Receive of that name. Other definitions need a handler for its kind.", "Sent", "execution", true},
 	{"cancel", "Cancel", "They are asked to end, and their children too. That can take as long as a handler runs.", "Asked to end", "execution", true},
@@ -46,6 +46,8 @@ var deeds = []deed{
 	{"discard", "Discard", "They are deleted permanently, and never handled.", "Discarded", "event", true},
 	{"pause", "Pause", "No process handles its events, also after a restart, until it is unpaused.", "Paused", "definition", true},
 	{"unpause", "Unpause", "", "Unpaused", "definition", false},
+	{"set-limit", "Set", "", "The limit changes within seconds", "limit", false},
+	{"reset-limit", "Reset", "", "The setting ends within seconds", "limit", false},
 }
 
 func deedOf(name string) *deed {
@@ -116,7 +118,7 @@ func (r *request) change(w http.ResponseWriter) error {
 		return r.stopPaced(w)
 	}
 	d := deedOf(r.Get("do"))
-	find := map[string]func(*deed) (*target, error){"definition": r.definition, "event": r.someEvents, "execution": r.someExecutions}[d.thing]
+	find := map[string]func(*deed) (*target, error){"definition": r.definition, "event": r.someEvents, "execution": r.someExecutions, "limit": r.namedLimit}[d.thing]
 	if find == nil {
 		return &refusal{http.StatusBadRequest, "There is no such button."}
 	}
@@ -181,6 +183,8 @@ func (r *request) back(d *deed) url.Values {
 	switch {
 	case d.thing == "definition":
 		return make(url.Values)
+	case d.thing == "limit":
+		return url.Values{"view": {"limits"}}
 	case r.Get("id") != "":
 		return r.keep([]string{"id"})
 	}
@@ -356,7 +360,11 @@ func (r *request) did() string {
 	if d.done == "" || err != nil {
 		return ""
 	}
-	if d.thing == "definition" || n == 1 && r.Get("id") != "" {
+	isNamed := d.thing == "definition" || d.thing == "limit"
+	if d.thing == "limit" && n == 0 {
+		return "Nothing had to be changed."
+	}
+	if isNamed || n == 1 && r.Get("id") != "" {
 		return d.done + "."
 	}
 	return d.done + ": " + words.Number(store.Count{N: n}, d.thing) + "."

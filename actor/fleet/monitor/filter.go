@@ -30,6 +30,8 @@ func badRequest(format string, args ...any) error {
 func (r *request) checkForm(d *deed) error {
 	var known []string
 	switch {
+	case d.thing == "limit":
+		return r.checkLimitForm()
 	case d.thing == "definition":
 		known = []string{"definition"}
 		if !r.values.Has("definition") {

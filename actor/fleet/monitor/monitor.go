@@ -209,7 +209,7 @@ func (r *request) answer(w http.ResponseWriter) error {
 	case r.Get("view") == "schedules":
 		return showTable(r, w, oncall.Schedules, "definition")
 	case r.Get("view") == "limits":
-		return showTable(r, w, oncall.Limits, "definition")
+		return r.limits(w)
 	case r.Get("view") == "audit":
 		return showTable(r, w, oncall.Audit, "execution")
 	}

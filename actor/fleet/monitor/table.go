@@ -16,6 +16,7 @@ type table struct {
 	Rows         []tableRow
 	More         bool
 	Definitions  []string
+	Named        *namedLimits // on the page of limits, if there are any
 }
 
 type tableRow struct {
@@ -35,24 +36,29 @@ func readTable[R oncall.Row](r *request, l oncall.List[R], q oncall.Query) (tabl
 
 // showTable shows a list, which filter may narrow.
 func showTable[R oncall.Row](r *request, w http.ResponseWriter, l oncall.List[R], filter string) error {
+	t, err := filteredTable(r, l, filter)
+	if err != nil {
+		return err
+	}
+	r.Title, r.Page, r.Body = l.Title, r.Get("view"), t
+	return r.show(w, http.StatusOK, "table.html")
+}
+
+func filteredTable[R oncall.Row](r *request, l oncall.List[R], filter string) (table, error) {
 	for _, name := range []string{"definition", "execution"} {
 		if name != filter && r.Get(name) != "" {
-			return badRequest("The filter “%s” does not apply here.", name)
+			return table{}, badRequest("The filter “%s” does not apply here.", name)
 		}
 	}
 	if err := r.checkFilters([]string{filter}); err != nil {
-		return err
+		return table{}, err
 	}
 	t, err := readTable(r, l, oncall.Query{Definition: r.Get("definition"), Execution: r.Get("execution"), Limit: mostRows})
 	if err == nil && filter == "definition" {
 		t.Definitions, err = r.definitions()
 	}
-	if err != nil {
-		return err
-	}
 	if r.Get(filter) != "" {
 		t.Empty = "Nothing matches the filter."
 	}
-	r.Title, r.Page, r.Body = l.Title, r.Get("view"), t
-	return r.show(w, http.StatusOK, "table.html")
+	return t, err
 }

@@ -5,6 +5,8 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -39,6 +41,12 @@ type Change struct {
 	Error   string `json:"error,omitempty"`
 	// Unknown tells that more may have changed.
 	Unknown bool `json:"unknown,omitempty"`
+}
+
+// Program returns who makes a change that the application has asked for.
+func Program() string {
+	host, _ := os.Hostname()
+	return filepath.Base(os.Args[0]) + "@" + host
 }
 
 // Record logs a change that has ended with outcome, even if that is the end of ctx.

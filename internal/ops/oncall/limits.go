@@ -1,9 +1,11 @@
 package oncall
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/format/record"
@@ -23,6 +25,7 @@ var Limits = List[Limit]{
 
 // Limit is a limit for one group.
 type Limit struct {
+	// DefinitionID is empty for a named limit, which definitions may share.
 	DefinitionID, Name, Group string
 	// Running is the bound of a concurrency limit, and Held the permits that live workers hold.
 	Running, Held int
@@ -50,7 +53,7 @@ func (l Limit) Cells() []string {
 	if l.Waiting > 0 {
 		state += ", " + words.Thousands(l.Waiting) + " waiting"
 	}
-	return []string{l.DefinitionID, l.Name, l.Group, allows, state}
+	return []string{cmp.Or(l.DefinitionID, "(named)"), l.Name, l.Group, allows, state}
 }
 
 // ledger is the part of the stored format of the fleet's permit.Ledger that is shown.
@@ -72,12 +75,16 @@ const (
 	permitLocks = record.PermitsPrefix
 	holdersSQL  = `SELECT name,fence FROM quorate_locks WHERE name>='` + permitLocks + `' AND name<'fleet/permits0' AND deadline_us>?`
 	limitsSQL   = `SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now FROM quorate_permits`
+	// ofDefinition also selects the ledgers of the named limits that the definition uses.
+	ofDefinition = ` WHERE definition_id IN (SELECT CAST(?3 AS TEXT) UNION ALL SELECT '` + record.NamedLimitPrefix + `'||name FROM quorate_permits` +
+		` WHERE definition_id='` + record.LimitUses + `' AND group_id=?3)`
+	onlyLedgers = ` WHERE definition_id NOT IN ('` + record.LimitUses + `','` + record.LimitSettings + `')`
 )
 
 func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
-	sql, args := limitsSQL, []engine.Value{engine.Now(0), engine.Int(int64(q.Limit))}
+	sql, args := limitsSQL+onlyLedgers, []engine.Value{engine.Now(0), engine.Int(int64(q.Limit))}
 	if q.Definition != "" {
-		sql, args = sql+` WHERE definition_id=?3`, append(args, engine.Text(q.Definition))
+		sql, args = limitsSQL+ofDefinition, append(args, engine.Text(q.Definition))
 	}
 	rows, err := queryOptional(ctx, s, "quorate_permits", sql+` ORDER BY until<=?1,definition_id,name,group_id LIMIT ?2`, args...)
 	if len(rows) == 0 {
@@ -95,6 +102,9 @@ func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
 	for i, row := range rows {
 		l := &found[i]
 		l.DefinitionID, l.Name, l.Group = row.Text(0), row.Text(1), row.Text(2)
+		if name, isNamed := strings.CutPrefix(l.DefinitionID, record.NamedLimitPrefix); isNamed {
+			l.DefinitionID, l.Name = "", name+" "+l.Name
+		}
 		var stored ledger
 		if err := json.Unmarshal([]byte(row.Text(3)), &stored); err != nil {
 			l.Err = err.Error()

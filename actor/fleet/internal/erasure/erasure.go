@@ -14,8 +14,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -109,8 +107,7 @@ func (e *Erasure) Audited(ctx context.Context, db cleanup.DB) (cleanup.Removed, 
 		return cleanup.Removed{}, err
 	}
 	n, err := e.Run(ctx, db)
-	host, _ := os.Hostname()
-	change := auditlog.Change{Who: filepath.Base(os.Args[0]) + "@" + host, Via: "program", Action: auditlog.Erase, Target: e.Target.String(), Changed: n.Executions + n.Events + n.Replies}
+	change := auditlog.Change{Who: auditlog.Program(), Via: "program", Action: auditlog.Erase, Target: e.Target.String(), Changed: n.Executions + n.Events + n.Replies}
 	if !e.Target.Prefix {
 		change.Executions = []string{e.Target.Text}
 	}

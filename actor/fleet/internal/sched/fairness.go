@@ -75,7 +75,10 @@ func (c *Core) pick() *mailbox {
 
 func (c *Core) hasWorker(d *definition) bool {
 	inFleet := d.OwnWorkers || c.workers < c.cfg.Workers
-	return inFleet && (d.Workers == 0 || d.workers() < d.Workers)
+	return inFleet && !d.isFull()
 }
+
+// isFull reports whether the definition uses all the workers that it may have.
+func (d *definition) isFull() bool { return d.Workers > 0 && d.workers() >= d.Workers }
 
 func (d *definition) workers() int { return d.count[asking] + d.count[preparing] + d.count[running] }

@@ -10,7 +10,7 @@ import (
 // MaxLimits is how many limits can apply to one event.
 const MaxLimits = 8
 
-// Needs are the limits that apply to an event. Those of one definition are always in the same order,
+// Needs are the limits that apply to an event. Any two limits are always in the same order,
 // so that processes do not wait for each other in a circle.
 //
 // Events that are cancelled with a job or another reusable execution need no permit, unless their slot moves to
@@ -24,16 +24,22 @@ func (n *Needs) equal(other *Needs) bool {
 	return n == other || slices.Equal(n.Keys, other.Keys)
 }
 
-type gateKey [MaxLimits]permit.Key
+// gateKey names a gate. Definitions that share limits have gates of their own, since the head of one may lack a worker.
+type gateKey struct {
+	def  *definition
+	keys [MaxLimits]permit.Key
+}
 
-func (n *Needs) key() (k gateKey) {
-	copy(k[:], n.Keys)
+func (n *Needs) key(d *definition) gateKey {
+	k := gateKey{def: d}
+	copy(k.keys[:], n.Keys)
 	return k
 }
 
 // gate queues the mailboxes whose first events have the same needs. Only its head competes for workers
 // and permits, so groups take turns however long their queues are.
 type gate struct {
+	def   *definition
 	needs *Needs
 	pools []*pool
 	head  *mailbox
@@ -42,8 +48,8 @@ type gate struct {
 	lacks int
 	// reserved are the pools that keep a permit for the head while it is asking.
 	reserved []*pool
-	// called tells that the pool at index lacks has woken the head, and the head has not tried again yet.
-	called bool
+	// woken tells that the pool at index lacks has woken the head, and the head has not tried again yet.
+	woken bool
 	// passed is the number of leading pools at which the head has already waited for its turn. The head does not yield
 	// to other waiters there again, even if it has to go back for an earlier permit that has expired.
 	passed int
@@ -62,7 +68,7 @@ func (c *Core) leads(m *mailbox, needs *Needs) bool {
 		if m.state == ready { // it moves to the other lane
 			c.enter(m, closed)
 		}
-		m.gate = c.gateOf(needs)
+		m.gate = c.gateOf(m.slot.def, needs)
 		m.gate.count(1)
 	}
 	g := m.gate
@@ -72,19 +78,19 @@ func (c *Core) leads(m *mailbox, needs *Needs) bool {
 	return g.head == m
 }
 
-func (c *Core) gateOf(needs *Needs) *gate {
-	if g := c.lastGate; g != nil && g.needs.equal(needs) {
+func (c *Core) gateOf(d *definition, needs *Needs) *gate {
+	if g := c.lastGate; g != nil && g.def == d && g.needs.equal(needs) {
 		return g
 	}
-	g := c.gates[needs.key()]
+	g := c.gates[needs.key(d)]
 	if g == nil {
-		g = &gate{needs: needs}
+		g = &gate{def: d, needs: needs}
 		for _, key := range needs.Keys {
 			p := c.poolOf(key)
 			p.gates++
 			g.pools = append(g.pools, p)
 		}
-		c.gates[needs.key()] = g
+		c.gates[needs.key(d)] = g
 	}
 	c.lastGate = g
 	return g
@@ -110,7 +116,7 @@ func (c *Core) leaveGate(m *mailbox) {
 	case g.queue.len > 0:
 		c.deadlines.set(g.queue.first, c.now)
 	default:
-		delete(c.gates, g.needs.key())
+		delete(c.gates, g.needs.key(g.def))
 		c.lastGate = nil
 		for _, p := range g.pools {
 			p.gates--
@@ -123,18 +129,18 @@ func (c *Core) leaveGate(m *mailbox) {
 // waits for the first pool that has no permit for it.
 func (c *Core) admit(m *mailbox, limit int) int {
 	g := m.gate
-	if g.called {
-		g.passed = max(g.passed, g.lacks+1)
-		c.uncall(g)
+	if g.woken {
+		g.passLacked()
+		c.clearWoken(g)
 	}
 	for i, p := range g.pools {
 		free := p.free(c.now)
 		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
 		// with a shared permit would always take both.
-		if free == 0 || i >= g.passed && free <= p.called+p.waiters.len {
+		if free == 0 || i >= g.passed && free <= len(p.woken)+p.waiters.len {
 			g.lacks = i
 			// Only an asking head reserves permits, and two heads must not each reserve what the other waits for.
-			othersGoFirst := p.reserved > 0 || p.called > 0 || free > 0
+			othersGoFirst := p.reserved > 0 || len(p.woken) > 0 || free > 0
 			if p.short || othersGoFirst {
 				c.enter(m, throttled)
 			} else {
@@ -146,21 +152,24 @@ func (c *Core) admit(m *mailbox, limit int) int {
 			}
 			return 0
 		}
-		// A pool without a limit on running handlers is a rate. Later events of a batch may never run, so they take
-		// only the starts that nobody waits for.
-		if p.Running == 0 {
+		// Later events of a batch may never run, so they take only the starts that nobody waits for.
+		if p.IsRate() {
 			limit = min(limit, max(1, free-g.queue.len-p.waiters.len))
 		}
 	}
 	return limit
 }
 
-// uncall notes that a woken head no longer claims a permit of the pool that woke it, so the pool can wake the next
+// passLacked notes that the head has had its turn at the pool that it lacked.
+func (g *gate) passLacked() { g.passed = max(g.passed, g.lacks+1) }
+
+// clearWoken notes that a woken head no longer claims a permit of the pool that woke it, so the pool can wake the next
 // waiter.
-func (c *Core) uncall(g *gate) {
+func (c *Core) clearWoken(g *gate) {
 	p := g.pools[g.lacks]
-	g.called = false
-	p.called--
+	g.woken = false
+	at := slices.Index(p.woken, g)
+	p.woken = slices.Delete(p.woken, at, at+1)
 	if p.waiters.len > 0 {
 		c.touch(p)
 	}

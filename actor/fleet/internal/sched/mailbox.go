@@ -151,8 +151,8 @@ func (c *Core) enter(m *mailbox, s state) {
 	if m.state == asking {
 		c.unreserve(m.gate)
 	}
-	if m.state == ready && m.gate != nil && m.gate.called {
-		c.uncall(m.gate)
+	if m.state == ready && m.gate != nil && m.gate.woken {
+		c.clearWoken(m.gate)
 	}
 	m.unlink()
 	c.deadlines.remove(m)

@@ -1,6 +1,7 @@
 package sched
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -11,13 +12,17 @@ import (
 type pool struct {
 	permit.Key
 	alarm
-	gates    int  // that need it
-	waiting  int  // mailboxes at these, for operators
-	pins     int  // heads that wait for a later pool, and keep a permit of this one meanwhile
-	reserved int  // by heads that are asking another pool
-	waiters  list // heads that lack it
-	called   int  // heads that lacked it, and are ready since it has permits for them
-	short    bool // the last grant was less than it needed, so waiting may take long
+	// running and interval are the numbers of the limit, as a setting may have changed them.
+	running  int
+	interval time.Duration
+
+	gates    int     // that need it
+	waiting  int     // mailboxes at these, for operators
+	pins     int     // heads that wait for a later pool, and keep a permit of this one meanwhile
+	reserved int     // by heads that are asking another pool
+	waiters  list    // heads that lack it
+	woken    []*gate // whose heads lacked it, and are ready since it has permits for them
+	short    bool    // the last grant was less than it needed, so waiting may take long
 
 	asked  bool // it is in Core.asks, or its ask is in flight
 	askAt  time.Time
@@ -61,6 +66,10 @@ const (
 	pollPerPool   = 500 * time.Microsecond
 	maxAsks       = 500
 	flowingStarts = 64
+	// settingPoll is how often a process that waits for a named rate looks whether that was raised; less often if there
+	// are many pools.
+	settingPoll        = 3 * time.Second
+	settingPollPerPool = 2 * time.Millisecond
 	// blockLife is how long after its last start was due a block can be used.
 	blockLife = 300 * time.Millisecond
 )
@@ -69,7 +78,7 @@ func (c *Core) poolOf(key permit.Key) *pool {
 	p := c.pools[key]
 	if p == nil {
 		c.made++
-		p = &pool{Key: key, alarm: alarm{number: c.made}}
+		p = &pool{Key: key, running: key.Running, interval: key.Interval, alarm: alarm{number: c.made}}
 		c.pools[key] = p
 	}
 	return p
@@ -85,7 +94,7 @@ func (p *pool) free(now time.Time) (n int) {
 	case now.Before(p.spareUntil):
 		n = 1
 	case !now.Before(p.next) && now.Before(p.expires):
-		n = int(min(int64(p.starts), int64(now.Sub(p.next)/p.Interval)+1))
+		n = int(min(int64(p.starts), int64(now.Sub(p.next)/p.interval)+1))
 	}
 	return max(0, n-p.reserved)
 }
@@ -113,7 +122,7 @@ func (p *pool) lend(now time.Time, n int) loan {
 }
 
 func (p *pool) take(starts int) {
-	p.used, p.starts, p.next = p.used+starts, p.starts-starts, p.next.Add(time.Duration(starts)*p.Interval)
+	p.used, p.starts, p.next = p.used+starts, p.starts-starts, p.next.Add(time.Duration(starts)*p.interval)
 }
 
 // giveBack returns a task's permits, and the starts of the handlers that it has not called.
@@ -141,16 +150,7 @@ func (c *Core) giveBack(t *Task, calls int) {
 // tend wakes waiters of a pool, and decides when it asks its ledger.
 func (c *Core) tend(p *pool) {
 	c.alarms.remove(p)
-	for p.free(c.now) > p.called && p.waiters.len > 0 {
-		m := p.waiters.first
-		hasWorker := m.state == asking
-		c.enter(m, ready)
-		m.gate.called = true
-		p.called++
-		if hasWorker {
-			c.start(m)
-		}
-	}
+	c.wakeWaiters(p)
 	if p.asked {
 		return
 	}
@@ -162,6 +162,35 @@ func (c *Core) tend(p *pool) {
 	case p.gates == 0:
 		c.alarms.remove(p)
 		delete(c.pools, p.Key)
+	}
+}
+
+// wakeWaiters makes a head ready for each free permit, and keeps that permit for it.
+//
+// A named pool keeps no permit for a head whose definition is full, since the other definitions would then wait for that
+// definition's handlers. Such a head tries again when it gets a worker.
+func (c *Core) wakeWaiters(p *pool) {
+	if p.Named && p.waiters.len > 0 {
+		for _, g := range slices.Clone(p.woken) {
+			if g.def.isFull() {
+				g.passLacked()
+				c.clearWoken(g)
+			}
+		}
+	}
+	for p.free(c.now) > len(p.woken) && p.waiters.len > 0 {
+		m := p.waiters.first
+		g, hasWorker := m.gate, m.state == asking
+		c.enter(m, ready)
+		if p.Named && g.def.isFull() {
+			g.passLacked()
+			continue
+		}
+		g.woken = true
+		p.woken = append(p.woken, g)
+		if hasWorker {
+			c.start(m)
+		}
 	}
 }
 
@@ -178,7 +207,7 @@ func (c *Core) nextAsk(p *pool) (at time.Time, ask bool) {
 		return p.askAt, p.listed || waits || p.used > 0
 	}
 	switch {
-	case waits && p.short && p.called > 0: // more starts are of no use until those heads have a worker
+	case waits && p.short && len(p.woken) > 0: // more starts are of no use until those heads have a worker
 		return c.now.Add(permitPoll), false
 	case waits && p.starts > 0 && c.now.Before(p.expires):
 		return c.now.Add(max(p.next.Sub(c.now), time.Millisecond)), false
@@ -215,10 +244,10 @@ func (c *Core) askOf(p *pool) permit.Ask {
 		ask.Need += c.demand(m.gate)
 	}
 	workers := c.cfg.Workers
-	if own := c.definitions[p.Definition].Workers; own > 0 {
-		workers = min(workers, own)
+	if d := c.definitions[p.Definition]; !p.Named && d.Workers > 0 {
+		workers = min(workers, d.Workers)
 	}
-	if p.Running == 0 {
+	if p.IsRate() {
 		keep := 0 // for the time of the request
 		if p.flowing() {
 			keep = min(p.starts, p.used/2)
@@ -232,7 +261,7 @@ func (c *Core) askOf(p *pool) permit.Ask {
 	if p.contended && p.gates == 0 {
 		p.peak = 0
 	}
-	ask.Need = min(p.Running, max(p.peak, p.used+min(ask.Need+max(p.pins, p.reserved), workers)))
+	ask.Need = min(p.running, max(p.peak, p.used+min(ask.Need+max(p.pins, p.reserved), workers)))
 	ask.Wish = 2 * ask.Need
 	if p.contended || ask.Need == 0 {
 		p.held = min(p.held, ask.Need)
@@ -256,20 +285,21 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 		case g.Status == permit.Raced:
 			p.listed = true // the write that came first may be a copy of its own
 		case p.Running > 0:
+			p.running = cmp.Or(g.Setting.Running, p.running)
 			p.held, p.share, p.contended, p.askAt = g.Permits, g.Share, g.Contended, c.pollAt
 			usable := min(p.held, p.share)
-			p.listed, p.short = p.held+p.need > 0, usable < p.need || usable >= p.Running
+			p.listed, p.short = p.held+p.need > 0, usable < p.need || usable >= p.running
 		case g.Permits > 0:
+			p.interval = cmp.Or(g.Setting.Interval, p.interval)
 			p.starts, p.used, p.refusals, p.receipt, p.next = g.Permits, 0, 0, g.Receipt, c.now.Add(g.Wait)
-			last := g.Wait + time.Duration(g.Permits-1)*p.Interval
+			last := g.Wait + time.Duration(g.Permits-1)*p.interval
 			p.expires, p.short = c.now.Add(max(last, 0)+blockLife), last > 0 || g.Permits < p.need
 		default:
-			p.askAt, p.short = c.now.Add(g.Wait), g.Wait > 0
-			p.refusals, p.used = p.refusals+1, 0
+			c.refuse(p, g.Wait)
 		}
 		c.tend(p)
 		for range p.waiters.len { // in their order
-			if m := p.waiters.first; (p.short || p.called > 0) && m.state == asking { // a called head may need its worker
+			if m := p.waiters.first; (p.short || len(p.woken) > 0) && m.state == asking { // a woken head may need its worker
 				c.enter(m, throttled)
 			} else {
 				m.unlink()
@@ -278,6 +308,18 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 		}
 	}
 	c.inFlight = nil
+}
+
+// refuse notes that a rate has given no block, and that it has none before a wait.
+func (c *Core) refuse(p *pool, wait time.Duration) {
+	p.short, p.used = wait > 0, 0
+	poll := max(settingPoll, time.Duration(len(c.pools))*settingPollPerPool)
+	if p.Named && wait > poll {
+		// Each refusal lets the next ask reserve further ahead, which a mere look at the setting has not earned.
+		p.askAt, p.refusals = c.now.Add(poll), max(p.refusals, 1)
+		return
+	}
+	p.askAt, p.refusals = c.now.Add(wait), p.refusals+1
 }
 
 // LosePermits tells that the lease of the permits has ended. Handlers that hold one are cancelled.

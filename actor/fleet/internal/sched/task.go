@@ -112,7 +112,7 @@ func (c *Core) start(m *mailbox) {
 	if m.gate != nil {
 		for _, p := range m.gate.pools {
 			t.loans = append(t.loans, p.lend(c.now, len(t.Events)))
-			if p.Running == 0 && p.flowing() && p.used-len(t.Events) < flowingStarts {
+			if p.IsRate() && p.flowing() && p.used-len(t.Events) < flowingStarts {
 				c.touch(p)
 			}
 		}

@@ -53,15 +53,15 @@ func (c *Core) Verify() error {
 			workers += d.workers()
 		}
 	}
-	called := make(map[*pool]int)
+	woken := make(map[*pool]int)
 	for _, g := range c.gates {
-		if g.called && g.head.state == ready {
-			called[g.pools[g.lacks]]++
+		if g.woken && g.head.state == ready {
+			woken[g.pools[g.lacks]]++
 		}
 	}
 	for _, p := range c.pools {
-		if p.called != called[p] {
-			return fmt.Errorf("%s has woken %d heads, and counts %d", p.Name, called[p], p.called)
+		if len(p.woken) != woken[p] {
+			return fmt.Errorf("%s has woken %d heads, and counts %d", p.Name, woken[p], len(p.woken))
 		}
 	}
 	if is, counted := [...]int{workers, commits, bytes, cachedBytes}, [...]int{c.workers, c.commits, c.bytes, c.cachedBytes}; is != counted || workers > c.cfg.Workers {

@@ -54,10 +54,11 @@ func (w *worker) startDriver(ctx context.Context) {
 	cfg.Active, cfg.Commits = max(cfg.Active, cfg.Workers), max(cfg.Commits, cfg.Workers)
 	cfg.Feed.Concurrent = w.process.Store.Sync().Traits().Dialect == engine.PostgreSQL
 	var definitions []sched.Definition
+	limits := make(map[permit.Limit]*permit.Limit)
 	for name, d := range w.definitions {
 		d.labels = pprof.WithLabels(context.Background(), pprof.Labels("definition", name))
 		definitions = append(definitions, sched.Definition{Name: name, Priority: d.Priority, Workers: d.Workers, OwnWorkers: d.Publisher, Knows: d.Knows})
-		w.applyLimits(d, &definitions[len(definitions)-1])
+		w.applyLimits(d, &definitions[len(definitions)-1], limits)
 	}
 	asking, endAsks := context.WithCancel(w.ctx) // handlers hold permits during the grace too
 	w.env.Stopping = ctx

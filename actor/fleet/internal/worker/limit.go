@@ -22,7 +22,7 @@ type Limit struct {
 // rank orders the limits of an event. Starts expire, so they are taken last; and what is shared most
 // widely is held for the shortest time.
 func (l *Limit) rank() (n int) {
-	for _, later := range [...]bool{l.Running == 0, l.By == nil, !l.OfHandler} {
+	for _, later := range [...]bool{l.IsRate(), l.By == nil, l.Named || !l.OfHandler, l.Named} {
 		n *= 2
 		if later {
 			n++
@@ -31,23 +31,43 @@ func (l *Limit) rank() (n int) {
 	return n
 }
 
-// applyLimits tells the scheduler which limits apply to the events of a definition.
-func (w *worker) applyLimits(d *Definition, to *sched.Definition) {
-	byName, byKind := make(map[string]*Limit), make(map[string][]*Limit)
+// applied is a limit of a handler, with the one [permit.Limit] that stands for its ledgers in this process.
+type applied struct {
+	*Limit
+	ledgers *permit.Limit
+}
+
+// compareLimits gives named limits the same order in all definitions, so that none of them waits for another in a circle.
+func compareLimits(a, b applied) int {
+	if a.rank() != b.rank() || !a.Named {
+		return a.rank() - b.rank()
+	}
+	return cmp.Compare(a.Definition, b.Definition)
+}
+
+// applyLimits tells the scheduler which limits apply to the events of a definition. known has the limits of the
+// definitions before, and gets those of this one.
+func (w *worker) applyLimits(d *Definition, to *sched.Definition, known map[permit.Limit]*permit.Limit) {
+	byKind := make(map[string][]applied)
+	hasLimits := false
 	for kind, limits := range d.Kinds {
-		var own []*Limit
+		var own []applied
 		for _, l := range limits {
-			l.Definition = d.Name
-			if l.OfHandler {
+			if !l.Named {
+				l.Definition = d.Name
+			}
+			if !l.Named && l.OfHandler {
 				l.Name += " of " + kind
 			}
-			byName[l.Name] = cmp.Or(byName[l.Name], &l)
-			own, to.Grouped = append(own, byName[l.Name]), to.Grouped || l.By != nil
+			known[l.Limit] = cmp.Or(known[l.Limit], &l.Limit)
+			own = append(own, applied{Limit: &l, ledgers: known[l.Limit]})
+			to.Grouped = to.Grouped || l.By != nil
+			hasLimits = true
 		}
-		slices.SortStableFunc(own, func(a, b *Limit) int { return a.rank() - b.rank() })
+		slices.SortStableFunc(own, compareLimits)
 		byKind[kind] = own
 	}
-	if len(byName) == 0 {
+	if !hasLimits {
 		return
 	}
 	last := &sched.Needs{} // most events have the needs of the one before
@@ -56,7 +76,7 @@ func (w *worker) applyLimits(d *Definition, to *sched.Definition) {
 		limits, _ := lifecycle.ForKind(byKind, e.Event.Kind)
 		for _, l := range limits {
 			if e.Event.Kind != record.CancelKind || l.OfHandler {
-				keys = append(keys, permit.Key{Limit: &l.Limit, Group: w.groupOf(l, e.ExecutionID)})
+				keys = append(keys, permit.Key{Limit: l.ledgers, Group: w.groupOf(l.Limit, e.ExecutionID)})
 			}
 		}
 		if len(keys) == 0 {

@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
@@ -67,8 +68,8 @@ func read(ctx context.Context, s *store.Store, stmts ...engine.Statement) ([]eng
 	return results, time.UnixMicro(query.FirstOf(results[len(stmts)]).Int(0)), nil
 }
 
-func decode(text string, l *permit.Ledger) error {
-	if err := json.Unmarshal([]byte(text), l); err != nil {
+func decode[T permit.Ledger | record.LimitNumbers](text string, into *T) error {
+	if err := json.Unmarshal([]byte(text), into); err != nil {
 		return fmt.Errorf("a row of quorate_permits is damaged: %w", err)
 	}
 	return nil
@@ -78,6 +79,13 @@ func (t *table) Read(keys []permit.Key) (rows []permit.Row, now time.Time, err e
 	stmts := make([]engine.Statement, len(keys))
 	for i, k := range keys {
 		stmts[i] = engine.Statement{Name: "permits", SQL: readSQL, Args: argsOf(k)}
+	}
+	var named []int // the keys whose settings are read behind the ledgers
+	for i, k := range keys {
+		if k.Named {
+			named = append(named, i)
+			stmts = append(stmts, settingOf(k))
+		}
 	}
 	var results []engine.Result
 	results, t.now, err = read(t.ctx, t.store, stmts...)
@@ -90,6 +98,14 @@ func (t *table) Read(keys []permit.Key) (rows []permit.Row, now time.Time, err e
 			if err := decode(fields.Text(1), &rows[i].Ledger); err != nil {
 				rows[i].Err = fmt.Errorf("limit %q of %s, group %q: %w", keys[i].Name, keys[i].Definition, keys[i].Group, err)
 			}
+		}
+	}
+	for n := 0; n < len(named) && err == nil; n++ {
+		row := &rows[named[n]]
+		setting, damaged := settingIn(results[len(keys)+n])
+		row.Setting = setting
+		if damaged != nil {
+			row.Err = fmt.Errorf("the setting of %s, group %q: %w", row.Definition, row.Group, damaged)
 		}
 	}
 	return rows, t.now, err
@@ -112,7 +128,8 @@ func (t *table) Swap(rows []permit.Row) ([]bool, error) {
 			return nil, err
 		}
 		// From then on the row says no more than its absence.
-		until := max(t.now.UnixMicro(), time.Unix(0, row.Next).Add(time.Duration(row.Burst)*row.Interval).UnixMicro())
+		burst := cmp.Or(row.Setting.Burst, row.Burst)
+		until := max(t.now.UnixMicro(), time.Unix(0, row.Next).Add(time.Duration(burst)*row.Interval).UnixMicro())
 		if len(row.Accounts) > 0 {
 			until = t.now.Add(accountLife).UnixMicro()
 		}
@@ -139,21 +156,50 @@ type Use struct {
 	Waiting     int // executions, as their processes last said
 }
 
-// Reached returns limits of a definition that hold events back, of the first thousand in use.
-func Reached(ctx context.Context, s *store.Store, definition string) (reached []Use, err error) {
-	results, now, err := read(ctx, s, engine.Statement{Name: "reached limits", SQL: inUseSQL, Args: []engine.Value{stored(definition), engine.Now(0)}})
+// Reached returns limits of a definition that hold events back, of the first thousand in use of its own and of each named one.
+func Reached(ctx context.Context, s *store.Store, definition string) ([]Use, error) {
+	results, now, err := read(ctx, s, inUse(definition), namesUsedBy(definition))
 	if failure.Refused(err) {
 		return nil, nil // no fleet of this release has made the table yet
 	}
-	for i := 0; err == nil && i < results[0].Len(); i++ {
+	if err != nil {
+		return nil, err
+	}
+	reached, err := reachedIn(results[0], "", now)
+	for _, row := range query.RowsOf(results[1]) {
+		if err != nil {
+			break
+		}
+		var named []Use
+		named, err = reachedOfNamed(ctx, s, row.Text(0))
+		reached = append(reached, named...)
+	}
+	return reached, err
+}
+
+func inUse(definition string) engine.Statement {
+	return engine.Statement{Name: "reached limits", SQL: inUseSQL, Args: []engine.Value{stored(definition), engine.Now(0)}}
+}
+
+func reachedOfNamed(ctx context.Context, s *store.Store, name string) ([]Use, error) {
+	results, now, err := read(ctx, s, inUse(record.NamedLimitPrefix+name))
+	if err != nil {
+		return nil, err
+	}
+	return reachedIn(results[0], name+" ", now)
+}
+
+// reachedIn returns the limits that are reached among some ledgers, with a prefix before their names.
+func reachedIn(ledgers engine.Result, prefix string, now time.Time) (reached []Use, err error) {
+	for i := 0; err == nil && i < ledgers.Len(); i++ {
 		var l permit.Ledger
-		fields, needed := query.Row(results[0].Row(i)), 0
+		fields, needed := query.Row(ledgers.Row(i)), 0
 		err = decode(fields.Text(2), &l)
 		for _, a := range l.Accounts {
 			needed += a.Need
 		}
 		if l.Next > now.UnixNano() || l.Limit > 0 && needed >= l.Limit {
-			use := Use{Name: fields.Text(0), Group: fields.Text(1), IsRate: l.Limit == 0}
+			use := Use{Name: prefix + fields.Text(0), Group: fields.Text(1), IsRate: l.Limit == 0}
 			for _, q := range l.Queues {
 				use.Waiting += q.Waiting
 			}

@@ -14,7 +14,7 @@ type Ledger struct {
 	Next int64 `json:"next,omitempty"`
 	// Limit is how many handlers may run, as the last writer had it. It is for operators.
 	Limit int `json:"limit,omitempty"`
-	// Interval is the time between two starts, also for operators.
+	// Interval is the time between two starts, as the last writer had it.
 	Interval time.Duration `json:"interval,omitempty"`
 	// Queues are for operators too. Release 0.3 drops them when it writes.
 	Queues []Queue `json:"queues,omitempty"`
@@ -133,9 +133,16 @@ const (
 // reserve takes the next starts of a timetable that all processes share.
 func (l *Ledger) reserve(ask Ask, at time.Time) (g Grant, changed bool) {
 	before, now, interval := l.Next, at.UnixNano(), int64(ask.Interval)
-	if l.Next == ask.Receipt { // otherwise later starts are reserved, and these are lost
-		l.Next -= int64(ask.Unused) * interval
+	reservedAt := interval // the interval under which the last starts were reserved
+	if ask.Named && l.Interval > 0 {
+		reservedAt = int64(l.Interval)
+		l.Interval = ask.Interval
 	}
+	if l.Next == ask.Receipt { // otherwise later starts are reserved, and these are lost
+		l.Next -= int64(ask.Unused) * reservedAt
+	}
+	// After a new setting, the next start follows the last one at the new interval.
+	l.Next += interval - reservedAt
 	if l.Next > now+interval+int64(maxSkew) { // or the limit was raised
 		l.Next = now + interval
 	}

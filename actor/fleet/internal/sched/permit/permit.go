@@ -16,6 +16,34 @@ type Limit struct {
 	Running  int
 	Interval time.Duration
 	Burst    int
+	// Named tells that several definitions may share the limit, and that a [Setting] may replace its numbers. Definition
+	// then only names its ledgers.
+	Named bool
+}
+
+// IsRate reports whether the limit bounds starts.
+func (l *Limit) IsRate() bool { return l.Running == 0 }
+
+// Setting is the numbers that a named limit has for a group. Zero ones leave those of the program.
+type Setting struct {
+	Running  int
+	Interval time.Duration
+	Burst    int
+}
+
+// with returns the limit as a setting changes it. A setting cannot change what is bounded.
+func (l *Limit) with(s Setting) *Limit {
+	switch {
+	case !l.IsRate() && s.Running > 0:
+		changed := *l
+		changed.Running = s.Running
+		return &changed
+	case l.IsRate() && s.Interval > 0:
+		changed := *l
+		changed.Interval, changed.Burst = s.Interval, max(s.Burst, 1)
+		return &changed
+	}
+	return l
 }
 
 // Key names a ledger.
@@ -55,6 +83,8 @@ type Grant struct {
 	// the time until one can be had.
 	Wait    time.Duration
 	Receipt int64
+	// Setting has the numbers that a named limit has gone by.
+	Setting Setting
 }
 
 // Status is what became of an Ask.
@@ -78,6 +108,8 @@ type Row struct {
 	Key
 	Version string
 	Ledger
+	// Setting is stored beside the ledger, and is only read.
+	Setting Setting
 	// Aging tells that the row is removed soon unless it is written.
 	Aging bool
 	// Err is why the row cannot be read.
@@ -114,10 +146,14 @@ func Exchange(t Table, me Holder, asks []Ask) ([]Grant, error) {
 			continue
 		}
 		var changed bool
-		if ask.Running > 0 {
-			grants[i], changed = rows[i].lease(ask, me, now, t.Alive)
-		} else {
+		ask.Limit = ask.with(rows[i].Setting)
+		if ask.IsRate() {
 			grants[i], changed = rows[i].reserve(ask, now)
+		} else {
+			grants[i], changed = rows[i].lease(ask, me, now, t.Alive)
+		}
+		if ask.Named {
+			grants[i].Setting = Setting{Running: ask.Running, Interval: ask.Interval, Burst: ask.Burst}
 		}
 		if g := grants[i]; g.Wait <= 0 { // these start now
 			ask.Waiting = max(0, ask.Waiting-(g.Permits-ask.Keep))

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -11,12 +12,14 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// limits are those on orders, with a model of their table.
+// limits are those on orders, and named ones also on their children, with a model of their table.
 type limits struct {
 	chosen  []*permit.Limit
 	ledgers map[permit.Key]permit.Row
 	holders []*holder
 	starts  map[permit.Key][]time.Duration
+	// settings are those of named limits now, and loosest the most that each has ever allowed.
+	settings, loosest map[permit.Key]permit.Setting
 }
 
 type holder struct {
@@ -26,6 +29,7 @@ type holder struct {
 
 func (w *world) chooseLimits() {
 	w.ledgers, w.starts = make(map[permit.Key]permit.Row), make(map[permit.Key][]time.Duration)
+	w.settings, w.loosest = make(map[permit.Key]permit.Setting), make(map[permit.Key]permit.Setting)
 	if !w.oneIn(4) {
 		return
 	}
@@ -36,10 +40,41 @@ func (w *world) chooseLimits() {
 		{Name: "all", Interval: pick(&w.loop, time.Millisecond, 300*time.Millisecond), Burst: 1 + w.rand.IntN(3)},
 	} {
 		if l.Definition = "order"; w.oneIn(2) {
+			if w.oneIn(3) {
+				l.Definition, l.Named = "named", true
+				w.planSettings(&l)
+			}
 			w.log("limit %+v", l)
 			w.chosen = append(w.chosen, &l)
 		}
 	}
+}
+
+// planSettings lets an operator raise, lower and reset a named limit during the storm.
+func (w *world) planSettings(l *permit.Limit) {
+	for range w.rand.IntN(4) {
+		key := permit.Key{Limit: l}
+		if l.Name == "by group" {
+			key.Group = pick(&w.loop, "0", "1")
+		}
+		to := permit.Setting{Running: 1 + w.rand.IntN(3), Interval: pick(&w.loop, 10*time.Millisecond, time.Second), Burst: 1}
+		if w.oneIn(4) {
+			to = permit.Setting{}
+		}
+		w.after(w.upTo(stormTime), nil, func() {
+			w.log("limit %s %s is set to %+v", l.Name, key.Group, to)
+			w.settings[key] = to
+			if to.Running > 0 {
+				most := w.allowed(key)
+				w.loosest[key] = permit.Setting{Running: max(most.Running, to.Running), Interval: min(most.Interval, to.Interval), Burst: most.Burst}
+			}
+		})
+	}
+}
+
+// allowed returns the most that a limit has allowed so far.
+func (w *world) allowed(key permit.Key) permit.Setting {
+	return cmp.Or(w.loosest[key], permit.Setting{Running: key.Running, Interval: key.Interval, Burst: key.Burst})
 }
 
 // needs leaves timers out of the first limit, as if that were a handler's.
@@ -47,7 +82,7 @@ func (w *world) needs(e *store.InboxEntry) *sched.Needs {
 	var keys []permit.Key
 	for i, l := range w.chosen {
 		switch {
-		case e.DefinitionID != l.Definition, e.Event.Kind == inboxrow.CancelKind, i == 0 && e.Event.Kind == "timer":
+		case e.DefinitionID != l.Definition && !l.Named, e.Event.Kind == inboxrow.CancelKind, i == 0 && e.Event.Kind == "timer":
 		case l.Name == "all":
 			keys = append(keys, permit.Key{Limit: l})
 		default:
@@ -94,7 +129,7 @@ func (c connection) Read(keys []permit.Key) (rows []permit.Row, now time.Time, e
 	err = c.request(nil, func(*database) error {
 		for _, key := range keys {
 			row := c.p.w.ledgers[key]
-			row.Key, now = key, c.p.clock()
+			row.Key, row.Setting, now = key, c.p.w.settings[key], c.p.clock()
 			rows = append(rows, row)
 		}
 		return nil
@@ -125,7 +160,7 @@ func (w *world) checkLimits(t *task, e *store.InboxEntry) {
 		return
 	}
 	for _, key := range needs.Keys {
-		if key.Running == 0 {
+		if key.IsRate() {
 			w.starts[key] = append(w.starts[key], t.started)
 			continue
 		}
@@ -139,10 +174,13 @@ func (w *world) checkLimits(t *task, e *store.InboxEntry) {
 				running++
 			}
 		}
-		if running == key.Running {
+		switch most := w.allowed(key).Running; {
+		case running > most:
+			w.fail("%d handlers run under a limit of %d", running, most)
+		case running > key.Running:
+			w.seen["raised limit used"]++
+		case running == key.Running:
 			w.seen["limit reached"]++
-		} else if running > key.Running {
-			w.fail("%d handlers run under a limit of %d", running, key.Running)
 		}
 	}
 }
@@ -168,7 +206,7 @@ func (w *world) checkLeaks() {
 		w.seen["rate checked"]++
 		for j := range starts {
 			for i := range j {
-				if j-i+1 > key.Burst+w.started+int((starts[j]-starts[i]+late)/key.Interval) {
+				if j-i+1 > key.Burst+w.started+int((starts[j]-starts[i]+late)/w.allowed(key).Interval) {
 					w.fail("a rate is exceeded")
 				}
 			}

@@ -32,7 +32,7 @@ var faults = []fault{
 	{"a sweep leaps over timers that it has not read", "sched/feed/sweep.go", "At: w.settled}", "At: w.until}"},
 	{"a sweep leaps over delegated events", "sched/feed/sweep.go", "&store.InboxEntry{Passed: true}", "&store.InboxEntry{Passed: true, Seq: 1 << 60}"},
 	{"a rollback goes unnoticed", "sched/feed/audit.go", `if why == "" {`, "if true {"},
-	{"a head that asks keeps the worker that a called one needs", "sched/pool.go", "(p.short || p.called > 0) &&", "p.short &&"},
+	{"a head that asks keeps the worker that a woken one needs", "sched/pool.go", "(p.short || len(p.woken) > 0) &&", "p.short &&"},
 	{"permits of other processes are not counted", "sched/permit/ledger.go", "free -= a.Held", ""},
 	{"a rate is not shared", "sched/permit/ledger.go", "first := max(l.Next, ", "first := max(0, "},
 	{"crashes are not counted", "sched/attempt/marks.go", "row.Crashes += weight", "_ = weight"},
@@ -46,7 +46,7 @@ var faults = []fault{
 var stormFaults = []fault{
 	{"the statements of a repeated commit are applied", "../../../internal/sql/plan/application.go", "if guard.Text != nil {", "if false {"},
 	{"calls with different keys share a reply", "../caller.go", "to.Kind, s.once))", `to.Kind, ""))`},
-	{"a reply expires before its key", "../../../internal/format/record/meta.go", "meta == onceCall &&", "false &&"},
+	{"a reply expires before its key", "../../../internal/format/record/meta.go", "meta == onceCall &&", `meta == "never" &&`},
 	{"stored checkpoints are not read", "executor/invoke/checkpoints.go", "j.remember(c)", "_ = c"},
 	{"a replaced schedule keeps its tick", "effects/schedule.go", "\ts.stop(name)\n", ""},
 	{"a replayed tick sets another", "effects/schedule.go", "!ok || c.Key != e.Event.ID", "!ok"},

@@ -1,0 +1,236 @@
+package jobstest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// load watches jobs that take some time. Their group is the directory of their id.
+type load struct {
+	takes time.Duration
+
+	mu                     sync.Mutex
+	running, most, started map[string]int
+	interrupted            int
+}
+
+func newLoad(takes time.Duration) *load {
+	return &load{takes: takes, running: make(map[string]int), most: make(map[string]int), started: make(map[string]int)}
+}
+
+func (l *load) work(ctx context.Context, _ struct{}) error {
+	group := path.Dir(fleet.Current(ctx).ID)
+	l.mu.Lock()
+	l.started[group]++
+	l.running[group]++
+	l.most[group] = max(l.most[group], l.running[group])
+	l.mu.Unlock()
+	time.Sleep(l.takes)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.running[group]--
+	if ctx.Err() != nil {
+		l.interrupted++
+	}
+	return nil
+}
+
+// watch returns how many of each group run at most during some time, and how many start.
+func (l *load) watch(d time.Duration) (most, started map[string]int) {
+	l.mu.Lock()
+	l.most, l.started = make(map[string]int), make(map[string]int)
+	l.mu.Unlock()
+	time.Sleep(d)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	most, started = l.most, l.started
+	l.most, l.started = make(map[string]int), make(map[string]int)
+	return most, started
+}
+
+func sendJobs(t *testing.T, f *fleet.Fleet, definition, group string, n int) {
+	t.Helper()
+	for i := range n {
+		_, err := f.Send(t.Context(), definition, fmt.Sprint(group, "/", definition, i), fleet.Start, nil).Await(t.Context())
+		must(t, err)
+	}
+}
+
+func TestDefinitionsShareANamedLimitThatChangesAtRunTime(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		ctx, l, operator := t.Context(), newLoad(time.Second), open(t, eng)
+		limit := fleet.WithLimit(fleet.Limit{Name: "api", Running: 2, By: path.Dir})
+		start := func() (stop func()) {
+			f := open(t, eng)
+			plainJob(f, "read", l.work, limit)
+			plainJob(f, "write", l.work, limit)
+			return run(t, f)
+		}
+		want := func(acme, zeta int) {
+			t.Helper()
+			time.Sleep(2 * time.Second)
+			if most, _ := l.watch(2 * time.Second); most["acme"] != acme || most["zeta"] != zeta {
+				t.Fatalf("at most %v run, want %d of acme and %d of zeta", most, acme, zeta)
+			}
+		}
+		for _, group := range []string{"acme", "zeta"} {
+			sendJobs(t, operator, "read", group, 45)
+			sendJobs(t, operator, "write", group, 45)
+		}
+		stop := start()
+		want(2, 2)
+		in, err := operator.Inspect(ctx, "acme/write44")
+		must(t, err)
+		if !strings.Contains(in.Why, `api running ("acme")`) {
+			t.Errorf("a job waits because: %s", in.Why)
+		}
+		must(t, operator.SetLimit(ctx, "api", "acme", fleet.Limit{Running: 4}))
+		want(4, 2)
+		must(t, operator.SetLimit(ctx, "api", "", fleet.Limit{Running: 1}))
+		stop()
+		start()
+		want(4, 1)
+		must(t, operator.ResetLimit(ctx, "api", "acme"))
+		want(1, 1)
+		must(t, operator.ResetLimit(ctx, "api", ""))
+		want(2, 2)
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		if l.interrupted > 0 {
+			t.Errorf("%d jobs were interrupted", l.interrupted)
+		}
+	})
+}
+
+func TestANamedRateChangesWithinSeconds(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		ctx, l, f := t.Context(), newLoad(0), open(t, eng)
+		for _, f := range []*fleet.Fleet{f, open(t, eng)} {
+			plainJob(f, "sms", l.work, fleet.WithLimit(fleet.Limit{Name: "sms", Rate: 1, Per: time.Hour}))
+			run(t, f)
+		}
+		want := func(least, most int) {
+			t.Helper()
+			time.Sleep(5 * time.Second)
+			if _, started := l.watch(10 * time.Second); started["all"] < least || started["all"] > most {
+				t.Fatalf("%d start in ten seconds, want %d to %d", started["all"], least, most)
+			}
+		}
+		sendJobs(t, f, "sms", "all", 300)
+		time.Sleep(10 * time.Minute)
+		want(0, 0)
+		must(t, f.SetLimit(ctx, "sms", "", fleet.Limit{Rate: 10}))
+		want(95, 105)
+		must(t, f.SetLimit(ctx, "sms", "", fleet.Limit{Rate: 1}))
+		want(9, 11)
+		must(t, f.ResetLimit(ctx, "sms", ""))
+		want(0, 0)
+	})
+}
+
+func TestAFullDefinitionLeavesASharedRateToOthers(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f, slow, quick := open(t, eng), newLoad(time.Minute), newLoad(0)
+		limit := fleet.WithLimit(fleet.Limit{Name: "api", Rate: 2})
+		exports := fleet.Define[struct{}](f, "export", fleet.WithConcurrency(1))
+		work := func(ctx context.Context, _ *fleet.Step[struct{}], in struct{}) error { return slow.work(ctx, in) }
+		fleet.On(exports, fleet.Start, work, limit)
+		fleet.On(exports, "unlimited", work)
+		plainJob(f, "ping", quick.work, limit)
+		run(t, f)
+		sendJobs(t, f, "ping", "all", 100)
+		time.Sleep(5 * time.Second)
+		sendJobs(t, f, "export", "all", 3)
+		_, err := f.Send(t.Context(), "export", "all/other", "unlimited", nil).Await(t.Context())
+		must(t, err)
+		if _, started := quick.watch(20 * time.Second); started["all"] < 35 {
+			t.Errorf("%d jobs have started in 20 seconds, at a rate of 2", started["all"])
+		}
+		time.Sleep(3 * time.Minute)
+		awaitEmptyInbox(t, f)
+	})
+}
+
+func TestLimitsInOppositeOrdersDoNotDeadlock(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		l, operator := newLoad(100*time.Millisecond), open(t, eng)
+		a, b := fleet.WithLimit(fleet.Limit{Name: "a", Running: 1}), fleet.WithLimit(fleet.Limit{Name: "b", Running: 1})
+		first, second := open(t, eng), open(t, eng)
+		plainJob(first, "ab", l.work, a, b)
+		plainJob(second, "ba", l.work, b, a)
+		sendJobs(t, operator, "ab", "all", 40)
+		sendJobs(t, operator, "ba", "all", 40)
+		run(t, first)
+		run(t, second)
+		if most, started := l.watch(30 * time.Second); most["all"] != 1 || started["all"] != 80 {
+			t.Errorf("%d have started, and %d at a time", started["all"], most["all"])
+		}
+	})
+}
+
+func TestTwoRunningLimitsMayGroupDifferently(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f, l := open(t, eng), newLoad(time.Second)
+		tenant := func(id string) string { return path.Dir(path.Dir(id)) }
+		plainJob(f, "report", l.work, fleet.WithLimit(fleet.Limit{Running: 3, By: tenant}), fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}))
+		sendJobs(t, f, "report", "acme/ann", 30)
+		sendJobs(t, f, "report", "acme/bob", 30)
+		sendJobs(t, f, "report", "zeta/eve", 30)
+		run(t, f)
+		time.Sleep(2500 * time.Millisecond)
+		_, started := l.watch(6 * time.Second)
+		if started["acme/ann"]+started["acme/bob"] != 18 || started["zeta/eve"] != 12 {
+			t.Errorf("in six seconds %v have started", started)
+		}
+	})
+}
+
+func TestSettingsThatWouldHaveNoEffectAreRefused(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		ctx, f, l := t.Context(), open(t, eng), newLoad(0)
+		plainJob(f, "read", l.work, fleet.WithLimit(fleet.Limit{Name: "api", Running: 2}))
+		for _, c := range []struct {
+			name, group string
+			to          fleet.Limit
+			want        string
+		}{
+			{"apl", "", fleet.Limit{Running: 1}, "no limit"},
+			{"", "", fleet.Limit{Running: 1}, "name"},
+			{"api", "acme", fleet.Limit{Running: 1}, "has no By"},
+			{"api", "", fleet.Limit{Rate: 1}, "no rate"},
+			{"api", "", fleet.Limit{}, "Limit.Running"},
+			{"api", "", fleet.Limit{Name: "other", Running: 1}, "another limit"},
+		} {
+			if err := f.SetLimit(ctx, c.name, c.group, c.to); !errors.Is(err, store.ErrInvalid) || !strings.Contains(err.Error(), c.want) {
+				t.Errorf("%+v: %v", c, err)
+			}
+		}
+		if err := f.ResetLimit(ctx, "apl", ""); !errors.Is(err, store.ErrInvalid) {
+			t.Errorf("the reset of an unknown limit: %v", err)
+		}
+		for range 2 { // before any fleet has run
+			must(t, f.SetLimit(ctx, "api", "", fleet.Limit{Running: 1}))
+		}
+		if n := count(t, f, "trace WHERE entry LIKE '%set-limit%api running=1%'"); n != 1 {
+			t.Errorf("the audit log has %d entries for one change", n)
+		}
+
+		defer func() {
+			if text := fmt.Sprint(recover()); !strings.Contains(text, `"api" differs`) {
+				t.Errorf("one name with two numbers: %s", text)
+			}
+		}()
+		plainJob(f, "write", l.work, fleet.WithLimit(fleet.Limit{Name: "api", Running: 3}))
+	})
+}

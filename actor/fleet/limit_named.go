@@ -1,0 +1,191 @@
+package fleet
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/auditlog"
+	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/store"
+)
+
+// SetLimit changes the numbers of a limit that has a [Limit.Name], in all processes within seconds. They hold for one
+// group, or if group is "" for all that have none of their own, and they outlast restarts and deployments until
+// [Fleet.ResetLimit]. Lowering a limit interrupts no handler.
+//
+// to has a Running, a Rate with its Per and Burst, or both; the bound that it leaves out stays as it is. A change is
+// recorded in the audit log. The error matches [store.ErrInvalid] if the limit lacks that bound or has no groups, and
+// if neither this process nor a worker of the last week has a limit of that name. The call is safe to repeat.
+func (f *Fleet) SetLimit(ctx context.Context, name, group string, to Limit) error {
+	changed, err := f.setLimit(ctx, name, group, to)
+	if changed {
+		f.recordLimit(ctx, "set-limit", limitTarget(name, group)+" "+to.numbers().String(), err)
+	}
+	return err
+}
+
+// ResetLimit takes back what [Fleet.SetLimit] has set for a group, or with "" for all groups. Groups with numbers of their
+// own keep them. The rest is as for SetLimit.
+func (f *Fleet) ResetLimit(ctx context.Context, name, group string) error {
+	changed, err := f.resetLimit(ctx, name, group)
+	if changed {
+		f.recordLimit(ctx, "reset-limit", limitTarget(name, group), err)
+	}
+	return err
+}
+
+// SetLimit and ResetLimit are for the CLI and the web UI, which write the audit log themselves.
+func (b bridge) SetLimit(ctx context.Context, name, group string, to Limit) (changed bool, err error) {
+	return b.f.setLimit(ctx, name, group, to)
+}
+
+func (b bridge) ResetLimit(ctx context.Context, name, group string) (changed bool, err error) {
+	return b.f.resetLimit(ctx, name, group)
+}
+
+// setLimit reports whether it has tried to change anything. An application may set the plans of all its customers at
+// each start, which must not fill the audit log.
+func (f *Fleet) setLimit(ctx context.Context, name, group string, to Limit) (changed bool, _ error) {
+	standing, err := f.standingOfLimit(ctx, name, group)
+	if err != nil {
+		return false, err
+	}
+	if err := checkSetting(name, group, to, standing.Program); err != nil {
+		return false, err
+	}
+	n := to.numbers()
+	settings := make(map[string]record.LimitNumbers)
+	running := record.LimitNumbers{Running: n.Running}
+	if n.Running > 0 && running != standing.Settings[record.RunningBound] {
+		settings[record.RunningBound] = running
+	}
+	rate := record.LimitNumbers{Rate: n.Rate, Per: n.Per, Burst: n.Burst}
+	if n.Rate > 0 && rate != standing.Settings[record.RateBound] {
+		settings[record.RateBound] = rate
+	}
+	if len(settings) == 0 {
+		return false, nil
+	}
+	if !standing.HasTable {
+		if err := migration.Coordination.Run(ctx, f.store.Sync().Engine()); err != nil {
+			return false, fmt.Errorf("set the limit %q: %w", name, err)
+		}
+	}
+	if err := permitdb.Set(ctx, f.store.Sync(), name, group, settings); err != nil {
+		return true, fmt.Errorf("set the limit %q: %w", name, err)
+	}
+	return true, nil
+}
+
+// checkSetting refuses numbers that would have no effect on a limit that the program has.
+func checkSetting(name, group string, to Limit, program record.LimitNumbers) error {
+	invalid := func(field, reason string) error { return &store.InvalidError{Field: field, Reason: reason} }
+	switch field := to.wrongField(); {
+	case program == record.LimitNumbers{}:
+		return errNoSuchLimit(name)
+	case field != "":
+		return invalid(field, "is out of range")
+	case to.Name != "" && to.Name != name:
+		return invalid("Limit.Name", "is that of another limit")
+	case group != "" && !program.Grouped:
+		return invalid("group", fmt.Sprintf("cannot be set, since the limit %q has no By", name))
+	case to.Running > 0 && program.Running == 0:
+		return invalid("Limit.Running", fmt.Sprintf("cannot be set, since the program gives the limit %q only a rate", name))
+	case to.Rate > 0 && program.Rate == 0:
+		return invalid("Limit.Rate", fmt.Sprintf("cannot be set, since the program gives the limit %q no rate", name))
+	}
+	return nil
+}
+
+func errNoSuchLimit(name string) error {
+	return &store.InvalidError{Field: "name", Reason: fmt.Sprintf("%q is that of no limit that a worker has used within a week", name)}
+}
+
+func (f *Fleet) resetLimit(ctx context.Context, name, group string) (changed bool, _ error) {
+	standing, err := f.standingOfLimit(ctx, name, group)
+	switch {
+	case err != nil:
+		return false, err
+	case len(standing.Settings) == 0 && standing.Program == record.LimitNumbers{}:
+		return false, errNoSuchLimit(name)
+	case len(standing.Settings) == 0:
+		return false, nil
+	}
+	if err := permitdb.Reset(ctx, f.store.Sync(), name, group); err != nil {
+		return true, fmt.Errorf("reset the limit %q: %w", name, err)
+	}
+	return true, nil
+}
+
+// standingOfLimit prefers this process's own program to what workers have told.
+func (f *Fleet) standingOfLimit(ctx context.Context, name, group string) (permitdb.Standing, error) {
+	if err := names.Check("name", name, maxLimitName); err != nil {
+		return permitdb.Standing{}, err
+	}
+	standing, err := permitdb.StandingOf(ctx, f.store.Sync(), name, group)
+	if err != nil {
+		return standing, fmt.Errorf("read the limit %q: %w", name, err)
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if own, found := f.namedLimits[name]; found {
+		standing.Program = own.Numbers
+	}
+	return standing, nil
+}
+
+func limitTarget(name, group string) string {
+	if group == "" {
+		return name
+	}
+	return fmt.Sprintf("%s, group %q,", name, group)
+}
+
+func (f *Fleet) recordLimit(ctx context.Context, action, target string, outcome error) {
+	change := auditlog.Change{Who: auditlog.Program(), Via: "program", Action: action, Target: strings.TrimSuffix(target, ",")}
+	if outcome == nil {
+		change.Changed = 1
+	}
+	if err := auditlog.Record(ctx, f.store.Sync(), change, outcome); err != nil {
+		f.options.log.Warn("fleet: the change of a limit may be missing from the audit log", "error", err)
+	}
+}
+
+// useLimits notes the named limits of a definition. It is called with the lock held, and panics if one differs from
+// another of its name.
+func (f *Fleet) useLimits(definition string, limits []Limit) {
+	for _, l := range limits {
+		named, found := f.namedLimits[l.Name]
+		if found && named.Numbers != l.numbers() {
+			panic(fmt.Sprintf("fleet: define %s: the limit %q differs in its numbers or its By from that of %s", definition, l.Name, named.Definitions[0]))
+		}
+		named.Numbers = l.numbers()
+		if !slices.Contains(named.Definitions, definition) {
+			named.Definitions = append(named.Definitions, definition)
+		}
+		f.namedLimits[l.Name] = named
+	}
+}
+
+// announceLimits lets the CLI and other processes know the named limits, until ctx ends.
+func (f *Fleet) announceLimits(ctx context.Context) {
+	const afterError = 5 * time.Second
+	for pause := time.Duration(0); retry.Sleep(ctx, pause); {
+		pause = permitdb.UseInterval
+		err := permitdb.NoteUses(ctx, f.store.Sync(), f.namedLimits)
+		if err == nil || ctx.Err() != nil {
+			continue
+		}
+		pause = afterError
+		if f.options.news.IsNews("named limits") {
+			f.options.log.Warn("fleet: other processes may not know the named limits", "error", err)
+		}
+	}
+}

@@ -1,0 +1,194 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"path"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleethttp"
+	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+// studio is a worker whose jobs do what their input says, under a named limit.
+type studio struct {
+	t      *testing.T
+	db     string
+	f      *fleet.Fleet
+	resize *fleet.Method[string, int]
+	fixed  atomic.Bool
+	page   *monitor.Handler
+}
+
+func newStudio(t *testing.T) *studio {
+	s := &studio{t: t, db: filepath.Join(t.TempDir(), "fleet.db")}
+	var err error
+	s.f, err = fleet.Open(t.Context(), sqlite.File(s.db), fleet.WithLogger(slog.New(slog.DiscardHandler)), fleet.WithGrace(time.Millisecond))
+	s.check(err)
+	t.Cleanup(func() { s.check(s.f.Close(context.Background())) })
+	s.resize = fleet.Job(s.f, "resize", func(ctx context.Context, state string) (int, error) {
+		switch {
+		case state == "running":
+			<-ctx.Done()
+			return 0, ctx.Err()
+		case state == "retrying":
+			return 0, errors.New("the secret disk is full")
+		case state == "parked", state == "failed" && !s.fixed.Load():
+			return 0, fleet.Permanent(errors.New("no image"))
+		}
+		return 400, nil
+	}, fleet.WithRetryPause(time.Hour), fleet.WithLimit(fleet.Limit{Name: "gpu", Running: 2, Rate: 1000, By: path.Dir}))
+	fleet.OnJobFailure(s.resize, func(_ context.Context, state string, failure fleet.Failure) error {
+		if state == "parked" {
+			return failure
+		}
+		return nil
+	})
+	s.page, err = monitor.New(s.f,
+		monitor.WithAccess(func(*http.Request) monitor.Access { return monitor.Change }),
+		monitor.WithData(func(_ *http.Request, _, data string) string { return strings.ReplaceAll(data, "done", "(hidden)") }))
+	s.check(err)
+	t.Cleanup(func() { s.page.Close() })
+	return s
+}
+
+func (s *studio) check(err error) {
+	s.t.Helper()
+	if err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func (s *studio) eventually(what string, holds func() bool) {
+	s.t.Helper()
+	for began := time.Now(); !holds(); time.Sleep(10 * time.Millisecond) {
+		if time.Since(began) > time.Minute {
+			s.t.Fatalf("not within a minute: %s", what)
+		}
+	}
+}
+
+func (s *studio) await(id string, state fleet.JobState) {
+	s.t.Helper()
+	s.eventually(id+" is "+string(state), func() bool {
+		info, err := s.resize.Info(s.t.Context(), id)
+		return err == nil && info.State == state
+	})
+}
+
+func (s *studio) wants(text string, parts ...string) {
+	s.t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			s.t.Errorf("%q is not in:\n%s", part, text)
+		}
+	}
+}
+
+func (s *studio) get(h http.Handler, target string) string {
+	w := httptest.NewRecorder()
+	h.ServeHTTP(w, httptest.NewRequest(http.MethodGet, target, nil))
+	return w.Body.String()
+}
+
+func (s *studio) press(fields string, status int) {
+	s.t.Helper()
+	r, w := httptest.NewRequest(http.MethodPost, "/", strings.NewReader(fields)), httptest.NewRecorder()
+	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	s.page.ServeHTTP(w, r)
+	if w.Code != status {
+		s.t.Errorf("%s: status %d, want %d\n%s", fields, w.Code, status, w.Body)
+	}
+}
+
+func TestAJobHasOneStateEverywhere(t *testing.T) {
+	s, ctx := newStudio(t), t.Context()
+	api := fleethttp.New(fleethttp.Config{Authorize: func(*http.Request, string) bool { return true }},
+		fleethttp.ReadJob("/photos/{n}", "photo/{n}", s.resize),
+		fleethttp.ReadJob("/staff/{n}", "photo/{n}", s.resize, fleethttp.WithError()))
+	want := func(state fleet.JobState) {
+		t.Helper()
+		word, id := string(state), "photo/"+string(state)
+		s.await(id, state)
+		s.wants(s.get(api, "/photos/"+word), `"state":"`+word+`"`)
+		s.wants(s.get(s.page, "/?id="+id), "<dt>State</dt><dd>"+word+"</dd>", `id="input"`)
+		s.wants(do(t, s.db, "", 0, "show", id), "\nJob\n  "+word+" after", "\nInput\n  \""+word+"\"")
+		var shown struct{ Job fleet.JobInfo }
+		s.check(json.Unmarshal([]byte(do(t, s.db, "", 0, "show", "-json", id)), &shown))
+		if shown.Job.State != state {
+			t.Errorf("show -json has %+v of a job that is %s", shown.Job, state)
+		}
+	}
+	send := func(state fleet.JobState, opts ...fleet.SendOption) {
+		_, err := s.resize.Send(ctx, "photo/"+string(state), string(state), opts...).Await(ctx)
+		s.check(err)
+	}
+	send(fleet.JobQueued)
+	want(fleet.JobQueued)
+	go s.f.Run(ctx)
+	tomorrow := fleet.At(time.Now().Add(24 * time.Hour))
+	send(fleet.JobScheduled, tomorrow)
+	want(fleet.JobScheduled)
+	send(fleet.JobCancelled, tomorrow)
+	do(t, s.db, "", 0, "cancel", "photo/cancelled")
+	want(fleet.JobCancelled)
+	for _, state := range []fleet.JobState{fleet.JobRetrying, fleet.JobParked, fleet.JobDone, fleet.JobFailed, fleet.JobRunning} {
+		send(state)
+		want(state)
+	}
+
+	if text := s.get(api, "/photos/retrying"); strings.Contains(text, "secret") {
+		t.Errorf("a client gets the error: %s", text)
+	}
+	s.wants(s.get(api, "/staff/retrying"), `"attempts":1,"next_attempt":"`, `"error":"the secret disk is full"`)
+	s.wants(s.get(api, "/photos/done"), `"result":400`)
+	s.wants(s.get(api, "/photos/none"), `"status":404`)
+	s.wants(s.get(s.page, "/?id=photo/done"), "(hidden)")
+
+	s.fixed.Store(true)
+	s.wants(do(t, s.db, "", 0, "show", "photo/failed"), "mend photo/failed")
+	do(t, s.db, "", 0, "mend", "-status", "failed", "-yes")
+	s.await("photo/failed", fleet.JobDone)
+}
+
+func TestOperatorsSetNamedLimits(t *testing.T) {
+	s := newStudio(t)
+	go s.f.Run(t.Context())
+	_, err := s.resize.Send(t.Context(), "acme/1", "running").Await(t.Context())
+	s.check(err)
+	named := func(db string) string { return strings.Join(strings.Fields(do(t, db, "", 0, "limits", "-named")), " ") }
+	s.eventually("the limit is known", func() bool { return strings.Contains(named(s.db), "gpu") })
+
+	do(t, s.db, "", 0, "set-limit", "gpu", "running=7", "-group", "acme")
+	s.press("do=set-limit&limit=gpu&group=&numbers=rate%3D100/m+burst%3D5", http.StatusSeeOther)
+	settings := []string{"gpu (all) rate=100/1m0s burst=5 a setting", "gpu acme running=7 a setting"}
+	s.wants(named(s.db), append(settings, "gpu (all) running=2 rate=1000/1s the program, for resize")...)
+	s.wants(s.get(s.page, "/?view=limits"), "running=7", `value="reset-limit"`)
+	s.eventually("the worker goes by the setting", func() bool {
+		return strings.Contains(do(t, s.db, "", 0, "limits", "-definition", "resize"), "7 at a time")
+	})
+	s.wants(do(t, s.db, "", 0, "audit"), "set-limit", "gpu 'running=7' -group acme", "gpu, rate=100/m burst=5")
+
+	s.wants(do(t, s.db, "", 2, "set-limit", "cpu", "running=1"), "no limit")
+	s.wants(do(t, s.db, "", 2, "set-limit", "gpu", "running=0"), "pause the definition")
+	s.press("do=set-limit&limit=cpu&group=&numbers=running%3D1", http.StatusBadRequest)
+
+	s.check(s.f.Close(t.Context()))
+	copied := filepath.Join(t.TempDir(), "copy.db")
+	do(t, s.db, "", 0, "copy", copied)
+	s.wants(named(copied), settings...)
+	do(t, copied, "", 0, "reset-limit", "gpu", "-group", "acme")
+	if text := named(copied); strings.Contains(text, "acme") || !strings.Contains(text, settings[0]) {
+		t.Errorf("after the reset: %s", text)
+	}
+}

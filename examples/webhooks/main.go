@@ -1,0 +1,67 @@
+// Webhooks delivers events to customers' endpoints: in order, at the rate of each customer's plan, and with retries
+// over three days that follow Retry-After. An endpoint that stays dead is disabled, and gets all that it has missed
+// once its URL is corrected.
+//
+//	go run ./examples/webhooks
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"log"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store/sqlite"
+)
+
+func main() {
+	ctx := context.Background()
+	customer := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/new" {
+			w.WriteHeader(http.StatusGone)
+			return
+		}
+		event, _ := io.ReadAll(r.Body)
+		fmt.Println("the customer gets", string(event))
+	}))
+	defer customer.Close()
+
+	f, err := fleet.Open(ctx, sqlite.File(":memory:"), fleet.WithLogger(slog.New(slog.DiscardHandler)))
+	check(err)
+	defer f.Close(ctx)
+	s := NewService(f, customer.Client())
+	go f.Run(ctx)
+
+	check(s.SetURL(ctx, "acme", customer.URL+"/old"))
+	check(s.SetPlan(ctx, "acme", "enterprise"))
+	for _, event := range []string{"order.created", "order.paid", "order.shipped"} {
+		check(s.Send(ctx, "acme", event))
+	}
+	fmt.Println("acme is disabled:", await(ctx, s, fleet.JobParked).Error)
+
+	check(s.SetURL(ctx, "acme", customer.URL+"/new"))
+	await(ctx, s, fleet.JobDone)
+}
+
+// await looks at acme's deliveries, as a dashboard would, until they are in a state.
+func await(ctx context.Context, s *Service, state fleet.JobState) fleet.JobInfo {
+	for {
+		info, err := s.Status(ctx, "acme")
+		check(err)
+		if info.State == state {
+			return info
+		}
+		time.Sleep(10 * time.Millisecond)
+	}
+}
+
+func check(err error) {
+	if err != nil {
+		log.Fatal(err)
+	}
+}

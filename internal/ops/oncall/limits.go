@@ -78,7 +78,7 @@ const (
 	// ofDefinition also selects the ledgers of the named limits that the definition uses.
 	ofDefinition = ` WHERE definition_id IN (SELECT CAST(?3 AS TEXT) UNION ALL SELECT '` + record.NamedLimitPrefix + `'||name FROM quorate_permits` +
 		` WHERE definition_id='` + record.LimitUses + `' AND group_id=?3)`
-	onlyLedgers = ` WHERE definition_id NOT IN ('` + record.LimitUses + `','` + record.LimitSettings + `')`
+	onlyLedgers = ` WHERE definition_id<>'` + record.LimitUses + `' AND definition_id<>'` + record.LimitSettings + `'`
 )
 
 func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {

@@ -2,6 +2,7 @@ package bounds
 
 import (
 	"fmt"
+	"math"
 	"strings"
 	"time"
 
@@ -108,6 +109,7 @@ func (w *world) fillFleet(now time.Time) {
 		w.insert(w.n, permits, `'%s','limit','expired/'||i,'v','{}',%d`, d, now.Add(-day).UnixMicro())
 	}
 	w.insert(w.n, permits, `'other','limit','recent/'||i,'v','{}',%d`, now.UnixMicro())
+	w.insert(w.n, permits, `'%s','mails running','customer/'||i,'','{"running":3}',%d`, "quorate/limit-settings", int64(math.MaxInt64))
 }
 
 func (w *world) fillStore(now time.Time) {

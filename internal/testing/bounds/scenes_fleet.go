@@ -65,7 +65,7 @@ func (w *world) openApplication() *application {
 
 	nothing := func(context.Context, none) (none, error) { return none{}, nil }
 	fleet.Job(f, "part", func(context.Context, none) (string, error) { return strings.Repeat("x", 2000), nil }) // so that children move to rows
-	a.mail = fleet.Job(f, "mail", nothing, fleet.WithLimit(fleet.Limit{Running: 2, By: path.Dir}), fleet.WithReuse(), fleet.WithRetention(time.Second, 0))
+	a.mail = fleet.Job(f, "mail", nothing, fleet.WithLimit(fleet.Limit{Name: "mails", Running: 2, By: path.Dir}), fleet.WithReuse(), fleet.WithRetention(time.Second, 0))
 	a.export = fleet.Job(f, "export", func(ctx context.Context, _ none) (none, error) {
 		if fleet.Current(ctx).ID == "export/empty" { // it succeeds, and leaves no record
 			return none{}, nil

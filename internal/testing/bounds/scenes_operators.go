@@ -45,6 +45,7 @@ func (w *world) playOperators(f *fleet.Fleet) {
 	play("schedules", "schedules", "schedules -definition tidy", "?view=schedules")
 	play("limits", "limits", "?view=limits")
 	play("limits of one", "limits -definition slow")
+	play("named limits", "set-limit mails running=3 -group acme", "limits -named", "reset-limit mails -group acme")
 
 	parked := func(id string) int64 {
 		return w.number(`SELECT seq FROM quorate_inbox WHERE parked=1 AND execution_id='` + id + `'`)

@@ -245,7 +245,7 @@ func TestRestartRefusals(t *testing.T) {
 		f.Send("trip", "started", fleet.Start, value("another input"))
 		do(t, f, fleet.ActionCancel, listed(f, "cancelled"))
 		for id, want := range map[string]string{"running": "has not failed", "retried": "waits for a process", "started": "waits for a process",
-			"cancelled": "waits for a process", children[0].ID: "restart parent", "actor": "only the runs of workflows"} {
+			"cancelled": "waits for a process", children[0].ID: "restart parent", "actor": "no run of a workflow"} {
 			if refusal := do(t, f, fleet.ActionRestart, listed(f, id)); !strings.Contains(refusal, want) {
 				t.Errorf("%s: the refusal is %q", id, refusal)
 			}

@@ -70,6 +70,8 @@ func TestBackoffSetsThePausesOfJobsStepsAndPublishers(t *testing.T) {
 			f.Send(definition, definition, fleet.Start, nil)
 		}
 		f.Advance(2 * time.Hour)
+		parkedWith(t, f, "job", errOutage.Error())
+		parkedWith(t, f, "publishing", errOutage.Error())
 		want := []time.Duration{10 * time.Minute, 20 * time.Minute, 30 * time.Minute}
 		for name, o := range map[string]*outage{"job": &job, "called job": &called, "step": &step, "publisher": &publisher} {
 			if got := o.pauses(); !slices.Equal(got, want) {
@@ -118,6 +120,7 @@ func TestBackoffFallsBackToTheRetryPause(t *testing.T) {
 				plainJob(f.Fleet, "job", func(context.Context, struct{}) error { return o.fail() }, c.ofJob, fleet.WithMaxAttempts(2))
 				f.Send("job", "j", fleet.Start, nil)
 				f.Advance(time.Hour)
+				parkedWith(t, f, "j", errOutage.Error())
 			}, c.ofFleet, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
 			if got := o.pauses(); len(got) != 1 || got[0] < pause*3/4 || got[0] > pause {
 				t.Errorf("the job has paused for %v", got)

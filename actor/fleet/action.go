@@ -47,8 +47,8 @@ const (
 	ActionRetryStep Action = "retry-step"
 	// ActionMend retries whatever holds an execution up: its parked events, those that wait for another attempt,
 	// the step that [ActionRetryStep] would retry, and steps and handlers that ignore their timeout, whose goroutines are left behind.
-	// A job that has ended as failed runs again with its input, unless a workflow has called it. Its parent hears nothing more.
-	// Nothing that has succeeded runs again, and idempotency keys stay.
+	// A job that has ended as failed runs again with its input and without its checkpoints, unless a workflow has called it.
+	// Its parent hears nothing more. Apart from that, nothing that has succeeded runs again, and idempotency keys stay.
 	// With the definition of a publisher (see [Fleet.Pause]) it retries the execution's messages. If nothing can be
 	// retried, or an operator has suspended the execution, the error matches [store.ErrConflict] and says why.
 	ActionMend Action = "mend"

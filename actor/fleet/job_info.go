@@ -19,7 +19,7 @@ type JobState string
 const (
 	// JobScheduled is due later, by [At] or [Again].
 	JobScheduled = JobState(lifecycle.JobScheduled)
-	// JobQueued is due, and waits for a worker, a limit, or the end of a pause.
+	// JobQueued is due, and waits for a worker, a limit, or the end of a pause or suspension.
 	JobQueued = JobState(lifecycle.JobQueued)
 	// JobRunning has been in its function for a second or more. A shorter attempt is not seen.
 	JobRunning = JobState(lifecycle.JobRunning)
@@ -55,10 +55,11 @@ type JobInfo struct {
 
 // Info tells how the job at an id stands, without waiting for it. If several jobs wait there, it is the one whose turn it
 // is, and if none waits, the one that has ended last. Info may go through the due events of the definition. The errors
-// are those of [Method.Load], and [store.ErrInvalid] for a method that has come from a workflow.
+// are those of [Method.Load], and [store.ErrInvalid] if this process has defined the method as anything but a job.
 func (m *Method[In, Out]) Info(ctx context.Context, id string) (JobInfo, error) {
 	to := hidden.Of(m)
-	if to.Kind != Start || to.Workflow != nil {
+	rules := to.Fleet.rulesOf(to.Definition)
+	if to.Kind != Start || rules != nil && !rules.Job {
 		return JobInfo{}, &store.InvalidError{Field: "method", Reason: "is not that of a job"}
 	}
 	x, start, err := to.Fleet.queued.Job(ctx, to.Definition, id)
@@ -74,7 +75,9 @@ func jobInfo(x *store.Execution, start *store.InboxEntry) JobInfo {
 	if start != nil {
 		info.Attempts, info.Error = lifecycle.FailuresOf(start)
 		info.SentAt = start.Event.CreatedTime.Truncate(time.Millisecond)
-		info.Input = json.RawMessage(record.Unpack(start.Event.Data))
+		if start.Err == nil {
+			info.Input = json.RawMessage(record.Unpack(start.Event.Data))
+		}
 		if info.State == JobScheduled || info.State == JobRetrying {
 			info.NextAttempt = cmp.Or(start.RetryAt, start.At)
 		}
@@ -102,7 +105,7 @@ func (f *Fleet) inspectJob(definition string, in *Inspection) *JobInfo {
 	if rules != nil && !rules.Job {
 		return nil
 	}
-	start := lifecycle.NextJob(definition, x, in.Waiting)
+	start := lifecycle.NextJob(definition, x, in.Waiting, time.Now())
 	if start == nil && x == nil {
 		return nil
 	}
@@ -116,7 +119,7 @@ func (f *Fleet) inspectJob(definition string, in *Inspection) *JobInfo {
 // from that of a workflow or a child.
 func mayBeJob(x *store.Execution, start *store.InboxEntry) bool {
 	if x == nil {
-		return true
+		return start.Err == nil
 	}
 	if _, kept := record.JobOf(x); kept {
 		return true

@@ -53,7 +53,7 @@ var commands = []command{
 	{name: "audit", does: "who changed what with the CLI or the web UI, and when", flags: "execution limit", run: showList(oncall.Audit),
 		more: "The CLI records you as $QUORATE_OPERATOR, or as user@host.\nThe log keeps the latest 1,000 changes, each with its first 100 ids; purge records no\nids. Refused commands leave no entry, nor do migrate, copy and backup. A command\nthat changes executions or events is recorded when it begins, so one that is killed\nshows an unknown outcome. If the write fails, you get a warning and the change stands."},
 	{name: "mend", args: "[ID...]", does: "retry whatever is stuck: parked, in backoff, hung, or failed", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionMend, "To be retried"),
-		more: "A failed job runs again with its input, and a failed run goes on from its step. What\nhas succeeded does not run again, and idempotency keys stay. With filters it counts\nonly what can be mended; -error and -contains also match events and steps."},
+		more: "A job that has ended as failed runs again from its beginning. Of all else, what has\nsucceeded does not run again. Idempotency keys stay. With filters it counts only\nwhat can be mended; -error and -contains also match events and steps."},
 	{name: "restart", args: "[ID...]", does: "begin failed runs of workflows anew, with their input", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionRestart, "Restarted"),
 		more: "They may have been compensated. All steps run again, with new idempotency keys."},
 	{name: "replay", args: "[SEQ...]", does: "retry parked events, or skip the backoff of retrying ones", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: replay},

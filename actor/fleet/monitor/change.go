@@ -33,7 +33,7 @@ type deed struct {
 }
 
 var deeds = []deed{
-	{"mend", "Mend", "Parked events, those in backoff, failed jobs and steps, and steps and handlers that hang are tried now. What has succeeded does not run again, and idempotency keys stay.", "To be retried", "execution", false},
+	{"mend", "Mend", "Parked events, those in backoff, failed steps, and steps and handlers that hang are tried now, without repeating what has succeeded. A failed job runs again from its beginning. Idempotency keys stay.", "To be retried", "execution", false},
 	{"restart", "Restart", selection.Warning(fleet.ActionRestart), "Restarted", "execution", true},
 	{"send", "Send to", "A run takes the message at a Receive of that name. Other definitions need a handler for its kind.", "Sent", "execution", true},
 	{"cancel", "Cancel", "They are asked to end, and their children too. That can take as long as a handler runs.", "Asked to end", "execution", true},

@@ -101,9 +101,20 @@ func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
 		if err := o.Drop(ctx, all, answers); err != nil {
 			return err
 		}
-		return o.tellOwners(ctx, append(waiting, o.ofPlaceholders(ctx, parked)...), func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs} })
+		discarded := func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs} }
+		// A placeholder would stay queued for ever, so its owner is woken even if no worker runs now.
+		orphaning := o.ofPlaceholders(ctx, slices.Concat(waiting, parked))
+		if err := o.wakeIf(ctx, alwaysNeeded, orphaning, discarded); err != nil {
+			return err
+		}
+		others := slices.DeleteFunc(waiting, func(e store.InboxEntry) bool {
+			return slices.ContainsFunc(orphaning, func(told store.InboxEntry) bool { return told.Seq == e.Seq })
+		})
+		return o.tellOwners(ctx, others, discarded)
 	})
 }
+
+func alwaysNeeded(context.Context, string, string) (bool, error) { return true, nil }
 
 // ofPlaceholders returns the events whose executions are stored, run and have not begun. Without those events,
 // their owners may have to remove them.
@@ -223,6 +234,13 @@ func (o Operator) SkipTick(ctx context.Context, e *store.InboxEntry) (*effects.S
 // tellOwners wakes the executions that events are for, with data that follows from the numbers of their
 // events.
 func (o Operator) tellOwners(ctx context.Context, events []store.InboxEntry, data func(seqs []int64) record.Wake) error {
+	return o.wakeIf(ctx, o.needsWake, events, data)
+}
+
+// wakeRule reports whether an execution has to be woken.
+type wakeRule func(ctx context.Context, definition, id string) (bool, error)
+
+func (o Operator) wakeIf(ctx context.Context, needsWake wakeRule, events []store.InboxEntry, data func(seqs []int64) record.Wake) error {
 	seqs := make(map[[2]string][]int64)
 	for _, e := range events {
 		if e.Event.Kind != record.WakeKind {
@@ -234,7 +252,7 @@ func (o Operator) tellOwners(ctx context.Context, events []store.InboxEntry, dat
 	needed := make(map[string]bool) // by definition
 	for of, seqs := range seqs {
 		if !needed[of[0]] {
-			needs, err := o.needsWake(ctx, of[0], of[1])
+			needs, err := needsWake(ctx, of[0], of[1])
 			needed[of[0]] = needs || err != nil // one too many does less harm than one too few
 		}
 		if needed[of[0]] {

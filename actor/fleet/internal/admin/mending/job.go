@@ -3,9 +3,30 @@ package mending
 import (
 	"context"
 
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
+
+// runAgainBeside is runAgain that also replays the earlier jobs that are parked at the id. They follow the commit, since
+// the end of any of them would replace the failed job's record, and its input with it.
+func (m Mender) runAgainBeside(s *Subject, job record.Job, earlier []*store.InboxEntry) Plan {
+	p := m.runAgain(s, job)
+	switch {
+	case len(earlier) == 0:
+		return p
+	case p.Err != nil:
+		return replay(earlier)
+	}
+	requeue := p.do
+	p.do = func(ctx context.Context) error {
+		if err := requeue(ctx); err != nil {
+			return err
+		}
+		return m.Replay(ctx, process.Seqs(earlier)...)
+	}
+	return p
+}
 
 // runAgain is for a job that has ended as failed. One commit makes it queued and sends its start once more, so of two
 // operators only one succeeds.
@@ -13,7 +34,7 @@ func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 	refuse := func(why string) Plan { return Plan{Err: refusal{s.ID, "mended", why}} }
 	start, kept := job.StartAgain()
 	if !kept {
-		return refuse("its input was too large to keep")
+		return refuse("its input was too large or too deeply nested to keep")
 	}
 	if run, called := record.CallingRunOf(&start); called {
 		return refuse("the run that has called it has acted on its failure; mend or restart " + run.ID)

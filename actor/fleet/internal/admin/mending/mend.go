@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/internal/ops/words"
@@ -43,19 +44,20 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 		stuck = m.beginning(s.x, stuck)
 	}
 	job, isFailedJob := s.failedJob()
+	hasLaterTrouble := slices.ContainsFunc(stuck, func(e *store.InboxEntry) bool { return !lifecycle.IsSuperseded(s.x, e) })
 	switch hangs := s.find(isHung); {
 	case hangs != nil && hangs.Passed: // only the owner hears of wake events
 		return refuse("its handler is " + noteOf(hangs) + "; that process may not own it, so restart the process")
 	case hangs != nil:
 		return m.abandon(hangs)
+	case isFailedJob && !hasLaterTrouble:
+		return m.runAgainBeside(s, job, stuck)
 	case len(stuck) > 0:
 		p := replay(stuck)
 		if phase == record.Running && s.run != nil && s.run.NoRetry == "" {
 			p.do = m.retry(s).do
 		}
 		return p
-	case isFailedJob:
-		return m.runAgain(s, job)
 	case s.run != nil && s.run.NoRetry == "":
 		return m.retry(s)
 	case s.run != nil && phase != record.Running:

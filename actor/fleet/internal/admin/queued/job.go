@@ -64,8 +64,9 @@ func (r Reader) nextJob(ctx context.Context, definition, id string, x *store.Exe
 	if err != nil {
 		return nil, err
 	}
-	inboxrow.Sort(waiting, time.Now(), feed.RowOf)
-	return lifecycle.NextJob(definition, x, slices.Concat(waiting, parked)), nil
+	now := time.Now()
+	inboxrow.Sort(waiting, now, feed.RowOf)
+	return lifecycle.NextJob(definition, x, slices.Concat(waiting, parked), now), nil
 }
 
 // mostCandidates is how many delayed and parked events of one id are looked at.

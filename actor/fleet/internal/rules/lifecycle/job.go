@@ -64,14 +64,16 @@ func stateOfStored(x *store.Execution) JobState {
 
 // NextJob returns the start of the job whose turn it is at an id, or nil if no job waits there. x is what is stored
 // under the id, or nil. waiting are the id's events in the order in which they are handled, and then the parked ones.
-func NextJob(definition string, x *store.Execution, waiting []store.InboxEntry) *store.InboxEntry {
+func NextJob(definition string, x *store.Execution, waiting []store.InboxEntry, now time.Time) *store.InboxEntry {
 	var next *store.InboxEntry
 	for i := range waiting {
 		e := &waiting[i]
 		if e.DefinitionID != definition || !IsOpenJob(x, e) {
 			continue
 		}
-		if x != nil && record.IsHaltedBy(x, e) {
+		_, note := inboxrow.SplitNote(e.Error)
+		isHalting := x != nil && record.IsHaltedBy(x, e)
+		if isHalting || !e.Parked && inboxrow.SaysRunning(note, now) {
 			return e
 		}
 		next = cmp.Or(next, e)
@@ -82,7 +84,7 @@ func NextJob(definition string, x *store.Execution, waiting []store.InboxEntry) 
 // IsOpenJob reports whether an event is the start of a job that has not ended. x is what is stored under its id, or nil.
 func IsOpenJob(x *store.Execution, e *store.InboxEntry) bool {
 	switch {
-	case e.Event.Kind != record.StartKind:
+	case e.Event.Kind != record.StartKind && e.Err == nil: // a row that cannot be read has no kind
 		return false
 	case x == nil:
 		return true
@@ -106,7 +108,7 @@ func FailuresOf(start *store.InboxEntry) (attempts int, lastError string) {
 	if IsExhausted(start) {
 		return start.ExhaustedAfter, start.ExhaustedBy
 	}
-	if start.Attempts == 0 && !start.Replayed {
+	if start.Attempts == 0 && !start.Parked {
 		return 0, ""
 	}
 	lastError, _ = inboxrow.SplitNote(start.Error)

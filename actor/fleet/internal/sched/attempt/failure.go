@@ -71,6 +71,9 @@ func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.I
 		}
 	case Snooze:
 		e.RetryAt = now.Add(f.Backoff)
+		if e.Attempts > 0 && before != "" { // the last failure is what operators want to know
+			e.Error = before
+		}
 	case Unreadable: // it never parks, but shows as failing
 		e.RetryAt, e.Attempts = now.Add(unreadableBackoff), max(1, e.Attempts)
 	case Declined:

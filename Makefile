@@ -30,7 +30,7 @@ ALONE = ^TestLongerRuns$$
 # The race detector triples what a test costs. So test-race takes the fleet, the store and the engines, without the
 # suites that repeat their tests with generated programs or on other engines. make test races everything.
 CONCURRENT = ./actor/... ./batcher ./client ./store ./store/coordination ./store/postgres ./store/sqlite ./store/workspace
-RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic)$$')
+RACED = $(shell $(GO) list $(CONCURRENT) | grep -Ev '/(sim|model|metamorphic|jobs)$$')
 OTHER_ENGINES = /^(postgres|rqlitetest)$$|//^(postgres|rqlitetest)$$
 
 .DEFAULT_GOAL := help

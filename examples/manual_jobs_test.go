@@ -91,8 +91,11 @@ func TestManualLastFailureOfAJob(t *testing.T) {
 			t.Errorf("the job is %s, and support was told %q", x.Status, told)
 		}
 		job := store.Summary{ID: x.ID, DefinitionID: x.DefinitionID, Version: x.Version}
-		if err := f.Do(ctx, fleet.ActionMend, job); !errors.Is(err, store.ErrConflict) {
-			t.Errorf("mending the failed job: %v", err)
+		told = ""
+		must(t, f.Do(ctx, fleet.ActionMend, job))
+		f.Wait()
+		if told != "paid: the receiver is down" {
+			t.Errorf("after the mend, support was told %q", told)
 		}
 	})
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/permitdb"
@@ -26,7 +25,7 @@ import (
 func (f *Fleet) SetLimit(ctx context.Context, name, group string, to Limit) error {
 	changed, err := f.setLimit(ctx, name, group, to)
 	if changed {
-		f.recordLimit(ctx, "set-limit", limitTarget(name, group)+" "+to.numbers().String(), err)
+		f.recordLimit(ctx, "set-limit", limitTarget(name, group)+", "+to.numbers().String(), err)
 	}
 	return err
 }
@@ -145,11 +144,11 @@ func limitTarget(name, group string) string {
 	if group == "" {
 		return name
 	}
-	return fmt.Sprintf("%s, group %q,", name, group)
+	return fmt.Sprintf("%s, group %q", name, group)
 }
 
 func (f *Fleet) recordLimit(ctx context.Context, action, target string, outcome error) {
-	change := auditlog.Change{Who: auditlog.Program(), Via: "program", Action: action, Target: strings.TrimSuffix(target, ",")}
+	change := auditlog.Change{Who: auditlog.Program(), Via: "program", Action: action, Target: target}
 	if outcome == nil {
 		change.Changed = 1
 	}

@@ -222,7 +222,7 @@ func TestSettingsThatWouldHaveNoEffectAreRefused(t *testing.T) {
 		for range 2 { // before any fleet has run
 			must(t, f.SetLimit(ctx, "api", "", fleet.Limit{Running: 1}))
 		}
-		if n := count(t, f, "trace WHERE entry LIKE '%set-limit%api running=1%'"); n != 1 {
+		if n := count(t, f, "trace WHERE entry LIKE '%set-limit%api, running=1%'"); n != 1 {
 			t.Errorf("the audit log has %d entries for one change", n)
 		}
 

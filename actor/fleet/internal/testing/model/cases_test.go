@@ -14,6 +14,13 @@ func TestCases(t *testing.T) {
 }
 
 var cases = map[string]script{
+	"the unique sends that wait behind a running job become one run": {rules{shape: job, unique: true}, []step{
+		{verb: send, id: "a", n: 1, slow: true},
+		{verb: send, id: "a", n: 2},
+		{verb: send, id: "a", n: 3},
+		{verb: send, id: "a", n: 4},
+		{verb: release},
+	}},
 	"jobs leave no record until their id has one": {rules{shape: job, unrecorded: true}, []step{
 		{verb: call, id: "a", n: 1},
 		{verb: send, id: "a", n: 2, do: flaky},

@@ -19,6 +19,8 @@
 //   - time.Sleep, goroutines, select and shared channels. Use flow.Sleep, Go, First and Receive.
 //   - A deferred step. Use Run.Finally.
 //   - A step that sets a variable of the workflow. Return the value from the step.
+//   - In a handler, an assignment to s.State in the function of fleet.Memo, or in a loop with fleet.Progress. A retry
+//     skips it. Change the state afterwards.
 //
 // The comment //quoratevet:ignore, with a reason, silences the line on which it stands, or the next if it stands
 // alone. In a helper, that holds for all callers.
@@ -27,7 +29,8 @@
 //
 // It does not look into other modules or behind interfaces, so it misses a feature flag that is read there without
 // a context. It also misses a setting in a plain field, and a loop that picks a map's first key. It takes a name
-// that is made from a map's value for distinct, and allows logging.
+// that is made from a map's value for distinct, and allows logging. It misses a change of a handler's
+// state through a method, a helper or a pointer.
 package main
 
 import (

@@ -17,6 +17,7 @@ func New() *analysis.Analyzer {
 In each function that has a *flow.Run, outside its steps, it reports steps under
 one name in the order of a map, clocks, random numbers, the environment, I/O,
 goroutines and select, deferred steps, and steps that set the workflow's variables.
+In handlers, it reports changes of the state that a checkpoint lets a retry skip.
 The comment ` + ignoreComment + ` silences its line, or the next if it stands alone.`,
 		Run:       run,
 		FactTypes: []analysis.Fact{new(summary)},

@@ -61,6 +61,7 @@ func run(pass *analysis.Pass) (any, error) {
 			c.checkWorkflow(fn)
 		}
 	}
+	c.checkSkippedChanges()
 	c.exportSummaries()
 	return nil, nil
 }

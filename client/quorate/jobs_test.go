@@ -169,6 +169,7 @@ func TestOperatorsSetNamedLimits(t *testing.T) {
 	named := func(db string) string { return strings.Join(strings.Fields(do(t, db, "", 0, "limits", "-named")), " ") }
 	s.eventually("the limit is known", func() bool { return strings.Contains(named(s.db), "gpu") })
 
+	s.await("acme/1", fleet.JobRunning) // so that no permit changes hands with the setting
 	do(t, s.db, "", 0, "set-limit", "gpu", "running=7", "-group", "acme")
 	s.press("do=set-limit&limit=gpu&group=&numbers=rate%3D100/m+burst%3D5", http.StatusSeeOther)
 	settings := []string{"gpu (all) rate=100/1m0s burst=5 a setting", "gpu acme running=7 a setting"}

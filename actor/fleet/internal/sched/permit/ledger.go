@@ -99,8 +99,11 @@ func (l *Ledger) lease(ask Ask, me Holder, now time.Time, alive func(Holder) boo
 	case !g.Contended && g.Permits == mine.Held && max(mine.Need, ask.Need) <= g.Permits:
 		all[at].Need = mine.Need // nobody cares, so it is not worth a write
 	}
+	// Operators who have set a limit look for the new number, even if no permit changes hands.
+	hasNewLimit := ask.Named && l.Limit != ask.Running && len(all) > 0
 	l.Accounts, l.Limit = all, ask.Running
-	return g, ask.Unsure || g.Permits > ask.Keep || !slices.Equal(all, before)
+	keepsAccounts := g.Permits <= ask.Keep && slices.Equal(all, before)
+	return g, ask.Unsure || hasNewLimit || !keepsAccounts
 }
 
 // shareOf divides a limit evenly, as far as accounts need it. What cannot be divided goes to the first.

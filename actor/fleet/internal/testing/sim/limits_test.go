@@ -27,7 +27,7 @@ type holder struct {
 	id permit.Holder
 }
 
-func (w *world) chooseLimits() {
+func (w *world) chooseLimits(mayBeNamed bool) {
 	w.ledgers, w.starts = make(map[permit.Key]permit.Row), make(map[permit.Key][]time.Duration)
 	w.settings, w.loosest = make(map[permit.Key]permit.Setting), make(map[permit.Key]permit.Setting)
 	if !w.oneIn(4) {
@@ -40,7 +40,7 @@ func (w *world) chooseLimits() {
 		{Name: "all", Interval: pick(&w.loop, time.Millisecond, 300*time.Millisecond), Burst: 1 + w.rand.IntN(3)},
 	} {
 		if l.Definition = "order"; w.oneIn(2) {
-			if w.oneIn(3) {
+			if mayBeNamed && w.oneIn(2) {
 				l.Definition, l.Named = "named", true
 				w.planSettings(&l)
 			}

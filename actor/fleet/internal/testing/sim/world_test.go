@@ -100,7 +100,7 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 		w.db.server, w.db.inexact, w.db.cluttered = "primary", w.oneIn(4), w.oneIn(2)
 		w.pause = pick(l, 0, 0, 300*time.Millisecond)
 	}
-	w.chooseLimits()
+	w.chooseLimits(seed%5 >= 3)
 	w.storm()
 	w.calm()
 	w.endAll()

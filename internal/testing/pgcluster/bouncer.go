@@ -5,20 +5,29 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"net/url"
 	"strings"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/retry"
 )
 
-// Bouncer is a PgBouncer in transaction mode.
+// Bouncer is a PgBouncer in transaction mode. It is started again when it exits, as a service
+// manager would: version 1.18 exits with "bad server state" if it loses the server while it
+// passes on a request to cancel.
 type Bouncer struct {
 	// URL is the server's URL with PgBouncer's address in it.
 	URL string
 	// Link is PgBouncer's link to the server.
 	Link *Proxy
 
-	dir     folder
-	process *process
+	program    string
+	dir        folder
+	stop       context.CancelFunc // ends the supervisor and its process; nil before they have started
+	supervisor sync.WaitGroup
 }
 
 const bouncerConfig = `[databases]
@@ -47,7 +56,7 @@ func StartBouncer(ctx context.Context, server string, settings ...string) (_ *Bo
 	if err != nil || u.Hostname() == "" || u.User == nil {
 		return nil, errors.New("start pgbouncer: want a URL such as postgres://user:password@host:port/database")
 	}
-	b := new(Bouncer)
+	b := &Bouncer{program: program}
 	if b.Link, err = StartProxy(net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "5432"))); err != nil {
 		return nil, err
 	}
@@ -62,27 +71,70 @@ func StartBouncer(ctx context.Context, server string, settings ...string) (_ *Bo
 		return nil, err
 	}
 	_, linkPort, _ := strings.Cut(b.Link.Addr, ":")
+	var first *process
 	u.Host, err = onFreePort(func(port string) (err error) {
 		if err := b.dir.write("pgbouncer.ini", fmt.Sprintf(bouncerConfig, linkPort, port, strings.Join(settings, "\n"))); err != nil {
 			return err
 		}
-		b.process, err = b.dir.serve(ctx, "process up", program, "pgbouncer.ini")
+		first, err = b.serve(ctx)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
 	b.URL = u.String()
+	lasting, stop := context.WithCancel(context.WithoutCancel(ctx))
+	b.stop = stop
+	b.supervisor.Go(func() { b.supervise(lasting, first) })
 	return b, nil
 }
 
-// Logins returns how often clients have logged in.
+func (b *Bouncer) serve(ctx context.Context) (*process, error) {
+	return b.dir.serve(ctx, "process up", b.program, "pgbouncer.ini")
+}
+
+// supervise replaces the process whenever it exits, and kills it when ctx ends.
+func (b *Bouncer) supervise(ctx context.Context, running *process) {
+	for running != nil {
+		select {
+		case <-ctx.Done():
+			running.kill()
+			return
+		case <-running.done:
+			slog.Warn("PgBouncer has exited, and is started again", "log", lastLine(b.dir.log()))
+			running = b.restart(ctx)
+		}
+	}
+}
+
+// restart tries until PgBouncer runs, since another connection may hold its port for a while. It
+// returns nil if ctx ends first.
+func (b *Bouncer) restart(ctx context.Context) *process {
+	for {
+		started, err := b.serve(ctx)
+		if err == nil {
+			return started
+		}
+		if !retry.Sleep(ctx, 200*time.Millisecond) {
+			return nil
+		}
+		slog.Warn("PgBouncer did not start", "error", err)
+	}
+}
+
+func lastLine(text string) string {
+	text = strings.TrimSpace(text)
+	return text[strings.LastIndex(text, "\n")+1:]
+}
+
+// Logins returns how often clients have logged in since PgBouncer last started.
 func (b *Bouncer) Logins() int { return strings.Count(b.dir.log(), "login attempt") }
 
 // Close stops PgBouncer.
 func (b *Bouncer) Close() error {
-	if b.process != nil {
-		b.process.kill()
+	if b.stop != nil {
+		b.stop()
 	}
+	b.supervisor.Wait()
 	return errors.Join(b.Link.Close(), b.dir.remove())
 }

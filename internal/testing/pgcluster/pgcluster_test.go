@@ -1,6 +1,9 @@
 package pgcluster
 
 import (
+	"os"
+	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -40,5 +43,45 @@ func TestOnlyTheConnectedStandbyHasAWriteWhoseAnswerWasLost(t *testing.T) {
 	}
 	if n := bouncer.Logins(); n != 1 {
 		t.Errorf("%d logins, want 1", n)
+	}
+}
+
+func TestBouncerComesBackAfterItExits(t *testing.T) {
+	ctx := t.Context()
+	bouncer := NewBouncer(t, NewPrimary(t).URL())
+	before, err := pgconn.Connect(ctx, bouncer.URL)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer before.Close(ctx)
+
+	// Each line of PgBouncer's log names its process in brackets.
+	_, rest, _ := strings.Cut(bouncer.dir.log(), "[")
+	number, _, _ := strings.Cut(rest, "]")
+	pid, err := strconv.Atoi(number)
+	if err != nil {
+		t.Fatal(err)
+	}
+	first, err := os.FindProcess(pid)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := first.Kill(); err != nil {
+		t.Fatal(err)
+	}
+	if before.Ping(ctx) == nil {
+		t.Fatal("the connection has outlived PgBouncer")
+	}
+
+	err = poll(ctx, func() (bool, error) {
+		after, err := pgconn.Connect(ctx, bouncer.URL)
+		if err != nil {
+			return false, nil
+		}
+		defer after.Close(ctx)
+		return true, after.Ping(ctx)
+	})
+	if err != nil {
+		t.Fatalf("PgBouncer has not come back: %v", err)
 	}
 }

@@ -10,9 +10,16 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The tables and the JSON hold times as seconds since 1970 in a float64. Everywhere
-// else they are a [time.Time]. A float64 holds today's times to about a quarter of a
-// microsecond, so each value since April 1970 survives the way to a time and back.
+// In Go a time is a [time.Time]. How it is stored depends on the place, and other services read and write some of
+// these places, so the forms must stay as they are:
+//
+//   - An execution's JSON and the table timers hold seconds since 1970 in a float64: see toSeconds.
+//   - An event's JSON holds RFC 3339 text: see appendTime.
+//   - The inbox and the replies hold whole milliseconds since 1970: see millis and dueMillis.
+//   - The columns of executions, checkpoints and processed events hold whole microseconds since 1970: see fromMicros.
+//
+// A float64 holds today's times to about a quarter of a microsecond, so each number of seconds since April 1970
+// survives the way to a time and back.
 
 // Times that others have written may be beyond those of the years 1 to 9999, which are all that JSON
 // can express. The first and the last of these stand for them, in milliseconds since 1970.
@@ -87,8 +94,10 @@ func bounded(t time.Time) time.Time {
 // forever is the longest wait. A few of it can be added without overflow.
 const forever = 50 * 365 * 24 * time.Hour
 
-// dueMillis returns the inbox's column due for a time. Its values up to passed are marks, so
-// no time rounds to them.
+// dueMillis returns the inbox's column due for a time. The column's values up to passed are marks: 0 is an event
+// without a due time, 1 an urgent one, and passed one that any process may handle. A sender asks for urgency with
+// exactly the time inboxrow.UrgentAt, so that time is kept. Any other early time is moved past the marks, so that it
+// is not taken for one.
 func dueMillis(at time.Time) int64 {
 	switch {
 	case at.IsZero():

@@ -52,9 +52,15 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 
 // Job defines executions that run one function and finish, with its result as their state and as what
 // a parent gets. An id may be used again, as with [WithReuse]: a job that is sent while its id runs, runs
-// afterwards. [Fleet.Cancel] cancels the function's context. A job is parked if In is a struct that knows none
-// of its payload's fields, and one of their values suits a field that is not optional: no pointer or interface, and without
-// omitempty or omitzero. The options and panics are those of [Define].
+// afterwards. [Fleet.Cancel] cancels the function's context. The options and panics are those of [Define].
+//
+// A job that waits may have been sent before the fields of In were renamed. So that it does not run on zero values,
+// it is parked if both of these hold:
+//
+//   - In is a struct, and has none of the payload's fields.
+//   - One of the payload's values would suit a required field of In.
+//
+// A field is required unless it is a pointer or an interface, or has the option omitempty or omitzero.
 func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(name, run != nil)
 	d := Define[store.Object](f, name, append([]Option{WithReuse(), func(o *options) { o.job = true }}, opts...)...)

@@ -22,8 +22,9 @@ import (
 // A pool is refused with [ErrInvalid], also inside a wrapper. To find that out takes one more statement in tx, unless
 // it is a [*sql.Tx], embeds one, or comes from postgres.Pgx.
 //
-// On PostgreSQL the store wakes the fleets when it sees that tx has ended, or when it closes. On SQLite the wake-up
-// is an empty send, which waits for tx. If either fails, it is logged, and the next poll finds the events.
+// On PostgreSQL the store wakes the fleets when it sees that tx has ended, or when it closes. If that fails, it is
+// logged, and the next poll finds the events. On SQLite this method wakes nobody, since a wake-up is a write that
+// has to wait for tx. So a fleet's SendTx follows it with an empty send, for which it does not wait.
 func (s *Store) SendTx(ctx context.Context, tx engine.Execer, key string, e Send) error {
 	return s.sendTx(ctx, tx, key, []Send{e})
 }

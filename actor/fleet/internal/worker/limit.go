@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Limit is one of the two bounds of a fleet.Limit. Its name is that of its ledgers, so it must not change.
+// Limit is one of the two bounds of a fleet.Limit. Its Definition and Name together name its ledgers, so they must
+// not change.
 type Limit struct {
 	permit.Limit
 	By        func(id string) string
@@ -38,6 +39,7 @@ type applied struct {
 }
 
 // compareLimits gives named limits the same order in all definitions, so that none of them waits for another in a circle.
+// The name that the application gave such a limit is in its Definition. Its Name only tells which bound it is.
 func compareLimits(a, b applied) int {
 	if a.rank() != b.rank() || !a.Named {
 		return a.rank() - b.rank()

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -29,8 +28,8 @@ type Backlog struct {
 	Due, Retrying, Delayed, Parked Count
 	// DueSince is since when the oldest due event could have been handled; zero if there is
 	// none. Events for suspended executions do not count here, nor those whose handler runs within its
-	// timeout. Behind a thousand of these, or of retrying ones, it is an estimate, and rather too old. Of timers that are late, the
-	// thousand oldest of all definitions are looked at.
+	// timeout, nor those that wait behind a retrying event of their execution. Behind a thousand of these, or of
+	// retrying ones, it is the oldest of a sample. Of timers that are late, the thousand oldest of all definitions are looked at.
 	DueSince time.Time `json:",omitzero"`
 	// DueExecution is the execution that this event is for; empty if it is a timer, or there is
 	// none.
@@ -43,33 +42,14 @@ type Backlog struct {
 const (
 	nextDefinition = `WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM {t} UNION ALL SELECT (SELECT min(n.definition_id) FROM {t} AND n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x IS NOT NULL`
 
-	// The index of events that were sent for later also has those that go before all others:
-	// they are due at the times 1 and 2, so only the event says since when it waits.
 	delayedEvents = `SELECT definition_id AS definition,count(*) AS n FROM (SELECT definition_id FROM quorate_inbox WHERE due>0 AND parked=0 AND due>? ORDER BY due,seq LIMIT ?) q GROUP BY definition_id`
-	overdueEvents = `SELECT q.definition_id AS definition,count(*) AS n,` + heldEvents + `,` +
-		`min(CASE WHEN q.due>2 AND ` + isFree + ` THEN CASE WHEN q.retry_at>q.due THEN q.retry_at ELSE q.due END END) AS since,min(CASE WHEN q.due<=2 AND ` + isFree + ` THEN q.seq END) AS first` +
-		` FROM (SELECT definition_id,execution_id,seq,slot,attempts,retry_at,error,due FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?) q GROUP BY q.definition_id`
-	parkedEvents = `SELECT definition_id AS definition,count(*) AS n FROM (SELECT definition_id FROM quorate_inbox WHERE parked=1 ORDER BY seq LIMIT ?) q GROUP BY definition_id`
+	parkedEvents  = `SELECT definition_id AS definition,count(*) AS n FROM (SELECT definition_id FROM quorate_inbox WHERE parked=1 ORDER BY seq LIMIT ?) q GROUP BY definition_id`
 
-	// firstDue takes the definition twice. With = the primary key would give that order too, and PostgreSQL
-	// may take it through all timers.
-	firstDue     = ` FROM quorate_inbox WHERE definition_id IN (?,?) AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ?`
-	promptEvents = ` FROM (SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error` + firstDue + `) q`
-	// The first event that nothing holds back, or else the last one that was looked at. On
-	// rqlite its arrival may not be known, or only roughly, so also the first one of our own.
-	firstEvent = `SELECT retry_at AS retry_at,event AS event,execution_id AS id,error AS error,arrived AS arrived FROM quorate_inbox WHERE seq IN (?,coalesce(` +
-		`(SELECT q.seq` + promptEvents + ` WHERE ` + isFree + ` ORDER BY q.definition_id,q.seq LIMIT 1),(SELECT CASE WHEN count(*)>? THEN max(q.seq) END` + promptEvents + `))` +
-		`,(SELECT q.seq` + promptEvents + ` WHERE q.slot>=0 AND ` + isFree + ` ORDER BY q.definition_id,q.seq LIMIT 1)) ORDER BY seq`
-
-	heldEvents = `sum(CASE WHEN q.retry_at>? THEN 1 ELSE 0 END) AS held,sum(CASE WHEN q.retry_at>? AND ` + hasFailed + ` THEN 1 ELSE 0 END) AS retrying`
+	// heldEvents takes the time as ?1.
+	heldEvents = `sum(CASE WHEN q.retry_at>?1 THEN 1 ELSE 0 END) AS held,sum(CASE WHEN q.retry_at>?1 AND ` + hasFailed + ` THEN 1 ELSE 0 END) AS retrying`
 	// hasFailed selects, of the events that wait for another attempt, those that were not just put
 	// off by their handler: it has failed, or no process knows their kind.
 	hasFailed = `(q.attempts>0 OR q.slot<0)`
-
-	// isFree selects events that could be handled now: they wait neither for another attempt nor
-	// for an execution that is suspended, and no note vouches for a handler that runs.
-	isFree = `q.retry_at<=? AND (q.error IS NULL OR substr(q.error,length(q.error)-` + inboxrow.UntilOffset + `) NOT BETWEEN ? AND '` + inboxrow.UntilNever + `')` +
-		` AND NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+'))`
 )
 
 var definitionsOfDue = engine.Statement{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "quorate_inbox n WHERE n.due=0 AND n.parked=0")}
@@ -92,7 +72,7 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	res, err := s.query(ctx, Linearizable, []engine.Statement{
 		{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "executions n WHERE true")},
 		definitionsOfDue,
-		{Name: "overdue events", SQL: overdueEvents, Args: []engine.Value{now, now, now, until, now, until, now, others}},
+		{Name: "overdue events", SQL: s.overdueEvents(), Args: []engine.Value{now, until, others}},
 		{Name: "delayed events", SQL: delayedEvents, Args: []engine.Value{now, lasting}},
 		{Name: "parked events", SQL: parkedEvents, Args: []engine.Value{lasting}},
 	})
@@ -189,43 +169,6 @@ func (s *Store) countTimers(ctx context.Context, all []Backlog) error {
 	}
 	for i, c := range counts {
 		c.N = max(c.N, intOf(query.FirstOf(res[i]).At(0)))
-	}
-	return nil
-}
-
-// prompt adds the events that were sent to be handled at once.
-func (s *Store) prompt(ctx context.Context, all []Backlog, urgent map[string]int64, now, until engine.Value) error {
-	var stmts []engine.Statement
-	for _, b := range all {
-		of := []engine.Value{engine.Text(b.DefinitionID), engine.Text(b.DefinitionID), engine.Int(maxCounted + 1)}
-		stmts = append(stmts,
-			engine.Statement{Name: "due events", SQL: `SELECT count(*) AS n,` + heldEvents + promptEvents, Args: append([]engine.Value{now, now}, of...)},
-			engine.Statement{Name: "oldest event", SQL: firstEvent, Args: slices.Concat([]engine.Value{engine.Int(urgent[b.DefinitionID])}, of, []engine.Value{now, until, engine.Int(maxCounted)}, of, of, []engine.Value{now, until})})
-	}
-	res, err := s.query(ctx, Linearizable, stmts)
-	if err != nil {
-		return fmt.Errorf("look at the inbox: %w", err)
-	}
-	for i := range all {
-		b, counts := &all[i], res[2*i].Fields(0, 3)
-		n, held, retrying := intOf(counts[0]), intOf(counts[1]), intOf(counts[2])
-		more := n > maxCounted
-		b.Due = Count{N: min(b.Due.N+n-held, maxCounted), More: more || b.Due.More}
-		b.Retrying = Count{N: min(b.Retrying.N+retrying, maxCounted), More: more && retrying > 0}
-		b.Delayed.N = min(b.Delayed.N+held-retrying, maxCounted)
-		for _, row := range query.RowsOf(res[2*i+1]) {
-			var e Event
-			since := cmp.Or(fromMillis(row.At(0)), arrival(row.At(4)))
-			if e.UnmarshalJSON([]byte(row.Text(1))) == nil && since.IsZero() {
-				since = e.CreatedTime
-			}
-			if since.IsZero() && s.traits.Name == "rqlite" {
-				s.stampArrivals(ctx, b.DefinitionID, now)
-			}
-			if b.DueSince.IsZero() || !since.IsZero() && since.Before(b.DueSince) {
-				b.DueSince, b.DueExecution, b.DueError = since, row.Text(2), row.Text(3)
-			}
-		}
 	}
 	return nil
 }

@@ -192,6 +192,10 @@ type InboxEntry struct {
 	// to a fleet's OnFailure handler, or 0. ExhaustedBy is the error of the last one.
 	ExhaustedAfter int    `json:",omitempty"`
 	ExhaustedBy    string `json:",omitempty"`
+	// MaxAttempts is how many attempts its handler allowed at the last failure, or 0 if that is not known.
+	MaxAttempts int `json:",omitempty"`
+	// EarlierErrors has the first lines of a few errors before the last one, the latest last.
+	EarlierErrors string `json:",omitempty"`
 	// RetryAt is when it is to be tried again; zero if nothing stands in the way.
 	RetryAt time.Time
 	// Parked tells that it waits for somebody to decide about it.

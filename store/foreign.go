@@ -56,8 +56,8 @@ func arrival(v engine.Value) time.Time {
 func (s *Store) stampArrivals(ctx context.Context, definition string, now engine.Value) {
 	_, err := s.exec(ctx, []engine.Statement{{
 		Name: "stamp events",
-		SQL:  `UPDATE quorate_inbox SET arrived=? WHERE slot<0 AND arrived NOT BETWEEN ? AND ? AND seq IN (SELECT q.seq` + promptEvents + `)`,
-		Args: []engine.Value{now, engine.Int(minArrival), engine.Int(lastMilli), engine.Text(definition), engine.Text(definition), engine.Int(maxCounted + 1)},
+		SQL:  `UPDATE quorate_inbox SET arrived=?1 WHERE slot<0 AND arrived NOT BETWEEN ?2 AND ?3 AND seq IN (SELECT q.seq` + s.promptEvents("?4", "0", "?5") + `)`,
+		Args: []engine.Value{now, engine.Int(minArrival), engine.Int(lastMilli), engine.Text(definition), engine.Int(maxCounted + 1)},
 	}})
 	if err != nil {
 		s.log.Warn("quorate: events of another service do not say when they arrived, so they are not counted as late", "definition", definition, "error", err)

@@ -114,7 +114,15 @@ func (b bridge) Entries(ctx context.Context, name, where string, args ...engine.
 }
 
 // CanSearch reports whether the inbox has the indexes with the conditions of package inboxrow.
-func (b bridge) CanSearch() bool { return b.s.canSearch }
+func (b bridge) CanSearch() bool { return b.s.searches.lists }
+
+// CanSearchJobs reports whether it has those with the conditions of package jobrows.
+func (b bridge) CanSearchJobs() bool { return b.s.searches.jobs }
+
+// Counts is Count for several queries, in one request.
+func (b bridge) Counts(ctx context.Context, queries []ListQuery) ([]Count, error) {
+	return b.s.counts(ctx, queries...)
+}
 
 // StuckEvents is FailedEvents, to which events whose handler hangs count as retrying.
 func (b bridge) StuckEvents(ctx context.Context, q FailedQuery) ([]FailedGroup, bool, error) {

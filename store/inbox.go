@@ -124,7 +124,7 @@ const selectEntries = `SELECT ` + entryColumns + ` FROM quorate_inbox`
 
 const entryColumns = `seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,` +
 	`CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,` +
-	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error`
+	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors`
 
 // entriesIn returns the rows of selectEntries.
 func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
@@ -132,7 +132,7 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 	if err != nil {
 		return nil, err
 	}
-	tried, err := columns(res, "attempts", "crashes", "retry_at", "error", "replayed", "exhausted_after", "exhausted_by")
+	tried, err := columns(res, "attempts", "crashes", "retry_at", "error", "replayed", "exhausted_after", "exhausted_by", "max_attempts", "earlier_errors")
 	if err != nil {
 		return nil, err
 	}
@@ -154,6 +154,8 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 		e.Parked, e.Replayed = parked, counterOf(row[tried[4]]) > 0
 		e.ExhaustedAfter = counterOf(row[tried[5]])
 		e.ExhaustedBy, _ = row[tried[6]].Bytes()
+		e.MaxAttempts = counterOf(row[tried[7]])
+		e.EarlierErrors, _ = row[tried[8]].Bytes()
 		event, _ := row[sent[5]].Bytes()
 		e.fingerprint = fingerprint(event)
 		if e.Event, err = parseEvent(event); err != nil {
@@ -307,7 +309,7 @@ func (s *Store) prepareDrop(rows []plan.InboxRow) (*Write, error) {
 }
 
 // PrepareDefer prepares to note that handling an entry has failed: its Attempts, Crashes,
-// Error, RetryAt, Parked, Passed, ExhaustedAfter and ExhaustedBy.
+// Error, RetryAt, Parked, Passed, ExhaustedAfter, ExhaustedBy, MaxAttempts and EarlierErrors.
 // A row that is parked already stays as it is, and so does
 // one that holds another event by now: see [Commit.Take]. It serves the fleet.
 func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
@@ -316,10 +318,12 @@ func (s *Store) PrepareDefer(e InboxEntry) (*Write, error) {
 	}
 	d := plan.Deferral{InboxRow: e.row(), Attempts: e.Attempts, Crashes: e.Crashes, Parked: e.Parked, Passed: e.Passed, Error: storable(e.Error)}
 	d.ExhaustedAfter, d.ExhaustedBy = e.ExhaustedAfter, storable(e.ExhaustedBy)
+	d.MaxAttempts, d.EarlierErrors = e.MaxAttempts, storable(e.EarlierErrors)
 	if !e.RetryAt.IsZero() {
 		d.RetryAt = max(1, millis(e.RetryAt))
 	}
-	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &d}}, size: int32(128 + len(d.Error) + len(d.ExhaustedBy) + len(d.Execution) + len(d.Fingerprint))}, nil
+	size := 128 + len(d.Error) + len(d.ExhaustedBy) + len(d.EarlierErrors) + len(d.Execution) + len(d.Fingerprint)
+	return &Write{rows: plan.Write{Kind: plan.KindDefer, Plain: &plan.Plain{Defer: &d}}, size: int32(size)}, nil
 }
 
 // Replay sends events again that were parked. They go before all others of their executions.

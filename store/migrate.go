@@ -28,7 +28,7 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 			return err
 		}
 	}
-	if !s.canSearch {
+	if !s.searches.areComplete() {
 		if err := s.buildSearchIndexes(ctx); err != nil {
 			return fmt.Errorf("build the indexes for lists: %w", err)
 		}
@@ -43,9 +43,8 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 // It changes all or nothing, and writes nothing if no table is newer than that release. So it is
 // safe to interrupt and to repeat. The engine stays open.
 //
-// The error is [ErrSchema] if rows use what the previous release lacks, or workers of this release
-// are running; it names them. So it is if a newer release made the tables, or there are none. Other
-// errors are the engine's.
+// The error is [ErrSchema] if workers of this release are running; it names them. So it is if a newer
+// release made the tables, or there are none. Other errors are the engine's.
 func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	if eng == nil {
 		return &InvalidError{Field: "engine", Reason: "is nil"}

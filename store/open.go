@@ -51,8 +51,8 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	if err := s.ensureSchema(ctx); err != nil {
 		return nil, fmt.Errorf("open store on %s: %w", s.traits.Name, err)
 	}
-	if !s.canSearch {
-		s.log.Warn(`quorate: lists go through all timers until "quorate migrate" has built two indexes, and this process has started again`)
+	if !s.searches.areComplete() {
+		s.log.Warn(`quorate: lists are slow and jobs are not counted until "quorate migrate" has built their indexes, and this process has started again`)
 	}
 	if s.traits.Dialect == engine.PostgreSQL && !s.mustExist {
 		if _, err := eng.Query(sequences.Require(ctx), engine.Linearizable, []engine.Statement{{SQL: "SELECT 1"}}); err != nil {

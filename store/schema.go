@@ -13,7 +13,7 @@ import (
 
 // schemaVersion grows when this library changes what it adds to the tables in a
 // way that older versions of it must not write to.
-const schemaVersion = 6
+const schemaVersion = 7
 
 // object is a table, column or index that the store needs, and how to make it.
 // Tables that others made are adopted as they are; what they lack is added.
@@ -54,7 +54,7 @@ var toPostgres = strings.NewReplacer(
 // The inbox has partial indexes, so that an event which is handled at once is in one of them
 // only, whose few rows lie together. By it the status of a fleet is found behind a million
 // timers. Whatever stays longer is found by its execution too. PostgreSQL, which serves the
-// largest fleets, also has an index by slot.
+// largest fleets, also has an index by slot, and the start of a job is found by its id too: see schema_search.go.
 //
 // Tables with large rows have a rowid: without one, a row above 1,000 bytes takes a whole page more. The
 // journals and replies of a file from before version 6 have none. They work the same, so they are not copied.
@@ -78,7 +78,7 @@ var tableObjects = []inDialects{
 	alike("quorate_inbox", `CREATE TABLE IF NOT EXISTS quorate_inbox(seq INTEGER PRIMARY KEY AUTOINCREMENT,definition_id TEXT NOT NULL,execution_id TEXT NOT NULL,`+
 		`slot INTEGER NOT NULL DEFAULT -1,due INTEGER NOT NULL DEFAULT 0,name TEXT,event TEXT NOT NULL,`+
 		`attempts INTEGER NOT NULL DEFAULT 0,retry_at INTEGER NOT NULL DEFAULT 0,parked INTEGER NOT NULL DEFAULT 0,error TEXT,crashes INTEGER NOT NULL DEFAULT 0,replayed INTEGER NOT NULL DEFAULT 0,arrived INTEGER NOT NULL DEFAULT 0,`+
-		`checkpoints INTEGER NOT NULL DEFAULT 0,exhausted_after INTEGER NOT NULL DEFAULT 0,exhausted_by TEXT)`),
+		`checkpoints INTEGER NOT NULL DEFAULT 0,exhausted_after INTEGER NOT NULL DEFAULT 0,exhausted_by TEXT,max_attempts INTEGER NOT NULL DEFAULT 0,earlier_errors TEXT)`),
 	alike("quorate_checkpoints", checkpointsTable),
 	alike("quorate_journal", journalTable),
 	alike("quorate_streams", streamsTable),
@@ -108,6 +108,8 @@ var tableObjects = []inDialects{
 	alike("quorate_inbox.checkpoints", `ALTER TABLE quorate_inbox ADD COLUMN checkpoints INTEGER NOT NULL DEFAULT 0`),
 	alike("quorate_inbox.exhausted_after", `ALTER TABLE quorate_inbox ADD COLUMN exhausted_after INTEGER NOT NULL DEFAULT 0`),
 	alike("quorate_inbox.exhausted_by", `ALTER TABLE quorate_inbox ADD COLUMN exhausted_by TEXT`),
+	alike("quorate_inbox.max_attempts", `ALTER TABLE quorate_inbox ADD COLUMN max_attempts INTEGER NOT NULL DEFAULT 0`),
+	alike("quorate_inbox.earlier_errors", `ALTER TABLE quorate_inbox ADD COLUMN earlier_errors TEXT`),
 }
 
 var indexObjects = []inDialects{
@@ -183,9 +185,9 @@ var triggersPostgres = []object{
 func schemaOf(d engine.Dialect) []object {
 	tables, indexes := objectsFor(d, tableObjects), objectsFor(d, indexObjects)
 	if d == engine.PostgreSQL {
-		return slices.Concat(tables, triggersPostgres, indexes, searchIndexes(d))
+		return slices.Concat(tables, triggersPostgres, indexes, searchIndexes(d), jobObjects(d))
 	}
-	return slices.Concat(tables, indexes, triggersSQLite, searchIndexes(d))
+	return slices.Concat(tables, indexes, triggersSQLite, searchIndexes(d), jobObjects(d))
 }
 
 func objectsFor(d engine.Dialect, all []inDialects) (objects []object) {
@@ -206,7 +208,7 @@ const (
 		` UNION ALL SELECT c.relname||'.'||a.attname FROM pg_class c JOIN pg_attribute a ON a.attrelid=c.oid AND a.attnum>0 AND NOT a.attisdropped` +
 		` WHERE c.relkind IN ('r','p') AND c.relname IN ` + ownTables + ` AND pg_table_is_visible(c.oid)` +
 		` UNION ALL SELECT t.tgname::text FROM pg_trigger t WHERE t.tgrelid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND NOT t.tgisinternal` +
-		` UNION ALL SELECT p.proname::text FROM pg_proc p WHERE p.proname IN ('quorate_deleted','quorate_drop_stream','quorate_json','quorate_json_type','quorate_micros','quorate_others','quorate_receive','quorate_relabel','quorate_removed') AND pg_function_is_visible(p.oid)` +
+		` UNION ALL SELECT p.proname::text FROM pg_proc p WHERE p.proname IN ('quorate_deleted','quorate_drop_stream','quorate_json','quorate_json_type','quorate_micros','quorate_others','quorate_receive','quorate_relabel','quorate_removed','quorate_value') AND pg_function_is_visible(p.oid)` +
 		// A table further down the search_path leaves room for ours in the first schema. Not so on
 		// the default path, where ours would hide it from the application too.
 		` UNION ALL SELECT 'elsewhere:'||c.relname FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace WHERE c.relname IN ` + ownTables +
@@ -240,7 +242,7 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 			return fmt.Errorf("read schema: %w", err)
 		}
 		older := found.version < schemaVersion
-		s.canSearch = found.canSearch()
+		s.searches = found.searches()
 		repair = repair || found.needsRepair()
 		ddl := s.changes(found, older && !defined)
 		switch {

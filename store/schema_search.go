@@ -11,27 +11,48 @@ import (
 
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The search indexes serve operators' lists only, which are slower without them but right. An event that is handled at
-// once is in neither, nor is a timer that does not repeat. Building one reads the whole inbox, so an upgrade does that
-// only if the inbox is small, and otherwise leaves it to [Migrate].
+// The search indexes serve only those who look. Without them lists are slower but right, and the status of a fleet
+// neither counts jobs nor sees what waits behind a backoff. An event that is handled at once is in none of them, unless
+// it is a start. Building one reads the whole inbox, so an upgrade does that only if the inbox is small, and otherwise
+// leaves it to [Migrate].
 const (
-	indexAside = "quorate_inbox_aside"
-	indexTicks = "quorate_inbox_ticks"
+	indexAside   = "quorate_inbox_aside"
+	indexTicks   = "quorate_inbox_ticks"
+	indexStarts  = "quorate_inbox_starts"
+	indexTouched = "quorate_inbox_touched"
+	indexTried   = "quorate_inbox_tried"
 
-	searchVersion = 6 // the first that has them
+	searchVersion = 7 // the first that has them all
 )
 
 func searchIndexes(d engine.Dialect) []object {
 	return []object{
 		{indexAside, `CREATE INDEX IF NOT EXISTS ` + indexAside + ` ON quorate_inbox(definition_id,seq) WHERE ` + inboxrow.SQLAside},
 		{indexTicks, `CREATE INDEX IF NOT EXISTS ` + indexTicks + ` ON quorate_inbox(due,seq) WHERE ` + inboxrow.SQLTick(d)},
+		{indexStarts, `CREATE INDEX IF NOT EXISTS ` + indexStarts + ` ON quorate_inbox(execution_id,seq) WHERE ` + jobrows.Starts(d)},
+		{indexTouched, `CREATE INDEX IF NOT EXISTS ` + indexTouched + ` ON quorate_inbox(definition_id,` + jobrows.Stage(d) + `,seq) WHERE ` + jobrows.Touched},
+		{indexTried, `CREATE INDEX IF NOT EXISTS ` + indexTried + ` ON quorate_inbox(execution_id) WHERE ` + isTried},
 	}
 }
 
-func isSearchIndex(o object) bool { return o.name == indexAside || o.name == indexTicks }
+// isTried selects the events that hold up the others of their execution until their next attempt has ended.
+const isTried = `retry_at>0 AND parked=0`
+
+func isSearchIndex(o object) bool {
+	return slices.Contains([]string{indexAside, indexTicks, indexStarts, indexTouched, indexTried}, o.name)
+}
+
+// searches tells what the indexes that are there can find.
+type searches struct {
+	lists bool // queued executions and schedules, behind any number of timers
+	jobs  bool // jobs by id and by state, and the events that wait for another attempt
+}
+
+func (s searches) areComplete() bool { return s.lists && s.jobs }
 
 // sqlLargeInbox returns a row if the indexes would keep writers waiting for more than some 50 ms.
 var sqlLargeInbox = [...]string{
@@ -42,11 +63,16 @@ var sqlLargeInbox = [...]string{
 // hasValid reports whether an index can be used. On PostgreSQL one is invalid until its build has finished.
 func (c catalog) hasValid(index string) bool { return c.has[index] && !c.has["invalid:"+index] }
 
-func (c catalog) canSearch() bool { return c.hasValid(indexAside) && c.hasValid(indexTicks) }
+func (c catalog) searches() searches {
+	return searches{
+		lists: c.hasValid(indexAside) && c.hasValid(indexTicks),
+		jobs:  c.hasValid(indexStarts) && c.hasValid(indexTouched) && c.hasValid(indexTried),
+	}
+}
 
 // leavesSearchIndexes reports whether those that are missing are left to [Migrate].
 func (s *Store) leavesSearchIndexes(ctx context.Context, c catalog) (bool, error) {
-	if !c.has["quorate_inbox"] || c.canSearch() {
+	if !c.has["quorate_inbox"] || c.searches().areComplete() {
 		return false, nil
 	} else if c.version >= searchVersion {
 		return true, nil
@@ -60,7 +86,7 @@ func (s *Store) buildSearchIndexes(ctx context.Context) error {
 	const attempts = 8
 	for tried := 0; ; {
 		found, err := s.readCatalog(ctx)
-		if err != nil || found.canSearch() {
+		if err != nil || found.searches().areComplete() {
 			return err
 		}
 		all := searchIndexes(s.traits.Dialect)

@@ -1,10 +1,5 @@
 package store
 
-import (
-	"github.com/quorate/quorate/internal/sql/migration"
-	"github.com/quorate/quorate/store/engine"
-)
-
 // A stream is written by package fleet: see plan.StreamRow. Triggers remove it, whoever deletes the rows:
 // with its execution, or with the event that has written to it last if that leaves no execution. Such an
 // event has a scope, as one with checkpoints has.
@@ -48,16 +43,3 @@ END$do$`
 
 // quorate_erasing has the descendants that an erasure has found, until it is complete: see cleanup.Erasure.
 const erasingTable = `CREATE TABLE IF NOT EXISTS quorate_erasing(target TEXT NOT NULL,execution_id TEXT NOT NULL,chosen INTEGER NOT NULL DEFAULT 0,PRIMARY KEY(target,execution_id)) WITHOUT ROWID`
-
-var streamObstacles = []migration.Obstacle{
-	{Table: "quorate_streams", Where: "true", Name: "DISTINCT execution_id", What: "streams, which the previous release does not keep; to give them up, run DELETE FROM quorate_streams"},
-	{Table: "quorate_erasing", Where: "true", Name: "DISTINCT target", What: `erasures that are not finished; run "quorate erase" again for each`},
-}
-
-func dropStreams(d engine.Dialect) []string {
-	triggers := []string{`DROP TRIGGER IF EXISTS quorate_streams_ended`, `DROP TRIGGER IF EXISTS quorate_streams_abandoned`}
-	if d == engine.PostgreSQL {
-		triggers = []string{`DROP FUNCTION IF EXISTS quorate_drop_stream() CASCADE`}
-	}
-	return append(triggers, `DROP TABLE IF EXISTS quorate_streams`, `DROP TABLE IF EXISTS quorate_erasing`)
-}

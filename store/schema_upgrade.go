@@ -14,14 +14,6 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// stepDown leads to the version of the release [migration.Previous].
-var stepDown = &migration.Step{To: 5, Obstacles: slices.Concat(streamObstacles, runObstacles), SQL: func(traits engine.Traits) []string {
-	return append(dropStreams(traits.Dialect),
-		`DROP INDEX IF EXISTS `+indexAside,
-		`DROP INDEX IF EXISTS `+indexTicks,
-	)
-}}
-
 // repairedVersion is the first whose rows need no repair, which reads whole tables.
 const repairedVersion = 5
 

@@ -33,7 +33,7 @@ type Store struct {
 	eng        engine.Engine
 	owned      bool // Open opened eng
 	traits     engine.Traits
-	canSearch  bool        // the search indexes were there when it was opened
+	searches   searches    // as of when it was opened
 	large      *largeReads // nil where the engine bounds reads itself
 	contention contention
 	updating   turns.Queues[string] // by execution

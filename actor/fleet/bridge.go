@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -76,4 +77,9 @@ func (b bridge) MigratedState(x *store.Execution) (_ store.Object, err error) {
 // Glance is [Fleet.List] that may miss queued executions: see package queued.
 func (b bridge) Glance(ctx context.Context, q store.ListQuery, events int) (page store.Page, missed bool, err error) {
 	return b.f.queued.Glance(ctx, q, events)
+}
+
+// JobsInState lists jobs that have not ended: see package queued.
+func (b bridge) JobsInState(ctx context.Context, q store.ListQuery, state jobrows.State, keepsError func(string) bool) (store.Page, error) {
+	return b.f.queued.InState(ctx, q, state, keepsError)
 }

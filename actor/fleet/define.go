@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/json/statejson"
+	"github.com/quorate/quorate/internal/sql/jobtally"
 	"github.com/quorate/quorate/store"
 )
 
@@ -88,6 +89,9 @@ func (f *Fleet) newDefinition(name string, o options) *definition {
 		Rules:  lifecycle.Rules{Name: name, Reuse: o.reuse, Job: o.job, Halt: o.halt, ParkStrays: o.parkStrays, CreatedBy: o.createdBy, Knows: d.worker.Knows},
 		Policy: o.policy(), Priority: o.priority, Periodic: o.periodic, Trace: o.trace, Payloads: o.payloads,
 		Handlers: make(map[string]*handlers.Handler), AroundSteps: o.aroundSteps(), Unrecorded: o.unrecorded,
+	}
+	if o.job {
+		d.handlers.Tally = jobtally.New(name)
 	}
 	return d
 }

@@ -232,6 +232,10 @@ func (f *Fleet) Run(ctx context.Context) error {
 	}
 	cfg := worker.Config{Lease: f.options.lease, Grace: f.options.grace, Concurrency: f.options.concurrency}
 	cfg.Beside = append(cfg.Beside, f.reportSuccesses)
+	tallies := f.tallies()
+	if len(tallies) > 0 {
+		cfg.Beside = append(cfg.Beside, func(ctx context.Context) { f.reportSums(ctx, tallies) })
+	}
 	if len(f.namedLimits) > 0 {
 		cfg.Beside = append(cfg.Beside, f.announceLimits)
 	}
@@ -243,7 +247,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 		definitions[name] = &d.worker
 	}
 	err = worker.Run(ctx, &f.process, p, cfg, definitions)
-	f.reportLastSuccesses(ctx)
+	f.reportLastWork(ctx, tallies)
 	return errors.Join(err, p.Close(context.WithoutCancel(ctx)))
 }
 

@@ -9,6 +9,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -18,21 +20,21 @@ type JobState string
 // The states of a job.
 const (
 	// JobScheduled is due later, by [At] or [Again].
-	JobScheduled = JobState(lifecycle.JobScheduled)
-	// JobQueued is due, and waits for a worker, a limit, or the end of a pause or suspension.
-	JobQueued = JobState(lifecycle.JobQueued)
+	JobScheduled = JobState(jobrows.Scheduled)
+	// JobQueued is due, and waits for a worker, a limit, an earlier job of its id, or the end of a pause or suspension.
+	JobQueued = JobState(jobrows.Queued)
 	// JobRunning has been in its function for a second or more. A shorter attempt is not seen.
-	JobRunning = JobState(lifecycle.JobRunning)
+	JobRunning = JobState(jobrows.Running)
 	// JobRetrying has failed, and has a next attempt.
-	JobRetrying = JobState(lifecycle.JobRetrying)
+	JobRetrying = JobState(jobrows.Retrying)
 	// JobParked has run out of attempts, and waits for an operator.
-	JobParked = JobState(lifecycle.JobParked)
+	JobParked = JobState(jobrows.Parked)
 	// JobDone has succeeded.
-	JobDone = JobState(lifecycle.JobDone)
+	JobDone = JobState(jobrows.Done)
 	// JobFailed has ended through [OnJobFailure], or has failed the call of a workflow.
-	JobFailed = JobState(lifecycle.JobFailed)
+	JobFailed = JobState(jobrows.Failed)
 	// JobCancelled was cancelled or terminated.
-	JobCancelled = JobState(lifecycle.JobCancelled)
+	JobCancelled = JobState(jobrows.Cancelled)
 )
 
 // JobInfo is what there is to know about a job. One that release 0.4 or an operator has ended has kept neither its
@@ -41,21 +43,25 @@ type JobInfo struct {
 	State JobState
 	// Attempts is how many have ended. A mend begins the count anew.
 	Attempts int
+	// AttemptsLeft is how many more it may have, with one that is running. It is set only between the first failure and the last.
+	AttemptsLeft int `json:",omitempty"`
 	// NextAttempt is when a job is due that is scheduled or retrying.
 	NextAttempt time.Time `json:",omitzero"`
 	// Error is that of the last attempt that has failed, even if a later one has succeeded.
 	Error string `json:",omitempty"`
+	// EarlierErrors are the first lines of up to four errors before that one, the latest last.
+	EarlierErrors []string `json:",omitempty"`
 	// SentAt is when it was sent, and FinishedAt when it has ended.
 	SentAt, FinishedAt time.Time `json:",omitzero"`
-	// Input is what it was sent. After its end it is nil if it had over 64 KiB, unless the job has failed.
+	// Input is what it was sent. After an end other than a failure, it is nil if it had over 64 KiB or the job has [WithoutRecord].
 	Input json.RawMessage `json:",omitempty"`
 	// Result is nil unless it is done.
 	Result json.RawMessage `json:",omitempty"`
 }
 
 // Info tells how the job at an id stands, without waiting for it. If several jobs wait there, it is the one whose turn it
-// is, and if none waits, the one that has ended last. Info may go through the due events of the definition. The errors
-// are those of [Method.Load], and [store.ErrInvalid] if this process has defined the method as anything but a job.
+// is, and if none waits, the one that has ended last. The errors are
+// those of [Method.Load], and [store.ErrInvalid] if this process has defined the method as anything but a job.
 func (m *Method[In, Out]) Info(ctx context.Context, id string) (JobInfo, error) {
 	to := hidden.Of(m)
 	rules := to.Fleet.rulesOf(to.Definition)
@@ -74,6 +80,7 @@ func jobInfo(x *store.Execution, start *store.InboxEntry) JobInfo {
 	info := JobInfo{State: JobState(lifecycle.StateOfJob(x, start, time.Now()))}
 	if start != nil {
 		info.Attempts, info.Error = lifecycle.FailuresOf(start)
+		info.AttemptsLeft, info.EarlierErrors = lifecycle.AttemptsLeft(start), inboxrow.EarlierErrors(start.EarlierErrors)
 		info.SentAt = start.Event.CreatedTime.Truncate(time.Millisecond)
 		if start.Err == nil {
 			info.Input = json.RawMessage(record.Unpack(start.Event.Data))
@@ -87,8 +94,9 @@ func jobInfo(x *store.Execution, start *store.InboxEntry) JobInfo {
 	info.Attempts = job.Attempts
 	info.SentAt, info.FinishedAt = job.SentAt(), x.FinishedAt
 	info.Error = x.Error
-	if last := len(job.Errors) - 1; last >= 0 && info.Error == "" {
-		info.Error = job.Errors[last]
+	if last := len(job.Errors) - 1; last >= 0 {
+		info.Error = cmp.Or(x.Error, job.Errors[last])
+		info.EarlierErrors = append(info.EarlierErrors, job.Errors[:last]...)
 	}
 	if job.Input != nil {
 		info.Input = json.RawMessage(record.Unpack(*job.Input))

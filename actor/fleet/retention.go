@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/ops/standing"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
@@ -48,19 +49,21 @@ func (f *Fleet) tables() cleanup.DB {
 	})
 }
 
-// lookAtCleanup fills in Cleanup, and returns what is known of each definition's endings that are not stored.
-func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status, names []string) (map[string]standing.Unstored, error) {
+// lookAtCleanup fills in Cleanup, and returns what else workers have posted: the endings of each definition that are not
+// stored, and which definitions are jobs.
+func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status, names []string) (unstored map[string]standing.Unstored, jobs map[string]bool, _ error) {
 	report, err := cleanup.Look(ctx, f.tables(), names)
 	if err != nil && !failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized) {
-		return nil, fmt.Errorf("look at the clean-up: %w", err)
+		return nil, nil, fmt.Errorf("look at the clean-up: %w", err)
 	}
-	unstored := make(map[string]standing.Unstored)
+	unstored, jobs = make(map[string]standing.Unstored), make(map[string]bool)
 	for i := range all {
 		if err != nil {
 			all[i].Cleanup.Error = err.Error()
 			continue
 		}
 		d := report.Definitions[i]
+		jobs[names[i]] = d.IsJob
 		succeeded := append(d.Unrecorded, f.process.Successes.Unposted(names[i])...)
 		unstored[names[i]] = standing.Unstored{Removed: d.Removed, Succeeded: succeeded}
 		all[i].Cleanup = Cleanup{
@@ -68,7 +71,7 @@ func (f *Fleet) lookAtCleanup(ctx context.Context, all []Status, names []string)
 			Unswept: report.Unswept, Pinned: report.Pinned,
 		}
 	}
-	return unstored, nil
+	return unstored, jobs, nil
 }
 
 // cleanUp is the work of the process that owns the first slot of a definition, until ctx ends.
@@ -84,5 +87,13 @@ func (f *Fleet) cleanUp(ctx context.Context, d *definition) {
 			})
 		})
 	}
+	tasks.Go(func() {
+		// It stays silent, since retention reports the same trouble with the same table.
+		for cleanup.NoteKind(ctx, f.tables(), d.name, d.job) != nil {
+			if !retry.Sleep(ctx, cleanup.Interval) {
+				return
+			}
+		}
+	})
 	f.sweeper.Run(ctx, f.tables(), func(err error) { f.options.log.Warn("fleet: expired rows cannot be removed", "error", err) })
 }

@@ -41,6 +41,8 @@ type Status struct {
 	// EndedLately counts the latest 200 executions that were done or failed within an hour, FailedLately the failed ones.
 	// Those that ended before one that retention has removed do not count.
 	EndedLately, FailedLately int `json:",omitempty"`
+	// Jobs is nil unless the definition is a [Job]. A process that lacks it knows that once a worker has run with it.
+	Jobs *JobCounts `json:",omitempty"`
 	// Limited names the limits that are reached while events are late, and how many wait in each group.
 	Limited string `json:",omitempty"`
 }

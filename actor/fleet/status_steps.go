@@ -45,8 +45,11 @@ func (f *Fleet) lookAtTrouble(ctx context.Context, all []Status) error {
 	for i := range all {
 		names[i] = all[i].DefinitionID
 	}
-	unstored, err := f.lookAtCleanup(ctx, all, names)
+	unstored, jobs, err := f.lookAtCleanup(ctx, all, names)
 	if err != nil {
+		return err
+	}
+	if err := f.countJobs(ctx, all, jobs); err != nil {
 		return err
 	}
 	reports, err := standing.Look(ctx, f.store.Sync(), names, unstored)

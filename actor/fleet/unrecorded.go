@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/jobtally"
 )
 
 // successesInterval is the shortest pause between two reports of the jobs that have succeeded without a record, and the
@@ -29,9 +30,11 @@ func (f *Fleet) reportSuccesses(ctx context.Context) {
 	}
 }
 
-// reportLastSuccesses follows the end of the last handler.
-func (f *Fleet) reportLastSuccesses(ctx context.Context) {
+// reportLastWork follows the end of the last handler.
+func (f *Fleet) reportLastWork(ctx context.Context, tallies []*jobtally.Tally) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), successesInterval)
 	defer cancel()
-	_ = f.process.Successes.Post(ctx, f.tables()) // at most those of a second are missing then
+	// After an error, the work of the last seconds is missing from the figures.
+	_ = f.process.Successes.Post(ctx, f.tables())
+	_ = jobtally.Store(ctx, tallies, f.tables().Exec)
 }

@@ -12,6 +12,7 @@
 //	quorate.late        s           how long the oldest due event has waited: alert on this
 //	quorate.events      {event}     events that wait, by quorate.state: due, retrying, delayed, parked
 //	quorate.executions  {execution} executions by quorate.state: running, suspended, failed
+//	quorate.jobs        {job}       jobs by quorate.state: scheduled, queued, running, retrying, parked, done, failed, cancelled
 //	quorate.processes   {process}   processes that run the definition
 //	quorate.paused                  1 if it is paused, otherwise 0
 //

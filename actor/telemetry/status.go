@@ -38,6 +38,7 @@ func (s *status) create(m metric.Meter) error {
 	events := gauge("quorate.events", "{event}", "Events that wait, and steps that are retried, by state. 1000 stands for more too.")
 	executions := gauge("quorate.executions", "{execution}", "Executions by state. 1000 stands for more too.")
 	ended := gauge("quorate.executions.ended", "{execution}", "The latest 200 executions that ended within an hour, by state.")
+	jobs := gauge("quorate.jobs", "{job}", "Jobs by state. 1000 stands for more too.")
 	runs := gauge("quorate.step.runs", "{execution}", "Runs whose step is retrying or hung. Each error is counted to 1000.")
 	failing, err := m.Float64ObservableGauge("quorate.step.failing", metric.WithUnit("s"), metric.WithDescription("For how long the first of these runs has been at the step."))
 	errs = append(errs, err)
@@ -67,6 +68,9 @@ func (s *status) create(m metric.Meter) error {
 			} {
 				o.ObserveInt64(c.of, int64(c.n.N), of(d.DefinitionID, attribute.String("quorate.state", c.state)))
 			}
+			for _, c := range oncall.JobCounts(d) {
+				o.ObserveInt64(jobs, int64(c.N), of(d.DefinitionID, attribute.String("quorate.state", string(c.State))))
+			}
 			for _, g := range oncall.StepGauges(d) {
 				step := of(d.DefinitionID, text("quorate.step", g.Step), attribute.String("quorate.state", string(g.State)))
 				o.ObserveInt64(runs, int64(g.Runs), step)
@@ -85,7 +89,7 @@ func (s *status) create(m metric.Meter) error {
 			}
 		}
 		return nil
-	}, late, events, executions, ended, runs, failing, processes, paused, retention, kept, unswept, pinned)
+	}, late, events, executions, ended, jobs, runs, failing, processes, paused, retention, kept, unswept, pinned)
 	return errors.Join(append(errs, err)...)
 }
 

@@ -49,3 +49,11 @@ func BenchmarkLooks(b *testing.B) {
 	}
 	bounds.Compare(b, 10_000, 1_000_000, runOn)
 }
+
+// What counts and lists by state cost beside a million jobs, relative to 10,000.
+func BenchmarkLooksAtJobs(b *testing.B) {
+	if testing.Short() {
+		b.Skip("filling the tables takes minutes")
+	}
+	bounds.CompareJobs(b, 10_000, 1_000_000, runOn)
+}

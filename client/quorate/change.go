@@ -113,6 +113,9 @@ func (c *call) changeAll(targets *selection.Targets, verb, warning, done string,
 	if targets.More {
 		c.note("Only the latest %s failed events were searched; there are more.", words.Thousands(searchedToChange))
 	}
+	if remark := targets.Remark(); remark != "" {
+		c.note("%s", remark)
+	}
 	if len(found) == 0 {
 		return c.noneChanged(fmt.Sprintf("There is no such execution to %s.", verb))
 	}
@@ -162,7 +165,7 @@ func purge(c *call) error {
 		return usageError("purge takes finished executions only. For queued ones, use delete -status queued")
 	}
 	if c.step != "" || c.state != "" {
-		return usagef("purge cannot search steps. Use: %s delete%s", c.self, c.sameFilters())
+		return usagef("purge cannot search steps or states. Use: %s delete%s", c.self, c.sameFilters())
 	}
 	if c.contains != "" {
 		return usagef("purge cannot search errors. Use: %s delete%s", c.self, c.sameFilters())

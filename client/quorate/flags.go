@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/store"
@@ -21,7 +20,7 @@ type flags struct {
 	json, yes, all, roots, change, retrying, exact bool
 	definition, parent, errorText, exec            string
 	prefix, contains, step, group                  string
-	state                                          record.StepState
+	state                                          selection.State
 	newest, down, named                            bool
 	db, by, listen                                 string
 	statuses                                       []store.Status
@@ -62,7 +61,7 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("prefix", "whose id begins with this `TEXT`", textFilter(&f.prefix))
 	s.Func("contains", "with this `TEXT` in their error, ignoring case", textFilter(&f.contains))
 	s.Func("step", "runs that stand at the step `NAME`", textFilter(&f.step))
-	s.Func("state", "runs whose step is in this `STATE`: retrying, hung, parked, receiving, sleeping, …", func(text string) error {
+	s.Func("state", "jobs and runs in this `STATE`: scheduled, queued, running, retrying, parked, failed, hung, …", func(text string) error {
 		state, err := selection.ParseState(text)
 		if err == nil && f.state != "" && f.state != state {
 			return errRepeatedFilter

@@ -17,6 +17,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleethttp"
 	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
@@ -128,6 +130,15 @@ func TestAJobHasOneStateEverywhere(t *testing.T) {
 		if shown.Job.State != state {
 			t.Errorf("show -json has %+v of a job that is %s", shown.Job, state)
 		}
+		s.wants(do(t, s.db, "", 0, "list", "-state", word), id, word)
+		s.wants(do(t, s.db, "", 0, "list", "-json", "-prefix", id), `"State":"`+word+`"`)
+		s.wants(s.get(s.page, "/?view=executions&state="+word), ">"+id+"<")
+		s.wants(s.get(newMetrics(s.f), "/metrics"), `quorate_jobs{quorate_definition="resize",quorate_state="`+word+`"} 1`)
+		s.eventually("the page counts it", func() bool { return strings.Contains(s.get(s.page, "/?view=jobs"), "<b>1</b> "+word+"<") })
+		row, err := query.First(ctx, s.f.Store().Sync(), "view", `SELECT state FROM quorate_jobs WHERE id=?`, engine.Text(id))
+		if err != nil || row.Text(0) != word {
+			t.Errorf("SQL says %q of a job that is %s: %v", row.Text(0), state, err)
+		}
 	}
 	send := func(state fleet.JobState, opts ...fleet.SendOption) {
 		_, err := s.resize.Send(ctx, "photo/"+string(state), string(state), opts...).Await(ctx)
@@ -136,6 +147,8 @@ func TestAJobHasOneStateEverywhere(t *testing.T) {
 	send(fleet.JobQueued)
 	want(fleet.JobQueued)
 	go s.f.Run(ctx)
+	s.await("photo/queued", fleet.JobDone)
+	do(t, s.db, "", 0, "delete", "photo/queued")
 	tomorrow := fleet.At(time.Now().Add(24 * time.Hour))
 	send(fleet.JobScheduled, tomorrow)
 	want(fleet.JobScheduled)
@@ -150,7 +163,10 @@ func TestAJobHasOneStateEverywhere(t *testing.T) {
 	if text := s.get(api, "/photos/retrying"); strings.Contains(text, "secret") {
 		t.Errorf("a client gets the error: %s", text)
 	}
-	s.wants(s.get(api, "/staff/retrying"), `"attempts":1,"next_attempt":"`, `"error":"the secret disk is full"`)
+	s.wants(s.get(api, "/staff/retrying"), `"attempts":1,"attempts_left":24,"next_attempt":"`, `"error":"the secret disk is full"`)
+	s.wants(strings.Join(strings.Fields(do(t, s.db, "", 0, "status")), " "), "DONE FAILED CANCELLED resize 1 0 1 1 1 1 1 1")
+	s.wants(do(t, s.db, "", 0, "list", "-state", "retrying", "-by", "error"), "the secret disk is full")
+	s.wants(do(t, s.db, "", 0, "list", "-state", "retrying", "-contains", "DISK"), "photo/retrying")
 	s.wants(s.get(api, "/photos/done"), `"result":400`)
 	s.wants(s.get(api, "/photos/none"), `"status":404`)
 	s.wants(s.get(s.page, "/?id=photo/done"), "(hidden)")
@@ -159,6 +175,22 @@ func TestAJobHasOneStateEverywhere(t *testing.T) {
 	s.wants(do(t, s.db, "", 0, "show", "photo/failed"), "mend photo/failed")
 	do(t, s.db, "", 0, "mend", "-status", "failed", "-yes")
 	s.await("photo/failed", fleet.JobDone)
+
+	// A worker reports its work when it stops. The attempt that this interrupts does not count.
+	s.check(s.f.Close(ctx))
+	s.wants(pageOfJobs(t, s.db), "<b>3</b> <span>succeeded, 3 attempts failed")
+}
+
+// pageOfJobs returns the page of jobs, as a process shows it that defines none.
+func pageOfJobs(t *testing.T, db string) string {
+	s := &studio{t: t}
+	f, err := fleet.Open(t.Context(), sqlite.File(db))
+	s.check(err)
+	defer f.Close(context.Background())
+	page, err := monitor.New(f, monitor.WithAccess(func(*http.Request) monitor.Access { return monitor.Read }))
+	s.check(err)
+	defer page.Close()
+	return s.get(page, "/?view=jobs")
 }
 
 func TestOperatorsSetNamedLimits(t *testing.T) {

@@ -126,6 +126,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 	}
 	t.print(out)
 	fmt.Fprintln(out)
+	printJobCounts(out, all)
 	var first, remarks table
 	for _, f := range oncall.Cleanup(all) {
 		to := &remarks
@@ -162,6 +163,12 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 	}
 }
 
+// listed is an execution as list prints it in JSON.
+type listed struct {
+	store.Summary
+	State string `json:",omitempty"`
+}
+
 // list shows executions, or counts them by error.
 func list(c *call) error {
 	q := c.query()
@@ -182,13 +189,13 @@ func list(c *call) error {
 		}
 		missing = cmp.Or(missing, remark)
 		items := page.Items[:min(len(page.Items), c.limit-shown)]
-		standings, err := selection.Standings(c, c.Fleet, items)
+		standings, err := q.Standings(c, c.Fleet, items)
 		if err != nil {
 			return err
 		}
 		for _, it := range items {
 			if c.json {
-				if err := c.print(it); err != nil {
+				if err := c.print(listed{it, standings[it.ID].State()}); err != nil {
 					return err
 				}
 				continue

@@ -95,6 +95,12 @@ func (m *metrics) text() []byte {
 	counts("quorate_executions_ended", "The latest 200 executions that ended within an hour,", []string{"done", "failed"}, func(s *fleet.Status) []store.Count {
 		return []store.Count{{N: s.EndedLately - s.FailedLately}, {N: s.FailedLately}}
 	})
+	head("quorate_jobs", "gauge", "Jobs by state. 1000 stands for more too.")
+	for i := range m.all {
+		for _, c := range oncall.JobCounts(&m.all[i]) {
+			fmt.Fprintf(&out, "quorate_jobs{quorate_definition=\"%s\",quorate_state=\"%s\"} %d\n", label(m.all[i].DefinitionID), c.State, c.N)
+		}
+	}
 	steps := func(name, help string, of func(oncall.StepGauge) float64) {
 		head(name, "gauge", help)
 		for i := range m.all {

@@ -150,20 +150,12 @@ func TestLateAcquisitionLeavesASlotTied(t *testing.T) {
 	})
 }
 
-func (f *fixture) stepDown(ready bool) error {
-	v := migration.Coordination.Versioned()
-	if !ready {
-		v.Down = &migration.Step{To: v.Down.To, SQL: v.Down.SQL}
-	}
-	return migration.Down(f.ctx, f.tap.Engine, []migration.Versioned{v})
-}
-
 func TestStepDownWaitsForDeadWorkersAndRefusesLiveOnes(t *testing.T) {
 	for _, ahead := range []time.Duration{0, time.Hour} {
 		bubble(t, func(f *fixture) {
 			workers := f.workers(f.tap.Engine, 1, 1, 4)
 			after(6 * time.Second)
-			err := f.stepDown(true)
+			err := migration.AwaitWorkers(f.ctx, f.tap.Engine)
 			if f.is(err, migration.ErrInUse); !strings.Contains(fmt.Sprint(err), lease.WorkerTag()[1:]) {
 				f.Errorf("the worker is not named in %v", err)
 			}
@@ -171,35 +163,12 @@ func TestStepDownWaitsForDeadWorkersAndRefusesLiveOnes(t *testing.T) {
 			workers[0].cutOff()
 			f.foreign(fmt.Sprint("UPDATE quorate_rwlock_holders SET deadline_us=deadline_us+", ahead.Microseconds()))
 			began := time.Now()
-			f.ok(f.stepDown(true))
+			f.ok(migration.AwaitWorkers(f.ctx, f.tap.Engine))
 			if took := time.Since(began); took < 14*time.Second || took > 16*time.Second {
 				f.Errorf("it took %v, want a lease", took)
 			}
-			if n := f.number("SELECT count(*) FROM quorate_locks WHERE lease_us=15000000 AND NOT " + lease.IsTied); n != 4 {
-				f.Errorf("%d slots have leases of their own", n)
-			}
 		})
 	}
-}
-
-// A worker may start between the check and the step, or look dead to a wrong clock.
-func TestStepDownBesideAWorkerKeepsItsSlotsExclusive(t *testing.T) {
-	inBubble(t, func(f *fixture) {
-		workers := f.workers(f.tap.Engine, 1, 1, 1, f.sameClock)
-		after(31 * time.Second)
-		f.ok(f.stepDown(false))
-		workers[0].cutOff()
-		contender := &Lock{p: f.p, name: "~name0/0", opts: LockOptions{Lease: time.Second, RetryInterval: 100 * time.Millisecond}}
-		held := f.acquire(contender)
-		after(time.Millisecond)
-		f.eachHolds(workers, 0)
-		f.ok(held.Release(f.ctx))
-		workers[0].link.spoil(nil)
-		workers[0].link.blind(nil)
-		after(time.Minute)
-		f.eachHolds(workers, 1)
-		f.areTied(0)
-	})
 }
 
 // unruly is the link of a process with a clock of its own. While it is stormy, it loses requests and

@@ -12,21 +12,22 @@ import (
 )
 
 // ReadJob returns a route that answers a GET with how a job stands: its "id", its "state" (a [fleet.JobState]) and its
-// "attempts", and where they apply its "next_attempt" and its "result". See [fleet.Method.Info].
+// "attempts", and where they apply its "attempts_left", its "next_attempt" and its "result". See [fleet.Method.Info].
 func ReadJob[In, Out any](path, id string, job *fleet.Method[In, Out], opts ...JobOption) Route {
 	type view struct {
-		ID          string          `json:"id"`
-		State       fleet.JobState  `json:"state"`
-		Attempts    int             `json:"attempts"`
-		NextAttempt time.Time       `json:"next_attempt,omitzero"`
-		Result      json.RawMessage `json:"result,omitempty"`
-		Error       string          `json:"error,omitempty"`
+		ID           string          `json:"id"`
+		State        fleet.JobState  `json:"state"`
+		Attempts     int             `json:"attempts"`
+		AttemptsLeft int             `json:"attempts_left,omitempty"`
+		NextAttempt  time.Time       `json:"next_attempt,omitzero"`
+		Result       json.RawMessage `json:"result,omitempty"`
+		Error        string          `json:"error,omitempty"`
 	}
 	var o jobOptions
 	option.Apply(&o, opts)
 	return Route{http.MethodGet, path, id, http.StatusOK, func(ctx context.Context, r request) (any, error) {
 		info, err := job.Info(ctx, r.id)
-		v := view{ID: r.id, State: info.State, Attempts: info.Attempts, NextAttempt: info.NextAttempt, Result: info.Result}
+		v := view{ID: r.id, State: info.State, Attempts: info.Attempts, AttemptsLeft: info.AttemptsLeft, NextAttempt: info.NextAttempt, Result: info.Result}
 		if o.showsError {
 			v.Error = errortext.FirstLine(info.Error) // a panic's stack follows
 		}

@@ -68,12 +68,13 @@ func (d deed) Final() bool {
 
 // target is what a button changes: what was named, or all that the filters select.
 type target struct {
-	What  string
-	More  bool     // than one click changes
-	Where []choice // what selects them; nil if it was named
-	Texts []string // the errors that the filter has matched
-	sure  string   // tells the second click what the first one has asked about
-	do    doing
+	What   string
+	More   bool     // than one click changes
+	Where  []choice // what selects them; nil if it was named
+	Texts  []string // the errors that the filter has matched
+	Remark string   // on what was left out
+	sure   string   // tells the second click what the first one has asked about
+	do     doing
 
 	None       bool     // is selected
 	executions []string // for the audit log
@@ -274,7 +275,7 @@ func (r *request) selected(d *deed, q selection.Executions, targets *selection.T
 	if texts == nil {
 		texts = selection.ExecutionTexts(found).Lines(r.Get("error"))
 	}
-	return &target{What: many(store.Count{N: len(found), More: more}, d.thing), More: more, Where: r.where(), Texts: texts, sure: strconv.FormatInt(asked, 10),
+	return &target{What: many(store.Count{N: len(found), More: more}, d.thing), More: more, Where: r.where(), Texts: texts, Remark: targets.Remark(), sure: strconv.FormatInt(asked, 10),
 		None: len(found) == 0, executions: oncall.IDs(found), do: toAll(change, found)}, nil
 }
 

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/store"
 )
@@ -140,7 +139,7 @@ func (r *request) query() (q selection.Executions, err error) {
 	if r.Get("order") == "oldest" && r.Get("when") == "" {
 		q.MovedSince = time.Unix(1, 0) // each filter by time lists by time
 	}
-	var state record.StepState
+	var state selection.State
 	if text := r.Get("state"); text != "" && err == nil {
 		if state, err = selection.ParseState(text); err != nil {
 			return q, badRequest("The state cannot be used: %v.", err)

@@ -56,7 +56,7 @@ func (r *request) executions(w http.ResponseWriter) error {
 		return err
 	}
 	l.Items, l.Next, l.Missing = page.Items, page.Next, missing
-	if l.Standings, err = selection.Standings(r.Context(), r.h.fleet, l.Items); err != nil {
+	if l.Standings, err = q.Standings(r.Context(), r.h.fleet, l.Items); err != nil {
 		return err
 	}
 	if l.Definitions, err = r.definitions(); err != nil {

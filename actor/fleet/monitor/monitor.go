@@ -200,6 +200,8 @@ func (r *request) answer(w http.ResponseWriter) error {
 		return r.execution(w)
 	case r.Get("view") == "executions":
 		return r.executions(w)
+	case r.Get("view") == "jobs":
+		return r.jobs(w)
 	case r.Get("view") == "events":
 		return r.events(w)
 	case r.Get("view") == "steps":
@@ -287,7 +289,7 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 var pages = sync.OnceValue(func() map[string]*template.Template {
 	all := make(map[string]*template.Template)
 	layout := template.Must(template.New("").Funcs(functions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html", "web/journal.html"))
-	for _, name := range []string{"overview.html", "executions.html", "events.html", "execution.html", "steps.html", "table.html", "unreadable.html", "confirm.html", "problem.html"} {
+	for _, name := range []string{"overview.html", "jobs.html", "executions.html", "events.html", "execution.html", "steps.html", "table.html", "unreadable.html", "confirm.html", "problem.html"} {
 		all[name] = template.Must(template.Must(layout.Clone()).ParseFS(web, "web/"+name))
 	}
 	return all

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/ops/runview"
 	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/internal/ops/timeline"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -31,6 +32,7 @@ var functions = template.FuncMap{
 	"future":     func(t time.Time) bool { return t.After(time.Now()) },
 	"button":     func(name any) *deed { return deedOf(fmt.Sprint(name)) },
 	"publisher":  func(definition string) bool { return strings.HasPrefix(definition, record.PublisherPrefix) }, // it has no executions
+	"duration":   timeline.Duration,
 	"slots":      func() int { return store.Slots },
 	"states":     selection.StateNames,
 	"haveSteps":  selection.HaveSteps,

@@ -16,14 +16,14 @@ const (
 	UnstartedKey        = "unstarted_at_version" // for SQL
 
 	WithdrawnUpTo   Number = inboxrow.Withdrawn   // the last event that was cancelled with the execution
-	RunFormat       Number = inboxrow.RunFormat   // the first version of the store whose release can read its journal
+	RunFormat       Number = "quorate_run_format" // the first version of the store whose release can read its journal
 	RunningChildren Number = "running_children"   // how many have not ended
 	ChildRows       Number = "child_rows"         // how many children are in rows of their own
 	CancelledUpTo   Number = "children_cancelled" // the position of the last child that was asked to end
-	ParkedFrom      Number = "parked_from"        // the first event that was parked after it had finished, though sent before it began
+	ParkedFrom      Number = inboxrow.ParkedFrom  // the first event that was parked after it had finished, though sent before it began
 	StateVersion    Number = "state_version"      // how many migrations the state has had
 
-	HaltedByKey      = "halted_by"         // the id of the parked event; for SQL
+	HaltedByKey      = inboxrow.HaltedBy   // the id of the parked event; for SQL
 	withdrawnParked  = "withdrawn_parked"  // the ids of cancelled events that a replay may give, or has given, a higher number
 	noState          = "quorate_no_state"  // it went on or ended without its first event, and no handler has had its state
 	reusable         = inboxrow.Reusable   // tells processes without the definition that it has WithReuse
@@ -33,9 +33,9 @@ const (
 	result           = "result"            // what its parent gets
 	schedulePrefix   = "cron:"             // and a timer's name
 	callers          = "quorate_callers"   // the calls that wait for the end of a run
-	runHeader        = "quorate_workflow"  // see package runlog
+	runHeader        = inboxrow.RunHeader  // see package runlog
 	RunHeaderKey     = runHeader           // for SQL
-	runBuffer        = "quorate_journal"   // likewise
+	runBuffer        = inboxrow.RunBuffer  // likewise
 	unreadable       = "unreadable"        // the broken JSON of an execution that was ended
 )
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -13,9 +14,9 @@ import (
 // know later, and what a failed job needs to run again. Releases up to 0.4 neither write nor mind it.
 
 const (
-	jobKey     = "quorate_job"     // in History: a [Job]
-	mendsMeta  = "quorate_mends"   // in the Meta of a start: how often its job was mended after it had ended as failed
-	parentTold = "quorate_told_of" // in History: the parent has heard of an earlier end of this job
+	jobKey     = inboxrow.JobRecord // in History: a [Job]
+	mendsMeta  = "quorate_mends"    // in the Meta of a start: how often its job was mended after it had ended as failed
+	parentTold = "quorate_told_of"  // in History: the parent has heard of an earlier end of this job
 )
 
 const (
@@ -50,8 +51,10 @@ type JobEnd struct {
 	Start    *store.Event
 	Attempts int
 	// LastError is that of the last attempt that failed, or "".
-	LastError    string
-	WithoutInput bool
+	LastError string
+	// EarlierErrors are the first lines of some before it, the latest last.
+	EarlierErrors []string
+	WithoutInput  bool
 }
 
 // KeepJob notes a job in the execution that it has finished. A job must not fail for its record, so the record leaves
@@ -78,6 +81,10 @@ func (end JobEnd) encode(withInput, withKey bool) json.RawMessage {
 	}
 	if end.LastError != "" {
 		text = append(text, `,"errors":[`...)
+		for _, earlier := range end.EarlierErrors {
+			text = jsontext.AppendQuoted(text, Storable(earlier, maxJobError))
+			text = append(text, ',')
+		}
 		text = jsontext.AppendQuoted(text, Storable(end.LastError, maxJobError))
 		text = append(text, ']')
 	}

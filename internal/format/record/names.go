@@ -18,7 +18,7 @@ import (
 
 // The kinds of events that mean something to the fleet.
 const (
-	StartKind    = "start" // begins a child, a job or a run
+	StartKind    = inboxrow.StartKind // begins a child, a job or a run
 	CancelKind   = inboxrow.CancelKind
 	WakeKind     = inboxrow.WakeKind
 	ResumeKind   = "fleet:resume" // gives a run the turn that a wake event does not, and has that one's data
@@ -117,7 +117,7 @@ func DueAt(t time.Time) time.Time {
 }
 
 // packed is the only member of an object that stands for another JSON value.
-const packed = "$value"
+const packed = inboxrow.Packed
 
 // Pack encodes any JSON value as an object. An object stays as it is, so untyped senders can send it too.
 func Pack(v any) (store.Object, error) {

@@ -48,6 +48,9 @@ func (q Executions) Acting(f *fleet.Fleet, a fleet.Action) Change[store.Summary]
 		if part, err = q.recheck(ctx, f, part, isDue); err != nil {
 			return 0, err
 		}
+		if part, err = q.spareOtherJobs(ctx, f, a, part); err != nil {
+			return 0, err
+		}
 		n, err = f.DoAll(ctx, a, part)
 		return n, cmp.Or(errors.Unwrap(err), err) // DoAll's own count is of the part
 	}

@@ -29,7 +29,7 @@ type Executions struct {
 
 	contains   string
 	step       string
-	state      record.StepState
+	state      State
 	onlyHeldUp bool // of those that are running
 
 	ownError      bool // it does not look at the errors that others quote
@@ -69,7 +69,7 @@ func (q Executions) hasQueued() bool { return slices.Contains(q.Status, fleet.St
 
 // PageSize returns how many to ask for at a time. Each page with queued executions goes through the backlog.
 func (q Executions) PageSize() int {
-	if q.hasQueued() {
+	if q.hasQueued() && !q.seeksJobs() {
 		return 50_000
 	}
 	return 1000
@@ -139,6 +139,9 @@ const searchPage = 500
 func (q Executions) hasRead(n int) bool { return q.hasPosition() && q.MaxRead > 0 && n >= q.MaxRead }
 
 func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error) {
+	if q.seeksJobs() {
+		return q.pageByState(ctx, f)
+	}
 	if q.contains != "" && q.hasQueued() {
 		return store.Page{}, errQueuedByError
 	}
@@ -148,7 +151,7 @@ func (q Executions) page(ctx context.Context, f *fleet.Fleet) (store.Page, error
 	}
 	kept := page.Items[:0]
 	for _, it := range page.Items {
-		if !q.selectsPosition(record.PositionOf(&it)) {
+		if !q.selectsPosition(&it) {
 			continue
 		}
 		text := it.Error
@@ -200,7 +203,8 @@ func (q Executions) stillSelects(listed *store.Summary, x *store.Execution) bool
 	if q.hasPosition() && at.Since.After(record.PositionOf(listed).Since) { // it has left, and come back in a loop
 		return false
 	}
-	if !q.NotMovedSince.IsZero() || !q.allows(x.Status) || !q.selectsPosition(at) {
+	now := store.Summary{DefinitionID: x.DefinitionID, Status: x.Status, ActivePath: x.ActivePath, Error: x.Error, Version: x.Version}
+	if !q.NotMovedSince.IsZero() || !q.allows(x.Status) || !q.selectsPosition(&now) {
 		return false
 	}
 	inGroup := q.Error == "" || store.ErrorGroup(q.Error) == store.ErrorGroup(x.Error)
@@ -246,6 +250,9 @@ func (q Executions) Count(ctx context.Context, f *fleet.Fleet, limit int) (store
 
 // Errors is [store.Store.Errors] for q.
 func (q Executions) Errors(ctx context.Context, f *fleet.Fleet) ([]store.ErrorCount, error) {
+	if q.seeksJobs() {
+		return q.errorsByState(ctx, f)
+	}
 	if q.hasQueued() {
 		return nil, errQueuedByError
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
@@ -32,6 +33,19 @@ func (s Standing) String() string {
 		return name
 	}
 	return name + " (" + s.Phase + ")"
+}
+
+// State returns the word by which [Executions.At] finds it, or "".
+func (s Standing) State() string {
+	switch {
+	case s.Status.Finished():
+		return strings.ToLower(string(s.Status))
+	case s.Phase == record.Halted.String():
+		return string(jobrows.Parked)
+	case jobrows.State(s.Phase).IsOpen():
+		return s.Phase
+	}
+	return string(s.At.State)
 }
 
 // Step returns the step with its state, as in "charge (retrying, 22 attempts left)", or "".
@@ -80,15 +94,25 @@ func StandingOf(in *fleet.Inspection) (s Standing) {
 	return s
 }
 
-// Standings returns those of a list, by id.
-func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string]Standing, error) {
+// Standings returns those of a list that q has selected, by id.
+func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string]Standing, error) {
 	all := make(map[string]Standing, len(list))
 	for some := range slices.Chunk(list, 500) {
+		jobs, err := jobStates(ctx, f, some)
+		if err != nil {
+			return nil, err
+		}
 		open, sent := []string{}, make(map[string]time.Time)
 		for _, it := range some {
 			s := Standing{Status: it.Status, At: record.PositionOf(&it)}
 			if record.IsHalted(&it) {
 				s.Phase = record.Halted.String()
+			}
+			if states := jobs[it.ID]; len(states) > 0 {
+				s.Phase = string(states[0])
+			}
+			if q.seeksJobs() && it.Status == fleet.StatusQueued { // another job at its id may have its turn first
+				s.Phase = string(q.state)
 			}
 			all[it.ID] = s
 			if it.Status == fleet.StatusQueued || it.Status.Valid() && !it.Status.Finished() {
@@ -98,8 +122,8 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 				sent[it.ID] = it.CreatedAt
 			}
 		}
-		for q := (store.InboxQuery{Executions: open, Delayed: true, Until: inboxrow.DelegatedAt, Limit: 100}); ; {
-			urgent, err := f.Store().Sync().Inbox(ctx, q)
+		for requests := (store.InboxQuery{Executions: open, Delayed: true, Until: inboxrow.DelegatedAt, Limit: 100}); ; {
+			urgent, err := f.Store().Sync().Inbox(ctx, requests)
 			if err != nil {
 				return nil, err
 			}
@@ -108,10 +132,10 @@ func Standings(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[s
 					all[e.ExecutionID] = Standing{all[e.ExecutionID].Status, record.Cancelling, all[e.ExecutionID].At}
 				}
 			}
-			if len(urgent) < q.Limit {
+			if len(urgent) < requests.Limit {
 				break
 			}
-			q.Behind = &urgent[len(urgent)-1]
+			requests.Behind = &urgent[len(urgent)-1]
 		}
 	}
 	return all, nil

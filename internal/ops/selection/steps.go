@@ -14,52 +14,81 @@ import (
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
-// StateNames are the states of steps as operators write them.
+// StateNames are the states of jobs, and then the other states of steps, as operators write them.
 func StateNames() (names []string) {
-	for _, s := range record.StepStates {
+	for _, s := range jobrows.States {
 		names = append(names, string(s))
+	}
+	for _, s := range record.StepStates {
+		if !slices.Contains(names, string(s)) {
+			names = append(names, string(s))
+		}
 	}
 	return names
 }
 
-// ParseState reads the state of a step.
-func ParseState(text string) (record.StepState, error) {
-	if state := record.StepState(strings.ToLower(text)); slices.Contains(record.StepStates, state) {
-		return state, nil
+// State is one of [StateNames]. A job and a run that have the same state are in the same trouble, so one word finds both.
+type State string
+
+// ParseState reads the state of a job or a step.
+func ParseState(text string) (State, error) {
+	name := britishSpelling.Replace(strings.ToLower(text))
+	if slices.Contains(StateNames(), name) {
+		return State(name), nil
 	}
 	return "", fmt.Errorf("there is no state %q%s: use one of %s", text, words.DidYouMean(text, StateNames()), strings.Join(StateNames(), ", "))
 }
 
-// At narrows q to the runs of workflows that stand at a step, in a state, or both; "" keeps all. An index finds
-// those that retry or hang. For the others it goes through the executions in their status.
-func (q Executions) At(step string, state record.StepState) Executions {
+// statuses returns those that a job or a run in the state can have. The empty state stands for any of a step.
+func (s State) statuses() []store.Status {
+	switch s {
+	case "":
+		return []store.Status{store.StatusRunning, store.StatusSuspended, store.StatusFailed}
+	case State(jobrows.Scheduled), State(jobrows.Queued):
+		return []store.Status{fleet.StatusQueued}
+	case State(jobrows.Running), State(jobrows.Retrying):
+		return []store.Status{fleet.StatusQueued, store.StatusRunning}
+	case State(jobrows.Parked):
+		return []store.Status{fleet.StatusQueued, store.StatusSuspended}
+	case State(jobrows.Done):
+		return []store.Status{store.StatusDone}
+	case State(jobrows.Failed):
+		return []store.Status{store.StatusFailed}
+	case State(jobrows.Cancelled):
+		return []store.Status{store.StatusCancelled}
+	case State(record.StepSuspended):
+		return []store.Status{store.StatusSuspended}
+	}
+	return []store.Status{store.StatusRunning}
+}
+
+// At narrows q to the runs of workflows that stand at a step, to the jobs and runs in a state, or both; "" keeps all. An
+// index finds jobs, and the runs that retry or hang. For the other runs it goes through the executions in their status.
+func (q Executions) At(step string, state State) Executions {
 	q.step, q.state = step, state
 	if step == "" && state == "" {
 		return q
 	}
-	statuses := []store.Status{store.StatusRunning}
-	switch state {
-	case "":
-		statuses = append(statuses, store.StatusSuspended, store.StatusFailed)
-	case record.StepParked, record.StepSuspended:
-		statuses[0] = store.StatusSuspended
-	case record.StepFailed:
-		statuses[0] = store.StatusFailed
-	}
-	statuses = slices.DeleteFunc(statuses, func(s store.Status) bool { return !q.allows(s) })
-	q.Status, q.onlyHeldUp = statuses, state.HoldsUp()
+	isRuledOut := func(s store.Status) bool { return !q.allows(s) || step != "" && s == fleet.StatusQueued }
+	q.Status = slices.DeleteFunc(state.statuses(), isRuledOut)
+	q.onlyHeldUp = record.StepState(state).HoldsUp()
 	return q
 }
 
 func (q Executions) hasPosition() bool { return q.step != "" || q.state != "" }
 
-func (q Executions) selectsPosition(p record.Position) bool {
-	atStep := q.step == "" || p.IsAt(q.step)
-	inState := q.state == "" || q.state == p.State
-	return atStep && inState
+// selectsPosition is about a stored execution whose status q allows.
+func (q Executions) selectsPosition(it *store.Summary) bool {
+	p := record.PositionOf(it)
+	if q.step != "" {
+		return p.IsAt(q.step) && (q.state == "" || q.state == State(p.State))
+	}
+	isHaltedJob := q.state == State(jobrows.Parked) && record.IsHalted(it)
+	return q.state == "" || q.state == State(p.State) || it.Status.Finished() || isHaltedJob
 }
 
 // ArrivedAfter reports whether q selects by position, and a run has come to its own after a time.

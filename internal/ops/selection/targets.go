@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/store"
 )
 
@@ -19,6 +20,8 @@ type Targets struct {
 	Found []store.Summary
 	// More tells that there are others beyond the limit.
 	More bool
+	// Spared counts those that were left out, since their id has jobs in another state too.
+	Spared int
 	// Troubles counts them by how they stand and why, for the actions that go by that.
 	Troubles Texts
 
@@ -35,7 +38,12 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 			defer func() { seen[key] = true }()
 			return seen[key]
 		})
-		return t.add(ctx, f, a, list, limit)
+		kept, err := q.spareOtherJobs(ctx, f, a, list)
+		if err != nil {
+			return err
+		}
+		t.Spared += len(list) - len(kept)
+		return t.add(ctx, f, a, kept, limit)
 	}
 	listed := q.For(a)
 	if a == fleet.ActionMend {
@@ -65,6 +73,15 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 		}
 	}
 	return t, nil
+}
+
+// Remark returns what an operator has to know about those that were spared, or "".
+func (t *Targets) Remark() string {
+	if t.Spared == 0 {
+		return ""
+	}
+	return "Left out, since jobs in another state wait at the same id and would end too: " + words.Number(store.Count{N: t.Spared}, "execution") +
+		". Name such an id to end all its jobs."
 }
 
 func (t *Targets) add(ctx context.Context, f *fleet.Fleet, a fleet.Action, list []store.Summary, limit int) error {

@@ -131,12 +131,9 @@ func TestDatabasesOfReleases(t *testing.T) {
 	compat.EachFixture(t, "library", func(t *testing.T, f compat.Fixture) {
 		testkit.LongOnly(t)
 		source, target := f.Restore(t).Open(t), newEngine(t, compat.SQLite)
-		hasCurrentSchema := f.Release == "1d8a329"
-		if !hasCurrentSchema {
-			_, err := run(t, source, target)
-			testkit.WantErr(t, err, store.ErrSchema)
-			must(t, store.Migrate(t.Context(), source))
-		}
+		_, err := run(t, source, target)
+		testkit.WantErr(t, err, store.ErrSchema)
+		must(t, store.Migrate(t.Context(), source))
 		report, err := run(t, source, target)
 		if err != nil || report.Rows["executions"] == 0 || report.Rows["quorate_ws_documents"] == 0 {
 			t.Errorf("%+v, %v", report, err)

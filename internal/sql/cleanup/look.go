@@ -31,6 +31,8 @@ type Definition struct {
 	Removed time.Time
 	// Unrecorded is when the latest jobs succeeded that have left no record.
 	Unrecorded []time.Time
+	// IsJob tells that a worker has said so: see [NoteKind].
+	IsJob bool
 }
 
 // Many is the number of rows from which on they are worth an operator's attention.
@@ -52,6 +54,7 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 	}
 	for i, name := range definitions {
 		d := &report.Definitions[i]
+		_, d.IsJob = posted[jobKey(name)]
 		d.Unrecorded = posted[successesKey(name)].successes
 		if removed := max(posted[removedKey(name, Done)].through, posted[removedKey(name, Failed)].through); removed > 0 {
 			d.Removed = time.UnixMicro(removed)

@@ -11,14 +11,18 @@ import (
 // scheduler decides nothing by it.
 var notePattern = regexp.MustCompile(`^running since \d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ in process \d+ on \S*$`)
 
+// NoteStart begins such a line.
+const NoteStart = "running since "
+
 // Note returns the line that says where a handler runs.
 func Note(since time.Time, pid int, host string) string {
-	return fmt.Sprintf("running since %s in process %d on %s", since.UTC().Format(time.RFC3339), pid, strings.Join(strings.Fields(host), "-"))
+	return fmt.Sprintf(NoteStart+"%s in process %d on %s", since.UTC().Format(time.RFC3339), pid, strings.Join(strings.Fields(host), "-"))
 }
 
 // What may follow a note. It has no space, so that release 0.3 takes it for a part of the host's name.
 const (
-	untilMark = ",until="
+	// UntilMark goes before the time up to which the note holds.
+	UntilMark = ",until="
 	hungMark  = ",hung"
 )
 
@@ -28,13 +32,13 @@ const (
 	// UntilOffset is how far the first letter of what [Until] returns is from its last, for SQL.
 	UntilOffset = "26"
 	// UntilNever is greater than all that Until returns.
-	UntilNever = untilMark + "9"
+	UntilNever = UntilMark + "9"
 	// SQLHung selects the rows whose note says so.
 	SQLHung = `error LIKE '%` + hungMark + `'`
 )
 
 // Until returns the end of a note that holds up to a time. These texts are ordered as their times.
-func Until(t time.Time) string { return untilMark + t.UTC().Format(time.RFC3339) }
+func Until(t time.Time) string { return UntilMark + t.UTC().Format(time.RFC3339) }
 
 // Vouched adds to a note that its handler keeps to its timeout. That lapses unless it is renewed, as after a crash.
 func Vouched(note string, now time.Time) string { return note + Until(now.Add(2*NoteInterval)) }
@@ -47,7 +51,7 @@ func IsHung(note string) bool { return strings.HasSuffix(note, hungMark) }
 
 // SaysRunning reports whether a note tells that its handler runs now. One that has lapsed was left by a crash.
 func SaysRunning(note string, now time.Time) bool {
-	at := strings.LastIndex(note, untilMark)
+	at := strings.LastIndex(note, UntilMark)
 	if at < 0 {
 		return note != ""
 	}
@@ -59,7 +63,7 @@ func Describe(note string) string {
 	if IsHung(note) {
 		return strings.TrimSuffix(note, hungMark) + ", and ignores its timeout"
 	}
-	note, _, _ = strings.Cut(note, untilMark)
+	note, _, _ = strings.Cut(note, UntilMark)
 	return note
 }
 

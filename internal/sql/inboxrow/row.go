@@ -11,6 +11,8 @@ import (
 
 // Kinds of the events with which the fleet controls an execution.
 const (
+	// StartKind begins a child, a job or a run.
+	StartKind = "start"
 	// WakeKind tells an owner that somebody changed the execution or its events.
 	WakeKind = "fleet:wake"
 	// CancelKind asks the execution to end.
@@ -24,8 +26,17 @@ const Reusable = "quorate_reusable"
 // ones start it again, only its definition tells.
 const Withdrawn = "withdrawn_up_to"
 
-// RunFormat is in the History of a workflow's run whose journal needs a store of version 6 or later.
-const RunFormat = "quorate_run_format"
+// The keys of History that the view of jobs reads. Package record describes them.
+const (
+	JobRecord  = "quorate_job"
+	RunHeader  = "quorate_workflow"
+	RunBuffer  = "quorate_journal"
+	HaltedBy   = "halted_by"
+	ParkedFrom = "parked_from"
+)
+
+// Packed is the only member of an object that stands for another JSON value.
+const Packed = "$value"
 
 // Replaceable is in the Meta of a timer that each plain event of its execution replaces.
 const Replaceable = "quorate_replaceable"

@@ -8,7 +8,7 @@ import (
 
 // Coordination is the schema of package coordination, whose files explain the rows. Version 3 has
 // the tables of version 2, and slots that are tied to anchors.
-var Coordination = Component{Name: "coordination", Version: 3, Upgrade: upgradeCache, Down: untieSlots, DDL: []string{
+var Coordination = Component{Name: "coordination", Version: 3, Upgrade: upgradeCache, DDL: []string{
 	`CREATE TABLE IF NOT EXISTS quorate_locks (
 	name TEXT NOT NULL PRIMARY KEY,
 	token TEXT NOT NULL,

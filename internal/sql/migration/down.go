@@ -12,10 +12,10 @@ import (
 )
 
 // Previous is the commit of the release to whose format the steps down lead.
-const Previous = "4af4767"
+const Previous = "1d8a329"
 
 // PreviousNumber is the number by which messages and the manual name the release [Previous].
-const PreviousNumber = "0.3"
+const PreviousNumber = "0.4"
 
 // ErrInUse is the refusal of a step down, for rows or processes that need the newer format.
 var ErrInUse = errors.New("nothing was changed")

@@ -165,6 +165,8 @@ type Deferral struct {
 
 	ExhaustedAfter int
 	ExhaustedBy    string
+	MaxAttempts    int
+	EarlierErrors  string
 }
 
 // Spawn is a child to create.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -69,6 +70,12 @@ func (w *world) fillFleet(now time.Time) {
 	w.executions(w.n, "other/failed/", "other", store.StatusFailed, now.Add(-60*day))
 	w.own(`INSERT INTO executions(id,definition_id,version,data) VALUES('order/broken','order',1,'{')`)
 	w.executions(w.n, "slow/done/", "slow", store.StatusDone, now.Add(-60*day)) // for retention
+
+	// Jobs of a definition whose workers have left.
+	for _, sql := range jobsInEachState("post", "i", now) {
+		w.own(`WITH RECURSIVE g(i) AS (SELECT CAST(1 AS BIGINT) UNION ALL SELECT i+1 FROM g WHERE i<%d) %s`, min(w.n/4, 3000), sql)
+	}
+	w.ok(cleanup.NoteKind(w.ctx, cleanup.Over(w.eng, time.Minute, func(bool, time.Duration, error) {}), "post", true))
 
 	const labels = `quorate_labels(execution_id,name,value)`
 	w.insert(w.n, labels, `'other/failed/'||i,'.error','parcel # was lost'`)

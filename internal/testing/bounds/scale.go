@@ -30,9 +30,26 @@ var looks = []string{
 // Compare reports what each look costs beside large numbers of sleeping runs and their timers, relative to small
 // ones: in rows read and in time. Both are medians of turns.
 func Compare(b *testing.B, small, large int, cli CLI) {
+	compare(b, small, large, looks, copiesOfRuns, cli)
+}
+
+// copier returns the statements that add rows. numbers begins each, and defines a table g of the numbers i.
+type copier func(numbers string) []engine.Statement
+
+func copiesOfRuns(numbers string) []engine.Statement {
+	return []engine.Statement{
+		{SQL: numbers + `INSERT INTO executions(id,definition_id,version,quorate_listed,commit_token,quorate_list,quorate_summary,quorate_created,quorate_moved,data)` +
+			` SELECT 'trip/'||i,definition_id,version,quorate_listed,commit_token,quorate_list,quorate_summary,quorate_created-i,quorate_moved-i,` +
+			`replace(data,'trip/0','trip/'||i) FROM executions,g WHERE id='trip/0'`},
+		{SQL: numbers + `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)` +
+			` SELECT definition_id,'trip/'||i,slot,due+i,name,event FROM quorate_inbox,g WHERE execution_id='trip/0' AND name IS NOT NULL`},
+	}
+}
+
+func compare(b *testing.B, small, large int, looks []string, copies copier, cli CLI) {
 	for name, open := range map[string]func(testing.TB, *record) engine.Engine{onSQLite: openSQLite, onPostgres: openPostgres} {
 		b.Run(name, func(b *testing.B) {
-			sites := [2]*site{newSite(b, open, small), newSite(b, open, large)}
+			sites := [2]*site{newSite(b, open, small, copies), newSite(b, open, large, copies)}
 			for _, look := range looks {
 				b.Run(look, func(b *testing.B) {
 					var rows, took [2][]float64
@@ -70,7 +87,7 @@ func (leftOpen) Close() error { return nil }
 
 func (s *site) source(context.Context) (engine.Engine, error) { return leftOpen{s.eng}, nil }
 
-func newSite(b *testing.B, open func(testing.TB, *record) engine.Engine, n int) *site {
+func newSite(b *testing.B, open func(testing.TB, *record) engine.Engine, n int, copies copier) *site {
 	ctx, s := b.Context(), &site{record: newRecord()}
 	s.eng = open(b, s.record)
 	s.work(b)
@@ -83,13 +100,7 @@ func newSite(b *testing.B, open func(testing.TB, *record) engine.Engine, n int) 
 	ifPostgres(`ALTER TABLE executions SET (autovacuum_enabled=false)`, `ALTER TABLE quorate_inbox SET (autovacuum_enabled=false)`)
 	for from := 1; from < n; from += 10_000 {
 		numbers := fmt.Sprintf(`WITH RECURSIVE g(i) AS (SELECT CAST(%d AS BIGINT) UNION ALL SELECT i+1 FROM g WHERE i<%d) `, from, min(from+10_000, n)-1)
-		must(s.eng.Exec(ctx, []engine.Statement{
-			{SQL: numbers + `INSERT INTO executions(id,definition_id,version,quorate_listed,commit_token,quorate_list,quorate_summary,quorate_created,quorate_moved,data)` +
-				` SELECT 'trip/'||i,definition_id,version,quorate_listed,commit_token,quorate_list,quorate_summary,quorate_created-i,quorate_moved-i,` +
-				`replace(data,'trip/0','trip/'||i) FROM executions,g WHERE id='trip/0'`},
-			{SQL: numbers + `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)` +
-				` SELECT definition_id,'trip/'||i,slot,due+i,name,event FROM quorate_inbox,g WHERE execution_id='trip/0' AND name IS NOT NULL`},
-		}))
+		must(s.eng.Exec(ctx, copies(numbers)))
 	}
 	ifPostgres(`ANALYZE executions,quorate_inbox`)
 	s.fleet = must(fleet.Open(ctx, s.source, fleet.WithLogger(quiet)))
@@ -131,12 +142,18 @@ func (s *site) work(b *testing.B) {
 }
 
 func (s *site) look(b *testing.B, look string, cli CLI) {
+	if strings.HasPrefix(look, "SELECT ") {
+		if found := must(s.eng.Query(b.Context(), engine.Linearizable, []engine.Statement{{SQL: look}})); found[0].Len() != 1 {
+			b.Fatalf("%s finds %d rows", look, found[0].Len())
+		}
+		return
+	}
 	if look[0] != '?' {
 		check(b, cli(b.Context(), s.source, strings.Fields(look)...))
 		return
 	}
 	ui := s.ui
-	if look == "?" { // a handler keeps that page for a second
+	if look == "?" || look == "?view=jobs" { // a handler keeps what those show for a second
 		ui = must(monitor.New(s.fleet, monitor.WithAccess(mayChange)))
 		defer func() { check(b, ui.Close()) }()
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // playOperators uses the CLI and the web UI. What begins with ? is a page, or with ?do= a button.
@@ -37,6 +38,15 @@ func (w *world) playOperators(f *fleet.Fleet) {
 	play("list by prefix and time", "list -prefix order/done/1 -newest", "purge -yes -finished 30d -prefix order/done/100")
 	play("steps", "steps", "?view=steps", "list -state retrying", "list -contains lost", "?view=executions&definition=saga&step=pay&state=retrying",
 		"?view=executions&definition=trip&step=approval&state=receiving&order=oldest")
+	play("jobs", "?view=jobs", "list -state scheduled", "list -state queued -definition post", "list -state running -definition post",
+		"list -state parked -definition post", "?view=executions&definition=post&state=retrying", "?view=executions&definition=post&state=done")
+	must(fleet.NewMethod[struct{}, struct{}](f, "post", fleet.Start).Info(w.ctx, "post/queued/700"))
+	for _, id := range []string{"post/queued/700", "post/done/700", "trip/2"} {
+		view := engine.Statement{Name: "view of jobs", SQL: `SELECT state,input,result,error FROM quorate_jobs WHERE id=?`, Args: []engine.Value{engine.Text(id)}}
+		if found := must(w.eng.Query(w.ctx, engine.Linearizable, []engine.Statement{view})); found[0].Len() != 1 {
+			w.Errorf("the view has %d rows for %s", found[0].Len(), id)
+		}
+	}
 	play("steps of one", "steps -definition saga", "?view=steps&definition=trip")
 	play("failed events", "parked", "parked -by error", "?view=events")
 	play("failed events of one", "parked -execution order/4")

@@ -114,12 +114,20 @@ func lists() []bound {
 	return []bound{
 		is("list", 3000, 0, "a page of up to 500 for each definition and status"),
 		is("list", 6000, 0, "a page of 1,000 of a search").in("steps"),
+		is("list", 6000, 0, "a page of 1,000 of a search").in("jobs"),
 		is("count", 3000, 0, "counts to 1,000"),
 		is("held-up runs", 6000, 0, "counts to 1,000"),
 		is("held-up runs", 60_000, 0, "the first 10,000 with an error").in("retrying events"),
 		is("held-up runs", 30_000, 0, "the first 5,000 with an error").in("steps of one"),
 		is("next error", few, 0, "one look into an index"),
 		is("latest endings", 2500, 0, "200 for each status"),
+		is("count jobs", 10_000, 0, "counts to 1,000, with a look for the execution of each"),
+		is("jobs in a state", 10_000, 0, "a page of up to 1,000, likewise"),
+		is("jobs at ids", 3000, 0, "the starts at up to 250 ids"),
+		is("view of jobs", few, 0, "the rows of one id"),
+		is("job sums", few, 1, "its key"),
+		is("old job sums", few, 0, "the processes that have run one definition within a day"),
+		is("read job sums", few, 0, "the same, up to 1,000"),
 		is("errors", 2200, 0, "counts to 1,000 for each of 1,000 kinds"),
 	}
 }
@@ -193,13 +201,13 @@ func workspaces() []bound {
 // them are asked for, or an index that finds fewer would slow down each write. docs/performance.md lists them.
 func proportional(n int) []bound {
 	return []bound{
-		is("inbox", 8*n, 0, "the whole inbox, once, for a process that gains slots").in("start"),
-		is("inbox", 8*n, 0, "the same").in("second process"),
+		is("inbox", 9*n, 0, "the whole inbox, once, for a process that gains slots").in("start"),
+		is("inbox", 9*n, 0, "the same").in("second process"),
 		is("find event", n+few, 0, "the due events of its definition").in("result behind a backlog"),
 		is("find event", 2*n+few, 0, "all due events, since an id without an execution has no definition").in("change what has not begun"),
 		is("events of many", 2*n+few, 0, "the due events of their definition"),
 		is("waiting calls", 2*n, 0, "the due events of the calls' definitions"),
-		is("failed events", 2*n+few, 0, "all parked events").in("failed events of a kind"),
+		is("failed events", 3*n, 0, "all parked events").in("failed events of a kind"),
 		is("on call", 3*n, 0, "the groups of limits that were used within two hours, or have a setting").in("limits"),
 		is("reached limits", n+few, 0, "those of them that are of one definition"),
 		is("list", 8*n, 0, "the executions with the first label, or on PostgreSQL those of the other filters").in("list by label and more"),

@@ -2,7 +2,6 @@ package compat_test
 
 import (
 	"bytes"
-	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -14,9 +13,6 @@ import (
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
-
-// sameSchema is the release to which a rollback needs no step down.
-const sameSchema = "1d8a329"
 
 func runTool(t *testing.T, dir string, input []byte, args ...string) {
 	cmd := exec.CommandContext(t.Context(), args[0], args[1:]...)
@@ -60,57 +56,40 @@ func shift(t *testing.T, program string, db compat.Database, version, id string,
 	return steps
 }
 
-// A run begins with this tree and ends with an earlier release. It has to execute the same steps as with this tree alone.
+// A run begins with this tree and ends with the previous release. It has to execute the same steps as with this tree alone.
 func TestRunKeepsItsBranchInARollback(t *testing.T) {
 	testkit.LongOnly(t)
 	current := buildBranches(t, ".")
-	programs := make(map[string]string)
-	for _, release := range []string{migration.Previous, sameSchema} {
-		programs[release] = buildBranches(t, unpackRelease(t, release))
-	}
-	for _, c := range []struct {
-		id      string
-		refused bool // by the step down
-	}{{"type", true}, {"method", true}, {"sentinel", false}, {"marker", false}, {"added", false}, {"missed", true}} {
+	previous := buildBranches(t, unpackRelease(t, migration.Previous))
+	stepDown := func(t *testing.T, db compat.Database) { check(t, store.MigrateDown(t.Context(), db.Open(t))) }
+	for _, id := range []string{"type", "method", "sentinel", "marker", "added", "missed"} {
 		// begin leaves the run waiting for its last message.
 		begin := func(t *testing.T) (compat.Database, []string) {
 			db := compat.NewDatabase(t, compat.SQLite)
-			if c.id != "missed" {
-				return db, shift(t, current, db, "marked", c.id, "start", "note")
+			if id != "missed" {
+				return db, shift(t, current, db, "marked", id, "start", "note")
 			}
-			steps := shift(t, current, db, "marked", c.id, "start")
-			return db, append(steps, shift(t, current, db, "unmarked", c.id, "note")...)
+			steps := shift(t, current, db, "marked", id, "start")
+			return db, append(steps, shift(t, current, db, "unmarked", id, "note")...)
 		}
 		finish := func(t *testing.T, program string, db compat.Database, steps []string) string {
-			return strings.Join(append(steps, shift(t, program, db, "marked", c.id, "note", "await")...), " ")
+			return strings.Join(append(steps, shift(t, program, db, "marked", id, "note", "await")...), " ")
 		}
 		db, steps := begin(t)
 		want := finish(t, current, db, steps)
 
-		t.Run(c.id+"/"+sameSchema, func(t *testing.T) {
+		t.Run(id, func(t *testing.T) {
 			db, steps := begin(t)
-			expect(t, "the steps", want, finish(t, programs[sameSchema], db, steps))
-		})
-		t.Run(c.id+"/"+migration.Previous, func(t *testing.T) {
-			db, steps := begin(t)
-			eng := db.Open(t)
-			err := store.MigrateDown(t.Context(), eng)
-			if err == nil {
-				expect(t, "the steps", want, finish(t, programs[migration.Previous], db, steps))
-				return
-			}
-			if !c.refused || !errors.Is(err, store.ErrSchema) || !strings.Contains(err.Error(), `["`+c.id+`"]`) {
-				t.Fatalf("the step down: %v", err)
-			}
-			expect(t, "the steps after a refusal", want, finish(t, current, db, steps))
-			check(t, store.MigrateDown(t.Context(), eng))
+			stepDown(t, db)
+			expect(t, "the steps", want, finish(t, previous, db, steps))
 		})
 	}
 
 	t.Run("the workflow's code goes back too", func(t *testing.T) {
 		db := compat.NewDatabase(t, compat.SQLite)
 		steps := shift(t, current, db, "marked", "added", "start")
-		steps = append(steps, shift(t, programs[sameSchema], db, "unmarked", "added", "note")...)
+		stepDown(t, db)
+		steps = append(steps, shift(t, previous, db, "unmarked", "added", "note")...)
 		steps = append(steps, shift(t, current, db, "marked", "added", "note", "await")...)
 		expect(t, "the steps", "reserve screen invoice ship", strings.Join(steps, " "))
 	})

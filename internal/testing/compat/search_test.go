@@ -39,7 +39,7 @@ func asksForMigration(t *testing.T, eng engine.Engine) bool {
 func expectSearchIndexes(t *testing.T, eng engine.Engine, want string) {
 	t.Helper()
 	lines := slices.DeleteFunc(catalog(t, eng), func(line string) bool {
-		return !strings.Contains(line, "quorate_inbox_aside") && !strings.Contains(line, "quorate_inbox_ticks")
+		return !strings.Contains(line, "quorate_inbox_starts") && !strings.Contains(line, "quorate_inbox_touched") && !strings.Contains(line, "quorate_inbox_tried")
 	})
 	expect(t, "indexes, and whether the log asks for them", want, len(lines), asksForMigration(t, eng))
 }
@@ -49,20 +49,20 @@ func TestUpgradeIndexesOnlyASmallInbox(t *testing.T) {
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		small := restore(t, previousFixture(t, name)).Open(t)
 		must(store.New(t.Context(), small))(t)
-		expectSearchIndexes(t, small, "2 false")
+		expectSearchIndexes(t, small, "3 false")
 
 		db := quickDatabase(t, name)
 		withLargeInbox(t, db)
 		large := db.Open(t)
 		asksForMigration(t, large)
-		expect(t, "version", "6", versionOf(t, large, "store"))
+		expect(t, "version", "7", versionOf(t, large, "store"))
 		expectSearchIndexes(t, large, "0 true")
 		if name != compat.Postgres { // there it would wait for the transactions of other tests
 			check(t, store.Migrate(t.Context(), large))
-			expectSearchIndexes(t, large, "2 false")
+			expectSearchIndexes(t, large, "3 false")
 		}
 		check(t, store.MigrateDown(t.Context(), large))
-		expect(t, "version", "5", versionOf(t, large, "store"))
+		expect(t, "version", "6", versionOf(t, large, "store"))
 	})
 }
 
@@ -101,6 +101,6 @@ func TestIndexesAreBuiltBesideWriters(t *testing.T) {
 		})
 	}
 	migrations.Wait()
-	expectSearchIndexes(t, eng, "2 false")
+	expectSearchIndexes(t, eng, "3 false")
 	expectUpToDate(t, eng)
 }

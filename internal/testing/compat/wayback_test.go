@@ -2,7 +2,6 @@ package compat_test
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -14,36 +13,22 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/internal/sql/lease"
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 )
 
-// buildWayback returns the paths of the program wayback, built with the previous release and with this tree.
-func buildWayback(t *testing.T) (previous, current string) {
-	archive := exec.CommandContext(t.Context(), "git", "archive", migration.Previous)
-	archive.Dir = filepath.Join("..", "..", "..")
-	tar, err := archive.Output()
-	if err != nil {
-		t.Skipf("git has no history with release %s here: %v", migration.Previous, err)
-	}
-	tree, bin := t.TempDir(), t.TempDir()
-	run := func(dir string, input []byte, args ...string) {
-		cmd := exec.CommandContext(t.Context(), args[0], args[1:]...)
-		cmd.Dir, cmd.Stdin = dir, bytes.NewReader(input)
-		if out, err := cmd.CombinedOutput(); err != nil {
-			t.Fatalf("%v: %v\n%s", args, err, out)
-		}
-	}
-	run(tree, tar, "tar", "-x", "-f", "-")
+// buildWayback returns the paths of the program wayback, built with a release and with this tree.
+func buildWayback(t *testing.T, release string) (earlier, current string) {
+	tree, bin := unpackRelease(t, release), t.TempDir()
 	check(t, os.CopyFS(filepath.Join(tree, "wayback"), os.DirFS("wayback")))
 	check(t, os.Remove(filepath.Join(tree, "wayback", "current.go")))
-	previous, current = filepath.Join(bin, "previous"), filepath.Join(bin, "current")
-	run(tree, nil, "go", "build", "-o", previous, "./wayback")
-	run(".", nil, "go", "build", "-o", current, "./wayback")
-	return previous, current
+	earlier, current = filepath.Join(bin, "earlier"), filepath.Join(bin, "current")
+	runTool(t, tree, nil, "go", "build", "-o", earlier, "./wayback")
+	runTool(t, ".", nil, "go", "build", "-o", current, "./wayback")
+	return earlier, current
 }
 
 // process is a running wayback.
@@ -84,19 +69,16 @@ func (p *process) awaitSlots(want string) {
 
 func TestPreviousReleaseFinishesTheWorkAfterAStepDown(t *testing.T) {
 	testkit.LongOnly(t)
-	previous, current := buildWayback(t)
+	previous, current := buildWayback(t, migration.Previous)
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		db := compat.NewDatabase(t, name)
-		old, latecomer := start(t, previous, db, "open"), start(t, previous, db, "open")
+		old := start(t, previous, db, "open")
 		eng := db.Open(t)
 		before := catalog(t, eng)
-		untied := func() string {
-			return fmt.Sprint(compat.Texts(t, eng, "SELECT name FROM quorate_locks WHERE name>'~' AND NOT "+lease.IsTied))
-		}
 		old.ask("run")
 		old.ask("share")
 		old.ask("work 2")
-		compat.Await(t, "true", func() string { return fmt.Sprint(strings.Contains(untied(), "~fleet/")) })
+		old.awaitSlots("[4]")
 
 		upgraded := start(t, current, db, "open")
 		start(t, previous, db, "newer release")
@@ -105,29 +87,20 @@ func TestPreviousReleaseFinishesTheWorkAfterAStepDown(t *testing.T) {
 		upgraded.ask("work 4")
 		upgraded.awaitSlots("[2]")
 		old.awaitSlots("[2]")
-		old.kill()
-		compat.Await(t, "[]", untied)
 		if err := store.MigrateDown(t.Context(), eng); !errors.Is(err, store.ErrSchema) || !strings.Contains(err.Error(), "stop the workers") {
 			t.Fatalf("beside a worker: %v", err)
 		}
 		upgraded.ask("work 6")
-		compat.Await(t, "[]", untied)
-
-		// It dies on another host, so that only its lease tells.
 		upgraded.kill()
-		db.Script(t, "UPDATE quorate_locks SET token=replace(token,'@','@0');\n\nUPDATE quorate_rwlock_holders SET token=replace(token,'@','@0')")
-		left := untied() // none, unless the machine has stalled
-		latecomer.ask("work 7")
-		latecomer.ask("share")
-		time.Sleep(9 * time.Second) // two leases
-		expect(t, "untied slots beside the previous release", left, untied())
 
+		// The worker of the previous release goes on all the while.
 		check(t, store.MigrateDown(t.Context(), eng))
 		if changes := diff(before, catalog(t, eng)); changes != "" {
 			t.Errorf("the catalog is not as before:\n%s", changes)
 		}
-		latecomer.awaitSlots("[4]")
-		latecomer.kill()
+		old.ask("work 7")
+		old.awaitSlots("[4]")
+		old.kill()
 		restarted := start(t, previous, db, "open")
 		restarted.ask("run")
 		restarted.ask("work 8")
@@ -135,9 +108,29 @@ func TestPreviousReleaseFinishesTheWorkAfterAStepDown(t *testing.T) {
 	})
 }
 
-func TestPreviousReleaseWorksBesideStreams(t *testing.T) {
+// The previous release keeps no record of a job, and numbers a mended job's sends as those of its first try.
+func TestJobsBesideThePreviousRelease(t *testing.T) {
 	testkit.LongOnly(t)
-	previous, current := buildWayback(t)
+	previous, _ := buildWayback(t, migration.Previous)
+	db := compat.NewDatabase(t, compat.SQLite)
+	old := start(t, previous, db, "open")
+	old.ask("run")
+	old.ask("speak 1")
+	f := db.Fleet(t)
+	eng := f.Store().Sync().Engine()
+	expect(t, "its job in the view", "[done 0]", compat.Texts(t, eng, `SELECT state||' '||result AS line FROM quorate_jobs WHERE id='speech/0'`))
+
+	db.Script(t, `INSERT INTO executions(id,definition_id,version,data) VALUES('speech/failed','speak',1,'{"id":"speech/failed","definition_id":"speak","version":1,`+
+		`"status":"FAILED","history":{"quorate_reusable":true,"quorate_job":{"attempts":1,"input":{"$value":0},"key":"k","meta":{}}}}')`)
+	err := f.Do(t.Context(), fleet.ActionMend, store.Summary{DefinitionID: "speak", ID: "speech/failed"})
+	if err == nil || !strings.Contains(err.Error(), "finish the upgrade") {
+		t.Errorf("a mend beside its worker: %v", err)
+	}
+}
+
+func TestReleaseWithoutStreamsWorksBesideThem(t *testing.T) {
+	testkit.LongOnly(t)
+	previous, current := buildWayback(t, "4af4767")
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		db := compat.NewDatabase(t, name)
 		old := start(t, previous, db, "open")

@@ -72,32 +72,3 @@ func TestUnfinishedErasureGoesOnInACopy(t *testing.T) {
 		}
 	})
 }
-
-func TestStepDownRefusesStreamsAndUnfinishedErasures(t *testing.T) {
-	t.Parallel()
-	harness.Everywhere(t, func(t *testing.T, eng engine.Engine) {
-		if strings.Contains(t.Name(), "rqlitetest") {
-			t.Skip("a step down ends with the first election")
-		}
-		ctx := t.Context()
-		interrupted(t, eng)
-		f := open(t, eng)
-		refused := func(texts ...string) {
-			t.Helper()
-			err := store.MigrateDown(ctx, eng)
-			for _, text := range texts {
-				if !errors.Is(err, store.ErrSchema) || !strings.Contains(err.Error(), text) {
-					t.Fatalf("want %q: %v", text, err)
-				}
-			}
-		}
-		refused("erasures that are not finished", `"id root"`)
-		_, err := f.Erase(ctx, "root")
-		must(t, err)
-		refused("DELETE FROM quorate_streams", `"shared"`)
-		_, err = eng.Exec(ctx, []engine.Statement{{SQL: "DELETE FROM quorate_streams"}})
-		must(t, errors.Join(err, store.MigrateDown(ctx, eng)))
-		_, err = eng.Exec(ctx, []engine.Statement{{SQL: "DELETE FROM executions"}}) // no trigger misses the table
-		must(t, err)
-	})
-}

@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 )
 
-// This file is left out of the previous release's build.
+// This file is left out of an earlier release's build.
 
 func init() {
 	say = func(ctx context.Context) (int64, error) { return 1, fleet.Emit(ctx, "word") }

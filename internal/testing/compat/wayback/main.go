@@ -1,4 +1,4 @@
-// Wayback is a program for a test, which builds it with this tree and with the previous release.
+// Wayback is a program for a test, which builds it with this tree and with earlier releases.
 // It takes an engine and an address, and answers each line of its input:
 //
 //	run       begins to handle events
@@ -34,7 +34,7 @@ const (
 	factor = flow.Message[int]("factor")
 )
 
-// The previous release has no streams.
+// Release 0.3 has no streams.
 var (
 	say  = func(context.Context) (words int64, err error) { return 0, nil }
 	hear func(ctx context.Context, f *fleet.Fleet, id string) (words int64)

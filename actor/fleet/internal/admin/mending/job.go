@@ -2,11 +2,17 @@ package mending
 
 import (
 	"context"
+	"fmt"
 
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 )
+
+// errOldWorker is no conflict, since a change of many takes that for "it has moved on" and says nothing.
+var errOldWorker = fmt.Errorf("%w: a failed job cannot be mended while a worker of release 0.4 or earlier runs its definition: finish the upgrade first", engine.ErrNotApplied)
 
 // runAgainBeside is runAgain that also replays the earlier jobs that are parked at the id. They follow the commit, since
 // the end of any of them would replace the failed job's record, and its input with it.
@@ -44,13 +50,21 @@ func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 	}
 	p := Plan{Trouble: failed, Cause: s.x.Error}
 	p.do = func(ctx context.Context) error {
+		// Such a worker would give the job's sends the ids of its first try, and their receivers would drop them.
+		hasOldWorker, err := lookup.HasMemberBefore7(ctx, m.Store.Sync(), record.SlotsOf(s.DefinitionID))
+		if err != nil {
+			return err
+		}
+		if hasOldWorker {
+			return errOldWorker
+		}
 		send := store.Send{DefinitionID: s.DefinitionID, ExecutionID: s.ID, Event: start}
 		c := &store.Commit{Execution: record.Requeued(s.x), Sends: []store.Send{send}}
 		record.Adopt(c.Execution, &store.InboxEntry{Send: send})
 		if record.IsCall(&start) { // a caller that repeats its key gets the new outcome
 			c.Exec(`DELETE FROM quorate_replies WHERE execution_id=? AND call_id=?`, s.ID, record.CallID(&start))
 		}
-		_, err := m.Store.Commit(ctx, c).Await(ctx)
+		_, err = m.Store.Commit(ctx, c).Await(ctx)
 		return err
 	}
 	return p

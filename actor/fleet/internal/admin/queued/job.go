@@ -7,12 +7,13 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
 // Job returns what is stored under an id, and the start of the job whose turn it is there. Either may be nil, but not
-// both. It may go through the definition's backlog.
+// both.
 func (r Reader) Job(ctx context.Context, definition, id string) (x *store.Execution, start *store.InboxEntry, err error) {
 	x, err = r.LoadOf(ctx, definition, id)
 	for err == nil {
@@ -39,35 +40,41 @@ func isSameVersion(x, before *store.Execution) bool {
 	return x != nil && before != nil && x.Version == before.Version
 }
 
-// nextJob reads only the starts that can be first in line: the oldest plain one, and those that an index finds.
+// nextJob reads only the starts that can be first in line: the oldest plain one, and the first few of the others.
 func (r Reader) nextJob(ctx context.Context, definition, id string, x *store.Execution) (*store.InboxEntry, error) {
+	const enough = 8
 	events := r.EventsOf(definition, id)
-	first, err := events.Find(ctx, func(e *store.InboxEntry) bool { return lifecycle.IsOpenJob(x, e) })
-	if first == nil {
+	isOpen := func(e *store.InboxEntry) bool { return lifecycle.IsOpenJob(x, e) }
+	// In this order, a start that is parked or replayed meanwhile is not missed.
+	plain, err := events.FindPlainStart(ctx, isOpen)
+	if err != nil {
 		return nil, err
 	}
 	var waiting, parked []store.InboxEntry
-	add := func(e *store.InboxEntry) {
-		if e.Parked {
+	isHalted := x != nil && record.PhaseOf(x) == record.Halted
+	_, err = events.FindLastingByTurn(ctx, func(e *store.InboxEntry) bool {
+		if plain != nil && plain.Seq == e.Seq { // it was parked meanwhile
+			plain = nil
+		}
+		switch {
+		case !isOpen(e):
+		case e.Parked:
 			parked = append(parked, *e)
-		} else {
+		case len(waiting) < enough:
 			waiting = append(waiting, *e)
 		}
-	}
-	add(first)
-	_, err = events.FindLasting(ctx, func(e *store.InboxEntry) bool {
-		if e.Seq != first.Seq {
-			add(e)
+		if isHalted {
+			return record.IsHaltedBy(x, e)
 		}
-		return len(waiting)+len(parked) >= mostCandidates
+		return len(waiting) == enough || len(parked) > 0
 	})
 	if err != nil {
 		return nil, err
+	}
+	if plain != nil {
+		waiting = append(waiting, *plain)
 	}
 	now := time.Now()
 	inboxrow.Sort(waiting, now, feed.RowOf)
 	return lifecycle.NextJob(definition, x, slices.Concat(waiting, parked), now), nil
 }
-
-// mostCandidates is how many delayed and parked events of one id are looked at.
-const mostCandidates = 1000

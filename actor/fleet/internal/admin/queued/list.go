@@ -237,7 +237,7 @@ func (l *listing) queued(ctx context.Context, end *place) (items []item, reused 
 		}
 		err = l.each(ctx, refs, func(q *Execution) bool {
 			it := item{Summary: q.summary()}
-			if !l.matches(&it.Summary) {
+			if !matches(&l.q, &it.Summary) {
 				return true
 			}
 			it.id = it.ID
@@ -262,8 +262,8 @@ func (l *listing) queued(ctx context.Context, end *place) (items []item, reused 
 	}
 }
 
-func (l *listing) matches(it *store.Summary) bool {
-	q := &l.q
+// matches applies the filters that a queued execution can meet, apart from its definition.
+func matches(q *store.ListQuery, it *store.Summary) bool {
 	byRoot := !q.RootsOnly || it.ParentID == ""
 	byParent := q.ParentID == "" || it.ParentID == q.ParentID
 	if !strings.HasPrefix(it.ID, q.IDPrefix) || !byRoot || !byParent {

@@ -51,8 +51,7 @@ func (r Reader) Latest(ctx context.Context, definition, id string) (*store.Execu
 			break
 		}
 		stillAbsent := x == nil && before == nil
-		sameVersion := x != nil && before != nil && x.Version == before.Version
-		if stillAbsent || sameVersion {
+		if stillAbsent || isSameVersion(x, before) {
 			next := (&Execution{Stored: x, First: first}).Next()
 			next.Status, next.CreatedAt = record.StatusQueued, first.Event.CreatedTime
 			return next, nil

@@ -18,6 +18,11 @@ func HasPreviousRelease(ctx context.Context, s *store.Store, slots string) (bool
 	return hasMember(ctx, s, slots, func(token string) bool { return !strings.Contains(token, "+"+lease.KnowsAnchors) })
 }
 
+// HasMemberBefore7 is HasPreviousRelease for any release before store schema 7.
+func HasMemberBefore7(ctx context.Context, s *store.Store, slots string) (bool, error) {
+	return hasMember(ctx, s, slots, func(token string) bool { return !strings.Contains(token, "+"+lease.KnowsStore7) })
+}
+
 // HasOldMember is HasPreviousRelease for a release before store schema 4.
 func HasOldMember(ctx context.Context, s *store.Store, slots string) (bool, error) {
 	return hasMember(ctx, s, slots, func(token string) bool { return !strings.HasPrefix(token, lease.TokenPrefix) })

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/internal/sql/jobtally"
 	"github.com/quorate/quorate/store"
 )
 
@@ -26,6 +27,7 @@ type Definition struct {
 	Handlers             map[string]*Handler // by the kind of event
 	OnFailure            *Handler            // or nil
 	AroundSteps          []invoke.Middleware // of a workflow
+	Tally                *jobtally.Tally     // of a job; otherwise nil
 }
 
 // Handler handles an event: it changes the step's execution and says what else shall happen.

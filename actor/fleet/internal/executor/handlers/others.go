@@ -25,12 +25,14 @@ func (t *Executor) failCalledJob(e *store.InboxEntry, v lifecycle.Verdict, err e
 	if !hasFailed || t.task.Cancelled() || t.process.Rejected(err) != nil {
 		return err
 	}
-	switch f := t.Explain(e, err); {
+	f := t.Explain(e, err)
+	isLastAttempt := f.HasFallback && f.IsLast(e)
+	switch {
 	case f.Kind == attempt.Declined: // it was given up after a refused commit or a crash
 		err = f.Err
 	case f.Kind != attempt.Retry && f.Kind != attempt.Permanent:
 		return err
-	case !lifecycle.IsExhausted(e) && !(f.HasFallback && f.IsLast(e)):
+	case !lifecycle.IsExhausted(e) && !isLastAttempt:
 		return err
 	}
 	s := t.StepFor(e)

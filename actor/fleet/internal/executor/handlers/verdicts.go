@@ -1,6 +1,7 @@
 package handlers
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -127,7 +128,9 @@ func (t *Executor) run(h *Handler, s *effects.Step, e *store.InboxEntry) error {
 	if c.LackedRow() {
 		h.Direct.Store(false)
 	}
-	h.took.Store(int64(time.Since(c.Began)) + 1)
+	took := time.Since(c.Began)
+	h.took.Store(int64(took) + 1)
+	t.countAttempt(e, c.Began.Add(took), took, cmp.Or(err, s.Err))
 	return c.End(err)
 }
 

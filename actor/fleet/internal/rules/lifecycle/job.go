@@ -6,60 +6,46 @@ import (
 
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
 // A job's state is not stored. Until the job ends it follows from the row of its start, and afterwards from the status
-// of its execution. So the jobs of earlier releases have one too.
-
-// JobState is fleet.JobState.
-type JobState string
-
-// The states, which package fleet describes.
-const (
-	JobScheduled JobState = "scheduled"
-	JobQueued    JobState = "queued"
-	JobRunning   JobState = "running"
-	JobRetrying  JobState = "retrying"
-	JobParked    JobState = "parked"
-	JobDone      JobState = "done"
-	JobFailed    JobState = "failed"
-	JobCancelled JobState = "cancelled"
-)
+// of its execution. So the jobs of earlier releases have one too. Package jobrows has the same rules in SQL.
 
 // StateOfJob returns the state of the job whose start waits. If start is nil, it returns that of the stored execution x.
-func StateOfJob(x *store.Execution, start *store.InboxEntry, now time.Time) JobState {
+func StateOfJob(x *store.Execution, start *store.InboxEntry, now time.Time) jobrows.State {
 	if start == nil {
 		return stateOfStored(x)
 	}
 	_, note := inboxrow.SplitNote(start.Error)
 	switch {
 	case start.Parked:
-		return JobParked
+		return jobrows.Parked
 	case inboxrow.SaysRunning(note, now):
-		return JobRunning
+		return jobrows.Running
 	case start.Attempts > 0:
-		return JobRetrying
+		return jobrows.Retrying
 	case start.At.After(now), start.RetryAt.After(now):
-		return JobScheduled
+		return jobrows.Scheduled
 	}
-	return JobQueued
+	return jobrows.Queued
 }
 
-func stateOfStored(x *store.Execution) JobState {
+func stateOfStored(x *store.Execution) jobrows.State {
 	switch {
 	case x.Status == store.StatusDone:
-		return JobDone
+		return jobrows.Done
 	case x.Status == store.StatusFailed:
-		return JobFailed
+		return jobrows.Failed
 	case x.Status == store.StatusCancelled:
-		return JobCancelled
+		return jobrows.Cancelled
 	case record.PhaseOf(x) == record.Halted:
-		return JobParked
+		return jobrows.Parked
 	case record.HasStarted(x):
-		return JobRunning
+		return jobrows.Running
 	}
-	return JobQueued
+	return jobrows.Queued
 }
 
 // NextJob returns the start of the job whose turn it is at an id, or nil if no job waits there. x is what is stored
@@ -115,13 +101,25 @@ func FailuresOf(start *store.InboxEntry) (attempts int, lastError string) {
 	return start.Attempts, lastError
 }
 
+// AttemptsLeft returns how many attempts a job still has after a failure. It is 0 if that is not known.
+func AttemptsLeft(start *store.InboxEntry) int {
+	if start.Parked || IsExhausted(start) {
+		return 0
+	}
+	return max(0, start.MaxAttempts-start.Attempts)
+}
+
 // EndOfJob returns what a job keeps that has just finished x.
 func EndOfJob(x *store.Execution, start *store.InboxEntry) record.JobEnd {
 	end := record.JobEnd{Start: &start.Event}
 	end.Attempts, end.LastError = FailuresOf(start)
+	end.EarlierErrors = inboxrow.EarlierErrors(start.EarlierErrors)
 	endedByAttempt := x.Status != store.StatusCancelled && !IsExhausted(start)
 	if endedByAttempt {
 		end.Attempts++
+	}
+	if x.Status == store.StatusFailed && endedByAttempt {
+		end.EarlierErrors = inboxrow.EarlierErrors(inboxrow.AddEarlierError(start.EarlierErrors, end.LastError))
 	}
 	if x.Status == store.StatusFailed {
 		end.LastError = x.Error

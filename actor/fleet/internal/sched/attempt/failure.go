@@ -80,6 +80,10 @@ func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.I
 		e.Parked, e.ExhaustedAfter, e.ExhaustedBy = true, 0, ""
 	default:
 		last := f.IsLast(&e)
+		if e.ExhaustedAfter == 0 { // from then on the failures are those of the fallback
+			e.MaxAttempts = f.MaxAttempts
+			e.EarlierErrors = earlierErrors(&e, before)
+		}
 		e.Attempts++
 		switch {
 		case last && f.HasFallback && e.ExhaustedAfter == 0:
@@ -91,6 +95,14 @@ func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.I
 		}
 	}
 	return e
+}
+
+// earlierErrors returns those of an event that fails again. before is the error that its row has had so far.
+func earlierErrors(e *store.InboxEntry, before string) string {
+	if e.Attempts == 0 { // the text is not that of a failure
+		return e.EarlierErrors
+	}
+	return inboxrow.AddEarlierError(e.EarlierErrors, before)
 }
 
 // IsLast reports whether the failure ends the attempts of an event, whose row does not count the failure yet.

@@ -14,7 +14,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/ops/standing"
@@ -76,10 +75,10 @@ func TestRunsThatAreHeldUpAreFound(t *testing.T) {
 			return err
 		})
 		for want, q := range map[int]selection.Executions{
-			7: selection.Executions{}.At("", record.StepRetrying),
-			6: selection.Executions{ListQuery: store.ListQuery{DefinitionID: "trip 1"}}.At("", record.StepRetrying),
+			7: selection.Executions{}.At("", "retrying"),
+			6: selection.Executions{ListQuery: store.ListQuery{DefinitionID: "trip 1"}}.At("", "retrying"),
 			1: selection.Executions{}.Containing("402"),
-			0: selection.Executions{}.At("", record.StepHung),
+			0: selection.Executions{}.At("", "hung"),
 		} {
 			harness.Surely(t, func() error {
 				found, _, err := q.Find(t.Context(), f.Fleet, 100)

@@ -1,0 +1,63 @@
+package fleet
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/store"
+)
+
+// JobCounts counts the jobs of a definition by their [JobState], each up to a thousand. Of the jobs that have ended, only
+// those count whose record is still stored.
+type JobCounts struct {
+	Scheduled, Queued, Running, Retrying, Parked, Done, Failed, Cancelled store.Count
+}
+
+// countJobs fills in Jobs for the definitions that are jobs. announced are those of which other processes have said so.
+func (f *Fleet) countJobs(ctx context.Context, all []Status, announced map[string]bool) error {
+	s := f.store.Sync()
+	if !hidden.Of(s).CanSearchJobs() {
+		return nil
+	}
+	var jobs []*Status
+	var names []string
+	var ended []store.ListQuery
+	for i := range all {
+		name := all[i].DefinitionID
+		isJob := announced[name]
+		if rules := f.rulesOf(name); rules != nil {
+			isJob = rules.Job
+		}
+		if !isJob {
+			continue
+		}
+		jobs = append(jobs, &all[i])
+		names = append(names, name)
+		for _, status := range []store.Status{store.StatusDone, store.StatusCancelled} {
+			ended = append(ended, store.ListQuery{DefinitionID: name, Status: []store.Status{status}})
+		}
+	}
+	open, err := jobrows.CountOpen(ctx, s, names)
+	if err != nil {
+		return fmt.Errorf("count jobs: %w", err)
+	}
+	finished, err := hidden.Of(s).Counts(ctx, ended)
+	if err != nil {
+		return fmt.Errorf("count jobs: %w", err)
+	}
+	for i, status := range jobs {
+		status.Jobs = &JobCounts{
+			Scheduled: store.Count(open[i][jobrows.Scheduled]),
+			Queued:    store.Count(open[i][jobrows.Queued]),
+			Running:   store.Count(open[i][jobrows.Running]),
+			Retrying:  store.Count(open[i][jobrows.Retrying]),
+			Parked:    store.Count(open[i][jobrows.Parked]),
+			Done:      finished[2*i],
+			Failed:    status.Failed,
+			Cancelled: finished[2*i+1],
+		}
+	}
+	return nil
+}

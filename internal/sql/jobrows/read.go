@@ -1,0 +1,186 @@
+package jobrows
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// MostCounted is where counting stops.
+const MostCounted = 1000
+
+// Count converts to store.Count.
+type Count struct {
+	N    int
+	More bool
+}
+
+// Counts are the open jobs of a definition by state.
+type Counts map[State]Count
+
+// CountOpen counts the open jobs of some definitions in one request. They must be definitions of jobs.
+func CountOpen(ctx context.Context, s query.Store, definitions []string) ([]Counts, error) {
+	var stmts []engine.Statement
+	for _, name := range definitions {
+		for _, from := range sources {
+			b := newStatement(s.Engine().Traits().Dialect, clock.Now(s.Engine()))
+			// Rows that count for another source are mostly the older ones.
+			rows := b.rows(from, Place{Definition: name}, MostCounted+1, true)
+			sql := `SELECT r.state AS state,count(*) AS n FROM (` + rows + `) r GROUP BY r.state`
+			stmts = append(stmts, engine.Statement{Name: "count jobs", SQL: sql, Args: b.args})
+		}
+	}
+	results, err := query.All(ctx, s, stmts...)
+	if err != nil {
+		return nil, err
+	}
+	var all []Counts
+	for ofOne := range slices.Chunk(results, len(sources)) {
+		counts := make(Counts)
+		for i, from := range sources {
+			counts.add(from, query.RowsOf(ofOne[i]))
+		}
+		all = append(all, counts)
+	}
+	return all, nil
+}
+
+// add adds what was found in a source: rows of a state and its number.
+func (c Counts) add(from source, groups []query.Row) {
+	read := 0
+	for _, group := range groups {
+		state, n := State(group.Text(0)), int(group.Int(1))
+		read += n
+		if state.IsOpen() {
+			sum := c[state].N + n
+			c[state] = Count{N: min(sum, MostCounted), More: c[state].More || sum > MostCounted}
+		}
+	}
+	if read > MostCounted {
+		for _, state := range from.usual {
+			c[state] = Count{N: c[state].N, More: true}
+		}
+	}
+}
+
+// Place is where a search by state stands: behind a row of a source. The zero value is its beginning.
+type Place struct {
+	Source     int
+	Definition string
+	Due, Seq   int64
+}
+
+// Start names the event that may start a job.
+type Start struct {
+	Definition, ID string
+	Seq            int64
+}
+
+// Search looks for the jobs in an open state. It also finds the events of other definitions that look like one, so the
+// caller has to read them.
+type Search struct {
+	Store query.Store
+	State State
+	// Definition is "" for all.
+	Definition string
+}
+
+// Page reads about n rows behind a place. It returns the starts among them, and the next place, or nil after the last.
+func (q Search) Page(ctx context.Context, at Place, n int) (found []Start, next *Place, err error) {
+	for read := 0; at.Source >= 0 && at.Source < len(sources); {
+		if read >= n {
+			return found, &at, nil
+		}
+		from := sources[at.Source]
+		if !from.mayHave(q.State) {
+			at = Place{Source: at.Source + 1}
+			continue
+		}
+		if from.byTime || q.Definition != "" {
+			at.Definition = q.Definition
+		}
+		wanted := n - read
+		rows, err := q.read(ctx, from, at, wanted)
+		if err != nil {
+			return nil, nil, err
+		}
+		read += len(rows)
+		for _, row := range rows {
+			at.Seq, at.Due = row.Int(0), row.Int(1)
+			if State(row.Text(4)) == q.State {
+				found = append(found, Start{Definition: row.Text(2), ID: row.Text(3), Seq: at.Seq})
+			}
+		}
+		if len(rows) == wanted {
+			continue
+		}
+		if at, err = q.nextRange(ctx, at); err != nil {
+			return nil, nil, err
+		}
+	}
+	return found, nil, nil
+}
+
+func (q Search) read(ctx context.Context, from source, at Place, n int) ([]query.Row, error) {
+	b := newStatement(q.Store.Engine().Traits().Dialect, clock.Now(q.Store.Engine()))
+	sql := b.rows(from, at, n, false)
+	return query.Rows(ctx, q.Store, "jobs in a state", sql, b.args...)
+}
+
+// nextRange returns the beginning of the next definition in a source, or of the next source.
+func (q Search) nextRange(ctx context.Context, at Place) (Place, error) {
+	from := sources[at.Source]
+	if from.byTime || q.Definition != "" {
+		return Place{Source: at.Source + 1}, nil
+	}
+	sql := `SELECT min(definition_id) AS next FROM quorate_inbox WHERE ` + from.index + ` AND definition_id>substr(?,2)`
+	row, err := query.First(ctx, q.Store, "definitions", sql, query.Bound(at.Definition))
+	if row.Text(0) == "" {
+		return Place{Source: at.Source + 1}, err
+	}
+	return Place{Source: at.Source, Definition: row.Text(0)}, nil
+}
+
+// byTurn has the states in the order in which the jobs of one id have their turn.
+var byTurn = []State{Running, Retrying, Queued, Scheduled, Parked}
+
+// StatesAt returns the states that the open jobs at some ids have, each once. That of the job whose turn it is comes
+// first. It reads all starts of those ids.
+func StatesAt(ctx context.Context, s query.Store, ids []string) (map[string][]State, error) {
+	const perRequest = 250
+	d := s.Engine().Traits().Dialect
+	states := make(map[string][]State)
+	for some := range slices.Chunk(ids, perRequest) {
+		b := newStatement(d, clock.Now(s.Engine()))
+		var list []string
+		for _, id := range some {
+			list = append(list, b.bindText(id))
+		}
+		// A job that was put off keeps its turn.
+		sql := `SELECT r.id AS id,r.state AS state,max(r.put_off) AS put_off FROM (SELECT q.execution_id AS id,` + stateOf(d, b.now, b.until) + ` AS state,` +
+			`CASE WHEN q.retry_at>0 AND q.parked=0 THEN 1 ELSE 0 END AS put_off FROM quorate_inbox q WHERE execution_id IN (` + strings.Join(list, ",") + `)` +
+			` AND ` + isOpenStart(d) + `) r GROUP BY r.id,r.state`
+		rows, err := query.Rows(ctx, s, "jobs at ids", sql, b.args...)
+		if err != nil {
+			return nil, err
+		}
+		slices.SortFunc(rows, func(a, b query.Row) int { return turnOf(a) - turnOf(b) })
+		for _, row := range rows {
+			states[row.Text(0)] = append(states[row.Text(0)], State(row.Text(1)))
+		}
+	}
+	return states, nil
+}
+
+// turnOf returns a lower number for a row of StatesAt that has its turn earlier.
+func turnOf(row query.Row) int {
+	state := State(row.Text(1))
+	if state == Scheduled && row.Int(2) == 1 {
+		state = Retrying
+	}
+	return slices.Index(byTurn, state)
+}

@@ -1,0 +1,108 @@
+package jobrows
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// source is a range of an index in which open jobs are found. Each row of the inbox counts for one source.
+type source struct {
+	// index is the condition of its index, and stage the value of [Stage] if that is the index of touched events.
+	index, stage string
+	// byTime tells that the index has the events of all definitions together, in the order in which they fell due.
+	byTime bool
+	// owns selects the rows q of the range that count for it.
+	owns string
+	// usual are the states that its rows have. rare are those that a crash can lead to.
+	usual, rare []State
+}
+
+const isUntouched = `q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')=''`
+
+// sources are all of them. The text {now} stands for the time in milliseconds.
+var sources = []source{
+	{index: Touched, stage: stageParked, owns: "true", usual: []State{Parked}},
+	{index: Touched, stage: stageFailed, owns: "true", usual: []State{Retrying}},
+	{index: Touched, stage: stageNoted, owns: "true", usual: []State{Running}, rare: []State{Retrying, Queued, Scheduled}},
+	{index: Touched, stage: stagePutOff, owns: "true", usual: []State{Scheduled, Queued}},
+	{index: `due>0 AND parked=0`, byTime: true, owns: isUntouched + ` AND q.name IS NULL`, usual: []State{Queued}},
+	{index: inboxrow.SQLPlain, owns: isUntouched + ` AND q.name IS NULL`, usual: []State{Queued}},
+	{index: inboxrow.SQLAside, owns: isUntouched + ` AND q.due>{now}`, usual: []State{Scheduled}},
+}
+
+func (s source) mayHave(state State) bool {
+	return slices.Contains(s.usual, state) || slices.Contains(s.rare, state)
+}
+
+// statement is one in the making.
+type statement struct {
+	dialect engine.Dialect
+	args    []engine.Value
+	// now and until are the parameters for the present time: see stateOf.
+	now, until string
+}
+
+func newStatement(d engine.Dialect, now time.Time) *statement {
+	b := &statement{dialect: d}
+	b.now = b.bind(engine.Int(now.UnixMilli()))
+	b.until = b.bind(engine.Text(inboxrow.Until(now)))
+	return b
+}
+
+// bind returns the parameter for a value.
+func (b *statement) bind(v engine.Value) string {
+	b.args = append(b.args, v)
+	return "?" + strconv.Itoa(len(b.args))
+}
+
+// bindText is bind for a text that rqlite might take for a blob.
+func (b *statement) bindText(text string) string {
+	return `substr(` + b.bind(query.Bound(text)) + `,2)`
+}
+
+// rows returns the query for up to n rows of a source behind a place. It gives seq, due, definition, id and state. The
+// state is null for a row that starts no open job, or that counts for another source or definition.
+func (b *statement) rows(s source, behind Place, n int, latestFirst bool) string {
+	d := b.dialect
+	where, order := b.within(s, behind)
+	direction := ""
+	if latestFirst && !s.byTime {
+		direction = " DESC"
+	}
+	counts := strings.ReplaceAll(s.owns, "{now}", b.now)
+	if s.byTime && behind.Definition != "" {
+		counts += ` AND q.definition_id=` + b.bindText(behind.Definition)
+	}
+	// An event may be large, and only these rows of a job's definition can be anything but a start.
+	mayBeOther := `q.due IN (1,2) OR q.parked=1`
+	state := `CASE WHEN NOT (` + counts + `) THEN NULL WHEN (` + mayBeOther + `) AND NOT ` + isStart(d) + ` THEN NULL` +
+		` WHEN NOT ` + isWithdrawn(d) + ` THEN ` + stateOf(d, b.now, b.until) + ` END`
+	return `SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,` + state + ` AS state` +
+		` FROM quorate_inbox q WHERE ` + where + ` ORDER BY ` + strings.Join(order, direction+",") + direction + ` LIMIT ` + strconv.Itoa(n)
+}
+
+// within returns the condition and the order by which the source's index, and no other, serves a query.
+func (b *statement) within(s source, behind Place) (where string, order []string) {
+	seq := b.bind(engine.Int(behind.Seq))
+	if s.byTime {
+		return s.index + ` AND due<=` + b.now + ` AND (due,seq)>(` + b.bind(engine.Int(behind.Due)) + `,` + seq + `)`, []string{"q.due", "q.seq"}
+	}
+	definition, stage := b.bindText(behind.Definition), Stage(b.dialect)
+	where, order = s.index+` AND `+plan.BehindInDefinition(b.dialect, definition, seq), []string{"q.definition_id", "q.seq"}
+	switch {
+	case s.stage == "":
+		return where, order
+	case b.dialect == engine.SQLite:
+		return where + ` AND ` + stage + `=` + s.stage, order
+	}
+	// PostgreSQL has no statistics on the stage. It would take an equality for rare, and sort all rows that have it.
+	where = s.index + ` AND definition_id=` + definition + ` AND (` + stage + `,seq)>(` + s.stage + `,` + seq + `) AND ` + stage + `<=` + s.stage
+	return where, []string{stage, "q.seq"}
+}

@@ -1,0 +1,144 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// This file finds the oldest event of a definition that nothing holds back, which tells how late the definition is.
+// In its statements ?1 is the time in milliseconds, and ?2 is [inboxrow.Until] of the same time.
+
+// isFree selects the events q that could be handled now. They wait neither for another attempt nor for an execution
+// that is suspended, and no note vouches for a handler that runs.
+func (s *Store) isFree() string {
+	const (
+		isVouchedFor = `substr(q.error,length(q.error)-` + inboxrow.UntilOffset + `) BETWEEN ?2 AND '` + inboxrow.UntilNever + `'`
+		isSuspended  = `EXISTS(SELECT 1 FROM executions e WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+'))`
+		// Events that are due at the times 1 and 2 go before a retrying one. If that one is late, it says so itself.
+		isBehindRetry = `q.retry_at=0 AND q.due NOT IN (1,2) AND EXISTS(SELECT 1 FROM quorate_inbox h WHERE h.execution_id=q.execution_id AND ` +
+			isTried + ` AND h.definition_id||''=q.definition_id LIMIT 1 OFFSET 0)`
+	)
+	condition := `q.retry_at<=?1 AND (q.error IS NULL OR NOT ` + isVouchedFor + `) AND NOT ` + isSuspended
+	if s.searches.jobs {
+		condition += ` AND NOT (` + isBehindRetry + `)`
+	}
+	return condition
+}
+
+// overdueEvents counts, by definition, the first ?3 events that were sent for later and are due. Their index also has
+// those that go before all others: they are due at the times 1 and 2, so only the event says since when it waits.
+func (s *Store) overdueEvents() string {
+	return `SELECT q.definition_id AS definition,count(*) AS n,` + heldEvents + `,` +
+		`min(CASE WHEN q.due>2 AND ` + s.isFree() + ` THEN CASE WHEN q.retry_at>q.due THEN q.retry_at ELSE q.due END END) AS since,` +
+		`min(CASE WHEN q.due<=2 AND ` + s.isFree() + ` THEN q.seq END) AS first` +
+		` FROM (SELECT definition_id,execution_id,seq,slot,attempts,retry_at,error,due FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=?1 ORDER BY due,seq LIMIT ?3) q` +
+		` GROUP BY q.definition_id`
+}
+
+// promptEvents gives, as q, some of a definition's events that were sent to be handled at once: those behind a number.
+// The arguments name parameters.
+func (s *Store) promptEvents(definition, behind, limit string) string {
+	return ` FROM (SELECT seq,definition_id,execution_id,slot,due,attempts,retry_at,error FROM quorate_inbox WHERE ` +
+		plan.BehindInDefinition(s.traits.Dialect, definition, behind) + ` AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ` + limit + `) q`
+}
+
+// dueColumns are what [Store.noteDue] takes.
+const dueColumns = `retry_at AS retry_at,event AS event,execution_id AS id,error AS error,arrived AS arrived,seq AS seq`
+
+// oldestFree reads the first free event among so many of a definition behind a number, and the event with the number also.
+// On rqlite the arrival of another service's event may not be known, or only roughly, so it reads the first one of our own too.
+func (s *Store) oldestFree(now, until engine.Value, definition string, behind, limit, also int64) engine.Statement {
+	first := func(condition string) string {
+		return `(SELECT q.seq` + s.promptEvents("?3", "?4", "?5") + ` WHERE ` + condition + ` ORDER BY q.definition_id,q.seq LIMIT 1)`
+	}
+	sql := `SELECT ` + dueColumns + ` FROM quorate_inbox` +
+		` WHERE seq IN (?6,` + first(s.isFree()) + `,` + first(`q.slot>=0 AND `+s.isFree()) + `) ORDER BY seq`
+	args := []engine.Value{now, until, engine.Text(definition), engine.Int(behind), engine.Int(limit), engine.Int(also)}
+	return engine.Statement{Name: "oldest event", SQL: sql, Args: args}
+}
+
+// prompt adds the events that were sent to be handled at once.
+func (s *Store) prompt(ctx context.Context, all []Backlog, urgent map[string]int64, now, until engine.Value) error {
+	var stmts []engine.Statement
+	for _, b := range all {
+		count := engine.Statement{Name: "due events", SQL: `SELECT count(*) AS n,` + heldEvents + `,max(q.seq) AS last` + s.promptEvents("?2", "0", "?3"),
+			Args: []engine.Value{now, engine.Text(b.DefinitionID), engine.Int(maxCounted + 1)}}
+		stmts = append(stmts, count, s.oldestFree(now, until, b.DefinitionID, 0, maxCounted+1, urgent[b.DefinitionID]))
+	}
+	res, err := s.query(ctx, Linearizable, stmts)
+	if err != nil {
+		return fmt.Errorf("look at the inbox: %w", err)
+	}
+	for i := range all {
+		b, counts := &all[i], query.FirstOf(res[2*i])
+		n, held, retrying := intOf(counts.At(0)), intOf(counts.At(1)), intOf(counts.At(2))
+		more := n > maxCounted
+		b.Due = Count{N: min(b.Due.N+n-held, maxCounted), More: more || b.Due.More}
+		b.Retrying = Count{N: min(b.Retrying.N+retrying, maxCounted), More: more && retrying > 0}
+		b.Delayed.N = min(b.Delayed.N+held-retrying, maxCounted)
+
+		oldest := query.RowsOf(res[2*i+1])
+		foundOnlyUrgent := len(oldest) == 1 && oldest[0].Int(5) == urgent[b.DefinitionID]
+		if more && (len(oldest) == 0 || foundOnlyUrgent) {
+			sample, err := s.sampleFree(ctx, b.DefinitionID, counts.Int(3), now, until)
+			if err != nil {
+				return fmt.Errorf("look at the inbox: %w", err)
+			}
+			oldest = append(oldest, sample...)
+		}
+		for _, row := range oldest {
+			s.noteDue(ctx, b, row, now)
+		}
+	}
+	return nil
+}
+
+// sampleFree looks for free events behind a number, up to which all are held back. There may be a million more of those,
+// as for endpoints that are down. Events that workers do not get to pile up at the end. So it looks at some places whose
+// distance from the end halves each time, and finds such a pile at about half of its age or more.
+func (s *Store) sampleFree(ctx context.Context, definition string, behind int64, now, until engine.Value) ([]query.Row, error) {
+	const eventsAtAPlace = 50
+	lastEvent := `SELECT seq AS seq FROM quorate_inbox WHERE ` + plan.BehindInDefinition(s.traits.Dialect, "?1", "0") +
+		` AND due=0 AND parked=0 ORDER BY definition_id DESC,seq DESC LIMIT 1`
+	res, err := s.query(ctx, Linearizable, []engine.Statement{{Name: "last event", SQL: lastEvent, Args: []engine.Value{engine.Text(definition)}}})
+	if err != nil {
+		return nil, err
+	}
+	last := query.FirstOf(res[0]).Int(0)
+	var stmts []engine.Statement
+	for distance := last - behind; ; distance /= 2 {
+		stmts = append(stmts, s.oldestFree(now, until, definition, last-distance, eventsAtAPlace, 0))
+		if distance <= eventsAtAPlace {
+			break
+		}
+	}
+	if s.searches.jobs { // a handler that hangs is alone, and may be anywhere
+		hung := `SELECT ` + dueColumns + ` FROM quorate_inbox WHERE definition_id=? AND ` + jobrows.Noted(s.traits.Dialect) + ` AND ` + inboxrow.SQLHung + ` LIMIT 1`
+		stmts = append(stmts, engine.Statement{Name: "oldest event", SQL: hung, Args: []engine.Value{engine.Text(definition)}})
+	}
+	res, err = s.query(ctx, Linearizable, stmts)
+	return query.RowsOf(res...), err
+}
+
+// noteDue makes the event in a row the oldest due event of a backlog, if it is.
+func (s *Store) noteDue(ctx context.Context, b *Backlog, row query.Row, now engine.Value) {
+	since := cmp.Or(fromMillis(row.At(0)), arrival(row.At(4)))
+	var e Event
+	if since.IsZero() && e.UnmarshalJSON([]byte(row.Text(1))) == nil {
+		since = e.CreatedTime
+	}
+	if since.IsZero() && s.traits.Name == "rqlite" {
+		s.stampArrivals(ctx, b.DefinitionID, now)
+	}
+	isOlder := !since.IsZero() && since.Before(b.DueSince)
+	if b.DueSince.IsZero() || isOlder {
+		b.DueSince, b.DueExecution, b.DueError = since, row.Text(2), row.Text(3)
+	}
+}

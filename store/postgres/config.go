@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/quorate/quorate/internal/base/scrub"
@@ -23,6 +24,9 @@ import (
 
 // maxHandshake bounds what a server may say before it has let us in.
 const maxHandshake = 1 << 20
+
+// connectTimeout bounds a login, unless connect_timeout says otherwise.
+const connectTimeout = 10 * time.Second
 
 // exactValues are settings under which the text of a value says all of it, in the form that decode
 // reads. The results of unprepared statements are texts.
@@ -38,6 +42,10 @@ type server struct {
 
 	sources       []string // connection strings that lead to its credentials, the best first
 	givenPassword bool     // the password is not from the password file
+
+	// These are only set with [Like].
+	pgx           *pgx.ConnConfig // as BeforeConnect has left it
+	isTLSOptional bool            // the application would also connect without
 }
 
 // configure turns a connection string into its hosts, in order, and adds its trusted owners
@@ -71,12 +79,8 @@ func configure(target string, o *options) ([]*server, error) {
 	} else {
 		cfg.DialFunc = keys.dialer().DialContext
 	}
-	cfg.ConnectTimeout = cmp.Or(cfg.ConnectTimeout, 10*time.Second)
-	cfg.MaxProtocolMessageBodyLen = maxHandshake
 	cfg.ValidateConnect = nil // see session.go
-	maps.DeleteFunc(cfg.RuntimeParams, func(key, _ string) bool { return isClientKey(key) || exactValues[strings.ToLower(key)] != "" })
-	maps.Copy(cfg.RuntimeParams, exactValues)
-	cfg.RuntimeParams["application_name"] = cmp.Or(cfg.RuntimeParams["application_name"], keys["fallback_application_name"], "quorate")
+	adjust(cfg, keys)
 	for role := range strings.SplitSeq(keys["trusted_owners"], ",") {
 		if role = strings.TrimSpace(role); role != "" {
 			o.trustedOwners = append(o.trustedOwners, role)
@@ -109,6 +113,15 @@ func configure(target string, o *options) ([]*server, error) {
 		s.place = i
 	}
 	return servers, nil
+}
+
+// adjust gives cfg the limits and settings that each of the engine's connections has.
+func adjust(cfg *pgconn.Config, keys clientKeys) {
+	cfg.ConnectTimeout = cmp.Or(cfg.ConnectTimeout, connectTimeout)
+	cfg.MaxProtocolMessageBodyLen = maxHandshake
+	maps.DeleteFunc(cfg.RuntimeParams, func(key, _ string) bool { return isClientKey(key) || exactValues[strings.ToLower(key)] != "" })
+	maps.Copy(cfg.RuntimeParams, exactValues)
+	cfg.RuntimeParams["application_name"] = cmp.Or(cfg.RuntimeParams["application_name"], keys["fallback_application_name"], "quorate")
 }
 
 // defaultMode is the sslmode where none is given: TLS with a verified certificate to other machines.

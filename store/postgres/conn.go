@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/quorate/quorate/internal/base/scrub"
@@ -43,6 +44,11 @@ type conn struct {
 	retired     bool              // not to be used again
 	panicked    bool              // the driver's state is not to be trusted
 	unconfirmed bool              // the last commit did not wait for the synchronous standby
+
+	// These serve the hooks and the tracer of [Like].
+	pgx         *pgx.Conn       // around pg; nil without Like
+	beforeClose func(*pgx.Conn) // may be nil
+	caller      context.Context // of the call under way; nil between calls
 
 	mu          sync.Mutex
 	inUse       bool
@@ -155,6 +161,9 @@ func (c *conn) interrupt() {
 // close closes the connection and waits until all of it is gone.
 func (c *conn) close() {
 	c.cancels.Wait()
+	if c.beforeClose != nil {
+		c.beforeClose(c.pgx)
+	}
 	if c.panicked {
 		_ = c.in.Close()
 		return

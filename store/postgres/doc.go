@@ -6,7 +6,9 @@
 //	}
 //	defer st.Close()
 //
-// It is the only package of the module that imports github.com/jackc/pgx/v5, and uses
+// An application that has a pgxpool.Pool passes [Like] of it instead.
+//
+// It is the only package of the library that imports github.com/jackc/pgx/v5, and uses
 // its connection alone, not the pool and not the type system.
 //
 // # A call is one message

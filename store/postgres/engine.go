@@ -13,6 +13,7 @@ import (
 
 	"github.com/cenkalti/backoff/v4"
 
+	"github.com/quorate/quorate/internal/base/realtime"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/base/topic"
 	"github.com/quorate/quorate/store/engine"
@@ -69,12 +70,21 @@ func Open(ctx context.Context, target string, opts ...Option) (*Engine, error) {
 	if err != nil {
 		return nil, fmt.Errorf("postgres: %w", err)
 	}
+	e, err := connectEngine(ctx, o, servers)
+	if err != nil {
+		return nil, fmt.Errorf("postgres: %w", err)
+	}
+	return e, nil
+}
+
+// connectEngine returns an engine that has its first connection.
+func connectEngine(ctx context.Context, o *options, servers []*server) (*Engine, error) {
 	e := &Engine{opts: o, lanes: newLanes(o.maxConns)}
 	e.unprepared.Store(o.unprepared)
 	e.pool = newPool(e, servers)
 	if err := e.do(ctx, "connect", patient, func(*conn) *failure { return nil }); err != nil {
 		_ = e.Close()
-		return nil, fmt.Errorf("postgres: %w", err)
+		return nil, err
 	}
 	return e, nil
 }
@@ -280,6 +290,8 @@ func (e *Engine) attempt(ctx context.Context, m mode, body func(*conn) *failure)
 
 // interruptibly runs body on a connection, and interrupts it when ctx ends.
 func (e *Engine) interruptibly(ctx context.Context, c *conn, body func(*conn) *failure) *failure {
+	c.caller = ctx
+	defer func() { c.caller = nil }()
 	if ctx.Done() == nil {
 		return e.explain(ctx, c, c.safely(body))
 	}
@@ -330,13 +342,13 @@ func (e *Engine) explain(ctx context.Context, c *conn, f *failure) *failure {
 }
 
 // Server returns a source for store.Open and actor.Open, which connects to a
-// PostgreSQL server as [Open] does.
+// PostgreSQL server as [Open] does. An application that has a pgxpool.Pool can use [Like] instead.
 func Server(url string, opts ...Option) engine.Source {
-	return func(ctx context.Context) (engine.Engine, error) {
+	return realtime.Source(func(ctx context.Context) (engine.Engine, error) {
 		e, err := Open(ctx, url, opts...)
 		if err != nil {
 			return nil, err // not a nil *Engine in an interface
 		}
 		return e, nil
-	}
+	})
 }

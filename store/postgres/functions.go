@@ -24,7 +24,7 @@ func (e *Engine) warnOfSettings(c *conn) *failure {
 	if len(names) > 0 {
 		e.functionsDue.Store(now.Add(24 * time.Hour).Unix())
 		e.opts.logger.Warn("quorate: if a step's SQL or its triggers call these functions, their settings reach other executions", "functions", fmt.Sprint(names),
-			"cure", "connect without a pooler, or keep the settings local and call set_config in such a step, which gives it a transaction of its own")
+			"cure", "connect without a pooler and without SQL in AfterConnect, or keep the settings local and call set_config in such a step, which gives it a transaction of its own")
 	}
 	return f
 }

@@ -59,8 +59,19 @@ func (s *server) renewed(ctx context.Context, o *options) (*server, *failure) {
 	return &one, nil
 }
 
-func secretsOf(cfg *pgconn.Config) *scrub.Scrubber {
+// secretsOf returns a scrubber for the credentials of all configurations, or nil if they have none.
+func secretsOf(cfgs ...*pgconn.Config) *scrub.Scrubber {
 	var secrets []string
+	for _, cfg := range cfgs {
+		secrets = appendSecrets(secrets, cfg)
+	}
+	if secrets == nil {
+		return nil
+	}
+	return scrub.New(secrets...)
+}
+
+func appendSecrets(secrets []string, cfg *pgconn.Config) []string {
 	if cfg.Password != "" {
 		secrets = append(secrets, cfg.Password, cfg.User+":"+cfg.Password)
 	}
@@ -72,10 +83,7 @@ func secretsOf(cfg *pgconn.Config) *scrub.Scrubber {
 			secrets = append(secrets, user)
 		}
 	}
-	if secrets == nil {
-		return nil
-	}
-	return scrub.New(secrets...)
+	return secrets
 }
 
 // forFiles returns a connection string for which the driver looks up one host's password in the password

@@ -174,10 +174,13 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 	p.mu.Lock()
 	first, known := p.first, p.known
 	p.mu.Unlock()
-	var why *failure
-	for i := range p.servers {
-		at := (first + i) % len(p.servers)
-		c, f := p.login(dialing, p.servers[at])
+	servers, why := p.current(dialing, known)
+	if why != nil && p.ending.Err() != nil {
+		return nil, closedFailure()
+	}
+	for i := range servers {
+		at := (first + i) % len(servers)
+		c, f := p.login(dialing, servers[at])
 		if end, ok := ctx.Deadline(); ok && f != nil && !time.Now().Before(end) {
 			p.e.sleep(ctx, patience) // a dial notices the deadline before ctx does, and the server is not to blame
 		}
@@ -189,7 +192,7 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 		case f == nil:
 			p.first, p.known = at, true
 		case ctx.Err() != nil:
-			p.first = (at + 1) % len(p.servers)
+			p.first = (at + 1) % len(servers)
 		}
 		p.mu.Unlock()
 		if f == nil {
@@ -198,7 +201,7 @@ func (p *pool) connect(ctx context.Context) (*conn, *failure) {
 		if ctx.Err() != nil {
 			f = ended(ctx)
 		}
-		if errors.Is(f.err, errStandby) && (known || len(p.servers) > 1) {
+		if errors.Is(f.err, errStandby) && (known || len(servers) > 1) {
 			f.again = patiently // a failover is under way
 		}
 		if why != nil && ctx.Err() == nil {
@@ -219,6 +222,9 @@ func (p *pool) login(ctx context.Context, s *server) (*conn, *failure) {
 		return nil, f
 	}
 	c, err := p.dial(ctx, s)
+	if s.lacksOptionalTLS(err) {
+		c, err = p.dialWithoutTLS(ctx, s, err)
+	}
 	if err != nil {
 		return nil, unreachable(s.scrub, err)
 	}
@@ -254,7 +260,7 @@ func (p *pool) dial(ctx context.Context, s *server) (*conn, error) {
 func (p *pool) passOver(s *server) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.first = (s.place + 1) % len(p.servers)
+	p.first = s.place + 1 // connect wraps it around
 }
 
 // put gives a connection back, to the next call that waits for one.

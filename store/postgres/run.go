@@ -108,7 +108,11 @@ func (c *conn) safely(body func(*conn) *failure) (f *failure) {
 // run sends the statements in one round trip, as one transaction if none is
 // open, and returns a result for each. Those whose text is new to the connection
 // are prepared first, in a round trip of their own.
-func (c *conn) run(j *job) ([]engine.Result, *failure) {
+func (c *conn) run(j *job) (_ []engine.Result, f *failure) {
+	if c.isTraced() {
+		end := c.trace(j)
+		defer func() { end(f) }()
+	}
 	plans := make([]*prepared, len(j.stmts))
 	if !j.unprepared {
 		if f := c.prepare(j, plans); f != nil {

@@ -56,19 +56,35 @@ func (s *server) connect(ctx context.Context, pooled bool, o *options, discard f
 		}
 		return nc, err
 	}
-	if c.pg, err = pgconn.ConnectConfig(ctx, cfg); err != nil {
+	if err = c.logIn(ctx, cfg); err != nil {
 		if refused, ok := errors.AsType[*pgconn.ConnectError](err); ok {
 			err = refused.Unwrap() // the rest of it is the configuration, with the password
 		}
 		return nil, err
 	}
 	c.pg.Frontend().SetMaxBodyLen(int(min(o.maxResponse, 1<<30)))
-	if err := s.check(ctx, c, pooled, o); err != nil {
+	if err := s.setUp(ctx, c, pooled, o); err != nil {
 		discard(c)
 		return nil, err
 	}
 	ready = true
 	return c, nil
+}
+
+// setUp makes a new connection ready. The application's hook comes first, so that the checks see the search
+// path and the role that it has set.
+func (s *server) setUp(ctx context.Context, c *conn, pooled bool, o *options) error {
+	changed, err := o.model.afterConnect(ctx, c)
+	if err != nil {
+		return err
+	}
+	if err := s.check(ctx, c, pooled, o); err != nil {
+		return err
+	}
+	if !changed {
+		return nil
+	}
+	return o.model.adopt(ctx, c, pooled)
 }
 
 // check refuses servers that cannot be used.

@@ -1,0 +1,144 @@
+package postgres
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+
+	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgconn/ctxwatch"
+	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/quorate/quorate/internal/base/realtime"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Like returns a source that connects as the application's pool does. It takes the pool or its configuration:
+//
+//	f, err := fleet.Open(ctx, postgres.Like(pool))
+//
+// No connection is borrowed. The engine copies the configuration and opens its own, so a pool that is exhausted or
+// closed holds up no lease renewal. Their number follows [WithMaxConns], not the pool's size. Options take the place
+// of what the configuration says, and errors are those of [Open].
+//
+//   - Hosts, credentials, TLS, run-time parameters, the dialer and the resolver are the pool's. MaxConnLifetime is
+//     the default of [WithMaxLifetime].
+//   - BeforeConnect, AfterConnect and BeforeClose run for each connection, and so do the callbacks of pgconn.Config
+//     other than OnNotification and BuildContextWatcherHandler. They must return when their context ends, which it
+//     does after ConnectTimeout, by default 10 seconds. If BeforeConnect fails, the server counts as unreachable.
+//   - The tracer sees each login, and each request as one query, with all its statements and without arguments.
+//   - PrepareConn, BeforeAcquire and AfterRelease do not run, since one request serves many callers. That is logged.
+//   - Settings and a role from AfterConnect stay. Those that the engine relies on, such as lock_timeout, are undone,
+//     and that is logged. If AfterConnect runs SQL, settings are not reset between the steps of a batch: see
+//     docs/transactions.md.
+//   - Where pgx would try with and without TLS, as it does without an sslmode, other machines are reached only with TLS.
+func Like[P *pgxpool.Pool | *pgxpool.Config](pool P, opts ...Option) engine.Source {
+	config := copyConfig(pool)
+	return realtime.Source(func(ctx context.Context) (engine.Engine, error) {
+		e, err := openLike(ctx, config, opts)
+		if err != nil {
+			return nil, fmt.Errorf("postgres: %w", err)
+		}
+		return e, nil
+	})
+}
+
+// copyConfig returns nil if there is no configuration.
+func copyConfig[P *pgxpool.Pool | *pgxpool.Config](pool P) *pgxpool.Config {
+	if pool == nil {
+		return nil
+	}
+	config, isConfig := any(pool).(*pgxpool.Config)
+	if !isConfig {
+		return any(pool).(*pgxpool.Pool).Config()
+	}
+	if config.ConnConfig == nil {
+		return nil
+	}
+	return config.Copy()
+}
+
+func openLike(ctx context.Context, config *pgxpool.Config, opts []Option) (*Engine, error) {
+	if config == nil {
+		return nil, &engine.InvalidError{Field: "pool", Reason: "is nil, or does not come from pgxpool.ParseConfig"}
+	}
+	o, err := newOptions(append([]Option{WithMaxLifetime(max(0, config.MaxConnLifetime))}, opts...))
+	if err != nil {
+		return nil, err
+	}
+	o.model = &model{config: config, log: o.logger}
+	o.model.warnOfIdleHooks()
+	return connectEngine(ctx, o, nil)
+}
+
+// current returns the hosts for one new connection. With [Like] they are found anew each time, since
+// BeforeConnect may change anything.
+func (p *pool) current(ctx context.Context, known bool) ([]*server, *failure) {
+	o := p.e.opts
+	if o.model == nil {
+		return p.servers, nil
+	}
+	servers, f := o.model.servers(ctx, o)
+	if f != nil {
+		return nil, f
+	}
+	if !known { // the engine is still being opened, so nobody else has it
+		p.servers = servers
+	}
+	if !maps.Equal(servers[0].local, p.servers[0].local) {
+		return nil, unfitModel(&engine.InvalidError{Field: "BeforeConnect", Reason: "must give all connections the same search_path, role, timeouts and synchronous_commit"})
+	}
+	return servers, nil
+}
+
+// servers runs BeforeConnect, and returns the hosts of the configuration that it leaves.
+func (m *model) servers(ctx context.Context, o *options) ([]*server, *failure) {
+	login := m.config.ConnConfig.Copy()
+	if m.config.BeforeConnect != nil {
+		ctx, cancel := context.WithTimeout(ctx, cmp.Or(login.ConnectTimeout, connectTimeout))
+		defer cancel()
+		if err := m.config.BeforeConnect(ctx, login); err != nil {
+			err = secretsOf(&login.Config, &m.config.ConnConfig.Config).Error(err)
+			return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: fmt.Errorf("BeforeConnect: %w", err)}
+		}
+	}
+	cfg := &login.Config
+	if hasStrayPassword(cfg) || isMislaid(login.ConnString()) {
+		return nil, unfitModel(&engine.InvalidError{Field: "connection string", Reason: "has a password inside another value: use percent escapes in a URL, and write an empty value as ''"})
+	}
+	keys, err := readClientKeys(cfg.RuntimeParams)
+	if err != nil {
+		return nil, unfitModel(err)
+	}
+	if cfg.RuntimeParams == nil {
+		cfg.RuntimeParams = make(map[string]string)
+	}
+	if o.dial != nil {
+		cfg.DialFunc = o.dial
+		cfg.LookupFunc = unresolved
+	}
+	// The engine sends its own requests to cancel, and ends a context to look at an idle connection.
+	cfg.BuildContextWatcherHandler = func(pg *pgconn.PgConn) ctxwatch.Handler {
+		return &pgconn.DeadlineContextWatcherHandler{Conn: pg.Conn()}
+	}
+	adjust(cfg, keys)
+	atLogin, local := splitSettings(cfg.RuntimeParams)
+	secrets := secretsOf(cfg, &m.config.ConnConfig.Config)
+	var servers []*server
+	for place, h := range distinctHosts(cfg) {
+		one := *cfg
+		one.Host, one.Port, one.TLSConfig, one.Fallbacks = h.Host, h.Port, h.TLSConfig, nil
+		if o.tls != nil {
+			one.TLSConfig = tlsFor(h.Host, o.tls)
+			h.isTLSOptional = false
+		}
+		servers = append(servers, &server{place: place, cfg: &one, scrub: secrets, login: atLogin, local: local, pgx: login, isTLSOptional: h.isTLSOptional})
+	}
+	return servers, nil
+}
+
+// unfitModel builds the failure of a configuration that no further attempt mends.
+func unfitModel(err error) *failure {
+	return &failure{outcome: engine.NotApplied, err: err}
+}

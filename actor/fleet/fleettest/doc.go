@@ -22,7 +22,7 @@
 // 2000-01-01 and moves on only while all goroutines wait, so everything that the definitions
 // use must live in the bubble as well. Make channels, contexts and fakes inside the test
 // function, and use its t, not the outer one. A goroutine that waits for a network connection
-// stops the clock: give your definitions a fake in place of a client. A test that stands still
+// stops the clock: give your definitions a fake in place of a client, or see [RunOn] for PostgreSQL. A test that stands still
 // for 30 s of real time ends in a panic that shows such goroutines.
 //
 // # Failures

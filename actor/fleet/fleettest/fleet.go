@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
+	"github.com/quorate/quorate/internal/base/realtime"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -37,16 +38,23 @@ func Run(t *testing.T, test func(t *testing.T, f *Fleet), opts ...fleet.Option) 
 	RunOn(t, sqlite.File(":memory:"), test, opts...)
 }
 
-// RunOn runs a test as [Run] does, on an empty database of your choice, such as a cluster of
-// package rqlitetest that fails now and then. The source is opened inside the bubble, and must
-// not wait for real connections: rqlitetest has a network in memory for that. A SQLite file, which the
-// test may open too, is polled instead of watched.
+// RunOn runs a test as [Run] does, on an empty database of your choice.
+//
+// PostgreSQL, by postgres.Server or postgres.Like, works in real time outside of the bubble, whose clock stands
+// still during each request. In your own SQL, now() remains the server's time. If the test uses a pool of its
+// own, open and close that inside the test function.
+//
+// Any other source is opened inside the bubble, and must not wait for real connections. Package rqlitetest, whose
+// cluster fails now and then, has a network in memory for that. A SQLite file, which the test may open too, is
+// polled instead of watched.
 func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet), opts ...fleet.Option) {
 	t.Helper()
 	if _, bubble := here(); bubble != "" {
 		t.Fatal("fleettest: Run is called inside of Run; one fleet can have many definitions")
 	}
-	w := newWatchdog()
+	out := newOutside()
+	defer out.stop()
+	w := newWatchdog(out)
 	defer w.stop()
 	defer func() {
 		// The runtime panics if goroutines are left in the bubble.
@@ -63,7 +71,7 @@ func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet)
 		log := slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
 		quiet := []fleet.Option{fleet.WithLogger(log), fleet.WithLease(24 * time.Hour)} // renewing leases costs time
 		quiet = append(quiet, turn.Option[fleet.Option](func(s *turn.Settings) { s.Verify = true }))
-		inner, err := fleet.Open(t.Context(), unwatched(source), append(quiet, opts...)...)
+		inner, err := fleet.Open(realtime.With(t.Context(), out.open), unwatched(source), append(quiet, opts...)...)
 		if err != nil {
 			t.Fatalf("fleettest: %v", err)
 		}

@@ -49,6 +49,7 @@ func handles(_, calls string) bool {
 // that may come from outside, the clock does not move, and nothing else would end the test.
 type watchdog struct {
 	bubble atomic.Value // string
+	out    *outside
 	quit   chan struct{}
 	done   chan struct{}
 }
@@ -57,8 +58,8 @@ type watchdog struct {
 var standstill = 30 * time.Second
 
 // newWatchdog must be called outside the bubble.
-func newWatchdog() *watchdog {
-	w := &watchdog{quit: make(chan struct{}), done: make(chan struct{})}
+func newWatchdog(out *outside) *watchdog {
+	w := &watchdog{out: out, quit: make(chan struct{}), done: make(chan struct{})}
 	go w.watch()
 	return w
 }
@@ -69,6 +70,7 @@ func (w *watchdog) watch() {
 	defer close(w.done)
 	tick := time.NewTicker(standstill / 10)
 	defer tick.Stop()
+	var requests int64 // how many had ended at the last look
 	for still, last := 0, ""; ; {
 		select {
 		case <-w.quit:
@@ -80,7 +82,10 @@ func (w *watchdog) watch() {
 			return !strings.Contains(state, "durable") && !strings.HasPrefix(state, "synctest")
 		})
 		working := strings.Contains(outside, " [run") || strings.Contains(outside, " [syscall")
-		if outside == "" || working || outside != last {
+		ended := w.out.ended.Load()
+		serverAnswers := ended != requests || w.out.opening.Load()
+		requests = ended
+		if outside == "" || working || serverAnswers || outside != last {
 			still, last = 0, outside
 			continue
 		}

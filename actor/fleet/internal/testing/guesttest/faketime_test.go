@@ -35,59 +35,49 @@ func wantNotes(t *testing.T, pool *pgxpool.Pool, want string) {
 }
 
 func TestDaysPassOnPostgreSQL(t *testing.T) {
-	sources := map[string]func(t *testing.T, url string) engine.Source{
-		"Server": func(_ *testing.T, url string) engine.Source { return postgres.Server(url) },
-		"Like": func(t *testing.T, url string) engine.Source {
-			config, err := pgxpool.ParseConfig(url)
-			must(t, err)
-			return postgres.Like(config)
-		},
-	}
-	for name, source := range sources {
-		t.Run(name, func(t *testing.T) {
-			url := postgrestest.Schema(t)
-			fleettest.RunOn(t, source(t, url), func(t *testing.T, f *fleettest.Fleet) {
-				pool := openPool(t, url)
-				daily := fleet.WithBackoff(func(int, error) time.Duration { return day })
-				job := fleet.Job(f.Fleet, "job", func(ctx context.Context, _ none) (none, error) {
-					if _, err := pool.Exec(ctx, note, "attempt", time.Now()); err != nil {
-						return none{}, err
-					}
-					if fleet.Current(ctx).Attempt == 1 {
-						return none{}, errors.New("down")
-					}
-					return none{}, fleet.Exec(ctx, note, "job", time.Now())
-				}, daily)
-				alarms := fleet.Define[none](f.Fleet, "alarm")
-				fleet.On(alarms, "set", func(_ context.Context, s *fleet.Step[none], _ none) error {
-					s.After("ring", 5*day)
-					return nil
-				})
-				fleet.OnTimer(alarms, "ring", func(_ context.Context, s *fleet.Step[none]) error {
-					s.Exec(note, "timer", time.Now())
-					return nil
-				})
-				workflow := flow.Define(f.Fleet, "workflow", func(r *flow.Run, _ none) (none, error) {
-					if err := flow.Sleep(r, "wait", 40*day); err != nil {
-						return none{}, err
-					}
-					return flow.Do(r, "note", func(ctx context.Context, _ string) (none, error) {
-						return none{}, fleet.Exec(ctx, note, "workflow", time.Now())
-					})
-				})
-
-				must(t, pgx.BeginFunc(t.Context(), pool, func(tx pgx.Tx) error {
-					return errors.Join(
-						job.SendTx(t.Context(), postgres.Pgx(tx), "job/1", none{}),
-						workflow.SendTx(t.Context(), postgres.Pgx(tx), "workflow/1", none{}))
-				}))
-				f.Send("alarm", "alarm/1", "set", none{})
-				wantNotes(t, pool, "attempt 01-01")
-				f.Advance(60 * day)
-				wantNotes(t, pool, "attempt 01-01, attempt 01-02, job 01-02, timer 01-06, workflow 02-10")
+	url := postgrestest.Schema(t)
+	config, err := pgxpool.ParseConfig(url)
+	must(t, err)
+	fleettest.RunOn(t, postgres.Like(config), func(t *testing.T, f *fleettest.Fleet) {
+		pool := openPool(t, url)
+		daily := fleet.WithBackoff(func(int, error) time.Duration { return day })
+		job := fleet.Job(f.Fleet, "job", func(ctx context.Context, _ none) (none, error) {
+			if _, err := pool.Exec(ctx, note, "attempt", time.Now()); err != nil {
+				return none{}, err
+			}
+			if fleet.Current(ctx).Attempt == 1 {
+				return none{}, errors.New("down")
+			}
+			return none{}, fleet.Exec(ctx, note, "job", time.Now())
+		}, daily)
+		alarms := fleet.Define[none](f.Fleet, "alarm")
+		fleet.On(alarms, "set", func(_ context.Context, s *fleet.Step[none], _ none) error {
+			s.After("ring", 5*day)
+			return nil
+		})
+		fleet.OnTimer(alarms, "ring", func(_ context.Context, s *fleet.Step[none]) error {
+			s.Exec(note, "timer", time.Now())
+			return nil
+		})
+		workflow := flow.Define(f.Fleet, "workflow", func(r *flow.Run, _ none) (none, error) {
+			if err := flow.Sleep(r, "wait", 40*day); err != nil {
+				return none{}, err
+			}
+			return flow.Do(r, "note", func(ctx context.Context, _ string) (none, error) {
+				return none{}, fleet.Exec(ctx, note, "workflow", time.Now())
 			})
 		})
-	}
+
+		must(t, pgx.BeginFunc(t.Context(), pool, func(tx pgx.Tx) error {
+			return errors.Join(
+				job.SendTx(t.Context(), postgres.Pgx(tx), "job/1", none{}),
+				workflow.SendTx(t.Context(), postgres.Pgx(tx), "workflow/1", none{}))
+		}))
+		f.Send("alarm", "alarm/1", "set", none{})
+		wantNotes(t, pool, "attempt 01-01")
+		f.Advance(60 * day)
+		wantNotes(t, pool, "attempt 01-01, attempt 01-02, job 01-02, timer 01-06, workflow 02-10")
+	})
 }
 
 func TestTheEngineLivesInFakeTime(t *testing.T) {

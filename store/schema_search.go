@@ -33,7 +33,7 @@ func searchIndexes(d engine.Dialect) []object {
 	return []object{
 		{indexAside, `CREATE INDEX IF NOT EXISTS ` + indexAside + ` ON quorate_inbox(definition_id,seq) WHERE ` + inboxrow.SQLAside},
 		{indexTicks, `CREATE INDEX IF NOT EXISTS ` + indexTicks + ` ON quorate_inbox(due,seq) WHERE ` + inboxrow.SQLTick(d)},
-		{indexStarts, `CREATE INDEX IF NOT EXISTS ` + indexStarts + ` ON quorate_inbox(execution_id,seq) WHERE ` + jobrows.Starts(d)},
+		{indexStarts, `CREATE INDEX IF NOT EXISTS ` + indexStarts + ` ON quorate_inbox(execution_id) WHERE ` + jobrows.Starts(d)},
 		{indexTouched, `CREATE INDEX IF NOT EXISTS ` + indexTouched + ` ON quorate_inbox(definition_id,` + jobrows.Stage(d) + `,seq) WHERE ` + jobrows.Touched},
 		{indexTried, `CREATE INDEX IF NOT EXISTS ` + indexTried + ` ON quorate_inbox(execution_id) WHERE ` + isTried},
 	}

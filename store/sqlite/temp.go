@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"sync"
 	"sync/atomic"
 
 	"github.com/ncruces/go-sqlite3"
@@ -17,6 +18,9 @@ import (
 // tempMemory is how much of a temporary file stays in memory: enough for the statement journals of
 // usual commits. With temp_store=MEMORY there would be no limit, and a large index could not be built.
 const tempMemory = 4 << 20
+
+// tempBuffers holds empty files in memory. Each large commit has a statement journal, which would otherwise grow anew.
+var tempBuffers = sync.Pool{New: func() any { return new(vfsutil.SliceFile) }}
 
 // tempFiles is the file system of one connection. SQLite does not say which database a temporary file
 // is for, so only such a one can put it beside that database.
@@ -36,7 +40,7 @@ func (c *conn) registerFiles() string {
 
 func (v tempFiles) OpenFilename(name *vfs.Filename, flags vfs.OpenFlag) (vfs.File, vfs.OpenFlag, error) {
 	if name == nil {
-		return &tempFile{File: new(vfsutil.SliceFile), of: v}, flags, nil
+		return &tempFile{File: tempBuffers.Get().(*vfsutil.SliceFile), of: v}, flags, nil
 	}
 	return v.VFSFilename.OpenFilename(name, flags)
 }
@@ -90,7 +94,7 @@ func (f *tempFile) spill() (err error) {
 	}
 	f.unlinked = os.Remove(f.disk.Name()) == nil
 	if _, err := f.disk.Write(*f.File.(*vfsutil.SliceFile)); err != nil {
-		_ = f.Close()
+		_ = f.closeDisk()
 		return err
 	}
 	f.File = new(vfsutil.SliceFile)
@@ -119,6 +123,15 @@ func (f *tempFile) Size() (int64, error) {
 }
 
 func (f *tempFile) Close() error {
+	if buffer := f.File.(*vfsutil.SliceFile); cap(*buffer) > 0 {
+		f.File = new(vfsutil.SliceFile)
+		*buffer = (*buffer)[:0]
+		tempBuffers.Put(buffer)
+	}
+	return f.closeDisk()
+}
+
+func (f *tempFile) closeDisk() error {
 	disk := f.disk
 	if disk == nil {
 		return nil

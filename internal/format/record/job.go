@@ -1,8 +1,8 @@
 package record
 
 import (
-	"encoding/json"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/json/jsontext"
@@ -60,20 +60,35 @@ type JobEnd struct {
 // KeepJob notes a job in the execution that it has finished. A job must not fail for its record, so the record leaves
 // out what would let the execution grow beyond room bytes, or what is nested too deeply.
 func KeepJob(x *store.Execution, end JobEnd, room int) {
-	room -= len(x.Context.Raw()) + len(x.History.Raw()) + len(x.Error)
-	keep := func(text json.RawMessage) bool { return len(text) <= room && x.History.Set(jobKey, text) == nil }
+	x.History.Delete(jobKey)
+	room -= len(x.Context.Raw()) + len(x.Error)
+	keep := func(text string) bool {
+		if len(text) > room {
+			return false
+		}
+		history, err := store.ParseObject(text)
+		if err == nil {
+			x.History = history
+		}
+		return err == nil
+	}
 	hasFailed := x.Status == store.StatusFailed
 	wantsInput := !end.WithoutInput && (hasFailed || len(end.Start.Data.Raw()) <= maxJobInput)
-	if !keep(end.encode(wantsInput, hasFailed)) {
-		keep(end.encode(false, false))
+	if !keep(end.addTo(x.History, wantsInput, hasFailed)) {
+		keep(end.addTo(x.History, false, false))
 	}
 }
 
-// encode writes the JSON of a [Job] by hand, since every job pays for it.
-func (end JobEnd) encode(withInput, withKey bool) json.RawMessage {
+// addTo returns the JSON of a History with a [Job] in it. It writes that by hand and in one piece, since every job pays
+// for it.
+func (end JobEnd) addTo(history store.Object, withInput, withKey bool) string {
+	var scratch [512]byte
 	start := end.Start
-	text := make([]byte, 0, 64+len(start.Data.Raw()))
-	text = append(text, `{"attempts":`...)
+	text := append(scratch[:0], strings.TrimSuffix(history.Raw(), "}")...)
+	if history != (store.Object{}) {
+		text = append(text, ',')
+	}
+	text = append(text, `"`+jobKey+`":{"attempts":`...)
 	text = strconv.AppendInt(text, int64(end.Attempts), 10)
 	if !start.CreatedTime.IsZero() {
 		text = append(text, `,"sent":`...)
@@ -98,7 +113,7 @@ func (end JobEnd) encode(withInput, withKey bool) json.RawMessage {
 		text = append(text, `,"meta":`...)
 		text = append(text, start.Meta.Raw()...)
 	}
-	return append(text, '}')
+	return string(append(text, "}}"...))
 }
 
 // JobOf returns what a finished job has kept, if it has, and if that can be read.

@@ -45,7 +45,7 @@ func openPostgres(t testing.TB, r *record) engine.Engine {
 }
 
 // measure sends statements with readings between them. Those that repeat one text share a reading, and
-// each counts with their mean.
+// the first counts with its share by rows.
 func measure(ctx context.Context, stmts []engine.Statement, reading engine.Statement, next request, r *record) ([]engine.Result, error) {
 	all, readings := []engine.Statement{reading}, []int{0}
 	for i, st := range stmts {
@@ -64,11 +64,14 @@ func measure(ctx context.Context, stmts []engine.Statement, reading engine.State
 	}
 	var results []engine.Result
 	for i, to := range readings[1:] {
-		from := readings[i]
+		from, rows := readings[i], 0
+		for _, st := range all[from+1 : to] {
+			rows += max(1, st.Rows)
+		}
 		mean := func(counter int) int {
 			before, _ := answers[from].Values[counter].Int()
 			after, _ := answers[to].Values[counter].Int()
-			return int(math.Ceil(float64(after-before) / float64(to-from-1)))
+			return int(math.Ceil(float64(after-before) * float64(max(1, all[from+1].Rows)) / float64(rows)))
 		}
 		results = append(results, answers[from+1:to]...)
 		r.add(all[from+1], work{max(mean(0), mean(1)/pagesPerRow), mean(2)})

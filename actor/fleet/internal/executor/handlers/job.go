@@ -20,6 +20,7 @@ func (t *Executor) keepJob(x *store.Execution, start *store.InboxEntry) {
 	end.WithoutInput = t.def.Unrecorded && x.Status != store.StatusFailed
 	// The other half is left for the rest of the execution's JSON, and for what the job writes with its end.
 	room := hidden.Of(t.store.Sync()).MaxState() / 2
+	record.MarkReusable(x) // as every job is; afterwards that would copy the record
 	record.KeepJob(x, end, room)
 }
 

@@ -37,8 +37,9 @@
 // no worker, and survives restarts.
 //
 // Use futures instead of goroutines. [Go] starts a step, [After] a timer, and [Spawn] another workflow or a job
-// as a child; [Expect] stands for a message. [Future.Await] waits for one future, [All] for all, and [First]
-// for the earliest. [SpawnAs] chooses the child's id, and [Call] awaits the reply of any method.
+// as a child; [Expect] stands for a message. [Future.Await] waits for one future, [All] for all, [First]
+// for the earliest, and [AsTheyEnd] for each in turn. [SpawnAs] chooses the child's id, and [Call]
+// awaits the reply of any method.
 //
 // # Showing and answering
 //

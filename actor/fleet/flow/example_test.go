@@ -181,6 +181,36 @@ func ExampleSpawn_runJobAsChild() {
 	// Output: holiday.mp4 <nil>
 }
 
+// The count is stored as each child ends, so flow.Load can feed a progress bar.
+func ExampleAsTheyEnd_showProgress() {
+	ctx := context.Background()
+	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer f.Close(ctx)
+	encode := fleet.Job(f, "encode", func(_ context.Context, name string) (string, error) { return name + ".mp4", nil })
+	albums := flow.Define(f, "album", func(r *flow.Run, names []string) (int, error) {
+		var children []*flow.Future[string]
+		for _, name := range names {
+			children = append(children, flow.Spawn(r, "encode", encode, name))
+		}
+		done := 0
+		r.Show(&done)
+		for i, child := range flow.AsTheyEnd(r, "next", children...) {
+			if _, err := child.Await(); err != nil {
+				return done, fmt.Errorf("%s: %w", names[i], err)
+			}
+			done++
+		}
+		return done, nil
+	})
+	go f.Run(ctx)
+
+	fmt.Println(albums.Call(ctx, "album/1", []string{"beach", "hike", "party"}).Await(ctx))
+	// Output: 3 <nil>
+}
+
 // New runs get an invoice. Runs that the old code has already charged by card stay on the old branch.
 func ExampleRun_Changed_replaceStep() {
 	ctx := context.Background()

@@ -21,13 +21,34 @@ func TestCPUOfChildrenThatEndAMinuteApart(t *testing.T) {
 	if *manyChildren == 0 {
 		t.Skip("a measurement: set -flow.children")
 	}
-	few, many := cpuOfChildren(t, *manyChildren/10), cpuOfChildren(t, *manyChildren)
-	if t.Logf("ratio %.1f", float64(many)/float64(few)); many > 15*few {
-		t.Error("ten times the children cost more than 15 times the CPU")
+	for name, wait := range map[string]waitForChildren{"All": waitForAll, "AsTheyEnd": waitForEach} {
+		t.Run(name, func(t *testing.T) {
+			few, many := cpuOfChildren(t, *manyChildren/10, wait), cpuOfChildren(t, *manyChildren, wait)
+			t.Logf("ratio %.1f", float64(many)/float64(few))
+			if many > 15*few {
+				t.Error("ten times the children cost more than 15 times the CPU")
+			}
+		})
 	}
 }
 
-func cpuOfChildren(t *testing.T, n int) time.Duration {
+type waitForChildren func(*flow.Run, []*flow.Future[int]) error
+
+func waitForAll(_ *flow.Run, children []*flow.Future[int]) error {
+	_, err := flow.All(children...)
+	return err
+}
+
+func waitForEach(r *flow.Run, children []*flow.Future[int]) error {
+	for _, child := range flow.AsTheyEnd(r, "next", children...) {
+		if _, err := child.Await(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func cpuOfChildren(t *testing.T, n int, wait waitForChildren) time.Duration {
 	before := processCPU(t)
 	var replays atomic.Int32
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
@@ -39,8 +60,7 @@ func cpuOfChildren(t *testing.T, n int) time.Duration {
 			for i := range n {
 				children = append(children, flow.Spawn(r, "child", child, i))
 			}
-			_, err := flow.All(children...)
-			return "done", err
+			return "done", wait(r, children)
 		})
 		run(t, f)
 		startRun(t, w, "x", "")

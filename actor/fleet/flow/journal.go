@@ -25,7 +25,8 @@ type journal struct {
 	digests  map[string]*runlog.Entry    // children
 	markers  []*runlog.Entry
 	undos    int
-	order    int // the highest
+	order    int             // the highest
+	ends     []*runlog.Entry // that have ended since it was loaded, in that order
 
 	changed      []*runlog.Entry // since the last commit
 	changedBytes int
@@ -115,6 +116,7 @@ func (l *journal) set(e *runlog.Entry, state runlog.State) {
 func (l *journal) end(e *runlog.Entry, state runlog.State) {
 	e.Ended = time.Now().UnixMicro()
 	l.set(e, state)
+	l.ends = append(l.ends, e)
 	if e.Kind == runlog.Call && !e.IsUnanswered() {
 		delete(l.calls, e.Event)
 	}

@@ -27,15 +27,17 @@ func isEvent(e *runlog.Entry) bool {
 	return e.Kind == runlog.Receive || e.Kind == runlog.Answer || isRequest(e)
 }
 
+// mostAwaited is how many children [runlog.Header.Awaits] may list.
+const mostAwaited = 16
+
 // awaitedChildren returns [runlog.Header.Awaits].
 func (m *machine) awaitedChildren() (ids []string) {
-	const most = 16
 	if m.isClosing() {
-		return m.closingChildren(most)
+		return m.closingChildren(mostAwaited)
 	}
 	for _, o := range m.run.awaited.choices() {
 		isOpenChild := o.Child != "" && o.Kind == runlog.Child && o.Open()
-		if !isOpenChild || len(ids) == most {
+		if !isOpenChild || len(ids) == mostAwaited {
 			return nil
 		}
 		ids = append(ids, o.Child)

@@ -83,6 +83,7 @@ type operation struct {
 	decide func(input json.RawMessage) (reply json.RawMessage, err error) // of an answer
 
 	rivals []*operation // of First
+	field  *field       // of a round of AsTheyEnd that had to wait, in place of rivals
 }
 
 // ID returns the id of the run's execution.
@@ -281,17 +282,22 @@ func (r *Run) add(kind runlog.Kind, name string) *runlog.Entry {
 	return e
 }
 
+// waitFor pauses the function until an open operation has ended.
+func (r *Run) waitFor(o *operation) {
+	r.checkBranches()
+	r.awaited = o
+	r.executing.Store(false)
+	r.paused <- struct{}{}
+	<-r.resume
+	r.executing.Store(true)
+	r.exitIfStopped()
+}
+
 // await pauses the function until an operation has ended, and returns its error.
 func (r *Run) await(o *operation) error {
 	r.reopenLosers(o)
 	if o.Open() {
-		r.checkBranches()
-		r.awaited = o
-		r.executing.Store(false)
-		r.paused <- struct{}{}
-		<-r.resume
-		r.executing.Store(true)
-		r.exitIfStopped()
+		r.waitFor(o)
 	}
 	switch o.State {
 	case runlog.Failed:

@@ -14,6 +14,8 @@ func (o *operation) choices() []*operation {
 	switch {
 	case o == nil:
 		return nil
+	case o.field != nil:
+		return o.field.choices()
 	case o.Kind == runlog.First:
 		return o.rivals
 	}

@@ -37,3 +37,18 @@ func sortedResults(r *flow.Run, shops map[string]bool) {
 		_, _ = flow.Do(r, "buy", func(context.Context, string) (string, error) { return offer, nil })
 	}
 }
+
+// The order of the ends is stored, so steps of one name may follow it, even if the futures came from a map.
+func resultsAsTheyEnd(r *flow.Run, shops map[string]bool) (done int) {
+	var asked []*flow.Future[string]
+	for shop := range shops {
+		asked = append(asked, flow.Go(r, "ask "+shop, func(context.Context, string) (string, error) { return shop, nil }))
+	}
+	r.Show(&done)
+	for _, answer := range flow.AsTheyEnd(r, "next", asked...) {
+		offer, _ := answer.Await()
+		_, _ = flow.Do(r, "buy", func(context.Context, string) (string, error) { return offer, nil })
+		done++
+	}
+	return done
+}

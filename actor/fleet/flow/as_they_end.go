@@ -1,0 +1,85 @@
+package flow
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+
+	"github.com/quorate/quorate/internal/format/runlog"
+)
+
+// AsTheyEnd yields each future with its index once it has succeeded or failed, in the order that [First] would give
+// them. Await then returns at once. The order is stored under name, and takes one entry of the journal for each future.
+//
+// A loop that does not break gets every index exactly once, also if a future is given twice or the run is cancelled.
+// After a cancellation the remaining futures come in the order of the list, each with the error [ErrCancelled] unless
+// it has ended otherwise. After a break they go on, like any future that is not awaited.
+//
+// For futures of different types, pass a slice of [Awaitable].
+func AsTheyEnd[F Awaitable](r *Run, name string, futures ...F) iter.Seq2[int, F] {
+	futures = slices.Clone(futures) // the loop's body may reuse the slice
+	return func(yield func(int, F) bool) {
+		if !r.enter() {
+			return
+		}
+		operations := make([]*operation, len(futures))
+		for i, f := range futures {
+			operations[i] = f.operation()
+		}
+		for i := range r.orderOfEnds(name, operations) {
+			// A future is still open here after a cancellation, or if an operator has retried its step.
+			if o := operations[i]; o.Open() && !r.scout.skips(o) {
+				r.waitFor(o)
+			}
+			if !yield(i, futures[i]) {
+				return
+			}
+		}
+	}
+}
+
+// orderOfEnds yields each index of operations once. It stores the same entries as a loop around First.
+func (r *Run) orderOfEnds(name string, operations []*operation) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		rest := newField(r, operations)
+		for len(rest.indexes) > 0 {
+			winner := r.nextToEnd(name, rest)
+			if winner == nil {
+				break
+			}
+			for _, i := range rest.remove(winner) {
+				if !yield(i) {
+					return
+				}
+			}
+		}
+		for i, o := range operations {
+			if rest.has(o.Entry) && !yield(i) {
+				return
+			}
+		}
+	}
+}
+
+// nextToEnd waits for the first of a field to end. It returns nil if the journal gets no further order, because the
+// run is cancelled or this is a scout.
+func (r *Run) nextToEnd(name string, rest *field) *runlog.Entry {
+	race, _ := r.declare(runlog.First, name)
+	if r.scout.skips(race) {
+		return nil
+	}
+	if race.Open() {
+		rest.watch()
+		race.field = rest
+	}
+	if r.await(race) != nil {
+		return nil
+	}
+	winnerName, err := read[string](r, race.Entry)
+	r.requireFit(race.Kind, race.Name, err)
+	winner := r.m.log.named[winnerName]
+	if !rest.has(winner) {
+		r.require("first", race.Name, fmt.Errorf("its winner %q is not among the futures", winnerName))
+	}
+	return winner
+}

@@ -1,0 +1,145 @@
+package flow
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/quorate/quorate/internal/format/runlog"
+)
+
+// The machine looks at all choices of a wait several times in each turn. If each round of AsTheyEnd offered all that
+// remain, the loop would take quadratic time. So a field offers only a few, among which the winner must be.
+
+// field is the operations that [AsTheyEnd] has not yielded yet.
+type field struct {
+	run        *Run
+	operations []*operation            // all that it was given
+	indexes    map[*runlog.Entry][]int // of those that remain
+
+	// These are set once the function has to wait. A replay needs none of them.
+	isWatched bool
+	lanes     []*lane
+	ended     []*operation // in the order of their ends
+	seen      int          // how many of the journal's ends it has looked at
+	offered   []*operation // what choices has returned, or nil if that is out of date
+}
+
+// lane is open operations that are alike to a wait. The first stands for all, since it is the next timer to be due or
+// the next receive to get a message, and since the journal tells when a step, child or call ends.
+type lane struct{ open []*operation }
+
+func newField(r *Run, operations []*operation) *field {
+	f := &field{run: r, operations: operations, indexes: make(map[*runlog.Entry][]int, len(operations))}
+	for i, o := range operations {
+		f.indexes[o.Entry] = append(f.indexes[o.Entry], i)
+	}
+	return f
+}
+
+func (f *field) has(e *runlog.Entry) bool { return f.indexes[e] != nil }
+
+// remove takes an operation out of the field, and returns its indexes.
+func (f *field) remove(e *runlog.Entry) []int {
+	indexes := f.indexes[e]
+	delete(f.indexes, e)
+	f.offered = nil
+	return indexes
+}
+
+// watch prepares the field for choices.
+func (f *field) watch() {
+	if f.isWatched {
+		return
+	}
+	f.isWatched, f.seen = true, len(f.run.m.log.ends)
+	type likeness struct {
+		kind    runlog.Kind
+		message string
+	}
+	lanes := make(map[likeness]*lane)
+	for i, o := range f.operations {
+		isFirstMention := f.has(o.Entry) && f.indexes[o.Entry][0] == i
+		if !isFirstMention || o.isDetached {
+			continue
+		}
+		f.run.reopenLosers(o)
+		if !o.Open() {
+			f.ended = append(f.ended, o)
+			continue
+		}
+		like := likeness{o.Kind, o.message}
+		if lanes[like] == nil {
+			lanes[like] = new(lane)
+			f.lanes = append(f.lanes, lanes[like])
+		}
+		lanes[like].open = append(lanes[like].open, o)
+	}
+	slices.SortStableFunc(f.ended, f.compareEnds)
+	if timers := lanes[likeness{kind: runlog.Sleep}]; timers != nil {
+		slices.SortStableFunc(timers.open, func(a, b *operation) int { return cmp.Compare(a.Due, b.Due) })
+	}
+}
+
+func (f *field) compareEnds(a, b *operation) int {
+	endOfA, endOfB := f.run.m.momentOf(a), f.run.m.momentOf(b)
+	switch {
+	case endOfA.before(endOfB):
+		return -1
+	case endOfB.before(endOfA):
+		return 1
+	}
+	return 0
+}
+
+// choices returns a few operations for which the machine decides as it would for all that remain.
+func (f *field) choices() []*operation {
+	f.noteEnds()
+	if f.offered != nil {
+		return f.offered
+	}
+	for len(f.ended) > 0 && !f.has(f.ended[0].Entry) {
+		f.ended = f.ended[1:]
+	}
+	if len(f.ended) > 0 {
+		f.offered = append(f.offered, f.ended[0])
+		// The latest end shows how far time has come, which can save a look into the inbox.
+		if last := f.ended[len(f.ended)-1]; last != f.ended[0] && f.has(last.Entry) {
+			f.offered = append(f.offered, last)
+		}
+	}
+	for _, l := range f.lanes {
+		// With one more than the header lists, awaitedChildren sees whether there are too many.
+		f.offered = append(f.offered, l.front(mostAwaited+1)...)
+	}
+	return f.offered
+}
+
+// noteEnds adds the operations that have ended since the last call to f.ended.
+func (f *field) noteEnds() {
+	ends := f.run.m.log.ends
+	for _, e := range ends[f.seen:] {
+		if !f.has(e) {
+			continue
+		}
+		o, at := f.operations[f.indexes[e][0]], len(f.ended)
+		for at > 0 && f.compareEnds(o, f.ended[at-1]) < 0 { // a new end is nearly always the latest
+			at--
+		}
+		f.ended, f.offered = slices.Insert(f.ended, at, o), nil
+	}
+	f.seen = len(ends)
+}
+
+// front returns the first n that are still open, and drops those between them that have ended.
+func (l *lane) front(n int) []*operation {
+	var front []*operation
+	passed := 0
+	for ; passed < len(l.open) && len(front) < n; passed++ {
+		if o := l.open[passed]; o.Open() {
+			front = append(front, o)
+		}
+	}
+	l.open = l.open[passed-len(front):]
+	copy(l.open, front)
+	return front
+}

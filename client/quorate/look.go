@@ -330,14 +330,8 @@ func show(c *call) error {
 	}
 	c.showCheckpoints(in)
 	c.showStream(in)
-	if len(in.Children) > 0 {
-		fmt.Fprintln(c.out, "\nChildren")
-		t := newTable("  ", "ID", "DEFINITION", "STATUS", " MOVED", "OUTCOME OR ERROR")
-		tree(t, in.Children, "")
-		t.print(c.out)
-		if in.MoreChildren {
-			fmt.Fprintf(c.out, "  … and more: %s list -parent %s\n", c.self, quote(id))
-		}
+	if err := c.showChildren(id, in); err != nil {
+		return err
 	}
 	c.printHistory(id, h)
 	c.printPairs("Labels", h.labels)
@@ -358,21 +352,6 @@ func show(c *call) error {
 
 // isStray reports whether an event was parked because it has no execution.
 func isStray(errorText string) bool { return record.ReasonIn(errorText) == record.Stray }
-
-// tree adds children to a table, each with its own ones under it.
-func tree(t *table, children []fleet.Relative, branch string) {
-	below := "└ "
-	if branch != "" {
-		below = "  " + branch
-	}
-	for _, r := range children {
-		if r.Version == 0 && r.Status == store.StatusPending {
-			r.Status = fleet.StatusQueued
-		}
-		t.add(branch+line(r.ID, idWidth), line(r.DefinitionID, 30), statusName(r.Status), words.Ago(r.MovedAt), errorLine(cmp.Or(r.Error, r.Outcome), 80))
-		tree(t, r.Children, below)
-	}
-}
 
 // trace shows the steps that an execution has taken.
 func trace(c *call) error {

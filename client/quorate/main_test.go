@@ -19,6 +19,8 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/ops/fanout"
+	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -169,7 +171,7 @@ EXECUTIONS  ERROR
 To see them: quorate list -error 'parcel # was lost'
 `},
 		{"show o-1", "", 0, `…
-Children
+Children: 1 running
   ID                                DEFINITION  STATUS    MOVED  OUTCOME OR ERROR
   5417b39a0c9c4c5e8d1f27c3a6b0e142  shipment    running  0s ago
 
@@ -420,19 +422,17 @@ func TestWrongDatabases(t *testing.T) {
 
 // Children stand under their parents, and the most urgent of many troubles come first.
 func TestLongOutput(t *testing.T) {
-	relative := func(id string, children ...fleet.Relative) fleet.Relative {
-		return fleet.Relative{Summary: store.Summary{ID: id, DefinitionID: "d", Status: store.StatusRunning}, Children: children}
+	row := func(id string, depth int) fanout.Row {
+		return fanout.Row{Summary: store.Summary{ID: id, DefinitionID: "d"}, Standing: selection.Standing{Status: store.StatusRunning}, Depth: depth}
 	}
 	var out bytes.Buffer
-	tab := newTable("", "ID", "DEFINITION", "STATUS", " MOVED", "OUTCOME OR ERROR")
-	tree(tab, []fleet.Relative{relative("a", relative("b", relative("c")), relative("d")), relative("e")}, "")
-	tab.print(&out)
-	if want := `ID     DEFINITION  STATUS   MOVED  OUTCOME OR ERROR
-a      d           running      -
-└ b    d           running      -
-  └ c  d           running      -
-└ d    d           running      -
-e      d           running      -
+	tree([]fanout.Row{row("a", 0), row("b", 1), row("c", 2), row("d", 1), row("e", 0)}).print(&out)
+	if want := `  ID     DEFINITION  STATUS   MOVED  OUTCOME OR ERROR
+  a      d           running      -
+  └ b    d           running      -
+    └ c  d           running      -
+  └ d    d           running      -
+  e      d           running      -
 `; out.String() != want {
 		t.Errorf("%s\nshould be\n%s", out.String(), want)
 	}

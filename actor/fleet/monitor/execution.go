@@ -10,7 +10,9 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/fanout"
 	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/ops/runview"
 	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/ops/timeline"
 	"github.com/quorate/quorate/internal/ops/words"
@@ -30,7 +32,8 @@ type one struct {
 	ID           string
 	Standing     selection.Standing
 	Parents      []*store.Execution // the outermost first
-	Children     []child
+	Family       fanout.Summary
+	Chart        runview.Folded
 	MoreWaiting  int
 	Stream       []emitted
 	State, Shown template.HTML
@@ -66,12 +69,6 @@ func (v *one) Awaited() string {
 	return ""
 }
 
-// child is a child or a child's child, at a depth of up to 3.
-type child struct {
-	store.Summary
-	Depth int
-}
-
 // step is one of its trace, which those write that use the store without a fleet.
 type step struct {
 	Index int64
@@ -105,7 +102,12 @@ func (r *request) execution(w http.ResponseWriter) error {
 	v := &one{Inspection: in, ID: id, Standing: selection.StandingOf(in)}
 	v.MoreWaiting = max(0, len(in.Waiting)-mostWaiting)
 	v.Waiting = in.Waiting[:len(in.Waiting)-v.MoreWaiting]
-	v.flatten(in.Children, 0)
+	if v.Family, err = fanout.Read(r.Context(), r.h.fleet, id, in); err != nil {
+		return err
+	}
+	if err := r.readChart(v); err != nil {
+		return err
+	}
 	v.Carried = r.visible(in.Definition.DefinitionID, record.ValuesFor(in.Execution, in.Waiting))
 	v.Stream = r.stream(in.Definition.DefinitionID, in.Stream)
 	if in.Job != nil && in.Job.Input != nil {
@@ -165,16 +167,6 @@ func (r *request) parents(x *store.Execution) (above []*store.Execution, err err
 		above = append([]*store.Execution{x}, above...)
 	}
 	return above, nil
-}
-
-func (v *one) flatten(children []fleet.Relative, depth int) {
-	for _, c := range children {
-		if c.Version == 0 && c.Status == store.StatusPending {
-			c.Status = fleet.StatusQueued
-		}
-		v.Children = append(v.Children, child{c.Summary, min(depth, 3)})
-		v.flatten(c.Children, depth+1)
-	}
 }
 
 // Events returns the waiting events with what may be shown of their data.

@@ -10,7 +10,6 @@ import (
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/oncall"
-	"github.com/quorate/quorate/internal/ops/runview"
 	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -38,7 +37,6 @@ var functions = template.FuncMap{
 	"outlook":    oncall.Outlook,
 	"since":      func(t time.Time) string { return words.Short(time.Since(t)) },
 	"statuses":   statusChoices,
-	"steps":      runview.New,
 	"span":       spanOf,
 	"times":      timeChoices,
 }

@@ -20,6 +20,8 @@ type Row struct {
 	Took string
 	// From and To are the ends of its bar, on an axis from 0 to 1.
 	From, To float64
+
+	tally string // how many have ended, if it stands for many entries
 }
 
 // Chart is a journal, laid out.
@@ -81,6 +83,9 @@ func (r Row) JSON() string { return string(r.Value) }
 
 // Notes are the lines under it.
 func (r Row) Notes() (notes []timeline.Note) {
+	if r.tally != "" {
+		notes = append(notes, timeline.Note{Text: r.tally})
+	}
 	if r.Error != "" {
 		notes = append(notes, timeline.Note{Text: "last error: " + errortext.FirstLine(r.Error), IsError: true})
 	}

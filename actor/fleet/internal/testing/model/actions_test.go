@@ -106,6 +106,8 @@ func (w *world) actOn(x *execution, a action) {
 		if x.status != "" {
 			w.delete(x)
 		}
+	case rerun:
+		w.rerun(x, a.do == "")
 	case erase:
 		w.erase(x)
 	case discard:
@@ -161,6 +163,7 @@ func (x *execution) replay(mend, reuse bool) {
 			if e.replayed, e.mended, e.joined = true, e.mended || mend, false; !e.exhausted {
 				e.attempts = 0
 			}
+			e.superseded = false
 			x.join(&e)
 			again = append(again, e)
 		}

@@ -14,6 +14,18 @@ func TestCases(t *testing.T) {
 }
 
 var cases = map[string]script{
+	"Info may tell of a parked job that has halted its id, although a later one is done": {rules{shape: job, halt: true}, []step{
+		{verb: send, id: "a", n: 1, do: fatal},
+		{verb: resume, id: "a"},
+		{verb: send, id: "a", n: 2},
+	}},
+	"a parent hears nothing of a child that runs again": {rules{shape: handlers, child: job, childTakes: true}, []step{
+		{verb: send, id: "a", n: 1, do: spawn, then: fatal},
+		{verb: suspend, id: "a"}, // a second end would stay in its mailbox
+		{verb: rerun, id: "c1", do: broken},
+		{verb: rerun, id: "c1"},
+		{verb: resume, id: "a"},
+	}},
 	"the unique sends that wait behind a running job become one run": {rules{shape: job, unique: true}, []step{
 		{verb: send, id: "a", n: 1, slow: true},
 		{verb: send, id: "a", n: 2},

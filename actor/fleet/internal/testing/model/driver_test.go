@@ -143,7 +143,7 @@ func (d *driver) judge(worlds []*world, st step) ([]*world, string) {
 		if fitting := allowed[seen]; fitting != nil {
 			d.compareLists()
 			d.compareRuns()
-			return fitting, seen
+			return fitting, seen + d.compareJobs(fitting)
 		}
 		if waited >= patience {
 			text := fmt.Sprintf("after %s the fleet shows\n%s", literal(st), seen)
@@ -168,7 +168,7 @@ func (d *driver) newProcess() *process {
 	d.processes = append(d.processes, p)
 	p.define("main", d.rules)
 	if slices.ContainsFunc(d.ids(), isChild) {
-		p.define("child", rules{shape: d.child})
+		p.define("child", d.ofChild())
 	}
 	if d.writes {
 		p.Publisher("out", d.stage.publish)
@@ -351,6 +351,8 @@ func (d *driver) doTo(st step) (a action, happens bool) {
 		unlessMissing(f.Suspend(d.ctx, id))
 	case resume:
 		unlessMissing(f.Resume(d.ctx, id))
+	case rerun:
+		return a, d.rerun(st)
 	case remove:
 		if seen == nil || seen.Execution == nil {
 			return a, false

@@ -26,7 +26,8 @@ var (
 	most   = flag.Int("failures", 3, "stop after so many failing seeds")
 )
 
-// signs are what the fixed seeds have to bring about in what the fleet shows before a step, its verb and id, and what follows.
+// signs are what the fixed seeds have to bring about in a text of the script's rules, what the fleet shows before a step,
+// the step's verb and id, and what follows.
 var signs = compile(
 	`ran\[`, `handler\[`, `parked\[`, `!`, suspended, done, failed, cancelled, `terminated`, `:ok`, `tick`, `timer`,
 	`stream\[\d+ \d+!`, `stream\[.* end`, `written\[\d`, `published\[r.*label`, `state\[waits`,
@@ -35,6 +36,10 @@ var signs = compile(
 	`accepted`, `:refused`, `:too_early`, `:too_late`, `timeout`,
 	`\tc\d+: status.*\nerase a\n(\tb.*\n)?$`, `handler.*\nerase`, `(?s)erase c.*(deleted|got no reply|FAILED)`,
 	`taken`, `c0:.*(ran|waiting)\[\d+!* \d+`,
+	`: scheduled \d`, `: queued [1-9]`, `: running \d`, `: retrying \d+!`, `: parked \d+!`, `: done [1-9]\d*!!`, `: failed [1-9]\d*!`, `: cancelled`,
+	`(?s)ownBackoff.*Info of a: retrying.*\nwait \n.*Info of a: retrying \d+!\n`, // the pause outlasts an epoch
+	`(?s)rerun a\n.*Info of a: done`, `(?s)rerun a\n.*ran\[.*Info of a: failed`, `(?s)childTakes.*rerun c\d+\n.*Info of c\d+: done`,
+	`state\[late\]`, `state\[late \w`, `(?s)races.*state\[(DONE|FAILED|taken)`,
 )
 
 func compile(patterns ...string) (all []*regexp.Regexp) {
@@ -58,7 +63,7 @@ func TestSeeds(t *testing.T) {
 		for seed := first; seed < first+n && failures < *most; seed++ {
 			s, before := generate(seed), ""
 			err := db.play(s, func(st step, seen string) {
-				change := before + string(st.verb) + " " + st.id + "\n" + seen
+				change := literal(s.rules) + "\n" + before + string(st.verb) + " " + st.id + "\n" + seen
 				unseen = slices.DeleteFunc(unseen, func(sign *regexp.Regexp) bool { return sign.MatchString(change) })
 				if before = seen; *only != 0 {
 					t.Logf("%s\n%s", literal(st), seen)
@@ -161,7 +166,8 @@ func simpler(s script) (all []script) {
 }
 
 func (r *rules) switches() []*bool {
-	return []*bool{&r.reuse, &r.halt, &r.straysParked, &r.limit, &r.retention, &r.onCancel, &r.remote, &r.unique, &r.chosen, &r.emits, &r.writes, &r.direct}
+	return []*bool{&r.reuse, &r.halt, &r.straysParked, &r.limit, &r.retention, &r.onCancel, &r.remote, &r.unique, &r.chosen, &r.emits, &r.writes, &r.direct,
+		&r.ownBackoff, &r.childTakes, &r.races}
 }
 
 func must(t *testing.T, err error) {

@@ -233,6 +233,7 @@ func (p *process) define(definition string, r rules) {
 	add(r.straysParked, fleet.WithStraysParked())
 	add(r.limit, fleet.WithLimit(fleet.Limit{Running: 1}))
 	add(r.unrecorded, fleet.WithoutRecord())
+	add(r.ownBackoff, fleet.WithBackoff(longBackoff))
 	add(r.retention, fleet.WithRetention(keep, keep))
 	switch r.shape {
 	case handlers:

@@ -46,6 +46,9 @@ func (w *world) tellParent(x *execution) {
 }
 
 func (w *world) tell(parent, child string, mark int, status, outcome string) {
+	if mark != 0 && w.of(child).told == mark { // a parent hears nothing twice
+		return
+	}
 	e := event{kind: childEnd, name: "end", mark: mark}
 	e.end.id, e.end.status, e.end.outcome = child, status, outcome
 	w.add(w.of(parent), e)

@@ -33,6 +33,8 @@ func (w *world) begin(x *execution, e *event) {
 
 // enter is the first that a handler does. What it emits stays, whatever becomes of the attempt: docs/streams.md.
 func (w *world) enter(x *execution, e *event) {
+	e.entered = true
+	e.foundRun = x.status != "" && !x.finished()
 	if !slices.Contains(x.ran, x.handler) {
 		x.ran = append(x.ran, x.handler)
 	}
@@ -135,7 +137,7 @@ func (w *world) complete(x *execution) {
 		case r.shape == workflow:
 			w.failStep(x, *e, last)
 		case !last:
-			e.place, e.due = backoff, due{w.epoch + 1, 0}
+			e.place, e.due = backoff, due{w.epoch + r.backoffEpochs(), 0}
 		case r.onFailure != "":
 			e.exhausted = true
 		case r.shape == job && e.byRun:
@@ -208,8 +210,10 @@ func (w *world) succeed(x *execution, e event) {
 	case r.shape == debounce:
 		w.end(x, done, "done")
 	case r.shape == job && e.exhausted:
+		w.keep(x, e)
 		w.end(x, failed, "failed")
 	case r.shape == job:
+		w.keep(x, e)
 		x.takeDuplicate(e)
 		note(e.name)
 		w.end(x, done, "done")
@@ -248,5 +252,8 @@ func (w *world) perform(x *execution, st step) {
 		e.end.id = x.id
 		w.add(w.of(e.id), e)
 		x.children, x.spawned = x.children+nameOfChild(e.id, e.n), extend(x.spawned, e.id)
+		if w.races {
+			w.setTimer(x, event{kind: timer})
+		}
 	}
 }

@@ -8,6 +8,9 @@ import (
 
 // Workflows: docs/workflows.md. A run has one step, and then does what its input says. It shows how far it has come.
 
+// late is what a run shows whose deadline has come before the end of its child. Its result then begins with that too.
+const late = "late"
+
 func (w *world) beginRun(x *execution, input step) {
 	if x.finished() {
 		x.run = run{}
@@ -40,6 +43,11 @@ func (w *world) deliverToRun(x *execution, e *event) {
 	case e.kind == timer && x.awaits == listen:
 		x.take(*e, "")
 		x.state = "timeout"
+	case e.kind == timer && x.awaits == spawn: // the deadline of a race
+		x.take(*e, "")
+		if x.cancelledIn == 0 {
+			x.state = late
+		}
 	case e.kind == timer:
 		x.take(*e, "")
 		w.finishRun(x, "slept")
@@ -125,6 +133,9 @@ func (x *execution) joinRun() {
 }
 
 func (w *world) finishRun(x *execution, result string) {
+	if x.state == late {
+		result = extend(late, result)
+	}
 	x.state = result
 	w.end(x, done, "done")
 }

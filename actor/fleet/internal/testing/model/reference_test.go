@@ -9,7 +9,7 @@ const attempts = 2
 func (w *world) rulesOf(x *execution) rules {
 	r := w.rules
 	if isChild(x.id) {
-		r = rules{shape: w.child}
+		r = w.ofChild()
 	}
 	r.reuse = r.reuse || r.shape == job || r.shape == debounce || r.shape == periodic
 	return r

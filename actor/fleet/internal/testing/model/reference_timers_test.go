@@ -13,6 +13,9 @@ func (x *execution) stopTimer() {
 func (w *world) setTimer(x *execution, e event) {
 	x.stopTimer()
 	e.name, e.place, e.due = "timer", later, due{w.epoch + 1, 1}
+	if e.kind == retryStep {
+		e.due.epoch = w.epoch + w.backoffEpochs()
+	}
 	w.add(x, e)
 }
 

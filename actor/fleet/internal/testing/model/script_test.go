@@ -15,7 +15,7 @@ type script struct {
 	steps []step
 }
 
-// rules describe the definition "main". Those of "child" are fixed, but for its shape.
+// rules describe the definition "main". Those of "child" are fixed, but for its shape and childTakes.
 type rules struct {
 	shape, child shape
 	onFailure    fallback
@@ -33,6 +33,21 @@ type rules struct {
 	remote bool
 	// direct is WithDirectCalls, for handlers.
 	direct bool
+	// ownBackoff is WithBackoff, with a pause that skips an epoch.
+	ownBackoff bool
+	// childTakes gives a child that is a job an OnJobFailure that succeeds.
+	childTakes bool
+	// races lets a run wait for its child and a deadline with flow.AsTheyEnd.
+	races bool
+}
+
+// ofChild returns the rules of the definition "child".
+func (r rules) ofChild() rules {
+	child := rules{shape: r.child}
+	if r.childTakes && r.child == job {
+		child.onFailure = takes
+	}
+	return child
 }
 
 type shape string
@@ -86,6 +101,7 @@ const (
 	erase     verb = "erase"
 	replay    verb = "replay"  // of all that is parked
 	mend      verb = "mend"    // the same, and then they succeed
+	rerun     verb = "rerun"   // Do with ActionMend, of a job that has failed. It then succeeds, unless the step has a deed
 	discard   verb = "discard" // of the first parked event, or else the first that waits
 	release   verb = "release"
 	down      verb = "down"
@@ -232,8 +248,46 @@ func generate(seed uint64) (s script) {
 		s.steps = append(s.steps, st)
 	}
 	s.unique = s.shape == job && oneIn(2)
+	s.ownBackoff = s.shape != debounce && s.shape != periodic && oneIn(4)
+	s.childTakes = s.child == job && oneIn(2)
+	s.races = s.shape == workflow && oneIn(2)
+	s.addReruns(r)
+	s.addWaits(r)
 	s.steps = append(s.steps, step{verb: up}, step{verb: release})
 	return s
+}
+
+// addWaits lets the deadline of a race pass while the child may still run, and lets a long backoff run out.
+func (s *script) addWaits(r *rand.Rand) {
+	i := slices.IndexFunc(s.steps, func(st step) bool {
+		isRetried := st.do == flaky || st.do == broken
+		return s.races && st.do == spawn || s.ownBackoff && isRetried
+	})
+	if i < 0 {
+		return
+	}
+	s.steps[i].slow = s.steps[i].do == spawn && r.IntN(3) > 0
+	s.steps = slices.Insert(s.steps, i+1, step{verb: wait}, step{verb: pick(r, wait, release)})
+}
+
+// addReruns puts a rerun soon after each step whose job may end as failed. At random places they would hardly meet one.
+func (s *script) addReruns(r *rand.Rand) {
+	for i, st := range slices.Backward(s.steps) {
+		mayEndAsFailed := s.onFailure != ""
+		if st.do.reaches() {
+			st = st.start()
+		}
+		if st.n == 0 || !s.isJob(st.id) {
+			continue
+		}
+		if isChild(st.id) {
+			mayEndAsFailed = s.childTakes || s.steps[i].do == ask
+		}
+		if mayEndAsFailed && slices.Contains([]deed{broken, fatal, reject}, st.do) {
+			at := min(i+1+r.IntN(3), len(s.steps))
+			s.steps = slices.Insert(s.steps, at, step{verb: rerun, id: st.id, do: pick(r, "", broken)})
+		}
+	}
 }
 
 // String returns the script as Go.

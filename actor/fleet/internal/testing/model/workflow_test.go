@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -51,13 +52,34 @@ func (p *process) defineWorkflow(script rules, opts []fleet.Option) {
 			}
 			return "got " + answerOf(nil, err), nil
 		case spawn:
-			if script.chosen {
-				return endOf(flow.SpawnAs(r, "child", p.child(), "chosen/"+start.id, payloadOf(start)).Await())
+			child := p.spawn(r, script, start)
+			if script.races {
+				return race(r, child, &shown)
 			}
-			return endOf(flow.Spawn(r, "child", p.child(), payloadOf(start)).Await())
+			return endOf(child.Await())
 		}
 		return "worked", nil
 	}, opts...)
+}
+
+func (p *process) spawn(r *flow.Run, script rules, start step) *flow.Future[any] {
+	if script.chosen {
+		return flow.SpawnAs(r, "child", p.child(), "chosen/"+start.id, payloadOf(start))
+	}
+	return flow.Spawn(r, "child", p.child(), payloadOf(start))
+}
+
+// race waits for a child, and shows whether a deadline has come first.
+func race(r *flow.Run, child *flow.Future[any], shown *journal) (string, error) {
+	prefix := ""
+	for i := range flow.AsTheyEnd[flow.Awaitable](r, "next", child, flow.After(r, "deadline", timerWait)) {
+		if i == 0 {
+			break
+		}
+		prefix, shown.Log = late, late
+	}
+	end, err := endOf(child.Await())
+	return extend(prefix, end), err
 }
 
 func endOf(_ any, err error) (string, error) {
@@ -93,7 +115,9 @@ func (d *driver) compareRuns() {
 		if x := in.Execution; x != nil && !isChild(id) {
 			open = open || !x.Status.Finished()
 			want := d.stateOf(id, x)
-			if x.Status == store.StatusDone {
+			if strings.HasPrefix(want, late) {
+				want = late
+			} else if x.Status == store.StatusDone {
 				want = "waits"
 			}
 			if shown, now, err := flow.Load[journal](d.ctx, d.client.runs, id); err == nil && now.Status != fleet.StatusQueued && shown.Log != want {

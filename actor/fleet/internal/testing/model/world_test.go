@@ -50,6 +50,7 @@ type record struct {
 	turns      int    // counts the events that have fallen due
 	key        caller // the send that has used the Once key
 	expired    bool   // retention has to remove it now
+	told       int    // the start of a child that runs again, of whose end the parent has heard
 	// These outlast a run: see view. An entry has the child's parent behind an @, if that has chosen the id.
 	// emitter is the event of the stream's last entry.
 	stream, written, label string
@@ -72,6 +73,7 @@ type run struct {
 	cancelledIn            int    // the step, if a workflow was cancelled and waits for its child
 	nextWaits              bool   // a start has come since
 	abortedUpTo            int    // the last step that its Cancel or Terminate covers
+	job                    keptJob
 }
 
 const (
@@ -114,6 +116,10 @@ type event struct {
 	yields bool
 	// unheard tells that a Resume has made it due while no worker took the events of its run.
 	unheard bool
+	// entered tells that its code has begun once, and superseded that a later job has ended while it was parked.
+	entered, superseded bool
+	// foundRun tells that an unfinished execution was stored when its code began.
+	foundRun bool
 	// exhausted tells that OnFailure has its turn.
 	replayed, mended, exhausted, handled bool
 	// mark is the start of the child whose end it tells, or that its parent cancels at a chosen id.

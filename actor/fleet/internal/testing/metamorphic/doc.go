@@ -6,6 +6,8 @@
 // and compensate. A real fleet runs the program in fake time, once undisturbed and then once under each
 // disturbance. The rows, messages, labels, replies and streams must be the same each time.
 //
+// Some programs also fan out: see batches_test.go. There a job follows its own backoff, fails for good and is mended.
+//
 // A cancellation does change the result, so it has a rule of its own: the run ends, and each effect either
 // has not happened or was compensated afterwards.
 //

@@ -29,11 +29,13 @@ var (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// signs are what the usual seeds on SQLite have to bring about, as parts of lines and as mishaps.
+// signs are what the usual seeds on SQLite have to bring about, as parts of lines, as mishaps and as cases.
 var signs = []string{
 	"row write", "row mail of send", "row undo of", "row finally", "row marked", "row handled timer", "of page 3",
 	"message publish", "message record", "label label", "a caller gets desk", "the stream of the run", "the stream of the job",
 	"the run is declined", cancelledLine, "the run returns",
+	"row end of batch 0, failed: true", "the bad batch is failed", "the bad batch is done", "row batch 0",
+	metPause, metRetrying, metEarlyMend, metLateMend, metOtherOrder, metEndOfBatch,
 	string(fails), string(panics), string(defers), string(failsHard), string(deployment), string(crash), string(crashAfter), string(lostAnswer),
 }
 
@@ -88,7 +90,7 @@ func judgeSeeds(t *testing.T, source engine.Source, usual uint64) string {
 			seed := *firstSeed + n
 			err := judge(db, seed, func(r result) {
 				if seen.Len() < enough {
-					fmt.Fprintln(&seen, r.lines, r.happened)
+					fmt.Fprintln(&seen, r.lines, r.happened, r.met)
 				}
 			})
 			if err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 )
 
 // outside is the world beyond the database: a broker, and the services that code calls.
@@ -14,10 +15,36 @@ type outside struct {
 	calls map[string][]string
 	// changed is closed and replaced with each call.
 	changed chan struct{}
+	badRows map[string]badRow // by tenant
+}
+
+// A badRow is what makes a batch fail until it is corrected.
+type badRow struct {
+	corrected bool
+	// key is the batch's idempotency key, and busyAt when its last first attempt began.
+	key    string
+	busyAt time.Time
 }
 
 func newOutside() *outside {
-	return &outside{notes: make(map[string]note), calls: make(map[string][]string), changed: make(chan struct{})}
+	return &outside{notes: make(map[string]note), calls: make(map[string][]string), changed: make(chan struct{}), badRows: make(map[string]badRow)}
+}
+
+// changeRow changes the bad row of a tenant, and returns it as it was before.
+func (o *outside) changeRow(tenant string, change func(*badRow)) badRow {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	before := o.badRows[tenant]
+	after := before
+	change(&after)
+	o.badRows[tenant] = after
+	return before
+}
+
+func (o *outside) row(tenant string) badRow {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.badRows[tenant]
 }
 
 func (o *outside) receive(id string, n note) {

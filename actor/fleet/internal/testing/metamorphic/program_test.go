@@ -44,6 +44,7 @@ const (
 	desk      kind = "desk" // a loop of a step, an answer, and a row for the caller's seat
 	finally   kind = "finally"
 	carryOver kind = "continue" // Run.ContinueAsNew
+	fanOut    kind = "fanOut"   // see batches_test.go
 
 	// These are edits that the manual calls safe. They differ between the two versions of a program.
 	added   kind = "added"   // a step that only the new version has
@@ -87,8 +88,8 @@ type program struct {
 	handlers []handler
 
 	// These tell what the program needs. Each definition costs its leases.
-	usesJobs, publishes bool
-	labels              []string
+	usesJobs, publishes, fansOut bool
+	labels                       []string
 }
 
 // A version is the previous or the new code of a program.
@@ -133,6 +134,11 @@ func generate(seed uint64) program {
 			g.usesJobs = true
 		}
 		g.handlers = append(g.handlers, h)
+	}
+	// This comes last and goes by the seed itself, so that the known seeds keep their programs.
+	if seed%5 == 1 {
+		g.fansOut = true
+		g.workflow = slices.Insert(g.workflow, g.IntN(len(g.workflow)+1), operation{kind: fanOut, name: g.name(string(fanOut))})
 	}
 	return g.program
 }
@@ -206,11 +212,11 @@ func (g *generator) addOperation() {
 }
 
 // reopens reports whether an operator can mend the run after a step has failed it. That needs a run which has
-// nothing to compensate, nothing under way, and no callers that its end would turn away.
+// nothing to compensate, nothing under way, no child that has failed, and no callers that its end would turn away.
 func (p program) reopens() bool {
 	return !slices.ContainsFunc(p.workflow, func(o operation) bool {
 		compensates := o.undone || o.kind == finally
-		return compensates || o.background || o.kind == desk
+		return compensates || o.background || o.kind == desk || o.kind == fanOut
 	})
 }
 

@@ -100,6 +100,9 @@ func (t *tenant) useWorkflow() {
 	running, ended := context.WithCancel(t.ctx)
 	var clients sync.WaitGroup
 	clients.Go(func() { t.sendWords(running) })
+	if t.fansOut {
+		clients.Go(func() { t.mendBatch(running) })
+	}
 	for _, o := range t.workflow {
 		for caller := range o.callers {
 			clients.Go(func() { t.takeSeat(running, o, caller) })

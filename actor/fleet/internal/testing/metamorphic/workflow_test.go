@@ -133,6 +133,8 @@ func (f *function) operate(o operation) error {
 		return f.learn(flow.Receive(f.r, flow.Message[string]("word"), patience))
 	case desk:
 		return f.serve(o)
+	case fanOut:
+		return f.fanOut(o)
 	case finally:
 		f.r.Finally(o.name, f.cleanup(o.name))
 		return nil

@@ -41,6 +41,7 @@ type world struct {
 	visited  map[string]point
 	writes   int
 	happened []mishap
+	met      []string
 	errs     []error
 }
 
@@ -49,6 +50,8 @@ type result struct {
 	lines    map[string][]string
 	course   course
 	happened []mishap
+	// met has the cases that have come about, but that depend on timing and so are no part of the lines.
+	met []string
 }
 
 // play runs a program on an empty database, in a bubble.
@@ -78,7 +81,7 @@ func play(db engine.Engine, p program, d disturbance) (result, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	points := slices.SortedFunc(maps.Values(w.visited), func(a, b point) int { return strings.Compare(a.name, b.name) })
-	return result{lines, course{points, w.writes}, slices.Clone(w.happened)}, errors.Join(w.errs...)
+	return result{lines, course{points, w.writes}, slices.Clone(w.happened), slices.Clone(w.met)}, errors.Join(w.errs...)
 }
 
 // check notes an error that no disturbance explains.
@@ -87,6 +90,15 @@ func (w *world) check(err error) {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		w.errs = append(w.errs, err)
+	}
+}
+
+// meet notes that a case has come about.
+func (w *world) meet(what string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if !slices.Contains(w.met, what) {
+		w.met = append(w.met, what)
 	}
 }
 
@@ -145,6 +157,7 @@ type process struct {
 	link      *link
 	fleet     *fleet.Fleet
 	jobs      *fleet.Method[task, string]
+	batches   *fleet.Method[batch, string]
 	questions map[string]*fleet.Method[int, string]
 	// replace stops the process gracefully, and starts its successor. It does not wait.
 	replace func()
@@ -187,6 +200,9 @@ func (p *process) run(ctx context.Context) error {
 	p.fleet = f
 	if p.usesJobs {
 		p.defineJob()
+	}
+	if p.fansOut {
+		p.defineBatch()
 	}
 	p.defineWorkflow()
 	if len(p.handlers) > 0 {
@@ -256,6 +272,9 @@ func (l *link) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Res
 		return nil, errCut
 	}
 	results, err := l.Engine.Exec(ctx, stmts)
+	if l.worker != nil && l.worker.fansOut {
+		l.worker.checkEnds(stmts)
+	}
 	if l.worker != nil && slices.ContainsFunc(stmts, storesReply) {
 		l.worker.check(checkSeats(l.Engine))
 	}

@@ -37,5 +37,6 @@ func define(f *fleet.Fleet, mail fleet.Publisher) {
 		s.Finish("expired")
 		return nil
 	})
-	f.Publisher("receipts", mail)
+	minutes := func(attempt int, _ error) time.Duration { return time.Duration(attempt) * time.Minute }
+	f.Publisher("receipts", mail, fleet.WithBackoff(minutes), fleet.WithMaxAttempts(100))
 }

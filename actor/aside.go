@@ -9,6 +9,9 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 )
 
+// Writes that are held up leave their flight, so that it can end: see package heldup. They stay on the batcher's
+// books, which keeps the order of their keys.
+
 // maxWaiting bounds the writes of a lane that wait for a lock or are slow. It is half of the commits
 // that a fleet has under way.
 const maxWaiting = 1024

@@ -8,6 +8,24 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// The life of a commit, up to its flight. apply.go in package store has the rest.
+//
+//	Commit(ctx, c)
+//	  │ validate, encode (caller's goroutine) ── bad input ───────────────────────▶ InvalidError, nothing sent
+//	  │ admission: count and bytes ── ctx ends, Try and full, or closed ──────────▶ not applied
+//	  ▼ (from here on ctx has no say)
+//	queued, behind an older write of the same execution, or ready
+//	  │ Cancel, the time limit, or a Close that gives up ─────────────────────────▶ not applied, never sent
+//	  │ the older write took the same version, or was its base and lost ──────────▶ ConflictError, never sent
+//	  ▼
+//	in flight: one transaction for the whole batch
+//	    the time limit passes, and the engine does not answer even then ──────────▶ UnknownError
+//
+// A request ends when the first of its writes reaches its time limit, and the others are sent again. So the engine,
+// which knows whether the request has left, can still report that write as not applied. A caller that just stopped
+// waiting could only call it unknown. An engine that is still trying can be asked why (engine.Troubled), so in an
+// outage the errors name the cause.
+
 // CommitFuture is the future of a commit.
 type CommitFuture struct {
 	Future[store.Committed]

@@ -11,6 +11,14 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// A direct call is a send that is held back. If the execution's mailbox has a cached state and nothing due, a task
+// handles the call at once (direct.go in package sched). Its commit writes neither event nor reply, and loses if an
+// event waits beyond what the feed has delivered (plan.Ahead).
+//
+// The send is released only if no commit was tried, or the commit has surely left nothing. An unknown outcome goes to
+// the caller. So failures, operators' actions and lost leases need no second path. A direct call never creates its
+// execution, since no version would fence that commit.
+
 // heldSend is an event that has its place among the sends to its execution, but is not sent while a commit
 // may still stand in for it. Later sends wait behind it. At most one of the two is ever applied.
 type heldSend struct {

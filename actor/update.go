@@ -16,6 +16,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// One goroutine owns the updates of an execution. It loads once, and runs each waiting function on a copy of what the
+// one before has made, so one that fails leaves no trace. The changes of such a group travel as one commit, and the
+// next group builds on that without loading.
+//
+// A function that skips or fails may have seen a state that is older than its call. So its result counts only if the
+// group's commit wins, which proves that the state was current, or if the state was read after the call began.
+
 // UpdateFuture is the future of an update.
 type UpdateFuture = Future[store.Committed]
 

@@ -12,6 +12,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// A server is trusted with its data only. So memory for an answer is taken after its rows have been counted.
+
 // DecodeError says that a value in an answer could not be represented exactly.
 // It comes inside an [*engine.Error] with reason [engine.ErrProtocol].
 type DecodeError struct {

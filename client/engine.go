@@ -11,6 +11,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// Schema statements go through gorqlite (define.go), and all others through this package's own encoder. Under both
+// lies one transport, which tracks the leader.
+//
+// Writes go to /db/execute?transaction, never to /db/request, which goes on after a statement that fails to prepare.
+// They carry "redirect", so that a follower names the leader instead of forwarding them.
+//
+// Times, ids and random values always come from the client, because rqlite rewrites SQL's own functions in some
+// places and lets the nodes differ in others.
+//
+// The level strong writes each read into the Raft log, whereas linearizable gives the same answer after a heartbeat.
+// But after a change of its members, an idle cluster answers no linearizable read until something is written. That is
+// when a read falls back to strong.
+
 // Engine is an rqlite cluster as an [engine.Engine]. It is safe for concurrent
 // use. See [Open].
 type Engine struct {

@@ -9,6 +9,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// A leader that cannot store the rows of a write has them in its log already. So the other nodes apply them, and it
+// does not. Clients that have not met the full disk may still read an old state there; those that know a newer one
+// notice.
+
 // fullTime is how long a node whose disk was full is avoided.
 const fullTime = 30 * time.Second
 

@@ -13,6 +13,9 @@ import (
 
 // A follower may forward a write twice. So a write that goes through a gateway first inserts a
 // receipt, a random token, on which every later copy of the request fails.
+//
+// The follower reports only its last attempt. So "not leader" counts as an unknown outcome, and a refused write is
+// not applied only once another request has used up its receipt.
 
 // keptReceipts is how many stay. They go by count, since the clients share no clock; the second copy
 // of a request follows the first at once.

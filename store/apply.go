@@ -16,6 +16,31 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// write.go checks and encodes a commit in the caller's goroutine. This file sends a batch of such writes: plan.Build
+// makes the statements of one transaction, and Plan.Read tells from the results who has won. What follows depends on
+// the answer:
+//
+//	won ─────────────────────────────────────────────────────────────────────────▶ Committed
+//	lost the compare-and-swap: read version and token
+//	    ├─ the token is ours, so an earlier send had won ────────────────────────▶ Committed
+//	    ├─ they cannot be read in time ──────────────────────────────────────────▶ UnknownError
+//	    └─ otherwise ────────────────────────────────────────────────────────────▶ ConflictError
+//	the check has found a loser and undone the batch: send it again, apart
+//	held up by a lock or a slow statement: leave the flight, and go on in parts (aside.go)
+//	a statement was refused, and nothing was applied
+//	    ├─ several writes: send each half by itself
+//	    └─ one write ────────────────────────────────────────────────────────────▶ that error
+//	surely not applied, as without a leader: the engine tries until the limit ───▶ ErrUnavailable
+//	no definite answer: send the identical request again, with pauses
+//	    ├─ won ──────────────────────────────────────────────────────────────────▶ Committed
+//	    ├─ lost, and the token is ours ──────────────────────────────────────────▶ Committed
+//	    ├─ lost, at version base+1 or base+2, or at base with another token ─────▶ ConflictError
+//	    ├─ lost, and the row is still the base: send again
+//	    └─ anything else, or the time is up ─────────────────────────────────────▶ UnknownError
+//
+// Two workers can write the same bytes for different events, so bytes do not identify a commit. Each commit therefore
+// writes a token of 128 bits into the row: the time, and 80 random bits.
+
 // Apply sends writes in one transaction and reports the verdict of each through
 // report, by its position: nil if it was applied (a commit was won), otherwise the
 // error. It reports each write once, on the calling goroutine, as verdicts arrive,

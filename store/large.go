@@ -20,6 +20,9 @@ import (
 // hundreds of megabytes loses its followers. So a query returns only the size of each large value,
 // and those values are read afterwards, a few megabytes at a time. The other engines produce rows
 // one by one and stop at their own limit.
+//
+// That goes for loads, and for reads of the inbox, the outbox, spawns and traces. A page that is too large fails with
+// ErrTooLarge before its values are read.
 
 // largeReads bounds the read requests of a store, in bytes.
 type largeReads struct {

@@ -10,6 +10,12 @@ import (
 	"time"
 )
 
+// A store remembers acknowledged versions in a table of fixed size. They are compared wherever rows are read: by
+// loads, and where a commit that has lost looks for the reason.
+//
+// An execution that is deleted and created again starts at version 1 too. The column quorate_created tells the two
+// apart. It is written only at creation, so updates do not pay for it.
+
 // ErrRolledBack: the execution is at an earlier version than one that was acknowledged,
 // so the database has lost commits, or an older state was restored. The error is a
 // [*RolledBackError].

@@ -38,6 +38,17 @@ type Summary struct {
 // One index serves lists in the order of ids, the other lists in the order of time. The
 // application's labels, the parent and the error are in a table of their own, quorate_labels:
 // most executions have none of them, or set them once.
+//
+// An index costs a page for each of its columns that is assigned, even if nothing changes. So a commit assigns status
+// and definition only if they may have changed. The exact time of the last move is in the commit's token. Both
+// indexes begin with definition and status, so a list over all definitions looks into one of them once for each
+// definition.
+//
+// Programs in other languages write only id, definition_id, data and version. All other columns have defaults, and
+// must stay right when a row is written without them. So quorate_listed holds the version that the columns for lists
+// belong to. When somebody else moves the version, the two differ, and a trigger fills the columns from the JSON.
+// commit_token is then older than the version, but the compare-and-swap tests both. docs/sharing.md is the contract,
+// and golden_test.go keeps the JSON as others read it.
 
 const childMark = "+"
 

@@ -12,6 +12,9 @@ import (
 	"github.com/quorate/quorate/store/coordination"
 )
 
+// Each process tells its observer what it does itself. The backlog is in the database and the same for all, so one
+// elected process reports it. The owners could not, since a paused definition has none.
+
 // Observer is told what a fleet does: metrics and traces are made from it. Package
 // actor/telemetry has one for OpenTelemetry. Embed [NoObserver] in your own, so that your type
 // stays an Observer when a method is added. The methods are called by many goroutines at the

@@ -10,6 +10,8 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// Ids are on spans only. As attributes of metrics they would make a series for each execution.
+
 // metrics are those of what this process does.
 type metrics struct {
 	wait, timerLate, handling, request metric.Float64Histogram

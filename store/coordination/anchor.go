@@ -11,6 +11,12 @@ import (
 	"github.com/quorate/quorate/internal/sql/lease"
 )
 
+// Once slots are tied, a renewal writes only the anchor and one membership for each name: see renew_counted.go.
+//
+// Release 0.3 knows no anchors. It never takes a tied slot from a live holder, since the row's deadline never comes,
+// but it could not take one from a dead holder either. So no slot is tied while a process of 0.3 is a member, and
+// tied slots are given back if one joins. Version 3 of the schema keeps new ones from starting.
+
 // anchor is the one lease that stands for all slots of a provider whose leases have the same length.
 // Package lease has the format of the rows.
 //

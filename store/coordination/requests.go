@@ -16,6 +16,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// Several requests may be in flight, so one that hangs delays only what it carries. If a caller has left and its
+// request may still acquire a lease, a release is queued behind that request.
+
 // lane carries operations to the engine. What is submitted while requests are in
 // flight leaves together in the next one. A provider has a lane for writes and one
 // for reads.

@@ -15,6 +15,10 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// Each process ranks the members by their tokens, and so knows its share. It reads the slots only while it has less
+// than that. A process that leaves gives up its membership first, so that the others know their shares before its
+// slots are free.
+
 // SlotsOptions set up [Slots]. The zero value means the defaults.
 type SlotsOptions struct {
 	// Lease is how long the slots of a process that dies stay taken, unless another on its

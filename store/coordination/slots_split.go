@@ -9,6 +9,10 @@ import (
 	"strings"
 )
 
+// More members than slots split them by a second hash. Rows do not store that hash, so both owners read the slot and
+// skip each other's rows. Each part is a lock. A process that takes one waits for the holders of all parts that
+// overlap it, so the members need not agree on the number of parts.
+
 // part is a slot, or a part of one: the keys whose hash begins with the depth bits of index.
 //
 // With more members than slots there are as many parts as members. As in linear hashing, each further

@@ -11,6 +11,19 @@ import (
 	"github.com/quorate/quorate/internal/base/heldup"
 )
 
+// A request gets time and connections by its state: see package heldup.
+//
+//	state    it may wait                                          its connections
+//	First    briefly, and hardly at all just after one was held   the pool's
+//	Suspect  not at all                                           an eighth
+//	Locked   200 ms if one of Slow's is free, otherwise 10 ms     that one, or a single one for polling
+//	Slow     as the server allows                                 a quarter
+//
+// Requests with fewer tries go first, so a new batch never queues behind the search in an old one.
+//
+// The server enforces the limits, by lock_timeout and statement_timeout. Cancelling from the client would cost a
+// connection each time, and could leave the outcome unknown.
+
 // lanes bound the connections of calls that may wait for long, so that any number of them leave
 // the rest of the pool to the others.
 type lanes struct {

@@ -103,4 +103,7 @@
 // cross-compiles with the Go tool alone. Its locks are compatible with those of SQLite
 // in other processes. Its connections are used directly, without
 // database/sql, which would put a pool between a transaction and its connection.
+//
+// That gives the engine interrupts, busy handlers and typed error codes. Speed did not decide: on batches,
+// modernc.org/sqlite and mattn's driver are about as fast.
 package sqlite

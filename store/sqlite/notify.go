@@ -11,6 +11,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// Other processes watch the modification time of the database file. A watch on the log would fire for every commit,
+// and before that commit can be seen.
+
 var _ engine.Notifier = (*Engine)(nil)
 
 // sqlNotify is never run: a connection that meets it notes the channel.

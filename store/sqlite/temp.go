@@ -15,6 +15,8 @@ import (
 	"github.com/ncruces/go-sqlite3/vfs"
 )
 
+// Temporary files spill beside the database, since a container may have no other folder.
+
 // tempMemory is how much of a temporary file stays in memory: enough for the statement journals of
 // usual commits. With temp_store=MEMORY there would be no limit, and a large index could not be built.
 const tempMemory = 4 << 20

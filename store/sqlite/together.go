@@ -15,6 +15,8 @@ import (
 // costs to run, and each transaction waits for the disk. So calls of Exec that find the
 // writer taken queue up, and the first one that gets it runs the others too, in one
 // transaction. If anything fails, the transaction is undone, and the one to blame runs alone.
+//
+// There are no savepoints, because SQLite rolls back the whole transaction after an interrupt.
 
 // Bounds of what shares a transaction.
 const (

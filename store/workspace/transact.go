@@ -12,6 +12,14 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// A transaction is a buffer of writes, laid over what it reads. Where the engine is an engine.Transactor, the
+// workspace's row is locked before the function runs. Elsewhere the commit is refused if the function's snapshot has
+// changed. A commit whose answer was lost is first looked up by its token.
+//
+// The workspace's row has two counters. Transactions move its revision, and depend on it. Everything that appends
+// moves the end of the log, but a transaction depends on that only if its function has seen it. Positions and times
+// are given when a write lands, so a transaction can append behind whatever was appended meanwhile.
+
 // Transact runs fn in a transaction on one workspace. Nothing that fn has read changes
 // before it commits, and either all that it writes is applied or nothing. It commits when
 // fn returns nil. An error of fn is returned as it is and, like a panic, undoes everything.

@@ -17,6 +17,9 @@ import (
 	"github.com/quorate/quorate/store/sqlite"
 )
 
+// An idle fleet still looks at its database each second, which makes an hour of fake time expensive. So while nothing
+// is due the fleet is stopped, and the clock jumps to the next event. Each jump therefore also tests a restart.
+
 // Fleet is a fleet in fake time: see [Run]. The embedded one is what definitions are added to,
 // and what the tested program gets. Its methods are for the test's goroutine. They end the test
 // if something is wrong.

@@ -18,6 +18,9 @@ import (
 
 // A call is decided by where the function waits, once the run is not busy: see waiting.go. After an acceptance the run takes no
 // other event until it has stored the reply, together with all that the function does up to its next step or wait.
+//
+// A failure before that commit drops the reply too. Unless steps execute, each accepted call has a turn of its own,
+// so the call is the event that such a failure parks.
 
 // Question declares a method of a workflow that its runs serve with [Answer]. Call it before [fleet.Fleet.Run] in each
 // process that defines the workflow; others may use [fleet.NewMethod]. It panics if a name is empty, or reserved as for a [Message].

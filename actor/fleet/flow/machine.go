@@ -22,6 +22,35 @@ import (
 // launch, which commits the step's start and executes the step in a goroutine (execute.go). collect notes the outcome
 // in the journal, and advance lets the function go on. The outcome is stored by the next commit: before the next step,
 // before a wait for other steps, or at the end of the turn. Package runs makes these commits (turn.go).
+//
+// The function is a coroutine: it declares operations and pauses, and the machine executes them, decides and stores.
+// The function sees only entries that have ended, and those do not change. So whatever depends on timing has to be an
+// entry: the winner of First, a timeout, and each step that a cancellation has hit.
+//
+// A timeout is an event. A deadline that competes with a message expires when the run's timer is handled, not when
+// the clock passes it. The inbox orders that timer behind earlier messages, so a message that was sent in time wins
+// even if it is handled late.
+//
+// Further mechanisms have a file each. Those in "runs" and "mending" are in the fleet's internal packages of these
+// names.
+//
+//	build.go                      telling a deployment from a function that is not deterministic
+//	path.go                       noticing that the uses of a repeated name have shifted
+//	scout.go                      a dry run that finds out which entries the code can still reach
+//	marker.go                     telling old code from new code at a marker
+//	foresee.go                    what Check finds beyond a run's wait
+//	listen.go, runs/later.go      taking messages and children's ends while steps execute
+//	undo.go                       finding compensations that new code no longer reaches
+//	withdraw.go, runs/withdraw.go compensating only after calls, which are withdrawn or awaited
+//	effect.go, runs/refusal.go    cancelling a run whose SQL the database refuses
+//	void.go                       taking back what a step has emitted if it comes to nothing
+//	warm.go                       keeping long runs in memory
+//	call.go, answer.go            a run's own calls, and the calls that it answers
+//	waiting.go, runs/held.go      calls that wait for a busy run, or for code that has their question
+//	runs/steps.go, runs/rescue.go keeping the outcomes of steps when their commit is refused or loses
+//	runs/next_run.go              starts that wait for the end of a cancelled run
+//	runs/failed.go                what a failed run keeps for a second try
+//	mending/leftovers.go          what a restart clears away, with mending/second_try.go
 
 // machine drives one run. It belongs to the handler's goroutine, and is lent to the function's while
 // that executes.

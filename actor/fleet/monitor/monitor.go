@@ -25,6 +25,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// Each view is a query, and each link begins with "?", so no prefix or proxy can break a link. The script only
+// refreshes what has changed. The page calls the same methods as the CLI, and the bulk actions of both are in package
+// fleet.
+
 // Handler serves the page. Make one with [New].
 type Handler struct {
 	options

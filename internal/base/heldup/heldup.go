@@ -1,6 +1,11 @@
 // Package heldup is how writes that have to wait get out of the way of others. A request that is
 // held up is sent again in parts, until each write that waits is alone. Its context tells the engine
 // how far that has come, and the engine grants time and connections accordingly.
+//
+// On PostgreSQL a write can wait for another transaction, or run a slow statement. It must then hold neither a flight
+// nor a connection that others need. store/aside.go parts a batch of commits, and actor/aside.go takes the parts out
+// of their flight. Event logs and coordination part their batches in the same way. store/postgres/lanes.go has what
+// each [State] is granted.
 package heldup
 
 import (

@@ -4,6 +4,8 @@
 //
 //	s := scrub.New(password, user+":"+password)
 //	err := errors.New(s.Text(message))
+//
+// Secrets are removed before a text is shortened. The other way round, half a secret could stay.
 package scrub
 
 import (

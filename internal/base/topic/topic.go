@@ -7,6 +7,9 @@
 //
 // So all processes are woken by a commit with events for more than [Max] slots; by SendTx on PostgreSQL, Replay and
 // another language's pg_notify; and on SQLite by about four commits a second while events flow.
+//
+// A topic is a slot's number, with four bits of its definition's hash. It is a channel on PostgreSQL and a file on
+// SQLite, so other processes are not even scheduled.
 package topic
 
 import (

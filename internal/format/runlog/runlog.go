@@ -1,7 +1,9 @@
 // Package runlog is the stored format of journals: a header in the execution's History, and one row of
 // quorate_journal for each entry. Commits of the execution write both, so they always agree.
-// The latest entries are buffered beside the header, so a short journal has no rows.
-// Times are microseconds since 1970.
+// The latest entries are buffered beside the header, since a row for each step would cost its commit another
+// page. So a short journal has no rows. A trigger deletes the rows with their execution.
+//
+// Times are microseconds since 1970. The format of idempotency keys is here too, and must never change.
 package runlog
 
 import (

@@ -5,6 +5,9 @@
 // A stored field that the state's type does not declare stays with the value that it belongs to.
 // Where that value cannot be identified after the handler's changes, the step is left to a program
 // that declares the field.
+//
+// For that the stored JSON is decoded into the state's type, and the value is encoded twice: as it was before the
+// handler, and as it is afterwards. Only the difference between the two is applied to the stored JSON (merge.go).
 package statejson
 
 import (

@@ -1,5 +1,9 @@
 // Package standing reads how runs stand: which are held up by a step, and how many executions end as failed.
 // The work grows neither with the executions that are well nor with the past.
+//
+// Only trouble is indexed. While a step retries or hangs, its run has an error with a fixed prefix (see
+// record.Position), so the index of errors finds it among any number of healthy runs. The steps of healthy runs are
+// only sampled.
 package standing
 
 import (

@@ -12,6 +12,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// A removal is conditional, as a commit is, so it takes nothing from the next execution of an id. The outbox stays,
+// since what an execution has sent is a promise to others.
+
 // Victim is an execution to be removed, if it is still at this version.
 type Victim struct {
 	ID, Definition string

@@ -11,6 +11,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// Each version of a schema above the previous release's has a step down. All steps are one transaction, so there is
+// no state between two releases. Rows that need the newer format are looked for twice: by a read, which names them,
+// and by a guard in the transaction.
+//
+// Running workers of this release are found by their anchors. Other processes leave no trace, so each step has to be
+// safe beside them.
+
 // Previous is the commit of the release to whose format the steps down lead.
 const Previous = "1d8a329"
 

@@ -13,6 +13,9 @@ import (
 // The application's statements cannot be given a condition. So they come last, behind a guard that
 // fails the transaction unless each commit that has some has won in it. The second copy of a request
 // fails there too. The forms together and optimistic need no guard: they check all commits.
+//
+// When the guard has undone a batch, one read finds the losers, and the store sends the rest again. Package appsql
+// admits only statements that cannot commit the transaction, since rqlite would run those.
 var (
 	guardApart = NewText("check", `WITH w(id) AS (VALUES {(?)}) INSERT INTO quorate_lost(id) SELECT NULL FROM w WHERE NOT `+isNotLost)
 	// The cast fails, with a text for whoever reads the server's log.

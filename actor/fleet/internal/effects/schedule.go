@@ -13,6 +13,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// A repeating timer is a record.Schedule in its execution's History, and one row of the inbox. The next tick is set
+// when the pending one is handled, parked or discarded. A tick that is replayed later is no longer the pending one,
+// so it cannot start a second series.
+
 const maxExpression = 1024
 
 // NextTick is fleet.NextTick.

@@ -4,6 +4,26 @@
 // A [Core] has no goroutine, lock, clock, connection or randomness, and nothing it decides depends on
 // the order of a map. Its driver calls [Core.Tick] with the time, then any inputs, then [Core.Flush],
 // and carries out the effects.
+//
+// Package feed decides what is read, and package permit how limits are divided. Package worker drives all three, and
+// package attempt carries out the tasks. docs/scheduling.md describes the behaviour and its limits.
+//
+// # States
+//
+//	mailbox   idle ─event─▶ ready ─worker─▶ preparing ─▶ running ─▶ committing ─▶ idle, ready or blocked
+//	                        ▲   ▲                           │           ▲
+//	               deadline │   │ its trial                 └─▶ stuck ──┘  ignores its timeout; frees its worker
+//	                  blocked   quarantined
+//	          blocked: not due, in backoff, or held: suspended, delegated, locked, conflict, database
+//	          under a limit, before ready: queued (behind its group), asking or throttled (for a permit)
+//	          errand, in place of preparing and running: offers its event to others, without a worker
+//
+//	slot      owned (catching up ⇄ live) ─▶ draining ─▶ released
+//	task      by its slot's lease ─handover─▶ by its execution's lock ─▶ revoked (finished or abandoned)
+//
+// The method review derives a mailbox's state from its first event, and enter alone changes it. A hold belongs to one
+// event, so whatever goes before that event is not held. Each tenure of a slot is a new object, and the results of a
+// revoked task are ignored, so nothing late can touch a later tenure.
 package sched
 
 import (

@@ -7,6 +7,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 )
 
+// The head of a gate takes all the permits that it needs at once, or none, and never one for which another gate
+// already waits. At a reached limit on concurrency the next executions are loaded ahead: see prefetch.go.
+
 // MaxLimits is how many limits can apply to one event.
 const MaxLimits = 8
 

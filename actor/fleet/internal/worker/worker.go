@@ -1,5 +1,21 @@
 // Package worker runs the definitions of a process: it takes part in the sharing of slots, drives the
 // scheduler, and holds leases, locks and permits. What events mean is up to each definition's executor.
+//
+// # The life of an event
+//
+// A send puts the event into the table quorate_inbox. The process that owns its execution puts it into that
+// execution's mailbox (package sched), and a task calls the handler with the cached state (package attempt). Then one
+// commit stores the new state and all that the handler has asked for, and removes the event's row.
+//
+// # Ownership
+//
+// A claim for each event would be a write for each event. So the executions of a definition fall by hash into 64
+// slots, which its processes share by leases. An owner caches states, and need not load them. It checks its lease
+// before each call of a handler.
+//
+// Leases only make this fast. Correctness comes from the commit, which fails unless the event's row is still there
+// and the execution's version is unchanged. So a process that has stalled and lost its slots can store nothing. If
+// one dies before its commit, nothing has happened, and the next owner handles the event with the same key.
 package worker
 
 import (

@@ -2,7 +2,11 @@
 //
 // It does not queue behind the events of an execution. What must hold at once changes the execution itself,
 // so that a handler which runs meanwhile cannot store anything; an event tells its owner, which might go on
-// with what it remembers. Methods that fleet.Fleet has too are described there.
+// with what it remembers. Suspend, Resume and Terminate work that way. If only a first event exists so far, they
+// store the execution, which makes that event's commit lose too. Cancel is only an urgent event, since a definition
+// may handle it.
+//
+// Methods that fleet.Fleet has too are described there.
 package control
 
 import (

@@ -1,6 +1,9 @@
 // Package queued finds the executions that were accepted and have handled no event. A send stores nothing but its
 // event, so they follow from the inbox and from what is stored under their ids. It only reads.
 //
+// A row or an index by execution for every event would cost each send a write. So this package goes through the due
+// events.
+//
 // A process that lacks the definition cannot know WithCreatedBy, nor the WithReuse of an execution that was
 // terminated while queued. So it takes a stray for a first event, until a worker has removed that.
 //

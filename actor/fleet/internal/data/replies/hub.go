@@ -3,6 +3,13 @@
 //
 // The poller reads up to 128 calls a request. Replies are rows of quorate_replies, and the processes with handlers
 // for calls remove the expired ones every 10 seconds.
+//
+// A reply is written by whatever removes the call's event: the step's commit, or a drop for strays and discards. So a
+// call has at most one. A parked call has none: its caller is told of the parked row, and a replay can still produce
+// a reply. A call with neither event nor reply is reported as lost.
+//
+// The call that starts a run outlives its event. The execution notes the call, and whichever commit ends the run
+// writes the reply.
 package replies
 
 import (

@@ -4,6 +4,10 @@
 // places bounds both rows and bytes, for what is kept as for what one request reads. A cursor names a row by
 // place and token, and a reader goes on only while that row is there. So one test finds all gaps: a stream
 // that was trimmed, one that was deleted, and a database that went back.
+//
+// A writer stops once it finds another's row behind its own. So it cannot write between the rows of its successor,
+// even if their clocks differ. The rows of a child at a chosen id name its parent, so that an erasure can empty them
+// where others share that id.
 package stream
 
 import (

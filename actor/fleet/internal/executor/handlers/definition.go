@@ -1,5 +1,18 @@
 // Package handlers is the executor of definitions that have a state. It lets the events of an execution
 // share a commit, asks package lifecycle what each one does, and carries that out.
+//
+// The steps that have finished are committed before a slow handler runs: see isQuick. When something goes wrong, this
+// follows:
+//
+//   - If a handler fails, the steps before it are stored. Its event waits, with the attempt and the error in its row,
+//     and the later events of the execution wait behind it.
+//   - If it has failed on a state that somebody else has changed meanwhile, that does not count. It runs again on the
+//     new state.
+//   - If the store refuses a commit, say for its size, the events are handled again, fewer at a time. One that is
+//     refused alone has failed.
+//   - If the answer to a commit is lost and the store cannot find out the outcome, the rows of the inbox tell.
+//   - After the last failure the row stays, marked as parked. With OnFailure it is marked as exhausted instead, and
+//     its next attempt calls that handler. So timeouts, handover and the count of crashes need no second path.
 package handlers
 
 import (

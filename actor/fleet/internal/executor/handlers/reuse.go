@@ -11,6 +11,8 @@ import (
 
 // This file keeps the runs of one id apart, and clears away an execution that never began. Package lifecycle has the
 // rules, in reuse.go and unbegun.go.
+//
+// A reused id restarts in memory, and its first step replaces the finished row. So a job costs one commit.
 
 // markReusable marks the execution in the batch's commit, if it needs that.
 func (t *Executor) markReusable() {

@@ -20,6 +20,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// Checkpoints are written apart from the step's commit, and only while their event's row exists. A trigger deletes
+// them with that row (store/schema_checkpoints.go), so no code that removes events has to know of them. A handler
+// that reads its checkpoints when the row is gone is stopped, since it would take finished work for undone.
+
 const (
 	maxCheckpointName  = 200
 	maxCheckpointBytes = 1 << 20

@@ -16,6 +16,10 @@ import (
 // the work behind a checkpoint, and would lose the requests of that work. So this file stores the requests with the
 // checkpoint ("keeps" them), and adds them to the attempt that reads the checkpoint ("gives them back"). Package asked
 // has the rules, and kept.go has the stored format: bundles, links and the shelf.
+//
+// The requests are not committed with the checkpoint, because that would leave the writes of a job which then fails
+// for good. Those of a workflow's step are kept beside its cursors. Earlier releases ignore both, and lose the
+// requests if they finish the work.
 
 const (
 	maxPartBytes = 256 << 10

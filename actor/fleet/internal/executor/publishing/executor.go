@@ -3,6 +3,9 @@
 // A published message is an event for an execution that has no state: the target is its
 // definition, and whoever published it gives it its id. So messages have what events have:
 // an owner, their order, pauses after failures, and a place where they are parked.
+//
+// They need no relay of their own, and stay when their execution is removed. The table outbox is only for programs
+// that use the store alone.
 package publishing
 
 import (

@@ -1,5 +1,16 @@
 // Package runs is the executor of workflows. It carries out the verdicts that only runs get, and takes a turn of
 // package flow in place of each handler. It leaves the rest to an executor of package handlers.
+//
+// A run is an execution, and a turn is the handling of one of its events: the start, a message, its one timer, or a
+// child's end.
+//
+// A commit goes before each step. It stores the previous step's outcome and the next step's start in the journal. A
+// stale worker loses that commit by the execution's version, so it starts no further step. A run's first commit has
+// no version to compare, so it is refused if the event is gone. Checkpoints could not hold a journal: they end with
+// their event, and ignore the version.
+//
+// The event stays in the inbox until the turn's last commit, and so brings the run back after a crash. Delivering an
+// event to a run a second time must therefore change nothing.
 package runs
 
 import (

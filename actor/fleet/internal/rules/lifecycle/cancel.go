@@ -15,6 +15,10 @@ import (
 //
 // It is decided in two parts. [Rules.DecideCancel] tells whom the request is for. If that is the execution, its cleanup
 // runs: OnCancel, a turn of the workflow, or just the end. [Rules.AfterCleanup] then tells what else the commit needs.
+//
+// The event of a cancelled job is still in the inbox, and would restart the id. So a cancellation stores the highest
+// sequence number that it covers, and events up to that number restart nothing. On PostgreSQL it also needs a
+// snapshot: see snapshot.go in package record.
 
 // Cancellation is what is known about a request to cancel that has got the verdict [Cancel].
 type Cancellation struct {

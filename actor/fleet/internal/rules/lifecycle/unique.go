@@ -19,6 +19,9 @@ import (
 // that covers the last duplicate covers the others too. A checkpoint names the last duplicate, so a later attempt
 // merges no send that came since: that attempt reuses the old idempotency key and checkpoints, and would not do the new
 // send's work.
+//
+// The events of unique jobs always have a due time. That puts them into the inbox's index by execution, where the
+// worker finds the duplicates.
 
 // MayStandForOthers reports whether a job may merge duplicates: its event is unique, and goes to the job's handler
 // rather than to OnFailure.

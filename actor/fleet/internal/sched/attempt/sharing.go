@@ -9,6 +9,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
+// Under an execution's lock, a task first reads the state and the events again. An owner that gives up a slot takes
+// the lock before it delegates the running event, so the next owner waits for it. A process that steals an event
+// records its start in the row, which tells the others that the event is taken. So nobody has to announce idle
+// workers.
+
 // sharing is the one mechanism by which a handler runs outside its slot's owner. An event is delegated,
 // which shows it to all processes: by an owner that cannot handle it, has no worker for it, or gives the slot up
 // while the handler runs. From then on every handler of the execution runs under the execution's lock,

@@ -3,6 +3,25 @@
 //
 // A [Feed] has no goroutine, lock, clock or connection. Its caller asks [Feed.Next] for a read, has
 // it performed, and reports back to [Feed.Done]. One read is in flight at a time.
+//
+// # Reading
+//
+// A process delivers its own sends without a read where it can (shortcut.go), and otherwise polls. A busy sender
+// first reads only the highest number, and skips the poll if its own sends account for it. Timers are read ahead
+// (sweep.go, heard.go). On PostgreSQL a row may become visible after one with a higher number, so each poll rereads
+// from the watermark (watermark.go).
+//
+// A slot that was just gained, or a definition that has run out of memory, has a scan of its own until it has caught
+// up. Each page of that scan comes with the timers and delegated events of its executions, so the new owner handles
+// them in the order in which the old one would have.
+//
+// # Dead rows
+//
+// Under an old snapshot of PostgreSQL, a read pays for each removed row in its range, and no LIMIT bounds that. So
+// scans only move forward, and the highest number comes from the sequence. Two reads do go back, as a safety net: the
+// audit for rollbacks, and the sweep for timers. Both read less while the server's statistics count more than 10,000
+// dead rows. The audit then checks 10,000 numbers a minute, and a sweep skips what was due before the previous sweep
+// began, except for delegated rows.
 package feed
 
 import (

@@ -1,6 +1,10 @@
 // Package permit shares limits among processes. Each limit has a ledger for each group: one row, which
 // a process reads, changes by a pure function, and writes back if nobody else has. Permits leave it in
 // blocks, so that most handlers start without a request.
+//
+// A process stops using permits before it writes that it returns them, and uses new ones only after a confirmed
+// write. So a lost response never lets a limit be exceeded. A rate is a timetable, in which a process reserves the
+// next starts.
 package permit
 
 import (

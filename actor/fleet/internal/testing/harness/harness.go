@@ -1,4 +1,8 @@
 // Package harness runs black-box tests of fleets on each engine, in fake time. Only tests import it.
+//
+// The engines are SQLite in memory, a double of rqlite that fails now and then, and real servers. The engine of a
+// real server lives outside of the bubble, whose clock stands still while it works. A few tests run in real time, for
+// what fake time cannot show: how a database wakes its clients, and kill -9.
 package harness
 
 import (

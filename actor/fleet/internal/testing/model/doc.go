@@ -2,4 +2,7 @@
 // script, a real fleet runs it in fake time through its public API, and after each step all that the API
 // shows has to be what a reference model allows. That model is written from the docs, and imports nothing
 // of the product. A script that fails is shrunk, and printed as a case for TestCases.
+//
+// A script has sends, calls, operators' actions, erasures, restarts and lost leases, and runs on SQLite. Where the
+// docs leave an order open, the model follows each one.
 package model

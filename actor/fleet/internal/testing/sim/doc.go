@@ -5,4 +5,13 @@
 //	go test ./actor/fleet/internal/testing/sim                         # fixed seeds
 //	make simulate SEEDS=100000                                 # or FOR=10m
 //	go test ./actor/fleet/internal/testing/sim -run Seeds -seed 17 -v  # the trace of one
+//
+// The processes have tiny limits, and run the real package permit too. The faults are lost responses, late numbers,
+// crashes, stalls, clock skew, rollbacks, old programs and operators' commands. Order, overlap, timers, backoff and
+// counters are checked at each step, and progress once the faults stop.
+//
+// Models cannot judge the driver, the executors or a commit's SQL. So make simulate also runs TestJobsInAStorm of
+// package jobstest: whole fleets in fake time on each engine, under kills, lost responses and repeated requests.
+// There a seed fixes the load and the faults, but not the order of goroutines. make simulate-faults plants faults in
+// the real code, and expects each to be found.
 package sim

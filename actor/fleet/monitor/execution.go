@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/internal/ops/fanout"
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/ops/runview"
@@ -60,9 +61,8 @@ func (v *one) CanSend() bool { return v.Standing.Status != "" && !v.Standing.Sta
 func (v *one) Awaited() string {
 	if v.Journal != nil {
 		for _, e := range v.Journal.Entries {
-			if e.Kind == "receive" && e.State == "waiting" && !strings.Contains(e.Name, "##") {
-				name, _, _ := strings.Cut(e.Name, "#") // the number of its use
-				return name
+			if e.Kind == "receive" && e.State == "waiting" {
+				return strings.ReplaceAll(runlog.BaseName(e.Name), "##", "#") // the journal doubles that sign
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package selection
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -13,7 +14,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// A job that has not ended is a queued execution, whatever its state. So a filter by state looks in two places: first
+// A job that has not ended is a queued execution, whatever its state, unless its id is suspended. So a filter by state looks in two places: first
 // among the starts in the inbox, and then among the stored executions. A cursor says in which of them it stands.
 const (
 	amongJobs   = "jobs:"
@@ -72,20 +73,27 @@ func (q Executions) errorsByState(ctx context.Context, f *fleet.Fleet) ([]store.
 	return counts, err
 }
 
-// jobStates returns, by id, the states of the jobs that wait at the queued executions of a list: see [jobrows.StatesAt].
+// mayBeJob reports whether a listed execution may stand for jobs that have not ended.
+func mayBeJob(it *store.Summary) bool {
+	isHeld := it.Status == store.StatusSuspended && it.ActivePath == "" // a run has a position
+	return it.Status == fleet.StatusQueued || isHeld
+}
+
+// jobStates returns, by id, the states of the jobs that wait at the executions of a list: see [jobrows.StatesAt].
 func jobStates(ctx context.Context, f *fleet.Fleet, list []store.Summary) (map[string][]jobrows.State, error) {
 	var ids []string
 	for _, it := range list {
-		if it.Status == fleet.StatusQueued {
+		if mayBeJob(&it) {
 			ids = append(ids, it.ID)
 		}
 	}
-	return jobrows.StatesAt(ctx, f.Store().Sync(), ids)
+	slices.Sort(ids)
+	return jobrows.StatesAt(ctx, f.Store().Sync(), slices.Compact(ids))
 }
 
-// spareOtherJobs takes those out of a list at whose id the action would end a job that is not in the selected state. An
-// action goes to an id, and so to all jobs that wait there.
-func (q Executions) spareOtherJobs(ctx context.Context, f *fleet.Fleet, a fleet.Action, list []store.Summary) ([]store.Summary, error) {
+// spareOtherJobs takes those out of a list at whose id the action would end or remove a job that is not in the selected
+// state. An action goes to an id, and so to all its jobs.
+func (q Executions) spareOtherJobs(ctx context.Context, f *fleet.Fleet, a fleet.Action, list []store.Summary) (kept []store.Summary, _ error) {
 	endsJobs := a == fleet.ActionCancel || a == fleet.ActionTerminate || a == fleet.ActionDelete
 	if !endsJobs || !q.seeksJobs() {
 		return list, nil
@@ -95,5 +103,18 @@ func (q Executions) spareOtherJobs(ctx context.Context, f *fleet.Fleet, a fleet.
 		return nil, err
 	}
 	isOther := func(s jobrows.State) bool { return s != jobrows.State(q.state) }
-	return slices.DeleteFunc(slices.Clone(list), func(it store.Summary) bool { return slices.ContainsFunc(states[it.ID], isOther) }), nil
+	for i, load := range loadAll(ctx, f, list) {
+		x, err := load.Await(ctx)
+		isUnreadable := errors.Is(err, store.ErrInvalidData) || errors.Is(err, store.ErrInvalid) // the action decides
+		if err != nil && !isUnreadable && !errors.Is(err, store.ErrNotFound) {
+			return nil, err
+		}
+		it := list[i]
+		// Later jobs go on without a parked one, so the record at its id may be the latest result there.
+		hasLaterEnd := err == nil && q.state == State(jobrows.Parked) && x.Status.Finished() && x.CreatedAt.After(it.CreatedAt)
+		if !hasLaterEnd && !slices.ContainsFunc(states[it.ID], isOther) {
+			kept = append(kept, it)
+		}
+	}
+	return kept, nil
 }

@@ -108,10 +108,11 @@ func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.
 			if record.IsHalted(&it) {
 				s.Phase = record.Halted.String()
 			}
-			if states := jobs[it.ID]; len(states) > 0 {
+			states := jobs[it.ID]
+			if len(states) > 0 && s.Phase == "" {
 				s.Phase = string(states[0])
 			}
-			if q.seeksJobs() && it.Status == fleet.StatusQueued { // another job at its id may have its turn first
+			if q.seeksJobs() && slices.Contains(states, jobrows.State(q.state)) { // another job at its id may have its turn first
 				s.Phase = string(q.state)
 			}
 			all[it.ID] = s

@@ -36,7 +36,8 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 		list = slices.DeleteFunc(list, func(it store.Summary) bool {
 			key := [2]string{it.DefinitionID, it.ID}
 			defer func() { seen[key] = true }()
-			return seen[key]
+			isOutOfReach := q.seeksJobs() && it.Status == store.StatusSuspended && !(Named{Summary: it}).Allows(a) // a job that is held
+			return seen[key] || isOutOfReach
 		})
 		kept, err := q.spareOtherJobs(ctx, f, a, list)
 		if err != nil {
@@ -80,8 +81,8 @@ func (t *Targets) Remark() string {
 	if t.Spared == 0 {
 		return ""
 	}
-	return "Left out, since jobs in another state wait at the same id and would end too: " + words.Number(store.Count{N: t.Spared}, "execution") +
-		". Name such an id to end all its jobs."
+	return "Left out, since the same id has jobs in another state too: " + words.Number(store.Count{N: t.Spared}, "execution") +
+		". Name such an id to change all its jobs."
 }
 
 func (t *Targets) add(ctx context.Context, f *fleet.Fleet, a fleet.Action, list []store.Summary, limit int) error {

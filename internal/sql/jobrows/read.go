@@ -87,6 +87,8 @@ type Search struct {
 	State State
 	// Definition is "" for all.
 	Definition string
+	// LatestFirst turns the order within each range of an index round.
+	LatestFirst bool
 }
 
 // Page reads about n rows behind a place. It returns the starts among them, and the next place, or nil after the last.
@@ -127,7 +129,7 @@ func (q Search) Page(ctx context.Context, at Place, n int) (found []Start, next 
 
 func (q Search) read(ctx context.Context, from source, at Place, n int) ([]query.Row, error) {
 	b := newStatement(q.Store.Engine().Traits().Dialect, clock.Now(q.Store.Engine()))
-	sql := b.rows(from, at, n, false)
+	sql := b.rows(from, at, n, q.LatestFirst)
 	return query.Rows(ctx, q.Store, "jobs in a state", sql, b.args...)
 }
 

@@ -1,13 +1,13 @@
 package jobrows
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/sql/inboxrow"
-	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -47,11 +47,12 @@ type statement struct {
 	args    []engine.Value
 	// now and until are the parameters for the present time: see stateOf.
 	now, until string
+	nowMillis  int64
 }
 
 func newStatement(d engine.Dialect, now time.Time) *statement {
-	b := &statement{dialect: d}
-	b.now = b.bind(engine.Int(now.UnixMilli()))
+	b := &statement{dialect: d, nowMillis: now.UnixMilli()}
+	b.now = b.bind(engine.Int(b.nowMillis))
 	b.until = b.bind(engine.Text(inboxrow.Until(now)))
 	return b
 }
@@ -71,9 +72,9 @@ func (b *statement) bindText(text string) string {
 // state is null for a row that starts no open job, or that counts for another source or definition.
 func (b *statement) rows(s source, behind Place, n int, latestFirst bool) string {
 	d := b.dialect
-	where, order := b.within(s, behind)
+	where, order := b.within(s, behind, latestFirst)
 	direction := ""
-	if latestFirst && !s.byTime {
+	if latestFirst {
 		direction = " DESC"
 	}
 	counts := strings.ReplaceAll(s.owns, "{now}", b.now)
@@ -89,20 +90,32 @@ func (b *statement) rows(s source, behind Place, n int, latestFirst bool) string
 }
 
 // within returns the condition and the order by which the source's index, and no other, serves a query.
-func (b *statement) within(s source, behind Place) (where string, order []string) {
-	seq := b.bind(engine.Int(behind.Seq))
+func (b *statement) within(s source, behind Place, latestFirst bool) (where string, order []string) {
+	beyond, upTo := ">", "<="
+	if latestFirst {
+		beyond, upTo = "<", ">="
+	}
+	if latestFirst && behind.Seq == 0 {
+		behind.Due, behind.Seq = math.MaxInt64, math.MaxInt64
+	}
+	seq, stage := b.bind(engine.Int(behind.Seq)), Stage(b.dialect)
 	if s.byTime {
-		return s.index + ` AND due<=` + b.now + ` AND (due,seq)>(` + b.bind(engine.Int(behind.Due)) + `,` + seq + `)`, []string{"q.due", "q.seq"}
+		due := b.bind(engine.Int(min(behind.Due, b.nowMillis)))
+		return s.index + ` AND due<=` + b.now + ` AND (due,seq)` + beyond + `(` + due + `,` + seq + `)`, []string{"q.due", "q.seq"}
 	}
-	definition, stage := b.bindText(behind.Definition), Stage(b.dialect)
-	where, order = s.index+` AND `+plan.BehindInDefinition(b.dialect, definition, seq), []string{"q.definition_id", "q.seq"}
-	switch {
-	case s.stage == "":
-		return where, order
-	case b.dialect == engine.SQLite:
-		return where + ` AND ` + stage + `=` + s.stage, order
+	definition := b.bindText(behind.Definition)
+	if b.dialect == engine.SQLite {
+		where = s.index + ` AND definition_id=` + definition + ` AND seq` + beyond + seq
+		if s.stage != "" {
+			where += ` AND ` + stage + `=` + s.stage
+		}
+		return where, []string{"q.definition_id", "q.seq"}
 	}
-	// PostgreSQL has no statistics on the stage. It would take an equality for rare, and sort all rows that have it.
-	where = s.index + ` AND definition_id=` + definition + ` AND (` + stage + `,seq)>(` + s.stage + `,` + seq + `) AND ` + stage + `<=` + s.stage
-	return where, []string{stage, "q.seq"}
+	// PostgreSQL gets a range of pairs. With a condition on the number alone, it may take the primary key through all
+	// timers. And it has no statistics on the stage, so it would take an equality for rare, and sort all rows that have it.
+	where, column, value := s.index, "definition_id", definition
+	if s.stage != "" {
+		where, column, value = s.index+` AND definition_id=`+definition, stage, s.stage
+	}
+	return where + ` AND (` + column + `,seq)` + beyond + `(` + value + `,` + seq + `) AND ` + column + upTo + value, []string{column, "q.seq"}
 }

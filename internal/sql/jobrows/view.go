@@ -83,7 +83,7 @@ func hasSuccessor(d engine.Dialect) string {
 		began = timeOf(d, `quorate_micros(CAST(e.data AS TEXT),'created_at')/1000`, "1e3")
 	}
 	isLater := `CASE WHEN q.parked=0 OR ` + parkedLater + ` THEN true ELSE ` + sentAt(d) + `>=` + began + ` END`
-	return `EXISTS(SELECT 1 FROM quorate_inbox q WHERE q.execution_id=e.id AND ` + isOpenStart(d) + ` AND ` + isLater + ` LIMIT 1 OFFSET 0)`
+	return `EXISTS(SELECT 1 FROM quorate_inbox q WHERE q.execution_id=e.id AND q.definition_id||''=e.definition_id AND ` + isOpenStart(d) + ` AND ` + isLater + ` LIMIT 1 OFFSET 0)`
 }
 
 func hasFinished(table string) string {

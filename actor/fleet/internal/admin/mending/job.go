@@ -3,6 +3,7 @@ package mending
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
@@ -58,7 +59,8 @@ func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 		if hasOldWorker {
 			return errOldWorker
 		}
-		send := store.Send{DefinitionID: s.DefinitionID, ExecutionID: s.ID, Event: start}
+		// The event keeps the time of its first send. Without a due time it would count as late since then.
+		send := store.Send{DefinitionID: s.DefinitionID, ExecutionID: s.ID, Event: start, At: time.Now().Truncate(time.Millisecond)}
 		c := &store.Commit{Execution: record.Requeued(s.x), Sends: []store.Send{send}}
 		record.Adopt(c.Execution, &store.InboxEntry{Send: send})
 		if record.IsCall(&start) { // a caller that repeats its key gets the new outcome

@@ -5,20 +5,23 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
-// InState returns a page of the queued executions that q selects, and at whose id a job is in an open state. It reads
-// about as many events as a page holds, so the page may be short or empty even if it is not the last. The earliest jobs
-// of each definition come first. keepsError gets the whole last error of each.
+// InState returns a page of the jobs in an open state that q selects, each as the summary of its id. It reads about as
+// many events as a page holds, so the page may be short or empty even if it is not the last. The jobs of each definition
+// come in the order in which they were sent, or with NewestFirst the other way round. keepsError gets the whole last
+// error of each.
 func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.State, keepsError func(string) bool) (page store.Page, err error) {
 	at, err := parsePlace(q.Cursor)
 	if err != nil {
@@ -27,7 +30,7 @@ func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.St
 	if len(q.Labels) > 0 || !q.FinishedBefore.IsZero() { // a job that has not ended has neither
 		return page, nil
 	}
-	search := jobrows.Search{Store: r.Store.Sync(), State: state, Definition: q.DefinitionID}
+	search := jobrows.Search{Store: r.Store.Sync(), State: state, Definition: q.DefinitionID, LatestFirst: q.NewestFirst}
 	starts, next, err := search.Page(ctx, at, min(cmp.Or(q.Limit, 100), storedPage))
 	if err != nil {
 		return page, err
@@ -38,23 +41,18 @@ func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.St
 			refs = append(refs, lookup.Ref{Definition: start.Definition, ID: start.ID, Seq: start.Seq, Parked: state == jobrows.Parked})
 		}
 	}
-	var found []*Execution
-	err = r.each(ctx, refs, func(x *Execution) bool {
-		found = append(found, x)
-		return true
-	})
-	if err != nil {
-		return page, err
-	}
-	slices.SortFunc(found, func(a, b *Execution) int {
-		return cmp.Or(strings.Compare(a.First.DefinitionID, b.First.DefinitionID), cmp.Compare(a.First.Seq, b.First.Seq))
-	})
-	for _, x := range found {
-		isInState := x.First.Event.Kind == record.StartKind && lifecycle.StateOfJob(x.Stored, x.First, time.Now()) == state
-		_, lastError := lifecycle.FailuresOf(x.First)
-		it := x.summary()
-		if isInState && matches(&q, &it) && keepsError(lastError) {
-			page.Items = append(page.Items, it)
+	for some := range slices.Chunk(refs, batch) {
+		jobs, err := r.openJobs(ctx, some)
+		if err != nil {
+			return store.Page{}, err
+		}
+		for _, job := range jobs {
+			isInState := lifecycle.StateOfJob(job.Stored, job.First, time.Now()) == state
+			_, lastError := lifecycle.FailuresOf(job.First)
+			it := job.summaryOfJob()
+			if isInState && matches(&q, &it) && keepsError(lastError) {
+				page.Items = append(page.Items, it)
+			}
 		}
 	}
 	if next != nil {
@@ -62,6 +60,53 @@ func (r Reader) InState(ctx context.Context, q store.ListQuery, state jobrows.St
 		page.Next = base64.RawURLEncoding.EncodeToString(text)
 	}
 	return page, nil
+}
+
+// openJobs reads some events and their executions. It keeps the starts of open jobs, in their order.
+func (r Reader) openJobs(ctx context.Context, refs []lookup.Ref) (jobs []*Execution, _ error) {
+	loads := process.LoadAll(ctx, r.Store, refs, func(ref lookup.Ref) string { return ref.ID })
+	stored := make([]*store.Execution, len(refs))
+	isReadable := make([]bool, len(refs))
+	for i, load := range loads {
+		x, err := load.Await(ctx)
+		switch {
+		case errors.Is(err, store.ErrInvalid), errors.Is(err, store.ErrInvalidData): // no handler could get it either
+		case err != nil && !errors.Is(err, store.ErrNotFound):
+			return nil, err
+		default:
+			stored[i], isReadable[i] = x, true
+		}
+	}
+	entries := make(map[int64]*store.InboxEntry, len(refs))
+	if err := r.VisitEntries(ctx, refs, func(e *store.InboxEntry) { entries[e.Seq] = e }); err != nil {
+		return nil, err
+	}
+	for i, ref := range refs {
+		e := entries[ref.Seq]
+		isStart := e != nil && e.Event.Kind == record.StartKind
+		if isStart && isReadable[i] && (r.Begins(stored[i], e) || isHeldJob(stored[i], e)) {
+			jobs = append(jobs, &Execution{Stored: stored[i], First: e})
+		}
+	}
+	return jobs, nil
+}
+
+// isHeldJob reports whether a start waits at an id that is suspended or halted. It leaves out the job that has caused
+// the halt, which is listed as its stored execution.
+func isHeldJob(x *store.Execution, start *store.InboxEntry) bool {
+	if x == nil || x.Status != store.StatusSuspended || x.DefinitionID != start.DefinitionID {
+		return false
+	}
+	return !record.HasStarted(x) && !record.IsHaltedBy(x, start) && lifecycle.IsOpenJob(x, start)
+}
+
+// summaryOfJob is summary for a job that may be held. Actions go by the status and the creation of what is stored then.
+func (q *Execution) summaryOfJob() store.Summary {
+	it := q.summary()
+	if q.Stored != nil && q.Stored.Status == store.StatusSuspended {
+		it.Status, it.CreatedAt = store.StatusSuspended, q.Stored.CreatedAt
+	}
+	return it
 }
 
 func parsePlace(cursor string) (at jobrows.Place, err error) {

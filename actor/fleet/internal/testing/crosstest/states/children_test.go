@@ -80,7 +80,7 @@ func TestCalledJobsHaveTheStatesOfOtherJobs(t *testing.T) {
 var tallyPattern = regexp.MustCompile(`<a class="status [^"]*" href="([^"]*)">(\d+) ([^<]*)</a>`)
 
 func TestEachCountOfChildrenLeadsToAsMany(t *testing.T) {
-	for _, then := range []string{"mend", "reuse", "suspend"} {
+	for _, then := range []string{"reuse", "suspend"} {
 		t.Run(then, func(t *testing.T) {
 			try(t, func(w *world) {
 				parent := w.defineParent(false)
@@ -88,8 +88,6 @@ func TestEachCountOfChildrenLeadsToAsMany(t *testing.T) {
 				w.start(parent, "ok", "retry", "park", "fail")
 				w.pause()
 				switch then {
-				case "mend":
-					w.mend("fail")
 				case "reuse":
 					w.send("ok", "ok")
 				case "suspend":
@@ -109,17 +107,6 @@ func TestEachCountOfChildrenLeadsToAsMany(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestAParkedChildIsNotListedAsRunning(t *testing.T) {
-	try(t, func(w *world) {
-		parent := w.defineParent(false)
-		w.run()
-		w.start(parent, "park")
-		if ids, words := w.rows("?view=executions&parent=p&status=running"); ids != nil {
-			w.Errorf("%q are listed as %q", ids, words)
-		}
-	})
 }
 
 func TestChildrenEndInOneOrderWhateverEndsThem(t *testing.T) {

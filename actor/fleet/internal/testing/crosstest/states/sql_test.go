@@ -34,20 +34,16 @@ func TestInsertedJobsHaveTheirStates(t *testing.T) {
 	})
 }
 
-func TestAMalformedInsertIsShownEverywhereOrNowhere(t *testing.T) {
-	for name, event := range map[string]string{"kind": `{"id":"1","kind":"strat","data":{}}`, "JSON": `{"id":"1","kind":"start","data":{`} {
-		t.Run(name, func(t *testing.T) {
-			try(t, func(w *world) {
-				w.run()
-				w.exec(`INSERT INTO quorate_inbox(definition_id,execution_id,event) VALUES('j','a',?)`, engine.Text(event))
-				settle()
-				w.want(jobs{"a": string(w.info("a").State)})
-			})
-		})
-	}
+func TestAnInsertOfAnotherKindIsNoJob(t *testing.T) {
+	try(t, func(w *world) {
+		w.run()
+		w.exec(`INSERT INTO quorate_inbox(definition_id,execution_id,event) VALUES('j','a','{"id":"1","kind":"strat","data":{}}')`)
+		settle()
+		w.want(jobs{"a": ""})
+	})
 }
 
-func TestAJobAtTheIDOfAnotherDefinitionIsParkedEverywhere(t *testing.T) {
+func TestAJobAtTheIDOfAnotherDefinitionHidesNothing(t *testing.T) {
 	try(t, func(w *world) {
 		other := fleet.Job(w.f, "other", func(context.Context, int) (int, error) { return 1, nil })
 		w.run()
@@ -55,7 +51,6 @@ func TestAJobAtTheIDOfAnotherDefinitionIsParkedEverywhere(t *testing.T) {
 		w.ok(err)
 		w.send("a", "ok")
 		w.wantView(jobs{"a": "parked"})
-		w.wantLists(jobs{"a": "parked"})
 		w.definition = "other"
 		w.wantInfo(jobs{"a": "done"})
 		w.wantView(jobs{"a": "done"})

@@ -208,7 +208,7 @@ const (
 		` UNION ALL SELECT c.relname||'.'||a.attname FROM pg_class c JOIN pg_attribute a ON a.attrelid=c.oid AND a.attnum>0 AND NOT a.attisdropped` +
 		` WHERE c.relkind IN ('r','p') AND c.relname IN ` + ownTables + ` AND pg_table_is_visible(c.oid)` +
 		` UNION ALL SELECT t.tgname::text FROM pg_trigger t WHERE t.tgrelid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND NOT t.tgisinternal` +
-		` UNION ALL SELECT p.proname::text FROM pg_proc p WHERE p.proname IN ('quorate_deleted','quorate_drop_stream','quorate_json','quorate_json_type','quorate_micros','quorate_others','quorate_receive','quorate_relabel','quorate_removed','quorate_value') AND pg_function_is_visible(p.oid)` +
+		` UNION ALL SELECT p.proname::text FROM pg_proc p WHERE p.proname IN ('quorate_deleted','quorate_drop_stream','quorate_json','quorate_json_type','quorate_micros','quorate_others','quorate_receive','quorate_relabel','quorate_removed','quorate_send','quorate_value') AND pg_function_is_visible(p.oid)` +
 		// A table further down the search_path leaves room for ours in the first schema. Not so on
 		// the default path, where ours would hide it from the application too.
 		` UNION ALL SELECT 'elsewhere:'||c.relname FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace WHERE c.relname IN ` + ownTables +
@@ -297,7 +297,7 @@ func (c catalog) lacks(o object) bool {
 	return !c.has[o.name] && !comesWithTable && !putOff
 }
 
-// readCatalog fails if another application's table is in the way.
+// readCatalog fails if another application's table is in the way, or if Citus has distributed one of ours.
 func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
 	objects := sqlSchemaObjects
 	if s.traits.Dialect == engine.PostgreSQL {
@@ -323,6 +323,9 @@ func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
 			}
 			return catalog{}, fmt.Errorf("%w: the table %s is another application's, it has no column %s: use a database or schema of its own", ErrSchema, table, name)
 		}
+	}
+	if err := s.refuseDistributed(ctx, there); err != nil {
+		return catalog{}, err
 	}
 	found := catalog{has: there}
 	if there["quorate_schema"] {

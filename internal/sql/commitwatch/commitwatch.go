@@ -3,7 +3,7 @@
 // That transaction could notify them itself. But all transactions of a server that notify hold one lock
 // until their commit is on the disk, so the application's commits would share no flush. Instead the
 // sending process looks which transactions are open, and notifies when one of them is no longer. Its own
-// transaction writes nothing, and waits for no disk.
+// transaction writes nothing, and waits for no disk. For callers of quorate_send, a worker takes that part.
 package commitwatch
 
 import (
@@ -89,7 +89,7 @@ func (w *Watcher) watch(ctx context.Context, eng engine.Notifier, log *slog.Logg
 		}
 		if err != nil && !warned && !errors.Is(err, engine.ErrClosed) {
 			warned = true
-			log.Warn("store: events of SendTx wait for the next poll, since the fleets could not be woken", "error", err)
+			log.Warn("store: events of SendTx or quorate_send wait for the next poll, since the fleets could not be woken", "error", err)
 		}
 		if (len(watched) == 0 || time.Since(lastSend) > maxWatch) && w.retire() {
 			return

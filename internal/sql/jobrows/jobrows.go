@@ -1,4 +1,4 @@
-// Package jobrows says in SQL how jobs stand: for counts and lists by state, and for the view quorate_jobs.
+// Package jobrows says in SQL how jobs stand: for counts and lists by state, and for the views quorate_jobs and quorate_demand.
 //
 // A job's state is not stored. Until the job ends it follows from the row of its start in the inbox, and afterwards from
 // the status of its execution. The fleet's package lifecycle has the same rules in Go, and a test compares the two.

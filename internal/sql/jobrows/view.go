@@ -11,11 +11,14 @@ const ViewName = "quorate_jobs"
 // View returns the statement that creates the view. It has two parts: a row for each start q that waits, and a row for
 // each execution e that is a workflow's run or a finished job.
 func View(d engine.Dialect) string {
-	create := `CREATE VIEW IF NOT EXISTS `
+	return createView(d) + ViewName + ` AS ` + waitingRows(d) + ` UNION ALL ` + storedRows(d)
+}
+
+func createView(d engine.Dialect) string {
 	if d == engine.PostgreSQL {
-		create = `CREATE OR REPLACE VIEW `
+		return `CREATE OR REPLACE VIEW `
 	}
-	return create + ViewName + ` AS ` + waitingRows(d) + ` UNION ALL ` + storedRows(d)
+	return `CREATE VIEW IF NOT EXISTS `
 }
 
 func waitingRows(d engine.Dialect) string {

@@ -70,6 +70,7 @@ func commits() []bound {
 func inbox() []bound {
 	return slices.Concat(byKey(0, "last event", "any event", "count events"), []bound{
 		is("writers", 0, 0, "the server's locks").only(onPostgres),
+		is("count calls", 0, 0, "a sequence").only(onPostgres),
 		is("survey", 0, 0, "the server's statistics").only(onPostgres),
 		is("members", few, 0, "the processes of one definition").rare(),
 		is("raw execution", few, 0, "its key").rare(),

@@ -41,6 +41,7 @@ func (w *worker) listen(ctx context.Context) {
 			continue
 		}
 		if errors.Is(err, errors.ErrUnsupported) {
+			w.cannotListen.Store(true)
 			w.process.Log.Info("fleet: notifications do not work on this connection, so the inbox is polled", "reason", err)
 			return
 		}

@@ -68,6 +68,10 @@ type worker struct {
 	tasks       sync.WaitGroup // background loops
 	locks       executionLocks
 	watching    atomic.Bool // see watchChanges
+	// sqlSendsTurn has room for the one call of watchSQLSends that reads.
+	sqlSendsTurn chan struct{}
+	// cannotListen tells that notifications never arrive, as behind a pooler.
+	cannotListen atomic.Bool
 	driver
 }
 
@@ -79,6 +83,8 @@ func newWorker(ctx context.Context, p *process.Process, leases *coordination.Pro
 		env:         invoke.Env{Control: control.Operator{Process: p}},
 		definitions: definitions,
 		locks:       executionLocks{provider: leases, lease: cfg.Lease},
+
+		sqlSendsTurn: make(chan struct{}, 1),
 	}
 }
 
@@ -132,6 +138,7 @@ func (w *worker) own(ctx context.Context, d *Definition, lease *coordination.Slo
 	defer context.AfterFunc(lease.Lease(), func() { w.input(func(c *sched.Core) { c.Lose(slot) }) })()
 	if lease.Number == 0 && lease.Has("") {
 		w.tasks.Go(func() { w.watchChanges(ctx) })
+		w.tasks.Go(func() { w.watchSQLSends(ctx) })
 		w.tasks.Go(func() { d.Lead(ctx) })
 	}
 	d.tenures[lease.Number].Store(lease)

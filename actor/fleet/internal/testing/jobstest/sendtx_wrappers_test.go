@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -149,7 +150,7 @@ func TestSendTxWakesFleetsFromOutsideTheTransaction(t *testing.T) {
 	}
 }
 
-// BenchmarkSendTx compares transactions that send with those that insert a plain row, where a flush takes 4 ms.
+// BenchmarkSendTx compares transactions that call SendTx or quorate_send with those that insert a plain row, where a flush takes 4 ms.
 // It then reports how long after its commit a job begins on an idle fleet. It needs a superuser.
 func BenchmarkSendTx(b *testing.B) {
 	check := func(err error) {
@@ -187,6 +188,12 @@ func BenchmarkSendTx(b *testing.B) {
 	sendTo := func(definition string) func(*sql.Tx) error {
 		return func(tx *sql.Tx) error { return sender.SendTx(ctx, tx, definition, fmt.Sprint(ids.Add(1)), "go", nil) }
 	}
+	callFor := func(definition string) func(*sql.Tx) error {
+		return func(tx *sql.Tx) error {
+			_, err := tx.ExecContext(ctx, "SELECT quorate_send($1,$2,'{}',kind=>'go')", definition, fmt.Sprint(ids.Add(1)))
+			return err
+		}
+	}
 	crowd := func(write func(*sql.Tx) error) func(*testing.B) {
 		return func(b *testing.B) {
 			var done atomic.Int64
@@ -207,22 +214,28 @@ func BenchmarkSendTx(b *testing.B) {
 		return err
 	}))
 	b.Run("send", crowd(sendTo("unhandled")))
+	b.Run("function", crowd(callFor("unhandled")))
 
+	transact(callFor("unhandled")) // so that the worker watches the function from its start
 	worker, begun := openFleet(), make(chan time.Time, 1)
 	fleet.On(fleet.Define[struct{}](worker, "job"), "go", func(context.Context, *fleet.Step[struct{}], struct{}) error {
 		begun <- time.Now()
 		return nil
 	})
 	go func() { _ = worker.Run(ctx) }() // Close waits for it
-	b.Run("pickup", func(b *testing.B) {
-		var delays []time.Duration
-		for b.Loop() {
-			time.Sleep(100 * time.Millisecond)
-			transact(sendTo("job"))
-			committed := time.Now()
-			delays = append(delays, (<-begun).Sub(committed))
+	pickup := func(write func(*sql.Tx) error) func(*testing.B) {
+		return func(b *testing.B) {
+			var delays []time.Duration
+			for b.Loop() {
+				time.Sleep(100*time.Millisecond + rand.N(100*time.Millisecond)) // out of step with the worker's looks
+				transact(write)
+				committed := time.Now()
+				delays = append(delays, (<-begun).Sub(committed))
+			}
+			slices.Sort(delays)
+			b.ReportMetric(delays[len(delays)/2].Seconds()*1000, "median-ms")
 		}
-		slices.Sort(delays)
-		b.ReportMetric(delays[len(delays)/2].Seconds()*1000, "median-ms")
-	})
+	}
+	b.Run("pickup", pickup(sendTo("job")))
+	b.Run("pickup of function", pickup(callFor("job")))
 }

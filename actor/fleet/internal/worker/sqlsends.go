@@ -1,0 +1,75 @@
+package worker
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/commitwatch"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// The function quorate_send notifies nobody, since transactions that notify share no flush. Its caller has no process
+// of ours that could do so after the commit, as that of SendTx has. So a worker watches the function's counter, and
+// takes each move of it for a call of SendTx of its own.
+
+const (
+	sqlSendsInterval = 40 * time.Millisecond
+	// unusedInterval spares a database in which nobody has ever called the function.
+	unusedInterval = 15 * time.Second
+	// failedInterval follows a look that has failed.
+	failedInterval = time.Second
+
+	lastCall = `SELECT coalesce(pg_sequence_last_value('` + plan.SendCalls + `'),0) AS calls`
+)
+
+// watchSQLSends wakes the fleets for the events of quorate_send, until ctx ends. It runs for each definition whose first
+// slot is owned, and one of these reads for all.
+func (w *worker) watchSQLSends(ctx context.Context) {
+	st := w.process.Store.Sync()
+	notifier, canNotify := st.Engine().(engine.Notifier)
+	if !canNotify || st.Traits().Dialect != engine.PostgreSQL {
+		return
+	}
+	select {
+	case w.sqlSendsTurn <- struct{}{}:
+		defer func() { <-w.sqlSendsTurn }()
+	case <-ctx.Done():
+		return
+	}
+	var commits commitwatch.Watcher
+	defer commits.Close()
+
+	var seen int64
+	for pause := time.Duration(0); retry.Sleep(ctx, pause) && !w.cannotListen.Load(); {
+		calls, err := w.countSQLSends(ctx)
+		if err != nil {
+			if ctx.Err() == nil && w.env.News.IsNews("calls of quorate_send") {
+				w.process.Log.Warn("fleet: events of quorate_send wait for the next poll, since its calls cannot be counted", "error", err)
+			}
+			pause = max(pause, failedInterval)
+			continue
+		}
+		if calls != seen {
+			seen = calls
+			commits.Sent(notifier, w.process.Log)
+		}
+		pause = sqlSendsInterval
+		if calls == 0 {
+			pause = unusedInterval
+		}
+	}
+}
+
+func (w *worker) countSQLSends(ctx context.Context) (int64, error) {
+	st := w.process.Store.Sync()
+	ctx, cancel := context.WithTimeout(ctx, st.TimeLimit())
+	defer cancel()
+	row, err := query.First(ctx, st, "count calls", lastCall)
+	if err != nil {
+		return 0, err
+	}
+	return row.Int(0), nil
+}

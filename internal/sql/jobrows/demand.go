@@ -1,0 +1,50 @@
+package jobrows
+
+import (
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// DemandName is that of the view for autoscalers. Its columns are promised to other programs: see docs/sizing.md.
+const DemandName = "quorate_demand"
+
+// demandWindow is how many due events the view reads of each definition, and how many that were sent for later of all
+// together. It reads the latest, since events that cannot be handled gather at the front.
+const demandWindow = "50000"
+
+// Demand returns the statement that creates the view. It has a row for each definition that has due events, with the
+// number of executions on which a worker could work now.
+func Demand(d engine.Dialect) string {
+	const (
+		columns = `definition_id,execution_id,due,retry_at`
+		plain   = ` FROM quorate_inbox WHERE ` + inboxrow.SQLPlain
+		// This jumps from one definition to the next in the index.
+		withPlain = `SELECT min(definition_id)` + plain +
+			` UNION ALL SELECT (SELECT min(definition_id)` + plain + ` AND definition_id>p.name) FROM with_plain p WHERE p.name IS NOT NULL`
+		definitions = `SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue`
+	)
+	now := `(SELECT CAST(` + nowMillis(d) + ` AS BIGINT))`
+	overdue := `SELECT ` + columns + ` FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=` + now + ` ORDER BY due DESC,seq DESC LIMIT ` + demandWindow
+	latest := `SELECT ` + columns + plain + ` AND ` + plan.BehindInDefinition(d, "d.name", "0") + ` ORDER BY definition_id DESC,seq DESC LIMIT ` + demandWindow
+	events := `SELECT * FROM (` + latest + `) l UNION ALL SELECT * FROM overdue WHERE definition_id=d.name`
+
+	// An event in backoff holds up the others of its execution. Only an urgent one, such as a request to cancel, passes it.
+	isSuspended := `coalesce((SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE ` + query.InByteOrder(d, "e.id") + `=q.execution_id),false)`
+	isReady := `min(CASE WHEN q.due=1 THEN q.retry_at END)<=` + now + ` OR max(q.retry_at)<=` + now + ` AND NOT ` + isSuspended
+	ready := `SELECT count(*) FROM (SELECT 1 FROM (` + events + `) q GROUP BY q.execution_id HAVING ` + isReady + `) r`
+
+	return createView(d) + DemandName + ` AS WITH RECURSIVE overdue AS (` + overdue + `),with_plain(name) AS (` + withPlain + `)` +
+		` SELECT d.name AS definition,CASE WHEN ` + isPaused(d, "d.name") + ` THEN 0 ELSE (` + ready + `) END AS executions FROM (` + definitions + `) d`
+}
+
+// isPaused looks for a definition in the fleet's settings: see record.SettingsID.
+func isPaused(d engine.Dialect, definition string) string {
+	const isSettings = `s.id='quorate/fleet'`
+	paused := textAt(d, "s.data", "context", "paused")
+	if d == engine.PostgreSQL {
+		return `EXISTS(SELECT 1 FROM executions s WHERE ` + isSettings + ` AND CAST(` + paused + ` AS jsonb)@>to_jsonb(` + definition + `))`
+	}
+	return `EXISTS(SELECT 1 FROM executions s,json_each(` + paused + `) j WHERE ` + isSettings + ` AND j.value=` + definition + `)`
+}

@@ -19,23 +19,30 @@ import (
 // package actor/telemetry has for the same figures.
 type metrics struct {
 	look func(context.Context) ([]fleet.Status, int64, error)
+	// lookAtDemand may be nil.
+	lookAtDemand func(context.Context) (map[string]int64, error)
 
 	mu     sync.Mutex
 	next   time.Time // no look before
 	all    []fleet.Status
 	events int64 // that were ever accepted
 	err    error
+
+	demand    map[string]int64
+	demandErr error
 }
 
 // metricsInterval is for how long a look at the database serves all who ask.
 const metricsInterval = 5 * time.Second
 
 func newMetrics(f *fleet.Fleet) *metrics {
-	return &metrics{look: func(ctx context.Context) ([]fleet.Status, int64, error) {
+	m := &metrics{look: func(ctx context.Context) ([]fleet.Status, int64, error) {
 		all, err := f.Status(ctx)
 		n, err2 := f.Store().Sync().Accepted(ctx)
 		return all, n, errors.Join(err, err2)
 	}}
+	m.lookAtDemand = func(ctx context.Context) (map[string]int64, error) { return readDemand(ctx, f.Store().Sync()) }
+	return m
 }
 
 func (m *metrics) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -52,6 +59,9 @@ func (m *metrics) recent(r *http.Request) []byte {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), 2*metricsInterval)
 		defer cancel()
 		m.all, m.events, m.err = m.look(ctx)
+		if m.err == nil && m.lookAtDemand != nil {
+			m.demand, m.demandErr = m.lookAtDemand(ctx)
+		}
 		m.next = time.Now().Add(metricsInterval)
 	}
 	return m.text()
@@ -111,6 +121,7 @@ func (m *metrics) text() []byte {
 	}
 	steps("quorate_step_runs", "Runs whose step is retrying or hung. Each error is counted to 1000.", func(g oncall.StepGauge) float64 { return float64(g.Runs) })
 	steps("quorate_step_failing_seconds", "For how long the first of these runs has been at the step.", func(g oncall.StepGauge) float64 { return g.Longest.Seconds() })
+	m.writeDemand(&out)
 	gauge("quorate_processes", "Processes that run the definition.", func(s *fleet.Status) float64 { return float64(s.Processes) })
 	gauge("quorate_paused", "1 if the definition is paused, otherwise 0.", func(s *fleet.Status) float64 { return oneIf(s.Paused) })
 	if len(m.all) == 0 || m.all[0].Cleanup.Error != "" {

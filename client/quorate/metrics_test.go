@@ -140,12 +140,12 @@ func prometheusNames(t *testing.T) map[string]bool {
 func TestNamesOfMetrics(t *testing.T) {
 	known := prometheusNames(t)
 	own := scrape(t, &metrics{look: func(context.Context) ([]fleet.Status, int64, error) { return someStatus, 1, nil }})
+	known["quorate_up"], known["quorate_events_sent_total"], known["quorate_demand"] = true, true, true // the command's own
 	for _, name := range regexp.MustCompile(`(?m)^quorate_\w+`).FindAllString(own, -1) {
-		if name != "quorate_up" && name != "quorate_events_sent_total" && !known[name] {
+		if !known[name] {
 			t.Errorf("actor/telemetry does not know %s", name)
 		}
 	}
-	known["quorate_up"], known["quorate_events_sent_total"] = true, true
 
 	words := regexp.MustCompile(`\b(quorate|db|error)_\w+`)
 	var board struct {

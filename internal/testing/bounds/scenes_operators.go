@@ -47,6 +47,8 @@ func (w *world) playOperators(f *fleet.Fleet) {
 			w.Errorf("the view has %d rows for %s", found[0].Len(), id)
 		}
 	}
+	w.scene("demand")
+	must(w.eng.Query(w.ctx, engine.Linearizable, []engine.Statement{{Name: "demand", SQL: `SELECT definition,executions FROM quorate_demand`}}))
 	play("steps of one", "steps -definition saga", "?view=steps&definition=trip")
 	play("failed events", "parked", "parked -by error", "?view=events")
 	play("failed events of one", "parked -execution order/4")

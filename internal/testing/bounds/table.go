@@ -207,6 +207,7 @@ func proportional(n int) []bound {
 		is("find event", n+few, 0, "the due events of its definition").in("result behind a backlog"),
 		is("find event", 2*n+few, 0, "all due events, since an id without an execution has no definition").in("change what has not begun"),
 		is("events of many", 2*n+few, 0, "the due events of their definition"),
+		is("demand", 20*n, 0, "the latest 50,000 due events of each definition, with a look for the execution of each").in("demand"),
 		is("waiting calls", 2*n, 0, "the due events of the calls' definitions"),
 		is("failed events", 3*n, 0, "all parked events").in("failed events of a kind"),
 		is("on call", 3*n, 0, "the groups of limits that were used within two hours, or have a setting").in("limits"),

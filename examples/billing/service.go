@@ -35,6 +35,7 @@ type Service struct {
 func NewService(db *pgxpool.Pool, f *fleet.Fleet, payments Payments) *Service {
 	s := &Service{db: db, payments: payments}
 	s.defineRenewals(f)
+	fleet.Job(f, "statement", s.statement)
 	return s
 }
 

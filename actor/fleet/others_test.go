@@ -53,6 +53,9 @@ func TestIdleFleetAsksLittle(t *testing.T) {
 		if _, ok := eng.(engine.Notifier); !ok {
 			most *= 2 // it looks for what others have sent
 		}
+		if eng.Traits().Dialect == engine.PostgreSQL {
+			most += 60 / 15 // it looks whether anybody has called quorate_send
+		}
 		reads.Store(0)
 		writes.Store(0)
 		time.Sleep(time.Minute)

@@ -36,7 +36,8 @@ RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER AS
 $$DECLARE
 	sent timestamptz:=clock_timestamp();
 	payload text:=data::text;
-	problem text; due_millis bigint:=0; bytes bytea; definition_hash bigint; id_hash bigint;
+	problem text; envelope text; due_millis bigint:=0;
+	bytes bytea; definition_hash bigint; id_hash bigint; slot_number bigint;
 	digest text; period bigint; beside bigint; tokens text[]; is_new boolean;
 BEGIN` + checkArguments + takeKey + fnvInto("definition_hash", "definition") + fnvInto("id_hash", "id") + insertEvent + `
 	PERFORM nextval('` + SendCalls + `');
@@ -101,7 +102,8 @@ var insertEvent = `
 	IF at>sent THEN
 		due_millis:=ceil(extract(epoch FROM least(at,'9999-12-31T00:00:00Z'))*1000);
 	END IF;
-	INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) VALUES(definition,id,(definition_hash<<8)|(id_hash%` + strconv.Itoa(Slots) + `),due_millis,
-		'{"id":"'||replace(gen_random_uuid()::text,'-','')||'","kind":'||to_json(kind)::text||
+	slot_number:=(definition_hash<<8)|(id_hash%` + strconv.Itoa(Slots) + `);
+	envelope:='{"id":"'||replace(gen_random_uuid()::text,'-','')||'","kind":'||to_json(kind)::text||
 		',"created_time":"'||to_char(sent AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS.US"Z"')||'","received_time":null,"data":'||payload||
-		',"meta":{"` + TransactionKey + `":"'||` + serverStart + `||pg_current_xact_id()::text||'"}}');`
+		',"meta":{"` + TransactionKey + `":"'||` + serverStart + `||pg_current_xact_id()::text||'"}}';
+	INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) VALUES(definition,id,slot_number,due_millis,envelope);`

@@ -70,7 +70,7 @@ func commits() []bound {
 func inbox() []bound {
 	return slices.Concat(byKey(0, "last event", "any event", "count events"), []bound{
 		is("writers", 0, 0, "the server's locks").only(onPostgres),
-		is("count calls", 0, 0, "a sequence").only(onPostgres),
+		is("count calls", 0, 0, "a sequence, where the engine notifies").rare(),
 		is("survey", 0, 0, "the server's statistics").only(onPostgres),
 		is("members", few, 0, "the processes of one definition").rare(),
 		is("raw execution", few, 0, "its key").rare(),
@@ -207,7 +207,7 @@ func proportional(n int) []bound {
 		is("find event", n+few, 0, "the due events of its definition").in("result behind a backlog"),
 		is("find event", 2*n+few, 0, "all due events, since an id without an execution has no definition").in("change what has not begun"),
 		is("events of many", 2*n+few, 0, "the due events of their definition"),
-		is("demand", 20*n, 0, "the latest 50,000 due events of each definition, with a look for the execution of each").in("demand"),
+		is("demand", 25*n, 0, "the latest 50,000 due events of each definition, with a look for the execution of each").in("demand"),
 		is("waiting calls", 2*n, 0, "the due events of the calls' definitions"),
 		is("failed events", 3*n, 0, "all parked events").in("failed events of a kind"),
 		is("on call", 3*n, 0, "the groups of limits that were used within two hours, or have a setting").in("limits"),

@@ -92,7 +92,7 @@ func TestSQLSendWritesTheRowsOfSendTx(t *testing.T) {
 	const hour = "SELECT date_trunc('hour',clock_timestamp() AT TIME ZONE 'UTC')::text"
 	const written = `SELECT (SELECT concat_ws(' ',definition_id,execution_id,slot,due,name,event::jsonb-'id'-'created_time'-'meta',` +
 		`event::jsonb->'meta'=jsonb_build_object('quorate_transaction',extract(epoch FROM pg_postmaster_start_time())::bigint||'/'||pg_current_xact_id()))` +
-		` FROM quorate_inbox)||(SELECT string_agg(token,' ' ORDER BY token) FROM quorate_sent)`
+		` FROM quorate_inbox)||(SELECT string_agg(token,' ' ORDER BY token) FROM quorate_sent WHERE token LIKE '~%')` // the tokens of keys
 	rowsOf := func(send func(pgx.Tx) error) (rows string) {
 		tx := s.begin()
 		must(t, send(tx))

@@ -17,6 +17,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/pgcluster"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -151,14 +152,15 @@ func TestSendTxWakesFleetsFromOutsideTheTransaction(t *testing.T) {
 }
 
 // BenchmarkSendTx compares transactions that call SendTx or quorate_send with those that insert a plain row, where a flush takes 4 ms.
-// It then reports how long after its commit a job begins on an idle fleet. It needs a superuser.
+// It then reports how long after its commit a job begins on an idle fleet.
 func BenchmarkSendTx(b *testing.B) {
 	check := func(err error) {
 		if err != nil {
 			b.Error(err)
 		}
 	}
-	ctx, url := b.Context(), postgrestest.Schema(b)
+	// A server that does not flush ignores commit_delay.
+	ctx, url := b.Context(), pgcluster.NewPrimary(b, "--fsync=on").URL()
 	openFleet := func() *fleet.Fleet {
 		f, err := fleet.Open(ctx, postgres.Server(url))
 		if err != nil {

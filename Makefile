@@ -7,12 +7,12 @@ GOVULNCHECK_VERSION = v1.11.0
 PLAIN_SQLITE = -gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false
 
 # IN_NESTED runs a command in each module within this one; users do not get their dependencies.
-# One compiles SQLite from C, which takes minutes with the optimizer. bench/peers is mostly other
-# projects' code, which is not worth a build with the race detector.
+# One compiles SQLite from C, which takes minutes with the optimizer. bench/peers and internal/testing/guest
+# are mostly other projects' code, which is not worth a build with the race detector.
 NESTED = $(dir $(shell find . -mindepth 2 -name go.mod -not -path '*/testdata/*' -not -path './.*'))
 IN_NESTED = set -e; for module in $(NESTED); do ( \
 	cd $$module; echo "in $$module"; race=-race; [ "$$($(GO) env CGO_ENABLED)" = 1 ] || race=; \
-	[ $$module != ./bench/peers/ ] || race=; \
+	case $$module in ./bench/peers/|./internal/testing/guest/) race=;; esac; \
 	if grep -q mattn/go-sqlite3 go.mod; then \
 		[ -n "$$race" ] || { echo "note: no C compiler, so it is skipped"; exit; }; \
 		export CGO_CFLAGS=-O0; race=; \
@@ -91,14 +91,14 @@ vet-platforms: ## Vet the library and the CLI for macOS and Windows
 compat: ## Compare the API, commands and schema with those of all releases, and upgrade their databases
 	GO=$(GO) .ci/api
 	$(GO) test ./internal/testing/compat ./examples/order
-	$(GO) test -run '^TestCompat' ./client/quorate ./bench/...
+	$(GO) test -run '^TestCompat' ./internal/ops/schemafiles ./client/quorate ./bench/...
 
 .PHONY: baseline
 baseline: ## Record this tree as the release RELEASE, for make compat (needs RQLITED, QUORATE_POSTGRES_URL and pg_dump)
 	@test -n "$(RELEASE)" && test -n "$$QUORATE_POSTGRES_URL" || { echo "set RELEASE and QUORATE_POSTGRES_URL"; exit 2; }
 	mkdir internal/testing/compat/testdata/$(RELEASE)
 	GO=$(GO) .ci/api record $(RELEASE)
-	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Orders)$$)' ./internal/testing/compat ./examples/order ./client/quorate ./bench/...
+	QUORATE_RECORD=$(RELEASE) $(GO) test -count 1 -run '^Test(Compat|Record(Library|Fleet|Runs|Shop|Orders)$$)' ./internal/testing/compat ./examples/order ./internal/ops/schemafiles ./client/quorate ./bench/...
 
 .PHONY: vuln
 vuln: ## Look for known vulnerabilities in what the code uses

@@ -49,7 +49,7 @@ func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	if eng == nil {
 		return &InvalidError{Field: "engine", Reason: "is nil"}
 	}
-	all := []migration.Versioned{{Name: "store", Version: schemaVersion, Down: stepDown, Table: "quorate_schema", Where: "id=1"}}
+	all := []migration.Versioned{versioned()}
 	for _, c := range migration.All {
 		all = append(all, c.Versioned())
 	}

@@ -19,6 +19,8 @@ import (
 	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -58,11 +60,32 @@ func Open(ctx context.Context, source engine.Source, opts ...Option) (*Fleet, er
 	if o.isObserved() {
 		defaults = append(defaults, actor.WithStore(store.WithOnRequest(o.guarded.Request)))
 	}
+	if o.unmigrated {
+		defaults = append(defaults, actor.WithStore(store.WithMustExist()))
+	}
 	s, err := actor.Open(ctx, source, append(defaults, o.store...)...)
 	if err != nil {
 		return nil, err
 	}
+	if o.unmigrated {
+		if err := checkMigrated(ctx, s.Sync().Engine()); err != nil {
+			return nil, errors.Join(fmt.Errorf("open fleet: %w", err), s.Close(ctx))
+		}
+	}
 	return newFleet(s, o, true), nil
+}
+
+// checkMigrated checks what a worker or sender needs beyond that which [store.WithMustExist] checks for a reader.
+func checkMigrated(ctx context.Context, eng engine.Engine) error {
+	if err := migration.Coordination.Check(ctx, eng); err != nil {
+		return err
+	}
+	if eng.Traits().Dialect != engine.PostgreSQL {
+		return nil
+	}
+	// SendTx writes past the engine, which would otherwise look at the sequences before its first write.
+	_, err := eng.Query(sequences.Require(ctx), engine.Linearizable, []engine.Statement{{SQL: "SELECT 1"}})
+	return err
 }
 
 // New returns a fleet on a store that is open, which stays the caller's to close.
@@ -76,6 +99,9 @@ func New(s *actor.Store, opts ...Option) (*Fleet, error) {
 	}
 	if len(o.store) > 0 {
 		return nil, &store.InvalidError{Field: "WithStore", Reason: "goes with Open"}
+	}
+	if o.unmigrated {
+		return nil, &store.InvalidError{Field: "WithoutMigration", Reason: "goes with Open"}
 	}
 	return newFleet(s, o, false), nil
 }

@@ -32,6 +32,8 @@ type options struct {
 	grace    time.Duration
 	store    []actor.Option
 
+	unmigrated bool // by WithoutMigration
+
 	concurrency int
 	priority    int
 	createdBy   []string
@@ -108,6 +110,12 @@ func WithGrace(d time.Duration) Option {
 // WithStore sets up the store that [Open] opens beneath.
 func WithStore(opts ...actor.Option) Option {
 	return func(o *options) { o.at(ofFleet, "WithStore", true); o.store = append(o.store, opts...) }
+}
+
+// WithoutMigration makes [Open] fail with [store.ErrSchema] if the fleet's tables are missing or out of date, instead
+// of creating or upgrading them. Use it where "quorate migrate" or the application's migration tool does that.
+func WithoutMigration() Option {
+	return func(o *options) { o.at(ofFleet, "WithoutMigration", true); o.unmigrated = true }
 }
 
 // WithConcurrency bounds the handlers that run at the same time in this process: for [Open]

@@ -22,7 +22,7 @@ type flags struct {
 	prefix, contains, step, group                  string
 	state                                          selection.State
 	newest, down, named                            bool
-	db, by, listen                                 string
+	db, by, listen, tool                           string
 	statuses                                       []store.Status
 	labels                                         []store.Label
 	idle, finished, since                          time.Time
@@ -81,6 +81,7 @@ func (f *flags) set() *flag.FlagSet {
 		return err
 	})
 	s.BoolVar(&f.down, "down", false, "return the tables to the format of the previous release")
+	s.StringVar(&f.tool, "tool", "", "add migration files to FOLDER, for this `TOOL`: goose, golang-migrate or atlas")
 	s.StringVar(&f.by, "by", "", "group and count by `error`")
 	s.StringVar(&f.listen, "listen", "127.0.0.1:8080", "listen at this `ADDRESS`")
 	s.BoolVar(&f.change, "change", false, "allow changes by everybody on this machine")

@@ -4,8 +4,11 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"slices"
 	"strings"
+	"time"
 
+	"github.com/quorate/quorate/internal/ops/schemafiles"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store"
 )
@@ -36,7 +39,7 @@ func migrate(c *call) error {
 	return c.done("%s", done)
 }
 
-// printSchema prints the SQL that creates all tables.
+// printSchema prints the SQL that creates all tables. With -tool it writes migration files instead.
 func printSchema(c *call) error {
 	name := strings.ToLower(c.args[0])
 	switch name {
@@ -44,6 +47,9 @@ func printSchema(c *call) error {
 		name = "postgres"
 	case "sqlite3":
 		name = "sqlite"
+	}
+	if c.tool != "" || len(c.args) > 1 {
+		return addMigrationFiles(c, name)
 	}
 	script, err := store.SchemaSQL(name)
 	if err != nil {
@@ -54,4 +60,33 @@ func printSchema(c *call) error {
 	}
 	_, err = io.WriteString(afterProgress{c.progress, c.stdout}, script) // c.out would replace its tabs
 	return err
+}
+
+// addMigrationFiles adds to a folder the files for a migration tool that it lacks.
+func addMigrationFiles(c *call, engineName string) error {
+	tool := schemafiles.Tool(c.tool)
+	switch {
+	case !slices.Contains(schemafiles.Tools, tool):
+		return usagef("to write files into a folder, give -tool goose, golang-migrate or atlas")
+	case len(c.args) < 2:
+		return usagef("-tool needs the folder of the migrations: %s schema -tool %s postgres FOLDER", c.self, tool)
+	case engineName != "postgres":
+		return usagef(`migration files are for postgres only: on other engines use "quorate migrate"`)
+	}
+	report, err := schemafiles.Add(c.args[1], tool, time.Now())
+	for _, path := range report.Different {
+		c.note("%s differs from what this release would write. It was left as it is.", path)
+	}
+	for _, path := range report.Added {
+		err = errors.Join(err, c.done("Added %s", path))
+	}
+	switch {
+	case err != nil:
+		return err
+	case len(report.Added) == 0:
+		return c.done("No file is missing.")
+	case tool == schemafiles.Atlas:
+		c.note(`Now run "atlas migrate hash".`)
+	}
+	return nil
 }

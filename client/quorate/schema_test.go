@@ -35,6 +35,18 @@ func TestSchemaCommand(t *testing.T) {
 	expectOutput(t, "", "schema mysql", 2, "sqlite, rqlite and postgres")
 }
 
+func TestSchemaCommandAddsMigrationFiles(t *testing.T) {
+	t.Chdir(t.TempDir())
+	expectOutput(t, "", "schema -tool goose postgres db", 0, "Added "+filepath.Join("db", "00002_quorate_v7.sql"))
+	expectOutput(t, "", "schema -tool goose postgres db", 0, "No file is missing.")
+	expectOutput(t, "", "schema -tool atlas postgres db", 0, "00001_quorate_v6.sql differs")
+	expectOutput(t, "", "schema -tool atlas postgres other", 0, "atlas migrate hash")
+	expectOutput(t, "", "schema postgres db", 2, "give -tool")
+	expectOutput(t, "", "schema -tool flyway postgres db", 2, "goose, golang-migrate or atlas")
+	expectOutput(t, "", "schema -tool goose postgres", 2, "needs the folder")
+	expectOutput(t, "", "schema -tool goose sqlite db", 2, "postgres only")
+}
+
 func TestMigrateCommand(t *testing.T) {
 	expectOutput(t, "", "migrate", 2, "QUORATE_DB")
 	compat.EachEngine(t, func(t *testing.T, name string) {

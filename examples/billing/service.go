@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	_ "embed"
 	"errors"
 	"time"
 
@@ -11,9 +10,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 )
-
-//go:embed schema.sql
-var schema string
 
 // Payments is the payment provider.
 type Payments interface {

@@ -180,6 +180,12 @@ func excludeWriters(d engine.Dialect, tables string) []string {
 	return []string{`DO $$BEGIN LOCK TABLE ` + tables + ` IN EXCLUSIVE MODE; END$$`}
 }
 
+// StatementsDown returns the step down as the statements of one transaction, for those who run it themselves.
+// They must see to [Step.Ready].
+func (v Versioned) StatementsDown(traits engine.Traits) []string {
+	return append(v.guards(traits.Dialect), v.changes(traits)...)
+}
+
 func (v Versioned) changes(traits engine.Traits) []string {
 	return append(v.Down.SQL(traits),
 		fmt.Sprintf(`DELETE FROM %s WHERE %s AND version>=%d AND version<%d`, v.Table, v.Where, v.Down.To, v.Version),

@@ -54,14 +54,9 @@ var All = []Component{Coordination, Workspace, Rules}
 // The error is [engine.ErrSchema] if a newer release made the tables, or if they need a change
 // that the user may not make; others are the engine's.
 func (c Component) Run(ctx context.Context, eng engine.Engine) error {
-	at, complete, err := look(ctx, eng, c.Name, c.DDL)
-	switch {
-	case err != nil:
-		return fmt.Errorf("read the schema of %s: %w", c.Name, err)
-	case at > c.Version:
-		return fmt.Errorf("%w: the tables of %s have version %d, made by a newer release; this one knows up to %d", engine.ErrSchema, c.Name, at, c.Version)
-	case at == c.Version && complete:
-		return nil
+	current, err := c.isCurrent(ctx, eng)
+	if err != nil || current {
+		return err
 	}
 	for pause := retry.Pauses(); ; {
 		err := c.apply(ctx, eng)
@@ -76,6 +71,27 @@ func (c Component) Run(ctx context.Context, eng engine.Engine) error {
 			return fmt.Errorf("create the schema of %s: %w", c.Name, err)
 		}
 	}
+}
+
+// Check is [Component.Run] for a process that is to change no table. Where that would, it returns [engine.ErrSchema].
+func (c Component) Check(ctx context.Context, eng engine.Engine) error {
+	current, err := c.isCurrent(ctx, eng)
+	if err != nil || current {
+		return err
+	}
+	return fmt.Errorf("%w: the tables of %s are missing or out of date: %s", engine.ErrSchema, c.Name, Hint)
+}
+
+// isCurrent reports whether all tables are there, in this version. A newer version is an error.
+func (c Component) isCurrent(ctx context.Context, eng engine.Engine) (bool, error) {
+	at, complete, err := look(ctx, eng, c.Name, c.DDL)
+	switch {
+	case err != nil:
+		return false, fmt.Errorf("read the schema of %s: %w", c.Name, err)
+	case at > c.Version:
+		return false, fmt.Errorf("%w: the tables of %s have version %d, made by a newer release; this one knows up to %d", engine.ErrSchema, c.Name, at, c.Version)
+	}
+	return at == c.Version && complete, nil
 }
 
 // apply records the version last, so that the next process finishes an interrupted upgrade.

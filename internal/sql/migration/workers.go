@@ -11,10 +11,13 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+// IsOwnWorker selects the anchors in quorate_rwlock_holders that workers of this release have taken.
+const IsOwnWorker = lease.IsAnchor + ` AND token LIKE '%+` + lease.KnowsStore7 + `%'`
+
 // AwaitWorkers refuses if a worker of this release renews its anchor. For one that was killed it waits until its
 // deadline, or for a whole lease if a wrong clock has set that. Workers of the previous release may go on.
 func AwaitWorkers(ctx context.Context, eng engine.Engine) error {
-	const sql = `SELECT token,version,lease_us FROM quorate_rwlock_holders WHERE ` + lease.IsAnchor + ` AND token LIKE '%+` + lease.KnowsStore7 + `%' AND deadline_us>?`
+	const sql = `SELECT token,version,lease_us FROM quorate_rwlock_holders WHERE ` + IsOwnWorker + ` AND deadline_us>?`
 	var first map[string]int64 // versions, by token
 	var since time.Time
 	for {

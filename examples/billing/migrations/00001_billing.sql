@@ -1,4 +1,5 @@
--- The service's own tables. Quorate creates its tables when the fleet is opened.
+-- +goose Up
+-- The service's own tables.
 
 CREATE TABLE IF NOT EXISTS customers (
 	id    bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
@@ -20,3 +21,6 @@ CREATE TABLE IF NOT EXISTS invoices (
 	paid_at     timestamptz NOT NULL,
 	PRIMARY KEY (customer_id, period)
 );
+
+-- +goose Down
+DROP TABLE invoices, subscriptions, customers;

@@ -1,0 +1,29 @@
+package store
+
+import (
+	"strings"
+
+	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// PostgresSchema describes this version, for those who write it as SQL files. It needs no open store.
+func (bridge) PostgresSchema() (migration.Versioned, []migration.Object) {
+	var objects []migration.Object
+	for _, o := range schemaOf(engine.PostgreSQL) {
+		described := migration.Object{Name: o.name, DDL: o.ddl}
+		if isSearchIndex(o) {
+			described.Unless = sqlLargeInbox[engine.PostgreSQL]
+		}
+		if strings.Contains(o.ddl, " ADD COLUMN ") {
+			described.Table, described.Name, _ = strings.Cut(o.name, ".")
+		}
+		objects = append(objects, described)
+	}
+	return versioned(), objects
+}
+
+// versioned says where the store's version is on record, and how to take it back.
+func versioned() migration.Versioned {
+	return migration.Versioned{Name: "store", Version: schemaVersion, Down: stepDown, Table: "quorate_schema", Where: "id=1"}
+}

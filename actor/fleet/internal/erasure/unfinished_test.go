@@ -2,7 +2,6 @@ package erasure_test
 
 import (
 	"context"
-	"errors"
 	"strings"
 	"testing"
 
@@ -11,7 +10,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/ops/transfer"
 	"github.com/quorate/quorate/internal/testing/wire"
-	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )

@@ -29,6 +29,7 @@ func (m *model) warnOfIdleHooks() {
 	if m.config.PrepareConn != nil {
 		hooks = append(hooks, "PrepareConn")
 	}
+	//lint:ignore SA1019 Applications still set it, and must hear that it does not run.
 	if m.config.BeforeAcquire != nil {
 		hooks = append(hooks, "BeforeAcquire")
 	}

@@ -123,7 +123,8 @@ var groups = []group{
 // Reset drops everything that the store and this suite create, for harnesses
 // whose tests share a database, such as a cluster that takes long to start.
 func Reset(ctx context.Context, eng engine.Engine) error {
-	var ddl []string
+	// PostgreSQL drops no table that a view reads.
+	ddl := []string{"DROP VIEW IF EXISTS quorate_jobs", "DROP VIEW IF EXISTS quorate_demand"}
 	for _, table := range []string{
 		"quorate_schema", "quorate_lost", "executions", "outbox", "processed_events", "timers", "spawns", "trace", "quorate_inbox", "quorate_labels", "quorate_children", "quorate_checkpoints", "quorate_journal", "quorate_streams", "quorate_erasing", "quorate_replies", "quorate_sent", "quorate_received",
 		"quorate_migrations",

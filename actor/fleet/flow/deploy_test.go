@@ -135,7 +135,7 @@ func TestFlowOnADatabaseOfSchema4(t *testing.T) {
 			drop = `DROP FUNCTION quorate_deleted CASCADE`
 		}
 		until(t, "schema 4", func() bool {
-			return eng.Define(t.Context(), []string{drop, `DROP TABLE IF EXISTS quorate_journal`, `UPDATE quorate_schema SET version=4`}) == nil
+			return eng.Define(t.Context(), []string{drop, `DROP VIEW IF EXISTS quorate_jobs`, `DROP TABLE IF EXISTS quorate_journal`, `UPDATE quorate_schema SET version=4`}) == nil
 		})
 		f, w, _ := deploy(t, eng, func(_ *flow.Run, in string) (string, error) { return in, nil })
 		wantResult(t, w, "x", bulky)

@@ -27,7 +27,7 @@ func waitingRows(d engine.Dialect) string {
 	isExhausted := `q.exhausted_after>0`
 	failure := `CASE WHEN ` + notePlace(d) + `=0 THEN q.error WHEN ` + notePlace(d) + `>1 THEN substr(q.error,1,` + notePlace(d) + `-2) END`
 	next := `CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END`
-	return `SELECT q.execution_id AS id,q.definition_id AS definition,` + state + ` AS state,` +
+	return `SELECT ` + collated(d, "q.execution_id") + ` AS id,` + collated(d, "q.definition_id") + ` AS definition,` + state + ` AS state,` +
 		valueAt(d, "q.event", "data") + ` AS input,` +
 		nullOf(d, "jsonb") + ` AS result,` +
 		`CASE WHEN ` + isExhausted + ` THEN q.exhausted_by WHEN q.attempts+q.parked>0 THEN nullif(` + failure + `,'') END AS error,` +
@@ -37,6 +37,15 @@ func waitingRows(d engine.Dialect) string {
 		`CASE WHEN ` + state + ` IN ('` + string(Scheduled) + `','` + string(Retrying) + `') THEN ` + timeOf(d, next, "1e3") + ` END AS next_attempt_at,` +
 		nullOf(d, "timestamptz") + ` AS finished_at` +
 		` FROM quorate_inbox q WHERE ` + isOpenStart(d)
+}
+
+// collated gives a column of the view the collation of Quorate's tables. A table of executions that others made may have
+// another, and PostgreSQL refuses a view whose two parts disagree.
+func collated(d engine.Dialect, column string) string {
+	if d == engine.PostgreSQL {
+		return column + ` COLLATE "C"`
+	}
+	return column
 }
 
 // isOpenStart selects the starts that are going to begin a job or a run, or that are parked on the way to that.

@@ -57,7 +57,21 @@ func Slot(definitionID, executionID string) int64 { return plan.Slot(definitionI
 // Inbox returns events in the order in which they were accepted. The errors are those of
 // [Store.PendingOutbox], but for entries that are not valid: see [InboxEntry].
 func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
-	sql := selectEntries + ` WHERE parked=`
+	sql, args := s.inboxSQL(q, "")
+	if sql == "" {
+		return nil, nil
+	}
+	res, err := s.scan(ctx, inboxEvents, "inbox", q.Limit, sql, args)
+	if err != nil {
+		return nil, err
+	}
+	return entriesIn(res, q.Parked)
+}
+
+// inboxSQL returns the text of a query, or "" if it selects nothing. Its last parameter is the limit, which args lack.
+// more is a further column behind a comma, in which {id} stands for the id of the row's execution.
+func (s *Store) inboxSQL(q InboxQuery, more string) (string, []engine.Value) {
+	sql := ` FROM quorate_inbox WHERE parked=`
 	var args []engine.Value
 	order := "seq"
 	if q.Parked {
@@ -67,7 +81,7 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 	}
 	if q.Executions != nil {
 		if len(q.Executions) == 0 {
-			return nil, nil
+			return "", nil
 		}
 		// Those of an execution are few, so no other index than theirs may be used.
 		sql += " AND " + isLasting + " AND execution_id IN (" + query.Marks(len(q.Executions)) + ") AND due+0>0"
@@ -98,26 +112,25 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 	}
 	if q.Seqs != nil {
 		if len(q.Seqs) == 0 {
-			return nil, nil
+			return "", nil
 		}
 		sql += " AND seq IN (" + query.Marks(len(q.Seqs)) + ")"
 		args = append(args, query.Args(engine.Int, q.Seqs...)...)
 	}
+	orderAndLimit := " ORDER BY " + order + " LIMIT ?"
 	if bySlot {
-		sql, args = slotBySlot(sql, args, &q)
-	} else if q.Slots != nil {
+		sql, args = slotBySlot("SELECT "+entryColumns+sql, args, &q)
+		return "SELECT e.*" + strings.ReplaceAll(more, "{id}", "e.id") + sql + orderAndLimit, args
+	}
+	if q.Slots != nil {
 		if len(q.Slots) == 0 {
-			return nil, nil
+			return "", nil
 		}
 		condition, masks := inSlots(q.Slots)
 		sql += " AND " + condition
 		args = append(args, masks...)
 	}
-	res, err := s.scan(ctx, inboxEvents, "inbox", q.Limit, sql+" ORDER BY "+order+" LIMIT ?", args)
-	if err != nil {
-		return nil, err
-	}
-	return entriesIn(res, q.Parked)
+	return "SELECT " + entryColumns + strings.ReplaceAll(more, "{id}", "quorate_inbox.execution_id") + sql + orderAndLimit, args
 }
 
 const selectEntries = `SELECT ` + entryColumns + ` FROM quorate_inbox`
@@ -186,9 +199,10 @@ const passed = 2
 const fewSlots = 9
 
 // slotBySlot has PostgreSQL run a query for each slot, so that it fetches no rows of other slots.
+// It returns the clause FROM, whose rows are named e.
 func slotBySlot(sql string, args []engine.Value, q *InboxQuery) (string, []engine.Value) {
 	slots := query.Args(engine.Int, slices.Compact(slices.Sorted(slices.Values(q.Slots)))...)
-	sql = "SELECT e.* FROM unnest(ARRAY[" + query.Marks(len(slots)) + "]) s(n),LATERAL (" +
+	sql = " FROM unnest(ARRAY[" + query.Marks(len(slots)) + "]) s(n),LATERAL (" +
 		sql + " AND slot=s.n AND seq+0>? ORDER BY seq+0 LIMIT ?) e"
 	return sql, append(append(slots, args...), engine.Int(q.After), engine.Int(int64(cmp.Or(q.Limit, 100))))
 }

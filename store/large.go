@@ -123,7 +123,13 @@ func (l *largeReads) cut(values []largeValue) (part []largeValue, size int64, re
 // queryInParts is query for about so many rows, whose values of col never change. Col may be nil.
 // If a row is removed before its value is read, it begins again: callers take a short page for the
 // last one.
-func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) (results []engine.Result, err error) {
+func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, stmts []engine.Statement) ([]engine.Result, error) {
+	return s.queryBehind(ctx, col, rows, nil, stmts)
+}
+
+// queryBehind is queryInParts behind statements that do not select col. Their results come first.
+func (s *Store) queryBehind(ctx context.Context, col *largeColumn, rows int, before, stmts []engine.Statement) (results []engine.Result, err error) {
+	stmts = slices.Concat(before, stmts)
 	if s.large == nil || col == nil {
 		return s.query(ctx, Linearizable, stmts)
 	}
@@ -131,7 +137,7 @@ func (s *Store) queryInParts(ctx context.Context, col *largeColumn, rows int, st
 		values := make(map[largeValue]engine.Value)
 		for complete := false; !complete && err == nil; {
 			if results, err = s.querySmall(ctx, col, rows, stmts); err == nil {
-				complete, err = s.fillIn(ctx, col, results, values)
+				complete, err = s.fillIn(ctx, col, results[len(before):], values)
 			}
 		}
 		return err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/replicated"
+	"github.com/quorate/quorate/internal/base/snapshots"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/store/engine"
@@ -169,6 +170,8 @@ func (e *Engine) usable(ctx context.Context, op string) error {
 var (
 	begin = engine.Statement{SQL: "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"}
 	end   = engine.Statement{SQL: "COMMIT"}
+	// beginSeparate is for package snapshots.
+	beginSeparate = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED READ ONLY"}
 )
 
 // Query runs read-only stmts on one snapshot and returns one Result for each. It
@@ -185,6 +188,10 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 	// A lone SELECT is its own snapshot. Anything else runs in a read-only transaction.
 	single := len(stmts) == 1 && e.texts.get(stmts[0].SQL).reads
 	confirm := replicated.Required(ctx)
+	opening := begin
+	if snapshots.AreSeparate(ctx) {
+		opening = beginSeparate
+	}
 	var results []engine.Result
 	err := e.do(ctx, "query", patient, func(c *conn) *failure {
 		if sequences.Required(ctx) {
@@ -194,7 +201,7 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 		}
 		setup, list := e.readSettings(), stmts
 		if !single {
-			setup, list = slices.Insert(setup, 0, begin), append(slices.Clip(stmts), end)
+			setup, list = slices.Insert(setup, 0, opening), append(slices.Clip(stmts), end)
 		}
 		if confirm {
 			setup = append(setup, hasStandby)

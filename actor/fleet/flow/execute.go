@@ -78,8 +78,15 @@ func (m *machine) launch() error {
 	if len(due) == 0 {
 		return nil
 	}
-	if err := m.saveStarts(); err != nil {
+	mayStart, err := m.saveStarts()
+	if err != nil {
 		return err
+	}
+	if !mayStart { // the turn ends, and the next one starts them
+		for _, o := range due {
+			m.log.set(o.Entry, runlog.Waiting)
+		}
+		return nil
 	}
 	m.since = cmp.Or(m.since, time.Now())
 	for _, o := range due {

@@ -43,19 +43,27 @@ func (m *machine) mustSave() bool {
 }
 
 // saveStarts makes the commit that goes before steps start. The commit is put off while the only changed entries are
-// those of steps with [WithSharedCommit].
-func (m *machine) saveStarts() error {
+// those of steps with [WithSharedCommit]. It reports whether the steps may start.
+func (m *machine) saveStarts() (mayStart bool, _ error) {
 	binds := func(e *runlog.Entry) bool { // the input is in the turn's event too
 		o := m.run.declared[e.Name]
 		sharesCommit := o != nil && o.Entry == e && o.policy.SharedCommit
 		return e.Kind != runlog.Input && !sharesCommit
 	}
 	mayWait := !m.mustSave() && !m.isClosing() && len(m.log.changed) <= maxChanges
-	if !mayWait || slices.ContainsFunc(m.log.changed, binds) {
-		return m.save()
+	if mayWait && !slices.ContainsFunc(m.log.changed, binds) {
+		m.putOff()
+		return true, nil
 	}
-	m.putOff()
-	return nil
+	// Executing steps need the worker, and so may the code that completes an answer.
+	if len(m.executing) > 0 || m.answering {
+		return true, m.save()
+	}
+	m.turn.Worker.Yield(m.log.bytes)
+	if err := m.save(); err != nil {
+		return false, err
+	}
+	return m.turn.Worker.Resume(), nil
 }
 
 // saveBeforeEffects stores the start of a step that has asked for effects, if the commit of that start may have been

@@ -17,6 +17,7 @@
 //	          blocked: not due, in backoff, or held: suspended, delegated, locked, conflict, database
 //	          under a limit, before ready: queued (behind its group), asking or throttled (for a permit)
 //	          errand, in place of preparing and running: offers its event to others, without a worker
+//	          a workflow's turn, for the commit before a step: running ─▶ yielded ─▶ resuming ─worker─▶ running
 //
 //	slot      owned (catching up ⇄ live) ─▶ draining ─▶ released
 //	task      by its slot's lease ─handover─▶ by its execution's lock ─▶ revoked (finished or abandoned)
@@ -39,11 +40,13 @@ import (
 // Config holds the limits of a Core.
 type Config struct {
 	Feed feed.Config
-	// Workers bounds the tasks that run handlers, and Commits those that store what handlers made.
+	// Workers bounds the tasks that run handlers, and Commits those that store what handlers made. Commits also bounds
+	// the tasks that have yielded their workers, and a definition's mailboxes that are loaded ahead.
 	Workers, Commits int
 	// Batch bounds the events of a task.
 	Batch int
-	// Bytes bounds the events in memory. Of others only their place in the order is kept.
+	// Bytes bounds the events in memory. Of others only their place in the order is kept. It also bounds what tasks
+	// keep that have yielded their workers.
 	Bytes int
 	// For each definition: a backlog is read while fewer than Ahead mailboxes are ready, and new events
 	// while fewer than Active are ready or at work and fewer than Mailboxes have events.
@@ -91,6 +94,9 @@ type definition struct {
 	full    bool // it is in Core.full
 	slots   int  // that take events
 	offering
+
+	turnover     turnover
+	yieldAgainAt time.Time // see yieldPause
 }
 
 // Action is what an effect asks of the driver.
@@ -103,6 +109,8 @@ const (
 	Exchange               // ask the ledgers for permits, and answer with [Core.Exchanged]
 	Load                   // begin the prefetch
 	Start                  // run the task
+	Proceed                // let a task go on that has waited for a worker: see [Core.Resume]
+	Refuse                 // tell it that it gets none, and has to end
 	Note                   // write into the event's row that its handler runs for long
 	HandOver               // take the execution's lock and delegate the event
 	Acquit                 // take back the recorded start
@@ -147,13 +155,16 @@ type Core struct {
 	cachedBytes      int
 	full             []*definition // to be throttled
 	made             uint64        // mailboxes and pools
+
+	yields, yieldedBytes int // of the tasks that are yielded or resuming
+	gatePrefetches       int
+	notStored            *Prefetch // of the feed's last read that found new executions
 }
 
 // New returns a Core that owns no slots.
 func New(cfg Config, definitions []Definition) *Core {
 	c := &Core{cfg: cfg, definitions: make(map[string]*definition), slots: make(map[int64]*Slot)}
 	c.gates, c.pools = make(map[gateKey]*gate), make(map[permit.Key]*pool)
-	c.prefetches = make(map[*mailbox]*Prefetch)
 	c.feed = feed.New(cfg.Feed, sink{c})
 	for _, d := range definitions {
 		c.definitions[d.Name] = &definition{Definition: d}
@@ -185,6 +196,7 @@ func (c *Core) Flush() (effects []Effect, wake time.Time) {
 	c.reviewPolling()
 	for c.step() {
 	}
+	c.prefetchReady()
 	c.sendAsks()
 	c.shed()
 	read, wake := c.feed.Next(c.now)
@@ -210,7 +222,9 @@ func (c *Core) step() bool {
 		c.review(m)
 	default:
 		c.nextTrial()
-		if m := c.pick(); m != nil {
+		if m := c.pick(); m != nil && m.state == resuming {
+			c.proceed(m.task)
+		} else if m != nil {
 			c.start(m)
 		} else if !c.offerAt.IsZero() && !c.offerAt.After(c.now) {
 			c.makeOffers()

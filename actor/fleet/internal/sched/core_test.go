@@ -27,6 +27,10 @@ func (r rows) Inbox(store.InboxQuery) ([]store.InboxEntry, error) { return r, ni
 func (rows) Now() time.Time                                       { return time.Time{} }
 func (rows) Probe(feed.Question) (*feed.Probe, error)             { return &feed.Probe{}, nil }
 
+func (r rows) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
+	return feed.PollApart(r, question, q)
+}
+
 func newRig(t *testing.T, workers int, definitions ...Definition) *rig {
 	cfg := Defaults()
 	cfg.Workers = workers

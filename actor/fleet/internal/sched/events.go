@@ -3,6 +3,7 @@ package sched
 import (
 	"math"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/format/record"
@@ -15,6 +16,20 @@ type sink struct{ *Core }
 
 func (c sink) Put(e *store.InboxEntry, stale bool) {
 	c.put(c.slots[store.Slot(e.DefinitionID, e.ExecutionID)], e, stale)
+}
+
+func (c sink) PutFirst(e *store.InboxEntry, readBegan time.Time) {
+	s := c.slots[store.Slot(e.DefinitionID, e.ExecutionID)]
+	if c.notStored == nil || !c.notStored.began.Equal(readBegan) {
+		c.notStored = notStored(readBegan)
+	}
+	// Events that the mailbox has from elsewhere may be younger than the read, and a task may have stored the execution.
+	m := s.mailboxes[e.ExecutionID]
+	hasOnlyThisRead := m == nil || m.prefetch == c.notStored
+	c.put(s, e, false)
+	if hasOnlyThisRead {
+		c.setPrefetch(s.mailboxes[e.ExecutionID], c.notStored)
+	}
 }
 
 func (c sink) Offer(e *store.InboxEntry) {
@@ -57,7 +72,7 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	case m.events.Has(e.Seq):
 		return
 	}
-	delete(c.prefetches, m)
+	c.setPrefetch(m, nil)
 	m.shared = m.shared || e.Passed
 	class := c.add(m, e, stale)
 	if class == inboxrow.Wake {
@@ -69,6 +84,7 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	}
 	if class <= inboxrow.Cancel && m.task != nil {
 		m.task.checkAt = c.now
+		m.task.hasNews = true
 	}
 	c.ring(m.task)
 	c.review(m)

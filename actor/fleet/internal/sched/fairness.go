@@ -16,38 +16,71 @@ type fairness struct {
 	wait [Priorities]int
 }
 
-func (f *fairness) enqueue(m *mailbox) {
-	d := m.slot.def
-	level := d.Priority
+// level returns the priority at which a mailbox without a task competes.
+func (m *mailbox) level() int {
+	level := m.slot.def.Priority
 	if x := m.cache.State; x != nil {
 		level = min(max(level, x.Priority), Priorities-1)
 	}
+	return level
+}
+
+// lanesToJoin returns the lanes of a definition at a priority, and sees to it that they get turns.
+func (f *fairness) lanesToJoin(d *definition, level int) *lanes {
 	if d.ready[level].len() == 0 && !slices.Contains(f.turns[level], d) {
 		f.turns[level] = append(f.turns[level], d)
 	}
+	return &d.ready[level]
+}
+
+func (f *fairness) enqueue(m *mailbox) {
+	l := f.lanesToJoin(m.slot.def, m.level())
 	if m.gate == nil {
-		d.ready[level].free.push(m)
+		l.free.push(m)
 	} else {
-		d.ready[level].gated.push(m)
+		l.gated.push(m)
 	}
 }
 
-// lanes are ready mailboxes. The head of a gate stands for many, so such heads get every other turn.
-type lanes struct {
-	free, gated list
-	gatedNext   bool
+func (f *fairness) enqueueResuming(m *mailbox) {
+	l := f.lanesToJoin(m.slot.def, m.task.level)
+	l.resuming = append(l.resuming, m)
 }
 
-func (l *lanes) len() int { return l.free.len + l.gated.len }
+func (*fairness) dequeueResuming(m *mailbox) {
+	l := &m.slot.def.ready[m.task.level]
+	if l.resuming[0] == m { // as it mostly is, and then nothing has to move
+		l.resuming[0] = nil
+		l.resuming = l.resuming[1:]
+		return
+	}
+	l.resuming = slices.DeleteFunc(l.resuming, func(other *mailbox) bool { return other == m })
+}
+
+// lanes are the mailboxes that wait for a worker. The head of a gate stands for many, so such heads get every other turn.
+type lanes struct {
+	// resuming go first. They are no list, since they are in that of the busy ones.
+	resuming []*mailbox
+	// soon are the first ones without a gate, which were loaded ahead if they need it. free are the rest.
+	soon, free list
+	gated      list
+	gatedNext  bool
+}
+
+func (l *lanes) len() int { return len(l.resuming) + l.soon.len + l.free.len + l.gated.len }
 
 func (l *lanes) next() *mailbox {
-	if l.gatedNext = !l.gatedNext; l.gatedNext {
-		return cmp.Or(l.free.first, l.gated.first)
+	if len(l.resuming) > 0 {
+		return l.resuming[0]
 	}
-	return cmp.Or(l.gated.first, l.free.first)
+	ungated := cmp.Or(l.soon.first, l.free.first)
+	if l.gatedNext = !l.gatedNext; l.gatedNext {
+		return cmp.Or(ungated, l.gated.first)
+	}
+	return cmp.Or(l.gated.first, ungated)
 }
 
-// pick returns the next mailbox to start, or nil. Of the priorities that have one, each gets twice as
+// pick returns the next mailbox to get a worker, or nil. Of the priorities that have one, each gets twice as
 // many starts as the one below it.
 func (c *Core) pick() *mailbox {
 	if c.commits >= c.cfg.Commits {

@@ -164,6 +164,10 @@ func (t *table) Probe(feed.Question) (*feed.Probe, error) {
 	return &feed.Probe{Last: int64(len(t.rows)), LastIsExact: true}, nil
 }
 
+func (t *table) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
+	return feed.PollApart(t, question, q)
+}
+
 func (t *table) Inbox(q store.InboxQuery) (found []store.InboxEntry, err error) {
 	byDue := func(a, b store.InboxEntry) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Seq, b.Seq)) }
 	for _, e := range t.rows[q.After:] {

@@ -107,7 +107,7 @@ func (g *gate) count(n int) {
 }
 
 func (c *Core) leaveGate(m *mailbox) {
-	delete(c.prefetches, m)
+	c.setPrefetch(m, nil)
 	g := m.gate
 	g.count(-1)
 	m.gate = nil

@@ -21,6 +21,8 @@ const (
 	ready                    // waits for a worker
 	preparing                // its task reads and locks
 	running                  // its task calls handlers
+	yielded                  // its task is in a handler that runs no code, and has no worker
+	resuming                 // that handler waits for a worker
 	stuck                    // its handler ignores its context, and no longer counts as a worker
 	errand                   // its task calls no handler, and needs no worker
 	committing               // its task stores what the handlers made
@@ -42,6 +44,8 @@ type mailbox struct {
 	cache  Cache
 	gate   *gate // from queued to ready, if limits apply to the first event
 	task   *Task
+	// prefetch is for its next task, or nil. It ends when another event comes.
+	prefetch *Prefetch
 
 	link
 	alarm
@@ -154,6 +158,9 @@ func (c *Core) enter(m *mailbox, s state) {
 	if m.state == ready && m.gate != nil && m.gate.woken {
 		c.clearWoken(m.gate)
 	}
+	if m.state == resuming {
+		c.dequeueResuming(m)
+	}
 	m.unlink()
 	c.deadlines.remove(m)
 	m.state = s
@@ -174,7 +181,10 @@ func (c *Core) enter(m *mailbox, s state) {
 		c.accused.push(m)
 	case ready:
 		c.enqueue(m)
-	case preparing, running, stuck, errand, committing:
+	case resuming:
+		m.slot.def.busy.push(m)
+		c.enqueueResuming(m)
+	case preparing, running, yielded, stuck, errand, committing:
 		m.slot.def.busy.push(m)
 	}
 	if c.defendant == m && s < ready {
@@ -193,6 +203,9 @@ func (c *Core) count(m *mailbox, n int) {
 		if !d.OwnWorkers {
 			c.workers += n
 		}
+	case yielded, resuming:
+		c.yields += n
+		c.yieldedBytes += n * m.task.size
 	case committing:
 		c.commits += n
 	}
@@ -207,6 +220,7 @@ func (c *Core) count(m *mailbox, n int) {
 // drop forgets a mailbox and its events.
 func (c *Core) drop(m *mailbox) {
 	c.empty(m)
+	c.setPrefetch(m, nil)
 	c.enter(m, closed)
 	delete(m.slot.mailboxes, m.id)
 }

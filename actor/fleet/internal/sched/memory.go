@@ -40,7 +40,10 @@ func (d *definition) runnable() int {
 }
 
 // active counts the mailboxes that make progress. Those that wait must not keep others out.
-func (d *definition) active() int { return d.runnable() + d.workers() + d.count[committing] }
+func (d *definition) active() int { return d.runnable() + d.workers() + d.storing() }
+
+// storing counts the tasks that have given their workers back.
+func (d *definition) storing() int { return d.count[committing] + d.count[yielded] + d.count[resuming] }
 
 // mailboxes counts those that have events.
 func (d *definition) mailboxes() (n int) {

@@ -56,7 +56,6 @@ type limits struct {
 	inFlight []*pool
 	pollAt   time.Time // pools poll together
 
-	prefetches map[*mailbox]*Prefetch // of mailboxes at gates
 }
 
 const (

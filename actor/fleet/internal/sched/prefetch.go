@@ -1,36 +1,103 @@
 package sched
 
-import "github.com/quorate/quorate/store"
+import (
+	"time"
 
-// Prefetch is the load of an execution that is about to get a permit, which would otherwise lie unused
-// during the load. It begins after the events of the task that uses it were accepted, so even a missing
-// or finished execution counts.
+	"github.com/quorate/quorate/store"
+)
+
+// A task holds a worker, and its permits, while it loads its execution. With a distant database they would mostly
+// wait. So executions are loaded before their turn, in three ways: the feed's read tells which are not stored yet,
+// the first ready mailboxes are loaded ahead, and so are the first ones at a limit that is reached.
+//
+// What was loaded ahead can be out of date, as a cached state can. An operator's change comes with a wake event, which
+// discards it. If the task is faster than that, its handler runs in vain, and its commit loses.
+
+// Prefetch is the load of an execution before its task starts. It began after the events of that task were accepted,
+// so even a missing or finished execution counts.
 type Prefetch struct {
 	Execution string
 	// Await is set by the driver.
 	Await func() (*store.Execution, error)
+
+	began  time.Time
+	atGate bool // it waits for a permit, however long that takes
 }
 
-const maxPrefetches = 256
+const (
+	maxGatePrefetches = 256
+	// prefetchLife is how long the other ones may be used.
+	prefetchLife = time.Second
+)
 
-// prefetch follows a start at a gate. It begins two loads, so that they get ahead of the starts, by up
+// notStored returns what a read that began at a time has found out about all of its new executions.
+func notStored(began time.Time) *Prefetch {
+	return &Prefetch{began: began, Await: func() (*store.Execution, error) { return nil, store.ErrNotFound }}
+}
+
+// isUsable reports whether a task may start with it. p may be nil.
+func (p *Prefetch) isUsable(now time.Time) bool {
+	return p != nil && (p.atGate || now.Sub(p.began) < prefetchLife)
+}
+
+// setPrefetch replaces that of a mailbox. p may be nil.
+func (c *Core) setPrefetch(m *mailbox, p *Prefetch) {
+	if m.prefetch != nil && m.prefetch.atGate {
+		c.gatePrefetches--
+	}
+	if p != nil && p.atGate {
+		c.gatePrefetches++
+	}
+	m.prefetch = p
+}
+
+// needsPrefetch reports whether a mailbox's task would have to load, if it started after a while.
+func (c *Core) needsPrefetch(m *mailbox, after time.Duration) bool {
+	usesNone := m.cache.State != nil || m.shared || m.slot.guest || m.slot.def.OwnWorkers
+	return !usesNone && !m.prefetch.isUsable(c.now.Add(after))
+}
+
+func (c *Core) beginPrefetch(m *mailbox, atGate bool) {
+	c.setPrefetch(m, &Prefetch{Execution: m.id, began: c.now, atGate: atGate})
+	c.emit(Effect{Action: Load, Prefetch: m.prefetch})
+}
+
+// prefetchReady loads the mailboxes that will soon get a worker, going by how many have lately had one. So nothing
+// is loaded long before its turn where handlers are slow.
+func (c *Core) prefetchReady() {
+	for level, turns := range c.turns {
+		for _, d := range turns {
+			l := &d.ready[level]
+			soon := min(d.turnover.recent(c.now), c.cfg.Commits)
+			for l.soon.len < soon && l.free.len > 0 {
+				m := l.free.first
+				m.unlink()
+				l.soon.push(m)
+				if c.needsPrefetch(m, turnoverWindow) {
+					c.beginPrefetch(m, false)
+				}
+			}
+		}
+	}
+}
+
+// prefetchAtGate follows a start at a gate. It begins two loads, so that they get ahead of the starts, by up
 // to as many as there are permits.
-func (c *Core) prefetch(g *gate) {
+func (c *Core) prefetchAtGate(g *gate) {
 	ahead := 0
 	for _, p := range g.pools {
 		if p.Running > 0 && p.short {
-			ahead = min(p.held, maxPrefetches/2)
+			ahead = min(p.held, maxGatePrefetches/2)
 		}
 	}
 	for m, loads := g.queue.first, 2; m != nil && ahead > 0 && loads > 0; m, ahead = m.next, ahead-1 {
-		if m.cache.State != nil || m.shared || c.prefetches[m] != nil {
+		if !c.needsPrefetch(m, turnoverWindow) {
 			continue
 		}
-		if len(c.prefetches) >= maxPrefetches {
+		if c.gatePrefetches >= maxGatePrefetches {
 			return
 		}
 		loads--
-		c.prefetches[m] = &Prefetch{Execution: m.id}
-		c.emit(Effect{Action: Load, Prefetch: c.prefetches[m]})
+		c.beginPrefetch(m, true)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -103,6 +104,13 @@ func TestEventsBehindSuspendedExecutionsTakeLittleMemory(t *testing.T) {
 	}
 }
 
+// passed are rows that polls have left behind, so that only sweeps find them.
+type passed struct{ rows }
+
+func (passed) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
+	return feed.PollApart(rows(nil), question, q)
+}
+
 func TestTimersAreNotReadLongBeforeTheirTurn(t *testing.T) {
 	r := newRig(t, 100, order)
 	r.feed.Early = 3
@@ -115,7 +123,7 @@ func TestTimersAreNotReadLongBeforeTheirTurn(t *testing.T) {
 	at := func(now time.Time) (started int) {
 		r.Tick(now)
 		for started = len(r.flush()); r.read != nil; started += len(r.flush()) {
-			r.ReadDone(r.read.Perform(timers))
+			r.ReadDone(r.read.Perform(passed{timers}))
 			r.read = nil
 		}
 		return started

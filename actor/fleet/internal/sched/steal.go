@@ -137,7 +137,7 @@ func (d *definition) lastWaiting(n int) iter.Seq[*mailbox] {
 			}
 			return m == nil
 		}
-		for level := Priorities - 1; level >= 0 && all(&d.ready[level].free); level-- {
+		for level := Priorities - 1; level >= 0 && all(&d.ready[level].free) && all(&d.ready[level].soon); level-- {
 			for head := d.ready[level].gated.last; head != nil; head = head.prev {
 				reached := slices.ContainsFunc(head.gate.pools, func(p *pool) bool { return p.short })
 				if !reached && !(all(&head.gate.queue) && one(head)) {

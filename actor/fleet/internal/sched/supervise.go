@@ -63,13 +63,21 @@ func (c *Core) supervise(t *Task) {
 		}
 	}
 	m := t.mailbox
+	switch {
+	case m.state != resuming:
+	case t.mustStayIdle():
+		c.denyWorker(t)
+	case due(t.giveUpAt):
+		t.Slot.def.yieldAgainAt = c.now.Add(yieldPause)
+		c.denyWorker(t)
+	}
 	if due(t.abandonAt) {
 		c.emit(Effect{Action: Abandon, Task: t})
 		m.generation++
 		c.end(t)
 		return
 	}
-	inHandler := m.state == running || m.state == stuck
+	inHandler := m.state >= running && m.state <= stuck
 	if inHandler && t.abandonAt.IsZero() && t.Direct == nil { // Chores need a row, which a direct call lacks.
 		for _, chore := range [...]Action{HandOver, Check, Acquit, Note} {
 			if at := t.planned(chore); !t.inChore && due(*at) {

@@ -39,6 +39,7 @@ type Task struct {
 	watching bool // it waits for a Ring
 	loans    []loan
 	supervision
+	yielding
 	one [1]Event // spares most tasks an allocation
 }
 
@@ -116,7 +117,7 @@ func (c *Core) start(m *mailbox) {
 				c.touch(p)
 			}
 		}
-		c.prefetch(m.gate)
+		c.prefetchAtGate(m.gate)
 	}
 	m.slot.def.started++
 	c.launch(t, preparing)
@@ -124,7 +125,9 @@ func (c *Core) start(m *mailbox) {
 
 func (c *Core) launch(t *Task, s state) {
 	m := t.mailbox
+	t.level = m.level()
 	m.task, m.cache = t, Cache{}
+	c.setPrefetch(m, nil)
 	c.enter(m, s)
 	c.emit(Effect{Action: Start, Task: t})
 }
@@ -139,7 +142,10 @@ func (c *Core) newTask(m *mailbox, limit int) *Task {
 	}
 	t.Events = t.one[:0]
 	if head.Class >= inboxrow.Started && !t.Shared { // otherwise somebody may have changed the state
-		t.Cache, t.Prefetch = m.cache, c.prefetches[m]
+		t.Cache = m.cache
+		if m.prefetch.isUsable(c.now) {
+			t.Prefetch = m.prefetch
+		}
 	}
 	inherited := s.suspects > 0 && head.Since <= s.gained.UnixMicro()
 	t.Suspect = inherited && head.Class != inboxrow.Wake && m.hold.reason != Suspended
@@ -209,6 +215,9 @@ func (c *Core) Returned(t *Task, calls int) {
 	if t.right != revoked {
 		if t.Suspect && calls > 0 {
 			t.Slot.suspects--
+		}
+		if t.mailbox.state == running {
+			t.Slot.def.turnover.add(c.now, cmp.Or(t.stepping, t.began))
 		}
 		c.enter(t.mailbox, committing)
 		c.supervise(t)
@@ -299,6 +308,10 @@ func (c *Core) end(t *Task) {
 	if m.state == preparing { // an abandoned handler keeps its permits until it returns
 		c.giveBack(t, 0)
 	}
+	if m.state == yielded || m.state == resuming { // it is abandoned, and these states are counted by their tasks
+		c.enter(m, committing)
+	}
+	c.feed.Worked(m.slot.def.Name, m.id)
 	c.setRight(t, revoked)
 	m.task = nil
 	if c.defendant == m {

@@ -6,6 +6,7 @@ import "fmt"
 // simulation calls it after each Flush.
 func (c *Core) Verify() error {
 	var workers, commits, bytes, cachedBytes int
+	var yields, yieldedBytes, gatePrefetches int
 	var err error
 	for _, d := range c.definitions {
 		var count [states]int
@@ -17,14 +18,21 @@ func (c *Core) Verify() error {
 			if m.state == idle {
 				cachedBytes += m.cache.size()
 			}
+			if m.state == yielded || m.state == resuming {
+				yields++
+				yieldedBytes += m.task.size
+			}
+			if m.prefetch != nil && m.prefetch.atGate {
+				gatePrefetches++
+			}
 			lacksPermit := m.state == asking || m.state == throttled
 			switch {
 			case m.state == closed, (m.task != nil) != (m.state > ready), m.task == nil && (m.state == idle) != (m.events.Len() == 0):
 				err = fmt.Errorf("mailbox %s is in state %d with %d events", m.id, m.state, m.events.Len())
-			case (m.state == blocked || m.state == polling) && m.heapAt == 0, m.state == quarantined && c.defendant == nil,
+			case (m.state == blocked || m.state == polling || m.state == resuming) && m.heapAt == 0, m.state == quarantined && c.defendant == nil,
 				m.state == queued && m.gate.head == nil && m.gate.queue.first.heapAt == 0,
 				lacksPermit && !m.gate.pools[m.gate.lacks].asked && m.gate.pools[m.gate.lacks].heapAt == 0,
-				m.state == ready && c.hasWorker(d) && c.commits < c.cfg.Commits:
+				(m.state == ready || m.state == resuming) && c.hasWorker(d) && c.commits < c.cfg.Commits:
 				err = fmt.Errorf("mailbox %s waits in state %d for nothing", m.id, m.state)
 			}
 		}
@@ -66,6 +74,9 @@ func (c *Core) Verify() error {
 	}
 	if is, counted := [...]int{workers, commits, bytes, cachedBytes}, [...]int{c.workers, c.commits, c.bytes, c.cachedBytes}; is != counted || workers > c.cfg.Workers {
 		return fmt.Errorf("workers, commits, bytes and cached bytes are %v, and counted as %v", is, counted)
+	}
+	if is, counted := [...]int{yields, yieldedBytes, gatePrefetches}, [...]int{c.yields, c.yieldedBytes, c.gatePrefetches}; is != counted || yields > c.cfg.Commits {
+		return fmt.Errorf("yields, their bytes and the prefetches at gates are %v, and counted as %v", is, counted)
 	}
 	return err
 }

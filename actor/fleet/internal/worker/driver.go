@@ -148,6 +148,8 @@ func (w *worker) perform(e sched.Effect) {
 		default:
 			go w.work(t)
 		}
+	case sched.Proceed, sched.Refuse:
+		t.resumed <- e.Action == sched.Proceed
 	case sched.Note, sched.HandOver, sched.Acquit, sched.Check:
 		t.chores.Go(func() {
 			ok := t.attempt.Chore(e.Action)

@@ -33,7 +33,8 @@ type task struct {
 	chores    sync.WaitGroup
 	lock      atomic.Pointer[heldLock]
 	abandoned atomic.Bool
-	ring      func() // see Watch; under the core's lock
+	ring      func()    // see Watch; under the core's lock
+	resumed   chan bool // answers Resume; made at its first call
 }
 
 func newTask(w *worker, st *sched.Task, lease *coordination.Slot) *task {
@@ -84,6 +85,22 @@ func (t *task) Cancelled() bool { return t.invoker.Cancelled() }
 func (t *task) Stuck(c *invoke.Call) (stuck bool) {
 	t.w.input(func(core *sched.Core) { stuck = t.invoker.Call() == c && core.Stuck(t.invoker.Scheduled) })
 	return stuck
+}
+
+func (t *task) Yield(size int) {
+	t.w.input(func(c *sched.Core) { c.Yield(t.invoker.Scheduled, size) })
+}
+
+func (t *task) Resume() bool {
+	if t.resumed == nil {
+		t.resumed = make(chan bool, 1)
+	}
+	var waits bool
+	t.w.input(func(c *sched.Core) { waits = c.Resume(t.invoker.Scheduled) })
+	if !waits {
+		return !t.abandoned.Load()
+	}
+	return <-t.resumed && t.Owned()
 }
 
 func (t *task) Watch(ring func()) (o sched.Outlook) {

@@ -1,7 +1,7 @@
 // Package replies brings replies to the calls of one process. A reply that this process has committed
 // is handed over in memory. For all others, one poller reads on behalf of every waiting call.
 //
-// The poller reads up to 128 calls a request. Replies are rows of quorate_replies, and the processes with handlers
+// The poller reads up to 2,048 calls a request, so that distance costs many callers no more than one. Replies are rows of quorate_replies, and the processes with handlers
 // for calls remove the expired ones every 10 seconds.
 //
 // A reply is written by whatever removes the call's event: the step's commit, or a drop for strays and discards. So a
@@ -258,7 +258,7 @@ func (h *Hub) poll() {
 	began := time.Now()
 	due, audit, eager := h.due(began)
 	budget := maxExamined
-	for calls := range slices.Chunk(due, page) {
+	for calls := range slices.Chunk(due, widePage) {
 		h.mu.Unlock()
 		if eager {
 			nap()

@@ -3,6 +3,7 @@ package replies
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
@@ -15,10 +16,15 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// MaxSize is the size of the largest reply. A page of them fits into one response of every engine.
+// MaxSize is the size of the largest reply.
+const MaxSize = 1 << 20
+
+// A page is how many calls one request reads. All their replies have to fit into one response of every engine.
 const (
-	MaxSize = 1 << 20
-	page    = 128
+	page = 128
+	// A wide page leaves out replies of more than shortReply characters, which have up to four bytes each.
+	widePage   = 2048
+	shortReply = MaxSize * page / widePage / 4
 )
 
 const (
@@ -31,8 +37,9 @@ const (
 
 var (
 	// A parked call has no reply: its row is the answer, which a replay takes back.
-	answers = plan.NewText("replies", `WITH w(n,id,call_id,since) AS (VALUES {(?,?,?,?)}) SELECT w.n AS n,`+
-		`(SELECT r.data FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0>w.since ORDER BY r.expires+0 LIMIT 1) AS reply,`+
+	// A reply that is too long reads as an empty text.
+	answers = plan.NewText("replies", `WITH w(n,id,call_id,since,longest) AS (VALUES {(?,?,?,?,?)}) SELECT w.n AS n,`+
+		`(SELECT CASE WHEN w.longest=0 OR length(r.data)<=w.longest THEN r.data ELSE '' END FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0>w.since ORDER BY r.expires+0 LIMIT 1) AS reply,`+
 		`(SELECT coalesce(error,'') FROM quorate_inbox WHERE execution_id=w.id AND `+inboxrow.SQLLasting+` AND parked+0=1 AND (`+callID+`=w.call_id`+
 		` OR (`+selectNoted+` AND CAST(e.data AS TEXT) LIKE '%"`+record.HaltedByKey+`":"'||`+callID+`||'%')=1) LIMIT 1) AS parked FROM w`)
 	events = plan.NewText("waiting calls", `WITH w(definition,id,call_id) AS (VALUES {(?,?,?)}) `+
@@ -40,11 +47,44 @@ var (
 		selectEvents+inboxrow.SQLLasting+` AND execution_id IN (SELECT w.id FROM w) UNION ALL SELECT w.call_id FROM w WHERE (`+selectNoted+`)=1`)
 )
 
-// read finds out on one snapshot how calls stand. Only an audit tells that one is lost.
+// read finds out how the calls of a wide page stand. Only an audit tells that one is lost.
 func read(ctx context.Context, s *store.Store, calls []*Call, audit bool) ([]Result, error) {
+	if len(calls) <= page {
+		return readPage(ctx, s, calls, audit, anyLength)
+	}
+	results, err := readPage(ctx, s, calls, audit, shortReply)
+	if err != nil {
+		return nil, err
+	}
+	var long []int
+	for i, r := range results {
+		if r.State == Answered && r.Text == "" {
+			long = append(long, i)
+		}
+	}
+	for places := range slices.Chunk(long, page) {
+		part := make([]*Call, len(places))
+		for k, i := range places {
+			part[k] = calls[i]
+		}
+		whole, err := readPage(ctx, s, part, audit, anyLength)
+		if err != nil {
+			return nil, err
+		}
+		for k, i := range places {
+			results[i] = whole[k]
+		}
+	}
+	return results, nil
+}
+
+const anyLength = 0
+
+// readPage reads on one snapshot.
+func readPage(ctx context.Context, s *store.Store, calls []*Call, audit bool, longest int64) ([]Result, error) {
 	answered, waiting := plan.Rows{Text: answers}, plan.Rows{Text: events}
 	for i, c := range calls {
-		answered.Args = append(answered.Args, engine.Int(int64(i)), engine.Text(c.Execution), engine.Text(c.ID), engine.Int(c.Since.UnixMilli()))
+		answered.Args = append(answered.Args, engine.Int(int64(i)), engine.Text(c.Execution), engine.Text(c.ID), engine.Int(c.Since.UnixMilli()), engine.Int(longest))
 		if audit {
 			waiting.Args = append(waiting.Args, engine.Text(c.Definition), engine.Text(c.Execution), engine.Text(c.ID))
 		}

@@ -2,13 +2,18 @@ package source
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/snapshots"
 	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -37,28 +42,70 @@ const (
 	plainRows = `SELECT seq AS seq,definition_id AS definition,execution_id AS id FROM quorate_inbox WHERE seq>? AND seq<=? AND due+0=0 AND parked+0=0 ORDER BY seq LIMIT ?`
 	nthRow    = `SELECT seq AS seq FROM quorate_inbox WHERE seq>? AND seq<=? ORDER BY seq LIMIT 1 OFFSET ?`
 
-	headSQLite = `SELECT coalesce(max(seq),0) AS last,1 AS exact,'' AS server FROM sqlite_sequence WHERE name='quorate_inbox'`
+	headSQLite = `SELECT coalesce(max(seq),0) AS last,1 AS exact,'' AS server,1 AS in_turn FROM sqlite_sequence WHERE name='quorate_inbox'`
 	// Only a role that may not read the sequence looks for the last row, which may lie behind dead ones.
 	headPostgres = `SELECT coalesce(s.n,(SELECT seq FROM quorate_inbox WHERE seq>? ORDER BY seq DESC LIMIT 1),0) AS last,(s.n IS NOT NULL)::int AS exact,` +
-		`extract(epoch FROM pg_postmaster_start_time())::text AS server FROM (SELECT CASE WHEN has_sequence_privilege(q,'USAGE,SELECT')` +
+		`extract(epoch FROM pg_postmaster_start_time())::text AS server,(current_setting('transaction_isolation')='read committed')::int AS in_turn` +
+		` FROM (SELECT CASE WHEN has_sequence_privilege(q,'USAGE,SELECT')` +
 		` THEN coalesce(pg_sequence_last_value(q::regclass),0) END AS n FROM pg_get_serial_sequence('quorate_inbox','seq') q) s`
 )
 
 // Probe tells how the inbox stands. Most of the time that takes one request.
 func (s *Prober) Probe(q feed.Question) (*feed.Probe, error) {
-	p, err := s.probe(q)
+	p, stmts, err := s.prepare(q)
+	var results []engine.Result
+	if err == nil {
+		results, err = query.All(s.ctx, s.store.Sync(), stmts...)
+	}
+	if err == nil {
+		err = s.complete(p, q, results)
+	}
 	if err != nil {
-		s.nextSurvey = time.Time{} // the role may have lost a right
-		return nil, fmt.Errorf("probe the inbox: %w", err)
+		return nil, s.failed(err)
 	}
 	return p, nil
 }
 
-func (s *Prober) probe(q feed.Question) (*feed.Probe, error) {
+// Poll reads a page, behind a probe if there is a question. Most of the time that takes one request.
+func (s *Prober) Poll(question *feed.Question, q store.InboxQuery) (page feed.Page, err error) {
+	var stmts []engine.Statement
+	if question != nil {
+		if page.Probe, stmts, err = s.prepare(*question); err != nil {
+			return feed.Page{}, s.failed(err)
+		}
+	}
+	ctx, cancel := context.WithTimeout(snapshots.Separate(s.ctx), s.store.Sync().TimeLimit())
+	defer cancel()
+	polled, err := hidden.Of(s.store.Sync()).Poll(ctx, stmts, q)
+	if errors.Is(err, store.ErrTooLarge) {
+		return feed.PollApart(s, question, q)
+	}
+	if err == nil && question != nil {
+		err = s.complete(page.Probe, *question, polled.Before)
+	}
+	if err != nil {
+		return feed.Page{}, s.failed(err)
+	}
+	// If the rows are from the probe's snapshot, they lack those of a writer that ended before the look at the locks.
+	if question != nil && question.Writers && query.FirstOf(polled.Before[0]).Int(3) != 1 {
+		page.Rows, err = s.Inbox(q)
+		return page, err
+	}
+	page.Rows, page.Unstored, page.Together = polled.Entries, polled.Unstored, question != nil
+	return page, nil
+}
+
+func (s *Prober) failed(err error) error {
+	s.nextSurvey = time.Time{} // the role may have lost a right
+	return fmt.Errorf("probe the inbox: %w", err)
+}
+
+// prepare returns the statements of a probe, and what is known of it without their results.
+func (s *Prober) prepare(q feed.Question) (*feed.Probe, []engine.Statement, error) {
 	stmts := []engine.Statement{{Name: "last event", SQL: headSQLite}}
 	if s.store.Sync().Engine().Traits().Dialect == engine.PostgreSQL {
 		if err := s.surveyFor(q.Spans); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		stmts[0].SQL, stmts[0].Args = headPostgres, query.Args(engine.Int, q.After)
 	}
@@ -69,17 +116,18 @@ func (s *Prober) probe(q feed.Question) (*feed.Probe, error) {
 	for _, span := range q.Spans {
 		upto, err := s.reach(span)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		p.Plain = append(p.Plain, feed.Found{Upto: upto})
 		stmts = append(stmts, engine.Statement{Name: "audit", SQL: plainRows, Args: query.Args(engine.Int, span.After, upto, int64(span.Limit))})
 	}
-	results, err := query.All(s.ctx, s.store.Sync(), stmts...)
-	if err != nil {
-		return nil, err
-	}
+	return p, stmts, nil
+}
+
+// complete puts the results of those statements into the probe.
+func (s *Prober) complete(p *feed.Probe, q feed.Question, results []engine.Result) error {
 	if results[0].Len() != 1 || q.Writers && results[1].Len() != 1 {
-		return nil, engine.ErrProtocol
+		return engine.ErrProtocol
 	}
 	head := query.FirstOf(results[0])
 	p.Last, p.LastIsExact, p.Server = head.Int(0), head.Int(1) == 1, head.Text(2)
@@ -98,7 +146,7 @@ func (s *Prober) probe(q feed.Question) (*feed.Probe, error) {
 			found.Upto = found.Rows[n-1].Seq
 		}
 	}
-	return p, nil
+	return nil
 }
 
 func isWide(span feed.Span) bool { return span.Upto-span.After > auditRows }

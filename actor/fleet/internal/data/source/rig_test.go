@@ -86,6 +86,8 @@ func (r *rig) Put(e *store.InboxEntry, _ bool) {
 	}
 }
 
+func (r *rig) PutFirst(e *store.InboxEntry, _ time.Time) { r.Put(e, false) }
+
 func (r *rig) wantDelivered(seqs ...int64) {
 	r.Helper()
 	if !slices.Equal(r.delivered, seqs) || r.resets != nil {

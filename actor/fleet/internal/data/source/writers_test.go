@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/internal/testing/pgcluster"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
@@ -125,6 +126,10 @@ func (s interrupted) Probe(q feed.Question) (*feed.Probe, error) {
 		p.Writers = later.Writers
 	}
 	return p, err
+}
+
+func (s interrupted) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, error) {
+	return feed.PollApart(s, question, q)
 }
 
 // Without the sequence, the probe tells of no row and of no writer.

@@ -34,6 +34,9 @@ type Host interface {
 	Entitled() bool
 	// Stuck frees the task's worker if a call still runs, and reports whether it did.
 	Stuck(*Call) bool
+	// Yield is [sched.Core.Yield]. Resume waits for a worker, and reports whether code may run again.
+	Yield(size int)
+	Resume() bool
 	// Unreachable tells operators that the database does not answer.
 	Unreachable(error)
 	// Watch is [sched.Core.Watch], whose Ring calls a function that must not block. Taken is [sched.Core.Taken].

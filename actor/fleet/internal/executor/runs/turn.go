@@ -220,6 +220,14 @@ func (t *runTurn) Life() context.Context      { return t.executor.task.Env.Stopp
 func (t *runTurn) Leaving() bool              { return t.Life().Err() != nil || !t.executor.host.Owned() }
 func (t *runTurn) Extend(from time.Time)      { t.call.ExpireAfter(time.Until(from.Add(t.call.Timeout))) }
 
+func (t *runTurn) Yield(size int) { t.executor.host.Yield(size) }
+
+func (t *runTurn) Resume() bool {
+	t.call.ExpireAfter(time.Until(record.LastDue)) // the wait is not the turn's fault
+	defer func() { t.Extend(time.Now()) }()
+	return t.executor.host.Resume()
+}
+
 func (t *runTurn) Warn(text string, err error) { t.executor.warn(text, err) }
 
 func (t *executor) warn(text string, err error) {

@@ -169,6 +169,10 @@ type Inbox interface {
 type Worker interface {
 	// Leaving reports whether this process should start no further step.
 	Leaving() bool
+	// Yield tells that none of the application's code runs until Resume, so others may have the worker. size is what the
+	// run keeps in memory. If Resume returns false, the turn has no worker, and must end without running more code.
+	Yield(size int)
+	Resume() bool
 	// Life ends when the fleet begins to stop.
 	Life() context.Context
 	Warn(text string, err error)

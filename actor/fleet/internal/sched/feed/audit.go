@@ -17,11 +17,12 @@ type audit struct {
 	server     string
 	suspicious bool // until the next audit is done
 	probed     time.Time
-	unmarked   int       // rows that scans have read since the last mark
-	audited    time.Time // the rows just below the live scan
-	roamed     time.Time // a page of older rows
-	roamAt     int64     // where the next such page begins
-	roamTop    int64     // the highest number then: an idle process does not go through its timers again
+	took       time.Duration // the last read
+	unmarked   int           // rows that scans have read since the last mark
+	audited    time.Time     // the rows just below the live scan
+	roamed     time.Time     // a page of older rows
+	roamAt     int64         // where the next such page begins
+	roamTop    int64         // the highest number then: an idle process does not go through its timers again
 }
 
 const (
@@ -41,7 +42,8 @@ const (
 func (f *Feed) planProbes(now time.Time, r *Read) {
 	r.watches = len(f.stragglers) > 0
 	since := now.Sub(f.probed)
-	mark := since >= quietMarkInterval || f.mayMark(now) && f.unmarked > f.Page/100
+	// A read that ends too long after the last probe would need one behind it, in a request of its own.
+	mark := since+f.took >= quietMarkInterval || f.mayMark(now) && f.unmarked > f.Page/100
 	needsCount := r.scan != &f.live && !r.fallen.counted
 	probeDue := since >= auditInterval || f.Concurrent && mark
 	r.probeBefore = r.peek || needsCount || probeDue

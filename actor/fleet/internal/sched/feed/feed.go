@@ -62,6 +62,9 @@ const (
 type Sink interface {
 	// Put delivers an event of an owned slot, perhaps again. A stale one may be gone already.
 	Put(e *store.InboxEntry, stale bool)
+	// PutFirst is Put for an event whose execution was not stored at some moment of the read that began at a time.
+	// No task of that execution has ended since.
+	PutFirst(e *store.InboxEntry, readBegan time.Time)
 	// Offer delivers a delegated event of a slot that this process does not own.
 	Offer(e *store.InboxEntry)
 	// Has reports whether the execution has a mailbox, and whether the event is in it.
@@ -117,6 +120,7 @@ type Feed struct {
 	// What changed during the read in flight, whose rows may be older.
 	gone    map[int64]struct{}
 	doubted map[execution]struct{}
+	worked  map[execution]struct{}
 }
 
 type execution struct{ definition, id string }
@@ -134,6 +138,7 @@ type slot struct {
 func New(c Config, sink Sink) *Feed {
 	return &Feed{
 		Config: c, sink: sink, slots: make(map[int64]*slot), gone: make(map[int64]struct{}), doubted: make(map[execution]struct{}),
+		worked:   make(map[execution]struct{}),
 		shortcut: shortcut{known: make(map[int64]*store.InboxEntry)}, pace: pace{interval: minInterval, settle: minSettle},
 	}
 }
@@ -192,6 +197,13 @@ func (f *Feed) Doubt(definition, id string) {
 	}
 }
 
+// Worked tells that a task has ended, which may have stored its execution.
+func (f *Feed) Worked(definition, id string) {
+	if f.reading != nil {
+		f.worked[execution{definition, id}] = struct{}{}
+	}
+}
+
 // slotOf returns the slot of an execution, or nil if this process does not own it.
 func (f *Feed) slotOf(definition, id string) *slot {
 	if s := f.slots[store.Slot(definition, id)]; s != nil && s.definition == definition && s.has(id) {
@@ -221,10 +233,13 @@ func (f *Feed) Done(now time.Time, res *Result) {
 	f.reading = nil
 	clear(f.gone)
 	clear(f.doubted)
+	clear(f.worked)
+	f.took = now.Sub(r.began)
 }
 
 // deliver hands on the rows of owned slots that are wanted, and offers delegated ones of other slots.
-func (f *Feed) deliver(rows []store.InboxEntry, wanted func(*slot, *store.InboxEntry) bool) {
+// unstored is [Page.Unstored], or nil.
+func (f *Feed) deliver(rows []store.InboxEntry, unstored []int64, wanted func(*slot, *store.InboxEntry) bool) {
 	for i := range rows {
 		e := &rows[i]
 		f.top = max(f.top, e.Seq)
@@ -235,12 +250,24 @@ func (f *Feed) deliver(rows []store.InboxEntry, wanted func(*slot, *store.InboxE
 		case s == nil && e.Passed:
 			f.sink.Offer(e)
 		case s != nil && wanted(s, e):
-			_, stale := f.doubted[execution{e.DefinitionID, e.ExecutionID}]
-			f.sink.Put(new(*e), stale) // a copy, or one event that waits would keep its whole page
+			_, wasUnstored := slices.BinarySearch(unstored, e.Seq)
+			f.put(e, wasUnstored)
 			if f.isLive(s) && e.Seq > f.live.done {
 				f.known[e.Seq] = nil
 			}
 		}
+	}
+}
+
+// put delivers a copy of a row, or one event that waits would keep its whole page.
+func (f *Feed) put(e *store.InboxEntry, wasUnstored bool) {
+	x := execution{e.DefinitionID, e.ExecutionID}
+	_, stale := f.doubted[x]
+	_, worked := f.worked[x]
+	if wasUnstored && !worked && !stale {
+		f.sink.PutFirst(new(*e), f.reading.began)
+	} else {
+		f.sink.Put(new(*e), stale)
 	}
 }
 

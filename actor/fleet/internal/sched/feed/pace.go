@@ -187,6 +187,6 @@ func (f *Feed) Next(now time.Time) (*Read, time.Time) {
 	} else {
 		f.reading = f.sweepRead(now, nextSweep)
 	}
-	f.reading.top = f.top
+	f.reading.top, f.reading.began = f.top, now
 	return f.reading, wake
 }

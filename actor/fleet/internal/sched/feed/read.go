@@ -14,6 +14,19 @@ type Source interface {
 	Inbox(store.InboxQuery) ([]store.InboxEntry, error)
 	// Probe tells how the inbox stands.
 	Probe(Question) (*Probe, error)
+	// Poll reads rows in the order of their numbers. With a question it is a Probe and then a read, which sees all
+	// that was committed before the probe ended.
+	Poll(*Question, store.InboxQuery) (Page, error)
+}
+
+// Page is what a poll has found.
+type Page struct {
+	Probe *Probe // nil without a question
+	Rows  []store.InboxEntry
+	// Unstored has, in order, numbers of rows whose executions were not stored when the rows were read.
+	Unstored []int64
+	// Together tells that the probe and the rows came in one request, and so from one server.
+	Together bool
 }
 
 // Question is what a probe has to find out.
@@ -76,6 +89,7 @@ type Read struct {
 	peek  bool  // only the probe is made
 	first bool  // page of the scan's pass
 	top   int64 // the Feed's, when the read began
+	began time.Time
 }
 
 // Result is what a Read has found, or why it failed.
@@ -83,39 +97,56 @@ type Result struct {
 	Err            error
 	before, after  *Probe
 	rows, siblings []store.InboxEntry
+	unstored       []int64
 	overdue        *overdue
 }
 
 // Perform makes the requests of a read. It does not touch the Feed, so it needs no lock.
 func (r *Read) Perform(src Source) *Result {
 	res := &Result{}
-	if r.probeBefore {
-		res.before, res.Err = src.Probe(Question{After: r.query.After, Writers: r.marks, Spans: r.audit})
-	}
-	// An idle process makes one request. But a writer may end between a probe's look at the rows and its
-	// list, and then only the sequence tells of it.
-	if res.Err == nil && !r.peek && r.mayFindRows(res.before) {
-		res.rows, res.Err = src.Inbox(r.query)
-	}
+	vouched := r.readRows(src, res)
 	if res.Err == nil && len(res.rows) > 0 && !r.siblingsUntil.IsZero() {
 		res.siblings, res.Err = Timed(src.Inbox, executionsOf(res.rows), r.siblingsUntil, r.query.Limit)
 	}
 	if res.Err == nil {
 		res.overdue, res.Err = r.readOverdue(src, res.rows)
 	}
-	late := !r.trustedUntil.IsZero() && src.Now().After(r.trustedUntil)
+	vouched = vouched && len(res.siblings) == 0 && res.overdue == nil
+	late := !vouched && !r.trustedUntil.IsZero() && src.Now().After(r.trustedUntil)
 	if res.Err == nil && (r.watches || late) {
 		res.after, res.Err = src.Probe(Question{After: r.query.After, Writers: r.watches})
 	}
 	return res
 }
 
-// mayFindRows reports whether the read's query may find something, going by the probe before it. p may be nil.
-func (r *Read) mayFindRows(p *Probe) bool {
-	if p == nil {
-		return true
+// readRows makes the first request. It reports whether that has also told which server has answered.
+func (r *Read) readRows(src Source, res *Result) (vouched bool) {
+	var question *Question
+	if r.probeBefore {
+		question = &Question{After: r.query.After, Writers: r.marks, Spans: r.audit}
 	}
-	return p.Last > r.query.After || r.marks && !p.LastIsExact
+	switch {
+	case r.peek:
+		res.before, res.Err = src.Probe(*question)
+		return true
+	case r.scan == nil:
+		res.rows, res.Err = src.Inbox(r.query)
+		return false
+	}
+	page, err := src.Poll(question, r.query)
+	res.before, res.rows, res.unstored, res.Err = page.Probe, page.Rows, page.Unstored, err
+	return page.Together
+}
+
+// PollApart is [Source.Poll] in two requests, without Page.Unstored.
+func PollApart(src Source, question *Question, q store.InboxQuery) (page Page, err error) {
+	if question != nil {
+		page.Probe, err = src.Probe(*question)
+	}
+	if err == nil {
+		page.Rows, err = src.Inbox(q)
+	}
+	return page, err
 }
 
 func executionsOf(rows []store.InboxEntry) []string {

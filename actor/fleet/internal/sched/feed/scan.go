@@ -112,14 +112,14 @@ func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
 	if res.overdue != nil && !withheld {
 		page, s.fallen.behind = res.overdue.among(rows), res.overdue.behind
 	}
-	f.deliver(page, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
+	f.deliver(page, res.unstored, func(slot *slot, _ *store.InboxEntry) bool { return slot.scan == s })
 	if len(res.siblings) > 0 {
 		// Events of the next page may be older than a timer that fell due after those of this one arrived.
 		arrived := int64(math.MinInt64)
 		for i := range rows {
 			arrived = max(arrived, rows[i].Event.CreatedTime.UnixMicro())
 		}
-		f.deliver(res.siblings, func(slot *slot, e *store.InboxEntry) bool {
+		f.deliver(res.siblings, nil, func(slot *slot, e *store.InboxEntry) bool {
 			row := RowOf(e)
 			inTurn := complete || row.Class != inboxrow.Delayed || row.Since <= arrived
 			return slot.scan == s && inTurn

@@ -82,7 +82,7 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 	}
 	if w == &f.ahead {
 		f.sweptAhead(now, res.rows)
-		f.deliver(res.siblings, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && RowOf(e).Class < inboxrow.Delayed })
+		f.deliver(res.siblings, nil, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && RowOf(e).Class < inboxrow.Delayed })
 		return
 	}
 	f.sweptDelegated(res.rows, r.query.Behind == nil)
@@ -92,8 +92,8 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 			full = append(full, b.definition)
 		}
 	}
-	f.deliver(res.rows, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && e.Passed })
-	f.deliver(res.siblings, func(s *slot, e *store.InboxEntry) bool {
+	f.deliver(res.rows, nil, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && e.Passed })
+	f.deliver(res.siblings, nil, func(s *slot, e *store.InboxEntry) bool {
 		mailbox, _ := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
 		return s.added < f.reads && (mailbox || !slices.Contains(full, s.definition))
 	})
@@ -103,7 +103,7 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 // mailbox. Nothing is covered then, so a scan brings their timers along with any other event.
 func (f *Feed) sweptAhead(now time.Time, rows []store.InboxEntry) {
 	w := &f.ahead
-	f.deliver(rows, func(s *slot, e *store.InboxEntry) bool {
+	f.deliver(rows, nil, func(s *slot, e *store.InboxEntry) bool {
 		if !f.isLive(s) {
 			return false
 		}

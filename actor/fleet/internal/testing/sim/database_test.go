@@ -94,6 +94,19 @@ func (d *database) inbox(q store.InboxQuery) (found []store.InboxEntry) {
 	return found[:min(len(found), q.Limit)]
 }
 
+func (d *database) poll(question *feed.Question, q store.InboxQuery) feed.Page {
+	page := feed.Page{Rows: d.inbox(q), Together: question != nil}
+	if question != nil {
+		page.Probe = d.probe(*question)
+	}
+	for _, e := range page.Rows {
+		if d.executions[e.ExecutionID].version == 0 {
+			page.Unstored = append(page.Unstored, e.Seq)
+		}
+	}
+	return page
+}
+
 func (d *database) probe(q feed.Question) *feed.Probe {
 	p := &feed.Probe{Last: d.last, LastIsExact: !d.inexact, Server: d.server, Cluttered: d.cluttered}
 	if d.inexact {

@@ -100,6 +100,8 @@ func (p *process) perform(e sched.Effect) {
 		p.prefetch(e.Prefetch)
 	case sched.Start:
 		p.startTask(e.Task)
+	case sched.Proceed, sched.Refuse:
+		t.resumed = append(t.resumed, e.Action)
 	case sched.Note, sched.HandOver, sched.Acquit, sched.Check:
 		t.chore(e.Action)
 	case sched.Cancel:
@@ -237,6 +239,11 @@ func (c connection) Now() time.Time { return c.p.clock() }
 
 func (c connection) Inbox(q store.InboxQuery) (rows []store.InboxEntry, err error) {
 	err = c.request(nil, func(d *database) error { rows = d.inbox(q); return nil })
+	c.logRows(q, rows, err)
+	return rows, err
+}
+
+func (c connection) logRows(q store.InboxQuery, rows []store.InboxEntry, err error) {
 	if w := c.p.w; w.trace != nil && len(rows) > 0 {
 		var seqs []int64
 		for i := range rows {
@@ -244,7 +251,22 @@ func (c connection) Inbox(q store.InboxQuery) (rows []store.InboxEntry, err erro
 		}
 		w.log("%s reads %v (after %d, delayed %t, of %v%v): %v", c.p.name, seqs, q.After, q.Delayed, q.Executions, q.Seqs, err)
 	}
-	return rows, err
+}
+
+// Poll is mostly one request, whose rows are read when the probe has ended.
+func (c connection) Poll(question *feed.Question, q store.InboxQuery) (page feed.Page, err error) {
+	if c.p.w.oneIn(4) {
+		return feed.PollApart(c, question, q)
+	}
+	err = c.request(nil, func(d *database) error {
+		page = d.poll(question, q)
+		return nil
+	})
+	if page.Probe != nil && question.Writers {
+		page.Probe.Pause = c.p.w.pause
+	}
+	c.logRows(q, page.Rows, err)
+	return page, err
 }
 
 // Probe lists the writers a little later than it sees the rest, since locks are in no snapshot.

@@ -28,6 +28,7 @@ type task struct {
 	holder              *holder // of the permits when it started
 	cancelled           bool
 	first, running      *store.InboxEntry
+	resumed             []sched.Action // the answers to Resume that the handler has not seen
 
 	state execution
 	// What Handle has made.
@@ -178,16 +179,55 @@ func (t *task) Load(cached bool) (err error) {
 	if x := t.Task.Cache.State; cached && x != nil {
 		t.state = execution{x.Version, x.Status, len(t.Task.Cache.Memo)}
 	} else if cached && t.Prefetch != nil {
-		x, _ = t.Prefetch.Await()
-		t.state = execution{x.Version, x.Status, len(x.Outcome)}
+		t.state = t.prefetched()
 	} else if t.state, err = t.stored(); err != nil {
 		t.state = execution{}
 	}
 	return err
 }
 
+func (t *task) prefetched() execution {
+	x, err := t.Prefetch.Await()
+	isCurrent := t.entitled() && !t.w.excused[t.Execution] && !t.w.rolledBack
+	if err == nil {
+		return execution{x.Version, x.Status, len(x.Outcome)}
+	}
+	t.w.seen["new execution not loaded"]++
+	// Only an operator's commit may have come between, and that leaves a wake event.
+	hasWake := slices.ContainsFunc(t.w.db.rows, func(r row) bool { return r.ExecutionID == t.Execution && r.Event.Kind == inboxrow.WakeKind })
+	if isCurrent && !hasWake && t.w.db.executions[t.Execution].version > 0 {
+		t.w.fail("%s takes the stored execution %s for a new one", t.p.name, t.Execution)
+	}
+	return execution{status: store.StatusRunning}
+}
+
+// yield is what a workflow's turn does around the commit before a step. It reports whether the step may run.
+func (t *task) yield() bool {
+	t.p.input(func() { t.p.core.Yield(t.Task, 100) })
+	t.worker.sleep(t.w.latency())
+	var waits bool
+	t.p.input(func() { waits = t.p.core.Resume(t.Task) })
+	if !waits {
+		return true
+	}
+	for len(t.resumed) == 0 {
+		t.worker.sleep(5 * time.Millisecond)
+	}
+	if len(t.resumed) > 1 {
+		t.w.fail("%s answers a task of %s twice", t.p.name, t.Execution)
+	}
+	proceeds := t.resumed[0] == sched.Proceed
+	t.resumed = nil
+	if proceeds {
+		t.w.seen["resumed"]++
+	} else {
+		t.w.seen["refused a worker"]++
+	}
+	return proceeds
+}
+
 func (t *task) Cache() sched.Cache {
-	if t.state.status != store.StatusRunning {
+	if t.state.status != store.StatusRunning || t.state.version == 0 {
 		return sched.Cache{}
 	}
 	return sched.Cache{State: &store.Execution{Version: t.state.version, Status: t.state.status}, Memo: string(make([]byte, t.state.heard))}
@@ -242,6 +282,8 @@ func (t *task) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 			out.Suspended = true
 		case !t.p.knows(e.Event.Kind):
 			out.Err = errUnhandled
+		case i == 0 && t.w.oneIn(4) && !(t.yield() && t.owned()):
+			return out
 		default:
 			out.Err = t.call(e)
 		}

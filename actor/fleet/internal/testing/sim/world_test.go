@@ -94,7 +94,7 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 	w.delay, w.targets = pick(l, 2*time.Millisecond, 20*time.Millisecond), pick(l, orders[:2], slices.Concat(orders, children))
 	w.log("%+v, notifies %t, lossy %t, skew %s", w.config, w.notifies, w.lossy, w.skew)
 	for _, id := range everyone {
-		w.db.executions[id] = execution{version: 1, status: store.StatusRunning}
+		w.db.executions[id] = execution{version: pick(l, int64(0), 1), status: store.StatusRunning} // 0 is not stored yet
 	}
 	if w.config.Feed.Concurrent {
 		w.db.server, w.db.inexact, w.db.cluttered = "primary", w.oneIn(4), w.oneIn(2)

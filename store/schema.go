@@ -250,6 +250,10 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 			return fmt.Errorf("%w: version %d was made by a newer release, this one knows up to %d", ErrSchema, found.version, schemaVersion)
 		case found.has["quorate_copy"]:
 			return fmt.Errorf(`%w: a copy into this database is unfinished: run "quorate copy" again`, ErrSchema)
+		case s.mustExist && found.version == 0 && s.traits.Dialect == engine.PostgreSQL:
+			// PostgreSQL hides the tables of a schema that is off the path, or that the role may not use.
+			return fmt.Errorf("%w: the database has no executions of Quorate; if they have a schema of their own, put it on the search_path and grant USAGE on it;"+
+				" otherwise, if the database is the right one, %s", ErrSchema, migrateHint)
 		case s.mustExist && found.version == 0:
 			return fmt.Errorf("%w: the database has no executions of Quorate; if it is the right one, %s", ErrSchema, migrateHint)
 		case s.mustExist && (len(found.missing) > 0 || older):

@@ -37,6 +37,7 @@ type line struct {
 	P50        float64 `json:"p50_ms"`
 	P99        float64 `json:"p99_ms"`
 	P999       float64 `json:"p999_ms"`
+	Max        float64 `json:"max_ms"`
 	PerRequest float64 `json:"ops_per_request"`
 	Entries    float64 `json:"log_entries_per_op"`
 	CPU        float64 `json:"cpu_us_per_op"`
@@ -57,6 +58,7 @@ func (c *contest) lines() []*line {
 			Op: c.op.name, Mode: r.mode.Name, Callers: c.callers, RTT: millis(c.rtt),
 			PerSecond: median, Ratio: 1, Spread: meter.Spread(r.rounds), Rounds: r.rounds,
 			P50: r.sum.latency.quantile(0.5), P99: r.sum.latency.quantile(0.99), P999: r.sum.latency.quantile(0.999),
+			Max:        r.sum.latency.quantile(1),
 			PerRequest: all / float64(r.requests), Entries: float64(r.entries) / all,
 			CPU: float64(r.sum.used.CPU.Microseconds()) / ops, Allocs: float64(r.sum.used.Allocs) / ops,
 		}
@@ -70,14 +72,14 @@ func (c *contest) lines() []*line {
 
 // columns are the heads of what cells returns.
 var columns = []string{
-	"mode", "callers", "ops/s", "ratio", "p50 ms", "p99 ms", "p99.9 ms", "ops/request", "log/op", "cpu µs/op", "allocs/op", "spread",
+	"mode", "callers", "ops/s", "ratio", "p50 ms", "p99 ms", "p99.9 ms", "max ms", "ops/request", "log/op", "cpu µs/op", "allocs/op", "spread",
 }
 
 // cells returns the line for people.
 func (l *line) cells() []string {
 	return []string{
 		fmt.Sprintf("%-9s", l.Mode), fmt.Sprint(l.Callers), words.Thousands(int64(l.PerSecond)), fmt.Sprintf("%.2f", l.Ratio),
-		meter.Digits(l.P50), meter.Digits(l.P99), meter.Digits(l.P999),
+		meter.Digits(l.P50), meter.Digits(l.P99), meter.Digits(l.P999), meter.Digits(l.Max),
 		fmt.Sprintf("%.1f", l.PerRequest), meter.Digits(l.Entries),
 		fmt.Sprintf("%.1f", l.CPU), fmt.Sprintf("%.1f", l.Allocs), fmt.Sprintf("%.0f%%", 100*l.Spread),
 	}

@@ -21,6 +21,9 @@ const (
 	manyP99  = "many p99 ms"
 
 	someCallers = 16
+
+	// checkers read at once when a round is verified, which would take long at a distance otherwise.
+	checkers = 64
 )
 
 var callerColumns = []string{loneP50, someRate, manyRate, manyCPU, manyP99}
@@ -125,7 +128,7 @@ func (c calls) measure(ctx context.Context, j job) (_ figures, err error) {
 	if err != nil {
 		return nil, err
 	}
-	return result, inParallel(ctx, someCallers, len(turns), func(ctx context.Context, caller int) error {
+	return result, inParallel(ctx, checkers, len(turns), func(ctx context.Context, caller int) error {
 		if turns[caller] == 0 {
 			return nil // a short run has fewer callers
 		}
@@ -168,8 +171,10 @@ func (j job) phases(ctx context.Context, many, units int, do func(ctx context.Co
 	if err != nil {
 		return nil, err
 	}
+	// A crowd needs longer until each caller has had several turns.
+	lasts := max(1200*time.Millisecond, time.Duration(many)*2*time.Millisecond)
 	cpu := j.cpu()
-	ms, rate, err := repeat(many, 1200*time.Millisecond)
+	ms, rate, err := repeat(many, lasts)
 	return figures{
 		loneP50: meter.Median(lone), someRate: some,
 		manyRate: rate, manyCPU: (j.cpu() - cpu) / float64(units*len(ms)), manyP99: meter.Quantile(ms, 0.99),

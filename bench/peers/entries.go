@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 )
 
 // entry is a system with its settings, under one load on one engine.
@@ -46,10 +47,36 @@ type load struct {
 type figures map[string]float64
 
 // loads are in the order of the report. The last two favour Quorate.
-var loads = []*load{jobLoad, fourWorkersLoad, stepLoad, callLoad, eventLoad, workflowLoad}
+var loads = []*load{
+	farJobLoad, coldLoad, farStepLoad, farCallLoad,
+	jobLoad, fourWorkersLoad, pickupLoad, stepLoad, callLoad, eventLoad, workflowLoad,
+}
 
-// entries lists the rows of each load in their order. The amounts make a phase last a second or two.
-var entries = []*entry{
+// entries lists the rows of each load in their order.
+var entries = slices.Concat(
+	// These amounts are larger, since the last round trips of a phase would weigh much in a short one.
+	far(farJobLoad, "postgres", "quorate", ours, jobs{1, 48_000, 4000, quorate{}}),
+	far(farJobLoad, "postgres", "river", peer, jobs{1, 48_000, 600, riverSettings{workers: 2000, conns: 16, stateless: true}}),
+	far(farJobLoad, "rqlite", "quorate", ours, jobs{1, 24_000, 3000, quorate{}}),
+
+	far(coldLoad, "postgres", "quorate", ours, cold{events{entities: 40_000, callers: 4, batch: 500, system: quorate{remote: true}}}),
+	far(coldLoad, "rqlite", "quorate", ours, cold{events{entities: 20_000, callers: 4, batch: 500, system: quorate{remote: true}}}),
+
+	far(farStepLoad, "postgres", "quorate", ours, steps{crowd, quorate{}}),
+	far(farStepLoad, "postgres", "dbos", peer, steps{64, dbosSettings{conns: 64}}),
+	far(farStepLoad, "rqlite", "quorate", ours, steps{crowd, quorate{}}),
+
+	far(farCallLoad, "postgres", "quorate-remote", ours, calls{crowd, quorate{remote: true}}),
+	far(farCallLoad, "rqlite", "quorate-remote", ours, calls{crowd, quorate{remote: true}}),
+
+	nearEntries,
+
+	far(pickupLoad, "postgres", "quorate", ours, pickupsOf(quorate{})),
+	far(pickupLoad, "postgres", "river", peer, pickupsOf(riverSettings{workers: 2000, conns: 16, stateless: true})),
+)
+
+// nearEntries are the rows that are measured only beside the database. The amounts make a phase last a second or two.
+var nearEntries = []*entry{
 	{"sqlite", "quorate", ours, jobs{1, 24_000, 12_000, quorate{}}},
 	{"sqlite", "quorate-no-record", variant, jobs{1, 24_000, 12_000, quorate{option: noRecord}}},
 	{"sqlite", "river", peer, jobs{1, 4000, 1000, riverSettings{workers: 2000, conns: 1, stateless: true}}},
@@ -64,6 +91,10 @@ var entries = []*entry{
 	{"postgres", "quorate", ours, jobs{4, 20_000, 8000, quorate{}}},
 	{"postgres", "river", peer, jobs{4, 20_000, 2000, riverSettings{workers: 2000, conns: 12, stateless: true}}},
 	{"rqlite", "quorate", ours, jobs{4, 9000, 3000, quorate{}}},
+
+	{"sqlite", "quorate", ours, pickupsOf(quorate{})},
+	{"sqlite", "river", peer, pickupsOf(riverSettings{workers: 2000, conns: 1, stateless: true})},
+	{"rqlite", "quorate", ours, pickupsOf(quorate{})},
 
 	{"sqlite", "quorate", ours, steps{256, quorate{}}},
 	{"sqlite", "quorate-remote", variant, steps{256, quorate{remote: true}}},

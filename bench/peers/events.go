@@ -18,14 +18,13 @@ const (
 	bothRate    = "both/s"
 	eventCPU    = "CPU µs/event"
 	pickupP50   = "pickup p50 ms"
-	pickupP99   = "pickup p99 ms"
 )
 
 var eventLoad = &load{
 	name: "events",
 	about: "Each new entity gets two events, and the handler replaces its state of 512 bytes. Events are enqueued with no\n" +
 		"worker, handled as a backlog, then both at once. CPU is for the first two. Pickup is from enqueue to handler at 200/s.",
-	columns: []string{enqueueRate, backlogRate, bothRate, eventCPU, pickupP50, pickupP99}, rate: bothRate, others: []string{pickupP50},
+	columns: []string{enqueueRate, backlogRate, bothRate, eventCPU, pickupP50}, rate: bothRate, others: []string{pickupP50},
 	caveats: []string{
 		"State per entity is Quorate's own model. River has none, so its worker has SQL for it; DBOS runs a workflow per entity.",
 		"Two events that wait for one entity share a commit in Quorate.",
@@ -150,11 +149,14 @@ func (r *eventRun) both(ctx context.Context, g group) error {
 	return err
 }
 
-// enqueuePaced sends 200 events a second, however long the earlier ones take, and returns when each was sent.
+// pacedRate is how many events are sent in a second where only their latency matters.
+const pacedRate = 200
+
+// enqueuePaced sends events at pacedRate, however long the earlier ones take, and returns when each was sent.
 func enqueuePaced(ctx context.Context, q queue, all []event) ([]time.Time, error) {
 	sent, began := make([]time.Time, len(all)), time.Now()
 	return sent, inParallel(ctx, len(all), len(all), func(ctx context.Context, i int) error {
-		retry.Sleep(ctx, time.Duration(i)*time.Second/200-time.Since(began))
+		retry.Sleep(ctx, time.Duration(i)*time.Second/pacedRate-time.Since(began))
 		sent[i] = time.Now()
 		return q.enqueue(ctx, all[i:i+1])
 	})
@@ -173,7 +175,7 @@ func (r *eventRun) pickup(ctx context.Context, g group) error {
 	for i, e := range first {
 		ms[i] = r.handler.picked[e.N].Load().Sub(sent[i]).Seconds() * 1e3
 	}
-	r.result[pickupP50], r.result[pickupP99] = meter.Quantile(ms, 0.5), meter.Quantile(ms, 0.99)
+	r.result[pickupP50] = meter.Quantile(ms, 0.5)
 	if err := r.queue.enqueue(ctx, g.events(2)); err != nil {
 		return err
 	}
@@ -182,12 +184,18 @@ func (r *eventRun) pickup(ctx context.Context, g group) error {
 
 // enqueue has the callers take blocks of entities: the first events of a block, then the second.
 func (r *eventRun) enqueue(ctx context.Context, g group) error {
-	return inParallel(ctx, r.callers, (g.size()+r.batch-1)/r.batch, func(ctx context.Context, i int) error {
-		block := group{g.from + i*r.batch, min(g.to, g.from+(i+1)*r.batch)}
+	return r.inBlocks(ctx, g, func(ctx context.Context, block group) error {
 		if err := r.queue.enqueue(ctx, block.events(1)); err != nil {
 			return err
 		}
 		return r.queue.enqueue(ctx, block.events(2))
+	})
+}
+
+// inBlocks has the callers take a batch of entities at a time.
+func (r *eventRun) inBlocks(ctx context.Context, g group, do func(ctx context.Context, block group) error) error {
+	return inParallel(ctx, r.callers, (g.size()+r.batch-1)/r.batch, func(ctx context.Context, i int) error {
+		return do(ctx, group{g.from + i*r.batch, min(g.to, g.from+(i+1)*r.batch)})
 	})
 }
 
@@ -200,9 +208,12 @@ func (r *eventRun) awaitPickups(ctx context.Context, n int) error {
 	return ctx.Err()
 }
 
-// settle waits until all events are durably done. It leaves the database alone while handlers run.
-func (r *eventRun) settle(ctx context.Context, g group) error {
-	if err := r.awaitPickups(ctx, 2*g.to); err != nil {
+// settle waits until both events of all entities up to the end of g are durably done.
+func (r *eventRun) settle(ctx context.Context, g group) error { return r.settleAt(ctx, 2*g.to) }
+
+// settleAt waits until n events, which are all so far, are durably done. It leaves the database alone while handlers run.
+func (r *eventRun) settleAt(ctx context.Context, n int) error {
+	if err := r.awaitPickups(ctx, n); err != nil {
 		return err
 	}
 	for ; ; time.Sleep(pollInterval) {

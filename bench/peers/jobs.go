@@ -19,7 +19,7 @@ const (
 	singlyCPU  = "singly CPU µs"
 )
 
-var jobColumns = []string{bulkRate, bulkCPU, singlyRate, singlyCPU, pickupP50, pickupP99}
+var jobColumns = []string{bulkRate, bulkCPU, singlyRate, singlyCPU, pickupP50}
 
 var jobLoad = &load{
 	name: "jobs",
@@ -37,11 +37,13 @@ var fourWorkersLoad = &load{
 type jobs struct {
 	workers      int // processes
 	bulk, singly int // jobs in these phases
-	system       interface {
-		// openJobs returns a queue whose jobs pass an empty state to the handler, and whose verify checks all of them.
-		openJobs(context.Context, *database.Database, *handler) (queue, error)
-		jobSettings() string
-	}
+	system       jobSystem
+}
+
+type jobSystem interface {
+	// openJobs returns a queue whose jobs pass an empty state to the handler, and whose verify checks all of them.
+	openJobs(context.Context, *database.Database, *handler) (queue, error)
+	jobSettings() string
 }
 
 func (c jobs) load() *load {
@@ -59,7 +61,7 @@ const warmupJobs, warmupTries, pacedJobs = 1000, 25, 200
 
 // most returns how many jobs a round has at most.
 func (c jobs) most(j job) int {
-	return warmupTries*min(warmupJobs, j.scaled(warmupJobs)) + j.scaled(c.bulk) + j.scaled(c.singly) + j.scaled(pacedJobs)
+	return warmupTries*min(warmupJobs, j.scaled(warmupJobs)) + j.scaled(c.bulk) + j.scaled(c.singly) + j.scaled(max(pacedJobs, tailJobs))
 }
 
 // jobRun is one round of the contest.
@@ -70,7 +72,26 @@ type jobRun struct {
 	sent    int
 }
 
-func (c jobs) measure(ctx context.Context, j job) (_ figures, err error) {
+func (c jobs) measure(ctx context.Context, j job) (figures, error) {
+	return c.withWorkers(ctx, j, func(r *jobRun) (_ figures, err error) {
+		result := make(figures)
+		if result[bulkRate], result[bulkCPU], err = r.phase(ctx, j.scaled(c.bulk), 4, 500); err != nil {
+			return nil, err
+		}
+		if result[singlyRate], result[singlyCPU], err = r.phase(ctx, j.scaled(c.singly), 64, 1); err != nil {
+			return nil, err
+		}
+		ms, err := r.pickup(ctx, j.scaled(pacedJobs))
+		if err != nil {
+			return nil, err
+		}
+		result[pickupP50] = meter.Quantile(ms, 0.5)
+		return result, nil
+	})
+}
+
+// withWorkers starts the workers and warms them up, runs the phases, and checks that all jobs are stored as done.
+func (c jobs) withWorkers(ctx context.Context, j job, phases func(*jobRun) (figures, error)) (_ figures, err error) {
 	r := &jobRun{job: j}
 	if r.queue, err = c.system.openJobs(ctx, j.DB, nil); err != nil {
 		return nil, err
@@ -84,18 +105,10 @@ func (c jobs) measure(ctx context.Context, j job) (_ figures, err error) {
 	if err := r.warmUp(ctx); err != nil {
 		return nil, fmt.Errorf("warming up: %w", err)
 	}
-	result := make(figures)
-	if result[bulkRate], result[bulkCPU], err = r.phase(ctx, j.scaled(c.bulk), 4, 500); err != nil {
-		return nil, err
-	}
-	if result[singlyRate], result[singlyCPU], err = r.phase(ctx, j.scaled(c.singly), 64, 1); err != nil {
-		return nil, err
-	}
-	ms, err := r.pickup(ctx, j.scaled(pacedJobs))
+	result, err := phases(r)
 	if err != nil {
 		return nil, err
 	}
-	result[pickupP50], result[pickupP99] = meter.Quantile(ms, 0.5), meter.Quantile(ms, 0.99)
 	return result, r.queue.verify(ctx, nil)
 }
 

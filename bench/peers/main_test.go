@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"io"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -24,7 +25,12 @@ func TestMain(m *testing.M) {
 // A round verifies its own work, so a row in the table means that it was done.
 func TestEverySystemDoesItsWork(t *testing.T) {
 	for _, e := range entries {
-		if e.role.isOurs() && e.engine != "sqlite" || e.system == "river-no-state" || e.load() == fourWorkersLoad && e.role != ours {
+		_, isDistant := e.contest.(distant)
+		repeats := e.role.isOurs() && e.engine != "sqlite" || e.system == "river-no-state" || e.load() == fourWorkersLoad && e.role != ours
+		if isDistant {
+			repeats = e.engine != "postgres" || e.rtt() != 2*time.Millisecond || e.load() == pickupLoad
+		}
+		if repeats {
 			continue // other rows run the same code
 		}
 		t.Run(e.String(), func(t *testing.T) {
@@ -61,6 +67,48 @@ func TestRatiosAreAgainstTheFastestPeerOfTheEngine(t *testing.T) {
 		"- x, option against we: 4.00 times the both/s, 2.00 times the pickup p50 ms\n\n"
 	if out.String() != want {
 		t.Error(&out)
+	}
+}
+
+func TestDistantRowsAreComparedAtTheirDistanceAndWithoutIt(t *testing.T) {
+	var rows []*row
+	rates := []float64{100, 80, 50, 400, 10, 5}
+	for i, e := range slices.Concat(far(coldLoad, "x", "we", ours, cold{}), far(coldLoad, "x", "they", peer, cold{})) {
+		rows = append(rows, &row{entry: e, rounds: map[string][]float64{coldRate: {rates[i]}}})
+	}
+	var out strings.Builder
+	writeRatios(&out, coldLoad, rows)
+	const want = "- x, we@0ms against they@0ms: 0.25 times the events/s\n" +
+		"- x, we@2ms against they@2ms: 8.00 times the events/s\n" +
+		"- x, we@20ms against they@20ms: 10.00 times the events/s\n" +
+		"- x, we@2ms against we@0ms: 0.80 times the events/s\n" +
+		"- x, we@20ms against we@0ms: 0.50 times the events/s\n\n"
+	if out.String() != want {
+		t.Error(&out)
+	}
+}
+
+// A peer that was not delayed would make every ratio at a distance wrong. Load can only lengthen the time.
+func TestPeersAreDelayedToo(t *testing.T) {
+	postgrestest.Require(t)
+	db, remove, err := createDatabase(t.Context(), "postgres", "", io.Discard)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := remove(); err != nil {
+			t.Error(err)
+		}
+	})
+	db.RTT = 50 * time.Millisecond
+	pool, err := postgresPool(t.Context(), db, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer pool.Close()
+	began := time.Now()
+	if err := pool.Ping(t.Context()); err != nil || time.Since(began) < db.RTT {
+		t.Errorf("a round trip took %v: %v", time.Since(began), err)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/quorate/quorate/bench/internal/database"
+	"github.com/quorate/quorate/bench/internal/delay"
 )
 
 func hasSQLiteDriver() bool { return slices.Contains(sql.Drivers(), "sqlite") }
@@ -32,6 +33,9 @@ func postgresPool(ctx context.Context, db *database.Database, conns int) (*pgxpo
 		return nil, errors.New("pgx cannot use the server's URL") // err may quote the password
 	}
 	cfg.MaxConns = int32(conns)
+	if db.RTT > 0 {
+		cfg.ConnConfig.DialFunc = delay.Dialer(db.RTT)
+	}
 	pool, err := pgxpool.NewWithConfig(ctx, cfg)
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/bench/internal/meter"
 	"github.com/quorate/quorate/internal/ops/words"
@@ -71,7 +72,7 @@ func (r *row) cell(column string) string {
 
 func writeTable(w io.Writer, l *load, rows []*row) {
 	line := func(engine, system string, cell func(column string) string) {
-		fmt.Fprintf(w, "| %-8s | %-17s |", engine, system)
+		fmt.Fprintf(w, "| %-8s | %-19s |", engine, system)
 		for _, column := range l.columns {
 			fmt.Fprintf(w, " %13s |", cell(column))
 		}
@@ -85,27 +86,37 @@ func writeTable(w io.Writer, l *load, rows []*row) {
 	fmt.Fprintln(w)
 }
 
-// writeRatios compares each row of Quorate with the fastest peer, and with one that has no state; and a variant with
-// the row that it differs from.
+// writeRatios compares each row of Quorate with the fastest peer at its distance, and with one that has no state; a
+// variant with the row that it differs from; and a distant row with the same without the distance.
 func writeRatios(w io.Writer, l *load, rows []*row) {
 	for _, against := range []role{peer, stateless, ours} {
 		for _, r := range rows {
-			if best := fastest(rows, r.engine, against); r.role.isOurs() && r.role != against && best != nil {
-				var ratios []string
-				for _, column := range append([]string{l.rate}, l.others...) {
-					ratios = append(ratios, fmt.Sprintf("%.2f times the %s", r.median(column)/best.median(column), column))
-				}
-				fmt.Fprintf(w, "- %s, %s against %s: %s\n", r.engine, r.system, best.system, strings.Join(ratios, ", "))
+			if best := fastest(rows, r.engine, r.rtt(), against); r.role.isOurs() && r.role != against && best != nil {
+				writeRatio(w, l, r, best)
 			}
+		}
+	}
+	for _, r := range rows {
+		if near := fastest(rows, r.engine, 0, ours); r.role == ours && r.rtt() > 0 && near != nil {
+			writeRatio(w, l, r, near)
 		}
 	}
 	fmt.Fprintln(w)
 }
 
-// fastest returns the row with the highest rate on an engine among those of a role, or nil.
-func fastest(rows []*row, engine string, among role) (best *row) {
+func writeRatio(w io.Writer, l *load, r, against *row) {
+	var ratios []string
+	for _, column := range append([]string{l.rate}, l.others...) {
+		ratios = append(ratios, fmt.Sprintf("%.2f times the %s", r.median(column)/against.median(column), column))
+	}
+	fmt.Fprintf(w, "- %s, %s against %s: %s\n", r.engine, r.system, against.system, strings.Join(ratios, ", "))
+}
+
+// fastest returns the row with the highest rate on an engine at a distance among those of a role, or nil.
+func fastest(rows []*row, engine string, rtt time.Duration, among role) (best *row) {
 	for _, r := range rows {
-		if rate := r.load().rate; r.engine == engine && r.role == among && (best == nil || r.median(rate) > best.median(rate)) {
+		competes := r.engine == engine && r.rtt() == rtt && r.role == among
+		if rate := r.load().rate; competes && (best == nil || r.median(rate) > best.median(rate)) {
 			best = r
 		}
 	}

@@ -54,6 +54,7 @@ func (r *row) addRound(ctx context.Context, cfg *config, progress io.Writer) (er
 		return err
 	}
 	defer func() { err = errors.Join(err, remove()) }()
+	db.RTT = r.rtt()
 	var result figures
 	process, err := trouble.Spawn(job{Entry: slices.Index(entries, r.entry), DB: db, Scale: cfg.scale, CPUProfile: cfg.cpuprofile}, trouble.Progress{Writer: progress}, func(f figures) { result = f })
 	if err != nil {
@@ -86,7 +87,8 @@ type job struct {
 
 func serve(ctx context.Context, j job, asked <-chan string) error {
 	if j.Worker {
-		return entries[j.Entry].contest.(jobs).work(ctx, j, asked)
+		c, _ := entries[j.Entry].undelayed()
+		return c.(workplace).work(ctx, j, asked)
 	}
 	var result figures
 	err := meter.ProfileCPU(j.CPUProfile, func() (err error) {

@@ -22,6 +22,11 @@ type account struct {
 	Picked map[int]time.Time // by job; only for askPickups
 }
 
+// workplace is a contest that starts workers.
+type workplace interface {
+	work(ctx context.Context, j job, asked <-chan string) error
+}
+
 // work is a process that runs jobs, until the one that has started it ends its input.
 func (c jobs) work(ctx context.Context, j job, asked <-chan string) error {
 	h, lasting := newHandler(c.most(j)/2+1), context.WithoutCancel(ctx)

@@ -125,14 +125,15 @@ func verifySteps(ctx context.Context, r runner, runs, calls int) error {
 	if !ok {
 		return nil
 	}
-	for _, id := range sample(runs) {
-		n, err := stored.storedSteps(ctx, id)
+	ids := sample(runs)
+	return inParallel(ctx, checkers, len(ids), func(ctx context.Context, i int) error {
+		n, err := stored.storedSteps(ctx, ids[i])
 		if err != nil {
 			return err
 		}
 		if n != len(stepNames) {
-			return fmt.Errorf("verifying: workflow %s has stored %d steps", id, n)
+			return fmt.Errorf("verifying: workflow %s has stored %d steps", ids[i], n)
 		}
-	}
-	return nil
+		return nil
+	})
 }

@@ -76,6 +76,13 @@ func (d *Database) Open(ctx context.Context, pool int) (engine.Engine, error) {
 	return sqlite.File(d.Where[0], sqlite.WithDurability(durability))(ctx)
 }
 
+// Near returns the same database without the added time, for work that is not measured.
+func (d *Database) Near() *Database {
+	near := *d
+	near.RTT, near.remove = 0, nil
+	return &near
+}
+
 // CPUScope says whether CPU times that add those of Server include the database.
 func (d *Database) CPUScope() string {
 	if d.Engine == "sqlite" || d.Server != (meter.Server{}) {

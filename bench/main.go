@@ -84,10 +84,10 @@ func (cfg *config) database() database.Options {
 }
 
 // selects reports whether -mode asks for m. By default sync is left out, so that the ratios
-// refer to sync-pool, the stronger baseline.
+// refer to sync-pool, the stronger baseline. So is channel, which is another way into actor.
 func (cfg *config) selects(m *mode) bool {
 	if len(cfg.modes) == 0 {
-		return m.Name != "sync" && !slices.Contains(limitModes, m)
+		return m.Name != "sync" && m.Name != "channel" && !slices.Contains(limitModes, m)
 	}
 	return slices.Contains(cfg.modes, m.Name) || slices.Contains(cfg.modes, "all")
 }
@@ -126,7 +126,7 @@ func parseFlags(args []string, stderr io.Writer) (*config, error) {
 	fs.StringVar(&cfg.db, "db", "", "sqlite: `path` of the database, or :memory: (default a temporary file)")
 	fs.StringVar(&cfg.durability, "durability", "full", "sqlite: `level` of durability, full or normal")
 	fs.BoolVar(&cfg.tuneNodes, "tune-nodes", false, "rqlite: give the nodes more memory by client.WithNodeTuning, for all modes")
-	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync and limit-…)")
+	modeList := fs.String("mode", "", "comma-separated `modes` of those below, or all (default all but sync, channel and limit-…)")
 	opList := fs.String("op", "commit,load", "comma-separated `operations` of those below")
 	callerList := fs.String("callers", "1,16,256", "comma-separated `numbers` of concurrent callers")
 	rttList := fs.String("rtt", "0", "postgres, rqlite: comma-separated `times`, such as 0,2ms,20ms, to add to each round trip to the database")

@@ -84,6 +84,14 @@ func TestEveryModeDoesEveryOperation(t *testing.T) {
 	}
 }
 
+// A run verifies that the database holds what the futures said.
+func TestChannel(t *testing.T) {
+	code, out, errs := bench(t, quick("-mode", "channel", "-op", "commit,commit-full,load", "-callers", "3", "-json")...)
+	if n := strings.Count(out, `"mode":"channel"`); code != 0 || n != 3 {
+		t.Errorf("exit status %d, %d lines, want 3: %s\n%s", code, n, errs, out)
+	}
+}
+
 func TestContended(t *testing.T) {
 	code, out, errs := bench(t, quick("-contended", "-ids", "2", "-callers", "4", "-op", "commit,commit-full", "-json")...)
 	if n := strings.Count(out, "\n"); code != 0 || n != 4 || strings.Contains(out, "raw-batch") {

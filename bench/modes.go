@@ -54,6 +54,8 @@ var modes = append([]*mode{
 		}, openRaw},
 	{"actor", "the asynchronous store, each caller awaits each future",
 		func(_ *config, o *op) bool { return o.events == 0 }, openActor},
+	{"channel", "actor, with commits and loads sent through the store's Mailbox",
+		func(_ *config, o *op) bool { return o.events == 0 }, openChannel},
 	{"raw-batch", "for events: a loop by hand that reads the outbox, loads, handles, commits and acknowledges, all in batches; one process, no retries",
 		func(cfg *config, o *op) bool {
 			return cfg.engine != "null" && o.events > 0 && o != opTimers && o != opCall && o != opIdle

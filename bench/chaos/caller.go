@@ -120,9 +120,9 @@ func (c *caller) load(x execution) (e *store.Execution, at mark, loaded bool) {
 	var err error
 	if op.asked > 0 {
 		var l store.Loaded
-		l, err = await(c.run, "load for event", c.p.async.LoadForEvent(ctx, x.id, processedID(op.asked)))
+		l, err = await(c.run, "load for event", c.submitLoadForEvent(ctx, x.id, processedID(op.asked)))
 		e, processed = l.Execution, l.Processed
-	} else if e, err = await(c.run, "load", c.p.async.Load(ctx, x.id)); errors.Is(err, store.ErrNotFound) {
+	} else if e, err = await(c.run, "load", c.submitLoad(ctx, x.id)); errors.Is(err, store.ErrNotFound) {
 		e, err = nil, nil
 	}
 	if err == nil && e != nil {
@@ -164,7 +164,7 @@ func (c *caller) commit(x execution, e *store.Execution, base mark, depth int) [
 		}
 		var ctx context.Context
 		ctx, a.cancel = c.context()
-		a.future = c.p.async.Commit(ctx, what)
+		a.future = c.submitCommit(ctx, what, depth == 1)
 		chain = append(chain, a)
 		if e = a.future.Next(); e == nil {
 			break

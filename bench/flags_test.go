@@ -42,8 +42,8 @@ func TestTuningFlags(t *testing.T) {
 
 func TestAllModesInMemory(t *testing.T) {
 	code, out, errs := bench(t, quick("-mode", "all", "-db", ":memory:", "-op", "load", "-callers", "2", "-json")...)
-	if code != 0 || strings.Count(out, "\n") != 4 {
-		t.Errorf("exit status %d, want 4 lines: %s\n%s", code, errs, out)
+	if code != 0 || strings.Count(out, "\n") != 5 {
+		t.Errorf("exit status %d, want 5 lines: %s\n%s", code, errs, out)
 	}
 }
 

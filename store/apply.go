@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/internal/base/replicated"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/base/topic"
+	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -123,7 +124,7 @@ func (a *applying) run(batch []*Write) {
 		return
 	}
 	if len(batch) > 1 && slices.ContainsFunc(batch, configures) {
-		a.runIsolated(batch)
+		a.runIsolated(batch, configures)
 		return
 	}
 	rows := make([]*plan.Write, len(batch))
@@ -140,6 +141,9 @@ func (a *applying) run(batch []*Write) {
 		switch {
 		case err == nil:
 			a.settle(batch)
+			return
+		case errors.Is(err, appsql.ErrUnshared):
+			a.runIsolated(batch, hasStatements)
 			return
 		case p.Undone(err):
 			// One lost. Or something between us and the database has sent the request

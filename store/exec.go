@@ -57,13 +57,13 @@ func (w *Write) addStatements(c *Commit, traits *engine.Traits) (size int, err e
 
 func configures(w *Write) bool { return w.configures }
 
-// runIsolated gives each commit that changes settings a transaction of its own, behind the other writes.
-func (a *applying) runIsolated(batch []*Write) {
-	if rest := slices.DeleteFunc(slices.Clone(batch), configures); len(rest) > 0 {
+// runIsolated gives each commit that needs it a transaction of its own, behind the other writes.
+func (a *applying) runIsolated(batch []*Write, needsOwn func(*Write) bool) {
+	if rest := slices.DeleteFunc(slices.Clone(batch), needsOwn); len(rest) > 0 {
 		a.run(rest)
 	}
 	for _, w := range batch {
-		if w.configures {
+		if needsOwn(w) {
 			a.run([]*Write{w})
 		}
 	}

@@ -13,11 +13,13 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgtype"
+	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/testing/pgcluster"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
@@ -28,7 +30,7 @@ const tenantTables = `CREATE SCHEMA app; CREATE SCHEMA acme; SET LOCAL search_pa
 CREATE TABLE seen(id text,what text,n serial,tx xid8 DEFAULT pg_current_xact_id());
 CREATE TABLE acme.visits(id text,at timestamptz);
 CREATE FUNCTION note(id text,what text) RETURNS void LANGUAGE sql AS $$INSERT INTO app.seen VALUES(id,concat_ws(' ',what,
-	nullif(current_setting('app.tenant',true),''),current_user,session_user,current_setting('search_path'),current_setting('TimeZone'),
+	nullif(current_setting('app.tenant',true),''),nullif(current_setting('app.region',true),''),current_user,session_user,current_setting('search_path'),current_setting('TimeZone'),
 	current_setting('work_mem'),current_setting('enable_seqscan'),to_regclass('pg_temp.staged') IS NULL))$$;
 CREATE FUNCTION configure(name text,value text,local bool) RETURNS text LANGUAGE sql AS $$SELECT set_config(name,value,local)$$;
 CREATE FUNCTION stage(id text,ending text) RETURNS void LANGUAGE plpgsql AS $$BEGIN
@@ -70,8 +72,8 @@ type script struct {
 type author struct {
 	*rand.Rand
 	role string
-	// makesSettings allows settings beside the role, which are not reset behind a pooler.
-	makesSettings bool
+	// setsSession allows settings for the session, beside the role. They stay on a session that cannot be reset.
+	setsSession bool
 }
 
 func oneOf[T any](a author, choices ...T) T { return choices[a.IntN(len(choices))] }
@@ -104,14 +106,16 @@ func (a author) argument() (value any, typ string) {
 // passage returns statements that belong together.
 func (a author) passage(id string) []call {
 	configure := func(name, value string) call {
-		return callOf("SELECT app.configure($1,$2,$3)", name, value, a.IntN(3) > 0)
+		mayLast := a.setsSession || name == "role" || name == "session_authorization"
+		local := a.IntN(3) > 0 || !mayLast
+		return callOf("SELECT app.configure($1,$2,$3)", name, value, local)
 	}
 	insert := func(table string) call {
 		return callOf("INSERT INTO app."+table+" VALUES($1) ON CONFLICT DO NOTHING", id)
 	}
-	if a.makesSettings && a.IntN(3) == 0 {
+	if a.IntN(3) == 0 {
 		return oneOf(a,
-			[]call{configure("app.tenant", id)},
+			[]call{configure(oneOf(a, "app.tenant", "app.region"), id)},
 			[]call{oneOf(a, configure("TimeZone", "Asia/Tokyo"), configure("work_mem", "77kB"), configure("enable_seqscan", "off"))},
 			[]call{configure("search_path", "acme"), callOf("INSERT INTO visits VALUES($1,$2)", id, time.Unix(0, 0))},
 			[]call{insert("logins")},
@@ -173,10 +177,11 @@ type outcome struct {
 	seen []string
 }
 
-// throughPgx runs each script in a transaction of its own, on a session that is as good as new.
-func (j *jam) throughPgx(batches [][]script) map[string]outcome {
+// throughPgx runs each script in a transaction of its own, on a session that is as good as new and has run prepare.
+func (j *jam) throughPgx(prepare string, batches [][]script) map[string]outcome {
 	errs := make(map[string]error)
 	for _, s := range slices.Concat(batches...) {
+		must(j.app.Exec(j.ctx, prepare))(j)
 		errs[s.id] = pgx.BeginFunc(j.ctx, j.app, func(tx pgx.Tx) error {
 			for _, c := range s.calls {
 				if _, err := tx.Exec(j.ctx, c.sql, c.args...); err != nil {
@@ -190,8 +195,8 @@ func (j *jam) throughPgx(batches [][]script) map[string]outcome {
 	return j.takeOutcomes(errs)
 }
 
-func (j *jam) throughBatches(url string, batches [][]script) map[string]outcome {
-	s := must(store.Open(j.ctx, postgres.Server(url, postgres.WithMaxConns(1))))(j)
+func (j *jam) throughBatches(source engine.Source, shares bool, batches [][]script) map[string]outcome {
+	s := must(store.Open(j.ctx, source))(j)
 	defer s.Close()
 	errs, run := make(map[string]error), ids.Random()
 	for _, batch := range batches {
@@ -207,8 +212,8 @@ func (j *jam) throughBatches(url string, batches [][]script) map[string]outcome 
 	}
 	var shared bool
 	must(0, j.app.QueryRow(j.ctx, "SELECT count(DISTINCT tx)<count(DISTINCT id) FROM app.seen").Scan(&shared))(j)
-	if !shared {
-		j.Error("no commits have shared a transaction")
+	if shared != shares {
+		j.Errorf("commits have shared a transaction: %v, want %v", shared, shares)
 	}
 	return j.takeOutcomes(errs)
 }
@@ -247,22 +252,58 @@ func newTenants(t *testing.T) (j *jam, url, role string) {
 	return j, url, role
 }
 
+// setRegion makes a setting that the server does not list, and that each commit has to see.
+const setRegion = "SET app.region='north'"
+
+// preparedSource returns a source with one session, on which setRegion has run in some way.
+func (j *jam) preparedSource(way, url string, opts []postgres.Option) engine.Source {
+	switch way {
+	case "PgBouncer":
+		url = pgcluster.NewBouncer(j, url, "default_pool_size=1").URL
+		other := must(pgx.Connect(j.ctx, url+"&default_query_exec_mode=simple_protocol"))(j)
+		defer other.Close(j.ctx)
+		must(other.Exec(j.ctx, setRegion))(j) // as the pooler's connect_query would
+	case "AfterConnect":
+		config := must(pgxpool.ParseConfig(url))(j)
+		config.AfterConnect = func(ctx context.Context, conn *pgx.Conn) error {
+			_, err := conn.Exec(ctx, setRegion)
+			return err
+		}
+		return postgres.Like(config, opts...)
+	case "login trigger":
+		var version int
+		must(0, j.app.QueryRow(j.ctx, "SELECT current_setting('server_version_num')::int").Scan(&version))(j)
+		if version < 170000 {
+			j.Skip("login triggers need PostgreSQL 17")
+		}
+		must(j.app.Exec(j.ctx, "CREATE FUNCTION app.greet() RETURNS event_trigger LANGUAGE plpgsql AS $$BEGIN "+setRegion+"; END$$;"+
+			"CREATE EVENT TRIGGER greet ON login EXECUTE FUNCTION app.greet()"))(j)
+	default:
+		url += "&app.region=north"
+	}
+	return postgres.Server(url, opts...)
+}
+
 // Generated commits of several tenants have the same effects in batches as they have through pgx.
 func TestPostgresBatchesMeanWhatPgxMeans(t *testing.T) {
 	t.Parallel()
-	for _, way := range []string{"direct", "PgBouncer"} {
-		t.Run(way, func(t *testing.T) {
+	for _, name := range []string{"direct", "PgBouncer", "PgBouncer, named", "AfterConnect", "AfterConnect, named", "login trigger", "login trigger, named"} {
+		t.Run(name, func(t *testing.T) {
 			j, url, role := newTenants(t)
-			if way == "PgBouncer" {
-				url = pgcluster.NewBouncer(t, url).URL
+			way, named := strings.CutSuffix(name, ", named")
+			opts := []postgres.Option{postgres.WithMaxConns(1)}
+			if named {
+				opts = append(opts, postgres.WithSessionSettings("app.region"))
 			}
+			source := j.preparedSource(way, url, opts)
+			shares := named || way == "direct"
 			var batches [][]script
-			for seed := range uint64(testkit.Size(30, 80)) {
-				a := author{Rand: rand.New(rand.NewPCG(seed, 1)), role: role, makesSettings: way == "direct"}
+			for seed := range uint64(testkit.Size(15, 80)) {
+				a := author{Rand: rand.New(rand.NewPCG(seed, 1)), role: role, setsSession: shares}
 				batches = append(batches, a.batch(fmt.Sprint("seed ", seed)))
 			}
-			wanted := j.throughPgx(batches)
-			outcomes := j.throughBatches(url, batches)
+			wanted := j.throughPgx(setRegion, batches)
+			outcomes := j.throughBatches(source, shares, batches)
 			for _, s := range slices.Concat(batches...) {
 				got, want := outcomes[s.id], wanted[s.id]
 				if (got.err == nil) != (want.err == nil) || !slices.Equal(got.seen, want.seen) {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -14,7 +13,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/testing/pgcluster"
-	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
@@ -107,49 +105,18 @@ func TestPostgresCommitsLeaveAPoolersSessionAsItWas(t *testing.T) {
 	app := must(pgx.Connect(j.ctx, pooled+"&default_query_exec_mode=simple_protocol"))(j)
 	defer app.Close(j.ctx)
 	must(app.Exec(j.ctx, "SET work_mem='99kB'; SET app.region='north'; CREATE TEMP TABLE scratch(n int)"))(j) // as the pooler's connect_query would
-	s := must(store.Open(j.ctx, postgres.Server(pooled+"&TimeZone=Asia/Tokyo&search_path=acme")))(j)
-	defer s.Close()
 	const check = "SELECT 1/(current_setting('work_mem')||current_setting('TimeZone')||current_setting('search_path')||current_setting('app.region')='99kBAsia/Tokyoacmenorth')::int"
-	for _, name := range []string{"first", "second"} {
-		j.applyAll(s, name, check, "SELECT app.configure('work_mem','1MB',false),app.configure('TimeZone','UTC',false)", check)
+	for name, opts := range map[string][]postgres.Option{"alone": nil, "named": {postgres.WithSessionSettings("app.region", "app.absent")}} {
+		s := must(store.Open(j.ctx, postgres.Server(pooled+"&TimeZone=Asia/Tokyo&search_path=acme", opts...)))(j)
+		defer s.Close()
+		for round := range 2 {
+			j.applyAll(s, fmt.Sprint(name, round), check, "SELECT app.configure('work_mem','1MB',false),app.configure('TimeZone','UTC',false)", check)
+		}
 	}
 	var got string
 	must(0, app.QueryRow(j.ctx, "SELECT current_setting('work_mem')||current_setting('search_path')||current_setting('statement_timeout')||current_setting('app.region')||count(*) FROM scratch").Scan(&got))(j)
 	if want := `99kB"$user", public0north0`; got != want {
 		t.Errorf("the application has %s, want %s", got, want)
-	}
-}
-
-// A pooler's session cannot be reset between commits. The database is the test's own, since all functions in it count.
-func TestPostgresReportsAFunctionThatMakesASettingBehindAPooler(t *testing.T) {
-	t.Parallel()
-	j, url := &jam{T: t, ctx: t.Context()}, postgrestest.Database(t)
-	app := must(pgx.Connect(j.ctx, url))(j)
-	defer app.Close(j.ctx)
-	must(app.Exec(j.ctx, "CREATE TABLE seen(role text,tenant text DEFAULT current_setting('app.tenant',true))"))(j)
-	pooled := pgcluster.NewBouncer(t, url).URL
-	for body, sets := range map[string]bool{
-		"PERFORM set_config('app.tenant',NEW.role,true)": true,
-		"SET LOCAL app.tenant='acme'":                    true,
-		"EXECUTE 'set app.tenant=acme'":                  true,
-		"SET ROLE NONE":                                  true,
-		"UPDATE seen SET role = 'local'":                 false,
-	} {
-		must(app.Exec(j.ctx, "CREATE OR REPLACE FUNCTION enter() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN "+body+"; RETURN NEW; END$$;"+
-			"CREATE OR REPLACE TRIGGER enter AFTER INSERT ON seen FOR EACH ROW EXECUTE FUNCTION enter()"))(j)
-		var log testkit.Buffer
-		s := must(store.Open(j.ctx, postgres.Server(pooled, postgres.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))))(j)
-		for round := range 2 {
-			var writes []*store.Write
-			for i := range 2 {
-				writes = append(writes, must(s.PrepareCommit(commitWith(fmt.Sprint(body, round, i), "INSERT INTO seen(role) VALUES('acme')")))(j))
-			}
-			s.Apply(j.ctx, writes, func(_ int, err error) { must(0, err)(j) })
-		}
-		must(0, s.Close())(j)
-		if sets != (strings.Count(log.String(), "enter()") == 1) {
-			t.Errorf("%s: the log has %q", body, log.String())
-		}
 	}
 }
 
@@ -170,8 +137,22 @@ func TestPostgresBatchesOutliveADeferrableConstraint(t *testing.T) {
 
 // BenchmarkPostgresStepsWithAnInsert has callers await one step after the other.
 func BenchmarkPostgresStepsWithAnInsert(b *testing.B) {
-	for _, callers := range []int{1, 256} {
-		b.Run(fmt.Sprint("callers=", callers), func(b *testing.B) {
+	for _, c := range []struct {
+		name    string
+		callers int
+		pooled  bool
+		opts    []postgres.Option
+	}{
+		{name: "callers=1", callers: 1},
+		{name: "callers=256", callers: 256},
+		{name: "PgBouncer", callers: 256, pooled: true},
+		{name: "PgBouncer with named settings", callers: 256, pooled: true, opts: []postgres.Option{postgres.WithSessionSettings()}},
+	} {
+		b.Run(c.name, func(b *testing.B) {
+			callers, url := c.callers, postgrestest.Schema(b)
+			if c.pooled {
+				url = pgcluster.NewBouncer(b, url).URL
+			}
 			check := func(err error) {
 				if err != nil {
 					b.Error(err)
@@ -179,7 +160,7 @@ func BenchmarkPostgresStepsWithAnInsert(b *testing.B) {
 			}
 			ctx, stop := context.WithCancel(b.Context())
 			defer stop()
-			f, err := fleet.Open(ctx, postgres.Server(postgrestest.Schema(b)), fleet.WithLogger(slog.New(slog.DiscardHandler)))
+			f, err := fleet.Open(ctx, postgres.Server(url, append(c.opts, postgres.WithLogger(slog.New(slog.DiscardHandler)))...), fleet.WithLogger(slog.New(slog.DiscardHandler)))
 			if err != nil {
 				b.Fatal(err)
 			}

@@ -31,8 +31,7 @@ type Engine struct {
 	numbered   atomic.Pointer[string] // the serverID whose sequences were last found in order
 	unsynced   sync.Once              // for the warning that commits do not wait for the disk
 
-	deferrable   atomic.Pointer[deferrable] // nil until a batch needs it
-	functionsDue atomic.Int64               // the second at which warnOfSettings looks again
+	deferrable atomic.Pointer[deferrable] // nil until a batch needs it
 
 	mu   sync.Mutex
 	open map[*tx]struct{}

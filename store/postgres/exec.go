@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/internal/base/replicated"
 	"github.com/quorate/quorate/internal/base/snapshots"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -108,13 +109,12 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 		return list.unframe(e.runConfirmed(c, nil, list.stmts))
 	}
 	several := slices.ContainsFunc(stmts, beginsNextCommit)
-	if several && !c.session.isPristine {
-		if f := e.warnOfSettings(c); f != nil {
-			return nil, f
-		}
+	mayReset := c.session.isPristine || e.opts.namesSettings
+	if several && !mayReset {
+		return nil, &failure{outcome: engine.NotApplied, err: appsql.ErrUnshared}
 	}
 	run := func(l limits) ([]engine.Result, *failure) {
-		iso, f := e.newIsolation(c, l, several)
+		iso, f := e.newIsolation(c, l, several, mayReset)
 		if f != nil {
 			return nil, f
 		}

@@ -23,8 +23,9 @@ import (
 // the deadline of the batch, and the settings that a pooler has made on its session. A cursor carries those
 // across. Each of its rows does a job as a side effect, and MOVE runs the next one.
 //
-// The cursor cannot carry a setting that the server does not list. So RESET ALL is only for a session that nobody else has
-// prepared. On any other, such a setting of one commit reaches the next, and warnOfSettings reports the functions that make one.
+// The cursor can carry a setting that the server does not list only if it is told the name. So RESET ALL is for a session
+// that nobody else has prepared, or whose settings the application has named. On any other, only the end of a transaction
+// undoes a commit's settings. There a request with several commits is refused, and the store sends each by itself.
 
 // nameBoundary is the name of the statements around those of a commit.
 const nameBoundary = "boundary"
@@ -159,6 +160,8 @@ func newSessionState(found, planner engine.Result, pooled bool) sessionState {
 type isolation struct {
 	limits  limits
 	session sessionState
+	// mayReset tells that RESET ALL wipes nothing that the cursor does not carry.
+	mayReset bool
 	// local are the settings with which each commit begins, beside those of the session.
 	local map[string]string
 	// rearm undoes fireDeferred for the next commit.
@@ -166,8 +169,9 @@ type isolation struct {
 }
 
 // newIsolation returns that of a request on c. Only one with several commits has to know of the constraints.
-func (e *Engine) newIsolation(c *conn, l limits, several bool) (_ *isolation, f *failure) {
-	iso := &isolation{limits: l, session: c.session, local: make(map[string]string)}
+func (e *Engine) newIsolation(c *conn, l limits, several, mayReset bool) (_ *isolation, f *failure) {
+	iso := &isolation{limits: l, session: c.session, mayReset: mayReset, local: make(map[string]string)}
+	iso.session.kept = slices.Concat(c.session.kept, e.opts.sessionSettings)
 	given := e.pool.servers[0].local
 	if e.unprepared.Load() {
 		maps.Copy(iso.local, given)
@@ -199,7 +203,7 @@ func (iso *isolation) declare(rows []row) engine.Statement {
 	}
 	var steps, values []string
 	for i, name := range iso.session.kept {
-		current, kept := "pg_catalog.current_setting('"+name+"')", "kept["+strconv.Itoa(i+1)+"]"
+		current, kept := "pg_catalog.current_setting('"+name+"',true)", "kept["+strconv.Itoa(i+1)+"]"
 		step := "pg_catalog.set_config('" + name + "'," + kept + ",false)"
 		// RESET ALL leaves the first two alone, where a local value may hide one for the session.
 		if i >= 2 {

@@ -30,8 +30,8 @@ import (
 //   - The tracer sees each login, and each request as one query, with all its statements and without arguments.
 //   - PrepareConn, BeforeAcquire and AfterRelease do not run, since one request serves many callers. That is logged.
 //   - Settings and a role from AfterConnect stay. Those that the engine relies on, such as lock_timeout, are undone,
-//     and that is logged. If AfterConnect runs SQL, settings are not reset between the steps of a batch: see
-//     docs/transactions.md.
+//     and that is logged. If AfterConnect runs SQL, each step with statements is committed by itself, unless
+//     you give [WithSessionSettings].
 //   - Where pgx would try with and without TLS, as it does without an sslmode, other machines are reached only with TLS.
 func Like[P *pgxpool.Pool | *pgxpool.Config](pool P, opts ...Option) engine.Source {
 	config := copyConfig(pool)

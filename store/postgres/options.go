@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"log/slog"
 	"net"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/option"
@@ -29,6 +30,9 @@ type options struct {
 	dial          func(ctx context.Context, network, addr string) (net.Conn, error)
 	logger        *slog.Logger
 	model         *model // nil unless the engine comes from [Like]
+
+	sessionSettings []string
+	namesSettings   bool // sessionSettings was given, if only as an empty list
 }
 
 func newOptions(opts []Option) (*options, error) {
@@ -38,6 +42,12 @@ func newOptions(opts []Option) (*options, error) {
 	o.fixedPool = o.maxConns != 0
 	if o.maxConns > 10_000 {
 		return nil, &engine.InvalidError{Field: "WithMaxConns", Reason: "is above 10,000"}
+	}
+	for _, name := range o.sessionSettings {
+		isCustom := settingName.MatchString(name) && strings.Contains(name, ".")
+		if !isCustom {
+			return nil, &engine.InvalidError{Field: "WithSessionSettings", Reason: "takes names of custom settings, such as app.region"}
+		}
 	}
 	return o, cmp.Or(
 		option.Default("WithMaxConns", &o.maxConns, 16),
@@ -81,6 +91,20 @@ func WithMaxResponse(bytes int64) Option { return func(o *options) { o.maxRespon
 // each statement. A pooler that refuses the engine's settings or loses a prepared
 // statement turns it on by itself.
 func WithUnpreparedStatements() Option { return func(o *options) { o.unprepared = true } }
+
+// WithSessionSettings names all custom settings, such as app.region, that a pooler's connect_query, a login trigger
+// or AfterConnect makes for a session. Without names it says that they make none.
+//
+// The server does not list such settings, so the engine cannot otherwise reset a session that others may have prepared.
+// By default each commit with the application's statements then takes a transaction of its own. With this option
+// they share batches, and a custom setting that is not named is reset: behind a pooler, also for its other clients.
+// Settings from the connection string, ALTER ROLE or ALTER DATABASE need not be named.
+func WithSessionSettings(names ...string) Option {
+	return func(o *options) {
+		o.sessionSettings = append(o.sessionSettings, names...)
+		o.namesSettings = true
+	}
+}
 
 // WithTrustedOwners names roles whose tables and functions may be used, beside those
 // that the package's documentation lists: for example the role of another service that

@@ -99,7 +99,7 @@ func frame(stmts []engine.Statement, a allowance, iso *isolation) framed {
 func (f *framed) addCommits(stmts []engine.Statement, iso *isolation) {
 	rows := []row{rowKeep}
 	restore := func() {
-		if iso.session.isPristine {
+		if iso.mayReset {
 			f.add(resetSettings)
 		}
 		f.add(nextRow)
@@ -112,7 +112,7 @@ func (f *framed) addCommits(stmts []engine.Statement, iso *isolation) {
 		}
 		restore()
 	}
-	if !iso.session.isPristine {
+	if !iso.mayReset {
 		f.add(asOnTheServer)
 	}
 	restore()

@@ -33,6 +33,10 @@ const (
 	NextName = "application, next commit"
 )
 
+// ErrUnshared is an engine's answer to a request with the statements of several commits, if its session cannot keep
+// their settings apart. Nothing was sent.
+var ErrUnshared = errors.New("the statements of several commits cannot share a transaction on this session")
+
 // Statement is a statement with a copy of its arguments.
 type Statement struct {
 	SQL  string

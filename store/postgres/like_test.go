@@ -112,7 +112,12 @@ func TestLikeKeepsTheSettingsOfAfterConnect(t *testing.T) {
 
 	first, second := st("INSERT INTO t VALUES('a',current_setting('app.region')::int)"), st("INSERT INTO t VALUES('b',current_setting('app.region')::int)")
 	first.Name, second.Name = appsql.Name, appsql.NextName
-	exec(t, e, first, second)
+	if _, err := e.Exec(t.Context(), []engine.Statement{first, second}); !errors.Is(err, appsql.ErrUnshared) {
+		t.Fatalf("two steps in one transaction: %v", err)
+	}
+	second.Name = appsql.Name
+	exec(t, e, first)
+	exec(t, e, second)
 	if sum := number(t, e, "SELECT sum(v)::bigint FROM t"); sum != 14 {
 		t.Errorf("two steps have written %d", sum)
 	}

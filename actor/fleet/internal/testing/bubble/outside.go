@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/snapshots"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -83,7 +84,14 @@ func (o *outsider) Exec(ctx context.Context, stmts []engine.Statement) (results 
 
 func (o *outsider) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) (results []engine.Result, err error) {
 	stmts = dated(stmts)
-	err = o.do(ctx, "query", func(ctx context.Context) error { results, err = o.Engine.Query(ctx, level, stmts); return err })
+	separate := snapshots.AreSeparate(ctx)
+	err = o.do(ctx, "query", func(ctx context.Context) error {
+		if separate {
+			ctx = snapshots.Separate(ctx)
+		}
+		results, err = o.Engine.Query(ctx, level, stmts)
+		return err
+	})
 	return results, err
 }
 

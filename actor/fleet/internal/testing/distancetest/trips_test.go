@@ -166,12 +166,12 @@ func TestAJobThatHasWaitedForLongIsLoaded(t *testing.T) {
 		harness.Run(t, worker)
 		settle()
 		job := fleet.NewMethod[string, int](other, "job", fleet.Start)
-		for _, id := range []string{"first", "ended", "last"} {
+		for _, id := range []string{"first", "held", "last"} {
 			_, err := job.Send(ctx, id, id).Await(ctx)
 			must(t, err)
 			time.Sleep(time.Second)
 		}
-		_, err := other.Store().Save(ctx, &store.Execution{ID: "ended", DefinitionID: "job", Status: store.StatusDone}).Await(ctx)
+		_, err := other.Store().Save(ctx, &store.Execution{ID: "held", DefinitionID: "job", Status: store.StatusSuspended}).Await(ctx)
 		must(t, err)
 		if got := []string{<-ran, <-ran}; !slices.Equal(got, []string{"first", "last"}) {
 			t.Errorf("ran %q", got)

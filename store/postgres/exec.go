@@ -11,8 +11,8 @@ import (
 
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/base/replicated"
-	"github.com/quorate/quorate/internal/base/snapshots"
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/base/snapshots"
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/store/engine"

@@ -40,6 +40,7 @@ func quick(args ...string) []string {
 }
 
 func TestEveryModeDoesEveryOperation(t *testing.T) {
+	testkit.LongOnly(t)
 	for _, c := range []struct{ engine, ops, modes string }{
 		{"null", "commit,commit-full,load", "sync-pool actor"},
 		{"sqlite", "commit,commit-full,load", "sync-pool raw-batch actor"},

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/bench/internal/trouble"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"go.uber.org/goleak"
 )
 
@@ -16,6 +17,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestShortRun(t *testing.T) {
+	testkit.LongOnly(t)
 	if runtime.GOOS == "windows" {
 		t.Skip("processes cannot be stopped on this system: run this on a Unix")
 	}

@@ -17,6 +17,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestShortRun(t *testing.T) {
+	testkit.LongOnly(t)
 	if runtime.GOOS == "windows" {
 		t.Skip("processes cannot be stopped on this system: run this on a Unix")
 	}

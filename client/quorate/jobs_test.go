@@ -114,6 +114,7 @@ func (s *studio) press(fields string, status int) {
 }
 
 func TestAJobHasOneStateEverywhere(t *testing.T) {
+	t.Parallel()
 	s, ctx := newStudio(t), t.Context()
 	api := fleethttp.New(fleethttp.Config{Authorize: func(*http.Request, string) bool { return true }},
 		fleethttp.ReadJob("/photos/{n}", "photo/{n}", s.resize),

@@ -21,6 +21,7 @@ func TestCoordinationSQLiteFile(t *testing.T) {
 }
 
 func TestCoordinationRqlitetest(t *testing.T) {
+	testkit.LongOnly(t)
 	t.Parallel()
 	storetest.RunCoordination(t, rqlitetestHarness(t))
 }

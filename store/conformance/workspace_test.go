@@ -27,6 +27,7 @@ func TestWorkspaceSQLiteFile(t *testing.T) {
 }
 
 func TestWorkspaceRqlitetest(t *testing.T) {
+	testkit.LongOnly(t)
 	t.Parallel()
 	storetest.RunWorkspace(t, rqlitetestHarness(t))
 }

@@ -105,7 +105,7 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 
 // Two versions differ by safe edits anywhere, and by a marker anywhere above its branch. Either may get each event.
 func TestMarkerInAnyPosition(t *testing.T) {
-	for seed := range uint64(max(*flowSeeds, testkit.Size(25, 100))) {
+	for seed := range uint64(max(*flowSeeds, testkit.Size(10, 100))) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
 				random := rand.New(rand.NewPCG(seed, 1))

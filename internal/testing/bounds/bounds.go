@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -24,6 +25,9 @@ func Run(t *testing.T, n int, cli CLI) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			if name == onRqlite {
+				testkit.LongOnly(t) // Its statements differ little from those on SQLite.
+			}
 			r := newRecord()
 			eng := outside(t, open(t, r))
 			defer func() { // also if a scene fails

@@ -41,7 +41,7 @@ var signs = []string{
 
 func TestSeeds(t *testing.T) {
 	t.Run("sqlite", func(t *testing.T) {
-		seen := judgeSeeds(t, sqlite.File(":memory:", sqlite.WithReaders(1)), testkit.Size[uint64](30, 100))
+		seen := judgeSeeds(t, sqlite.File(":memory:", sqlite.WithReaders(1)), testkit.Size[uint64](12, 100))
 		if *firstSeed != 1 || *seedCount != 0 || t.Failed() {
 			return
 		}

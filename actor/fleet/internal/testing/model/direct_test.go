@@ -25,7 +25,7 @@ func TestDirectSeeds(t *testing.T) {
 			}
 		}
 		n := directCommits.Load() - before
-		if t.Logf("%d direct commits", n); n == 0 && *seeds >= usualSeeds {
+		if t.Logf("%d direct commits", n); n == 0 && *seeds >= fewSeeds {
 			t.Error("no call was direct")
 		}
 	})

@@ -12,16 +12,20 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-const usualSeeds = 200
+const (
+	usualSeeds = 200
+	fewSeeds   = 40 // without QUORATE_LONG
+)
 
 var (
 	only   = flag.Uint64("seed", 0, "run this seed alone and print its trace")
 	from   = flag.Uint64("from", 1, "the first seed")
-	seeds  = flag.Uint64("seeds", usualSeeds, "how many seeds to run")
+	seeds  = flag.Uint64("seeds", testkit.Size[uint64](fewSeeds, usualSeeds), "how many seeds to run")
 	shrink = flag.Bool("shrink", true, "shrink the scripts that fail")
 	most   = flag.Int("failures", 3, "stop after so many failing seeds")
 )
@@ -78,7 +82,11 @@ func TestSeeds(t *testing.T) {
 				t.Errorf("seed %d: %v\n%v", seed, err, s)
 			}
 		}
-		if first == 1 && n >= usualSeeds && failures == 0 && (len(unseen) > 0 || cut > n/20) {
+		mayBeUnseen := 0
+		if n < usualSeeds {
+			mayBeUnseen = len(signs) / 2
+		}
+		if first == 1 && n >= fewSeeds && failures == 0 && (len(unseen) > mayBeUnseen || cut > max(n, usualSeeds)/20) {
 			t.Errorf("too little was done: %q were never seen, and %d of %d scripts were cut short", unseen, cut, n)
 		}
 	})

@@ -113,6 +113,25 @@ func TestHostedServer(t *testing.T) {
 		testkit.WantErr(t, full.Ping(t.Context()), engine.ErrInsecure)
 		testkit.WantErr(t, ca.Ping(t.Context()), engine.ErrInsecure)
 	})
+	t.Run("renewed client certificate", func(t *testing.T) {
+		certFile, keyFile := filepath.Join(t.TempDir(), "client.crt"), filepath.Join(t.TempDir(), "client.key")
+		renew := func(name string) {
+			cert, key, err := server.CertifyClient(t.Context(), name)
+			must(t, err)
+			must(t, os.WriteFile(certFile, cert, 0o600))
+			must(t, os.WriteFile(keyFile, key, 0o600))
+		}
+		const isShown = "SELECT count(*) FROM pg_stat_ssl WHERE pid=pg_backend_pid() AND client_dn=?"
+		renew("first")
+		e := open(t, base+"sslmode=require&sslcert="+certFile+"&sslkey="+keyFile, noReuse)
+		if number(t, e, isShown, "/CN=first") != 1 {
+			t.Error("the server has not seen the first certificate")
+		}
+		renew("second")
+		if number(t, e, isShown, "/CN=second") != 1 {
+			t.Error("the server has not seen the renewed certificate")
+		}
+	})
 	t.Run("tokens", func(t *testing.T) {
 		var asked int
 		e := open(t, base+"sslmode=require", noReuse, WithPassword(func(_ context.Context, addr, user string) (string, error) {

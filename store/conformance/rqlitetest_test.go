@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/storetest"
 )
@@ -35,6 +36,7 @@ func emptied(t testing.TB, urls []string) storetest.Database {
 }
 
 func TestRqlitetest(t *testing.T) {
+	testkit.LongOnly(t)
 	t.Parallel()
 	storetest.Run(t, rqlitetestHarness(t))
 }

@@ -86,7 +86,9 @@ func TestSeeds(t *testing.T) {
 		if n < usualSeeds {
 			mayBeUnseen = len(signs) / 2
 		}
-		if first == 1 && n >= fewSeeds && failures == 0 && (len(unseen) > mayBeUnseen || cut > max(n, usualSeeds)/20) {
+		fixedSeedsPassed := first == 1 && n >= fewSeeds && failures == 0
+		tooManyCut := cut > max(n, usualSeeds)/20
+		if fixedSeedsPassed && (len(unseen) > mayBeUnseen || tooManyCut) {
 			t.Errorf("too little was done: %q were never seen, and %d of %d scripts were cut short", unseen, cut, n)
 		}
 	})

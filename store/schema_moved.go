@@ -44,11 +44,12 @@ var sqlMovedFunctions = ` UNION ALL SELECT '` + movedFunctions + `' FROM (` + sq
 
 // mendFunctions gives all of them their paths again. It alters them where they are. Making them again would put new ones
 // into the first schema of the session's path, without the triggers and the grants of the old ones.
+// It writes out the session's path, since Citus refuses FROM CURRENT here.
 var mendFunctions = `DO $$DECLARE m record;
 BEGIN
 	FOR m IN ` + sqlFunctionPaths + ` LOOP
 		IF cardinality(m.schemas)=0 THEN
-			EXECUTE format('ALTER FUNCTION %s SET search_path FROM CURRENT',m.signature);
+			EXECUTE format('ALTER FUNCTION %s SET search_path=%s',m.signature,(SELECT string_agg(quote_ident(s),',') FROM unnest(current_schemas(false)) s));
 		ELSE
 			EXECUTE format('ALTER FUNCTION %s SET search_path=%s,pg_temp',m.signature,array_to_string(m.schemas,','));
 		END IF;

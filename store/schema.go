@@ -241,6 +241,10 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("read schema: %w", err)
 		}
+		if found.commitsApart && pass == 1 {
+			s.log.Warn("quorate: Citus commits a write to one worker before Quorate's tables, so a failure in between can apply a step's SQL twice, or lose a send:" +
+				" create the triggers that the manual's page on Citus gives")
+		}
 		older := found.version < schemaVersion
 		s.searches = found.searches()
 		repair = repair || found.needsRepair()
@@ -295,6 +299,8 @@ type catalog struct {
 	version int64 // on record, 0 if none
 	// searchLater tells that the search indexes do not count as missing.
 	searchLater bool
+	// commitsApart tells that a worker of Citus can commit without the coordinator.
+	commitsApart bool
 }
 
 // lacks reports whether an object has to be made. A new table comes with its columns.
@@ -332,10 +338,10 @@ func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
 			return catalog{}, fmt.Errorf("%w: the table %s is another application's, it has no column %s: use a database or schema of its own", ErrSchema, table, name)
 		}
 	}
-	if err := s.refuseDistributed(ctx, there); err != nil {
+	found := catalog{has: there}
+	if found.commitsApart, err = s.checkCitus(ctx, there); err != nil {
 		return catalog{}, err
 	}
-	found := catalog{has: there}
 	if there["quorate_schema"] {
 		if found.version, err = s.readVersion(ctx); err != nil {
 			return catalog{}, err

@@ -19,15 +19,23 @@ const sqlDistributed = `SELECT c.relname::text AS name FROM ` + citusCatalog + `
 	` WHERE (c.relname IN ` + ownTables + ` OR starts_with(c.relname::text,'quorate_')) AND pg_table_is_visible(c.oid)` +
 	` AND NOT (p.partmethod='n' AND p.repmodel<>'t' AND p.colocationid=0) ORDER BY 1`
 
-// refuseDistributed returns [ErrSchema] if Citus has spread one of the tables that are there. It would refuse many
-// statements, and could lose a send without an error.
-func (s *Store) refuseDistributed(ctx context.Context, there map[string]bool) error {
+// sqlHasShards returns a row if any table has shards that lie on one worker each.
+const sqlHasShards = `SELECT 1 AS found FROM ` + citusCatalog + ` WHERE repmodel<>'t' AND colocationid<>0 LIMIT 1`
+
+// twoPhaseTrigger is the name of the triggers of docs/citus.md. Without them, Citus commits a write to a single worker
+// before the coordinator's plain tables. They are the operator's to make, since they change how the application's own
+// transactions commit, and need a coordinator that is registered as a node.
+const twoPhaseTrigger = "quorate_commit_in_two_phases"
+
+// checkCitus returns [ErrSchema] if Citus has spread one of the tables that are there. It would refuse many statements,
+// and could lose a send without an error. commitsApart tells that a worker can commit without the coordinator.
+func (s *Store) checkCitus(ctx context.Context, there map[string]bool) (commitsApart bool, err error) {
 	if s.traits.Dialect != engine.PostgreSQL || !there[citusCatalog] {
-		return nil
+		return false, nil
 	}
-	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: sqlDistributed}})
+	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: sqlDistributed}, {SQL: sqlHasShards}})
 	if err != nil {
-		return err
+		return false, err
 	}
 	var tables []string
 	for _, row := range query.RowsOf(results[0]) {
@@ -36,9 +44,10 @@ func (s *Store) refuseDistributed(ctx context.Context, there map[string]bool) er
 			tables = append(tables, row.Text(0))
 		}
 	}
-	if len(tables) == 0 {
-		return nil
+	if len(tables) > 0 {
+		return false, fmt.Errorf("%w: Citus has distributed or replicated %s, but Quorate's tables must stay on the coordinator: call undistribute_table for each",
+			ErrSchema, strings.Join(tables, ", "))
 	}
-	return fmt.Errorf("%w: Citus has distributed or replicated %s, but Quorate's tables must stay on the coordinator: call undistribute_table for each",
-		ErrSchema, strings.Join(tables, ", "))
+	hasShards := results[1].Len() > 0
+	return hasShards && !there[twoPhaseTrigger], nil
 }

@@ -112,22 +112,26 @@ type sessionState struct {
 	isPristine bool
 	// hasTemporary tells that others have made temporary tables, which have to stay.
 	hasTemporary bool
+	// hasCitus tells that the database has that extension.
+	hasCitus bool
 }
 
-// sessionOrigin returns the server's process, and the numbers of login triggers and temporary relations.
+// sessionOrigin returns the server's process, and the numbers of login triggers, temporary relations and extensions named citus.
 // A pooler or proxy tells its client another process than the server has.
 var sessionOrigin = engine.Statement{SQL: "SELECT pg_backend_pid(),(SELECT count(*) FROM pg_event_trigger WHERE evtevent='login' AND evtenabled<>'D')," +
-	"(SELECT count(*) FROM pg_class WHERE pg_my_temp_schema()<>0 AND relnamespace=pg_my_temp_schema())"}
+	"(SELECT count(*) FROM pg_class WHERE pg_my_temp_schema()<>0 AND relnamespace=pg_my_temp_schema())," +
+	"(SELECT count(*) FROM pg_extension WHERE extname='citus')"}
 
 // noteOrigin reads the result of sessionOrigin. told is the process that the login has named.
 func (s *sessionState) noteOrigin(origin engine.Result, told uint32, pooled bool) {
-	if len(origin.Values) != 3 {
+	if len(origin.Values) != 4 {
 		return
 	}
-	process, loginTriggers, temporary := origin.Values[0], origin.Values[1], origin.Values[2]
+	process, loginTriggers, temporary, citus := origin.Values[0], origin.Values[1], origin.Values[2], origin.Values[3]
 	isDirect := !pooled && process == engine.Int(int64(told))
 	s.isPristine = isDirect && loginTriggers == engine.Int(0)
 	s.hasTemporary = temporary != engine.Int(0)
+	s.hasCitus = citus != engine.Int(0)
 }
 
 // sessionSettings names the settings that were made after the session began.

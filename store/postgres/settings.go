@@ -102,6 +102,11 @@ func frame(stmts []engine.Statement, a allowance, iso *isolation) framed {
 		f.addLastCommit(stmts[first:end], iso)
 	}
 	f.stmts = append(f.stmts, stmts[end:]...)
+	if iso.session.hasCitus {
+		// Citus may have committed on a worker before COMMIT waits for its turn to notify. To give up
+		// then would leave the application's statements applied, and the commit to be repeated.
+		f.add(limitLocks("", "0"))
+	}
 	return f
 }
 

@@ -2,6 +2,7 @@ package guesttest
 
 import (
 	"errors"
+	"log/slog"
 	"strings"
 	"testing"
 
@@ -11,12 +12,20 @@ import (
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
-// A plain table stands in for the catalog of Citus.
+// openWithCitusCatalog returns a service where a plain table stands in for the catalog of Citus, and its address.
+// It has a database of its own, since the real catalog would hide that table, and get the test's rows.
+func openWithCitusCatalog(t *testing.T) (s *service, address string) {
+	address = postgrestest.Database(t)
+	s = openService(t, address)
+	if s.text("to_regclass('pg_dist_partition')") != "" {
+		t.Skip("new databases of this server have the real Citus")
+	}
+	s.exec(`CREATE TABLE pg_dist_partition(logicalrelid regclass,partmethod "char",colocationid integer,repmodel "char")`)
+	return s, address
+}
+
 func TestOpenRefusesTablesThatCitusHasSpread(t *testing.T) {
-	url := postgrestest.Schema(t)
-	s := openService(t, url)
-	_, err := s.pool.Exec(s.ctx, `CREATE TABLE pg_dist_partition(logicalrelid regclass,partmethod "char",colocationid integer,repmodel "char")`)
-	must(t, err)
+	s, address := openWithCitusCatalog(t)
 	for _, c := range []struct {
 		name, row, refused string
 	}{
@@ -26,15 +35,41 @@ func TestOpenRefusesTablesThatCitusHasSpread(t *testing.T) {
 		{"on the coordinator", `'quorate_inbox','n',0,'s'`, ""},
 		{"the application's", `'notes','h',1,'s'`, ""},
 	} {
-		_, err := s.pool.Exec(s.ctx, "DELETE FROM pg_dist_partition; INSERT INTO pg_dist_partition VALUES("+c.row+")")
-		must(t, err)
-		f, err := fleet.Open(s.ctx, postgres.Server(url))
+		s.exec("DELETE FROM pg_dist_partition; INSERT INTO pg_dist_partition VALUES(" + c.row + ")")
+		f, err := fleet.Open(s.ctx, postgres.Server(address))
 		if err == nil {
 			must(t, f.Close(s.ctx))
 		}
 		isRefused := errors.Is(err, store.ErrSchema) && strings.Contains(err.Error(), "replicated "+c.refused+",")
 		if c.refused == "" && err != nil || c.refused != "" && !isRefused {
 			t.Errorf("%s: %v", c.name, err)
+		}
+	}
+}
+
+func warnsOfCitus(t *testing.T, address string) bool {
+	t.Helper()
+	var log strings.Builder
+	s, err := store.Open(t.Context(), postgres.Server(address), store.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+	must(t, err)
+	must(t, s.Close())
+	return strings.Contains(log.String(), "Citus commits")
+}
+
+func TestOpenWarnsOnlyOfTablesThatCitusCommitsApart(t *testing.T) {
+	s, address := openWithCitusCatalog(t)
+	for _, c := range []struct {
+		name, row string
+		warns     bool
+	}{
+		{"distributed", `'notes','h',1,'s'`, true},
+		{"single shard", `'notes','n',3,'s'`, true},
+		{"reference", `'notes','n',2,'t'`, false},
+		{"on the coordinator", `'notes','n',0,'s'`, false},
+	} {
+		s.exec("DELETE FROM pg_dist_partition; INSERT INTO pg_dist_partition VALUES(" + c.row + ")")
+		if warns := warnsOfCitus(t, address); warns != c.warns {
+			t.Errorf("%s: the warning is %t", c.name, warns)
 		}
 	}
 }

@@ -54,6 +54,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	if !s.searches.areComplete() {
 		s.log.Warn(`quorate: lists are slow and jobs are not counted until "quorate migrate" has built their indexes, and this process has started again`)
 	}
+	s.citus.report(s.log)
 	if !s.mustExist {
 		// PostgreSQL's engine then checks the sequences with the read below.
 		ctx = sequences.Require(ctx)

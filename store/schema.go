@@ -241,12 +241,9 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("read schema: %w", err)
 		}
-		if found.commitsApart && pass == 1 {
-			s.log.Warn("quorate: Citus commits a write to one worker before Quorate's tables, so a failure in between can apply a step's SQL twice, or lose a send:" +
-				" create the triggers that the manual's page on Citus gives")
-		}
 		older := found.version < schemaVersion
 		s.searches = found.searches()
+		s.citus = found.citus
 		repair = repair || found.needsRepair()
 		ddl := s.changes(found, older && !defined)
 		switch {
@@ -299,8 +296,7 @@ type catalog struct {
 	version int64 // on record, 0 if none
 	// searchLater tells that the search indexes do not count as missing.
 	searchLater bool
-	// commitsApart tells that a worker of Citus can commit without the coordinator.
-	commitsApart bool
+	citus       citusRisks
 }
 
 // lacks reports whether an object has to be made. A new table comes with its columns.
@@ -339,7 +335,7 @@ func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
 		}
 	}
 	found := catalog{has: there}
-	if found.commitsApart, err = s.checkCitus(ctx, there); err != nil {
+	if found.citus, err = s.checkCitus(ctx, there); err != nil {
 		return catalog{}, err
 	}
 	if there["quorate_schema"] {

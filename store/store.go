@@ -34,6 +34,7 @@ type Store struct {
 	owned      bool // Open opened eng
 	traits     engine.Traits
 	searches   searches    // as of when it was opened
+	citus      citusRisks  // likewise
 	large      *largeReads // nil where the engine bounds reads itself
 	contention contention
 	updating   turns.Queues[string] // by execution

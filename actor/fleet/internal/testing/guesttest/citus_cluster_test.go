@@ -32,22 +32,27 @@ func TestOnCitus(t *testing.T) {
 		"a send ends with its transaction":             sendEndsWithItsTransaction,
 		"a step waits for others that notify":          stepWaitsForOthersThatNotify,
 		"a step whose COMMIT is killed credits once":   killedCommitCreditsOnce,
-		"two phases need no rights and no lock":        twoPhasesHoldUpNobody,
+		"two phases hold up nobody":                    twoPhasesHoldUpNobody,
+		"two phases allow a publication":               twoPhasesAllowPublication,
+		"Open warns of tables that Citus manages":      openWarnsOfManagedTables,
 		"Open warns until commits have two phases":     openWarnsOfOnePhase,
 		"Open mends a renamed schema":                  openMendsRenamedSchema,
 		"Open refuses a table of ours that was spread": openRefusesSpreadTable,
 	} {
-		t.Run(name, func(t *testing.T) {
-			schema := "app_" + strings.ToLower(rand.Text())
-			_, err := coordinator.Query(t.Context(), "CREATE SCHEMA "+schema)
-			must(t, err)
-			s := openService(t, coordinator.URL()+"&search_path="+schema)
-			s.exec("CREATE TABLE wallets(id text PRIMARY KEY,cents int CHECK(cents>=0),tenant text)")
-			s.exec("SELECT create_distributed_table('wallets','id')")
-			s.exec("INSERT INTO wallets SELECT prefix||n,0 FROM unnest('{a,b}'::text[]) prefix,generate_series(1,50) n")
-			test(t, s)
-		})
+		t.Run(name, func(t *testing.T) { test(t, openWallets(t, coordinator)) })
 	}
+}
+
+// openWallets returns a service in a new schema, with the empty wallets a1 to a50 and b1 to b50.
+func openWallets(t *testing.T, coordinator *pgcluster.Server) *service {
+	schema := "app_" + strings.ToLower(rand.Text())
+	_, err := coordinator.Query(t.Context(), "CREATE SCHEMA "+schema)
+	must(t, err)
+	s := openService(t, coordinator.URL()+"&search_path="+schema)
+	s.exec("CREATE TABLE wallets(id text PRIMARY KEY,cents int CHECK(cents>=0),tenant text)")
+	s.exec("SELECT create_distributed_table('wallets','id')")
+	s.exec("INSERT INTO wallets SELECT prefix||n,0 FROM unnest('{a,b}'::text[]) prefix,generate_series(1,50) n")
+	return s
 }
 
 const (
@@ -186,11 +191,9 @@ func stepWaitsForOthersThatNotify(t *testing.T, s *service) {
 	s.want("1 with 500", balances)
 }
 
-// commitInTwoPhases follows the manual. All tests share the schema public.
+// commitInTwoPhases follows the manual.
 func (s *service) commitInTwoPhases() {
 	s.t.Helper()
-	s.exec("DROP TABLE IF EXISTS public.quorate_two_phase")
-	s.exec("DROP FUNCTION IF EXISTS public.quorate_two_phase CASCADE")
 	s.exec(fromManual(s.t, "citus.md", "(?s)```sql\\s(.*?)```"))
 }
 
@@ -205,27 +208,37 @@ func killedCommitCreditsOnce(t *testing.T, s *service) {
 
 func twoPhasesHoldUpNobody(t *testing.T, s *service) {
 	s.commitInTwoPhases()
-	role := "sender_" + strings.ToLower(rand.Text())
-	s.exec("CREATE ROLE " + role)
-	s.exec("GRANT USAGE ON SCHEMA " + s.text("current_schema()") + " TO " + role)
-	s.exec("GRANT INSERT ON quorate_inbox TO " + role)
 	open := s.begin()
-	_, err := open.Exec(s.ctx, "SET LOCAL ROLE "+role)
+	_, err := open.Exec(s.ctx, "DELETE FROM quorate_two_phase")
 	must(t, err)
-	must(t, s.echo.SendTx(s.ctx, postgres.Pgx(open), "late", []byte("0")))
-
 	refusedStepCreditsNothing(t, s)
-	must(t, open.Commit(s.ctx))
-	s.await("51 done, 5 parked", jobCounts)
+}
+
+// A table whose changes are published needs a key, or each DELETE is refused.
+func twoPhasesAllowPublication(t *testing.T, s *service) {
+	s.commitInTwoPhases()
+	s.exec("CREATE PUBLICATION changes FOR ALL TABLES")
+	defer s.exec("DROP PUBLICATION changes")
+	refusedStepCreditsNothing(t, s)
+}
+
+func openWarnsOfManagedTables(t *testing.T, s *service) {
+	schema := s.text("current_schema()") + "_managed"
+	s.exec("CREATE SCHEMA " + schema)
+	db := withPath(t, compat.Database{Engine: compat.Postgres, Address: s.pool.Config().ConnString()}, schema)
+	migrate(t, compat.Database{Engine: compat.Postgres, Address: db.Address + "&citus.use_citus_managed_tables=on"})
+	if !opensWithWarning(t, db.Address, managesTables) {
+		t.Error("Open is silent")
+	}
 }
 
 func openWarnsOfOnePhase(t *testing.T, s *service) {
 	address := s.pool.Config().ConnString()
-	if !warnsOfCitus(t, address) {
+	if !opensWithWarning(t, address, commitsApart) {
 		t.Error("Open is silent without the triggers")
 	}
 	s.commitInTwoPhases()
-	if warnsOfCitus(t, address) {
+	if opensWithWarning(t, address, commitsApart) {
 		t.Error("Open warns in spite of the triggers")
 	}
 }
@@ -260,5 +273,38 @@ func openRefusesSpreadTable(t *testing.T, s *service) {
 			t.Errorf("after %s: %v", c.call, err)
 		}
 		s.exec("SELECT undistribute_table('quorate_sent')")
+	}
+}
+
+// With two phases and slow flushes, a job often begins before the worker has committed.
+func TestOnCitusAJobSeesTheRowOfItsSender(t *testing.T) {
+	coordinator := pgcluster.NewCitus(t, "--fsync=on", "--commit_delay=20000", "--commit_siblings=0")
+	const (
+		credit = "UPDATE wallets SET cents=cents+1 WHERE id='a1'"
+		read   = "SELECT cents FROM wallets WHERE id='a1'"
+	)
+	for _, c := range []struct{ name, write, read string }{
+		{"the triggers leave the sender one phase", credit, read},
+		{"FOR SHARE waits for the second phase", credit + "; DELETE FROM quorate_two_phase", read + " FOR SHARE"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := openWallets(t, coordinator)
+			s.commitInTwoPhases()
+			job := fleet.Job(s.Fleet, "read", func(ctx context.Context, _ none) (cents int, err error) {
+				err = s.pool.QueryRow(ctx, c.read).Scan(&cents)
+				return cents, err
+			})
+			s.start()
+			for cents := 1; cents <= 10; cents++ {
+				id := fmt.Sprint(cents)
+				tx := s.begin()
+				_, err := tx.Exec(s.ctx, c.write)
+				must(t, err)
+				must(t, job.SendTx(s.ctx, postgres.Pgx(tx), id, none{}))
+				must(t, tx.Commit(s.ctx))
+				s.await(id, "SELECT count(*) FROM quorate_jobs WHERE state='done'")
+				s.want(id, "SELECT result FROM quorate_jobs WHERE id=$1", id)
+			}
+		})
 	}
 }

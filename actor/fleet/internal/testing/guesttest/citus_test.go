@@ -47,13 +47,19 @@ func TestOpenRefusesTablesThatCitusHasSpread(t *testing.T) {
 	}
 }
 
-func warnsOfCitus(t *testing.T, address string) bool {
+// The beginnings of the two warnings.
+const (
+	commitsApart  = "Citus commits"
+	managesTables = "Citus manages"
+)
+
+func opensWithWarning(t *testing.T, address, warning string) bool {
 	t.Helper()
 	var log strings.Builder
 	s, err := store.Open(t.Context(), postgres.Server(address), store.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
 	must(t, err)
 	must(t, s.Close())
-	return strings.Contains(log.String(), "Citus commits")
+	return strings.Contains(log.String(), warning)
 }
 
 func TestOpenWarnsOnlyOfTablesThatCitusCommitsApart(t *testing.T) {
@@ -68,8 +74,30 @@ func TestOpenWarnsOnlyOfTablesThatCitusCommitsApart(t *testing.T) {
 		{"on the coordinator", `'notes','n',0,'s'`, false},
 	} {
 		s.exec("DELETE FROM pg_dist_partition; INSERT INTO pg_dist_partition VALUES(" + c.row + ")")
-		if warns := warnsOfCitus(t, address); warns != c.warns {
+		if warns := opensWithWarning(t, address, commitsApart); warns != c.warns {
 			t.Errorf("%s: the warning is %t", c.name, warns)
 		}
+	}
+}
+
+func TestOpenWarnsUnlessAllOfTheManualsSetupIsAtWork(t *testing.T) {
+	s, address := openWithCitusCatalog(t)
+	s.exec("INSERT INTO pg_dist_partition VALUES('notes','h',1,'s')")
+	s.exec(`CREATE FUNCTION citus_add_local_table_to_metadata(t regclass) RETURNS void LANGUAGE sql AS
+		$$INSERT INTO pg_dist_partition VALUES(t,'n',0,'s')$$`)
+	for _, damage := range []string{
+		"DROP TRIGGER quorate_commit_in_two_phases ON executions",
+		"ALTER TABLE quorate_inbox DISABLE TRIGGER quorate_commit_in_two_phases",
+		"DELETE FROM pg_dist_partition WHERE logicalrelid='quorate_two_phase'::regclass",
+	} {
+		s.commitInTwoPhases()
+		if opensWithWarning(t, address, "Citus") {
+			t.Error("Open warns in spite of the setup")
+		}
+		s.exec(damage)
+		if !opensWithWarning(t, address, commitsApart) {
+			t.Errorf("Open is silent after %s", damage)
+		}
+		s.exec("DROP TABLE quorate_two_phase; DROP FUNCTION quorate_two_phase CASCADE")
 	}
 }

@@ -3,6 +3,7 @@ package postgres
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -33,6 +34,7 @@ type conn struct {
 	in          *meter
 	maxAnswer   int64
 	scrub       *scrub.Scrubber
+	log         *slog.Logger
 	born        time.Time
 	statements  statements
 	args        arguments

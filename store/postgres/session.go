@@ -24,7 +24,7 @@ const minVersion = 14
 func (s *server) connect(ctx context.Context, pooled bool, o *options, discard func(*conn)) (_ *conn, err error) {
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.ConnectTimeout)
 	defer cancel()
-	c := &conn{server: s, maxAnswer: o.maxResponse, scrub: s.scrub, born: time.Now(), statements: newStatements()}
+	c := &conn{server: s, maxAnswer: o.maxResponse, scrub: s.scrub, log: o.logger, born: time.Now(), statements: newStatements()}
 	defer func() {
 		if err != nil && c.in != nil {
 			_ = c.in.Close()

@@ -20,11 +20,15 @@ import (
 
 var errUnconfirmed = errors.New("the synchronous standby has not confirmed the transaction")
 
-// notice watches for the warning of a cancelled wait. It has no code of its own, and its text
-// depends on the server's language.
+// notice watches for the warnings of a commit that another server has not confirmed. They have no
+// codes of their own, and their texts depend on the server's language.
 func (c *conn) notice(_ *pgconn.PgConn, n *pgconn.Notice) {
-	if n.Routine == "SyncRepWaitForLSN" {
+	switch n.Routine {
+	case "SyncRepWaitForLSN":
 		c.unconfirmed = true
+	case "FinishRemoteTransactionCommit":
+		c.log.Warn("quorate: a worker of Citus has not confirmed a commit, so readers may miss its rows until Citus recovers it; with only one phase, a retry may apply them twice",
+			"warning", n.Message)
 	}
 }
 

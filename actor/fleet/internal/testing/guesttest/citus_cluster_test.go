@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"log/slog"
 	"strings"
 	"sync"
 	"testing"
@@ -306,5 +307,22 @@ func TestOnCitusAJobSeesTheRowOfItsSender(t *testing.T) {
 				s.want(id, "SELECT result FROM quorate_jobs WHERE id=$1", id)
 			}
 		})
+	}
+}
+
+func TestOnCitusTheLogTellsOfABrokenSecondPhase(t *testing.T) {
+	wallets := openWallets(t, pgcluster.NewCitus(t, "--fsync=on"))
+	wallets.commitInTwoPhases()
+	var log strings.Builder
+	source := postgres.Server(wallets.pool.Config().ConnString(), postgres.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+	s := newService(t, source, wallets.pool)
+	_, stop := creditBehindNotifiers(t, s)
+	s.exec(`SELECT run_command_on_workers($$SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE query LIKE 'PREPARE TRANSACTION%'$$)`)
+	stop()
+	s.await("receipt done", jobStates+" WHERE definition='echo'")
+	s.await("1 with 500", balances)
+	must(t, s.Close(s.ctx))
+	if !strings.Contains(log.String(), "a worker of Citus has not confirmed a commit") {
+		t.Errorf("the log is %q", log.String())
 	}
 }

@@ -25,22 +25,9 @@ func runTool(t *testing.T, dir string, input []byte, args ...string) {
 
 // unpackRelease returns a folder with the tree of a release, and the program branches in it.
 func unpackRelease(t *testing.T, release string) string {
-	archive := exec.CommandContext(t.Context(), "git", "archive", release)
-	archive.Dir = filepath.Join("..", "..", "..")
-	tar, err := archive.Output()
-	if err != nil {
-		t.Skipf("git has no history with release %s here: %v", release, err)
-	}
-	tree := t.TempDir()
-	runTool(t, tree, tar, "tar", "-x", "-f", "-")
+	tree := compat.Unpack(t, release)
 	check(t, os.CopyFS(filepath.Join(tree, "branches"), os.DirFS("branches")))
 	return tree
-}
-
-func buildBranches(t *testing.T, tree string) string {
-	program := filepath.Join(t.TempDir(), "branches")
-	runTool(t, tree, nil, "go", "build", "-o", program, "./branches")
-	return program
 }
 
 // shift lets a process of the program branches carry out commands for a run, and returns the steps that it has executed.
@@ -59,8 +46,8 @@ func shift(t *testing.T, program string, db compat.Database, version, id string,
 // A run begins with this tree and ends with the previous release. It has to execute the same steps as with this tree alone.
 func TestRunKeepsItsBranchInARollback(t *testing.T) {
 	testkit.LongOnly(t)
-	current := buildBranches(t, ".")
-	previous := buildBranches(t, unpackRelease(t, migration.Previous))
+	current := compat.Build(t, ".", "./branches")
+	previous := compat.Build(t, unpackRelease(t, migration.Previous), "./branches")
 	stepDown := func(t *testing.T, db compat.Database) { check(t, store.MigrateDown(t.Context(), db.Open(t))) }
 	for _, id := range []string{"type", "method", "sentinel", "marker", "added", "missed"} {
 		// begin leaves the run waiting for its last message.

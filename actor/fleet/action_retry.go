@@ -29,6 +29,19 @@ func (b bridge) Plans(ctx context.Context, a Action, list []store.Summary) ([]me
 	return nil, nil
 }
 
+// PlansOfFilter is Plans, or for a mend that spares failed jobs, tells what MendSparingFailedJobs would do.
+func (b bridge) PlansOfFilter(ctx context.Context, a Action, list []store.Summary, sparesFailedJobs bool) ([]mending.Plan, error) {
+	if sparesFailedJobs {
+		return b.f.mender().Plans(ctx, mending.MendSparingFailedJobs, list)
+	}
+	return b.Plans(ctx, a, list)
+}
+
+// MendSparingFailedJobs is [Fleet.DoAll] with [ActionMend], but runs no job again that has ended.
+func (b bridge) MendSparingFailedJobs(ctx context.Context, list []store.Summary) (int, error) {
+	return b.f.mender().DoAll(ctx, mending.MendSparingFailedJobs, list)
+}
+
 // retryFrom returns the step that a retry runs again, or why there can be none.
 func (r *storedRun) retryFrom() (step, refusal string) {
 	switch status := r.x.Status; {

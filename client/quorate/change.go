@@ -96,7 +96,11 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 
 // eachSelected asks first, and leaves out the executions to which the action does not apply.
 func (c *call) eachSelected(a fleet.Action, done string) error {
-	targets, err := c.query().Targets(c, c.Fleet, a, many)
+	q := c.query()
+	if c.definition == "" && !c.anyDefinition {
+		q = q.OnlyRuns()
+	}
+	targets, err := q.Targets(c, c.Fleet, a, many)
 	if err != nil {
 		return err
 	}
@@ -104,7 +108,7 @@ func (c *call) eachSelected(a fleet.Action, done string) error {
 	if a == actionRetryStep {
 		verb = "retry"
 	}
-	return c.changeAll(targets, verb, selection.Warning(a), done, c.query().Acting(c.Fleet, a))
+	return c.changeAll(targets, verb, selection.Warning(a), done, q.Acting(c.Fleet, a))
 }
 
 // changeAll asks about the executions that the filters have selected, and changes them.
@@ -113,8 +117,12 @@ func (c *call) changeAll(targets *selection.Targets, verb, warning, done string,
 	if targets.More {
 		c.note("Only the latest %s failed events were searched; there are more.", words.Thousands(searchedToChange))
 	}
-	if remark := targets.Remark(); remark != "" {
+	for _, remark := range targets.Remarks("-status failed") {
 		c.note("%s", remark)
+	}
+	if targets.NoRuns.N > 0 {
+		c.note("Left out, since -state %s alone changes only runs of workflows that have begun: %s. To include them, add -definition NAME or -any-definition.",
+			c.state, words.Number(targets.NoRuns, "execution"))
 	}
 	if len(found) == 0 {
 		return c.noneChanged(fmt.Sprintf("There is no such execution to %s.", verb))

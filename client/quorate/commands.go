@@ -24,9 +24,10 @@ type command struct {
 }
 
 const (
-	filters      = "all definition status label parent roots error exact contains prefix idle finished since step state"
-	eventFilters = "definition execution prefix error exact contains"
-	many         = 1 << 30
+	filters       = "all definition status label parent roots error exact contains prefix idle finished since step state"
+	changeFilters = filters + " any-definition"
+	eventFilters  = "definition execution prefix error exact contains"
+	many          = 1 << 30
 )
 
 //lint:ignore SA1019 The command retry-step was released, and keeps working as it did.
@@ -55,21 +56,21 @@ var commands = []command{
 		more: "It lists those that were used recently, by group, with how many wait. A worker may hold\nmore permits than it uses."},
 	{name: "audit", does: "who changed what with the CLI or the web UI, and when", flags: "execution limit", run: showList(oncall.Audit),
 		more: "The CLI records you as $QUORATE_OPERATOR, or as user@host.\nThe log keeps the latest 1,000 changes, each with its first 100 ids; purge records no\nids. Refused commands leave no entry, nor do migrate, copy and backup. A command\nthat changes executions or events is recorded when it begins, so one that is killed\nshows an unknown outcome. If the write fails, you get a warning and the change stands."},
-	{name: "mend", args: "[ID...]", does: "retry whatever is stuck: parked, in backoff, hung, or failed", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionMend, "To be retried"),
-		more: "A job that has ended as failed runs again from its beginning. Of all else, what has\nsucceeded does not run again. Idempotency keys stay. With filters it counts only\nwhat can be mended; -error and -contains also match events and steps."},
-	{name: "restart", args: "[ID...]", does: "begin failed runs of workflows anew, with their input", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionRestart, "Restarted"),
+	{name: "mend", args: "[ID...]", does: "retry whatever is stuck: parked, in backoff, hung, or failed", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionMend, "To be retried"),
+		more: "A job that has ended as failed runs again from its beginning, but only by its id or\nif -status or -state names failed. Of all else, what has succeeded does not run again.\nIdempotency keys stay. With filters it counts only what can be mended; -error and\n-contains also match events and steps."},
+	{name: "restart", args: "[ID...]", does: "begin failed runs of workflows anew, with their input", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionRestart, "Restarted"),
 		more: "They may have been compensated. All steps run again, with new idempotency keys."},
 	{name: "replay", args: "[SEQ...]", does: "retry parked events, or skip the backoff of retrying ones", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: replay},
 	{name: "retry", args: "[SEQ...]", does: "the same as replay", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: replay},
-	{name: "retry-step", args: "[ID...]", does: "continue the runs of workflows from the step that failed", flags: filters + " rate yes", max: many, writes: true, run: each(actionRetryStep, "To be retried"),
+	{name: "retry-step", args: "[ID...]", does: "continue the runs of workflows from the step that failed", flags: changeFilters + " rate yes", max: many, writes: true, run: each(actionRetryStep, "To be retried"),
 		more: "The step may be in backoff, or have parked or failed its run. Steps that have\nsucceeded do not run again. A run that was compensated cannot be retried."},
 	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: discard},
-	{name: "cancel", args: "[ID...]", does: "ask executions to end, and their children", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionCancel, "Asked to end")},
-	{name: "terminate", args: "[ID...]", does: "end executions at once, without cleanup", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionTerminate, "Terminated"),
+	{name: "cancel", args: "[ID...]", does: "ask executions to end, and their children", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionCancel, "Asked to end")},
+	{name: "terminate", args: "[ID...]", does: "end executions at once, without cleanup", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionTerminate, "Terminated"),
 		more: "By id, it also ends an execution during its first event, or one whose JSON is broken."},
-	{name: "suspend", args: "[ID...]", does: "hold the events and timers of executions", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionSuspend, "Suspended")},
-	{name: "resume", args: "[ID...]", does: "continue suspended executions, and retry their failed events now", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionResume, "Resumed")},
-	{name: "delete", args: "[ID...]", does: "remove finished executions, or jobs that wait or are parked", flags: filters + " rate yes", max: many, writes: true, run: each(fleet.ActionDelete, "Deleted"),
+	{name: "suspend", args: "[ID...]", does: "hold the events and timers of executions", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionSuspend, "Suspended")},
+	{name: "resume", args: "[ID...]", does: "continue suspended executions, and retry their failed events now", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionResume, "Resumed")},
+	{name: "delete", args: "[ID...]", does: "remove finished executions, or jobs that wait or are parked", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionDelete, "Deleted"),
 		more: "Their events and history go too. To remove one event and keep its execution, use discard.\nWith -status queued, or by id, it deletes those that have not begun, such as parked jobs.\nBy id, it also deletes one whose JSON is broken. It asks first in both cases."},
 	{name: "purge", does: "delete old finished executions at a throttled rate: -finished 30d", flags: filters + " yes", writes: true, run: purge,
 		more: "Their parked events stay. It refuses -contains, -step and -state. It cannot separate\nerrors that differ only in a number, and refers you to delete where that matters."},
@@ -142,6 +143,10 @@ func (k *command) check(f *flags, args []string) error {
 		return usageError("-by takes error only")
 	case f.exact && f.errorText == "":
 		return usageError("-exact needs -error TEXT")
+	case f.anyDefinition && f.state == "":
+		return usageError("-any-definition needs -state STATE")
+	case f.anyDefinition && f.definition != "":
+		return usageError("give -definition or -any-definition, not both")
 	}
 	return nil
 }

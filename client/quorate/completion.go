@@ -78,7 +78,7 @@ func candidates(before []string, current string) []string {
 	}
 	switch {
 	case valueOf != "":
-		return map[string][]string{"status": selection.StatusNames, "by": {"error"}, "limit": {"all"}}[valueOf]
+		return map[string][]string{"status": selection.StatusNames, "state": selection.StateNames(), "by": {"error"}, "limit": {"all"}}[valueOf]
 	case strings.HasPrefix(current, "-"):
 		names := []string{"-db", "-json"}
 		if k != nil {

@@ -21,7 +21,7 @@ type flags struct {
 	definition, parent, errorText, exec            string
 	prefix, contains, step, group                  string
 	state                                          selection.State
-	newest, down, named                            bool
+	newest, down, named, anyDefinition             bool
 	db, by, listen, tool                           string
 	statuses                                       []store.Status
 	labels                                         []store.Label
@@ -69,6 +69,7 @@ func (f *flags) set() *flag.FlagSet {
 		f.state = state
 		return err
 	})
+	s.BoolVar(&f.anyDefinition, "any-definition", false, "with -state, change jobs and handlers too; without it or -definition, only runs of workflows")
 	s.Func("group", "only for this `GROUP` of the limit", textFilter(&f.group))
 	s.BoolVar(&f.named, "named", false, "list the numbers of named limits instead, with what was set")
 	s.BoolVar(&f.newest, "newest", false, "list the newest first")
@@ -232,7 +233,7 @@ func (f *flags) sameFilters(except ...string) string {
 	var b strings.Builder
 	for _, g := range f.given {
 		switch {
-		case slices.Contains(except, g.name) || !slices.Contains(strings.Fields(filters+" "+eventFilters), g.name):
+		case slices.Contains(except, g.name) || !slices.Contains(strings.Fields(changeFilters+" "+eventFilters), g.name):
 		case g.bare:
 			fmt.Fprintf(&b, " -%s", g.name)
 		case isSwitch(new(flags).set().Lookup(g.name)):

@@ -373,7 +373,6 @@ func show(c *call) error {
 	return nil
 }
 
-// isStray reports whether an event was parked because it has no execution.
 // mendedEvents returns the events that a mend would try again. It reads nothing unless one is parked.
 func (c *call) mendedEvents(id string, in *fleet.Inspection) ([]int64, error) {
 	if !slices.ContainsFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Parked }) {
@@ -398,6 +397,7 @@ func (c *call) cureOf(e *store.InboxEntry, in *fleet.Inspection, mended []int64)
 	return fmt.Sprint(c.self, " replay ", e.Seq)
 }
 
+// isStray reports whether an event was parked because it has no execution.
 func isStray(errorText string) bool { return record.ReasonIn(errorText) == record.Stray }
 
 // trace shows the steps that an execution has taken.
@@ -420,11 +420,26 @@ func trace(c *call) error {
 	if len(steps) > 0 {
 		return nil
 	}
-	if _, err := c.Store().Load(c, c.args[0]).Await(c); err != nil {
-		return err
+	return c.explainEmptyTrace(c.args[0])
+}
+
+// explainEmptyTrace tells an execution without steps from a mistyped id.
+func (c *call) explainEmptyTrace(id string) error {
+	_, err := c.Store().Load(c, id).Await(c)
+	if errors.Is(err, store.ErrNotFound) {
+		if _, err := c.Inspect(c, id); err != nil {
+			return err
+		}
+		if !c.json { // The exit codes of both forms were released.
+			return fmt.Errorf("%w: %q has not begun, so it has no trace yet", errNoMatch, id)
+		}
+		return nil
 	}
-	if !c.json {
+	if c.json && errors.Is(err, store.ErrInvalidData) { // Its trace was read, and is empty.
+		return nil
+	}
+	if err == nil && !c.json {
 		fmt.Fprintln(c.out, "It has no trace: fleet.WithTrace records one.")
 	}
-	return nil
+	return err
 }

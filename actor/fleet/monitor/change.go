@@ -33,7 +33,7 @@ type deed struct {
 }
 
 var deeds = []deed{
-	{"mend", "Mend", "Parked events, those in backoff, failed steps, and steps and handlers that hang are tried now, without repeating what has succeeded. A failed job runs again from its beginning. Idempotency keys stay.", "To be retried", "execution", false},
+	{"mend", "Mend", "Parked events, those in backoff, failed steps, and steps and handlers that hang are tried now, without repeating what has succeeded. A failed job runs again from its beginning, if it is named or the filters say failed. Idempotency keys stay.", "To be retried", "execution", false},
 	{"restart", "Restart", selection.Warning(fleet.ActionRestart), "Restarted", "execution", true},
 	{"send", "Send to", "A run takes the message at a Receive of that name. Other definitions need a handler for its kind.", "Sent", "execution", true},
 	{"cancel", "Cancel", "They are asked to end, and their children too. That can take as long as a handler runs.", "Asked to end", "execution", true},
@@ -68,13 +68,13 @@ func (d deed) Final() bool {
 
 // target is what a button changes: what was named, or all that the filters select.
 type target struct {
-	What   string
-	More   bool     // than one click changes
-	Where  []choice // what selects them; nil if it was named
-	Texts  []string // the errors that the filter has matched
-	Remark string   // on what was left out
-	sure   string   // tells the second click what the first one has asked about
-	do     doing
+	What    string
+	More    bool     // than one click changes
+	Where   []choice // what selects them; nil if it was named
+	Texts   []string // the errors that the filter has matched
+	Remarks []string // on what was left out
+	sure    string   // tells the second click what the first one has asked about
+	do      doing
 
 	None       bool     // is selected
 	executions []string // for the audit log
@@ -275,8 +275,8 @@ func (r *request) selected(d *deed, q selection.Executions, targets *selection.T
 	if texts == nil {
 		texts = selection.ExecutionTexts(found).Lines(r.Get("error"))
 	}
-	return &target{What: many(store.Count{N: len(found), More: more}, d.thing), More: more, Where: r.where(), Texts: texts, Remark: targets.Remark(), sure: strconv.FormatInt(asked, 10),
-		None: len(found) == 0, executions: oncall.IDs(found), do: toAll(change, found)}, nil
+	return &target{What: many(store.Count{N: len(found), More: more}, d.thing), More: more, Where: r.where(), Texts: texts, Remarks: targets.Remarks("the status failed"),
+		sure: strconv.FormatInt(asked, 10), None: len(found) == 0, executions: oncall.IDs(found), do: toAll(change, found)}, nil
 }
 
 // isNewSince reports whether an execution was not yet among those that somebody was asked about:

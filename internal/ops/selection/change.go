@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -50,6 +51,9 @@ func (q Executions) Acting(f *fleet.Fleet, a fleet.Action) Change[store.Summary]
 		}
 		if part, err = q.spareOtherJobs(ctx, f, a, part); err != nil {
 			return 0, err
+		}
+		if q.sparesFailedJobs(a) { // also one that was parked when it was listed, and has failed since
+			return hidden.Of(f).MendSparingFailedJobs(ctx, part)
 		}
 		n, err = f.DoAll(ctx, a, part)
 		return n, cmp.Or(errors.Unwrap(err), err) // DoAll's own count is of the part

@@ -32,6 +32,9 @@ type Executions struct {
 	state      State
 	onlyHeldUp bool // of those that are running
 
+	// withOthers is the filter of which [Executions.OnlyRuns] has made this one, or nil.
+	withOthers *Executions
+
 	ownError      bool // it does not look at the errors that others quote
 	impliedStatus bool // nobody has named the statuses
 }

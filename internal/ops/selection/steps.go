@@ -87,6 +87,9 @@ func (q Executions) selectsPosition(it *store.Summary) bool {
 	if q.step != "" {
 		return p.IsAt(q.step) && (q.state == "" || q.state == State(p.State))
 	}
+	if q.withOthers != nil {
+		return q.state == State(p.State)
+	}
 	isHaltedJob := q.state == State(jobrows.Parked) && record.IsHalted(it)
 	return q.state == "" || q.state == State(p.State) || it.Status.Finished() || isHaltedJob
 }

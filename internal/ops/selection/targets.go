@@ -11,7 +11,6 @@ import (
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/store"
 )
 
@@ -22,6 +21,10 @@ type Targets struct {
 	More bool
 	// Spared counts those that were left out, since their id has jobs in another state too.
 	Spared int
+	// FailedJobs counts the jobs that a mend leaves out, since they have ended and the filter does not name failed.
+	FailedJobs int
+	// NoRuns counts those that [Executions.OnlyRuns] has left out.
+	NoRuns store.Count
 	// Troubles counts them by how they stand and why, for the actions that go by that.
 	Troubles Texts
 
@@ -44,7 +47,7 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 			return err
 		}
 		t.Spared += len(list) - len(kept)
-		return t.add(ctx, f, a, kept, limit)
+		return q.addTargets(ctx, f, a, t, kept, limit)
 	}
 	listed := q.For(a)
 	if a == fleet.ActionMend {
@@ -73,24 +76,20 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 			break
 		}
 	}
-	return t, nil
+	var err error
+	t.NoRuns, err = q.countNoRuns(ctx, f, a, t.Found)
+	return t, err
 }
 
-// Remark returns what an operator has to know about those that were spared, or "".
-func (t *Targets) Remark() string {
-	if t.Spared == 0 {
-		return ""
-	}
-	return "Left out, since the same id has jobs in another state too: " + words.Number(store.Count{N: t.Spared}, "execution") +
-		". Name such an id to change all its jobs."
-}
-
-func (t *Targets) add(ctx context.Context, f *fleet.Fleet, a fleet.Action, list []store.Summary, limit int) error {
-	plans, err := hidden.Of(f).Plans(ctx, a, list)
+func (q Executions) addTargets(ctx context.Context, f *fleet.Fleet, a fleet.Action, t *Targets, list []store.Summary, limit int) error {
+	plans, err := hidden.Of(f).PlansOfFilter(ctx, a, list, q.sparesFailedJobs(a))
 	if err != nil {
 		return err
 	}
 	for i, it := range list {
+		if q.sparesFailedJobs(a) && plans[i].HasFailedJob {
+			t.FailedJobs++
+		}
 		refused := plans != nil && plans[i].Err != nil
 		alreadySuspended := a == fleet.ActionSuspend && it.Status == store.StatusSuspended && !record.IsHalted(&it)
 		if refused || alreadySuspended {

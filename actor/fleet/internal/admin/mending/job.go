@@ -15,6 +15,21 @@ import (
 // errOldWorker is no conflict, since a change of many takes that for "it has moved on" and says nothing.
 var errOldWorker = fmt.Errorf("%w: a failed job cannot be mended while a worker of release 0.4 or earlier runs its definition: finish the upgrade first", engine.ErrNotApplied)
 
+// MendSparingFailedJobs is [Mend] for those who have not asked for jobs that have ended, whose work OnJobFailure may
+// have undone. It still replays the earlier jobs that are parked at such an id.
+func MendSparingFailedJobs(m Mender, ctx context.Context, s *Subject) Plan {
+	p := Mend(m, ctx, s)
+	if !p.HasFailedJob {
+		return p
+	}
+	p = Plan{Err: refusal{s.ID, "mended", "it has ended"}}
+	if earlier := m.beginning(s.x, s.stuckEvents()); len(earlier) > 0 {
+		p = replay(earlier)
+	}
+	p.HasFailedJob = true
+	return p
+}
+
 // runAgainBeside is runAgain that also replays the earlier jobs that are parked at the id. They follow the commit, since
 // the end of any of them would replace the failed job's record, and its input with it.
 func (m Mender) runAgainBeside(s *Subject, job record.Job, earlier []*store.InboxEntry) Plan {
@@ -49,7 +64,7 @@ func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 	if s.awaits(record.StartKind) {
 		return refuse("a later job is about to take its id")
 	}
-	p := Plan{Trouble: failed, Cause: s.x.Error}
+	p := Plan{Trouble: failed, Cause: s.x.Error, HasFailedJob: true}
 	p.do = func(ctx context.Context) error {
 		// Such a worker would give the job's sends the ids of its first try, and their receivers would drop them.
 		hasOldWorker, err := lookup.HasMemberBefore7(ctx, m.Store.Sync(), record.SlotsOf(s.DefinitionID))

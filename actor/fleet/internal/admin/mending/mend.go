@@ -30,7 +30,7 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	if s.x != nil {
 		phase = record.PhaseOf(s.x)
 	}
-	stuck := slices.DeleteFunc(slices.Clone(s.events), func(e *store.InboxEntry) bool { return !e.Parked && e.RetryAt.IsZero() })
+	stuck := s.stuckEvents()
 	switch phase {
 	case record.Suspended: // a replayed event would not wait
 		return refuse("an operator has suspended it; resume it instead")

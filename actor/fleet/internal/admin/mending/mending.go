@@ -46,6 +46,8 @@ type Plan struct {
 	Trouble, Cause string
 	// CreatedAt is zero unless the execution is stored.
 	CreatedAt time.Time
+	// HasFailedJob tells that the execution is a job that has ended as failed, and that [Mend] would run again.
+	HasFailedJob bool
 
 	replay []int64
 	do     func(context.Context) error // or nil

@@ -28,6 +28,11 @@ type Subject struct {
 
 func (s *Subject) hasFailed() bool { return s.x != nil && s.x.Status == store.StatusFailed }
 
+// stuckEvents returns those that are parked or wait for another attempt.
+func (s *Subject) stuckEvents() []*store.InboxEntry {
+	return slices.DeleteFunc(slices.Clone(s.events), func(e *store.InboxEntry) bool { return !e.Parked && e.RetryAt.IsZero() })
+}
+
 // find returns the first event that matches, or nil.
 func (s *Subject) find(match func(*store.InboxEntry) bool) *store.InboxEntry {
 	if i := slices.IndexFunc(s.events, match); i >= 0 {

@@ -48,6 +48,10 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 // A call that comes while the function waits for a step, also for its next attempt, is decided at the function's next other wait.
 // If that is not an Answer to its question, the call is rejected: with the code "too_early" if the run has yet to come to its
 // first such Answer, and otherwise with "too_late". A call to an id without a run is "too_early".
+//
+// A call does not wait for an attempt that is more than 3 seconds away if the function has left its Answer behind: it is
+// "too_late" at once. Dry runs look for a way back to the Answer, on which the step fails, or returns zero or other invented
+// values. They miss one that takes a particular result, unless the step has already led to that Answer in an earlier round.
 func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.Duration, decide func(in In) (Out, error)) (In, error) {
 	name := ""
 	if question != nil {
@@ -127,11 +131,14 @@ func (m *machine) decideCalls() (news bool, err error) {
 
 // whyNotNow returns the rejection of a question that the function does not wait for.
 func (m *machine) whyNotNow(question string) error {
-	hasAsked := m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil
-	if hasAsked || m.run.awaited == nil || m.isClosing() {
+	if m.hasAsked(question) || m.run.awaited == nil || m.isClosing() {
 		return replies.Passing(fleet.Reject(replies.TooLate, "the run has stopped waiting for this call"))
 	}
 	return replies.Passing(fleet.Reject(replies.TooEarly, "the run does not take this call yet"))
+}
+
+func (m *machine) hasAsked(question string) bool {
+	return m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil
 }
 
 // offer lets the function of an answer decide about a call. If that accepts it, the run goes on to its next wait.

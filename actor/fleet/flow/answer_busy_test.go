@@ -317,3 +317,93 @@ func TestCallDuringACompensationIsTooLate(t *testing.T) {
 		want(t, "a later one", heard(t, bid.Call(t.Context(), "x", 2), time.Second), "too_late")
 	})
 }
+
+func TestCallAfterItsAnswerDuringABackoff(t *testing.T) {
+	type receipt struct{ State string }
+	for shape, reply := range map[string]string{
+		"timed out":                      "too_late",
+		"answered":                       "too_late",
+		"short backoffs without end":     "too_late",
+		"the step has a deadline":        "too_late",
+		"the result is a pointer":        "too_late",
+		"a loop has ended":               "too_late",
+		"asks again":                     "8",
+		"asks again after a result":      "8",
+		"asks again after a failure":     "8",
+		"asks again after a race":        "8",
+		"asks again in the next run":     "8",
+		"one result, in a loop":          "8",
+		"one result, after a short wait": "8",
+	} {
+		t.Run(shape, func(t *testing.T) {
+			inMemory(t, func(t *testing.T, eng engine.Engine) {
+				f := open(t, eng)
+				bid := flow.Question[int, int](f, "w", "bid")
+				var upAt atomic.Int64
+				ship := func(context.Context, string) (*receipt, error) {
+					left := time.Until(time.UnixMicro(upAt.Load()))
+					switch {
+					case left > 0 && shape == "short backoffs without end":
+						return nil, fleet.Again(time.Second)
+					case left > 0:
+						return nil, fleet.Again(left)
+					case shape == "asks again after a failure":
+						return nil, fleet.Permanent(errSoldOut)
+					}
+					return &receipt{"open"}, nil
+				}
+				w := flow.Define(f, "w", func(r *flow.Run, round string) (string, error) {
+					if shape == "one result, in a loop" {
+						_, _ = flow.Do(r, "ship", func(context.Context, string) (*receipt, error) { return nil, nil })
+					}
+					_, err := flow.Answer(r, bid, 10*time.Second, double)
+					for shape == "a loop has ended" && err == nil {
+						_, err = flow.Answer(r, bid, time.Second, double)
+					}
+					if round != "" {
+						return "", nil
+					}
+					step := flow.Go(r, "ship", ship)
+					if shape == "the step has a deadline" || shape == "asks again after a race" {
+						_, _ = flow.First(r, "race", step, flow.After(r, "deadline", time.Hour))
+					}
+					got, err := step.Await()
+					again := false
+					switch shape {
+					case "the result is a pointer":
+						return got.State, err
+					case "asks again", "asks again after a race":
+						again = true
+					case "asks again after a result":
+						again = got != nil
+					case "asks again after a failure":
+						again = err != nil
+					case "asks again in the next run":
+						return "", r.ContinueAsNew("second")
+					case "one result, in a loop", "one result, after a short wait":
+						again = got != nil && got.State == "open"
+					}
+					if again {
+						_, err = flow.Answer(r, bid, time.Minute, double)
+					}
+					return "", err
+				})
+				outage := 40 * time.Second
+				if shape == "one result, after a short wait" {
+					outage = 17 * time.Second
+				}
+				run(t, f)
+				start := time.Now()
+				upAt.Store(start.Add(outage).UnixMicro())
+				startRun(t, w, "x", "")
+				if shape == "answered" || shape == "a loop has ended" {
+					want(t, "the first reply", heard(t, bid.Call(t.Context(), "x", 1), 10*time.Second), "2")
+				}
+				time.Sleep(time.Until(start.Add(15 * time.Second)))
+				within := map[string]time.Duration{"too_late": 5 * time.Second, "8": time.Minute}[reply]
+				want(t, "the reply", heard(t, bid.Call(t.Context(), "x", 4), within), reply)
+				wantResult(t, w, "x", map[string]string{"the result is a pointer": "open"}[shape])
+			})
+		})
+	}
+}

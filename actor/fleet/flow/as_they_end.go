@@ -25,6 +25,7 @@ func AsTheyEnd[F Awaitable](r *Run, name string, futures ...F) iter.Seq2[int, F]
 		operations := make([]*operation, len(futures))
 		for i, f := range futures {
 			operations[i] = f.operation()
+			operations[i].noteAwaited()
 		}
 		for i := range r.orderOfEnds(name, operations) {
 			// A future is still open here after a cancellation, or if an operator has retried its step.

@@ -21,13 +21,20 @@ import (
 // [fleet.Method.Call], such as a [*fleet.RejectedError]. A job that fails for good ends as failed, and the run
 // gets its error, unless the job has a [fleet.OnJobFailure] that does not succeed. While a call is parked, the run waits.
 //
-// A run that fails or is cancelled compensates only after its calls. It withdraws those that wait, are in backoff or are
-// parked, and waits for those whose handlers run. A workflow that the call has begun is cancelled, unless somebody else
-// has started it too: then it is awaited. A withdrawn call gives [ErrCancelled], and one that succeeds all the same its reply.
+// A run that fails or is cancelled withdraws a call that a compensation may be about, and compensates only after it:
 //
-// If no compensation could follow, neither of the run nor of one that waits for it, the run only stops waiting, and its
-// calls take effect. The calls of a run that succeeds take effect too. A run that fails before its next wait never
-// sends the call.
+//   - one that comes after a [Run.Undo];
+//   - one that the function has been waiting for, also in [First], [All] or [AsTheyEnd], if an Undo or [Run.Finally] could
+//     follow, or another run waits for this one;
+//   - one that the function would have awaited later, if an Undo could follow, or another run waits for this one. Dry
+//     runs with invented results find that out, and may miss it.
+//
+// Such a call is dropped if it waits, is in backoff or is parked, and awaited if its handler runs. A workflow that it has
+// begun is cancelled, unless somebody else has started it too: then it is awaited. A withdrawn call gives [ErrCancelled],
+// and one that succeeds all the same its reply.
+//
+// For any other call the run only stops waiting, and the call takes effect. So do the calls of a run that succeeds. A run
+// that fails before its next wait never sends the call.
 //
 // If the callee is deleted or erased, the run gets [fleet.ErrNoReply]. If no fleet took part in the deletion, the run
 // finds out on [fleet.Fleet.Resume], or by itself: it polls each time that the call's age has doubled, and gives a call
@@ -124,9 +131,7 @@ func (m *machine) endCall(call *runlog.Entry, r replies.Result) {
 	// The function has cancelled the future, and has got its error then. Note only that the call can no longer take
 	// effect.
 	if call.Withdrawn {
-		call.Settled = true
-		delete(m.log.calls, call.Event)
-		m.log.touch(call)
+		m.log.settle(call)
 		return
 	}
 	var value json.RawMessage

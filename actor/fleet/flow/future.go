@@ -24,6 +24,10 @@ func (f *Future[T]) Await() (value T, err error) {
 
 func (f *Future[T]) await() (value T, err error) {
 	r := f.o.run
+	f.o.noteAwaited()
+	if err := r.scout.inventedFailure(f.o); err != nil {
+		return value, err
+	}
 	if r.search.skips(f.o, reflect.TypeFor[T]().Size() > 0) || r.scout.skips(f.o) {
 		return invented[T](r.scout), nil
 	}
@@ -46,6 +50,9 @@ func (f *Future[T]) operation() *operation { return f.o }
 // All waits for all futures, even if some fail. It returns their results in order, and the error of the
 // first in the list that has failed.
 func All[T any](futures ...*Future[T]) (results []T, first error) {
+	for _, f := range futures {
+		f.o.noteAwaited()
+	}
 	results = make([]T, len(futures))
 	for i, f := range futures {
 		var err error
@@ -71,9 +78,13 @@ func First(r *Run, name string, futures ...Awaitable) (int, error) {
 	o, _ := r.declare(runlog.First, name)
 	for _, f := range futures {
 		rival := f.operation()
+		rival.noteAwaited()
 		if !o.isDetached {
 			rival.raced, o.rivals = true, append(o.rivals, rival)
 		}
+	}
+	if i, invents := r.scout.inventedWinner(o, len(futures)); invents {
+		return i, nil
 	}
 	winner, err := (&Future[string]{o}).Await()
 	if err != nil {
@@ -89,7 +100,7 @@ func First(r *Run, name string, futures ...Awaitable) (int, error) {
 // Cancel cancels one future, unless it has ended. Its error then matches [ErrCancelled], and the run goes on.
 //
 // An executing step has its context cancelled, and a child is asked to end. Await waits for them, and returns the result
-// of one that succeeds all the same. A call that was sent still takes effect, and does so before the run compensates.
+// of one that succeeds all the same. A call that was sent still takes effect, unless the run withdraws it: see [Call].
 func (f *Future[T]) Cancel() {
 	o, r := f.o, f.o.run
 	if !r.enter() || r.dry || !o.Open() {

@@ -132,6 +132,13 @@ func (l *journal) fail(e *runlog.Entry, err *runlog.Error) {
 	l.end(e, runlog.Failed)
 }
 
+// settle notes that nothing has to wait any longer for a call whose future was cancelled.
+func (l *journal) settle(call *runlog.Entry) {
+	call.Settled = true
+	delete(l.calls, call.Event)
+	l.touch(call)
+}
+
 func (l *journal) nextOrder() int {
 	l.order++
 	return l.order

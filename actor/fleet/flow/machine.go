@@ -37,6 +37,7 @@ import (
 //	build.go                      telling a deployment from a function that is not deterministic
 //	path.go                       noticing that the uses of a repeated name have shifted
 //	scout.go                      a dry run that finds out which entries the code can still reach
+//	roam.go                       dry runs that find out what the function is going to do
 //	marker.go                     telling old code from new code at a marker
 //	foresee.go                    what Check finds beyond a run's wait
 //	listen.go, runs/later.go      taking messages and children's ends while steps execute

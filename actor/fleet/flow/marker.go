@@ -21,6 +21,10 @@ import (
 // with a later step: keep the call of Changed then. The other is to add a step above a marker, if only a particular
 // result of that step leads to the marker. Such a run goes on once another has come to the marker in the same process,
 // or at once if the step has a marker of its own. [Check] finds both.
+//
+// A new first step is the exception, if the run has another step above the marker, and had passed the marker when the
+// process defined the workflow: that run goes on. So old code that is started again, as in a rollback, executes its branch
+// too if that is its first step, and dry runs with invented results come to none of the run's steps.
 func (r *Run) Changed(name string) bool {
 	o, isNew := r.declare(runlog.Change, name)
 	if r.m.seenMarkers.add(runlog.Name(runlog.Change, name, 1)) {
@@ -122,7 +126,32 @@ func (r *Run) lacks(marker *runlog.Entry) bool {
 	if !r.m.isOwn(marker) && r.m.seenMarkers.has(marker.Name) {
 		return false
 	}
+	if r.mayStandAbove(marker) {
+		return false
+	}
 	return !r.mayComeTo(marker)
+}
+
+// mayStandAbove reports whether the function seems to stand at a new first step, which no invented result gets past.
+// Old code would have come to some step of the run. A process from before the marker was stored gets no such credit,
+// since it is the old one in a rollout.
+func (r *Run) mayStandAbove(marker *runlog.Entry) bool {
+	after, known := r.m.branchAfter(marker)
+	if !known || r.m.definedAt < marker.Began {
+		return false
+	}
+	hasStepAbove := false
+	for _, e := range r.m.log.entries {
+		wasAddedAbove := e.Skips > after
+		if !isStep(e) || e.Kind == runlog.Undo || wasAddedAbove { // an Undo may stand on either side of its step
+			continue
+		}
+		if r.declared[e.Name] != nil || r.mayComeTo(e) {
+			return false
+		}
+		hasStepAbove = hasStepAbove || e.Place <= after
+	}
+	return hasStepAbove
 }
 
 // checkMarkers stops code that is about to leave the journal, and might take the other branch of a marker as well.

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -37,6 +38,8 @@ func takeTurns(t *testing.T, eng engine.Engine, versions ...string) (effects []s
 
 func TestMarkerBesideOtherEdits(t *testing.T) {
 	for name, c := range map[string]struct{ versions, effects, state string }{
+		"old code begins with its branch":     {"b ?m -card +invoice w | card w", "b invoice", "left"},
+		"the marker comes first":              {"?m -card +invoice w | card", "invoice", "left"},
 		"a step is added before it":           {"a b ?m -card +invoice w | a card w", "a b invoice", "left"},
 		"a step is added, and no wait shared": {"a b ?m -card +invoice +w | a card", "a b invoice", "left"},
 		"the step before it has moved":        {"a b ?m -card +invoice w | a card b w", "a b invoice", "left"},
@@ -64,33 +67,55 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 	for _, c := range []struct {
 		name                string
 		verdict, needed     string
+		above               string // what stands above the added step
 		afterAnotherRun     bool
 		wantResult, effects string
 	}{
-		{"any result passes", "fine", "", false, "invoice", "a invoice"},
-		{"the run is turned away", "", "", false, "refused", "a invoice"},
-		{"one result passes", "fine", "fine", true, "invoice", "a invoice a invoice"},
+		{"any result passes", "fine", "", "", false, "invoice", "a invoice"},
+		{"the run is turned away", "", "", "", false, "refused", "a invoice"},
+		{"one result passes", "fine", "fine", "", false, "invoice", "a invoice"},
+		{"one result would pass", "bad", "fine", "", false, "refused", "a invoice"},
+		{"one result passes, below a Finally", "fine", "fine", "finally", false, "invoice", "a invoice"},
+		{"one result passes, below a step", "fine", "fine", "step", true, "invoice", "first a invoice first a invoice"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
 				var s service
-				before := func(r *flow.Run, _ string) (string, error) {
-					_, _ = flow.Do(r, "a", s.do)
-					paid, _ := flow.Do(r, map[bool]string{false: "card", true: "invoice"}[r.Changed("invoices")], s.do)
-					_, err := flow.Expect(r, note).Await()
-					return paid, err
+				var attempts atomic.Int32
+				screen := func(context.Context, string) (string, error) {
+					if attempts.Add(1) == 1 { // so that the run is replayed while it stands here
+						return "", fleet.Again(time.Second)
+					}
+					return c.verdict, nil
 				}
-				f, w, stop := deploy(t, eng, before)
+				version := func(screens bool) func(*flow.Run, string) (string, error) {
+					return func(r *flow.Run, _ string) (string, error) {
+						switch c.above {
+						case "finally":
+							r.Finally("unlock", func(context.Context, string) error { return nil })
+						case "step":
+							_, _ = flow.Do(r, "first", s.do)
+						}
+						if screens {
+							verdict, _ := flow.Do(r, "screen", screen)
+							if verdict == "" || c.needed != "" && verdict != c.needed {
+								return "refused", nil
+							}
+						}
+						_, _ = flow.Do(r, "a", s.do)
+						paid, _ := flow.Do(r, map[bool]string{false: "card", true: "invoice"}[r.Changed("invoices")], s.do)
+						_, err := flow.Expect(r, note).Await()
+						return paid, err
+					}
+				}
+				f, w, stop := deploy(t, eng, version(false))
 				startRun(t, w, "x", "")
 				until(t, "the wait", func() bool { return journalOfRun(t, f, "x")["note"] != nil })
 				stop()
-				deploy(t, eng, func(r *flow.Run, in string) (string, error) {
-					verdict, _ := flow.Do(r, "screen", func(context.Context, string) (string, error) { return c.verdict, nil })
-					if verdict == "" || c.needed != "" && verdict != c.needed {
-						return "refused", nil
-					}
-					return before(r, in)
-				})
+				if !c.afterAnotherRun {
+					wantFinding(t, flow.Define(open(t, eng), "w", version(true)), "")
+				}
+				deploy(t, eng, version(true))
 				sendNote(t, w, "x", "")
 				if c.afterAnotherRun {
 					time.Sleep(5 * time.Second) // the run is left to another program meanwhile
@@ -101,6 +126,24 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 			})
 		})
 	}
+}
+
+// Its first step is the old branch, and it has no step in common with the run.
+func TestOldProcessIsNotTakenForANewFirstStep(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var s script
+		old := open(t, eng)
+		w := s.define(old, func() string { return "card" })
+		time.Sleep(time.Second)
+		effects, _ := takeTurns(t, eng, "b ?m -card +invoice w")
+		want(t, "effects of the new process", strings.Join(effects, " "), "b invoice")
+		run(t, old)
+		sendNote(t, w, "x", "")
+		time.Sleep(4 * time.Second)
+		if state := standing(t, old); len(s.effects) > 0 || !strings.HasPrefix(state, "left") {
+			t.Errorf("effects %q, %s", s.effects, state)
+		}
+	})
 }
 
 // Two versions differ by safe edits anywhere, and by a marker anywhere above its branch. Either may get each event.

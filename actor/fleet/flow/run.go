@@ -52,6 +52,7 @@ type Run struct {
 
 	concluded   bool // the entries that were open at the function's return have been ended
 	compensates bool // the function has come to an Undo or Finally
+	undoes      bool // it has come to an Undo
 	lacksEffect bool // the cancelled run has left out an Exec or Publish, so it must not succeed
 
 	dry     bool // this is a dry run, which must not change the journal
@@ -66,6 +67,7 @@ type operation struct {
 	run        *Run
 	isDetached bool // the entry is not in the journal, and never runs
 	raced      bool // it was given to First
+	isAwaited  bool // in a dry run, the function has come to wait for it
 	seenAt     int  // how many operations were declared when the function first got this one's error
 	position
 

@@ -15,6 +15,11 @@ type scout struct {
 	added  int             // operations that the journal lacks, before the last that it has
 	inputs map[string]bool // the digests of children, if it collects those
 
+	// See roam.go.
+	roams  bool   // it goes on to the function's end
+	fails  bool   // the open steps fail
+	spared string // the name of an entry whose failure it overlooks
+
 	// For Check.
 	passed []string // the steps that the journal lacks
 	behind int      // how many of those came before the last entry that it has
@@ -82,7 +87,7 @@ func (s *scout) skips(o *operation) bool {
 	if o.State == runlog.Done {
 		return s.fills && addedBehind && o.Kind != runlog.First
 	}
-	return o.Open() || o.isDetached || addedBehind
+	return o.Open() || o.isDetached || addedBehind || o.Name == s.spared
 }
 
 // pass is called for each operation that the journal lacks. s may be nil.
@@ -104,7 +109,7 @@ var errExplored = errors.New("the scout has come to all entries")
 
 // note is called for each entry that the function comes to. s may be nil.
 func (s *scout) note(r *Run) {
-	if s == nil || s.collects() {
+	if s == nil || s.collects() || s.roams {
 		return
 	}
 	s.added, s.behind = r.unknown, len(s.passed)

@@ -1,12 +1,10 @@
 package flow
 
 import (
-	"errors"
 	"maps"
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/internal/format/runlog"
 )
 
@@ -15,25 +13,34 @@ import (
 // each callee to drop the call. The run then waits for the replies, as it waits for its children. The entries of those
 // calls and children stay open meanwhile, so the function gets the result of any that succeeds all the same.
 //
-// If no compensation could follow, the run only stops waiting, and its calls take effect.
+// It withdraws only the calls that a compensation may be about. For the others, such as a notice that the function
+// never awaits, the run only stops waiting, and they take effect.
 
 // firstCheck is how long a closing run waits before it first checks why its children and calls have not ended.
 const firstCheck = 5 * time.Second
 
-// withdrawCalls withdraws the calls of a closing run if a compensation could follow them, and notes when the run began
-// to wait for its calls and children. The caller cancels the children. No step may be executing.
+// withdrawCalls withdraws those calls of a closing run, and notes when the run began to wait for its calls and
+// children. The caller cancels the children. No step may be executing.
 func (m *machine) withdrawCalls() error {
 	if m.header.Closed != 0 {
 		return nil
 	}
-	m.header.AwaitsCalls = len(m.log.calls) > 0 && m.mayCompensate()
+	withdrawn, left := m.partCalls()
+	m.header.AwaitsCalls = len(withdrawn) > 0
 	if m.header.AwaitsCalls || m.turn.Children.RunningChildren() > 0 {
 		m.header.Closed = time.Now().UnixMicro()
 	}
 	if !m.header.AwaitsCalls {
 		return nil
 	}
-	for _, call := range m.awaitedCalls() {
+	for _, call := range left { // AwaitsCalls stands for all that stay unanswered
+		if call.Withdrawn {
+			m.log.settle(call)
+		} else {
+			m.log.end(call, runlog.Cancelled)
+		}
+	}
+	for _, call := range withdrawn {
 		if err := m.turn.Calls.Withdraw(call); err != nil {
 			return err
 		}
@@ -41,26 +48,70 @@ func (m *machine) withdrawCalls() error {
 	return nil
 }
 
+// partCalls parts the unanswered calls into those that a compensation may be about, and the others.
+func (m *machine) partCalls() (withdrawn, left []*runlog.Entry) {
+	calls := m.unansweredCalls()
+	if len(calls) == 0 || !m.mayCompensate() {
+		return nil, calls
+	}
+	undos := slices.DeleteFunc(slices.Clone(m.log.entries), func(e *runlog.Entry) bool { return e.Kind != runlog.Undo || e.Final })
+	ways := append(m.waysBeforeUndo(len(undos) > 0), m.dryRun(nil, nil))
+	for _, call := range calls {
+		followsUndo := slices.ContainsFunc(undos, func(undo *runlog.Entry) bool {
+			wasAddedAbove := undo.Skips >= call.Place
+			return undo.Place < call.Place || wasAddedAbove
+		})
+		isAwaited := slices.ContainsFunc(ways, func(r *Run) bool { return r.hasAwaited(call) })
+		if followsUndo || isAwaited {
+			withdrawn = append(withdrawn, call)
+		} else {
+			left = append(left, call)
+		}
+	}
+	return withdrawn, left
+}
+
+// waysBeforeUndo returns how the function would have gone on if the run were not closing, provided that an Undo may
+// follow: the run's own, or that of a run which waits for it. The calls that it would have awaited are part of the work
+// that such an Undo takes back.
+func (m *machine) waysBeforeUndo(hasUndo bool) []*Run {
+	undoMayFollow := hasUndo || m.turn.Calls.ServesAnother()
+	if m.functionHasFailed() {
+		if !undoMayFollow {
+			return nil
+		}
+		return m.roam(m.run.culprit)
+	}
+	ways := m.roam("")
+	if !undoMayFollow && !slices.ContainsFunc(ways, func(r *Run) bool { return r.undoes }) {
+		return nil
+	}
+	return ways
+}
+
+func (m *machine) functionHasFailed() bool { return m.run != nil && m.run.failure != nil }
+
 // mayCompensate reports whether a compensation could follow the run's calls. The run may have registered a
 // compensation, its function may register one after the replies, or a parent or calling run may compensate.
 func (m *machine) mayCompensate() bool {
 	if m.log.undos > 0 || m.turn.Calls.ServesAnother() {
 		return true
 	}
-	if m.run != nil && m.run.failure != nil { // the function has returned
+	if m.functionHasFailed() {
 		return false
 	}
 	ahead := m.dryRun(nil, &scout{inputs: make(map[string]bool)})
-	// The dry run gets zero values in place of the replies. If such a value makes the function panic, the code behind
-	// the panic is unknown, and may register a compensation.
-	_, astray := errors.AsType[*actor.PanicError](ahead.fault)
-	return ahead.compensates || astray
+	return ahead.compensates || ahead.hasPanicked()
+}
+
+// unansweredCalls returns the calls that may yet take effect, in the journal's order.
+func (m *machine) unansweredCalls() []*runlog.Entry {
+	return slices.SortedFunc(maps.Values(m.log.calls), func(a, b *runlog.Entry) int { return a.Place - b.Place })
 }
 
 // awaitedCalls returns the calls whose replies the run waits for, in the journal's order.
 func (m *machine) awaitedCalls() []*runlog.Entry {
-	calls := slices.SortedFunc(maps.Values(m.log.calls), func(a, b *runlog.Entry) int { return a.Place - b.Place })
-	return slices.DeleteFunc(calls, func(call *runlog.Entry) bool { return !m.awaitsReply(call) })
+	return slices.DeleteFunc(m.unansweredCalls(), func(call *runlog.Entry) bool { return !m.awaitsReply(call) })
 }
 
 // awaitsReply reports whether the run waits for a call that has no reply yet. After the call's future was cancelled,

@@ -3,6 +3,7 @@ package flow_test
 import (
 	"context"
 	"errors"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -326,4 +327,112 @@ func TestDelayedCancellationIsADeadline(t *testing.T) {
 		want(t, "status", statusOf(t, f, "x"), store.StatusCancelled)
 		want(t, "effects", b.String(), "refund")
 	})
+}
+
+// A call in backoff takes effect unless a compensation may be about it.
+func TestWhichCallsAreWithdrawn(t *testing.T) {
+	// The words of a program: "call" sends a call and "await" waits for the oldest, "cancel" cancels the latest, "all" and
+	// "each" wait for all, "race" for the latest or the end, and "end" is where the run fails or is cancelled.
+	// The run is a "child" or is "called" by a run with an Undo.
+	for _, c := range []struct{ words, want, only string }{
+		{words: "finally call end", want: "finally charge"},
+		{words: "finally call end await", want: "finally charge"},
+		{words: "finally call cancel end", want: "finally charge"},
+		{words: "call undo end", want: "refund charge"},
+		{words: "call end undo", want: "charge"},
+		{words: "child call end", want: "refund charge"},
+		{words: "called call end", want: "refund charge"},
+		{words: "call undo call end", want: "refund charge"},
+		{words: "call cancel undo call end", want: "refund charge"},
+		{words: "finally call call race", want: "finally charge"},
+		{words: "call race", want: "charge"},
+
+		{words: "undo call end", want: "refund"},
+		{words: "finally call race", want: "finally"},
+		{words: "finally call await", want: "finally", only: "cancel"},
+		{words: "finally call call all", want: "finally", only: "cancel"},
+		{words: "finally call call each", want: "finally", only: "cancel"},
+		{words: "call undo end await", want: "refund"},
+		{words: "call call await await undo", want: "", only: "cancel"},
+		{words: "child call call end await await", want: "refund"},
+		{words: "called call end await", want: "refund"},
+		{words: "child call call race await", want: "refund", only: "cancel"},
+	} {
+		for _, how := range []string{"cancel", "fail"} {
+			if c.only != "" && c.only != how {
+				continue
+			}
+			t.Run(c.words+" "+how, func(t *testing.T) {
+				inMemory(t, func(t *testing.T, eng engine.Engine) {
+					var b till
+					f := open(t, eng)
+					code := b.program(fleet.Job(f, "job", b.charge), c.words, how)
+					if role, _, _ := strings.Cut(c.words, " "); role == "child" || role == "called" {
+						inner := flow.Define(f, "inner", code)
+						code = func(r *flow.Run, _ string) (string, error) {
+							r.Undo("inner", b.refund)
+							if role == "child" {
+								return flow.Spawn(r, "inner", inner, "").Await()
+							}
+							return flow.Call(r, "inner", inner, "inner", "").Await()
+						}
+					}
+					w := flow.Define(f, "w", code)
+					run(t, f)
+					startRun(t, w, "x", "")
+					time.Sleep(4 * time.Second)
+					if how == "cancel" {
+						cancelRun(t, f, "x")
+					}
+					time.Sleep(8 * time.Second)
+					want(t, "the run has ended", statusOf(t, f, "x").Finished(), true)
+					b.mend()
+					time.Sleep(20 * time.Second)
+					want(t, "effects", b.String(), c.want)
+					want(t, "events that are left", count(t, f, "quorate_inbox"), 0)
+				})
+			})
+		}
+	}
+}
+
+// program returns the function for some words of TestWhichCallsAreWithdrawn.
+func (b *till) program(job *textFlow, words, how string) func(*flow.Run, string) (string, error) {
+	patience := map[string]time.Duration{"fail": 5 * time.Second, "cancel": time.Hour}[how]
+	return func(r *flow.Run, _ string) (_ string, err error) {
+		var calls []*flow.Future[string]
+		for i, word := range strings.Fields(words) {
+			switch word {
+			case "undo":
+				r.Undo("charge", b.refund)
+			case "finally":
+				r.Finally("unlock", func(context.Context, string) error { b.note("finally"); return nil })
+			case "call":
+				calls = append(calls, flow.Call(r, "charge", job, "callee"+strconv.Itoa(i), "backoff"))
+			case "cancel":
+				err = flow.Sleep(r, "until it is sent", time.Second)
+				calls[len(calls)-1].Cancel()
+			case "await":
+				_, err = calls[0].Await()
+				calls = calls[1:]
+			case "all":
+				_, err = flow.All(calls...)
+			case "each":
+				for _, call := range flow.AsTheyEnd(r, "next", calls...) {
+					_, err = call.Await()
+				}
+			case "race":
+				var winner int
+				if winner, err = flow.First(r, "race", calls[len(calls)-1], flow.After(r, "deadline", patience)); winner == 1 {
+					err = errSoldOut
+				}
+			case "end":
+				_, err = flow.Receive(r, note, patience)
+			}
+			if err != nil {
+				return "", err
+			}
+		}
+		return "", nil
+	}
 }

@@ -185,7 +185,7 @@ type Entry struct {
 	Final bool `json:"final,omitempty"`
 	// Withdrawn tells that the function has cancelled it.
 	Withdrawn bool `json:"withdrawn,omitempty"`
-	// Settled tells of such a call that its reply has come since.
+	// Settled tells of such a call that its reply has come since, or that its run has closed without withdrawing it.
 	Settled bool `json:"settled,omitempty"`
 	// Cursors are those of a step that has not succeeded, by name.
 	Cursors map[string]json.RawMessage `json:"cursors,omitempty"`

@@ -11,7 +11,7 @@ import (
 
 // layers has the folders of each internal tree. A package may import its own folder, and those before it.
 var layers = map[string][]string{
-	"internal/":             {"base", "json", "sql", "format", "ops", "testing"},
+	"internal/":             {"base", "json", "sql", "format", "tables", "ops", "testing"},
 	"actor/fleet/internal/": {"sched", "rules", "data", "process", "effects", "admin", "executor", "erasure", "worker", "testing"},
 }
 

@@ -17,8 +17,8 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Process is one fleet's share of the world. Its fields are set before it is used.
@@ -134,12 +134,10 @@ func (n *News) IsNews(what string) bool {
 // CheckWritable reports whether this process may write to its database. Ping alone does not tell:
 // it passes for a file that is open for reading only, and for a user who may only read.
 func (p *Process) CheckWritable(ctx context.Context) error {
-	eng := p.Store.Sync().Engine()
-	if err := eng.Ping(ctx); err != nil {
+	if err := p.Store.Sync().Engine().Ping(ctx); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second) // Exec would wait out an outage
 	defer cancel()
-	_, err := eng.Exec(ctx, []engine.Statement{{SQL: "DELETE FROM quorate_inbox WHERE 1=0"}})
-	return err
+	return tables.Inbox{Store: p.Store.Sync()}.TryWrite(ctx)
 }

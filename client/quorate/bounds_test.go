@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"flag"
 	"io"
 	"strings"
 	"testing"
@@ -12,10 +13,19 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// No statement of any package reads or writes more rows than internal/testing/bounds/table.go says.
+var update = flag.Bool("update", false, "let TestBounds write the files of statements in internal/tables")
+
+// No statement of any package reads or writes more rows than internal/testing/bounds/table.go says, and their texts are
+// those in internal/tables.
 func TestBounds(t *testing.T) {
 	t.Parallel()
-	bounds.Run(t, testkit.Size(3000, 30_000), runOn)
+	bounds.Run(t, runOn, *update)
+}
+
+func TestLargeTablesKeepTheBounds(t *testing.T) {
+	testkit.LongOnly(t)
+	t.Parallel()
+	bounds.RunWith(t, 30_000, runOn)
 }
 
 // runOn runs a command on a database that has no name.

@@ -1,6 +1,6 @@
 // Package bounds tests that no statement does more work in an old database than it should. It fills
 // the tables, uses all of Quorate on them, and counts the rows that each statement reads and writes.
-// table.go states the bounds.
+// table.go states the bounds. It also pins the texts of those statements: see pin.go.
 //
 // The test itself is TestBounds in client/quorate, since no other package can run the commands.
 package bounds
@@ -11,41 +11,70 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
-	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
 // CLI runs a command of quorate on a database.
 type CLI func(ctx context.Context, db engine.Source, args ...string) error
 
-// Run tests the bounds on each engine, with n rows of each kind that piles up.
-func Run(t *testing.T, n int, cli CLI) {
-	for name, open := range map[string]func(testing.TB, *record) engine.Engine{
-		onSQLite: openSQLite, onRqlite: openRqlite, onPostgres: openPostgres,
-	} {
-		t.Run(name, func(t *testing.T) {
+// pinnedRows is the size of the database in which the texts are pinned. In a larger one, more reads go on to a second page.
+const pinnedRows = 3000
+
+// Run tests the bounds on each engine, and compares the statements' texts with their files. With update it writes those.
+func Run(t *testing.T, cli CLI, update bool) {
+	for dialect, p := range pins {
+		t.Run(dialect, func(t *testing.T) {
 			t.Parallel()
-			if name == onRqlite {
-				testkit.LongOnly(t) // Its statements differ little from those on SQLite.
-			}
-			r := newRecord()
-			eng := outside(t, open(t, r))
-			defer func() { // also if a scene fails
-				for _, problem := range judge(table(n), name, r.all(), !t.Failed()) {
-					t.Error(problem)
+			p.check(t, update, func() []string {
+				byEngine := make(map[string]*texts)
+				for _, name := range p.engines {
+					t.Run(name, func(t *testing.T) { byEngine[name] = play(t, name, pinnedRows, cli) })
+					if byEngine[name] == nil {
+						if update {
+							t.Errorf("%s was not written, since the scenes were not played to the end on %s", p.file, name)
+						}
+						return nil
+					}
 				}
-				t.Log("the most that was seen:\n" + summary(r.all()))
-			}()
-			faketime.Test(t, func(t *testing.T) {
-				time.Sleep(time.Until(time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)))
-				ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute) // of fake time
-				defer cancel()
-				w := &world{T: t, ctx: ctx, eng: eng, record: r, n: n, cli: cli}
-				w.fill()
-				w.play()
+				return entriesOf(p.engines, byEngine)
 			})
 		})
 	}
+}
+
+// RunWith tests the bounds on each engine, with n rows of each kind that piles up.
+func RunWith(t *testing.T, n int, cli CLI) {
+	for name := range engines {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			play(t, name, n, cli)
+		})
+	}
+}
+
+var engines = map[string]func(testing.TB, *record) engine.Engine{onSQLite: openSQLite, onRqlite: openRqlite, onPostgres: openPostgres}
+
+// play plays all scenes on an engine, and judges their work. It returns their texts, or nil if a scene was cut short.
+func play(t *testing.T, name string, n int, cli CLI) (complete *texts) {
+	r := newRecord()
+	noted, sent := noting(engines[name](t, r))
+	eng := outside(t, noted)
+	defer func() { // also if a scene fails
+		for _, problem := range judge(table(n), name, r.all(), !t.Failed()) {
+			t.Error(problem)
+		}
+		t.Log("the most that was seen:\n" + summary(r.all()))
+	}()
+	faketime.Test(t, func(t *testing.T) {
+		time.Sleep(time.Until(time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)))
+		ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute) // of fake time
+		defer cancel()
+		w := &world{T: t, ctx: ctx, eng: eng, record: r, texts: sent, n: n, cli: cli}
+		w.fill()
+		w.play()
+		complete = sent
+	})
+	return complete
 }
 
 // Check tests the bounds of statements that no scene can send. They run on SQLite, after those that fill

@@ -32,7 +32,7 @@ func (w *world) fill() {
 // onEachTable does nothing on SQLite, where Quorate gathers no statistics.
 func (w *world) onEachTable(format string) {
 	if w.eng.Traits().Dialect == engine.PostgreSQL {
-		w.ok(w.eng.Define(w.ctx, []string{`DO $$DECLARE t text; BEGIN FOR t IN SELECT tablename FROM pg_tables WHERE schemaname=current_schema()` +
+		w.ok(w.eng.Define(w.ctx, []string{ownDDL + `DO $$DECLARE t text; BEGIN FOR t IN SELECT tablename FROM pg_tables WHERE schemaname=current_schema()` +
 			` LOOP EXECUTE format('` + format + `',t); END LOOP; END$$`}))
 	}
 }

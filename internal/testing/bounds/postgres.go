@@ -28,7 +28,7 @@ const (
 func openPostgres(t testing.TB, r *record) engine.Engine {
 	eng := open(t, postgres.Server(postgrestest.Schema(t)))
 	var oids atomic.Pointer[[]engine.Value]
-	findRelations := func(ctx context.Context) error {
+	findRelations := func(ctx context.Context, _ []string) error {
 		found, err := eng.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: relations}})
 		if err == nil {
 			oids.Store(&found[0].Values)
@@ -82,9 +82,9 @@ func measure(ctx context.Context, stmts []engine.Statement, reading engine.State
 // defining tells when tables may have been created.
 type defining struct {
 	engine.Transactor
-	defined func(context.Context) error
+	defined func(ctx context.Context, ddl []string) error
 }
 
 func (e defining) Define(ctx context.Context, ddl []string) error {
-	return errors.Join(e.Transactor.Define(ctx, ddl), e.defined(ctx))
+	return errors.Join(e.Transactor.Define(ctx, ddl), e.defined(ctx, ddl))
 }

@@ -68,8 +68,11 @@ func (r *record) total() int {
 // all must not be called while statements run.
 func (r *record) all() map[use]peak { return r.peaks }
 
-// ownStatement names the statements of the test itself.
-const ownStatement = "bounds"
+// ownStatement names the statements of the test itself, and ownDDL begins those that have no name.
+const (
+	ownStatement = "bounds"
+	ownDDL       = "/* bounds */ "
+)
 
 var (
 	writtenTable = regexp.MustCompile(`\b(INSERT|UPDATE|DELETE)(?: INTO| FROM)? (\w+)`)

@@ -40,7 +40,7 @@ func (w *world) openApplication() *application {
 		s.After("expire", day)
 		s.Cron("remind", "@every 30s", "")
 		s.Publish("bus", nil)
-		s.Exec(`DELETE FROM outbox WHERE seq=0`)
+		s.Exec(applicationWrite)
 		return nil
 	})
 	on(orders, "split", func(s *step) error {

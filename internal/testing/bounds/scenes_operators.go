@@ -42,13 +42,13 @@ func (w *world) playOperators(f *fleet.Fleet) {
 		"list -state parked -definition post", "?view=executions&definition=post&state=retrying", "?view=executions&definition=post&state=done")
 	must(fleet.NewMethod[struct{}, struct{}](f, "post", fleet.Start).Info(w.ctx, "post/queued/700"))
 	for _, id := range []string{"post/queued/700", "post/done/700", "trip/2"} {
-		view := engine.Statement{Name: "view of jobs", SQL: `SELECT state,input,result,error FROM quorate_jobs WHERE id=?`, Args: []engine.Value{engine.Text(id)}}
+		view := engine.Statement{Name: "view of jobs", SQL: applicationJob, Args: []engine.Value{engine.Text(id)}}
 		if found := must(w.eng.Query(w.ctx, engine.Linearizable, []engine.Statement{view})); found[0].Len() != 1 {
 			w.Errorf("the view has %d rows for %s", found[0].Len(), id)
 		}
 	}
 	w.scene("demand")
-	must(w.eng.Query(w.ctx, engine.Linearizable, []engine.Statement{{Name: "demand", SQL: `SELECT definition,executions FROM quorate_demand`}}))
+	must(w.eng.Query(w.ctx, engine.Linearizable, []engine.Statement{{Name: "demand", SQL: `SELECT definition AS definition,executions AS executions FROM quorate_demand`}}))
 	play("steps of one", "steps -definition saga", "?view=steps&definition=trip")
 	play("failed events", "parked", "parked -by error", "?view=events")
 	play("failed events of one", "parked -execution order/4")

@@ -17,6 +17,7 @@ type world struct {
 	ctx    context.Context
 	eng    engine.Engine
 	record *record
+	texts  *texts
 	n      int // rows of each kind
 	cli    CLI
 }
@@ -28,6 +29,7 @@ func (w *world) play() {
 	w.playStore()
 	w.playCoordination()
 	w.playWorkspaces()
+	w.playRare()
 }
 
 // scene names what the statements from now on belong to.

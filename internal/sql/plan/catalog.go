@@ -1,0 +1,33 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Catalog returns, without arguments, each statement that a batch of writes or reads may have on an engine: for one row
+// and for several. Which of them a program sends depends on how its calls happen to meet.
+func Catalog(traits *engine.Traits) []engine.Statement {
+	d := traits.Dialect
+	texts := []*Text{Load[d], LoadForEvent[d], Look[d], IsProcessed}
+	var stmts []engine.Statement
+	if d == engine.PostgreSQL {
+		texts = slices.Concat(texts, interleaved[:], optimistic[:], []*Text{guardInterleaved})
+		stmts = append(stmts, takeTurn)
+	} else {
+		texts = slices.Concat(texts, together[:], apart[:], []*Text{guardApart})
+		stmts = append(stmts, engine.Statement{Name: "forget", SQL: forgetLost}, engine.Statement{Name: "check", SQL: rowCheck})
+	}
+	for _, t := range texts {
+		if t == nil {
+			continue
+		}
+		several := t.sql(2)
+		if traits.Arrays && t.arrays != "" {
+			several = t.arrays
+		}
+		stmts = append(stmts, engine.Statement{Name: t.name, SQL: t.one}, engine.Statement{Name: t.name, SQL: several})
+	}
+	return stmts
+}

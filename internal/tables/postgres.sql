@@ -1,0 +1,7505 @@
+-- Quorate's statements on postgres: first the schema, then the others by name. A list of rows or parameters is shown with one.
+-- Do not edit. `go test ./client/quorate -run TestBounds -update` writes this file.
+
+-- schema
+CREATE
+  OR REPLACE FUNCTION quorate_json(data text,field text) RETURNS text LANGUAGE plpgsql STABLE AS
+$$DECLARE v json; t text;
+BEGIN
+	BEGIN
+		v:=data::json->field;
+		t:=v#>>'{}';
+	EXCEPTION WHEN others THEN
+		BEGIN
+			t:=replace(data,'\\','\u005c');
+			t:=regexp_replace(t,'\\u(0000|[dD][89abAB][0-9a-fA-F]{2}(?!\\u[dD][c-fC-F]))','\ufffd','g');
+			t:=regexp_replace(t,'(?<!\\u[dD][89abAB][0-9a-fA-F]{2})\\u[dD][c-fC-F][0-9a-fA-F]{2}','\ufffd','g');
+			v:=t::json->field;
+			t:=v#>>'{}';
+		EXCEPTION WHEN others THEN
+			RETURN NULL;
+		END;
+	END;
+	RETURN t;
+END$$;
+
+-- schema
+CREATE
+  OR REPLACE FUNCTION quorate_json_type(data text,field text) RETURNS text LANGUAGE plpgsql STABLE AS
+$$DECLARE v json; t text;
+BEGIN
+	BEGIN
+		v:=data::json->field;
+		t:=v#>>'{}';
+	EXCEPTION WHEN others THEN
+		BEGIN
+			t:=replace(data,'\\','\u005c');
+			t:=regexp_replace(t,'\\u(0000|[dD][89abAB][0-9a-fA-F]{2}(?!\\u[dD][c-fC-F]))','\ufffd','g');
+			t:=regexp_replace(t,'(?<!\\u[dD][89abAB][0-9a-fA-F]{2})\\u[dD][c-fC-F][0-9a-fA-F]{2}','\ufffd','g');
+			v:=t::json->field;
+			t:=v#>>'{}';
+		EXCEPTION WHEN others THEN
+			RETURN NULL;
+		END;
+	END;
+	RETURN json_typeof(v);
+END$$;
+
+-- schema
+CREATE
+  OR REPLACE FUNCTION quorate_micros(data text,field text) RETURNS bigint LANGUAGE plpgsql STABLE AS
+$$DECLARE v json; t text;
+BEGIN
+	BEGIN
+		v:=data::json->field;
+		t:=v#>>'{}';
+	EXCEPTION WHEN others THEN
+		BEGIN
+			t:=replace(data,'\\','\u005c');
+			t:=regexp_replace(t,'\\u(0000|[dD][89abAB][0-9a-fA-F]{2}(?!\\u[dD][c-fC-F]))','\ufffd','g');
+			t:=regexp_replace(t,'(?<!\\u[dD][89abAB][0-9a-fA-F]{2})\\u[dD][c-fC-F][0-9a-fA-F]{2}','\ufffd','g');
+			v:=t::json->field;
+			t:=v#>>'{}';
+		EXCEPTION WHEN others THEN
+			RETURN NULL;
+		END;
+	END;
+	IF t IS NULL THEN
+		RETURN NULL;
+	ELSIF json_typeof(v)<>'number' OR t!~'^[0-9.]{1,60}([eE][-+]?\d{1,2})?$' THEN
+		RETURN 0;
+	END IF;
+	RETURN CASE WHEN t::numeric<=1e11 THEN trunc(t::numeric*1000000) ELSE 0 END;
+END$$;
+
+-- schema
+CREATE
+  OR REPLACE FUNCTION quorate_value(data text,field text) RETURNS jsonb LANGUAGE plpgsql STABLE AS
+$$DECLARE v json; t text;
+BEGIN
+	BEGIN
+		v:=data::json->field;
+		t:=v#>>'{}';
+	EXCEPTION WHEN others THEN
+		BEGIN
+			t:=replace(data,'\\','\u005c');
+			t:=regexp_replace(t,'\\u(0000|[dD][89abAB][0-9a-fA-F]{2}(?!\\u[dD][c-fC-F]))','\ufffd','g');
+			t:=regexp_replace(t,'(?<!\\u[dD][89abAB][0-9a-fA-F]{2})\\u[dD][c-fC-F][0-9a-fA-F]{2}','\ufffd','g');
+			v:=t::json->field;
+			t:=v#>>'{}';
+		EXCEPTION WHEN others THEN
+			RETURN NULL;
+		END;
+	END;
+	DECLARE j jsonb;
+	BEGIN
+		j:=v::jsonb;
+		IF jsonb_typeof(j)<>'object' THEN
+			RETURN j;
+		ELSIF j<>'{}' AND j-'$value'='{}' THEN
+			RETURN j->'$value';
+		END IF;
+		RETURN j;
+	EXCEPTION WHEN data_exception THEN
+		RETURN NULL;
+	END;
+END$$;
+
+-- schema
+CREATE
+  OR REPLACE TRIGGER quorate_executions_deleted AFTER DELETE ON executions REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION quorate_deleted();
+
+-- schema
+CREATE
+  OR REPLACE TRIGGER quorate_streams_ended AFTER DELETE ON executions REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION quorate_drop_stream();
+
+-- schema
+CREATE
+  OR REPLACE VIEW quorate_demand AS WITH RECURSIVE overdue AS (
+    SELECT definition_id,execution_id,due,retry_at
+    FROM quorate_inbox
+    WHERE due>0 AND parked=0 AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+    ORDER BY due DESC,seq DESC
+    LIMIT 50000
+  ),
+  with_plain(name) AS (
+    SELECT min(definition_id)
+    FROM quorate_inbox
+    WHERE due=0 AND parked=0
+    UNION ALL
+    SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name)
+    FROM with_plain p
+    WHERE p.name IS NOT NULL
+  )
+SELECT d.name AS definition,
+  CASE
+    WHEN EXISTS(
+      SELECT 1
+      FROM executions s
+      WHERE s.id='quorate/fleet'
+        AND CAST(quorate_json(quorate_json(CAST(s.data AS TEXT),'context'),'paused') AS jsonb)@>to_jsonb(d.name)
+    )
+      THEN 0
+    ELSE (
+      SELECT count(*)
+      FROM (
+        SELECT 1
+        FROM (
+          SELECT *
+          FROM (
+            SELECT definition_id,execution_id,due,retry_at
+            FROM quorate_inbox
+            WHERE due=0 AND parked=0 AND (definition_id,seq)>(d.name,0) AND definition_id<=d.name
+            ORDER BY definition_id DESC,seq DESC
+            LIMIT 50000
+          ) l
+          UNION ALL
+          SELECT *
+          FROM overdue
+          WHERE definition_id=d.name
+        ) q
+        GROUP BY q.execution_id
+        HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+          OR max(q.retry_at)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+            AND NOT coalesce(
+              (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id COLLATE "C"=q.execution_id),false
+            )
+      ) r
+    )
+  END AS executions
+FROM (SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue) d;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_cache_tags_key ON quorate_cache_tags (space, key);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_cache_tags_until ON quorate_cache_tags (until);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_cache_until ON quorate_cache (until);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_children_id ON quorate_children(child_id);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_executions_definition_list ON executions(definition_id,quorate_list,id COLLATE "C");
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_executions_moved ON executions(definition_id,quorate_list,quorate_moved,id COLLATE "C");
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_aside ON quorate_inbox(definition_id,seq) WHERE name IS NULL AND due+parked>0;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_due ON quorate_inbox(due,seq) WHERE due>0 AND parked=0;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_name ON quorate_inbox(execution_id,name) WHERE name IS NOT NULL OR due>0 OR parked=1;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_now ON quorate_inbox(definition_id,seq) WHERE due=0 AND parked=0;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_parked ON quorate_inbox(seq) WHERE parked=1;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_slot ON quorate_inbox(slot,(seq+0));
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_starts ON quorate_inbox(execution_id) WHERE name IS NULL AND strpos(event,'"start"')>0;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_ticks ON quorate_inbox(due,seq) WHERE name IS NOT NULL AND strpos(event,'"cron_tick"')>0;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_touched ON quorate_inbox(
+  definition_id,(CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq
+)
+WHERE name IS NULL AND (attempts+retry_at+parked>0 OR error<>'');
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_tried ON quorate_inbox(execution_id) WHERE retry_at>0 AND parked=0;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_labels_value ON quorate_labels(name,value,execution_id);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_limits_tat ON quorate_limits (tat);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_processed_at ON processed_events(quorate_at);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_replies_expires ON quorate_replies(expires);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_streams_parent ON quorate_streams(parent,execution_id) WHERE parent IS NOT NULL;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_timers_due ON timers(fire_at,execution_id COLLATE "C",path COLLATE "C");
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_ws_events_type ON quorate_ws_events(tenant_id,workspace_id,event_type,seq);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_ws_runs_due ON quorate_ws_runs(status,next_attempt_at);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_ws_runs_position ON quorate_ws_runs(tenant_id,workspace_id,position);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_ws_runs_scope ON quorate_ws_runs(
+  tenant_id,workspace_id,rule,scope_key,status,fired_seq,position
+);
+
+-- schema
+CREATE OR REPLACE FUNCTION quorate_others() RETURNS trigger LANGUAGE plpgsql
+SET search_path
+FROM CURRENT AS
+$$DECLARE status text; parent text;
+BEGIN
+	status:=quorate_json(NEW.data,'status');
+	parent:=quorate_json(NEW.data,'parent_id');
+	NEW.quorate_moved:=coalesce(CASE WHEN NEW.quorate_listed<0 AND NEW.quorate_moved>0 THEN NEW.quorate_moved
+		WHEN status IN ('DONE','CANCELLED','FAILED') THEN
+			coalesce(quorate_micros(NEW.data,'finished_at'),CASE WHEN status=rtrim(NEW.quorate_list,'+') THEN NEW.quorate_moved END)
+		ELSE quorate_micros(NEW.data,'updated_at') END,0);
+	IF NEW.quorate_created=0 THEN
+		NEW.quorate_created:=coalesce(quorate_micros(NEW.data,'created_at'),0);
+	END IF;
+	NEW.quorate_list:=CASE WHEN status IN ('PENDING','RUNNING','DONE','CANCELLED','SUSPENDED','CANCELLING','FAILED') THEN status ELSE '' END||CASE WHEN coalesce(parent,'')='' THEN '' ELSE '+' END;
+	NEW.quorate_summary:=json_build_array(quorate_json(NEW.data,'outcome'),quorate_json(NEW.data,'active_path'),parent,left(quorate_json(NEW.data,'error'),200))::text;
+	NEW.quorate_listed:=NEW.version;
+	RETURN NEW;
+END$$;
+
+-- schema
+CREATE OR REPLACE FUNCTION quorate_relabel() RETURNS trigger LANGUAGE plpgsql
+SET search_path
+FROM CURRENT AS
+$$DECLARE changed text;
+BEGIN
+	IF NEW.commit_token<>'' AND NEW.version<>OLD.version AND NEW.quorate_list<>OLD.quorate_list THEN
+		changed:='.changed:'||NEW.definition_id;
+	END IF;
+	DELETE FROM quorate_labels WHERE execution_id=NEW.id AND name IN ('.parent','.error',changed);
+	INSERT INTO quorate_labels(execution_id,name,value) SELECT NEW.id,v.name,v.value
+		FROM (VALUES('.parent',nullif(NEW.quorate_summary,'')::json->>2),('.error',nullif(NEW.quorate_summary,'')::json->>3),(changed,NEW.version::text)) v(name,value)
+		WHERE v.value<>'' AND octet_length(v.name)+octet_length(v.value)+octet_length(NEW.id)<=2610;
+	RETURN NULL;
+END$$;
+
+-- schema
+CREATE OR REPLACE TRIGGER quorate_inbox_received BEFORE INSERT ON quorate_inbox FOR EACH ROW
+WHEN (new.slot<0 AND new.due<>1) EXECUTE FUNCTION quorate_receive();
+
+-- schema
+CREATE OR REPLACE TRIGGER quorate_inbox_removed AFTER DELETE ON quorate_inbox FOR EACH ROW
+WHEN (old.checkpoints>0) EXECUTE FUNCTION quorate_removed();
+
+-- schema
+CREATE OR REPLACE TRIGGER quorate_others_inserted BEFORE INSERT ON executions FOR EACH ROW
+WHEN (NEW.quorate_listed<>NEW.version) EXECUTE FUNCTION quorate_others();
+
+-- schema
+CREATE OR REPLACE TRIGGER quorate_others_updated BEFORE UPDATE ON executions FOR EACH ROW
+WHEN (NEW.quorate_listed<>NEW.version) EXECUTE FUNCTION quorate_others();
+
+-- schema
+CREATE OR REPLACE TRIGGER quorate_relabel_inserted AFTER INSERT ON executions FOR EACH ROW
+WHEN (NEW.commit_token='') EXECUTE FUNCTION quorate_relabel();
+
+-- schema
+CREATE OR REPLACE TRIGGER quorate_relabel_updated AFTER UPDATE ON executions FOR EACH ROW
+WHEN (NEW.commit_token=OLD.commit_token) EXECUTE FUNCTION quorate_relabel();
+
+-- schema
+CREATE OR REPLACE TRIGGER quorate_streams_abandoned AFTER DELETE ON quorate_inbox FOR EACH ROW
+WHEN (old.checkpoints>0) EXECUTE FUNCTION quorate_drop_stream();
+
+-- schema
+CREATE OR REPLACE VIEW quorate_jobs AS
+SELECT q.execution_id COLLATE "C" AS id,q.definition_id COLLATE "C" AS definition,
+  CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN CASE
+      WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+    END>0
+      AND NOT (
+        substr(q.error,length(q.error)-26)>=',until='
+          AND substr(q.error,length(q.error)-26)<',until='||to_char(
+            statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+          )
+      )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+      THEN 'scheduled'
+    ELSE 'queued'
+  END AS state,
+  quorate_value(CAST(q.event AS TEXT),'data') AS input,CAST(NULL AS jsonb) AS result,
+  CASE
+    WHEN q.exhausted_after>0 THEN q.exhausted_by
+    WHEN q.attempts+q.parked>0
+      THEN nullif(
+        CASE
+          WHEN CASE
+            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+          END=0
+            THEN q.error
+          WHEN CASE
+            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+          END>1
+            THEN substr(
+              q.error,1,
+                CASE
+                  WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
+                  ELSE 0
+                END-2
+            )
+        END,
+          ''
+      )
+  END AS error,
+  CASE WHEN q.exhausted_after>0 THEN q.exhausted_after ELSE q.attempts END AS attempts,
+  CASE
+    WHEN q.exhausted_after>0 OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts
+  END AS attempts_left,
+  CASE
+    WHEN q.slot<0 AND q.arrived>0 THEN to_timestamp((q.arrived)/1e3)
+    ELSE CAST(
+      substring(
+        quorate_json(CAST(q.event AS TEXT),'created_time') FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$'
+      ) AS timestamptz
+    )
+  END AS sent_at,
+  CASE
+    WHEN CASE
+      WHEN q.parked=1 THEN 'parked'
+      WHEN CASE
+        WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+      END>0
+        AND NOT (
+          substr(q.error,length(q.error)-26)>=',until='
+            AND substr(q.error,length(q.error)-26)<',until='||to_char(
+              statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+            )
+        )
+        THEN 'running'
+      WHEN q.attempts>0 THEN 'retrying'
+      WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+        THEN 'scheduled'
+      ELSE 'queued'
+    END IN ('scheduled','retrying')
+      THEN to_timestamp((CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3)
+  END AS next_attempt_at,
+  CAST(NULL AS timestamptz) AS finished_at
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND strpos(event,'"start"')>0
+  AND CASE
+    WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+    WHEN strpos(q.event,'"start"')=0 THEN false
+    ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+  END
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          THEN q.seq<=CAST(
+            substring(quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}') AS bigint
+          )
+      END
+      FROM executions w
+      WHERE w.id=q.execution_id
+    ),
+      false
+  )
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+          THEN NOT (strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
+        ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+      END
+      FROM executions x
+      WHERE x.id=q.execution_id
+    ),
+      false
+  )
+UNION ALL
+SELECT e.id,e.definition_id,
+  CASE
+    WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN lower(rtrim(e.quorate_list,'+'))
+    WHEN rtrim(e.quorate_list,'+')='SUSPENDED' AND strpos(CAST(e.data AS TEXT),'"halted_by":')>0 THEN 'parked'
+    WHEN rtrim(e.quorate_list,'+')='SUSPENDED' THEN 'suspended'
+    WHEN e.quorate_summary LIKE '%;is=retrying;%;v='||e.version||'"%' THEN 'retrying'
+    ELSE 'running'
+  END,
+  CASE
+    WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow":')>0
+      THEN coalesce(
+        quorate_value(quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_journal'),'0'),'value'),
+          (SELECT quorate_value(CAST(j.data AS TEXT),'value') FROM quorate_journal j WHERE j.execution_id=e.id AND j.place=0)
+      )
+    ELSE quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'input')
+  END,
+  CASE WHEN rtrim(e.quorate_list,'+')='DONE' THEN quorate_value(CAST(e.data AS TEXT),'context') END,
+  coalesce(
+    nullif(quorate_json(CAST(e.data AS TEXT),'error'),''),
+      quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'errors')->>-1
+  ),
+  CAST(
+    substring(
+      quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'attempts') FROM '^[0-9]{1,18}'
+    ) AS bigint
+  ),
+  CAST(NULL AS bigint),
+  coalesce(
+    to_timestamp(
+      (
+        CAST(
+          substring(
+            quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'sent') FROM '^[0-9]{1,18}'
+          ) AS bigint
+        )
+      )/1e3
+    ),
+      to_timestamp((quorate_micros(CAST(e.data AS TEXT),'created_at')/1000)/1e3)
+  ),
+  CAST(NULL AS timestamptz),
+  CASE WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN to_timestamp((nullif(e.quorate_moved,0))/1e6) END
+FROM executions e
+WHERE CASE
+  WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+    THEN (
+      strpos(CAST(e.data AS TEXT),'"quorate_workflow":')>0
+        OR strpos(CAST(e.data AS TEXT),'"quorate_reusable":')>0
+        OR e.quorate_list IN ('CANCELLED','CANCELLED+') AND CAST(e.data AS TEXT) LIKE '%"context":{}%'
+    )
+      AND NOT EXISTS(
+        SELECT 1
+        FROM quorate_inbox q
+        WHERE q.execution_id=e.id
+          AND q.definition_id||''=e.definition_id
+          AND name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          AND CASE
+            WHEN q.parked=0
+              OR q.seq>=CAST(
+                substring(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'parked_from') FROM '^[0-9]{1,18}') AS bigint
+              )
+              THEN true
+            ELSE CASE
+              WHEN q.slot<0 AND q.arrived>0 THEN to_timestamp((q.arrived)/1e3)
+              ELSE CAST(
+                substring(
+                  quorate_json(CAST(q.event AS TEXT),'created_time') FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$'
+                ) AS timestamptz
+              )
+            END>=to_timestamp((quorate_micros(CAST(e.data AS TEXT),'created_at'))/1e6)+interval '2 microseconds'
+          END
+        LIMIT 1 OFFSET 0
+      )
+  ELSE strpos(CAST(e.data AS TEXT),'"quorate_workflow":')>0
+END;
+
+-- schema
+CREATE TABLE IF NOT EXISTS executions(
+  id text COLLATE "C" NOT NULL PRIMARY KEY,definition_id text COLLATE "C" NOT NULL,version bigint NOT NULL,
+    commit_token text COLLATE "C" NOT NULL DEFAULT '',quorate_before text COLLATE "C" NOT NULL DEFAULT '',
+    quorate_created bigint NOT NULL DEFAULT 0,quorate_moved bigint NOT NULL DEFAULT 0,
+    quorate_list text COLLATE "C" NOT NULL DEFAULT '',quorate_listed bigint NOT NULL DEFAULT -1,
+    quorate_summary text COLLATE "C" NOT NULL DEFAULT '',quorate_tx xid8,data text COLLATE "C" NOT NULL
+) WITH (fillfactor=60);
+
+-- schema
+CREATE TABLE IF NOT EXISTS outbox(
+  seq bigint GENERATED BY DEFAULT AS IDENTITY PRIMARY KEY,target_id text COLLATE "C",event text COLLATE "C" NOT NULL
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS processed_events(
+  execution_id text COLLATE "C" NOT NULL,event_id text COLLATE "C" NOT NULL,quorate_at bigint NOT NULL DEFAULT 0,
+    PRIMARY KEY(execution_id,event_id)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_cache (
+  space TEXT COLLATE "C" NOT NULL,
+	key TEXT COLLATE "C" NOT NULL,
+	value TEXT COLLATE "C" NOT NULL,
+	expires BIGINT NOT NULL,
+    until BIGINT NOT NULL,
+	took BIGINT NOT NULL,
+	version BIGINT NOT NULL,
+	written BIGINT NOT NULL,
+	PRIMARY KEY (space, key)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_cache_tags (
+  space TEXT COLLATE "C" NOT NULL,
+	tag TEXT COLLATE "C" NOT NULL,
+	key TEXT COLLATE "C" NOT NULL,
+	mark BIGINT NOT NULL,
+    until BIGINT NOT NULL,
+	PRIMARY KEY (space, tag, key)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_checkpoints(
+  execution_id text COLLATE "C" NOT NULL,scope bigint NOT NULL,name text COLLATE "C" NOT NULL,revision bigint NOT NULL,
+    stored_at bigint NOT NULL,bytes bigint NOT NULL,data text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,scope,name)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_children(
+  parent_id text COLLATE "C" NOT NULL,place bigint NOT NULL,child_id text COLLATE "C" NOT NULL,finished bigint NOT NULL,
+    bytes bigint NOT NULL,data text COLLATE "C" NOT NULL,PRIMARY KEY(parent_id,place)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_elections (
+  name TEXT COLLATE "C" PRIMARY KEY,
+	holder TEXT COLLATE "C" NOT NULL,
+	lease BIGINT NOT NULL,
+	acquired BIGINT NOT NULL,
+    renewed BIGINT NOT NULL,
+	expires BIGINT NOT NULL,
+	transitions BIGINT NOT NULL,
+	term BIGINT NOT NULL,
+    version BIGINT NOT NULL,
+	metadata TEXT COLLATE "C" NOT NULL
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_erasing(
+  target text COLLATE "C" NOT NULL,execution_id text COLLATE "C" NOT NULL,chosen bigint NOT NULL DEFAULT 0,
+    PRIMARY KEY(target,execution_id)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_inbox(
+  seq bigint GENERATED BY DEFAULT AS IDENTITY PRIMARY KEY,definition_id text COLLATE "C" NOT NULL,
+    execution_id text COLLATE "C" NOT NULL,slot bigint NOT NULL DEFAULT -1,due bigint NOT NULL DEFAULT 0,name text COLLATE "C",
+    event text COLLATE "C" NOT NULL,attempts bigint NOT NULL DEFAULT 0,retry_at bigint NOT NULL DEFAULT 0,
+    parked bigint NOT NULL DEFAULT 0,error text COLLATE "C",crashes bigint NOT NULL DEFAULT 0,replayed bigint NOT NULL DEFAULT 0,
+    arrived bigint NOT NULL DEFAULT 0,checkpoints bigint NOT NULL DEFAULT 0,exhausted_after bigint NOT NULL DEFAULT 0,
+    exhausted_by text COLLATE "C",max_attempts bigint NOT NULL DEFAULT 0,earlier_errors text COLLATE "C"
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_journal(
+  execution_id text COLLATE "C" NOT NULL,place bigint NOT NULL,data text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,place)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_labels(
+  execution_id text COLLATE "C" NOT NULL,name text COLLATE "C" NOT NULL,value text COLLATE "C" NOT NULL,
+    PRIMARY KEY(execution_id,name)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_limits (
+  name TEXT COLLATE "C" NOT NULL,
+	key TEXT COLLATE "C" NOT NULL,
+	tat BIGINT NOT NULL,
+	stamp BIGINT NOT NULL,
+    granted BIGINT NOT NULL,
+	PRIMARY KEY (name, key)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_locks (
+  name TEXT COLLATE "C" NOT NULL PRIMARY KEY,
+	token TEXT COLLATE "C" NOT NULL,
+	released TEXT COLLATE "C" NOT NULL,
+    fence BIGINT NOT NULL,
+	version BIGINT NOT NULL,
+	lease_us BIGINT NOT NULL,
+	deadline_us BIGINT NOT NULL
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_migrations(
+  component TEXT COLLATE "C" NOT NULL,version BIGINT NOT NULL,PRIMARY KEY(component,version)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_permits (
+  definition_id TEXT COLLATE "C" NOT NULL,
+	name TEXT COLLATE "C" NOT NULL,
+	group_id TEXT COLLATE "C" NOT NULL,
+    version TEXT COLLATE "C" NOT NULL,
+	ledger TEXT COLLATE "C" NOT NULL,
+	until BIGINT NOT NULL,
+    PRIMARY KEY (definition_id, name, group_id)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_received(
+  n bigint GENERATED BY DEFAULT AS IDENTITY PRIMARY KEY,execution_id text COLLATE "C" NOT NULL,event_key text COLLATE "C",
+    UNIQUE(execution_id,event_key)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_replies(
+  execution_id text COLLATE "C" NOT NULL,call_id text COLLATE "C" NOT NULL,expires bigint NOT NULL,data text COLLATE "C" NOT NULL,
+    PRIMARY KEY(execution_id,call_id,expires)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_rwlock_holders (
+  name TEXT COLLATE "C" NOT NULL,
+	kind TEXT COLLATE "C" NOT NULL,
+	token TEXT COLLATE "C" NOT NULL,
+	version BIGINT NOT NULL,
+    lease_us BIGINT NOT NULL,
+	deadline_us BIGINT NOT NULL,
+	generation BIGINT NOT NULL,
+	PRIMARY KEY (name, kind, token)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_rwlocks (
+  name TEXT COLLATE "C" NOT NULL PRIMARY KEY,
+	writer TEXT COLLATE "C" NOT NULL,
+	released TEXT COLLATE "C" NOT NULL,
+    version BIGINT NOT NULL,
+	lease_us BIGINT NOT NULL,
+	deadline_us BIGINT NOT NULL,
+	generation BIGINT NOT NULL,
+    poisoned BIGINT NOT NULL
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_schedules (
+  name TEXT COLLATE "C" PRIMARY KEY,
+	fired BIGINT NOT NULL,
+	claimed_by TEXT COLLATE "C" NOT NULL
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_schema(id bigint NOT NULL PRIMARY KEY CHECK(id=1),version bigint NOT NULL);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_sent(token text COLLATE "C" NOT NULL PRIMARY KEY,tx xid8 NOT NULL DEFAULT pg_current_xact_id());
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_streams(
+  execution_id text COLLATE "C" NOT NULL,place bigint NOT NULL,next_place bigint NOT NULL,scope bigint NOT NULL,
+    token text COLLATE "C" NOT NULL,parent text COLLATE "C",entry text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,place)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_ws_commits(
+  tenant_id TEXT COLLATE "C" NOT NULL,workspace_id TEXT COLLATE "C" NOT NULL,revision BIGINT NOT NULL,
+    token TEXT COLLATE "C" NOT NULL,PRIMARY KEY(tenant_id,workspace_id,revision)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_ws_cursors(
+  tenant_id TEXT COLLATE "C" NOT NULL,workspace_id TEXT COLLATE "C" NOT NULL,name TEXT COLLATE "C" NOT NULL,seq BIGINT NOT NULL,
+    PRIMARY KEY(tenant_id,workspace_id,name)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_ws_documents(
+  tenant_id TEXT COLLATE "C" NOT NULL,workspace_id TEXT COLLATE "C" NOT NULL,kind TEXT COLLATE "C" NOT NULL,
+    name TEXT COLLATE "C" NOT NULL,body TEXT COLLATE "C" NOT NULL,PRIMARY KEY(tenant_id,workspace_id,kind,name)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_ws_events(
+  tenant_id TEXT COLLATE "C" NOT NULL,workspace_id TEXT COLLATE "C" NOT NULL,seq BIGINT NOT NULL,
+    event_id TEXT COLLATE "C" NOT NULL,event_type TEXT COLLATE "C" NOT NULL,ts BIGINT NOT NULL,zone BIGINT NOT NULL,
+    token TEXT COLLATE "C" NOT NULL,headers TEXT COLLATE "C" NOT NULL,event TEXT COLLATE "C" NOT NULL,
+    PRIMARY KEY(tenant_id,workspace_id,seq)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_ws_runs(
+  tenant_id TEXT COLLATE "C" NOT NULL,workspace_id TEXT COLLATE "C" NOT NULL,id TEXT COLLATE "C" NOT NULL,
+    position BIGINT NOT NULL,rule TEXT COLLATE "C" NOT NULL,scope_key TEXT COLLATE "C" NOT NULL,status TEXT COLLATE "C" NOT NULL,
+    fired_seq BIGINT NOT NULL,next_attempt_at BIGINT NOT NULL,body TEXT COLLATE "C" NOT NULL,
+    PRIMARY KEY(tenant_id,workspace_id,id)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_ws_workspaces(
+  tenant_id TEXT COLLATE "C" NOT NULL,workspace_id TEXT COLLATE "C" NOT NULL,revision BIGINT NOT NULL,
+    token TEXT COLLATE "C" NOT NULL,head_seq BIGINT NOT NULL,head_ts BIGINT NOT NULL,hold TEXT COLLATE "C" NOT NULL,
+    hold_us BIGINT NOT NULL,PRIMARY KEY(tenant_id,workspace_id)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS spawns(
+  seq bigint GENERATED BY DEFAULT AS IDENTITY PRIMARY KEY,parent_id text COLLATE "C" NOT NULL,child_id text COLLATE "C" NOT NULL,
+    root_path text COLLATE "C" NOT NULL,context text COLLATE "C" NOT NULL
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS timers(
+  execution_id text COLLATE "C" NOT NULL,path text COLLATE "C" NOT NULL,fire_at double precision NOT NULL,
+    PRIMARY KEY(execution_id,path)
+);
+
+-- schema
+CREATE TABLE IF NOT EXISTS trace(
+  execution_id text COLLATE "C" NOT NULL,idx bigint NOT NULL,entry text COLLATE "C" NOT NULL,token text COLLATE "C",
+    PRIMARY KEY(execution_id,idx)
+);
+
+-- schema
+CREATE UNIQUE INDEX IF NOT EXISTS quorate_ws_events_id ON quorate_ws_events(tenant_id,workspace_id,event_id);
+
+-- schema
+DO $do$BEGIN
+CREATE OR REPLACE FUNCTION quorate_deleted() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET enable_seqscan=off AS
+$$BEGIN
+	DELETE FROM quorate_journal WHERE execution_id=ANY(ARRAY(SELECT id::text COLLATE "C" FROM gone));
+	RETURN NULL;
+END$$;
+EXECUTE format('ALTER FUNCTION quorate_deleted() SET search_path=%s,pg_temp',(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_journal'::regclass));
+REVOKE ALL ON FUNCTION quorate_deleted() FROM PUBLIC;
+END$do$;
+
+-- schema
+DO $do$BEGIN
+CREATE OR REPLACE FUNCTION quorate_drop_stream() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET enable_seqscan=off AS
+$$BEGIN
+	IF TG_LEVEL='ROW' THEN
+		DELETE FROM quorate_streams WHERE execution_id=(SELECT old.execution_id WHERE (SELECT scope FROM quorate_streams WHERE execution_id=old.execution_id ORDER BY place DESC LIMIT 1)=old.checkpoints AND NOT EXISTS(SELECT 1 FROM executions WHERE id=old.execution_id) AND (old.parked=0 OR NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.execution_id=old.execution_id AND (name IS NOT NULL OR due>0 OR parked=1) AND i.checkpoints=old.checkpoints)));
+	ELSE
+		DELETE FROM quorate_streams WHERE execution_id=ANY(ARRAY(SELECT id::text COLLATE "C" FROM gone));
+	END IF;
+	RETURN NULL;
+END$$;
+EXECUTE format('ALTER FUNCTION quorate_drop_stream() SET search_path=%s,%s,%s,pg_temp',
+	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_streams'::regclass),
+	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_inbox'::regclass),
+	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='executions'::regclass));
+REVOKE ALL ON FUNCTION quorate_drop_stream() FROM PUBLIC;
+END$do$;
+
+-- schema
+DO $do$BEGIN
+CREATE OR REPLACE FUNCTION quorate_receive() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS
+$$DECLARE problem text; id text; k text; latest bigint;
+BEGIN
+	NEW.arrived:=floor(extract(epoch FROM clock_timestamp())*1000);
+	SELECT CASE WHEN definition_id='' THEN 'definition_id is empty' WHEN execution_id='' THEN 'execution_id is empty' WHEN due<>0 AND due NOT BETWEEN 100000000000 AND 253402300799999 THEN 'due is not a time in milliseconds since 1970: '||due END INTO problem FROM (SELECT NEW.definition_id,NEW.execution_id,NEW.due) e;
+	IF problem IS NOT NULL THEN
+		NEW.parked:=1; NEW.due:=0; NEW.error:=problem;
+	END IF;
+	id:=quorate_json(NEW.event,'id');
+	IF id<>'' AND quorate_json_type(NEW.event,'id')='string' AND octet_length(NEW.execution_id)<=2600 THEN
+		k:=format('%s|%s|%s|%s|%s',NEW.definition_id,quorate_json(NEW.event,'kind'),(quorate_json_type(NEW.event,'data')='object')::int,NEW.parked,id);
+		IF octet_length(NEW.execution_id||k)>2600 THEN
+			k:=encode(sha256(convert_to(k,'UTF8')),'base64');
+		END IF;
+		INSERT INTO quorate_received(execution_id,event_key) VALUES(NEW.execution_id,k)
+			ON CONFLICT(execution_id,event_key) DO NOTHING RETURNING n INTO latest;
+		IF NOT FOUND THEN
+			RETURN NULL;
+		END IF;
+		IF latest>1000000 AND latest%100=0 THEN
+			BEGIN
+				DELETE FROM quorate_received WHERE n=ANY(ARRAY(SELECT r.n FROM quorate_received r WHERE r.n<=latest-1000000 ORDER BY r.n LIMIT 1000 FOR UPDATE SKIP LOCKED));
+			EXCEPTION WHEN serialization_failure THEN
+				NULL;
+			END;
+		END IF;
+	END IF;
+	RETURN NEW;
+END$$;
+EXECUTE format('ALTER FUNCTION quorate_receive() SET search_path=%I,%s,pg_temp',current_schema(),(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_inbox'::regclass));
+REVOKE ALL ON FUNCTION quorate_receive() FROM PUBLIC;
+END$do$;
+
+-- schema
+DO $do$BEGIN
+CREATE OR REPLACE FUNCTION quorate_removed() RETURNS trigger LANGUAGE plpgsql AS
+$$BEGIN
+	DELETE FROM quorate_checkpoints WHERE execution_id=old.execution_id AND scope=old.checkpoints AND (old.parked=0 OR NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.execution_id=old.execution_id AND (name IS NOT NULL OR due>0 OR parked=1) AND i.checkpoints=old.checkpoints));
+	RETURN NULL;
+END$$;
+EXECUTE format('ALTER FUNCTION quorate_removed() SET search_path=%s,%s,pg_temp',
+	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_checkpoints'::regclass),
+	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_inbox'::regclass));
+END$do$;
+
+-- schema
+DO $do$BEGIN
+CREATE OR REPLACE FUNCTION quorate_send(definition text,id text,data jsonb,kind text DEFAULT 'start',at timestamptz DEFAULT NULL,once text DEFAULT NULL)
+RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER AS
+$$DECLARE
+	sent timestamptz:=clock_timestamp();
+	payload text:=data::text;
+	problem text; envelope text; due_millis bigint:=0;
+	bytes bytea; definition_hash bigint; id_hash bigint; slot_number bigint; calls bigint;
+	digest text; period bigint; beside bigint; tokens text[]; is_new boolean;
+BEGIN
+	problem:=CASE
+		WHEN coalesce(definition,'')='' THEN 'definition is empty or NULL'
+		WHEN octet_length(definition)>1024 THEN 'definition is above the limit of 1024 bytes'
+		WHEN strpos(definition,'''')>0 AND definition~'^[[:space:]]*[xX]''.*''[[:space:]]*$' THEN 'definition has the shape of a blob literal'
+		WHEN coalesce(id,'')='' THEN 'id is empty or NULL'
+		WHEN octet_length(id)>1024 THEN 'id is above the limit of 1024 bytes'
+		WHEN strpos(id,'''')>0 AND id~'^[[:space:]]*[xX]''.*''[[:space:]]*$' THEN 'id has the shape of a blob literal'
+		WHEN coalesce(kind,'')='' THEN 'kind is empty or NULL'
+		WHEN octet_length(kind)>1024 THEN 'kind is above the limit of 1024 bytes'
+		WHEN strpos(kind,'''')>0 AND kind~'^[[:space:]]*[xX]''.*''[[:space:]]*$' THEN 'kind has the shape of a blob literal'
+		WHEN id='quorate/fleet' THEN 'id is that of the fleet''s own settings'
+		WHEN kind='fleet:wake' THEN 'kind is fleet:wake, which is reserved'
+		WHEN data IS NULL THEN 'data is NULL: pass a JSON value, such as ''{}'''
+		WHEN octet_length(payload)>16777216 THEN 'data is above the limit of 16 MiB' END;
+	IF problem IS NOT NULL THEN
+		RAISE invalid_parameter_value USING MESSAGE='quorate_send: '||problem;
+	END IF;
+	IF once<>'' THEN
+		digest:=left(encode(sha256(convert_to(to_json(definition)::text||'/'||to_json(id)::text||'/'||once,'UTF8')),'hex'),32);
+		period:=floor(extract(epoch FROM sent)/108000);
+		beside:=CASE WHEN extract(epoch FROM sent)-10800<period*108000 THEN period-1 ELSE period+1 END;
+		tokens:=ARRAY['~'||to_char(period,'FM00000000')||'/'||digest,'~'||to_char(beside,'FM00000000')||'/'||digest,
+			'~'||to_char(greatest(period,beside),'FM00000000')||'/@'||left(encode(sha256(convert_to(id,'UTF8')),'hex'),24)||'/'||digest];
+		WITH t AS (INSERT INTO quorate_sent(token) VALUES(tokens[1]),(tokens[2]),(tokens[3]) ON CONFLICT(token) DO NOTHING RETURNING token)
+			SELECT count(*)>0 INTO is_new FROM t WHERE t.token=tokens[1];
+		IF NOT is_new THEN
+			RETURN false;
+		END IF;
+	END IF;
+	bytes:=convert_to(definition,'UTF8');
+	definition_hash:=2166136261;
+	FOR i IN 0..length(bytes)-1 LOOP
+		definition_hash:=((definition_hash#get_byte(bytes,i))*16777619)&4294967295;
+	END LOOP;
+	bytes:=convert_to(id,'UTF8');
+	id_hash:=2166136261;
+	FOR i IN 0..length(bytes)-1 LOOP
+		id_hash:=((id_hash#get_byte(bytes,i))*16777619)&4294967295;
+	END LOOP;
+	IF jsonb_typeof(data)<>'object' OR data->'$value' IS NOT NULL THEN
+		payload:='{"$value":'||payload||'}';
+	END IF;
+	IF at>sent THEN
+		due_millis:=ceil(extract(epoch FROM least(at,'9999-12-31T00:00:00Z'))*1000);
+	END IF;
+	slot_number:=(definition_hash<<8)|(id_hash%64);
+	envelope:='{"id":"'||replace(gen_random_uuid()::text,'-','')||'","kind":'||to_json(kind)::text||
+		',"created_time":"'||to_char(sent AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS.US"Z"')||'","received_time":null,"data":'||payload||
+		',"meta":{"quorate_transaction":"'||extract(epoch FROM pg_postmaster_start_time())::bigint::text||'/'||pg_current_xact_id()::text||'"}}';
+	INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) VALUES(definition,id,slot_number,due_millis,envelope);
+	calls:=nextval('quorate_send_calls');
+	RETURN true;
+END$$;
+EXECUTE format('ALTER FUNCTION quorate_send(text,text,jsonb,text,timestamptz,text) SET search_path=%I,%s,pg_temp',current_schema(),(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_inbox'::regclass));
+REVOKE ALL ON FUNCTION quorate_send(text,text,jsonb,text,timestamptz,text) FROM PUBLIC;
+END$do$;
+
+-- schema
+DO $do$BEGIN
+CREATE SEQUENCE IF NOT EXISTS quorate_send_calls;
+GRANT SELECT ON SEQUENCE quorate_send_calls TO PUBLIC;
+END$do$;
+
+-- DELETE quorate_cache
+DELETE FROM quorate_cache WHERE space=?1;
+
+-- DELETE quorate_cache
+DELETE FROM quorate_cache WHERE until+0<=?1 AND space=?2 AND key=?3 AND expires=0;
+
+-- DELETE quorate_cache_tags
+DELETE
+FROM quorate_cache_tags
+WHERE space=?1 AND key=?2 AND EXISTS (SELECT 1 FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3);
+
+-- DELETE quorate_cache_tags
+DELETE FROM quorate_cache_tags WHERE space=?1 AND key<>'';
+
+-- DELETE quorate_cache_tags
+DELETE FROM quorate_cache_tags WHERE space=?1 AND key=?2;
+
+-- DELETE quorate_cache_tags
+DELETE FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>'';
+
+-- DELETE quorate_cache_tags
+DELETE FROM quorate_cache_tags WHERE until+0<=?1 AND space=?2 AND key=?3 AND tag=?4;
+
+-- DELETE quorate_inbox
+DELETE FROM quorate_inbox WHERE 1=0;
+
+-- DELETE quorate_limits
+DELETE
+FROM quorate_limits
+WHERE tat<=?1
+AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2);
+
+-- DELETE quorate_limits
+DELETE FROM quorate_limits WHERE name=?1 AND key=?2;
+
+-- DELETE quorate_locks
+DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND fence=0;
+
+-- DELETE quorate_rwlock_holders
+DELETE
+FROM quorate_rwlock_holders
+WHERE name=?1
+  AND kind='i'
+  AND token=?2
+  AND EXISTS(SELECT 1 FROM quorate_rwlocks l WHERE l.name=?1 AND l.writer=?2 AND l.deadline_us>0);
+
+-- DELETE quorate_rwlock_holders
+DELETE FROM quorate_rwlock_holders WHERE name='~' AND kind='r' AND token=?1 AND (deadline_us<=?2 OR version=?3);
+
+-- DELETE quorate_rwlock_holders
+DELETE FROM quorate_rwlock_holders WHERE name=?1 AND (deadline_us<=?2 OR (kind='x' AND deadline_us<=?3));
+
+-- DELETE quorate_rwlock_holders
+DELETE FROM quorate_rwlock_holders WHERE name=?1 AND kind=?2 AND token=?3 AND version=?4;
+
+-- DELETE quorate_rwlock_holders
+DELETE FROM quorate_rwlock_holders WHERE name=?1 AND token=?2 AND kind<>'x';
+
+-- DELETE quorate_ws_commits
+DELETE FROM quorate_ws_commits WHERE tenant_id=?1 AND workspace_id=?2 AND revision=?3;
+
+-- DELETE quorate_ws_documents
+DELETE FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3 AND name=?4;
+
+-- DELETE quorate_ws_documents
+DELETE FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3;
+
+-- INSERT quorate_cache
+INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written)
+SELECT ?1,?2,?3,?4,?5,?6,?7,?8
+WHERE NOT EXISTS (SELECT 1 FROM quorate_cache_tags WHERE mark>?9 AND space=?1 AND key='' AND tag IN ('*',?11,?12))
+ON CONFLICT(space,key) DO UPDATE
+SET value=excluded.value, expires=excluded.expires, until=excluded.until, took=excluded.took,
+version=excluded.version,
+  written=excluded.written
+WHERE quorate_cache.version=?10;
+
+-- INSERT quorate_cache
+INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written)
+VALUES (?1,?2,?3,?4,?5,?6,?7,?8)
+ON CONFLICT(space,key) DO UPDATE
+SET value=excluded.value, expires=excluded.expires, until=excluded.until, took=excluded.took,
+version=excluded.version,
+  written=excluded.written;
+
+-- INSERT quorate_cache_tags
+INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
+SELECT space,?2,'',mark,?3
+FROM quorate_cache_tags
+WHERE space=?1 AND tag='' AND key=''
+ON CONFLICT(space,tag,key) DO UPDATE
+SET mark=excluded.mark, until=excluded.until;
+
+-- INSERT quorate_cache_tags
+INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
+SELECT space,?4,key,0,until
+FROM quorate_cache
+WHERE space=?1 AND key=?2 AND version=?3
+ON CONFLICT(space,tag,key) DO UPDATE
+SET until=excluded.until;
+
+-- INSERT quorate_cache_tags
+INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
+VALUES (?1,'','',?2,?3)
+ON CONFLICT(space,tag,key) DO UPDATE
+SET mark=quorate_cache_tags.mark+excluded.mark;
+
+-- INSERT quorate_cache_tags
+INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
+VALUES (?1,?2,?3,0,?4)
+ON CONFLICT(space,tag,key) DO UPDATE
+SET until=excluded.until;
+
+-- INSERT quorate_elections
+INSERT INTO quorate_elections (name,holder,lease,acquired,renewed,expires,transitions,term,version,metadata)
+VALUES (?1,?2,?3,?4,?4,?5,0,?6+1,1,?7)
+ON CONFLICT(name) DO UPDATE
+SET
+ acquired=CASE
+  WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.acquired ELSE excluded.acquired
+END,
+  transitions=CASE WHEN quorate_elections.holder=?2 THEN quorate_elections.transitions ELSE quorate_elections.transitions+1 END,
+  term=CASE
+    WHEN quorate_elections.holder=?2 AND quorate_elections.term=?9 THEN quorate_elections.term ELSE quorate_elections.term+1
+  END,
+  renewed=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.renewed>?4 THEN quorate_elections.renewed ELSE ?4 END,
+  expires=CASE WHEN quorate_elections.holder=?2 AND quorate_elections.expires>?5 THEN quorate_elections.expires ELSE ?5 END,
+  holder=excluded.holder, lease=excluded.lease,
+ version=quorate_elections.version+1, metadata=excluded.metadata
+WHERE (quorate_elections.holder=?2 AND quorate_elections.expires>?8)
+  OR (
+    ?9=0
+      AND (quorate_elections.holder<>?2 OR quorate_elections.expires>0)
+      AND (quorate_elections.expires<=?8 OR quorate_elections.version=?10)
+  )
+RETURNING holder,lease,acquired,renewed,expires,transitions,term,version,metadata,expires-?4 AS remaining;
+
+-- INSERT quorate_limits
+INSERT INTO quorate_limits (name,key,tat,stamp,granted)
+VALUES (?1,?2,?4,?3,?7)
+ON CONFLICT(name,key) DO UPDATE
+SET
+ tat=CASE WHEN quorate_limits.tat>?5 THEN ?5 WHEN quorate_limits.tat>?3 THEN quorate_limits.tat+?6 ELSE ?4 END,
+  granted=CASE WHEN quorate_limits.tat>?5 THEN 0 ELSE ?7 END, stamp=?3
+WHERE quorate_limits.tat+?6<=?5 OR quorate_limits.tat<=?3 OR quorate_limits.tat>?5
+RETURNING tat,stamp,granted;
+
+-- INSERT quorate_locks
+INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
+VALUES('~','','',0,1,0,0)
+ON CONFLICT(name) DO UPDATE
+SET version=quorate_locks.version+1;
+
+-- INSERT quorate_locks
+INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
+VALUES(?1,?2,'',1,1,?3,?5)
+ON CONFLICT(name) DO UPDATE
+SET
+fence=quorate_locks.fence+CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN 0 ELSE 1 END,
+  deadline_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?5 THEN quorate_locks.deadline_us ELSE ?5 END,
+  lease_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.lease_us ELSE ?3 END,
+token=?2,
+  version=quorate_locks.version+1
+WHERE quorate_locks.released<>?2 AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR quorate_locks.version=?6)
+RETURNING fence;
+
+-- INSERT quorate_locks
+INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
+VALUES(?1,?3,'',0,?4,?5,?6)
+ON CONFLICT(name) DO UPDATE
+SET token=?3,version=quorate_locks.version+1,lease_us=?5,deadline_us=?6
+WHERE quorate_locks.version=?2;
+
+-- INSERT quorate_migrations
+INSERT INTO quorate_migrations(component,version) VALUES(?,?) ON CONFLICT(component,version) DO NOTHING;
+
+-- INSERT quorate_rwlock_holders
+INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation)
+SELECT ?1,'i',?2,1,?3,?4,l.generation
+FROM quorate_rwlocks l
+WHERE l.name=?1
+  AND (l.writer<>?2 OR l.deadline_us=0)
+  AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
+ON CONFLICT(name,kind,token) DO UPDATE
+SET version=quorate_rwlock_holders.version+1,
+  deadline_us=CASE WHEN quorate_rwlock_holders.deadline_us>?4 THEN quorate_rwlock_holders.deadline_us ELSE ?4 END;
+
+-- INSERT quorate_rwlock_holders
+INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation)
+SELECT ?1,'r',?2,1,?3,?4,l.generation
+FROM quorate_rwlocks l
+WHERE l.name=?1
+  AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
+  AND (
+    EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r' AND h.token=?2)
+      OR (l.deadline_us=0 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='i'))
+  )
+ON CONFLICT(name,kind,token) DO UPDATE
+SET version=quorate_rwlock_holders.version+1,
+  deadline_us=CASE WHEN quorate_rwlock_holders.deadline_us>?4 THEN quorate_rwlock_holders.deadline_us ELSE ?4 END
+RETURNING generation;
+
+-- INSERT quorate_rwlock_holders
+INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation)
+SELECT ?1,'r',?2,1,?3,?4,l.generation
+FROM quorate_rwlocks l
+WHERE l.name=?1
+  AND l.released=?2
+  AND l.writer=''
+  AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
+ON CONFLICT(name,kind,token) DO UPDATE
+SET version=quorate_rwlock_holders.version+1,
+  deadline_us=CASE WHEN quorate_rwlock_holders.deadline_us>?4 THEN quorate_rwlock_holders.deadline_us ELSE ?4 END;
+
+-- INSERT quorate_rwlock_holders
+INSERT INTO quorate_rwlock_holders(name,kind,token,version,lease_us,deadline_us,generation)
+VALUES(?1,'x',?2,1,?3,?4,0)
+ON CONFLICT(name,kind,token) DO NOTHING;
+
+-- INSERT quorate_rwlocks
+INSERT INTO quorate_rwlocks(name,writer,released,version,lease_us,deadline_us,generation,poisoned)
+VALUES(?1,'','',1,0,0,0,0)
+ON CONFLICT(name) DO UPDATE
+SET
+version=quorate_rwlocks.version+CASE
+  WHEN quorate_rwlocks.deadline_us>0 AND (quorate_rwlocks.deadline_us<=?2 OR quorate_rwlocks.version=?3) THEN 1 ELSE 0
+END,
+  deadline_us=CASE WHEN quorate_rwlocks.deadline_us<=?2 OR quorate_rwlocks.version=?3 THEN 0 ELSE quorate_rwlocks.deadline_us END;
+
+-- INSERT quorate_schedules
+INSERT INTO quorate_schedules (name,fired,claimed_by)
+SELECT ?1,?2,?3
+WHERE ?2<=?4
+ON CONFLICT(name) DO UPDATE
+SET fired=excluded.fired, claimed_by=excluded.claimed_by
+WHERE quorate_schedules.fired<excluded.fired
+  OR (quorate_schedules.fired=excluded.fired AND quorate_schedules.claimed_by=excluded.claimed_by);
+
+-- INSERT quorate_schedules
+INSERT INTO quorate_schedules (name,fired,claimed_by) VALUES (?1,?2,'') ON CONFLICT(name) DO NOTHING;
+
+-- INSERT quorate_schema
+INSERT INTO quorate_schema(id,version)
+VALUES(1,?)
+ON CONFLICT(id) DO UPDATE
+SET version=excluded.version
+WHERE excluded.version>quorate_schema.version;
+
+-- INSERT quorate_ws_commits
+INSERT INTO quorate_ws_commits(tenant_id,workspace_id,revision,token) VALUES(?1,?2,?3,?4);
+
+-- INSERT quorate_ws_cursors
+INSERT INTO quorate_ws_cursors(tenant_id,workspace_id,name,seq)
+VALUES(?1,?2,?3,?4)
+ON CONFLICT(tenant_id,workspace_id,name) DO UPDATE
+SET seq=excluded.seq
+WHERE quorate_ws_cursors.seq<excluded.seq;
+
+-- INSERT quorate_ws_documents
+INSERT INTO quorate_ws_documents(tenant_id,workspace_id,kind,name,body)
+VALUES(?1,?2,?3,?4,?5)
+ON CONFLICT(tenant_id,workspace_id,kind,name) DO UPDATE
+SET body=excluded.body;
+
+-- INSERT quorate_ws_events
+INSERT INTO quorate_ws_events(tenant_id,workspace_id,zone,seq,ts,token,event_id,event_type,headers,event)
+SELECT ?1,?2,?4,w.head_seq-?5,w.head_ts,?6,?7,?8,?9,?10
+FROM quorate_ws_workspaces w
+WHERE w.tenant_id=?1 AND w.workspace_id=?2 AND w.token=?3
+ON CONFLICT DO NOTHING;
+
+-- INSERT quorate_ws_workspaces
+INSERT INTO quorate_ws_workspaces(tenant_id,workspace_id,revision,token,head_seq,head_ts,hold,hold_us)
+VALUES(?1,?2,0,'',0,0,'',0)
+ON CONFLICT(tenant_id,workspace_id) DO UPDATE
+SET head_seq=quorate_ws_workspaces.head_seq;
+
+-- SELECT json_each_text
+SELECT coalesce(string_agg(DISTINCT l.id,' ' ORDER BY l.id),'') AS tied
+FROM json_each_text(CAST(?2 AS json)) AS w,
+  LATERAL (
+    SELECT substr(quorate_locks.token,1,29) AS id
+    FROM quorate_locks
+    WHERE quorate_locks.name>=w.key
+      AND quorate_locks.name<=w.value
+      AND quorate_locks.deadline_us>=9000000000000000
+      AND substr(quorate_locks.token,31)=?1 OFFSET 0
+  ) AS l;
+
+-- SELECT outbox
+SELECT q.n,greatest((SELECT max(seq) FROM outbox WHERE seq>q.n)),false,(extract(epoch FROM clock_timestamp())*1000000)::bigint
+FROM (SELECT (SELECT last_value-(NOT is_called)::int FROM outbox_seq_seq) AS n OFFSET 0) q;
+
+-- SELECT pg_attribute
+SELECT 1 AS one FROM pg_attribute WHERE attrelid=to_regclass(?1) AND attname=?2 AND NOT attisdropped;
+
+-- SELECT pg_attribute
+SELECT w.tab,w.col,s.seqrelid::regclass::text,has_sequence_privilege(s.seqrelid,'SELECT'),
+  has_sequence_privilege(s.seqrelid,'USAGE'),has_sequence_privilege(s.seqrelid,'UPDATE'),
+  w.jumps AND a.atttypid='int8'::regtype AND s.seqmax>1e17,has_table_privilege(to_regclass('quorate_migrations'),'SELECT'),
+  has_table_privilege(to_regclass('quorate_migrations'),'INSERT'),has_table_privilege(to_regclass('quorate_sent'),'SELECT'),
+  has_table_privilege(to_regclass('executions'),'SELECT') AND has_table_privilege(to_regclass('quorate_locks'),'SELECT')
+FROM (
+  VALUES('quorate_inbox','seq',true),('outbox','seq',true),('spawns','seq',true),('quorate_received','n',false)
+) w(tab,col,jumps)
+  JOIN pg_attribute a ON a.attrelid=to_regclass(w.tab) AND a.attname=w.col
+  JOIN pg_sequence s ON s.seqrelid=pg_get_serial_sequence(a.attrelid::regclass::text,a.attname)::regclass
+WHERE has_table_privilege(a.attrelid,'SELECT')
+  AND to_regclass('quorate_inbox') IS NOT NULL
+  AND to_regclass('quorate_copy') IS NULL
+ORDER BY w.tab;
+
+-- SELECT pg_class
+SELECT c.relname::text AS name
+FROM pg_class c
+WHERE pg_table_is_visible(c.oid)
+UNION ALL
+SELECT c.relname||'.'||a.attname
+FROM pg_class c JOIN pg_attribute a ON a.attrelid=c.oid AND a.attnum>0 AND NOT a.attisdropped
+WHERE c.relkind IN ('r','p')
+  AND c.relname IN ('executions','outbox','processed_events','timers','spawns','trace','quorate_inbox')
+  AND pg_table_is_visible(c.oid)
+UNION ALL
+SELECT t.tgname::text
+FROM pg_trigger t
+WHERE t.tgrelid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND NOT t.tgisinternal
+UNION ALL
+SELECT p.proname::text
+FROM pg_proc p
+WHERE p.proname IN (
+  'quorate_deleted','quorate_drop_stream','quorate_json','quorate_json_type','quorate_micros','quorate_others','quorate_receive',
+    'quorate_relabel','quorate_removed','quorate_send','quorate_value'
+)
+  AND pg_function_is_visible(p.oid)
+UNION ALL
+SELECT 'elsewhere:'||c.relname
+FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace
+WHERE c.relname IN ('executions','outbox','processed_events','timers','spawns','trace','quorate_inbox')
+  AND pg_table_is_visible(c.oid)
+  AND n.nspname<>current_schema()
+  AND current_setting('search_path') NOT LIKE '"$user"%'
+UNION ALL
+SELECT 'invalid:'||c.relname
+FROM pg_index i JOIN pg_class c ON c.oid=i.indexrelid
+WHERE i.indrelid=to_regclass('quorate_inbox') AND NOT i.indisvalid
+UNION ALL
+SELECT 'executions.quorate_executions_id'
+FROM pg_attribute a JOIN pg_collation l ON l.oid=a.attcollation
+WHERE a.attrelid=to_regclass('executions') AND a.attname='id' AND l.collname='C'
+UNION ALL
+SELECT 'executions.quorate_executions_id'
+WHERE to_regclass('quorate_executions_id') IS NOT NULL
+UNION ALL
+SELECT 'moved:functions'
+FROM (
+  SELECT p.oid::regprocedure AS signature,p.proconfig AS settings,
+    ARRAY(SELECT p.pronamespace::regnamespace::text WHERE f.with_own)|| ARRAY(
+      SELECT c.relnamespace::regnamespace::text
+      FROM unnest(f.tables) WITH ORDINALITY t(name,place) JOIN pg_class c ON c.oid=to_regclass(t.name)
+      ORDER BY t.place
+    ) AS schemas
+  FROM (
+    VALUES('quorate_send',true,ARRAY['quorate_inbox']),('quorate_receive',true,ARRAY['quorate_inbox']),
+      ('quorate_removed',false,ARRAY['quorate_checkpoints','quorate_inbox']),('quorate_deleted',false,ARRAY['quorate_journal']),
+      ('quorate_drop_stream',false,ARRAY['quorate_streams','quorate_inbox','executions']),('quorate_others',false,NULL),
+      ('quorate_relabel',false,NULL)
+  ) f(name,with_own,tables)
+    JOIN pg_proc p ON p.proname=f.name::name
+  WHERE pg_function_is_visible(p.oid)
+    OR p.oid IN (SELECT tgfoid FROM pg_trigger WHERE tgrelid IN (to_regclass('executions'),to_regclass('quorate_inbox')))
+) m,
+  unnest(m.schemas) needed
+WHERE NOT EXISTS(
+  SELECT 1
+  FROM unnest(m.settings) setting
+  WHERE starts_with(setting,'search_path=') AND strpos(', '||substr(setting,13)||',',', '||needed||',')>0
+);
+
+-- SELECT pg_class
+SELECT c.relname::text AS name
+FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace
+WHERE c.relname LIKE 'quorate%' AND n.nspname<>current_schema() AND pg_table_is_visible(c.oid);
+
+-- SELECT pg_class
+SELECT i.relnamespace::regnamespace||'.quorate_inbox' AS inbox,s.relnamespace::regnamespace||'.quorate_sent' AS sent
+FROM pg_class i,pg_class s
+WHERE i.oid='quorate_inbox'::regclass AND s.oid='quorate_sent'::regclass;
+
+-- SELECT quorate_cache
+SELECT 1 AS one FROM quorate_cache WHERE 1=0;
+
+-- SELECT quorate_cache
+SELECT space,key,expires FROM quorate_cache WHERE until<=?1 ORDER BY until LIMIT ?2;
+
+-- SELECT quorate_cache
+SELECT value,expires,took,version,expires-?3 AS remaining,until-?3 AS reserve,written-?3 AS ahead
+FROM quorate_cache
+WHERE space=?1 AND key=?2;
+
+-- SELECT quorate_cache_tags
+SELECT 1 AS one FROM quorate_cache_tags WHERE 1=0;
+
+-- SELECT quorate_cache_tags
+SELECT COALESCE(max(mark),0) AS mark FROM quorate_cache_tags WHERE space=?1 AND key='' AND tag IN ('*',?2,?3);
+
+-- SELECT quorate_cache_tags
+SELECT space,key,tag FROM quorate_cache_tags WHERE until<=?1 ORDER BY until LIMIT ?2;
+
+-- SELECT quorate_elections
+SELECT 1 AS one FROM quorate_elections WHERE 1=0;
+
+-- SELECT quorate_elections
+SELECT holder,lease,acquired,renewed,expires,transitions,term,version,metadata,expires-?2 AS remaining
+FROM quorate_elections
+WHERE name=?1;
+
+-- SELECT quorate_inbox
+SELECT q.n,
+  greatest(
+    (SELECT max(seq) FROM quorate_inbox WHERE seq>q.n),
+      (
+        SELECT max(substr(component,length('sequences from ')+1)::bigint)
+        FROM quorate_migrations
+        WHERE component~('^'||'sequences from '||'[0-9]{1,18}$')
+      ),
+      CASE WHEN q.n=0 THEN (SELECT 1 FROM quorate_sent LIMIT 1) END
+  ),
+  CASE
+    WHEN q.n=0 THEN EXISTS(SELECT FROM executions) AND (SELECT min(name) FROM quorate_locks WHERE name>='~fleet/') LIKE '~fleet/%'
+  END,
+  (extract(epoch FROM clock_timestamp())*1000000)::bigint
+FROM (SELECT (SELECT last_value-(NOT is_called)::int FROM quorate_inbox_seq_seq) AS n OFFSET 0) q;
+
+-- SELECT quorate_limits
+SELECT 1 AS one FROM quorate_limits WHERE 1=0;
+
+-- SELECT quorate_limits
+SELECT tat-?3 AS gap FROM quorate_limits WHERE name=?1 AND key=?2;
+
+-- SELECT quorate_locks
+SELECT 1 AS one FROM quorate_locks WHERE 1=0;
+
+-- SELECT quorate_locks
+SELECT name AS name
+FROM quorate_locks
+WHERE name>=?
+  AND name<?
+  AND CASE
+    WHEN quorate_locks.deadline_us>=9000000000000000
+      THEN coalesce(
+        (
+          SELECT a.deadline_us
+          FROM quorate_rwlock_holders a
+          WHERE a.name='~' AND a.kind='r' AND a.token=substr(quorate_locks.token,31)
+        ),
+          0
+      )
+    ELSE quorate_locks.deadline_us
+  END>?;
+
+-- SELECT quorate_locks
+SELECT name,CASE WHEN fence=0 AND token<>'' AND deadline_us<?2 THEN version END AS abandoned
+FROM quorate_locks
+WHERE name>?1
+ORDER BY name
+LIMIT ?3;
+
+-- SELECT quorate_locks
+SELECT name,token,version,lease_us,CASE WHEN deadline_us>?1 THEN 1 ELSE 0 END AS live,fence
+FROM quorate_locks
+WHERE name>=?2 AND name<?3;
+
+-- SELECT quorate_locks
+SELECT token,released,fence,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live FROM quorate_locks WHERE name=?1;
+
+-- SELECT quorate_locks
+SELECT token,version,lease_us,deadline_us-?2 AS remaining FROM quorate_locks WHERE name=?1;
+
+-- SELECT quorate_locks
+SELECT version FROM quorate_locks WHERE name='~';
+
+-- SELECT quorate_migrations
+SELECT coalesce(max(quorate_migrations.version),0) AS version FROM quorate_migrations WHERE quorate_migrations.component=?;
+
+-- SELECT quorate_permits
+SELECT 1 AS one FROM quorate_permits WHERE 1=0;
+
+-- SELECT quorate_received
+SELECT q.n,greatest((SELECT max(n) FROM quorate_received WHERE n>q.n)),false,
+  (extract(epoch FROM clock_timestamp())*1000000)::bigint
+FROM (SELECT (SELECT last_value-(NOT is_called)::int FROM quorate_received_n_seq) AS n OFFSET 0) q;
+
+-- SELECT quorate_rwlock_holders
+SELECT 1 AS one FROM quorate_rwlock_holders WHERE 1=0;
+
+-- SELECT quorate_rwlock_holders
+SELECT kind,token,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live FROM quorate_rwlock_holders WHERE name=?1;
+
+-- SELECT quorate_rwlock_holders
+SELECT name AS name FROM quorate_rwlock_holders WHERE name>=? AND name<? AND name<>'~' AND kind='r' AND deadline_us>?;
+
+-- SELECT quorate_rwlock_holders
+SELECT token,version,lease_us,deadline_us-?2 AS remaining FROM quorate_rwlock_holders WHERE name=?1 AND kind='r' AND token=?3;
+
+-- SELECT quorate_rwlock_holders
+SELECT token,version,lease_us,deadline_us-?2 AS remaining FROM quorate_rwlock_holders WHERE name=?1 AND kind='r';
+
+-- SELECT quorate_rwlocks
+SELECT 1 AS one FROM quorate_rwlocks WHERE 1=0;
+
+-- SELECT quorate_rwlocks
+SELECT writer,released,version,lease_us,CASE WHEN deadline_us>?2 THEN 1 ELSE 0 END AS live,generation
+FROM quorate_rwlocks
+WHERE name=?1;
+
+-- SELECT quorate_schedules
+SELECT 1 AS one FROM quorate_schedules WHERE 1=0;
+
+-- SELECT quorate_schedules
+SELECT ?2 AS now,(SELECT fired FROM quorate_schedules WHERE name=?1) AS fired;
+
+-- SELECT quorate_schema
+SELECT version AS version FROM quorate_schema WHERE id=1;
+
+-- SELECT quorate_ws_commits
+SELECT 1 AS one FROM quorate_ws_commits WHERE 1=0;
+
+-- SELECT quorate_ws_cursors
+SELECT 1 AS one FROM quorate_ws_cursors WHERE 1=0;
+
+-- SELECT quorate_ws_cursors
+SELECT seq AS seq FROM quorate_ws_cursors WHERE tenant_id=?1 AND workspace_id=?2 AND name=?3;
+
+-- SELECT quorate_ws_documents
+SELECT 1 AS one FROM quorate_ws_documents WHERE 1=0;
+
+-- SELECT quorate_ws_documents
+SELECT name AS name,body AS body FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3 AND name IN (?);
+
+-- SELECT quorate_ws_documents
+SELECT name AS name,body AS body FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3;
+
+-- SELECT quorate_ws_events
+SELECT 1 AS one FROM quorate_ws_events WHERE 1=0;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events
+WHERE tenant_id=?1
+  AND workspace_id=?2
+  AND seq IN (
+    SELECT seq
+    FROM (
+      SELECT seq
+      FROM quorate_ws_events
+      WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type=?6
+      ORDER BY seq
+      LIMIT ?5
+    ) t
+    UNION ALL
+    SELECT seq
+    FROM (
+      SELECT seq
+      FROM quorate_ws_events
+      WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type=?7
+      ORDER BY seq
+      LIMIT ?5
+    ) t
+    ORDER BY seq
+    LIMIT ?5
+  )
+ORDER BY seq+0;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events
+WHERE tenant_id=?1
+  AND workspace_id=?2
+  AND seq IN (
+    SELECT seq
+    FROM (
+      SELECT seq
+      FROM quorate_ws_events
+      WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type=?6
+      ORDER BY seq DESC
+      LIMIT ?5
+    ) t
+    UNION ALL
+    SELECT seq
+    FROM (
+      SELECT seq
+      FROM quorate_ws_events
+      WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type=?7
+      ORDER BY seq DESC
+      LIMIT ?5
+    ) t
+    ORDER BY seq DESC
+    LIMIT ?5
+  )
+ORDER BY seq+0 DESC;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events
+WHERE tenant_id=?1 AND workspace_id=?2 AND event_id IN (?);
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events
+WHERE tenant_id=?1 AND workspace_id=?2 AND seq IN (?);
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events
+WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4
+ORDER BY seq
+LIMIT ?5;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events
+WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4
+ORDER BY seq DESC
+LIMIT ?5;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events
+WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type IN (?)
+ORDER BY seq
+LIMIT ?5;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events
+WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type IN (?)
+ORDER BY seq DESC
+LIMIT ?5;
+
+-- SELECT quorate_ws_runs
+SELECT *
+FROM (
+  SELECT tenant_id,workspace_id,body,next_attempt_at,position
+  FROM quorate_ws_runs r
+  WHERE r.status='pending'
+    AND r.next_attempt_at<=?1
+    AND (
+      NOT r.rule IN (?)
+        OR NOT EXISTS(
+          SELECT 1
+          FROM quorate_ws_runs h
+          WHERE h.tenant_id=r.tenant_id
+            AND h.workspace_id=r.workspace_id
+            AND h.rule=r.rule
+            AND h.scope_key=r.scope_key
+            AND h.status='pending'
+            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+        )
+          AND NOT EXISTS(
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='retrying'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          )
+          AND NOT EXISTS(
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='running'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          )
+          AND (
+            NOT r.rule IN (?)
+              OR NOT EXISTS(
+                SELECT 1
+                FROM quorate_ws_runs h
+                WHERE h.tenant_id=r.tenant_id
+                  AND h.workspace_id=r.workspace_id
+                  AND h.rule=r.rule
+                  AND h.scope_key=r.scope_key
+                  AND h.status='dead'
+                  AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              )
+          )
+    )
+  ORDER BY next_attempt_at,tenant_id,workspace_id,position
+  LIMIT ?2
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT tenant_id,workspace_id,body,next_attempt_at,position
+  FROM quorate_ws_runs r
+  WHERE r.status='retrying'
+    AND r.next_attempt_at<=?1
+    AND (
+      NOT r.rule IN (?)
+        OR NOT EXISTS(
+          SELECT 1
+          FROM quorate_ws_runs h
+          WHERE h.tenant_id=r.tenant_id
+            AND h.workspace_id=r.workspace_id
+            AND h.rule=r.rule
+            AND h.scope_key=r.scope_key
+            AND h.status='pending'
+            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+        )
+          AND NOT EXISTS(
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='retrying'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          )
+          AND NOT EXISTS(
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='running'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          )
+          AND (
+            NOT r.rule IN (?)
+              OR NOT EXISTS(
+                SELECT 1
+                FROM quorate_ws_runs h
+                WHERE h.tenant_id=r.tenant_id
+                  AND h.workspace_id=r.workspace_id
+                  AND h.rule=r.rule
+                  AND h.scope_key=r.scope_key
+                  AND h.status='dead'
+                  AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              )
+          )
+    )
+  ORDER BY next_attempt_at,tenant_id,workspace_id,position
+  LIMIT ?2
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT tenant_id,workspace_id,body,next_attempt_at,position
+  FROM quorate_ws_runs r
+  WHERE r.status='running' AND r.next_attempt_at<=?1
+  ORDER BY next_attempt_at,tenant_id,workspace_id,position
+  LIMIT ?2
+) q
+ORDER BY next_attempt_at,tenant_id,workspace_id,position
+LIMIT ?2;
+
+-- SELECT quorate_ws_runs
+SELECT *
+FROM (
+  SELECT tenant_id,workspace_id,body,next_attempt_at,position
+  FROM quorate_ws_runs r
+  WHERE r.status='pending'
+    AND r.next_attempt_at<=?1
+    AND (
+      NOT r.rule IN (?)
+        OR NOT EXISTS(
+          SELECT 1
+          FROM quorate_ws_runs h
+          WHERE h.tenant_id=r.tenant_id
+            AND h.workspace_id=r.workspace_id
+            AND h.rule=r.rule
+            AND h.scope_key=r.scope_key
+            AND h.status='pending'
+            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+        )
+          AND NOT EXISTS(
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='retrying'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          )
+          AND NOT EXISTS(
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='running'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          )
+    )
+  ORDER BY next_attempt_at,tenant_id,workspace_id,position
+  LIMIT ?2
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT tenant_id,workspace_id,body,next_attempt_at,position
+  FROM quorate_ws_runs r
+  WHERE r.status='retrying'
+    AND r.next_attempt_at<=?1
+    AND (
+      NOT r.rule IN (?)
+        OR NOT EXISTS(
+          SELECT 1
+          FROM quorate_ws_runs h
+          WHERE h.tenant_id=r.tenant_id
+            AND h.workspace_id=r.workspace_id
+            AND h.rule=r.rule
+            AND h.scope_key=r.scope_key
+            AND h.status='pending'
+            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+        )
+          AND NOT EXISTS(
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='retrying'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          )
+          AND NOT EXISTS(
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='running'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          )
+    )
+  ORDER BY next_attempt_at,tenant_id,workspace_id,position
+  LIMIT ?2
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT tenant_id,workspace_id,body,next_attempt_at,position
+  FROM quorate_ws_runs r
+  WHERE r.status='running' AND r.next_attempt_at<=?1
+  ORDER BY next_attempt_at,tenant_id,workspace_id,position
+  LIMIT ?2
+) q
+ORDER BY next_attempt_at,tenant_id,workspace_id,position
+LIMIT ?2;
+
+-- SELECT quorate_ws_runs
+SELECT *
+FROM (
+  SELECT tenant_id,workspace_id,body,next_attempt_at,position
+  FROM quorate_ws_runs r
+  WHERE r.status='pending' AND r.next_attempt_at<=?1
+  ORDER BY next_attempt_at,tenant_id,workspace_id,position
+  LIMIT ?2
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT tenant_id,workspace_id,body,next_attempt_at,position
+  FROM quorate_ws_runs r
+  WHERE r.status='retrying' AND r.next_attempt_at<=?1
+  ORDER BY next_attempt_at,tenant_id,workspace_id,position
+  LIMIT ?2
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT tenant_id,workspace_id,body,next_attempt_at,position
+  FROM quorate_ws_runs r
+  WHERE r.status='running' AND r.next_attempt_at<=?1
+  ORDER BY next_attempt_at,tenant_id,workspace_id,position
+  LIMIT ?2
+) q
+ORDER BY next_attempt_at,tenant_id,workspace_id,position
+LIMIT ?2;
+
+-- SELECT quorate_ws_runs
+SELECT 1 AS one FROM quorate_ws_runs WHERE 1=0;
+
+-- SELECT quorate_ws_runs
+SELECT position AS position,body AS body
+FROM quorate_ws_runs
+WHERE tenant_id=?1 AND workspace_id=?2 AND rule=?3 AND scope_key=?4 AND status<'succeeded';
+
+-- SELECT quorate_ws_runs
+SELECT position AS position,body AS body
+FROM quorate_ws_runs
+WHERE tenant_id=?1 AND workspace_id=?2 AND rule=?3 AND scope_key=?4 AND status>'succeeded';
+
+-- SELECT quorate_ws_runs
+SELECT position AS position,body AS body FROM quorate_ws_runs WHERE tenant_id=?1 AND workspace_id=?2 AND id=?3;
+
+-- SELECT quorate_ws_runs
+SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body
+FROM quorate_ws_runs r
+WHERE tenant_id=?1 AND workspace_id=?2
+ORDER BY position DESC
+LIMIT ?3;
+
+-- SELECT quorate_ws_runs
+SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body
+FROM quorate_ws_runs r
+WHERE tenant_id=?1 AND workspace_id=?2 AND id=?3
+ORDER BY position DESC
+LIMIT ?4;
+
+-- SELECT quorate_ws_runs
+SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body
+FROM quorate_ws_runs r
+WHERE tenant_id=?1 AND workspace_id=?2 AND status=?3
+ORDER BY position DESC
+LIMIT ?4;
+
+-- SELECT quorate_ws_workspaces
+SELECT 1 AS one FROM quorate_ws_workspaces WHERE 1=0;
+
+-- SELECT quorate_ws_workspaces
+SELECT revision AS revision,head_seq AS head_seq,head_ts AS head_ts,hold AS hold,hold_us AS hold_us
+FROM quorate_ws_workspaces
+WHERE tenant_id=?1 AND workspace_id=?2;
+
+-- SELECT quorate_ws_workspaces
+SELECT tenant_id AS tenant_id,workspace_id AS workspace_id FROM quorate_ws_workspaces WHERE head_seq>0;
+
+-- SELECT quorate_ws_workspaces
+WITH q(tenant_id,workspace_id) AS (VALUES (?1,?2))
+SELECT w.tenant_id AS tenant_id,w.workspace_id AS workspace_id,w.head_seq AS head_seq
+FROM q CROSS JOIN quorate_ws_workspaces w
+WHERE w.tenant_id=q.tenant_id AND w.workspace_id=q.workspace_id;
+
+-- SELECT spawns
+SELECT q.n,greatest((SELECT max(seq) FROM spawns WHERE seq>q.n)),false,(extract(epoch FROM clock_timestamp())*1000000)::bigint
+FROM (SELECT (SELECT last_value-(NOT is_called)::int FROM spawns_seq_seq) AS n OFFSET 0) q;
+
+-- UPDATE executions
+UPDATE executions
+SET quorate_moved=?2
+WHERE quorate_moved=0 AND commit_token<>'' AND NOT EXISTS(SELECT 1 FROM quorate_schema s WHERE s.id=1 AND s.version>=?1);
+
+-- UPDATE executions
+UPDATE executions SET quorate_listed=-1 WHERE true AND NOT EXISTS(SELECT 1 FROM quorate_schema s WHERE s.id=1 AND s.version>=?1);
+
+-- UPDATE quorate_cache
+UPDATE quorate_cache
+SET value='', expires=0, until=?3, took=0, version=?4
+WHERE space=?1 AND key IN (SELECT key FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>'');
+
+-- UPDATE quorate_cache
+UPDATE quorate_cache SET value='', expires=0, until=?4, took=0 WHERE until+0<=?1 AND space=?2 AND key=?3 AND expires>0;
+
+-- UPDATE quorate_elections
+UPDATE quorate_elections
+SET expires=0, version=quorate_elections.version+1
+WHERE name=?1 AND holder=?2 AND (term=?3 OR ?3=0) AND expires>0;
+
+-- UPDATE quorate_inbox
+UPDATE quorate_inbox
+SET arrived=?2
+WHERE arrived=0
+  AND slot<0
+  AND parked=0
+  AND due NOT IN (1,2)
+  AND NOT EXISTS(SELECT 1 FROM quorate_schema s WHERE s.id=1 AND s.version>=?1);
+
+-- UPDATE quorate_inbox
+UPDATE quorate_inbox
+SET parked=1,due=0,
+  error=CASE
+    WHEN definition_id='' THEN 'definition_id is empty'
+    WHEN execution_id='' THEN 'execution_id is empty'
+    WHEN due<>0 AND due NOT BETWEEN 100000000000 AND 253402300799999 THEN 'due is not a time in milliseconds since 1970: '||due
+  END
+WHERE CASE
+  WHEN definition_id='' THEN 'definition_id is empty'
+  WHEN execution_id='' THEN 'execution_id is empty'
+  WHEN due<>0 AND due NOT BETWEEN 100000000000 AND 253402300799999 THEN 'due is not a time in milliseconds since 1970: '||due
+END IS NOT NULL
+  AND slot<0
+  AND parked=0
+  AND due NOT IN (1,2)
+  AND NOT EXISTS(SELECT 1 FROM quorate_schema s WHERE s.id=1 AND s.version>=?1);
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
+SET token=?4,released=?2,version=version+1,lease_us=?5,deadline_us=?6
+WHERE name=?1 AND token=?2 AND deadline_us>?3;
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
+SET version=version+1,deadline_us=0
+WHERE name>=?1
+  AND name<=?2
+  AND quorate_locks.deadline_us>=9000000000000000
+  AND substr(quorate_locks.token,31)=?3
+  AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders WHERE name='~' AND kind='r' AND token=?3);
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
+SET version=version+1,deadline_us=9000000000000000,lease_us=1000000000000000
+FROM json_each_text(CAST(?3 AS json)) AS w
+WHERE name=ANY(ARRAY[w.key])
+  AND EXISTS(SELECT 1 FROM quorate_migrations m WHERE m.component='coordination' AND m.version>=3)
+  AND token=w.value
+  AND deadline_us>?1
+  AND deadline_us<=lease_us+?2;
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
+SET version=version+1,deadline_us=CASE WHEN deadline_us>?4 THEN deadline_us ELSE ?4 END
+WHERE name=?1 AND token=?2 AND deadline_us>?3
+RETURNING token,deadline_us-?4 AS beyond;
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks
+SET version=version+1,deadline_us=CASE WHEN deadline_us>lease_us+?2 THEN deadline_us ELSE lease_us+?2 END
+WHERE deadline_us>?1 AND name IN (?) AND token IN (?)
+RETURNING token,deadline_us-lease_us-?2 AS beyond;
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks SET token='',released=?2,version=version+1,deadline_us=0
+WHERE name=?1 AND token=?2 AND deadline_us>?3;
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks SET token='',version=version+1,deadline_us=0 WHERE name=?1 AND version=?2;
+
+-- UPDATE quorate_locks
+UPDATE quorate_locks SET version=version+1,deadline_us=0 WHERE name>=?1 AND name<=?2 AND token=?3;
+
+-- UPDATE quorate_rwlock_holders
+UPDATE quorate_rwlock_holders
+SET kind='x',version=version+1,deadline_us=?4
+WHERE name=?1 AND kind='r' AND token=?2 AND deadline_us>?3;
+
+-- UPDATE quorate_rwlock_holders
+UPDATE quorate_rwlock_holders
+SET version=version+1,deadline_us=CASE WHEN deadline_us>?4 THEN deadline_us ELSE ?4 END
+WHERE name=?1 AND kind='r' AND token=?2 AND deadline_us>?3
+RETURNING token,deadline_us-?4 AS beyond;
+
+-- UPDATE quorate_rwlock_holders
+UPDATE quorate_rwlock_holders
+SET version=version+1,deadline_us=lease_us+?2
+FROM json_each_text(CAST(?3 AS json)) AS w
+WHERE name=ANY(ARRAY[w.key]) AND kind='r' AND token=w.value AND deadline_us>?1 AND deadline_us<=lease_us+?2;
+
+-- UPDATE quorate_rwlock_holders
+UPDATE quorate_rwlock_holders
+SET version=version+1,deadline_us=lease_us+?4
+WHERE name='~'
+  AND kind='r'
+  AND token=?1
+  AND deadline_us>?3
+  AND deadline_us<=lease_us+?4
+  AND ?5=(
+    SELECT coalesce(string_agg(DISTINCT l.id,' ' ORDER BY l.id),'') AS tied
+    FROM json_each_text(CAST(?2 AS json)) AS w,
+      LATERAL (
+        SELECT substr(quorate_locks.token,1,29) AS id
+        FROM quorate_locks
+        WHERE quorate_locks.name>=w.key
+          AND quorate_locks.name<=w.value
+          AND quorate_locks.deadline_us>=9000000000000000
+          AND substr(quorate_locks.token,31)=?1 OFFSET 0
+      ) AS l
+  );
+
+-- UPDATE quorate_rwlocks
+UPDATE quorate_rwlocks
+SET
+generation=generation+CASE WHEN writer=?2 AND deadline_us>0 THEN 0 ELSE 1 END,
+  poisoned=CASE WHEN writer=?2 AND deadline_us>0 THEN poisoned WHEN writer<>'' THEN 1 ELSE 0 END,
+  deadline_us=CASE WHEN writer=?2 AND deadline_us>?4 THEN deadline_us ELSE ?4 END,
+writer=?2,version=version+1,lease_us=?3
+WHERE name=?1
+  AND released<>?2
+  AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='x' AND h.token=?2)
+  AND (
+    (writer=?2 AND deadline_us>0)
+      OR (deadline_us=0 AND NOT EXISTS(SELECT 1 FROM quorate_rwlock_holders h WHERE h.name=?1 AND h.kind='r'))
+  )
+RETURNING generation,poisoned;
+
+-- UPDATE quorate_rwlocks
+UPDATE quorate_rwlocks
+SET version=version+1,deadline_us=CASE WHEN deadline_us>?4 THEN deadline_us ELSE ?4 END
+WHERE name=?1 AND writer=?2 AND deadline_us>?3
+RETURNING writer,deadline_us-?4 AS beyond;
+
+-- UPDATE quorate_rwlocks
+UPDATE quorate_rwlocks
+SET writer=CASE WHEN poisoned=1 THEN writer ELSE '' END,released=?2,version=version+1,deadline_us=0
+WHERE name=?1 AND writer=?2 AND deadline_us>?3;
+
+-- UPDATE quorate_rwlocks
+UPDATE quorate_rwlocks SET version=version+1,deadline_us=0
+WHERE name=?1 AND writer=?2 AND deadline_us>?3;
+
+-- UPDATE quorate_rwlocks
+UPDATE quorate_rwlocks SET writer='',released=?2,version=version+1,deadline_us=0
+WHERE name=?1 AND writer=?2 AND deadline_us>?3;
+
+-- UPDATE quorate_schedules
+UPDATE quorate_schedules SET fired=?2,claimed_by='' WHERE name=?1 AND fired>?3 AND fired BETWEEN ?4 AND ?5;
+
+-- UPDATE quorate_ws_workspaces
+UPDATE quorate_ws_workspaces
+SET token=?3,hold='',head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END
+WHERE tenant_id=?1
+  AND workspace_id=?2
+  AND hold IN ('',?6)
+  AND NOT EXISTS(SELECT 1 FROM quorate_ws_events e WHERE e.tenant_id=?1 AND e.workspace_id=?2 AND e.event_id IN (?))
+RETURNING head_seq,head_ts;
+
+-- UPDATE quorate_ws_workspaces
+UPDATE quorate_ws_workspaces
+SET token=?3,hold='',head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END,
+  revision=revision+1
+WHERE tenant_id=?1 AND workspace_id=?2
+RETURNING head_seq,head_ts;
+
+-- ack outbox
+DELETE FROM outbox WHERE seq IN (?);
+
+-- ack outbox
+DELETE FROM outbox WHERE seq=?1;
+
+-- ack spawns
+DELETE FROM spawns WHERE seq IN (?);
+
+-- ack spawns
+DELETE FROM spawns WHERE seq=?1;
+
+-- ahead
+WITH w(id,at,token,summary,data,definition,list,moved,known,due) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+UPDATE executions
+SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+  AND w.id NOT IN (
+    SELECT i.execution_id
+    FROM quorate_inbox i
+    WHERE i.seq>(SELECT min(known) FROM w) AND i.parked=0 AND i.due<=(SELECT max(due) FROM w)
+  )
+RETURNING executions.id;
+
+-- ahead
+WITH w(id,at,token,summary,data,definition,list,moved,known,due) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+UPDATE executions
+SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+  AND w.id NOT IN (
+    SELECT i.execution_id
+    FROM quorate_inbox i
+    WHERE i.seq>(SELECT min(known) FROM w) AND i.parked=0 AND i.due<=(SELECT max(due) FROM w)
+  );
+
+-- ahead
+WITH w(id,at,token,summary,data,definition,list,moved,known,due) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+UPDATE executions
+SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+  AND w.id NOT IN (
+    SELECT i.execution_id
+    FROM quorate_inbox i
+    WHERE i.seq>(SELECT min(known) FROM w) AND i.parked=0 AND i.due<=(SELECT max(due) FROM w)
+  )
+RETURNING executions.id;
+
+-- ahead
+WITH w(id,at,token,summary,data,definition,list,moved,known,due) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+UPDATE executions
+SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+  AND w.id NOT IN (
+    SELECT i.execution_id
+    FROM quorate_inbox i
+    WHERE i.seq>(SELECT min(known) FROM w) AND i.parked=0 AND i.due<=(SELECT max(due) FROM w)
+  );
+
+-- any event
+SELECT 1 AS found
+WHERE EXISTS(SELECT 1 FROM quorate_inbox WHERE definition_id=?1 AND due=0 AND parked=0)
+  OR EXISTS(
+    SELECT 1
+    FROM quorate_inbox
+    WHERE execution_id=?2 AND (name IS NOT NULL OR due>0 OR parked=1) AND definition_id=?1 AND parked+0=0
+  );
+
+-- append
+WITH w(seq,id,fingerprint,place,next_place,token,behind,entry,parent) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent)
+SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w.entry,nullif(w.parent,'')
+FROM w
+  CROSS JOIN LATERAL (
+    SELECT checkpoints
+    FROM quorate_inbox
+    WHERE seq=w.seq AND w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 OFFSET 0 FOR KEY SHARE
+  ) i
+WHERE coalesce((SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id ORDER BY s.place DESC LIMIT 1),'')=w.behind
+ON CONFLICT(execution_id,place) DO NOTHING
+RETURNING token;
+
+-- append
+WITH w(seq,id,fingerprint,place,next_place,token,behind,entry,parent) AS (VALUES (?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_streams(execution_id,place,next_place,scope,token,entry,parent)
+SELECT w.id,w.place,w.next_place,i.checkpoints,w.token,w.entry,nullif(w.parent,'')
+FROM w
+  CROSS JOIN LATERAL (
+    SELECT checkpoints
+    FROM quorate_inbox
+    WHERE seq=w.seq AND w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 OFFSET 0 FOR KEY SHARE
+  ) i
+WHERE coalesce((SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id ORDER BY s.place DESC LIMIT 1),'')=w.behind
+ON CONFLICT(execution_id,place) DO NOTHING
+RETURNING token;
+
+-- append trace
+WITH w(id,entry,token) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+INSERT INTO trace(execution_id,idx,entry,token)
+SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry,w.token
+FROM w
+WHERE NOT EXISTS(SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token);
+
+-- append trace
+WITH w(id,entry,token) AS (VALUES (?,?,?))
+INSERT INTO trace(execution_id,idx,entry,token)
+SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry,w.token
+FROM w
+WHERE NOT EXISTS(SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token);
+
+-- application
+DELETE FROM quorate_labels WHERE execution_id=? AND name NOT LIKE '.%';
+
+-- application
+DELETE FROM quorate_replies WHERE execution_id=? AND call_id=? AND expires=?;
+
+-- application
+DELETE FROM quorate_replies WHERE execution_id=?;
+
+-- application
+DELETE FROM quorate_sent WHERE token IN (?);
+
+-- application
+DELETE FROM quorate_streams WHERE execution_id=? AND place>=?;
+
+-- application in a workspace
+INSERT INTO quorate_ws_runs(tenant_id,workspace_id,id,position,rule,scope_key,status,fired_seq,next_attempt_at,body)
+VALUES(
+  ?1,?2,?3,(SELECT COALESCE(max(p.position),0)+1 FROM quorate_ws_runs p WHERE p.tenant_id=?1 AND p.workspace_id=?2),?4,?5,?6,?7,
+    ?8,?9
+)
+ON CONFLICT(tenant_id,workspace_id,id) DO UPDATE
+SET rule=excluded.rule,scope_key=excluded.scope_key,status=excluded.status,fired_seq=excluded.fired_seq,
+  next_attempt_at=excluded.next_attempt_at,body=excluded.body;
+
+-- audit
+SELECT seq AS seq FROM quorate_inbox WHERE seq>? AND seq<=? ORDER BY seq LIMIT 1 OFFSET ?;
+
+-- audit
+SELECT seq AS seq,definition_id AS definition,execution_id AS id
+FROM quorate_inbox
+WHERE seq>? AND seq<=? AND due+0=0 AND parked+0=0
+ORDER BY seq
+LIMIT ?;
+
+-- backlog
+SELECT count(*) AS n,max(seq) AS last
+FROM (
+  SELECT seq AS seq,execution_id AS id
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?3,?1) AND definition_id<=?3 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT ?2
+) q;
+
+-- backlog
+SELECT seq AS seq,execution_id AS id
+FROM quorate_inbox
+WHERE (definition_id,seq)>(?3,?1) AND definition_id<=?3 AND due=0 AND parked=0
+ORDER BY definition_id,seq
+LIMIT ?2;
+
+-- backlog
+SELECT seq AS seq,id AS id
+FROM (
+  SELECT seq AS seq,execution_id AS id
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?3,?1) AND definition_id<=?3 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT ?2
+) q
+WHERE id=?4;
+
+-- cancel
+WITH w(id,token,path) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM timers t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id])
+  AND t.path=w.path
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1;
+
+-- cancel
+WITH w(id,token,path) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM timers t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND true;
+
+-- cancel
+WITH w(id,token,path) AS (VALUES (?,?,?))
+DELETE
+FROM timers t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id])
+  AND t.path=w.path
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1;
+
+-- cancel
+WITH w(id,token,path) AS (VALUES (?,?,?))
+DELETE
+FROM timers t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND true;
+
+-- changed executions
+DELETE FROM quorate_labels WHERE execution_id=? AND name=? AND value=?;
+
+-- changed executions
+SELECT l.execution_id AS id,l.name AS name,l.value AS version,
+  (SELECT rtrim(e.quorate_list,'+') FROM executions e WHERE e.id COLLATE "C"=l.execution_id) AS status
+FROM quorate_labels l
+WHERE l.name IN (?)
+ORDER BY l.name,l.value
+LIMIT ?;
+
+-- check
+SELECT 0;
+
+-- check
+SELECT count(*) AS n
+FROM (SELECT 1 AS one FROM quorate_inbox WHERE name IS NOT NULL AND parked=0 GROUP BY execution_id,name HAVING count(*)>1) q;
+
+-- check
+SELECT count(*) AS n
+FROM executions
+WHERE quorate_moved=0 AND quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+');
+
+-- check
+SELECT count(*) AS n
+FROM executions
+WHERE substring(data FROM '"withdrawn_up_to": *([0-9]{1,18})')::bigint>(
+  SELECT last_value-(NOT is_called)::int FROM quorate_inbox_seq_seq
+);
+
+-- check
+SELECT count(*) AS n
+FROM quorate_inbox i JOIN executions e ON e.id=i.execution_id
+WHERE e.definition_id<>i.definition_id AND i.definition_id NOT LIKE 'publisher:%';
+
+-- check
+SELECT count(*) AS n
+FROM unnest(ARRAY['quorate_send','quorate_receive','quorate_deleted','quorate_drop_stream']) name
+WHERE has_function_privilege('public',to_regproc(name),'EXECUTE');
+
+-- check
+SELECT count(*) AS n FROM executions WHERE quorate_listed<>version;
+
+-- check
+SELECT count(*) AS n FROM quorate_labels l WHERE NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=l.execution_id);
+
+-- check
+SELECT count(*) AS n FROM timers t WHERE NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=t.execution_id);
+
+-- check
+SELECT count(*) AS n WHERE NOT has_sequence_privilege('public',to_regclass('quorate_send_calls'),'SELECT');
+
+-- check
+WITH w(id,token) AS (VALUES (?,?))
+SELECT ('quorate repeats this batch without the commits that lost: '||count(*))::int
+FROM w
+WHERE (
+  (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1
+) IS NOT TRUE
+HAVING count(*)>0;
+
+-- checkpoint
+WITH w(seq,id,fingerprint,name,revision,at,bytes,data) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO quorate_checkpoints(execution_id,scope,name,revision,stored_at,bytes,data)
+SELECT w.id,i.checkpoints,w.name,w.revision,w.at,w.bytes,w.data
+FROM w
+  CROSS JOIN LATERAL (
+    SELECT checkpoints FROM quorate_inbox WHERE seq=w.seq AND w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 OFFSET 0
+  ) i
+ON CONFLICT(execution_id,scope,name) DO UPDATE
+SET revision=excluded.revision,stored_at=excluded.stored_at,bytes=excluded.bytes,data=excluded.data
+WHERE quorate_checkpoints.revision>0 AND quorate_checkpoints.revision<excluded.revision;
+
+-- checkpoint
+WITH w(seq,id,fingerprint,name,revision,at,bytes,data) AS (VALUES (?,?,?,?,?,?,?,?))
+INSERT INTO quorate_checkpoints(execution_id,scope,name,revision,stored_at,bytes,data)
+SELECT w.id,i.checkpoints,w.name,w.revision,w.at,w.bytes,w.data
+FROM w
+  CROSS JOIN LATERAL (
+    SELECT checkpoints FROM quorate_inbox WHERE seq=w.seq AND w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 OFFSET 0
+  ) i
+ON CONFLICT(execution_id,scope,name) DO UPDATE
+SET revision=excluded.revision,stored_at=excluded.stored_at,bytes=excluded.bytes,data=excluded.data
+WHERE quorate_checkpoints.revision>0 AND quorate_checkpoints.revision<excluded.revision;
+
+-- checkpoints
+WITH i AS (SELECT checkpoints AS scope FROM quorate_inbox WHERE seq=?1 AND execution_id=?2 AND strpos(event,?3)>0)
+SELECT p.name AS name,p.revision AS revision,p.earlier+p.bytes AS total,
+  (SELECT c.data FROM quorate_checkpoints c WHERE c.execution_id=?2 AND c.scope=i.scope AND c.name=p.name) AS data
+FROM i
+  LEFT JOIN (
+    SELECT name,revision,bytes,CAST(sum(bytes) OVER (ORDER BY name) AS BIGINT)-bytes AS earlier
+    FROM (
+      SELECT name,revision,bytes
+      FROM quorate_checkpoints
+      WHERE execution_id=?2 AND scope=(SELECT scope FROM i) AND name>?4
+      ORDER BY name
+      LIMIT 1000
+    ) q
+  ) p ON p.earlier<1048576
+ORDER BY p.name;
+
+-- child
+WITH w(id,token,place,child,finished,bytes,data) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO quorate_children(parent_id,place,child_id,finished,bytes,data)
+SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT(parent_id,place) DO UPDATE
+SET child_id=excluded.child_id,finished=excluded.finished,bytes=excluded.bytes,data=excluded.data;
+
+-- child
+WITH w(id,token,place,child,finished,bytes,data) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO quorate_children(parent_id,place,child_id,finished,bytes,data)
+SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data
+FROM w
+WHERE true
+ON CONFLICT(parent_id,place) DO UPDATE
+SET child_id=excluded.child_id,finished=excluded.finished,bytes=excluded.bytes,data=excluded.data;
+
+-- child
+WITH w(id,token,place,child,finished,bytes,data) AS (VALUES (?,?,?,?,?,?,?))
+INSERT INTO quorate_children(parent_id,place,child_id,finished,bytes,data)
+SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT(parent_id,place) DO UPDATE
+SET child_id=excluded.child_id,finished=excluded.finished,bytes=excluded.bytes,data=excluded.data;
+
+-- child
+WITH w(id,token,place,child,finished,bytes,data) AS (VALUES (?,?,?,?,?,?,?))
+INSERT INTO quorate_children(parent_id,place,child_id,finished,bytes,data)
+SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data
+FROM w
+WHERE true
+ON CONFLICT(parent_id,place) DO UPDATE
+SET child_id=excluded.child_id,finished=excluded.finished,bytes=excluded.bytes,data=excluded.data;
+
+-- children
+SELECT p.place AS place,p.child_id AS id,(SELECT c.data FROM quorate_children c WHERE c.parent_id=?1 AND c.place=p.place) AS data
+FROM (
+  SELECT place,child_id,sum(bytes) OVER (ORDER BY place)-bytes AS earlier
+  FROM (
+    SELECT place,child_id,bytes
+    FROM quorate_children
+    WHERE parent_id||''=?1 AND place+0>?2 AND child_id IN (?) AND finished=0
+    ORDER BY place
+    LIMIT 500
+  ) q
+) p
+WHERE p.earlier<4194304
+ORDER BY p.place;
+
+-- children
+SELECT p.place AS place,p.child_id AS id,(SELECT c.data FROM quorate_children c WHERE c.parent_id=?1 AND c.place=p.place) AS data
+FROM (
+  SELECT place,child_id,sum(bytes) OVER (ORDER BY place)-bytes AS earlier
+  FROM (
+    SELECT place,child_id,bytes FROM quorate_children WHERE parent_id=?1 AND place>?2 AND finished=0 ORDER BY place LIMIT 500
+  ) q
+) p
+WHERE p.earlier<4194304
+ORDER BY p.place;
+
+-- children
+SELECT p.place AS place,p.child_id AS id,(SELECT c.data FROM quorate_children c WHERE c.parent_id=?1 AND c.place=p.place) AS data
+FROM (
+  SELECT place,child_id,sum(bytes) OVER (ORDER BY place)-bytes AS earlier
+  FROM (SELECT place,child_id,bytes FROM quorate_children WHERE parent_id=?1 AND place>?2 ORDER BY place LIMIT 500) q
+) p
+WHERE p.earlier<4194304
+ORDER BY p.place;
+
+-- count
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM quorate_labels l CROSS JOIN executions e
+  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=?
+  LIMIT ?
+) q;
+
+-- count
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM quorate_labels l CROSS JOIN executions e
+  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=? AND e.definition_id=? AND e.quorate_list IN (?)
+  LIMIT ?
+) q;
+
+-- count
+SELECT count(*) AS n
+FROM (SELECT e.id AS id FROM executions e WHERE true AND e.id COLLATE "C"<? AND e.id COLLATE "C">=? LIMIT ?) q;
+
+-- count
+SELECT count(*) AS n FROM (SELECT e.id AS id FROM executions e WHERE true LIMIT ?) q;
+
+-- count
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x
+        AND p.quorate_list=k.y
+        AND p.quorate_moved>0
+        AND p.quorate_moved<?
+        AND (p.quorate_moved<? OR p.commit_token<?)
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  LIMIT ?
+) q;
+
+-- count
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x
+        AND p.quorate_list=k.y
+        AND p.quorate_moved>0
+        AND p.quorate_moved<?
+        AND p.id COLLATE "C"<?
+        AND p.id COLLATE "C">=?
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=ANY(ARRAY[d.x]) AND p.quorate_list=k.y
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x
+        AND p.quorate_list=k.y
+        AND p.quorate_moved>0
+        AND p.quorate_moved<?
+        AND p.id COLLATE "C"<?
+        AND p.id COLLATE "C">=?
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<?
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  LIMIT ?
+) q;
+
+-- count events
+SELECT pg_sequence_last_value(s::regclass) AS n
+FROM pg_get_serial_sequence('quorate_inbox','seq') s
+WHERE has_sequence_privilege(s,'USAGE,SELECT');
+
+-- count jobs
+SELECT r.state AS state,count(*) AS n
+FROM (
+  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+    CASE
+      WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
+      WHEN (q.due IN (1,2) OR q.parked=1)
+        AND NOT CASE
+          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+          WHEN strpos(q.event,'"start"')=0 THEN false
+          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        END
+        THEN NULL
+      WHEN NOT coalesce(
+        (
+          SELECT CASE
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              THEN q.seq<=CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+        THEN CASE
+          WHEN q.parked=1 THEN 'parked'
+          WHEN CASE
+            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+          END>0
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            THEN 'running'
+          WHEN q.attempts>0 THEN 'retrying'
+          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+          ELSE 'queued'
+        END
+    END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
+  ORDER BY definition_id DESC,q.seq DESC
+  LIMIT 1001
+) r
+GROUP BY r.state;
+
+-- count jobs
+SELECT r.state AS state,count(*) AS n
+FROM (
+  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+    CASE
+      WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL AND q.definition_id=substr(?5,2))
+        THEN NULL
+      WHEN (q.due IN (1,2) OR q.parked=1)
+        AND NOT CASE
+          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+          WHEN strpos(q.event,'"start"')=0 THEN false
+          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        END
+        THEN NULL
+      WHEN NOT coalesce(
+        (
+          SELECT CASE
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              THEN q.seq<=CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+        THEN CASE
+          WHEN q.parked=1 THEN 'parked'
+          WHEN CASE
+            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+          END>0
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            THEN 'running'
+          WHEN q.attempts>0 THEN 'retrying'
+          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+          ELSE 'queued'
+        END
+    END AS state
+  FROM quorate_inbox q
+  WHERE due>0 AND parked=0 AND due<=?1 AND (due,seq)<(?4,?3)
+  ORDER BY q.due DESC,q.seq DESC
+  LIMIT 1001
+) r
+GROUP BY r.state;
+
+-- count jobs
+SELECT r.state AS state,count(*) AS n
+FROM (
+  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+    CASE
+      WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
+      WHEN (q.due IN (1,2) OR q.parked=1)
+        AND NOT CASE
+          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+          WHEN strpos(q.event,'"start"')=0 THEN false
+          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        END
+        THEN NULL
+      WHEN NOT coalesce(
+        (
+          SELECT CASE
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              THEN q.seq<=CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+        THEN CASE
+          WHEN q.parked=1 THEN 'parked'
+          WHEN CASE
+            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+          END>0
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            THEN 'running'
+          WHEN q.attempts>0 THEN 'retrying'
+          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+          ELSE 'queued'
+        END
+    END AS state
+  FROM quorate_inbox q
+  WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
+  ORDER BY definition_id DESC,q.seq DESC
+  LIMIT 1001
+) r
+GROUP BY r.state;
+
+-- count jobs
+SELECT r.state AS state,count(*) AS n
+FROM (
+  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+    CASE
+      WHEN NOT (true) THEN NULL
+      WHEN (q.due IN (1,2) OR q.parked=1)
+        AND NOT CASE
+          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+          WHEN strpos(q.event,'"start"')=0 THEN false
+          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        END
+        THEN NULL
+      WHEN NOT coalesce(
+        (
+          SELECT CASE
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              THEN q.seq<=CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+        THEN CASE
+          WHEN q.parked=1 THEN 'parked'
+          WHEN CASE
+            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+          END>0
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            THEN 'running'
+          WHEN q.attempts>0 THEN 'retrying'
+          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+          ELSE 'queued'
+        END
+    END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(1,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=1
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
+  LIMIT 1001
+) r
+GROUP BY r.state;
+
+-- count jobs
+SELECT r.state AS state,count(*) AS n
+FROM (
+  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+    CASE
+      WHEN NOT (true) THEN NULL
+      WHEN (q.due IN (1,2) OR q.parked=1)
+        AND NOT CASE
+          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+          WHEN strpos(q.event,'"start"')=0 THEN false
+          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        END
+        THEN NULL
+      WHEN NOT coalesce(
+        (
+          SELECT CASE
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              THEN q.seq<=CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+        THEN CASE
+          WHEN q.parked=1 THEN 'parked'
+          WHEN CASE
+            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+          END>0
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            THEN 'running'
+          WHEN q.attempts>0 THEN 'retrying'
+          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+          ELSE 'queued'
+        END
+    END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(2,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=2
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
+  LIMIT 1001
+) r
+GROUP BY r.state;
+
+-- count jobs
+SELECT r.state AS state,count(*) AS n
+FROM (
+  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+    CASE
+      WHEN NOT (true) THEN NULL
+      WHEN (q.due IN (1,2) OR q.parked=1)
+        AND NOT CASE
+          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+          WHEN strpos(q.event,'"start"')=0 THEN false
+          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        END
+        THEN NULL
+      WHEN NOT coalesce(
+        (
+          SELECT CASE
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              THEN q.seq<=CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+        THEN CASE
+          WHEN q.parked=1 THEN 'parked'
+          WHEN CASE
+            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+          END>0
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            THEN 'running'
+          WHEN q.attempts>0 THEN 'retrying'
+          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+          ELSE 'queued'
+        END
+    END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(3,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=3
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
+  LIMIT 1001
+) r
+GROUP BY r.state;
+
+-- count jobs
+SELECT r.state AS state,count(*) AS n
+FROM (
+  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+    CASE
+      WHEN NOT (true) THEN NULL
+      WHEN (q.due IN (1,2) OR q.parked=1)
+        AND NOT CASE
+          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+          WHEN strpos(q.event,'"start"')=0 THEN false
+          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        END
+        THEN NULL
+      WHEN NOT coalesce(
+        (
+          SELECT CASE
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              THEN q.seq<=CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+        THEN CASE
+          WHEN q.parked=1 THEN 'parked'
+          WHEN CASE
+            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+          END>0
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            THEN 'running'
+          WHEN q.attempts>0 THEN 'retrying'
+          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+          ELSE 'queued'
+        END
+    END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL
+    AND (attempts+retry_at+parked>0 OR error<>'')
+    AND definition_id=substr(?4,2)
+    AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(4,?3)
+    AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=4
+  ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+    q.seq DESC
+  LIMIT 1001
+) r
+GROUP BY r.state;
+
+-- create
+INSERT INTO executions(
+  id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
+)
+VALUES(?1,?2,1,?3,?4,?5,?6,1,?7,?8,pg_current_xact_id())
+ON CONFLICT(id) DO NOTHING;
+
+-- create
+WITH w(id,definition,token,created,moved,list,summary,data) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO executions(
+  id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
+)
+SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id()
+FROM w
+ON CONFLICT(id) DO NOTHING
+RETURNING id;
+
+-- create
+WITH w(id,definition,token,created,moved,list,summary,data) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO executions(
+  id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
+)
+SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id()
+FROM w;
+
+-- create
+WITH w(id,definition,token,created,moved,list,summary,data) AS (VALUES (?,?,?,?,?,?,?,?))
+INSERT INTO executions(
+  id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
+)
+SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id()
+FROM w;
+
+-- create
+WITH w(id,definition,token,created,moved,list,summary,data,takes,fingerprints) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO executions(
+  id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
+)
+SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id()
+FROM w
+WHERE CASE
+  WHEN cardinality(w.takes::bigint[])=1
+    THEN (
+      SELECT i.execution_id=w.id AND strpos(i.event,(w.fingerprints::text[])[1])>0
+      FROM quorate_inbox i
+      WHERE i.seq=(w.takes::bigint[])[1]
+    )
+  ELSE (
+    SELECT count(*)
+    FROM unnest(w.takes::bigint[],w.fingerprints::text[]) t(seq,fingerprint)
+    WHERE (SELECT i.execution_id=w.id AND strpos(i.event,t.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=t.seq) IS NOT TRUE
+  )=0
+END
+ON CONFLICT(id) DO NOTHING
+RETURNING id;
+
+-- create
+WITH w(id,definition,token,created,moved,list,summary,data,takes,fingerprints) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+INSERT INTO executions(
+  id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
+)
+SELECT w.id,w.definition,1,w.token,w.created,w.moved,w.list,1,w.summary,w.data,pg_current_xact_id()
+FROM w
+WHERE CASE
+  WHEN cardinality(w.takes::bigint[])=1
+    THEN (
+      SELECT i.execution_id=w.id AND strpos(i.event,(w.fingerprints::text[])[1])>0
+      FROM quorate_inbox i
+      WHERE i.seq=(w.takes::bigint[])[1]
+    )
+  ELSE (
+    SELECT count(*)
+    FROM unnest(w.takes::bigint[],w.fingerprints::text[]) t(seq,fingerprint)
+    WHERE (SELECT i.execution_id=w.id AND strpos(i.event,t.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=t.seq) IS NOT TRUE
+  )=0
+END
+ON CONFLICT(id) DO NOTHING
+RETURNING id;
+
+-- defer
+WITH w(
+  seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors
+) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?,?))
+UPDATE quorate_inbox
+SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,
+  exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,
+  slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END
+FROM w
+WHERE quorate_inbox.seq=ANY(ARRAY[w.seq])
+  AND w.id IN ('',execution_id)
+  AND strpos(event,w.fingerprint)>0
+  AND quorate_inbox.parked=0
+  AND quorate_inbox.attempts<=w.attempts;
+
+-- defer
+WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),
+    unnest(?)
+)
+UPDATE quorate_inbox
+SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,
+  exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,
+  slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END
+FROM w
+WHERE quorate_inbox.seq=ANY(ARRAY[w.seq])
+  AND w.id IN ('',execution_id)
+  AND strpos(event,w.fingerprint)>0
+  AND quorate_inbox.parked=0
+  AND quorate_inbox.attempts<=w.attempts;
+
+-- definition
+SELECT definition_id AS definition FROM executions WHERE id=?;
+
+-- definitions
+SELECT min(definition_id) AS next
+FROM quorate_inbox
+WHERE name IS NULL AND (attempts+retry_at+parked>0 OR error<>'') AND definition_id>substr(?,2);
+
+-- definitions
+SELECT min(definition_id) AS next FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>substr(?,2);
+
+-- definitions
+SELECT min(definition_id) AS next FROM quorate_inbox WHERE name IS NULL AND due+parked>0 AND definition_id>substr(?,2);
+
+-- definitions
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x<>'';
+
+-- definitions
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions n
+  WHERE true
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE true AND n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x IS NOT NULL;
+
+-- definitions
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM quorate_inbox n
+  WHERE n.due=0 AND n.parked=0
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM quorate_inbox n WHERE n.due=0 AND n.parked=0 AND n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x IS NOT NULL;
+
+-- delayed events
+SELECT definition_id AS definition,count(*) AS n
+FROM (SELECT definition_id FROM quorate_inbox WHERE due>0 AND parked=0 AND due>? ORDER BY due,seq LIMIT ?) q
+GROUP BY definition_id;
+
+-- delayed events
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE execution_id=? AND (name IS NOT NULL OR due>0 OR parked=1) AND parked=0
+ORDER BY seq
+LIMIT 1000;
+
+-- delete
+WITH w(id,at) AS (VALUES (?,?))
+DELETE
+FROM executions e USING w
+WHERE e.id=ANY(ARRAY[w.id]) AND w.at IN (e.version||':'||e.commit_token,e.version::text);
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM processed_events
+WHERE true AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_children
+WHERE true AND parent_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_inbox
+WHERE (execution_id IN (SELECT w.id FROM w)) IS TRUE
+  AND seq=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_labels
+WHERE true AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_received
+WHERE true AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_replies
+WHERE true AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_sent
+WHERE true AND token=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_streams
+WHERE true AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM timers
+WHERE true AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM trace
+WHERE true AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete timer
+WITH w(id,path,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM timers t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at]);
+
+-- delete timer
+WITH w(id,path,at) AS (VALUES (?,?,?))
+DELETE
+FROM timers t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at]);
+
+-- demand
+SELECT definition AS definition,executions AS executions FROM quorate_demand;
+
+-- drop
+WITH w(seq,id,fingerprint) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM quorate_inbox
+WHERE seq=ANY(
+  ARRAY(
+    SELECT w.seq
+    FROM w
+    WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq)
+  )
+);
+
+-- drop
+WITH w(seq,id,fingerprint) AS (VALUES (?,?,?))
+DELETE
+FROM quorate_inbox
+WHERE seq=ANY(
+  ARRAY(
+    SELECT w.seq
+    FROM w
+    WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq)
+  )
+);
+
+-- due events
+SELECT count(*) AS n,max(q.seq) AS last
+FROM (
+  SELECT seq,execution_id,name
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT ?3
+) q;
+
+-- due events
+SELECT count(*) AS n,sum(CASE WHEN q.retry_at>?1 THEN 1 ELSE 0 END) AS held,
+  sum(CASE WHEN q.retry_at>?1 AND (q.attempts>0 OR q.slot<0) THEN 1 ELSE 0 END) AS retrying,max(q.seq) AS last
+FROM (
+  SELECT seq,definition_id,execution_id,slot,due,attempts,retry_at,error
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?2,0) AND definition_id<=?2 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT ?3
+) q;
+
+-- due events
+SELECT q.seq AS seq
+FROM (
+  SELECT seq,execution_id,name
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT ?3
+) q
+WHERE q.execution_id=?4 AND q.name IS NULL;
+
+-- due events
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE seq IN (?) AND due+0=0 AND parked+0=0
+ORDER BY seq;
+
+-- due timers
+SELECT execution_id AS id,path AS path,fire_at AS fire_at
+FROM timers
+WHERE fire_at<=? AND (fire_at,execution_id,path)>(?,?,?)
+ORDER BY fire_at,execution_id,path
+LIMIT ?;
+
+-- due timers
+SELECT execution_id AS id,path AS path,fire_at AS fire_at FROM timers WHERE fire_at<=? ORDER BY fire_at,execution_id,path LIMIT ?;
+
+-- duplicates
+SELECT seq AS seq,checkpoints AS checkpoints,due AS due
+FROM quorate_inbox
+WHERE execution_id=?1
+  AND (name IS NOT NULL OR due>0 OR parked=1)
+  AND definition_id||''=?2
+  AND parked+0=0
+  AND seq+0<>?3
+  AND event LIKE '%"quorate_unique"%'
+  AND (due+0<=?5 OR checkpoints<>0)
+  AND (SELECT own.checkpoints FROM quorate_inbox own WHERE own.seq=?3)=0
+LIMIT ?4;
+
+-- emit
+WITH w(n,id,token,target,event) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?))
+INSERT INTO outbox(target_id,event)
+SELECT w.target,w.event
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ORDER BY w.n
+RETURNING seq;
+
+-- emit
+WITH w(n,id,token,target,event) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?))
+INSERT INTO outbox(target_id,event)
+SELECT w.target,w.event
+FROM w
+WHERE true
+ORDER BY w.n
+RETURNING seq;
+
+-- emit
+WITH w(n,id,token,target,event) AS (VALUES (?,?,?,?,?))
+INSERT INTO outbox(target_id,event)
+SELECT w.target,w.event
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ORDER BY w.n
+RETURNING seq;
+
+-- emit
+WITH w(n,id,token,target,event) AS (VALUES (?,?,?,?,?))
+INSERT INTO outbox(target_id,event)
+SELECT w.target,w.event
+FROM w
+WHERE true
+ORDER BY w.n
+RETURNING seq;
+
+-- end of change
+UPDATE trace SET entry=?1 WHERE execution_id=?2 AND entry IN (?1,?3);
+
+-- end of stream
+SELECT (SELECT CASE WHEN CAST(execution_id AS TEXT)=?2 THEN strpos(event,?3) END FROM quorate_inbox WHERE seq=?1) AS found,
+  (SELECT next_place FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1) AS place,
+  (SELECT token FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1) AS behind,
+  (SELECT token FROM quorate_streams WHERE execution_id=?2 AND place=?4) AS token;
+
+-- erase
+DELETE FROM quorate_sent WHERE token IN (?);
+
+-- erase
+WITH w(id,created) AS (VALUES (?,?)) DELETE FROM executions e USING w WHERE e.id=ANY(ARRAY[w.id]) AND e.quorate_created=w.created;
+
+-- erase
+WITH w(id,parent) AS (VALUES (?,?))
+UPDATE quorate_streams
+SET entry='',parent=NULL,scope=0
+WHERE parent IS NOT NULL AND (parent,execution_id) IN (SELECT w.parent,w.id FROM w);
+
+-- erase
+WITH w(seq,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_inbox
+WHERE seq=ANY(ARRAY(SELECT w.seq FROM w WHERE (SELECT CAST(q.execution_id AS TEXT) FROM quorate_inbox q WHERE q.seq=w.seq)=w.id));
+
+-- erase
+WITH w(seq,id) AS (VALUES (?,?))
+DELETE
+FROM spawns
+WHERE seq=ANY(ARRAY(SELECT w.seq FROM w WHERE (SELECT CAST(q.parent_id AS TEXT) FROM spawns q WHERE q.seq=w.seq)=w.id));
+
+-- erased children
+SELECT child_id AS id,place AS place FROM quorate_children WHERE parent_id=? AND place>? ORDER BY place LIMIT 1000;
+
+-- erased children
+SELECT execution_id AS id,value AS parent
+FROM quorate_labels
+WHERE name='.parent' AND (value,execution_id)>(substr(?,2),substr(?,2)) AND value<substr(?,2)
+ORDER BY value,execution_id
+LIMIT 5000;
+
+-- erased children
+SELECT execution_id AS id,value AS parent
+FROM quorate_labels
+WHERE name='.parent' AND value IN (?)
+ORDER BY value,execution_id
+LIMIT 5000;
+
+-- erased events
+SELECT definition_id AS definition
+FROM quorate_inbox
+WHERE due=0 AND parked=0 AND definition_id>substr(?,2)
+ORDER BY definition_id,seq
+LIMIT 1;
+
+-- erased events
+SELECT seq AS seq,execution_id AS id,definition_id AS definition,
+  CASE
+    WHEN strpos(event,'"parent":')>0
+      THEN CASE
+        WHEN quorate_json(event,'kind')='start' THEN quorate_json(quorate_json(quorate_json(event,'meta'),'parent'),'ID')
+      END
+  END AS parent,
+  parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
+  CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
+  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
+      THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
+  END AS behalf
+FROM quorate_inbox
+WHERE (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?);
+
+-- erased events
+SELECT seq AS seq,execution_id AS id,definition_id AS definition,
+  CASE
+    WHEN strpos(event,'"parent":')>0
+      THEN CASE
+        WHEN quorate_json(event,'kind')='start' THEN quorate_json(quorate_json(quorate_json(event,'meta'),'parent'),'ID')
+      END
+  END AS parent,
+  parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
+  CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
+  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
+      THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
+  END AS behalf
+FROM quorate_inbox
+WHERE due=0 AND parked=0 AND (definition_id,seq)>(substr(?2,2),?1) AND definition_id<=substr(?2,2)
+ORDER BY definition_id,seq
+LIMIT 1000;
+
+-- erased events
+SELECT seq AS seq,execution_id AS id,definition_id AS definition,
+  CASE
+    WHEN strpos(event,'"parent":')>0
+      THEN CASE
+        WHEN quorate_json(event,'kind')='start' THEN quorate_json(quorate_json(quorate_json(event,'meta'),'parent'),'ID')
+      END
+  END AS parent,
+  parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
+  CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
+  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
+      THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
+  END AS behalf
+FROM quorate_inbox
+WHERE due>0 AND parked=0 AND (due,seq)>(?2,?1) AND due<=?2
+ORDER BY due,seq
+LIMIT 1000;
+
+-- erased events
+SELECT seq AS seq,execution_id AS id,definition_id AS definition,
+  CASE
+    WHEN strpos(event,'"parent":')>0
+      THEN CASE
+        WHEN quorate_json(event,'kind')='start' THEN quorate_json(quorate_json(quorate_json(event,'meta'),'parent'),'ID')
+      END
+  END AS parent,
+  parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
+  CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
+  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
+      THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
+  END AS behalf
+FROM quorate_inbox
+WHERE parked=1 AND seq>?1
+ORDER BY seq
+LIMIT 1000;
+
+-- erased executions
+SELECT id AS id,definition_id AS definition,quorate_created AS created,quorate_list AS list,
+  (SELECT l.value FROM quorate_labels l WHERE l.execution_id=CAST(executions.id AS TEXT) AND l.name='.parent') AS parent,
+  CASE WHEN CAST(data AS TEXT) LIKE '%"running_children"%' THEN 1 END AS children,
+  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_parent_mark"%' THEN 1 END AS chosen,
+  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_calling_runs"%' THEN 1 END AS called,
+  CASE
+    WHEN strpos(CAST(data AS TEXT),'"quorate_on_behalf_of"')>0
+      THEN quorate_json(quorate_json(CAST(data AS TEXT),'history'),'quorate_on_behalf_of')
+  END AS behalf,
+  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_workflow"%' THEN 1 END AS run,
+  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_reusable"%' THEN 1 END AS reusable
+FROM executions
+WHERE id IN (?);
+
+-- erased ids
+SELECT execution_id AS id FROM quorate_inbox WHERE (name IS NOT NULL OR due>0 OR parked=1) AND execution_id=? LIMIT 1;
+
+-- erased ids
+SELECT execution_id AS id FROM quorate_received WHERE true AND execution_id=? LIMIT 1;
+
+-- erased ids
+SELECT execution_id AS id FROM quorate_replies WHERE true AND execution_id=? LIMIT 1;
+
+-- erased ids
+SELECT execution_id AS id FROM quorate_streams WHERE true AND execution_id=? LIMIT 1;
+
+-- erased ids
+SELECT execution_id AS id FROM trace WHERE true AND execution_id=? LIMIT 1;
+
+-- erased ids
+SELECT execution_id COLLATE "C" AS id
+FROM quorate_inbox
+WHERE (name IS NOT NULL OR due>0 OR parked=1) AND execution_id COLLATE "C">=substr(?,2) AND execution_id COLLATE "C"<substr(?,2)
+ORDER BY execution_id COLLATE "C"
+LIMIT 1000;
+
+-- erased ids
+SELECT execution_id COLLATE "C" AS id
+FROM quorate_received
+WHERE true AND execution_id COLLATE "C">=substr(?,2) AND execution_id COLLATE "C"<substr(?,2)
+ORDER BY execution_id COLLATE "C"
+LIMIT 1000;
+
+-- erased ids
+SELECT execution_id COLLATE "C" AS id
+FROM quorate_replies
+WHERE true AND execution_id COLLATE "C">=substr(?,2) AND execution_id COLLATE "C"<substr(?,2)
+ORDER BY execution_id COLLATE "C"
+LIMIT 1000;
+
+-- erased ids
+SELECT execution_id COLLATE "C" AS id
+FROM quorate_streams
+WHERE true AND execution_id COLLATE "C">=substr(?,2) AND execution_id COLLATE "C"<substr(?,2)
+ORDER BY execution_id COLLATE "C"
+LIMIT 1000;
+
+-- erased ids
+SELECT execution_id COLLATE "C" AS id
+FROM trace
+WHERE true AND execution_id COLLATE "C">=substr(?,2) AND execution_id COLLATE "C"<substr(?,2)
+ORDER BY execution_id COLLATE "C"
+LIMIT 1000;
+
+-- erased ids
+SELECT id AS id FROM executions WHERE true AND id=? LIMIT 1;
+
+-- erased ids
+SELECT id COLLATE "C" AS id
+FROM executions
+WHERE true AND id COLLATE "C">=substr(?,2) AND id COLLATE "C"<substr(?,2)
+ORDER BY id COLLATE "C"
+LIMIT 1000;
+
+-- erased streams
+SELECT DISTINCT execution_id AS id,parent AS parent FROM quorate_streams WHERE execution_id IN (?) AND entry<>'';
+
+-- erased streams
+SELECT id AS id,count(*) AS entries
+FROM (
+  SELECT execution_id AS id
+  FROM quorate_streams
+  WHERE parent>=substr(?,2) AND parent<substr(?,2)
+  ORDER BY parent,execution_id
+  LIMIT 50000
+) s
+GROUP BY id;
+
+-- erased streams
+SELECT id AS id,count(*) AS entries
+FROM (SELECT execution_id AS id FROM quorate_streams WHERE parent IN (?) ORDER BY parent,execution_id LIMIT 50000) s
+GROUP BY id;
+
+-- erasing
+INSERT INTO quorate_erasing(target,chosen,execution_id) VALUES (?,?,?) ON CONFLICT DO NOTHING;
+
+-- erasing
+WITH w(target,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_erasing n USING w
+WHERE n.target=w.target AND n.execution_id=ANY(ARRAY[w.id]);
+
+-- errors
+WITH RECURSIVE g(error) AS (
+  SELECT min(value)
+  FROM quorate_labels
+  WHERE name='.error' AND value>''
+  UNION ALL
+  SELECT (SELECT min(l.value) FROM quorate_labels l WHERE l.name='.error' AND l.value>g.error)
+  FROM g
+  WHERE g.error IS NOT NULL
+)
+SELECT g.error AS error,
+  (SELECT count(*) FROM (SELECT 1 FROM quorate_labels l WHERE l.name='.error' AND l.value=g.error LIMIT 1001) c) AS n
+FROM g
+WHERE g.error IS NOT NULL
+LIMIT ?;
+
+-- events of many
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT definition_id,execution_id,seq,parked
+  FROM quorate_inbox
+  WHERE due=0
+    AND parked=0
+    AND definition_id=?1
+    AND name IS NULL
+    AND seq+0>?2
+    AND execution_id IN (substr(?,2))
+    AND (parked+0=1 OR retry_at>0 AND (attempts>0 OR slot<0) OR error LIKE '%,hung')
+  UNION ALL
+  SELECT definition_id,execution_id,seq,parked
+  FROM quorate_inbox
+  WHERE (name IS NOT NULL OR due>0 OR parked=1)
+    AND definition_id||''=?1
+    AND seq+0>?2
+    AND execution_id IN (substr(?,2))
+    AND (parked+0=1 OR retry_at>0 AND (attempts>0 OR slot<0) OR error LIKE '%,hung')
+) q
+ORDER BY q.seq+0
+LIMIT 5000;
+
+-- events of many
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT definition_id,execution_id,seq,parked
+  FROM quorate_inbox
+  WHERE due=0 AND parked=0 AND definition_id=?1 AND name IS NULL AND seq+0>?2 AND execution_id IN (substr(?,2))
+  UNION ALL
+  SELECT definition_id,execution_id,seq,parked
+  FROM quorate_inbox
+  WHERE (name IS NOT NULL OR due>0 OR parked=1) AND definition_id||''=?1 AND seq+0>?2 AND execution_id IN (substr(?,2))
+) q
+ORDER BY q.seq+0
+LIMIT 5000;
+
+-- expired executions
+SELECT *
+FROM (
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='DONE'
+    AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id COLLATE "C"
+  LIMIT ?5
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='DONE+'
+    AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id COLLATE "C"
+  LIMIT ?5
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='CANCELLED'
+    AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id COLLATE "C"
+  LIMIT ?5
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='CANCELLED+'
+    AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id COLLATE "C"
+  LIMIT ?5
+) q
+ORDER BY moved,id
+LIMIT ?5;
+
+-- expired executions
+SELECT *
+FROM (
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='FAILED'
+    AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id COLLATE "C"
+  LIMIT ?5
+) q
+UNION ALL
+SELECT *
+FROM (
+  SELECT id COLLATE "C" AS id,version AS version,commit_token AS token,quorate_moved AS moved
+  FROM executions
+  WHERE definition_id=?1
+    AND quorate_list='FAILED+'
+    AND (quorate_moved,id COLLATE "C")>(?2,substr(?3,2))
+    AND quorate_moved<?4
+    AND quorate_moved<?6
+  ORDER BY quorate_moved,id COLLATE "C"
+  LIMIT ?5
+) q
+ORDER BY moved,id
+LIMIT ?5;
+
+-- expired rows
+SELECT count(*) AS n,max(expires) AS last
+FROM (SELECT expires FROM quorate_replies WHERE expires>=?1 AND expires<?2 ORDER BY expires LIMIT ?3) q;
+
+-- expired rows
+SELECT count(*) AS n,max(token) AS last
+FROM (SELECT token FROM quorate_sent WHERE token>=?1 AND token<?2 ORDER BY token LIMIT ?3) q;
+
+-- failed events
+SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  FROM (
+    SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
+    FROM quorate_inbox
+    WHERE definition_id IN (?) AND due=0 AND parked=0
+    ORDER BY definition_id,seq
+    LIMIT ?
+  ) q
+  WHERE (retry_at>0 AND (q.attempts>0 OR q.slot<0) OR error LIKE '%,hung') AND definition_id=?
+  ORDER BY seq DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- failed events
+SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  FROM (
+    SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
+    FROM quorate_inbox
+    WHERE definition_id IN (?) AND due=0 AND parked=0
+    ORDER BY definition_id,seq
+    LIMIT ?
+  ) q
+  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0)
+  ORDER BY seq DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- failed events
+SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  FROM (
+    SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
+    FROM quorate_inbox
+    WHERE definition_id IN (?) AND due=0 AND parked=0
+    ORDER BY definition_id,seq
+    LIMIT ?
+  ) q
+  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0) AND definition_id=?
+  ORDER BY seq DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- failed events
+SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  FROM (
+    SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
+    FROM quorate_inbox
+    WHERE due>0 AND parked=0 AND due<=?
+    ORDER BY due,seq
+    LIMIT ?
+  ) q
+  WHERE (retry_at>0 AND (q.attempts>0 OR q.slot<0) OR error LIKE '%,hung') AND definition_id=?
+  ORDER BY seq DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- failed events
+SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  FROM (
+    SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
+    FROM quorate_inbox
+    WHERE due>0 AND parked=0 AND due<=?
+    ORDER BY due,seq
+    LIMIT ?
+  ) q
+  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0)
+  ORDER BY seq DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- failed events
+SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  FROM (
+    SELECT seq,definition_id,execution_id,slot,attempts,retry_at,error
+    FROM quorate_inbox
+    WHERE due>0 AND parked=0 AND due<=?
+    ORDER BY due,seq
+    LIMIT ?
+  ) q
+  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0) AND definition_id=?
+  ORDER BY seq DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- failed events
+SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  FROM quorate_inbox
+  WHERE parked=1
+  ORDER BY seq DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- failed events
+SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  FROM quorate_inbox
+  WHERE parked=1 AND definition_id=?
+  ORDER BY seq DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- failed events
+SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  FROM quorate_inbox
+  WHERE parked=1 AND execution_id=?
+  ORDER BY seq DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- find event
+SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND coalesce(name,'')='' AND definition_id||''=?2
+ORDER BY parked,CASE WHEN parked=0 AND (attempts+retry_at>0 OR error<>'') THEN 0 ELSE 1 END,
+  CASE WHEN parked=0 THEN due ELSE 0 END,seq+0
+LIMIT ?3 OFFSET ?4;
+
+-- find event
+SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND definition_id=?4 AND seq+0>?2
+ORDER BY seq+0
+LIMIT ?3;
+
+-- find event
+SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE execution_id=?1 AND due=0 AND parked=0 AND (definition_id,seq)>(?4,?2) AND definition_id<=?4
+ORDER BY definition_id,seq
+LIMIT ?3;
+
+-- find event
+SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE execution_id=?1 AND name IS NULL AND strpos(event,'"start"')>0 AND due+parked=0 AND definition_id||''=?4 AND seq+0>?2
+ORDER BY seq+0
+LIMIT ?3;
+
+-- finished executions
+SELECT count(*) AS n,min(quorate_moved) AS first
+FROM (
+  SELECT *
+  FROM (
+    SELECT quorate_moved
+    FROM executions
+    WHERE definition_id=?1 AND quorate_list='DONE' AND quorate_moved>=?2 AND quorate_moved<?3
+    ORDER BY quorate_moved
+    LIMIT ?4
+  ) q
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT quorate_moved
+    FROM executions
+    WHERE definition_id=?1 AND quorate_list='DONE+' AND quorate_moved>=?2 AND quorate_moved<?3
+    ORDER BY quorate_moved
+    LIMIT ?4
+  ) q
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT quorate_moved
+    FROM executions
+    WHERE definition_id=?1 AND quorate_list='CANCELLED' AND quorate_moved>=?2 AND quorate_moved<?3
+    ORDER BY quorate_moved
+    LIMIT ?4
+  ) q
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT quorate_moved
+    FROM executions
+    WHERE definition_id=?1 AND quorate_list='CANCELLED+' AND quorate_moved>=?2 AND quorate_moved<?3
+    ORDER BY quorate_moved
+    LIMIT ?4
+  ) q
+) q;
+
+-- finished executions
+SELECT count(*) AS n,min(quorate_moved) AS first
+FROM (
+  SELECT *
+  FROM (
+    SELECT quorate_moved
+    FROM executions
+    WHERE definition_id=?1 AND quorate_list='FAILED' AND quorate_moved>=?2 AND quorate_moved<?3
+    ORDER BY quorate_moved
+    LIMIT ?4
+  ) q
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT quorate_moved
+    FROM executions
+    WHERE definition_id=?1 AND quorate_list='FAILED+' AND quorate_moved>=?2 AND quorate_moved<?3
+    ORDER BY quorate_moved
+    LIMIT ?4
+  ) q
+) q;
+
+-- finished streams
+WITH w(n,id) AS (VALUES (?,?))
+SELECT w.n AS n,
+  (
+    SELECT CASE WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN e.version ELSE 0 END
+    FROM executions e
+    WHERE e.id=w.id
+    LIMIT 1
+  ) AS version,
+  (
+    SELECT seq FROM quorate_inbox WHERE execution_id=w.id AND (name IS NOT NULL OR due>0 OR parked=1) AND parked+0=1 LIMIT 1
+  ) AS parked
+FROM w;
+
+-- fire
+WITH w(id,token,path,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+DELETE
+FROM timers t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id])
+  AND t.path=w.path
+  AND t.fire_at=ANY(ARRAY[w.at])
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1;
+
+-- fire
+WITH w(id,token,path,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+DELETE
+FROM timers t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at]) AND true;
+
+-- fire
+WITH w(id,token,path,at) AS (VALUES (?,?,?,?))
+DELETE
+FROM timers t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id])
+  AND t.path=w.path
+  AND t.fire_at=ANY(ARRAY[w.at])
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1;
+
+-- fire
+WITH w(id,token,path,at) AS (VALUES (?,?,?,?))
+DELETE
+FROM timers t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND t.fire_at=ANY(ARRAY[w.at]) AND true;
+
+-- forget events
+DELETE
+FROM processed_events
+WHERE (execution_id,event_id) IN (
+  SELECT execution_id,event_id FROM processed_events WHERE quorate_at>0 AND quorate_at<? ORDER BY quorate_at LIMIT 200
+);
+
+-- forget events
+UPDATE processed_events
+SET quorate_at=?
+WHERE (execution_id,event_id) IN (
+  SELECT execution_id,event_id FROM processed_events WHERE quorate_at=0 ORDER BY quorate_at LIMIT 200
+);
+
+-- free key
+DELETE
+FROM quorate_sent
+WHERE EXISTS(SELECT 1 FROM quorate_replies WHERE execution_id=?1 AND call_id=?2 AND data=?3) AND token IN (?);
+
+-- free key
+DELETE FROM quorate_replies WHERE execution_id=?1 AND call_id=?2 AND data=?3;
+
+-- held-up runs
+SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary
+FROM quorate_labels l CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=l.execution_id OFFSET 0) e
+WHERE l.name='.error'
+  AND l.value>?
+  AND l.value<?
+  AND e.definition_id||''=?
+  AND e.quorate_list IN ('RUNNING','RUNNING+')
+  AND e.quorate_summary LIKE '%;v='||e.version||'"%'
+ORDER BY l.value
+LIMIT ?;
+
+-- inbox
+SELECT e.*
+FROM unnest(ARRAY[?]) s(n),
+  LATERAL (
+    SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+      CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+      attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,
+      max_attempts AS max_attempts,earlier_errors AS earlier_errors
+    FROM quorate_inbox
+    WHERE parked=0 AND due<=? AND slot=s.n AND seq+0>?
+    ORDER BY seq+0
+    LIMIT ?
+  ) e
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT e.*,(SELECT 1 FROM executions x WHERE x.id=e.id LIMIT 1) AS is_stored
+FROM unnest(ARRAY[?]) s(n),
+  LATERAL (
+    SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+      CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+      attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,
+      max_attempts AS max_attempts,earlier_errors AS earlier_errors
+    FROM quorate_inbox
+    WHERE parked=0 AND due<=? AND slot=s.n AND seq+0>?
+    ORDER BY seq+0
+    LIMIT ?
+  ) e
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE parked=0
+  AND due>0
+  AND (due,seq)>(?,?)
+  AND due<=?
+  AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY due,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND (due,seq)>(?,?) AND due<=?
+ORDER BY due+0,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND due<=?
+ORDER BY due+0,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE parked=0 AND due>0
+ORDER BY due,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE parked=0 AND due>0 AND (due,seq)>(?,?)
+ORDER BY due,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE parked=0 AND due>0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY due,seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE parked=0 AND seq IN (?)
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE parked=1 AND seq IN (?)
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,(SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
+FROM quorate_inbox
+WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY seq
+LIMIT ?;
+
+-- inbox
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,(SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
+FROM quorate_inbox
+WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
+ORDER BY seq
+LIMIT ?;
+
+-- inspect checkpoints
+SELECT i.seq AS seq,c.name AS name,c.revision AS revision,c.stored_at AS at,c.bytes AS bytes,substr(c.data,1,200) AS preview,
+  count(*) OVER () AS total
+FROM quorate_inbox i JOIN quorate_checkpoints c ON c.execution_id=? AND c.scope=i.checkpoints
+WHERE i.checkpoints>0 AND i.seq IN (…) AND c.name NOT LIKE 'fleet:kept/%'
+ORDER BY c.revision=0,c.stored_at DESC,c.name
+LIMIT 20;
+
+-- is processed
+SELECT ?1 AS n FROM processed_events p WHERE p.execution_id=?2 AND p.event_id=?3;
+
+-- is processed
+WITH w(n,id,event) AS (VALUES (?,?,?))
+SELECT w.n AS n
+FROM w
+WHERE (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1)=1;
+
+-- job sums
+INSERT INTO quorate_cache(space,key,value,expires,until,took,version,written)
+VALUES(?1,?2,?3,?4,?4,0,?5,?6)
+ON CONFLICT(space,key) DO UPDATE
+SET value=excluded.value,expires=excluded.expires,until=excluded.until,version=excluded.version,written=excluded.written
+WHERE quorate_cache.version<excluded.version;
+
+-- jobs at ids
+SELECT r.id AS id,r.state AS state,max(r.put_off) AS put_off
+FROM (
+  SELECT q.execution_id AS id,
+    CASE
+      WHEN q.parked=1 THEN 'parked'
+      WHEN CASE
+        WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+      END>0
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        THEN 'running'
+      WHEN q.attempts>0 THEN 'retrying'
+      WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+      ELSE 'queued'
+    END AS state,
+    CASE WHEN q.retry_at>0 AND q.parked=0 THEN 1 ELSE 0 END AS put_off
+  FROM quorate_inbox q
+  WHERE execution_id IN (substr(?,2))
+    AND name IS NULL
+    AND strpos(event,'"start"')>0
+    AND CASE
+      WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+      WHEN strpos(q.event,'"start"')=0 THEN false
+      ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+    END
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+            THEN NOT (strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
+          ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+        END
+        FROM executions x
+        WHERE x.id=q.execution_id
+      ),
+        false
+    )
+) r
+GROUP BY r.id,r.state;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)>(substr(?4,2),?3) AND definition_id<=substr(?4,2)
+ORDER BY definition_id,q.seq
+LIMIT 1000;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)>(substr(?4,2),?3) AND definition_id<=substr(?4,2)
+ORDER BY definition_id,q.seq
+LIMIT 988;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)>(substr(?4,2),?3) AND definition_id<=substr(?4,2)
+ORDER BY definition_id,q.seq
+LIMIT 991;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)>(substr(?4,2),?3) AND definition_id<=substr(?4,2)
+ORDER BY definition_id,q.seq
+LIMIT 999;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL AND q.definition_id=substr(?5,2))
+      THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE due>0 AND parked=0 AND due<=?1 AND (due,seq)>(?4,?3)
+ORDER BY q.due,q.seq
+LIMIT 1000;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE due=0 AND parked=0 AND (definition_id,seq)>(substr(?4,2),?3) AND definition_id<=substr(?4,2)
+ORDER BY definition_id,q.seq
+LIMIT 1000;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE due=0 AND parked=0 AND (definition_id,seq)>(substr(?4,2),?3) AND definition_id<=substr(?4,2)
+ORDER BY definition_id,q.seq
+LIMIT 995;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(1,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=1
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 1000;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(2,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=2
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 1000;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(2,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=2
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 500;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(2,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=2
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 50;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(2,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=2
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 999;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(3,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=3
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 1000;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(3,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=3
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 249;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(3,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=3
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 250;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+        WHEN strpos(q.event,'"start"')=0 THEN false
+        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(4,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=4
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 1000;
+
+-- journal
+WITH w(id,token,place,data) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,w.place,w.data
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT(execution_id,place) DO UPDATE
+SET data=excluded.data;
+
+-- journal
+WITH w(id,token,place,data) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,w.place,w.data
+FROM w
+WHERE true
+ON CONFLICT(execution_id,place) DO UPDATE
+SET data=excluded.data;
+
+-- journal
+WITH w(id,token,place,data) AS (VALUES (?,?,?,?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,w.place,w.data
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT(execution_id,place) DO UPDATE
+SET data=excluded.data;
+
+-- journal
+WITH w(id,token,place,data) AS (VALUES (?,?,?,?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,w.place,w.data
+FROM w
+WHERE true
+ON CONFLICT(execution_id,place) DO UPDATE
+SET data=excluded.data;
+
+-- keys of events
+WITH w(id,a,b) AS (VALUES (?,?,?))
+SELECT s.token AS token,w.id AS id
+FROM w CROSS JOIN LATERAL (SELECT token FROM quorate_sent WHERE token>=w.a AND token<w.b OFFSET 0) s
+WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1;
+
+-- keys of events
+WITH w(id,a,b) AS (VALUES (?,?,?))
+SELECT s.token AS token,w.id AS id
+FROM w CROSS JOIN LATERAL (SELECT token FROM quorate_sent WHERE token>=w.a AND token<w.b OFFSET 0) s;
+
+-- label
+WITH w(id,token,name,value) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_labels(execution_id,name,value)
+SELECT w.id,w.name,w.value
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT(execution_id,name) DO UPDATE
+SET value=excluded.value;
+
+-- label
+WITH w(id,token,name,value) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_labels(execution_id,name,value)
+SELECT w.id,w.name,w.value
+FROM w
+WHERE true
+ON CONFLICT(execution_id,name) DO UPDATE
+SET value=excluded.value;
+
+-- label
+WITH w(id,token,name,value) AS (VALUES (?,?,?,?))
+INSERT INTO quorate_labels(execution_id,name,value)
+SELECT w.id,w.name,w.value
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT(execution_id,name) DO UPDATE
+SET value=excluded.value;
+
+-- label
+WITH w(id,token,name,value) AS (VALUES (?,?,?,?))
+INSERT INTO quorate_labels(execution_id,name,value)
+SELECT w.id,w.name,w.value
+FROM w
+WHERE true
+ON CONFLICT(execution_id,name) DO UPDATE
+SET value=excluded.value;
+
+-- last event
+SELECT coalesce(max(seq),0) AS seq,
+  extract(epoch FROM pg_postmaster_start_time())::bigint::text||'/'||pg_current_snapshot()::text AS snapshot
+FROM quorate_inbox;
+
+-- last event
+SELECT coalesce(s.n,(SELECT seq FROM quorate_inbox WHERE seq>? ORDER BY seq DESC LIMIT 1),0) AS last,
+  (s.n IS NOT NULL)::int AS exact,extract(epoch FROM pg_postmaster_start_time())::text AS server,
+  (current_setting('transaction_isolation')='read committed')::int AS in_turn
+FROM (
+  SELECT CASE WHEN has_sequence_privilege(q,'USAGE,SELECT') THEN coalesce(pg_sequence_last_value(q::regclass),0) END AS n
+  FROM pg_get_serial_sequence('quorate_inbox','seq') q
+) s;
+
+-- later events
+WITH page AS (
+  SELECT seq,execution_id
+  FROM quorate_inbox
+  WHERE due=0 AND parked=0 AND (definition_id,seq)>(?2,?3) AND definition_id<=?2
+  ORDER BY definition_id,seq
+  LIMIT ?4
+)
+SELECT seq,0 AS part
+FROM page
+WHERE execution_id=?1
+UNION ALL
+SELECT max(seq),1
+FROM page
+HAVING count(*)=?4
+UNION ALL
+SELECT seq,2
+FROM quorate_inbox
+WHERE execution_id=?1
+  AND (name IS NOT NULL OR due>0 OR parked=1)
+  AND definition_id=?2
+  AND parked+0=0
+  AND coalesce(name,'')=''
+  AND due+0<=?5;
+
+-- latest endings
+SELECT quorate_list AS list,quorate_moved AS moved
+FROM (
+  SELECT *
+  FROM (
+    SELECT quorate_list,quorate_moved
+    FROM executions
+    WHERE definition_id=?1 AND quorate_list='DONE' AND quorate_moved>?2
+    ORDER BY quorate_moved DESC
+    LIMIT ?3
+  ) p
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT quorate_list,quorate_moved
+    FROM executions
+    WHERE definition_id=?1 AND quorate_list='DONE+' AND quorate_moved>?2
+    ORDER BY quorate_moved DESC
+    LIMIT ?3
+  ) p
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT quorate_list,quorate_moved
+    FROM executions
+    WHERE definition_id=?1 AND quorate_list='FAILED' AND quorate_moved>?2
+    ORDER BY quorate_moved DESC
+    LIMIT ?3
+  ) p
+  UNION ALL
+  SELECT *
+  FROM (
+    SELECT quorate_list,quorate_moved
+    FROM executions
+    WHERE definition_id=?1 AND quorate_list='FAILED+' AND quorate_moved>?2
+    ORDER BY quorate_moved DESC
+    LIMIT ?3
+  ) p
+  ORDER BY quorate_moved DESC
+  LIMIT ?3
+) q;
+
+-- latest of stream
+SELECT place AS place,token AS token,entry AS entry
+FROM quorate_streams
+WHERE execution_id=? AND entry<>''
+ORDER BY place DESC
+LIMIT 20;
+
+-- latest replies
+SELECT call_id,expires,
+  (SELECT r.data FROM quorate_replies r WHERE r.execution_id=?1 AND r.call_id=q.call_id AND r.expires+0=q.expires) AS data
+FROM (
+  SELECT call_id,expires
+  FROM (SELECT call_id,expires FROM quorate_replies WHERE execution_id=?1 ORDER BY call_id LIMIT 1000) own
+  UNION
+  SELECT call_id,expires
+  FROM (SELECT execution_id,call_id,expires FROM quorate_replies ORDER BY expires DESC LIMIT 1000) recent
+  WHERE execution_id=?1
+  ORDER BY expires DESC
+  LIMIT 10
+) q
+WHERE expires>?2
+ORDER BY expires DESC;
+
+-- ledgers of a bound
+SELECT group_id AS group_id,ledger AS ledger,CASE WHEN until>?4 THEN 1 ELSE 0 END AS used
+FROM quorate_permits
+WHERE definition_id=?1 AND name=?2 AND group_id>=?3
+ORDER BY group_id
+LIMIT ?5;
+
+-- limit setting
+SELECT ledger AS ledger
+FROM quorate_permits
+WHERE definition_id=?1 AND name=?2 AND group_id IN (?3,'')
+ORDER BY group_id DESC
+LIMIT 1;
+
+-- limit setting
+SELECT ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND name=?2 AND group_id=?3;
+
+-- limit use
+INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until)
+VALUES(?1,?2,?3,'',?4,?5)
+ON CONFLICT(definition_id,name,group_id) DO UPDATE
+SET ledger=excluded.ledger,until=excluded.until;
+
+-- limit uses
+SELECT ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND name=?2 AND until>?3 ORDER BY until DESC LIMIT 1;
+
+-- limit uses
+SELECT name AS name FROM quorate_permits WHERE definition_id=?1 AND group_id=?2 AND until>?3 ORDER BY name;
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM quorate_labels l CROSS JOIN executions e
+  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=?
+  ORDER BY l.execution_id
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM quorate_labels l CROSS JOIN executions e
+  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=? AND e.quorate_list IN (?)
+  ORDER BY e.quorate_moved DESC,l.execution_id DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM quorate_labels l CROSS JOIN executions e
+  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=? AND e.quorate_list IN (?)
+  ORDER BY l.execution_id
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM quorate_labels l CROSS JOIN executions e
+  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=? AND l.execution_id>?
+  ORDER BY l.execution_id
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id FROM executions e WHERE true AND e.id COLLATE "C"<? AND e.id COLLATE "C">=? ORDER BY e.id COLLATE "C" LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (SELECT e.id AS id FROM executions e WHERE true ORDER BY e.id COLLATE "C" LIMIT ?) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=ANY(ARRAY[d.x]) AND p.quorate_list=k.y
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=ANY(ARRAY[d.x]) AND p.quorate_list=k.y AND p.id COLLATE "C">?
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x
+        AND p.quorate_list=k.y
+        AND p.quorate_moved>0
+        AND p.quorate_moved<?
+        AND (p.quorate_moved<? OR p.commit_token<?)
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,e.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x
+        AND p.quorate_list=k.y
+        AND p.quorate_moved>0
+        AND p.quorate_moved<?
+        AND p.id COLLATE "C"<?
+        AND p.id COLLATE "C">=?
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,e.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x
+        AND p.quorate_list=k.y
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,e.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x AND p.quorate_list=k.y
+      ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+      ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<?
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,e.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=ANY(ARRAY[d.x]) AND p.quorate_list=k.y
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x
+        AND p.quorate_list=k.y
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,e.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p
+      WHERE p.definition_id=d.x AND p.quorate_list=k.y
+      ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
+
+-- load
+WITH w(id) AS (SELECT unnest((SELECT ?)))
+SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
+  e.quorate_moved AS moved,e.data AS data
+FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
+
+-- load
+WITH w(id) AS (VALUES (?))
+SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
+  e.quorate_moved AS moved,e.data AS data
+FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
+
+-- load for event
+SELECT ?1 AS n,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
+  e.quorate_moved AS moved,e.data AS data,
+  EXISTS(SELECT 1 FROM processed_events p WHERE p.execution_id=?2 AND p.event_id=?3) AS processed
+FROM executions e
+WHERE e.id=?2;
+
+-- load for event
+WITH w(n,id,event) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+SELECT w.n AS n,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
+  e.quorate_moved AS moved,e.data AS data,
+  (SELECT 1 FROM processed_events p WHERE p.execution_id=w.id AND p.event_id=w.event LIMIT 1) IS NOT NULL AS processed
+FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
+
+-- lock
+WITH w(bucket,alone) AS (SELECT unnest((SELECT ?)),unnest(?))
+SELECT count(
+  CASE WHEN w.alone=1 THEN pg_advisory_xact_lock(w.bucket)::text ELSE pg_advisory_xact_lock_shared(w.bucket)::text END
+) AS n
+FROM w;
+
+-- lock
+WITH w(bucket,alone) AS (VALUES (?,?))
+SELECT count(
+  CASE WHEN w.alone=1 THEN pg_advisory_xact_lock(w.bucket)::text ELSE pg_advisory_xact_lock_shared(w.bucket)::text END
+) AS n
+FROM w;
+
+-- lock
+WITH w(id) AS (SELECT unnest((SELECT ?)))
+SELECT e.id AS id
+FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id])
+ORDER BY w.id COLLATE "C" FOR NO KEY UPDATE OF e;
+
+-- lock
+WITH w(id) AS (VALUES (?))
+SELECT e.id AS id
+FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id])
+ORDER BY w.id COLLATE "C" FOR NO KEY UPDATE OF e;
+
+-- lock
+WITH w(seq) AS (SELECT unnest((SELECT ?))) SELECT count((SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)) AS n FROM w;
+
+-- lock
+WITH w(seq) AS (VALUES (?)) SELECT count((SELECT 1 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)) AS n FROM w;
+
+-- look
+WITH w(id) AS (VALUES (?))
+SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.quorate_before AS before,e.quorate_created AS created
+FROM w JOIN executions e ON e.id=ANY(ARRAY[w.id]);
+
+-- mark event
+WITH w(seq,id,fingerprint) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+UPDATE quorate_inbox
+SET checkpoints=coalesce(nullif(checkpoints,0),w.seq)
+FROM w
+WHERE quorate_inbox.seq=ANY(ARRAY[w.seq]) AND w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0;
+
+-- mark event
+WITH w(seq,id,fingerprint) AS (VALUES (?,?,?))
+UPDATE quorate_inbox
+SET checkpoints=coalesce(nullif(checkpoints,0),w.seq)
+FROM w
+WHERE quorate_inbox.seq=ANY(ARRAY[w.seq]) AND w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0;
+
+-- members
+SELECT token FROM quorate_rwlock_holders WHERE name=? AND kind='r' AND deadline_us>?;
+
+-- need
+WITH w(id,token,place) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,0,NULL
+FROM w
+WHERE (SELECT 1 FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place LIMIT 1)=1
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1;
+
+-- need
+WITH w(id,token,place) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,0,NULL
+FROM w
+WHERE (SELECT 1 FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place LIMIT 1)=1 AND true;
+
+-- need
+WITH w(id,token,place) AS (VALUES (?,?,?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,0,NULL
+FROM w
+WHERE (SELECT 1 FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place LIMIT 1)=1
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1;
+
+-- need
+WITH w(id,token,place) AS (VALUES (?,?,?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,0,NULL
+FROM w
+WHERE (SELECT 1 FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place LIMIT 1)=1 AND true;
+
+-- need
+WITH w(id,token,seq,fingerprint) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,0,NULL
+FROM w
+WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq) IS NOT TRUE
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1;
+
+-- need
+WITH w(id,token,seq,fingerprint) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,0,NULL
+FROM w
+WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq) IS NOT TRUE
+  AND true;
+
+-- need
+WITH w(id,token,seq,fingerprint) AS (VALUES (?,?,?,?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,0,NULL
+FROM w
+WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq) IS NOT TRUE
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1;
+
+-- need
+WITH w(id,token,seq,fingerprint) AS (VALUES (?,?,?,?))
+INSERT INTO quorate_journal(execution_id,place,data)
+SELECT w.id,0,NULL
+FROM w
+WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq) IS NOT TRUE
+  AND true;
+
+-- next bound
+SELECT name AS name FROM quorate_permits WHERE definition_id=?1 AND name>?2 ORDER BY name LIMIT 1;
+
+-- next error
+SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1;
+
+-- old job sums
+DELETE FROM quorate_cache WHERE space=?1 AND expires+0<?2;
+
+-- oldest event
+SELECT retry_at AS retry_at,event AS event,execution_id AS id,error AS error,arrived AS arrived,seq AS seq
+FROM quorate_inbox
+WHERE seq IN (
+  ?6,
+    (
+      SELECT q.seq
+      FROM (
+        SELECT seq,definition_id,execution_id,slot,due,attempts,retry_at,error
+        FROM quorate_inbox
+        WHERE (definition_id,seq)>(?3,?4) AND definition_id<=?3 AND due=0 AND parked=0
+        ORDER BY definition_id,seq
+        LIMIT ?5
+      ) q
+      WHERE q.retry_at<=?1
+        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT EXISTS(
+          SELECT 1
+          FROM executions e
+          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        )
+        AND NOT (
+          q.retry_at=0
+            AND q.due NOT IN (1,2)
+            AND EXISTS(
+              SELECT 1
+              FROM quorate_inbox h
+              WHERE h.execution_id=q.execution_id AND retry_at>0 AND parked=0 AND h.definition_id||''=q.definition_id
+              LIMIT 1 OFFSET 0
+            )
+        )
+      ORDER BY q.definition_id,q.seq
+      LIMIT 1
+    ),
+    (
+      SELECT q.seq
+      FROM (
+        SELECT seq,definition_id,execution_id,slot,due,attempts,retry_at,error
+        FROM quorate_inbox
+        WHERE (definition_id,seq)>(?3,?4) AND definition_id<=?3 AND due=0 AND parked=0
+        ORDER BY definition_id,seq
+        LIMIT ?5
+      ) q
+      WHERE q.slot>=0
+        AND q.retry_at<=?1
+        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT EXISTS(
+          SELECT 1
+          FROM executions e
+          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        )
+        AND NOT (
+          q.retry_at=0
+            AND q.due NOT IN (1,2)
+            AND EXISTS(
+              SELECT 1
+              FROM quorate_inbox h
+              WHERE h.execution_id=q.execution_id AND retry_at>0 AND parked=0 AND h.definition_id||''=q.definition_id
+              LIMIT 1 OFFSET 0
+            )
+        )
+      ORDER BY q.definition_id,q.seq
+      LIMIT 1
+    )
+)
+ORDER BY seq;
+
+-- oldest snapshot
+SELECT who AS who,behind::bigint AS behind
+FROM (
+  SELECT 'the session with pid '||pid AS who,
+    greatest(age(backend_xid),CASE WHEN datname IS NULL OR datname=current_database() THEN age(backend_xmin) END) AS behind,
+    backend_xid IS NOT NULL AS writes,xact_start AS since
+  FROM pg_stat_activity
+  WHERE usesysid IS NOT NULL AND coalesce(query,'') !~* '^\s*(auto)?vacuum'
+  UNION ALL
+  SELECT 'the replication slot '||slot_name,age(xmin),true,NULL
+  FROM pg_replication_slots
+  UNION ALL
+  SELECT 'the prepared transaction '||transaction,age(transaction),true,prepared
+  FROM pg_prepared_xacts
+) q
+WHERE behind>=100000 OR behind>=1000 AND since<now()-interval '5 minutes'
+ORDER BY behind DESC,writes DESC
+LIMIT 1;
+
+-- on call
+SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?) ORDER BY 1;
+
+-- on call
+SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now
+FROM quorate_permits
+WHERE definition_id IN (
+  SELECT CAST(?3 AS TEXT)
+  UNION ALL
+  SELECT 'quorate/limit/'||name
+  FROM quorate_permits
+  WHERE definition_id='quorate/limit-uses' AND group_id=?3
+)
+ORDER BY until<=?1,definition_id,name,group_id
+LIMIT ?2;
+
+-- on call
+SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now
+FROM quorate_permits
+WHERE definition_id<>'quorate/limit-uses' AND definition_id<>'quorate/limit-settings'
+ORDER BY until<=?1,definition_id,name,group_id
+LIMIT ?2;
+
+-- on call
+SELECT due,seq,execution_id,definition_id,name,event
+FROM quorate_inbox
+WHERE name IS NOT NULL
+  AND strpos(event,'"cron_tick"')>0
+  AND (due,seq)>(?,?)
+  AND due+0>0
+  AND parked+0=0
+  AND ? IN ('',definition_id)
+ORDER BY due,seq
+LIMIT ?;
+
+-- on call
+SELECT idx AS idx,entry AS entry
+FROM trace
+WHERE execution_id=? AND entry LIKE '%"executions":%' AND entry NOT LIKE '%"action":"erase"%'
+ORDER BY idx DESC
+LIMIT 1000;
+
+-- on call
+SELECT idx,entry FROM trace WHERE execution_id=? AND strpos(entry,?)>0 ORDER BY idx DESC LIMIT ?;
+
+-- on call
+SELECT idx,entry FROM trace WHERE execution_id=? ORDER BY idx DESC LIMIT ?;
+
+-- on call
+SELECT name,fence FROM quorate_locks WHERE name>='fleet/permits/' AND name<'fleet/permits0' AND deadline_us>?;
+
+-- on call
+SELECT name,group_id,ledger FROM quorate_permits WHERE definition_id=?1 AND until>?2 ORDER BY name,group_id;
+
+-- on call
+SELECT name,group_id,ledger FROM quorate_permits WHERE definition_id=?1 ORDER BY name,group_id LIMIT ?2;
+
+-- on call
+SELECT name,token,
+  CASE
+    WHEN quorate_locks.deadline_us>=9000000000000000
+      THEN coalesce(
+        (
+          SELECT a.deadline_us
+          FROM quorate_rwlock_holders a
+          WHERE a.name='~' AND a.kind='r' AND a.token=substr(quorate_locks.token,31)
+        ),
+          0
+      )
+    ELSE quorate_locks.deadline_us
+  END AS deadline_us,
+  1 AS slots
+FROM quorate_locks
+WHERE name>='~fleet/'
+  AND name<'~fleet0'
+  AND CASE
+    WHEN quorate_locks.deadline_us>=9000000000000000
+      THEN coalesce(
+        (
+          SELECT a.deadline_us
+          FROM quorate_rwlock_holders a
+          WHERE a.name='~' AND a.kind='r' AND a.token=substr(quorate_locks.token,31)
+        ),
+          0
+      )
+    ELSE quorate_locks.deadline_us
+  END>?1
+UNION ALL
+SELECT name,token,deadline_us,0
+FROM quorate_rwlock_holders
+WHERE name>='~fleet/' AND name<'~fleet0' AND deadline_us>?1 AND kind='r';
+
+-- on call
+SELECT name,value FROM quorate_labels WHERE execution_id=?;
+
+-- overdue events
+SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 THEN 1 ELSE 0 END) AS held,
+  sum(CASE WHEN q.retry_at>?1 AND (q.attempts>0 OR q.slot<0) THEN 1 ELSE 0 END) AS retrying,
+  min(
+    CASE
+      WHEN q.due>2
+        AND q.retry_at<=?1
+        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT EXISTS(
+          SELECT 1
+          FROM executions e
+          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        )
+        AND NOT (
+          q.retry_at=0
+            AND q.due NOT IN (1,2)
+            AND EXISTS(
+              SELECT 1
+              FROM quorate_inbox h
+              WHERE h.execution_id=q.execution_id AND retry_at>0 AND parked=0 AND h.definition_id||''=q.definition_id
+              LIMIT 1 OFFSET 0
+            )
+        )
+        THEN CASE WHEN q.retry_at>q.due THEN q.retry_at ELSE q.due END
+    END
+  ) AS since,
+  min(
+    CASE
+      WHEN q.due<=2
+        AND q.retry_at<=?1
+        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT EXISTS(
+          SELECT 1
+          FROM executions e
+          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        )
+        AND NOT (
+          q.retry_at=0
+            AND q.due NOT IN (1,2)
+            AND EXISTS(
+              SELECT 1
+              FROM quorate_inbox h
+              WHERE h.execution_id=q.execution_id AND retry_at>0 AND parked=0 AND h.definition_id||''=q.definition_id
+              LIMIT 1 OFFSET 0
+            )
+        )
+        THEN q.seq
+    END
+  ) AS first
+FROM (
+  SELECT definition_id,execution_id,seq,slot,attempts,retry_at,error,due
+  FROM quorate_inbox
+  WHERE due>0 AND parked=0 AND due<=?1
+  ORDER BY due,seq
+  LIMIT ?3
+) q
+GROUP BY q.definition_id;
+
+-- parked events
+SELECT definition_id AS definition,count(*) AS n
+FROM (SELECT definition_id FROM quorate_inbox WHERE parked=1 ORDER BY seq LIMIT ?) q
+GROUP BY definition_id;
+
+-- parked events
+SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors
+FROM quorate_inbox
+WHERE execution_id=? AND (name IS NOT NULL OR due>0 OR parked=1) AND parked=1
+ORDER BY seq
+LIMIT 1000;
+
+-- pending outbox
+SELECT seq AS seq,target_id AS target,event AS event FROM outbox WHERE seq>? ORDER BY seq LIMIT ?;
+
+-- pending outbox
+SELECT seq AS seq,target_id AS target,event AS event FROM outbox WHERE target_id=? AND seq>? ORDER BY seq LIMIT ?;
+
+-- pending spawns
+SELECT seq AS seq,parent_id AS parent,child_id AS child,root_path AS root_path,context AS context
+FROM spawns
+WHERE seq>?
+ORDER BY seq
+LIMIT ?;
+
+-- permits
+INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until)
+VALUES(?1,?2,?3,?4,?5,?6)
+ON CONFLICT(definition_id,name,group_id) DO NOTHING;
+
+-- permits
+SELECT CAST(?1 AS BIGINT) AS now;
+
+-- permits
+SELECT version AS version,ledger AS ledger,until AS until FROM quorate_permits WHERE definition_id=?1 AND name=?2 AND group_id=?3;
+
+-- permits
+UPDATE quorate_permits SET version=?4,ledger=?5,until=?6 WHERE definition_id=?1 AND name=?2 AND group_id=?3 AND version=?7;
+
+-- processed
+WITH w(id,token,event,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO processed_events(execution_id,event_id,quorate_at)
+SELECT w.id,w.event,w.at
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT(execution_id,event_id) DO NOTHING;
+
+-- processed
+WITH w(id,token,event,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO processed_events(execution_id,event_id,quorate_at)
+SELECT w.id,w.event,w.at
+FROM w
+WHERE true
+ON CONFLICT(execution_id,event_id) DO NOTHING;
+
+-- processed
+WITH w(id,token,event,at) AS (VALUES (?,?,?,?))
+INSERT INTO processed_events(execution_id,event_id,quorate_at)
+SELECT w.id,w.event,w.at
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT(execution_id,event_id) DO NOTHING;
+
+-- processed
+WITH w(id,token,event,at) AS (VALUES (?,?,?,?))
+INSERT INTO processed_events(execution_id,event_id,quorate_at)
+SELECT w.id,w.event,w.at
+FROM w
+WHERE true
+ON CONFLICT(execution_id,event_id) DO NOTHING;
+
+-- queued events
+SELECT count(*) AS n,max(q.seq) AS last
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND due=0 AND parked=0
+  ORDER BY definition_id DESC,seq DESC
+  LIMIT 1000
+) q;
+
+-- queued events
+SELECT count(*) AS n,max(q.seq) AS last
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT 1000
+) q;
+
+-- queued events
+SELECT count(*) AS n,max(q.seq) AS last
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT 5000
+) q;
+
+-- queued events
+SELECT count(*) AS n,max(q.seq) AS last
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND name IS NULL AND due+parked>0
+  ORDER BY definition_id DESC,seq DESC
+  LIMIT 1000
+) q;
+
+-- queued events
+SELECT count(*) AS n,max(q.seq) AS last
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND name IS NULL AND due+parked>0
+  ORDER BY definition_id,seq
+  LIMIT 1000
+) q;
+
+-- queued events
+SELECT count(*) AS n,max(q.seq) AS last
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND name IS NULL AND due+parked>0
+  ORDER BY definition_id,seq
+  LIMIT 5000
+) q;
+
+-- queued events
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND due=0 AND parked=0
+  ORDER BY definition_id DESC,seq DESC
+  LIMIT 1000
+) q
+WHERE CASE
+  WHEN q.execution_id>substr(?3,2)
+    THEN q.name IS NULL
+      AND coalesce(
+        (
+          SELECT CASE
+            WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1
+            WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0
+            WHEN CAST(e.data AS TEXT) LIKE '%"unstarted_at_version"%' THEN 1
+            ELSE 0
+          END
+          FROM executions e
+          WHERE e.id=q.execution_id
+        ),
+          1
+      )=1
+END;
+
+-- queued events
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT 1000
+) q
+WHERE CASE
+  WHEN q.execution_id>substr(?3,2)
+    THEN q.name IS NULL
+      AND coalesce(
+        (
+          SELECT CASE
+            WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1
+            WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0
+            WHEN CAST(e.data AS TEXT) LIKE '%"unstarted_at_version"%' THEN 1
+            ELSE 0
+          END
+          FROM executions e
+          WHERE e.id=q.execution_id
+        ),
+          1
+      )=1
+END;
+
+-- queued events
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT 5000
+) q
+WHERE CASE
+  WHEN q.execution_id>=substr(?3,2) AND q.execution_id<=substr(?4,2)
+    THEN q.name IS NULL
+      AND coalesce(
+        (
+          SELECT CASE
+            WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1
+            WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0
+            WHEN CAST(e.data AS TEXT) LIKE '%"unstarted_at_version"%' THEN 1
+            ELSE 0
+          END
+          FROM executions e
+          WHERE e.id=q.execution_id
+        ),
+          1
+      )=1
+END;
+
+-- queued events
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT 5000
+) q
+WHERE CASE
+  WHEN q.execution_id>substr(?3,2)
+    THEN q.name IS NULL
+      AND coalesce(
+        (
+          SELECT CASE
+            WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1
+            WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0
+            WHEN CAST(e.data AS TEXT) LIKE '%"unstarted_at_version"%' THEN 1
+            ELSE 0
+          END
+          FROM executions e
+          WHERE e.id=q.execution_id
+        ),
+          1
+      )=1
+END;
+
+-- queued events
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND due=0 AND parked=0
+  ORDER BY definition_id,seq
+  LIMIT 5000
+) q
+WHERE CASE
+  WHEN q.execution_id>substr(?3,2) AND q.execution_id<=substr(?4,2)
+    THEN q.name IS NULL
+      AND coalesce(
+        (
+          SELECT CASE
+            WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1
+            WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0
+            WHEN CAST(e.data AS TEXT) LIKE '%"unstarted_at_version"%' THEN 1
+            ELSE 0
+          END
+          FROM executions e
+          WHERE e.id=q.execution_id
+        ),
+          1
+      )=1
+END;
+
+-- queued events
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND name IS NULL AND due+parked>0
+  ORDER BY definition_id DESC,seq DESC
+  LIMIT 1000
+) q
+WHERE CASE
+  WHEN q.execution_id>substr(?3,2)
+    THEN q.name IS NULL
+      AND coalesce(
+        (
+          SELECT CASE
+            WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1
+            WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0
+            WHEN CAST(e.data AS TEXT) LIKE '%"unstarted_at_version"%' THEN 1
+            ELSE 0
+          END
+          FROM executions e
+          WHERE e.id=q.execution_id
+        ),
+          1
+      )=1
+END;
+
+-- queued events
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND name IS NULL AND due+parked>0
+  ORDER BY definition_id,seq
+  LIMIT 1000
+) q
+WHERE CASE
+  WHEN q.execution_id>substr(?3,2)
+    THEN q.name IS NULL
+      AND coalesce(
+        (
+          SELECT CASE
+            WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1
+            WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0
+            WHEN CAST(e.data AS TEXT) LIKE '%"unstarted_at_version"%' THEN 1
+            ELSE 0
+          END
+          FROM executions e
+          WHERE e.id=q.execution_id
+        ),
+          1
+      )=1
+END;
+
+-- queued events
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND name IS NULL AND due+parked>0
+  ORDER BY definition_id,seq
+  LIMIT 5000
+) q
+WHERE CASE
+  WHEN q.execution_id>=substr(?3,2) AND q.execution_id<=substr(?4,2)
+    THEN q.name IS NULL
+      AND coalesce(
+        (
+          SELECT CASE
+            WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1
+            WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0
+            WHEN CAST(e.data AS TEXT) LIKE '%"unstarted_at_version"%' THEN 1
+            ELSE 0
+          END
+          FROM executions e
+          WHERE e.id=q.execution_id
+        ),
+          1
+      )=1
+END;
+
+-- queued events
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND name IS NULL AND due+parked>0
+  ORDER BY definition_id,seq
+  LIMIT 5000
+) q
+WHERE CASE
+  WHEN q.execution_id>substr(?3,2)
+    THEN q.name IS NULL
+      AND coalesce(
+        (
+          SELECT CASE
+            WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1
+            WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0
+            WHEN CAST(e.data AS TEXT) LIKE '%"unstarted_at_version"%' THEN 1
+            ELSE 0
+          END
+          FROM executions e
+          WHERE e.id=q.execution_id
+        ),
+          1
+      )=1
+END;
+
+-- queued events
+SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked AS parked
+FROM (
+  SELECT seq,definition_id,execution_id,name,parked
+  FROM quorate_inbox
+  WHERE (definition_id,seq)>(?1,?2) AND definition_id<=?1 AND name IS NULL AND due+parked>0
+  ORDER BY definition_id,seq
+  LIMIT 5000
+) q
+WHERE CASE
+  WHEN q.execution_id>substr(?3,2) AND q.execution_id<=substr(?4,2)
+    THEN q.name IS NULL
+      AND coalesce(
+        (
+          SELECT CASE
+            WHEN e.quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+') THEN 1
+            WHEN e.quorate_list NOT IN ('RUNNING','RUNNING+') THEN 0
+            WHEN CAST(e.data AS TEXT) LIKE '%"unstarted_at_version"%' THEN 1
+            ELSE 0
+          END
+          FROM executions e
+          WHERE e.id=q.execution_id
+        ),
+          1
+      )=1
+END;
+
+-- queued events
+SELECT seq AS seq
+FROM quorate_inbox
+WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)>(?1,0) AND definition_id<=?1
+ORDER BY definition_id,seq
+LIMIT 1 OFFSET 20000;
+
+-- queued events
+SELECT seq AS seq FROM quorate_inbox WHERE name IS NULL AND due+parked>0 ORDER BY definition_id,seq LIMIT 1 OFFSET 20000;
+
+-- raw execution
+SELECT definition_id,version,data FROM executions WHERE id=?;
+
+-- reached limits
+SELECT name AS name,group_id AS group_id,ledger AS ledger
+FROM quorate_permits
+WHERE definition_id=?1 AND until>?2
+ORDER BY name,group_id
+LIMIT 1000;
+
+-- read job sums
+SELECT value AS value FROM quorate_cache WHERE space=?1 AND expires+0>?2 LIMIT ?3;
+
+-- read journal
+SELECT p.place AS place,(SELECT j.data FROM quorate_journal j WHERE j.execution_id=?1 AND j.place=p.place) AS data
+FROM (
+  SELECT place,sum(n) OVER (ORDER BY place)-n AS earlier
+  FROM (SELECT place,length(data) AS n FROM quorate_journal WHERE execution_id=?1 AND place>=?2 AND place<?3) q
+) p
+WHERE p.earlier<4194304
+ORDER BY p.place;
+
+-- read stream
+WITH w(n,id,place,span) AS (VALUES (?,?,?,?))
+SELECT w.n AS n,s.place AS place,s.token AS token,s.next_place AS next_place,CASE WHEN s.place>w.place THEN s.entry END AS entry
+FROM w
+  CROSS JOIN LATERAL (
+    SELECT s.place,s.token,s.next_place,s.entry
+    FROM quorate_streams s
+    WHERE s.execution_id=w.id
+      AND s.place>=CASE
+        WHEN w.place<0 THEN (SELECT o.place FROM quorate_streams o WHERE o.execution_id=w.id ORDER BY o.place LIMIT 1)
+        ELSE w.place
+      END
+      AND s.place<w.span+CASE
+        WHEN w.place<0 THEN (SELECT o.place FROM quorate_streams o WHERE o.execution_id=w.id ORDER BY o.place LIMIT 1)
+        ELSE w.place
+      END OFFSET 0
+  ) s;
+
+-- read trace
+SELECT idx AS idx,entry AS entry FROM trace WHERE execution_id=? ORDER BY idx;
+
+-- received events
+WITH w(id) AS (VALUES (?))
+SELECT w.id AS id
+FROM w
+WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1
+  AND (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1;
+
+-- relist
+UPDATE executions
+SET version=version+1,quorate_before=commit_token,commit_token=?3,quorate_listed=version+1,quorate_summary=?4,data=?5,
+  definition_id=?6,quorate_list=?7,quorate_moved=?8,quorate_tx=pg_current_xact_id()
+WHERE id=?1 AND (?2=version||':'||commit_token OR ?2=version::text);
+
+-- relist
+WITH w(id,at,token,summary,data,definition,list,moved) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+UPDATE executions
+SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id]) AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+RETURNING executions.id;
+
+-- relist
+WITH w(id,at,token,summary,data,definition,list,moved) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+UPDATE executions
+SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id]) AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text);
+
+-- relist
+WITH w(id,at,token,summary,data,definition,list,moved,fires,takes,fingerprints) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+UPDATE executions
+SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+  AND CASE
+    WHEN cardinality(w.takes::bigint[])=1
+      THEN (
+        SELECT i.execution_id=w.id AND strpos(i.event,(w.fingerprints::text[])[1])>0
+        FROM quorate_inbox i
+        WHERE i.seq=(w.takes::bigint[])[1]
+      )
+    ELSE (
+      SELECT count(*)
+      FROM unnest(w.takes::bigint[],w.fingerprints::text[]) t(seq,fingerprint)
+      WHERE (SELECT i.execution_id=w.id AND strpos(i.event,t.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=t.seq) IS NOT TRUE
+    )=0
+  END
+  AND (
+    w.fires='[]'
+      OR NOT EXISTS(
+        SELECT 1
+        FROM json_array_elements(w.fires::json) f(timer)
+        WHERE NOT EXISTS(
+          SELECT 1 FROM timers t WHERE t.execution_id=w.id AND t.path=f.timer->>0 AND t.fire_at=(f.timer->>1)::float8
+        )
+      )
+  )
+RETURNING executions.id;
+
+-- relist
+WITH w(id,at,token,summary,data,definition,list,moved,fires,takes,fingerprints) AS (VALUES (?,?,?,?,?,?,?,?,?,?,?))
+UPDATE executions
+SET version=executions.version+1,quorate_before=executions.commit_token,commit_token=w.token,quorate_listed=executions.version+1,
+  quorate_summary=w.summary,data=w.data,definition_id=w.definition,quorate_list=w.list,quorate_moved=w.moved,
+  quorate_tx=pg_current_xact_id()
+FROM w
+WHERE executions.id=ANY(ARRAY[w.id])
+  AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version::text)
+  AND CASE
+    WHEN cardinality(w.takes::bigint[])=1
+      THEN (
+        SELECT i.execution_id=w.id AND strpos(i.event,(w.fingerprints::text[])[1])>0
+        FROM quorate_inbox i
+        WHERE i.seq=(w.takes::bigint[])[1]
+      )
+    ELSE (
+      SELECT count(*)
+      FROM unnest(w.takes::bigint[],w.fingerprints::text[]) t(seq,fingerprint)
+      WHERE (SELECT i.execution_id=w.id AND strpos(i.event,t.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=t.seq) IS NOT TRUE
+    )=0
+  END
+  AND (
+    w.fires='[]'
+      OR NOT EXISTS(
+        SELECT 1
+        FROM json_array_elements(w.fires::json) f(timer)
+        WHERE NOT EXISTS(
+          SELECT 1 FROM timers t WHERE t.execution_id=w.id AND t.path=f.timer->>0 AND t.fire_at=(f.timer->>1)::float8
+        )
+      )
+  )
+RETURNING executions.id;
+
+-- replay
+WITH w AS (
+  DELETE
+  FROM quorate_inbox
+  WHERE parked=1 AND seq IN (?)
+  RETURNING seq,definition_id,execution_id,slot,event,checkpoints,exhausted_after,exhausted_by
+)
+INSERT INTO quorate_inbox(
+  definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by
+)
+SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,exhausted_by
+FROM w
+ORDER BY seq;
+
+-- replies
+WITH w(n,id,call_id,since,longest) AS (VALUES (?,?,?,?,?))
+SELECT w.n AS n,
+  (
+    SELECT CASE WHEN w.longest=0 OR length(r.data)<=w.longest THEN r.data ELSE '' END
+    FROM quorate_replies r
+    WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0>w.since
+    ORDER BY r.expires+0
+    LIMIT 1
+  ) AS reply,
+  (
+    SELECT coalesce(error,'')
+    FROM quorate_inbox
+    WHERE execution_id=w.id
+      AND (name IS NOT NULL OR due>0 OR parked=1)
+      AND parked+0=1
+      AND (
+        substr(event,8,32)=w.call_id
+          OR (
+            SELECT 1
+            FROM executions e
+            WHERE e.id=w.id
+              AND CAST(e.data AS TEXT) LIKE '%"quorate_caller:'||w.call_id||'":%'
+              AND CAST(e.data AS TEXT) LIKE '%"halted_by":"'||substr(event,8,32)||'%'
+          )=1
+      )
+    LIMIT 1
+  ) AS parked
+FROM w;
+
+-- reply
+WITH w(id,token,call_id,expires,data) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+SELECT w.id,w.call_id,w.expires,w.data
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT DO NOTHING;
+
+-- reply
+WITH w(id,token,call_id,expires,data) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+SELECT w.id,w.call_id,w.expires,w.data
+FROM w
+WHERE true
+ON CONFLICT DO NOTHING;
+
+-- reply
+WITH w(id,token,call_id,expires,data) AS (VALUES (?,?,?,?,?))
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+SELECT w.id,w.call_id,w.expires,w.data
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT DO NOTHING;
+
+-- reply
+WITH w(id,token,call_id,expires,data) AS (VALUES (?,?,?,?,?))
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+SELECT w.id,w.call_id,w.expires,w.data
+FROM w
+WHERE true
+ON CONFLICT DO NOTHING;
+
+-- reply
+WITH w(seq,id,fingerprint,call_id,expires,data) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+SELECT w.id,w.call_id,w.expires,w.data
+FROM w
+WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)
+ON CONFLICT DO NOTHING;
+
+-- reply
+WITH w(seq,id,fingerprint,call_id,expires,data) AS (VALUES (?,?,?,?,?,?))
+INSERT INTO quorate_replies(execution_id,call_id,expires,data)
+SELECT w.id,w.call_id,w.expires,w.data
+FROM w
+WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)
+ON CONFLICT DO NOTHING;
+
+-- retention notice
+INSERT INTO quorate_cache(space,key,value,expires,until,took,version,written)
+VALUES('~retention',?1,?2,?3,?3,0,0,?4)
+ON CONFLICT(space,key) DO UPDATE
+SET value=excluded.value,expires=excluded.expires,until=excluded.until,written=excluded.written;
+
+-- retention notice
+SELECT 1 AS found FROM quorate_cache WHERE space='~retention' AND key=?;
+
+-- retention notices
+SELECT key AS key,value AS value FROM quorate_cache WHERE space='~retention' AND expires+0>?;
+
+-- sample of keys
+SELECT (count(*)*greatest(1,pg_relation_size('quorate_sent')/current_setting('block_size')::float8/64))::bigint AS n,
+  (min(ctid)::text::point)[0]::bigint AS page
+FROM quorate_sent TABLESAMPLE SYSTEM(100/greatest(1,pg_relation_size('quorate_sent')/current_setting('block_size')::float8/64))
+WHERE token||''>=?1 AND token||''<?2;
+
+-- schedule
+WITH w(id,token,path,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO timers(execution_id,path,fire_at)
+SELECT w.id,w.path,w.at
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT(execution_id,path) DO UPDATE
+SET fire_at=excluded.fire_at;
+
+-- schedule
+WITH w(id,token,path,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
+INSERT INTO timers(execution_id,path,fire_at)
+SELECT w.id,w.path,w.at
+FROM w
+WHERE true
+ON CONFLICT(execution_id,path) DO UPDATE
+SET fire_at=excluded.fire_at;
+
+-- schedule
+WITH w(id,token,path,at) AS (VALUES (?,?,?,?))
+INSERT INTO timers(execution_id,path,fire_at)
+SELECT w.id,w.path,w.at
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ON CONFLICT(execution_id,path) DO UPDATE
+SET fire_at=excluded.fire_at;
+
+-- schedule
+WITH w(id,token,path,at) AS (VALUES (?,?,?,?))
+INSERT INTO timers(execution_id,path,fire_at)
+SELECT w.id,w.path,w.at
+FROM w
+WHERE true
+ON CONFLICT(execution_id,path) DO UPDATE
+SET fire_at=excluded.fire_at;
+
+-- send
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT $1::text,unnest((SELECT $2::text)::text[]),unnest((SELECT $3::text)::bigint[]),unnest((SELECT $4::text)::bigint[]),
+  unnest(
+    string_to_array(
+      (
+        SELECT left(
+          replace(
+            $5::text||chr(10),'"quorate_transaction":"'||'"}}'||chr(10),
+              '"quorate_transaction":"'||extract(
+                epoch FROM pg_postmaster_start_time()
+              )::bigint::text||'/'||pg_current_xact_id()::text||'"}}'||chr(10)
+          ),
+            -1
+        )
+      ),
+        chr(10)
+    )
+  );
+
+-- send
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) VALUES (?,?,?,?,?);
+
+-- send
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT ?1,?2,?3,?4,?5,
+  concat(?6::text,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text);
+
+-- send
+WITH t AS (INSERT INTO quorate.quorate_sent(token) VALUES(?7) ON CONFLICT(token) DO NOTHING RETURNING token)
+INSERT INTO quorate.quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT ?1,?2,?3,?4,?5,
+  concat(?6::text,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text)
+FROM t
+WHERE t.token=?7;
+
+-- send
+WITH t AS (INSERT INTO quorate_sent(token) SELECT unnest((SELECT $7::text)::text[]) ON CONFLICT(token) DO NOTHING RETURNING token)
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT $1::text,id,slot,due,event
+FROM unnest(
+  (SELECT $2::text)::text[],(SELECT $3::text)::bigint[],(SELECT $4::text)::bigint[],
+    string_to_array(
+      (
+        SELECT left(
+          replace(
+            $5::text||chr(10),'"quorate_transaction":"'||'"}}'||chr(10),
+              '"quorate_transaction":"'||extract(
+                epoch FROM pg_postmaster_start_time()
+              )::bigint::text||'/'||pg_current_xact_id()::text||'"}}'||chr(10)
+          ),
+            -1
+        )
+      ),
+        chr(10)
+    ),
+    (SELECT $6::text)::text[]
+) WITH ORDINALITY e(id,slot,due,event,token,place)
+WHERE (e.token IN (SELECT t.token FROM t)) IS TRUE
+ORDER BY place;
+
+-- send
+WITH t AS (INSERT INTO quorate_sent(token) VALUES(?7) ON CONFLICT(token) DO NOTHING RETURNING token)
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT ?1,?2,?3,?4,?5,
+  concat(?6::text,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text)
+FROM t
+WHERE t.token=?7;
+
+-- send
+WITH w(definition,target,slot,due,name,event) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,
+  CASE
+    WHEN w.due=1
+      THEN replace(
+        w.event,'"quorate_snapshot":""',
+          '"quorate_snapshot":"'||extract(
+            epoch FROM pg_postmaster_start_time()
+          )::bigint::text||'/'||pg_current_snapshot()::text||'"'
+      )
+    ELSE w.event
+  END
+FROM w
+RETURNING seq;
+
+-- send
+WITH w(definition,target,slot,due,name,event) AS (VALUES (?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,
+  CASE
+    WHEN w.due=1
+      THEN replace(
+        w.event,'"quorate_snapshot":""',
+          '"quorate_snapshot":"'||extract(
+            epoch FROM pg_postmaster_start_time()
+          )::bigint::text||'/'||pg_current_snapshot()::text||'"'
+      )
+    ELSE w.event
+  END
+FROM w
+RETURNING seq;
+
+-- send
+WITH w(n,id,token,definition,target,slot,due,name,event) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,w.event
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ORDER BY w.n
+RETURNING seq;
+
+-- send
+WITH w(n,id,token,definition,target,slot,due,name,event) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,w.event
+FROM w
+WHERE true
+ORDER BY w.n
+RETURNING seq;
+
+-- send
+WITH w(n,id,token,definition,target,slot,due,name,event) AS (VALUES (?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,w.event
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ORDER BY w.n
+RETURNING seq;
+
+-- send
+WITH w(n,id,token,definition,target,slot,due,name,event) AS (VALUES (?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,w.event
+FROM w
+WHERE true
+ORDER BY w.n
+RETURNING seq;
+
+-- send
+WITH w(n,token,definition,target,slot,due,name,event) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,
+  CASE
+    WHEN w.due=1
+      THEN replace(
+        w.event,'"quorate_snapshot":""',
+          '"quorate_snapshot":"'||extract(
+            epoch FROM pg_postmaster_start_time()
+          )::bigint::text||'/'||pg_current_snapshot()::text||'"'
+      )
+    ELSE w.event
+  END
+FROM w
+WHERE (
+  w.token IN (
+    SELECT t.token
+    FROM (SELECT DISTINCT token FROM w OFFSET 0) t
+    WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=t.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0 LIMIT 1)=1
+  )
+) IS TRUE
+ORDER BY w.n
+RETURNING seq;
+
+-- send
+WITH w(n,token,definition,target,slot,due,name,event) AS (VALUES (?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT w.definition,w.target,w.slot,w.due,w.name,
+  CASE
+    WHEN w.due=1
+      THEN replace(
+        w.event,'"quorate_snapshot":""',
+          '"quorate_snapshot":"'||extract(
+            epoch FROM pg_postmaster_start_time()
+          )::bigint::text||'/'||pg_current_snapshot()::text||'"'
+      )
+    ELSE w.event
+  END
+FROM w
+WHERE (
+  w.token IN (
+    SELECT t.token
+    FROM (SELECT DISTINCT token FROM w OFFSET 0) t
+    WHERE (SELECT 1 FROM quorate_sent s WHERE s.token=t.token AND s.tx=pg_current_xact_id() AND age(s.xmin)<=0 LIMIT 1)=1
+  )
+) IS TRUE
+ORDER BY w.n
+RETURNING seq;
+
+-- sent
+INSERT INTO quorate_sent(token) VALUES (?) ON CONFLICT(token) DO NOTHING;
+
+-- set limit
+DELETE FROM quorate_permits WHERE definition_id=?1 AND name=?2 AND group_id=?3;
+
+-- set limit
+INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until)
+VALUES(?1,?2,?3,'',?4,?5)
+ON CONFLICT(definition_id,name,group_id) DO UPDATE
+SET ledger=excluded.ledger,until=excluded.until;
+
+-- spawn
+WITH w(n,id,token,child,root_path,context) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?))
+INSERT INTO spawns(parent_id,child_id,root_path,context)
+SELECT w.id,w.child,w.root_path,w.context
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ORDER BY w.n
+RETURNING seq;
+
+-- spawn
+WITH w(n,id,token,child,root_path,context) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?))
+INSERT INTO spawns(parent_id,child_id,root_path,context)
+SELECT w.id,w.child,w.root_path,w.context
+FROM w
+WHERE true
+ORDER BY w.n
+RETURNING seq;
+
+-- spawn
+WITH w(n,id,token,child,root_path,context) AS (VALUES (?,?,?,?,?,?))
+INSERT INTO spawns(parent_id,child_id,root_path,context)
+SELECT w.id,w.child,w.root_path,w.context
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1
+ORDER BY w.n
+RETURNING seq;
+
+-- spawn
+WITH w(n,id,token,child,root_path,context) AS (VALUES (?,?,?,?,?,?))
+INSERT INTO spawns(parent_id,child_id,root_path,context)
+SELECT w.id,w.child,w.root_path,w.context
+FROM w
+WHERE true
+ORDER BY w.n
+RETURNING seq;
+
+-- stop
+WITH w(id,token,name) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM quorate_inbox
+WHERE seq=ANY(
+  ARRAY(
+    SELECT i.seq
+    FROM w CROSS JOIN LATERAL (SELECT i.seq FROM quorate_inbox i WHERE i.execution_id=w.id AND i.name=w.name OFFSET 0) i
+    WHERE (
+      SELECT 1
+      FROM executions e
+      WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+      LIMIT 1
+    )=1
+  )
+);
+
+-- stop
+WITH w(id,token,name) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM quorate_inbox
+WHERE seq=ANY(
+  ARRAY(
+    SELECT i.seq
+    FROM w CROSS JOIN LATERAL (SELECT i.seq FROM quorate_inbox i WHERE i.execution_id=w.id AND i.name=w.name OFFSET 0) i
+    WHERE true
+  )
+);
+
+-- stop
+WITH w(id,token,name) AS (VALUES (?,?,?))
+DELETE
+FROM quorate_inbox
+WHERE seq=ANY(
+  ARRAY(
+    SELECT i.seq
+    FROM w CROSS JOIN LATERAL (SELECT i.seq FROM quorate_inbox i WHERE i.execution_id=w.id AND i.name=w.name OFFSET 0) i
+    WHERE (
+      SELECT 1
+      FROM executions e
+      WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+      LIMIT 1
+    )=1
+  )
+);
+
+-- stop
+WITH w(id,token,name) AS (VALUES (?,?,?))
+DELETE
+FROM quorate_inbox
+WHERE seq=ANY(
+  ARRAY(
+    SELECT i.seq
+    FROM w CROSS JOIN LATERAL (SELECT i.seq FROM quorate_inbox i WHERE i.execution_id=w.id AND i.name=w.name OFFSET 0) i
+    WHERE true
+  )
+);
+
+-- survey
+SELECT pg_stat_get_dead_tuples(to_regclass('quorate_inbox')) AS dead,
+  (
+    has_table_privilege('pg_catalog.pg_locks','SELECT') AND has_function_privilege('pg_catalog.pg_lock_status()','EXECUTE')
+  )::int AS locks,
+  (SELECT seqcache FROM pg_sequence WHERE seqrelid=to_regclass(pg_get_serial_sequence('quorate_inbox','seq'))) AS cache;
+
+-- sweep
+DELETE
+FROM quorate_limits
+WHERE tat<=?1
+AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2);
+
+-- sweep
+DELETE
+FROM quorate_replies
+WHERE ctid=ANY(
+  ARRAY(SELECT ctid FROM quorate_replies WHERE expires>=?1 AND expires<=?2 ORDER BY expires LIMIT ?3 FOR UPDATE SKIP LOCKED)
+);
+
+-- sweep
+DELETE
+FROM quorate_sent
+WHERE ctid=ANY(ARRAY(SELECT ctid FROM quorate_sent WHERE token>=?1 AND token<=?2 ORDER BY token LIMIT ?3 FOR UPDATE SKIP LOCKED));
+
+-- sweep
+DELETE FROM quorate_cache WHERE until+0<=?1 AND space=?2 AND key=?3 AND expires=0;
+
+-- sweep
+DELETE FROM quorate_cache_tags WHERE until+0<=?1 AND space=?2 AND key=?3 AND tag=?4;
+
+-- sweep
+DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND fence=0;
+
+-- sweep
+SELECT name,CASE WHEN fence=0 AND token<>'' AND deadline_us<?2 THEN version END AS abandoned
+FROM quorate_locks
+WHERE name>?1
+ORDER BY name
+LIMIT ?3;
+
+-- sweep
+SELECT space,key,expires FROM quorate_cache WHERE until<=?1 ORDER BY until LIMIT ?2;
+
+-- sweep
+SELECT space,key,tag FROM quorate_cache_tags WHERE until<=?1 ORDER BY until LIMIT ?2;
+
+-- sweep
+UPDATE quorate_cache SET value='', expires=0, until=?4, took=0 WHERE until+0<=?1 AND space=?2 AND key=?3 AND expires>0;
+
+-- sweep pages
+DELETE
+FROM quorate_sent
+WHERE ctid=ANY(
+  ARRAY(
+    SELECT ctid
+    FROM quorate_sent
+    WHERE token||''>=?1 AND token||''<?2 AND ctid>=CAST(?3 AS tid) AND ctid<CAST(?4 AS tid) FOR UPDATE SKIP LOCKED
+  )
+);
+
+-- sweep permits
+DELETE FROM quorate_permits WHERE definition_id=?1 AND name=?2 AND group_id=?3 AND until<?4;
+
+-- sweep permits
+SELECT definition_id,name,group_id,CASE WHEN until<?4 THEN 1 ELSE 0 END AS unused
+FROM quorate_permits
+WHERE (definition_id,name,group_id)>(?1,?2,?3)
+ORDER BY definition_id,name,group_id
+LIMIT ?5;
+
+-- take
+WITH w(id,token,seq) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM quorate_inbox
+WHERE seq=ANY(
+  ARRAY(
+    SELECT w.seq
+    FROM w
+    WHERE (
+      SELECT 1
+      FROM executions e
+      WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+      LIMIT 1
+    )=1
+  )
+);
+
+-- take
+WITH w(id,token,seq) AS (VALUES (?,?,?))
+DELETE
+FROM quorate_inbox
+WHERE seq=ANY(
+  ARRAY(
+    SELECT w.seq
+    FROM w
+    WHERE (
+      SELECT 1
+      FROM executions e
+      WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+      LIMIT 1
+    )=1
+  )
+);
+
+-- take
+WITH w(seq,id,fingerprint) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM quorate_inbox i USING w
+WHERE i.seq=ANY(ARRAY[w.seq]) AND i.execution_id=w.id AND strpos(i.event,w.fingerprint)>0;
+
+-- take
+WITH w(seq,id,fingerprint) AS (VALUES (?,?,?))
+DELETE
+FROM quorate_inbox i USING w
+WHERE i.seq=ANY(ARRAY[w.seq]) AND i.execution_id=w.id AND strpos(i.event,w.fingerprint)>0;
+
+-- trace
+WITH w(id,token,entry) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+INSERT INTO trace(execution_id,idx,entry)
+SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1;
+
+-- trace
+WITH w(id,token,entry) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+INSERT INTO trace(execution_id,idx,entry)
+SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry
+FROM w
+WHERE true;
+
+-- trace
+WITH w(id,token,entry) AS (VALUES (?,?,?))
+INSERT INTO trace(execution_id,idx,entry)
+SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry
+FROM w
+WHERE (
+  SELECT 1
+  FROM executions e
+  WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+  LIMIT 1
+)=1;
+
+-- trace
+WITH w(id,token,entry) AS (VALUES (?,?,?))
+INSERT INTO trace(execution_id,idx,entry)
+SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry
+FROM w
+WHERE true;
+
+-- transactions
+SELECT string_agg(id::text,' ') AS ids
+FROM (
+  SELECT x::text::bigint AS id
+  FROM pg_snapshot_xip(pg_current_snapshot()) x
+  UNION ALL
+  SELECT generate_series(pg_snapshot_xmax(pg_current_snapshot())::text::bigint,pg_current_xact_id()::text::bigint-1)
+) t;
+
+-- trim
+WITH w(id,keep) AS (SELECT unnest((SELECT ?)),unnest(?))
+DELETE
+FROM trace t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep;
+
+-- trim
+WITH w(id,keep) AS (VALUES (?,?))
+DELETE
+FROM trace t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep;
+
+-- trim
+WITH w(id,token,keep) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM trace t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id])
+  AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1;
+
+-- trim
+WITH w(id,token,keep) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+DELETE
+FROM trace t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep AND true;
+
+-- trim
+WITH w(id,token,keep) AS (VALUES (?,?,?))
+DELETE
+FROM trace t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id])
+  AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep
+  AND (
+    SELECT 1
+    FROM executions e
+    WHERE e.id=w.id AND e.commit_token=w.token AND e.quorate_tx=pg_current_xact_id() AND age(e.xmin)<=0
+    LIMIT 1
+  )=1;
+
+-- trim
+WITH w(id,token,keep) AS (VALUES (?,?,?))
+DELETE
+FROM trace t USING w
+WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep AND true;
+
+-- trim stream
+WITH w(id,place,token,low,high) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?))
+DELETE
+FROM quorate_streams
+WHERE ctid=ANY(
+  ARRAY(
+    SELECT o.ctid
+    FROM w
+      CROSS JOIN LATERAL (
+        SELECT o.ctid FROM quorate_streams o WHERE o.execution_id=w.id AND o.place>=w.low AND o.place<w.high OFFSET 0
+      ) o
+    WHERE (SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place)=w.token
+  )
+);
+
+-- trim stream
+WITH w(id,place,token,low,high) AS (VALUES (?,?,?,?,?))
+DELETE
+FROM quorate_streams
+WHERE ctid=ANY(
+  ARRAY(
+    SELECT o.ctid
+    FROM w
+      CROSS JOIN LATERAL (
+        SELECT o.ctid FROM quorate_streams o WHERE o.execution_id=w.id AND o.place>=w.low AND o.place<w.high OFFSET 0
+      ) o
+    WHERE (SELECT s.token FROM quorate_streams s WHERE s.execution_id=w.id AND s.place=w.place)=w.token
+  )
+);
+
+-- turn
+SELECT pg_advisory_xact_lock(1366650738,'executions'::regclass::oid::int)::text;
+
+-- unfinished erasure
+SELECT execution_id AS id,chosen AS chosen
+FROM quorate_erasing
+WHERE target=? AND execution_id>substr(?,2)
+ORDER BY execution_id
+LIMIT 1000;
+
+-- unreadable execution
+SELECT definition_id AS definition_id,version AS version FROM executions WHERE id=?;
+
+-- unrecorded successes
+INSERT INTO quorate_cache(space,key,value,expires,until,took,version,written)
+VALUES('~retention',?1,?2,?3,?3,0,0,?4)
+ON CONFLICT(space,key) DO UPDATE
+SET value=substr(excluded.value||quorate_cache.value,1,6400),expires=excluded.expires,until=excluded.until,
+  written=excluded.written
+WHERE quorate_cache.value NOT LIKE ?5;
+
+-- waiting calls
+WITH w(definition,id,call_id) AS (VALUES (?,?,?))
+SELECT substr(event,8,32) AS call_id
+FROM quorate_inbox
+WHERE substr(event,8,32) IN (SELECT w.call_id FROM w) AND due=0 AND parked=0 AND definition_id IN (SELECT w.definition FROM w)
+UNION ALL
+SELECT substr(event,8,32) AS call_id
+FROM quorate_inbox
+WHERE substr(event,8,32) IN (SELECT w.call_id FROM w)
+  AND (name IS NOT NULL OR due>0 OR parked=1)
+  AND execution_id IN (SELECT w.id FROM w)
+UNION ALL
+SELECT w.call_id
+FROM w
+WHERE (SELECT 1 FROM executions e WHERE e.id=w.id AND CAST(e.data AS TEXT) LIKE '%"quorate_caller:'||w.call_id||'":%')=1;
+
+-- waiting children
+SELECT count(*) AS n,max(seq) AS last FROM (SELECT seq AS seq,parent_id AS id FROM spawns WHERE seq>?1 ORDER BY seq LIMIT ?2) q;
+
+-- waiting children
+SELECT seq AS seq,id AS id FROM (SELECT seq AS seq,parent_id AS id FROM spawns WHERE seq>?1 ORDER BY seq LIMIT ?2) q WHERE id=?3;
+
+-- waiting children
+SELECT seq AS seq,parent_id AS id FROM spawns WHERE seq>?1 ORDER BY seq LIMIT ?2;
+
+-- waiting events
+SELECT execution_id AS id,seq AS seq,CASE WHEN parked=0 THEN due END AS due,
+  CASE
+    WHEN name IS NULL AND parked=0
+      THEN (
+        SELECT 1
+        FROM executions e
+        WHERE e.id=quorate_inbox.execution_id
+          AND (CAST(e.data AS TEXT) LIKE '%"quorate_reusable"%' OR CAST(e.data AS TEXT) LIKE '%"withdrawn_up_to"%')
+      )
+    WHEN name IS NULL
+      THEN (
+        SELECT 1
+        FROM executions e
+        WHERE e.id=quorate_inbox.execution_id
+          AND (
+            CAST(e.data AS TEXT) LIKE '%"withdrawn_up_to"%' OR CAST(quorate_inbox.event AS TEXT) LIKE '%"kind":"fleet:cancel"%'
+          )
+      )
+  END AS restarts,
+  CASE WHEN name IS NULL AND parked=0 THEN 1 END AS sent
+FROM quorate_inbox
+WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate_inbox.execution_id)
+  AND (name IS NOT NULL OR due>0 OR parked=1)
+  AND execution_id IN (?);
+
+-- waiting messages
+SELECT count(*) AS n,max(seq) AS last FROM (SELECT seq AS seq,target_id AS id FROM outbox WHERE seq>?1 ORDER BY seq LIMIT ?2) q;
+
+-- waiting messages
+SELECT seq AS seq,target_id AS id FROM outbox WHERE seq>?1 ORDER BY seq LIMIT ?2;
+
+-- writers
+SELECT string_agg(virtualtransaction,' ') FILTER (
+  WHERE mode='RowExclusiveLock'
+    AND database=(SELECT oid FROM pg_database WHERE datname=current_database())
+    AND relation=(SELECT to_regclass('quorate_inbox'))
+) AS inbox,
+  string_agg(virtualtransaction,' ') FILTER (
+    WHERE mode='RowExclusiveLock'
+      AND database=(SELECT oid FROM pg_database WHERE datname=current_database())
+      AND relation=(SELECT coalesce(to_regclass(pg_get_serial_sequence('quorate_inbox','seq')),to_regclass('quorate_inbox')))
+  ) AS sequence,
+  count(*) AS locks
+FROM pg_locks;

@@ -1,0 +1,82 @@
+package bounds
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/commitwatch"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/coordination"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// playRare gives the pin the statements that the other scenes send only by chance, or never.
+func (w *world) playRare() {
+	traits := w.eng.Traits()
+	w.texts.add(plan.Catalog(&traits)...)
+	w.noteSendsOfApplications(traits.Dialect)
+	if traits.Dialect == engine.PostgreSQL {
+		w.texts.add(engine.Statement{Name: "transactions", SQL: commitwatch.OpenTransactions})
+	}
+	// Many statements of these packages follow a race or a death.
+	for _, folder := range []string{"store/coordination", "store/workspace", "store/workspace/rules"} {
+		for _, sql := range constantStatements(folder, traits.Dialect) {
+			w.texts.add(engine.Statement{SQL: sql})
+		}
+	}
+
+	w.scene("") // the fleet bounds these by where it stands
+	w.readInEachWay()
+
+	w.scene("locks that are renewed together")
+	p := must(coordination.New(w.ctx, w.eng, coordination.WithLogger(quiet)))
+	defer func() { w.ok(p.Close(context.Background())) }()
+	for _, name := range []string{"one", "two", "three"} {
+		must(must(p.Lock(name, coordination.LockOptions{KeepAlive: true})).Acquire(w.ctx))
+	}
+	time.Sleep(30 * time.Second)
+}
+
+// noteSendsOfApplications notes those that an application runs in a transaction of its own.
+func (w *world) noteSendsOfApplications(d engine.Dialect) {
+	tables := plan.SendTables{Inbox: "quorate_inbox", Sent: "quorate_sent"}
+	sends := []plan.Send{{Definition: "order", ID: "order/1", Event: `{"meta":{"` + plan.TransactionKey + `":""}}`}}
+	plain := &plan.Write{Plain: &plan.Plain{Sends: sends}}
+	once := &plan.Write{Plain: &plan.Plain{Sends: sends}}
+	once.Token, once.Other = plan.OnceTokens(time.Now(), "key")
+
+	w.texts.add(plan.SendWithin(plain, d, tables, "?")...)
+	w.texts.add(plan.SendWithin(once, d, tables, "?")...)
+	w.texts.add(plan.SendAllWithin(sends, d, tables)...)
+	if d == engine.PostgreSQL {
+		w.texts.add(plan.SendAllOnceWithin([]*plan.Write{once}, tables)...)
+	}
+}
+
+// readInEachWay sends the reads whose form depends on the slots that a process has at the moment, and on which events meet.
+func (w *world) readInEachWay() {
+	s := must(store.New(w.ctx, w.eng, store.WithLogger(quiet)))
+	defer func() { w.ok(s.Close()) }()
+	now, behind := time.Now(), &store.InboxEntry{}
+	var queries []store.InboxQuery
+	for _, slots := range [][]int64{{1}, {1, 2, 3, 4, 5, 6, 7, 8, 9, 10}} {
+		for _, after := range []int64{0, 1} {
+			q := store.InboxQuery{Slots: slots, After: after, Until: now, Limit: 1}
+			must(hidden.Of(s).Poll(w.ctx, nil, q))
+			queries = append(queries, q)
+		}
+		queries = append(queries, store.InboxQuery{Delayed: true, Slots: slots, Until: now}, store.InboxQuery{Delayed: true, Slots: slots, Until: now, Behind: behind})
+	}
+	for _, behind := range []*store.InboxEntry{nil, behind} {
+		queries = append(queries, store.InboxQuery{Delayed: true, Behind: behind}, store.InboxQuery{Delayed: true, Executions: []string{"x"}, Until: now, Behind: behind})
+	}
+	for _, q := range append(queries, store.InboxQuery{Seqs: []int64{1}}, store.InboxQuery{Seqs: []int64{1}, Parked: true}) {
+		must(s.Inbox(w.ctx, q))
+	}
+	for _, q := range []store.ChildQuery{{}, {Running: true}, {Running: true, IDs: []string{"x"}}} {
+		q.ParentID = "x"
+		must(s.Children(w.ctx, q))
+	}
+}

@@ -396,7 +396,7 @@ func (cl *call) rawQuery(ctx context.Context, strong bool, limit time.Duration) 
 	q := cl.query
 	if cl.linear {
 		if strong {
-			q = "level=strong&" + q
+			q = "level=strong&noparse&" + q
 		} else {
 			q = "level=linearizable&" + q
 		}

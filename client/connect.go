@@ -52,6 +52,7 @@ func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 			e.rows = 1
 		}
 	}
+	e.readSchema(ctx)
 	return e, nil
 }
 

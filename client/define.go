@@ -18,7 +18,7 @@ import (
 // Define runs schema statements in one transaction. Each must be idempotent; one that adds a
 // column which is already there counts as done, and the others are sent again without it. Since
 // repeating them is safe, Define goes on after an unknown outcome, until ctx ends. It fails with the
-// same errors as [Engine.Exec].
+// same errors as [Engine.Exec]. It logs a warning for a default, trigger or view that reads the clock or draws random values.
 func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if len(ddl) == 0 {
 		return e.usable("define")
@@ -26,7 +26,10 @@ func (e *Engine) Define(ctx context.Context, ddl []string) error {
 	if i := slices.Index(ddl, ""); i >= 0 {
 		return &engine.Error{Op: "define", Outcome: engine.NotApplied, Err: &engine.InvalidError{Field: fmt.Sprintf("statement %d", i), Reason: "is empty"}}
 	}
-	ddl = slices.Clone(ddl)
+	ddl, err := e.replicateSchema(ddl)
+	if err != nil {
+		return err
+	}
 	done := 0
 	var unsure error // an earlier attempt ended with this, and may have been applied
 	for pause := retryPauses(); done < len(ddl); {
@@ -84,7 +87,7 @@ type definition struct {
 
 // RoundTrip sends the request to the leader, and returns the answer once it is validated.
 func (d *definition) RoundTrip(req *http.Request) (*http.Response, error) {
-	cl := &call{op: "define", method: req.Method, path: req.URL.Path, query: "transaction&redirect", write: true, maxAnswer: maxProbe, body: newBuffer()}
+	cl := &call{op: "define", method: req.Method, path: req.URL.Path, query: "transaction&redirect&" + asWritten, write: true, maxAnswer: maxProbe, body: newBuffer()}
 	defer cl.body.release()
 	cl.accept = func(body []byte, _ version) *failure {
 		_, f := readResults(body, d.statements, maxProbe, true)

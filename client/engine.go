@@ -17,8 +17,7 @@ import (
 // Writes go to /db/execute?transaction, never to /db/request, which goes on after a statement that fails to prepare.
 // They carry "redirect", so that a follower names the leader instead of forwarding them.
 //
-// Times, ids and random values always come from the client, because rqlite rewrites SQL's own functions in some
-// places and lets the nodes differ in others.
+// Times, ids and random values always come from the client, also where SQL asks for them: see replicate.go.
 //
 // The level strong writes each read into the Raft log, whereas linearizable gives the same answer after a heartbeat.
 // But after a change of its members, an idle cluster answers no linearizable read until something is written. That is
@@ -30,6 +29,7 @@ type Engine struct {
 	c      *cluster
 	rows   int // per statement
 	closed atomic.Bool
+	schema schemaNotes
 }
 
 // defaultRows is how many rows a statement carries. The server parses its text each time.
@@ -46,7 +46,9 @@ var _ engine.Engine = (*Engine)(nil)
 // but there is no answer, Exec returns an error that is
 // [engine.ErrOutcomeUnknown] at once and sends nothing again.
 //
-// Other errors are not applied: a statement that the database refuses
+// Where a statement reads the clock, it gets this process's time, and its random values are drawn here.
+//
+// Other errors are not applied: a statement that the database refuses, or that cannot have one result on all nodes
 // ([*engine.StatementError]), one that cannot be sent unchanged
 // ([*engine.InvalidError]), refused credentials ([engine.ErrUnauthorized]), untrusted
 // TLS ([engine.ErrInsecure]), a closed engine ([engine.ErrClosed]). A write whose
@@ -55,6 +57,15 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if len(stmts) == 0 {
 		return nil, e.usable("exec")
 	}
+	w, err := e.replicate(stmts)
+	if err != nil {
+		return nil, err
+	}
+	return w.restate(e.write(ctx, w.stmts))
+}
+
+// write sends statements as they are.
+func (e *Engine) write(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 	// A gateway may forward a write twice, so a write through a gateway needs a receipt: see receipt.go. Try without a
 	// receipt unless the way to the leader is already known to be a gateway.
 	if n := e.c.lead.proven.Load(); n == nil || !n.forwards {
@@ -71,7 +82,7 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 		op:     "exec",
 		method: http.MethodPost,
 		path:   "/db/execute",
-		query:  "transaction&redirect",
+		query:  "transaction&redirect&" + asWritten,
 		write:  true,
 		direct: receiptLen == 0,
 		whole:  true,
@@ -130,6 +141,7 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 	default:
 		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: fmt.Errorf("invalid consistency level %d", level)}
 	}
+	cl.query += "&norwtime" // see asWritten
 	if len(stmts) > 1 {
 		cl.query += "&transaction"
 	}

@@ -131,7 +131,7 @@ func TestRedirectKeepsMethodBodyAndParameters(t *testing.T) {
 				t.Fatalf("%d and %d requests", len(from), len(to))
 			}
 			got := to[0]
-			if got.method != "POST" || got.path != "/db/execute" || got.query != "transaction&redirect" || !bytes.Contains(got.body, []byte("INSERT INTO t")) || got.auth == "" {
+			if got.method != "POST" || got.path != "/db/execute" || got.query != "transaction&redirect&norwtime&norwrandom" || !bytes.Contains(got.body, []byte("INSERT INTO t")) || got.auth == "" {
 				t.Errorf("the leader got %+v", got)
 			}
 		})

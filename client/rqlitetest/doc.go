@@ -99,8 +99,8 @@
 //
 // There is no Raft, and no /db/backup, /db/load, /db/sql, /boot, /snapshot,
 // /reap, /remove (they answer 501). The parameter db_timeout is checked and
-// ignored. Statements are not rewritten: random() and the time functions are
-// evaluated by SQLite, once, and the clause RETURNING beside them keeps its rows,
-// which the real server loses for UPDATE and DELETE. Credentials carry all
+// ignored. Statements are never rewritten, as if each request had the parameters
+// norwtime and norwrandom: SQLite evaluates random() and the time functions, and
+// a node that lags does so again for itself. Credentials carry all
 // permissions. A BEGIN sent to /db/query ends with the request.
 package rqlitetest

@@ -1,5 +1,5 @@
 // Package appsql checks and encodes an application's statements, so that they can share a
-// transaction with the commits of others.
+// transaction with the commits of others, and have one result on all nodes of rqlite.
 package appsql
 
 import (
@@ -113,6 +113,11 @@ func (s *Statement) Encode(traits *engine.Traits) (engine.Statement, error) {
 	for i, arg := range s.Args {
 		if args[i], err = encode(arg, traits); err != nil {
 			return invalid(fmt.Errorf("argument %d: %w", i+1, err))
+		}
+	}
+	if traits.Name == "rqlite" { // its engine does this again, with the time at which it sends
+		if _, err := Replicate(sql, args, Nodes{}); err != nil {
+			return invalid(err)
 		}
 	}
 	return engine.Statement{Name: Name, SQL: sql, Args: args}, nil

@@ -1,0 +1,158 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/appsql"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// asWritten keeps a node from rewriting statements. The client does that itself: see [appsql.Replicate].
+// Reads never get norwrandom, which before 10.2.7 turns their rewriting on. Since then only strong ones are
+// rewritten, and those get noparse.
+const asWritten = "norwtime&norwrandom"
+
+// replicated is a write that has the same result on all nodes.
+type replicated struct {
+	stmts  []engine.Statement
+	guards []int // the indexes of the statements that were added, in order
+}
+
+// replicate returns what to send for stmts.
+func (e *Engine) replicate(stmts []engine.Statement) (replicated, error) {
+	w := replicated{stmts: make([]engine.Statement, 0, len(stmts))}
+	nodes := e.nodes()
+	for i, st := range stmts {
+		r, err := appsql.Replicate(st.SQL, st.Args, nodes)
+		if err != nil {
+			return w, refuseStatement("exec", i, err.Error())
+		}
+		e.note(r)
+		st.SQL = r.SQL
+		w.stmts = append(w.stmts, st)
+		if r.Guard != "" {
+			w.guards = append(w.guards, len(w.stmts))
+			w.stmts = append(w.stmts, engine.Statement{SQL: r.Guard})
+		}
+	}
+	return w, nil
+}
+
+// restate takes the guards out of the answer.
+func (w replicated) restate(results []engine.Result, err error) ([]engine.Result, error) {
+	if len(w.guards) == 0 {
+		return results, err
+	}
+	if err == nil {
+		for _, at := range slices.Backward(w.guards) {
+			results = slices.Delete(results, at, at+1)
+		}
+		return results, nil
+	}
+	if refused, ok := errors.AsType[*engine.StatementError](err); ok {
+		earlier, isGuard := slices.BinarySearch(w.guards, refused.Index)
+		refused.Index -= earlier
+		if isGuard {
+			refused.Index, refused.Message = refused.Index-1, appsql.GuardFailure
+		}
+	}
+	if value, ok := errors.AsType[*DecodeError](err); ok {
+		earlier, _ := slices.BinarySearch(w.guards, value.Statement)
+		value.Statement -= earlier
+	}
+	return nil, err
+}
+
+// replicateSchema returns what Define sends for ddl. It has no place for guards.
+func (e *Engine) replicateSchema(ddl []string) ([]string, error) {
+	texts := make([]string, len(ddl))
+	for i, sql := range ddl {
+		r, err := appsql.Replicate(sql, nil, e.nodes())
+		if err != nil {
+			return nil, refuseStatement("define", i, err.Error())
+		}
+		if r.Guard != "" {
+			return nil, refuseStatement("define", i, appsql.GuardFailure)
+		}
+		e.note(r)
+		texts[i] = r.SQL
+	}
+	return texts, nil
+}
+
+// refuseStatement names its statement, so that the store can send the other commits of a batch without it.
+func refuseStatement(op string, index int, why string) error {
+	return &engine.Error{Op: op, Outcome: engine.NotApplied, Err: &engine.StatementError{Index: index, Message: why}}
+}
+
+// schemaNotes is what an engine has seen of the application's schema.
+type schemaNotes struct {
+	mu      sync.Mutex
+	indexed map[string]bool // replaced, never changed
+	warned  map[string]bool
+}
+
+func (e *Engine) nodes() appsql.Nodes {
+	e.schema.mu.Lock()
+	defer e.schema.mu.Unlock()
+	return appsql.Nodes{Now: time.Now(), Indexed: e.schema.indexed}
+}
+
+// note logs each warning once, and remembers the indexes.
+func (e *Engine) note(r appsql.Replicated) {
+	if len(r.Warnings)+len(r.Indexed) == 0 {
+		return
+	}
+	s := &e.schema
+	s.mu.Lock()
+	indexed := make(map[string]bool)
+	maps.Copy(indexed, s.indexed)
+	for _, column := range r.Indexed {
+		indexed[column] = true
+	}
+	s.indexed = indexed
+	if s.warned == nil {
+		s.warned = make(map[string]bool)
+	}
+	fresh := slices.DeleteFunc(r.Warnings, func(text string) bool { return s.warned[text] })
+	for _, text := range fresh {
+		s.warned[text] = true
+	}
+	s.mu.Unlock()
+	for _, text := range fresh {
+		e.c.log.Warn("rqlite's nodes may come to differ, and one may then drop commits", "cause", e.c.nodes.scrubber.Text(text))
+	}
+}
+
+var schemaQuestion = []byte(`["SELECT sql FROM sqlite_master WHERE name NOT GLOB 'quorate_*' AND (sql LIKE '%time%' OR sql LIKE '%date%'` +
+	` OR sql LIKE '%julianday%' OR sql LIKE '%unixepoch%' OR sql LIKE '%random%')"]`)
+
+// readSchema looks at the tables, indexes, triggers and views that others have defined. The engine works without that.
+func (e *Engine) readSchema(ctx context.Context) {
+	leader := e.c.lead.current()
+	if leader == nil {
+		return
+	}
+	r, f := e.c.probe(ctx, leader, http.MethodPost, "/db/query", "level=none", schemaQuestion)
+	var results []engine.Result
+	if f == nil {
+		defer r.buf.release()
+		results, f = readResults(r.buf.b, 1, maxProbe, true)
+	}
+	if f != nil {
+		e.c.log.Debug("rqlite's schema cannot be read", "error", e.c.nodes.scrubber.Error(f.err))
+		return
+	}
+	for _, v := range results[0].Values {
+		sql, _ := v.Text()
+		if r, err := appsql.Replicate(sql, nil, appsql.Nodes{}); err == nil {
+			e.note(r)
+		}
+	}
+}

@@ -1,0 +1,158 @@
+package client_test
+
+import (
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+	"testing"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/client/rqlitetest"
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// onBothClusters runs a test on a simulated cluster, and on a real one if there is an rqlited.
+func onBothClusters(t *testing.T, test func(t *testing.T, e *client.Engine)) {
+	t.Run("simulated", func(t *testing.T) {
+		inBubble(t, func(t *testing.T, _ *rqlitetest.Cluster, e *client.Engine) { test(t, e) })
+	})
+	t.Run("real", func(t *testing.T) {
+		_, e := realCluster(t)
+		test(t, e)
+	})
+}
+
+func TestApplicationsSQL(t *testing.T) {
+	onBothClusters(t, func(t *testing.T, e *client.Engine) {
+		err := e.Define(t.Context(), []string{
+			`CREATE TABLE users(id INTEGER PRIMARY KEY,plan TEXT,ends TEXT,r)`,
+			`CREATE UNIQUE INDEX by_day ON users(date(ends))`,
+			`WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM n WHERE i<1000) INSERT INTO users(plan,ends) SELECT 'pro',date('2020-01-01',i||' days') FROM n`,
+			`CREATE TABLE stamped(at DEFAULT (unixepoch('now')))`,
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		exec := func(sql string, args ...any) engine.Result {
+			t.Helper()
+			st := testkit.Statement(sql, args...)
+			st.Returning = strings.Contains(sql, "RETURNING")
+			results, err := e.Exec(t.Context(), []engine.Statement{st})
+			if err != nil {
+				t.Fatalf("%s: %v", sql, err)
+			}
+			return results[0]
+		}
+		want := func(query, want string) {
+			t.Helper()
+			if got := strings.TrimSpace(dump(t, e, engine.Linearizable, []string{query})); got != want {
+				t.Errorf("%s: %s, want %s", query, got, want)
+			}
+		}
+
+		// A default is not fixed at the time of its definition.
+		want(`SELECT dflt_value FROM pragma_table_info('stamped')`, `["unixepoch('now')"]`)
+
+		// The manual tells how to read such a column as it is stored.
+		exec(`CREATE TABLE odd(at DATETIME)`)
+		exec(`INSERT INTO odd VALUES('soon'),(60)`)
+		want(`SELECT at,+at FROM odd WHERE rowid=1`, `["0001-01-01T00:00:00Z" "soon"]`)
+		want(`SELECT at,+at FROM odd WHERE rowid=2`, `["1970-01-01T00:01:00Z" 60]`)
+
+		// INDEXED BY fails unless the expression is still that of the index.
+		exec(`CREATE INDEX recent ON users(id) WHERE date(ends)>'2021'`)
+		exec(`UPDATE users INDEXED BY recent SET r=0 WHERE date(ends)>'2021'`)
+		exec(`INSERT INTO users(ends) VALUES('2020-01-02') ON CONFLICT(date(ends)) DO UPDATE SET plan="free"`)
+		want(`SELECT id FROM users WHERE plan='free'`, `[1]`)
+
+		// rqlite returns rows only if its own parser takes the statement.
+		for _, sql := range []string{
+			`UPDATE users SET r=random(),plan=date(coalesce(NULL,?))||CURRENT_TIME WHERE "id"=2 RETURNING id`,
+			`UPDATE users SET r=randomblob(4),plan=datetime(?,'subsec') WHERE id=2 RETURNING id`,
+			`INSERT INTO stamped SELECT randomblob(4)||random()||? FROM users ORDER BY random() LIMIT 1 RETURNING rowid`,
+		} {
+			if r := exec(sql, "now"); r.Len() != 1 {
+				t.Errorf("%s: %d rows", sql, r.Len())
+			}
+		}
+
+		// The bounds are six standard deviations wide.
+		exec(`UPDATE users SET r=random()`)
+		for _, bit := range []int{0, 1, 2, 20, 32, 33, 62, 63} {
+			want(fmt.Sprintf(`SELECT sum((r>>%d)&1) BETWEEN 400 AND 600 FROM users`, bit), `[1]`)
+		}
+		if r := exec(`DELETE FROM users WHERE random()%2=0`); r.RowsAffected < 400 || r.RowsAffected > 600 {
+			t.Errorf("%d of 1000 rows were deleted", r.RowsAffected)
+		}
+
+		// The caller does not see the guards.
+		one, all := engine.Statement{SQL: `UPDATE stamped SET at=randomblob(4)`}, engine.Statement{SQL: `UPDATE users SET r=randomblob(4)`}
+		for _, bad := range []engine.Statement{all, {SQL: `DELETE FROM nothing`}} {
+			_, err = e.Exec(t.Context(), []engine.Statement{one, one, bad, one})
+			if refused, ok := errors.AsType[*engine.StatementError](err); !ok || refused.Index != 2 || !errors.Is(err, engine.ErrNotApplied) {
+				t.Errorf("%s: %v", bad.SQL, err)
+			}
+		}
+	})
+}
+
+func TestCommitsWithTimesAndRandomValues(t *testing.T) {
+	onBothClusters(t, func(t *testing.T, e *client.Engine) {
+		s, err := store.New(t.Context(), e)
+		if err != nil {
+			t.Fatal(err)
+		}
+		err = e.Define(t.Context(), []string{`CREATE TABLE users(plan TEXT,ends TEXT,code TEXT)`, `INSERT INTO users(plan,ends) VALUES('pro','2020-01-31'),('pro','2020-03-01')`})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for sql, want := range map[string]string{
+			`DELETE FROM users WHERE paln<>'pro' AND ends<date(?)`:                  "no such column: paln",
+			`UPDATE users SET code=hex(randomblob(8)) WHERE ends<date(?)`:           "cannot give several rows random values",
+			`UPDATE users SET code=total_changes() WHERE ends<date(?)`:              `cannot run "UPDATE users`,
+			`UPDATE users SET code=CURRENT_TIMESTAMP WHERE ends<date(?,'+1 month')`: "<nil>",
+			`DELETE FROM users WHERE plan LIKE 'pr!%' ESCAPE '!' AND ends<date(?)`:  "<nil>",
+		} {
+			c := &store.Commit{Execution: store.NewExecution("user")}
+			c.Exec(sql, "2030-01-01")
+			if _, err := s.Commit(t.Context(), c); !strings.Contains(fmt.Sprint(err), want) {
+				t.Errorf("%s: %v, want %s", sql, err, want)
+			}
+		}
+		if got := dump(t, e, engine.Linearizable, []string{`SELECT count(*) FROM users WHERE code=datetime(code)`}); got != "[2]\n\n" {
+			t.Errorf("users with a time: %s", got)
+		}
+	})
+}
+
+func TestWarnsOfSchemasThatLetNodesDiffer(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, _ *client.Engine) {
+		if _, err := c.Exec(t.Context(), `CREATE TABLE theirs(at DEFAULT CURRENT_TIMESTAMP)`); err != nil {
+			t.Fatal(err)
+		}
+		var log testkit.Buffer
+		e := open(t, c, client.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+		if _, err := store.New(t.Context(), e); err != nil {
+			t.Fatal(err)
+		}
+		for range 2 {
+			err := e.Define(t.Context(), []string{
+				`CREATE TABLE IF NOT EXISTS plain(date DATETIME(6),random,day AS (date(date)))`,
+				`CREATE TABLE IF NOT EXISTS drawn(id DEFAULT (hex(randomblob(8))))`,
+				`CREATE TRIGGER IF NOT EXISTS touch AFTER INSERT ON plain BEGIN SELECT 1; UPDATE plain SET date=datetime('now'); END`,
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		got := log.String()
+		for _, want := range []string{"the table theirs reads the clock", "the table drawn draws a random value", "the trigger touch reads the clock"} {
+			if !strings.Contains(got, want) || strings.Count(got, "level=WARN") != 3 {
+				t.Errorf("want three warnings, one that %s:\n%s", want, got)
+			}
+		}
+	})
+}

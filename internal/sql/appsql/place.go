@@ -1,0 +1,123 @@
+package appsql
+
+// place is where a token stands in its statement. That tells how often SQLite evaluates it.
+type place struct {
+	query  *query // nil outside of any
+	clause clause
+}
+
+// query is one SELECT, VALUES, UPDATE or DELETE.
+type query struct {
+	outer   place // of the bracket that holds it
+	open    int   // the index of that bracket, or -1
+	writes  bool  // it is an UPDATE or DELETE
+	hasFrom bool  // for one that writes: beside its own table
+}
+
+type clause uint8
+
+const (
+	inOther     clause = iota // FROM, LIMIT and what precedes any query
+	inValues                  // the columns of a SELECT, SET and VALUES
+	inCondition               // WHERE, ON, GROUP BY and HAVING
+	inOrder
+	inConflictTarget
+	inReturning
+	inNames // the columns that an INSERT, a SET or USING names
+)
+
+// isPerRow reports whether an expression here is evaluated for each row of its own query.
+func (p place) isPerRow() bool {
+	hasRows := p.query != nil && (p.query.writes || p.query.hasFrom)
+	return hasRows && (p.clause == inValues || p.clause == inCondition || p.clause == inOrder)
+}
+
+// within reports whether the test holds for the place of a query that surrounds this one.
+func (p place) within(test func(place) bool) bool {
+	for p.query != nil {
+		if p = p.query.outer; test(p) {
+			return true
+		}
+	}
+	return false
+}
+
+// maxDepth is far beyond the depth of brackets that SQLite takes.
+const maxDepth = 5000
+
+// locate pairs the brackets, and gives each token its place. It reports false if they are too deep.
+func (ts tokens) locate() bool {
+	type bracket struct {
+		open  int
+		outer place
+	}
+	open := []bracket{{open: -1}}
+	var here place
+	for i := range ts {
+		inner := open[len(open)-1]
+		// FILTER and OVER have clauses too, which are not the query's.
+		isOwn := here.query != nil && here.query.open == inner.open
+		switch word := ts[i].word; {
+		case word == "(":
+			if open = append(open, bracket{i, here}); len(open) > maxDepth {
+				return false
+			}
+			if ts.opensNames(i, isOwn && here.isSet()) {
+				here.clause = inNames
+			}
+		case word == ")" && inner.open >= 0:
+			ts[inner.open].partner = i
+			here, open = inner.outer, open[:len(open)-1]
+		case word == "SELECT", word == "VALUES":
+			here = place{&query{outer: inner.outer, open: inner.open}, inValues}
+		case word == "UPDATE", word == "DELETE":
+			here = place{&query{outer: inner.outer, open: inner.open, writes: true}, inOther}
+		case isOwn && word == "FROM" && !ts.is(i-1, "DISTINCT", "DELETE"):
+			here.query.hasFrom, here.clause = true, inOther
+		case isOwn:
+			here.clause = ts.clauseAt(i, here.clause)
+		}
+		ts[i].place = here
+		if isOwn && here.isSet() && ts.is(i-1, "SET", ",") {
+			ts[i].place.clause = inNames
+		}
+	}
+	return true
+}
+
+func (p place) isSet() bool { return p.query != nil && p.query.writes && p.clause == inValues }
+
+// clauseAt returns the clause that token i begins, or else the present one.
+func (ts tokens) clauseAt(i int, present clause) clause {
+	switch word := ts[i].word; {
+	case word == "RETURNING":
+		return inReturning
+	case word == "ON" && ts.is(i+1, "CONFLICT"):
+		return inConflictTarget
+	case present == inConflictTarget: // with its WHERE, up to the UPDATE
+	case word == "SET":
+		return inValues
+	case word == "WHERE", word == "ON", word == "GROUP", word == "HAVING":
+		return inCondition
+	case word == "ORDER":
+		return inOrder
+	case word == "JOIN", word == "LIMIT":
+		return inOther
+	}
+	return present
+}
+
+// opensNames reports whether the bracket at i holds the names of columns. inSet says that it is directly in a SET.
+func (ts tokens) opensNames(i int, inSet bool) bool {
+	if ts.is(i-1, "USING") || inSet && ts.is(i-1, "SET", ",") {
+		return true
+	}
+	table := i - 1
+	if ts.is(table-1, "AS") {
+		table -= 2
+	}
+	if ts.is(table-1, ".") {
+		table -= 2
+	}
+	return ts.is(table-1, "INTO", "WITH", "RECURSIVE")
+}

@@ -1,0 +1,162 @@
+package appsql
+
+import (
+	"crypto/rand"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// A call that SQLite evaluates once becomes a constant, which the client draws. For a call in each row, SQL has no
+// generator that the client could seed. So random() becomes a polynomial of the row's number or rowid, with random
+// coefficients: any four rows get independent values, but these four give away the rest. That will not do for the tokens that are
+// made with randomblob(). There, and where rows have no number, a guard fails the write if it has changed several rows.
+
+// GuardFailure says why a [Replicated.Guard] has failed.
+const GuardFailure = "on rqlite, this statement cannot give several rows random values of their own: pass the values as arguments"
+
+// failIfSeveral overflows if the statement before it has changed more than one row.
+const failIfSeveral = `SELECT abs(-9223372036854775807-1) WHERE changes()>1`
+
+const (
+	rowNumber = `row_number() OVER ()`
+	rowid     = `_rowid_`
+	// In a table without rowids, rqlite takes this for a string, which counts as 0.
+	rowidOrZero = `"_rowid_"`
+)
+
+// maxRandomBlob bounds the bytes that are written into a statement.
+const maxRandomBlob = 64 << 20
+
+var errRandomChoice = errors.New("on rqlite, random values cannot choose the rows here: use ORDER BY random() with LIMIT")
+
+func (r *replicator) fixRandom(c call) error {
+	here := r.tokens[c.first].place
+	isOnlyReturned := func(p place) bool { return p.clause == inReturning }
+	isWellFormed := c.function == "random" && len(c.args) == 0 || c.function == "randomblob" && len(c.args) == 1
+	if !isWellFormed || isOnlyReturned(here) || here.within(isOnlyReturned) {
+		return nil
+	}
+	// A subquery that refers to an outer row is run for each, and would repeat its values. That of an IN seldom
+	// does, and is there to change several rows.
+	isSubquery := here.within(place.isPerRow)
+	if isSubquery && r.hasColumns(here.query) && !r.is(here.query.open-1, "IN") {
+		r.result.Guard = failIfSeveral
+	}
+	var text string
+	var err error
+	switch {
+	case !here.isPerRow():
+		text, err = r.randomConstant(c)
+	case c.function == "randomblob":
+		text, err = r.blobOfOneRow(c, here)
+	case !here.query.writes && here.clause != inCondition:
+		text = randomOf(rowNumber)
+	case isSubquery:
+		err = errRandomChoice
+	case here.clause != inValues:
+		text = randomOf(rowid)
+	default:
+		text = randomOf(rowidOrZero)
+		r.guardRowids(here.query)
+	}
+	if err != nil {
+		return err
+	}
+	if len(c.args) == 0 {
+		r.replace(c.span, text)
+	} else {
+		r.replace(span{c.first, c.first + 1}, " coalesce("+text+",") // a parameter has to stay
+	}
+	return nil
+}
+
+// hasColumns reports whether a subquery names anything but functions.
+func (ts tokens) hasColumns(q *query) bool {
+	for i := q.open + 2; i < ts[q.open].partner; i++ {
+		if ts[i].isName() && !ts.is(i+1, "(") {
+			return true
+		}
+	}
+	return false
+}
+
+// randomConstant returns one value of a call.
+func (r *replicator) randomConstant(c call) (string, error) {
+	if c.function == "random" {
+		return fmt.Sprintf("(0+%d)", int64(draw())), nil // ORDER BY would take a mere number for a column's
+	}
+	size, ok := r.constantSize(c)
+	if !ok || size > maxRandomBlob {
+		return "", errors.New("on rqlite, the size of randomblob() must be a number or an integer argument, of at most 64 MiB")
+	}
+	blob := make([]byte, max(size, 1))
+	rand.Read(blob)
+	return fmt.Sprintf("(x'%x')", blob), nil
+}
+
+func (r *replicator) constantSize(c call) (size int64, ok bool) {
+	if len(c.args) != 1 {
+		return 0, false
+	}
+	s := c.args[0]
+	if v, ok := r.argument(s); ok {
+		return v.Int()
+	}
+	size, err := strconv.ParseInt(r.tokens[s.first].text, 10, 64)
+	return size, err == nil && s.first == s.last
+}
+
+// blobOfOneRow returns a value of randomblob() that is right if the statement changes one row.
+func (r *replicator) blobOfOneRow(c call, here place) (string, error) {
+	if here.clause != inValues {
+		return "", errRandomChoice
+	}
+	r.result.Guard = failIfSeveral
+	first, err := r.randomConstant(c)
+	if err != nil || here.query.writes {
+		return first, err
+	}
+	// With one value for all, an INSERT that ignores conflicts would add one row, and pass the guard.
+	others, err := r.randomConstant(c)
+	return "CASE " + rowNumber + " WHEN 1 THEN " + first + " ELSE " + others + " END", err
+}
+
+// guardRowids guards an UPDATE in case its rows have no rowid, or FROM makes the name ambiguous.
+func (r *replicator) guardRowids(q *query) {
+	if q.hasFrom || r.result.Guard == failIfSeveral {
+		r.result.Guard = failIfSeveral
+		return
+	}
+	first := 1 + slices.IndexFunc(r.tokens, func(t token) bool { return t.word == "INTO" || t.word == "UPDATE" })
+	if r.is(first, "OR") {
+		first += 2
+	}
+	var table strings.Builder
+	for i := first; i <= r.lastOfName(first); i++ {
+		table.WriteString(r.at(i).text)
+	}
+	r.result.Guard = failIfSeveral + ` AND (SELECT typeof(` + rowidOrZero + `) FROM ` + table.String() + ` LIMIT 1)='text'`
+}
+
+// randomOf returns an expression with 64 random bits for each value of key. It joins three polynomials, since
+// SQLite's integers have room for products of 31 bits. Their primes differ, so that no two keys are the same for all.
+func randomOf(key string) string {
+	polynomial := func(prime uint64) string {
+		sum := strconv.FormatUint(draw()%prime, 10)
+		for range 3 {
+			sum = fmt.Sprintf("(%s*(%s%%%d)+%d)%%%[3]d", sum, key, prime, draw()%prime)
+		}
+		return sum
+	}
+	return fmt.Sprintf("(((%s)<<33)|((%s&2147483647)<<2)|(%s&3))", polynomial(2147483647), polynomial(2147483629), polynomial(2147483587))
+}
+
+func draw() uint64 {
+	var b [8]byte
+	rand.Read(b[:])
+	return binary.LittleEndian.Uint64(b[:])
+}

@@ -1,0 +1,216 @@
+package appsql
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/sqllex"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Each node of rqlite runs a write for itself, and one that was down runs it later. If the write reads the clock or
+// draws a random value, the nodes get different rows; and if a constraint then fails on one of them, that node drops
+// the whole request, with all commits in it. rqlite's own cure misses many calls, and prints the statement anew
+// with each name in double quotes, where SQLite takes a misspelt one for a string. So the client turns it off, and
+// sends what Replicate makes of the text. That changes only the calls concerned: see clock.go and random.go.
+
+// Replicated is a write that has SQLite's result, and the same one on each node.
+type Replicated struct {
+	SQL string
+	// Guard, if there is one, has to follow directly. It fails if the result cannot be right: see [GuardFailure].
+	Guard string
+	// Warnings say what may differ between the nodes all the same.
+	Warnings []string
+	// Indexed has the columns that a CREATE INDEX gives to a function for times.
+	Indexed []string
+}
+
+// Nodes is what [Replicate] needs to know beside the statement.
+type Nodes struct {
+	Now time.Time
+	// Indexed has the columns of [Replicated.Indexed] in the database.
+	Indexed map[string]bool
+}
+
+// Replicate returns what to send to rqlite for a write or a schema statement, with the same arguments.
+// Its error says why no text can be right.
+func Replicate(sql string, args []engine.Value, nodes Nodes) (Replicated, error) {
+	if !needsLook(sql) {
+		return Replicated{SQL: sql}, nil
+	}
+	var result Replicated
+	var text strings.Builder
+	statements, rest := split(sql)
+	for _, ts := range statements {
+		if result.Guard != "" && !ts.is(0, ";") {
+			return Replicated{}, errors.New("on rqlite, a statement with random values for its rows must be the last of its text")
+		}
+		count := min(ts.numberParameters(), len(args))
+		r := replicator{tokens: ts, args: args[:count], nodes: nodes, result: &result}
+		if err := r.run(); err != nil {
+			return Replicated{}, err
+		}
+		ts.write(&text, false)
+		args = args[count:]
+	}
+	result.SQL = text.String() + rest
+	return result, nil
+}
+
+// sensitive has the functions and keywords whose value depends on the node.
+var sensitive = []string{
+	"date", "time", "datetime", "julianday", "unixepoch", "strftime", "timediff",
+	"current_date", "current_time", "current_timestamp", "random", "randomblob", "total_changes",
+}
+
+// needsLook spares nearly all statements the cost of keeping their tokens.
+func needsLook(sql string) bool {
+	for l := (sqllex.Lexer{SQL: sql, SQLite: true}); l.Next(); {
+		if l.Kind == sqllex.Quoted || l.Kind == sqllex.Word && isSensitive(sql[l.Start:l.End]) {
+			return true
+		}
+	}
+	return false
+}
+
+func isSensitive(name string) bool {
+	return slices.ContainsFunc(sensitive, func(s string) bool { return len(s) == len(name) && strings.EqualFold(s, name) })
+}
+
+// replicator changes one statement.
+type replicator struct {
+	tokens
+	args   []engine.Value
+	nodes  Nodes
+	result *Replicated
+	copied int // bytes of expressions that are sent twice
+}
+
+func (r *replicator) run() error {
+	if !r.locate() {
+		return errors.New("the brackets are nested too deeply")
+	}
+	kind, name := r.object()
+	writesRows := slices.ContainsFunc(r.tokens, func(t token) bool { return t.word == "INTO" || t.word == "UPDATE" || t.word == "DELETE" })
+	switch {
+	case writesRows && r.is(0, "INSERT", "UPDATE", "DELETE", "REPLACE", "WITH"):
+		return r.changeWrite()
+	case kind == "TABLE" && r.is(name+1, "AS"):
+		if err := r.changeWrite(); err != nil || r.result.Guard == "" {
+			return err
+		}
+		return errors.New(GuardFailure) // SQLite does not count these rows
+	case kind != "":
+		r.checkSchema(kind, r.at(name).name())
+	}
+	return nil
+}
+
+// changeWrite goes backwards, so that the arguments of a call have been changed when it is.
+func (r *replicator) changeWrite() error {
+	for i := len(r.tokens) - 1; i >= 0; i-- {
+		if r.isComparedName(i) {
+			r.tokens[i].out = "`" + strings.Trim(r.tokens[i].text, `"`) + "`"
+		}
+		if r.isClockKeyword(i) {
+			r.tokens[i].out = r.clockText(r.tokens[i].name())
+		}
+		c, ok := r.sensitiveCall(i)
+		if !ok {
+			continue
+		}
+		var err error
+		switch c.function {
+		case "total_changes":
+			err = errors.New("on rqlite, total_changes() differs between the nodes")
+		case "random", "randomblob":
+			err = r.fixRandom(c)
+		default:
+			err = r.fixTime(c)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *replicator) sensitiveCall(i int) (call, bool) {
+	if !r.is(i+1, "(") || !isSensitive(r.tokens[i].name()) {
+		return call{}, false
+	}
+	return r.callAt(i)
+}
+
+// checkSchema warns of defaults, triggers and views, which run where no client can give them a time. Their random
+// values become constants, as rqlite would make them, since rows with other keys on each node do more harm.
+func (r *replicator) checkSchema(kind, name string) {
+	if strings.HasPrefix(name, "quorate_") {
+		return
+	}
+	subject := fmt.Sprintf("the %s %s", strings.ToLower(kind), name)
+	for i := range r.tokens {
+		c, isCall := r.sensitiveCall(i)
+		isRandom := isCall && strings.HasPrefix(c.function, "random")
+		switch {
+		case isCall && kind == "INDEX":
+			r.noteIndexed(c)
+		case isRandom && kind == "VIEW":
+			r.warn(subject + " draws random values, so a write that reads it leaves other rows on each node")
+		case isRandom:
+			r.warn(subject + " draws a random value, which on rqlite is a constant or differs between the nodes; pass the value as an argument")
+			if constant, err := r.randomConstant(c); err == nil {
+				r.replace(c.span, constant)
+			}
+		case !r.isClockKeyword(i) && !(isCall && r.readsClock(c)):
+		case kind == "VIEW":
+			r.warn(subject + " reads the clock, so a write that reads it leaves other rows on each node")
+		default:
+			r.warn(subject + " reads the clock, which gives each node another time; set the time in the statement that writes")
+		}
+	}
+}
+
+func (r *replicator) warn(text string) {
+	if !slices.Contains(r.result.Warnings, text) {
+		r.result.Warnings = append(r.result.Warnings, text)
+	}
+}
+
+// argument returns the value of an expression that is just a parameter.
+func (r *replicator) argument(s span) (engine.Value, bool) {
+	n := r.tokens[s.first].number
+	if s.first != s.last || n < 1 || n > len(r.args) {
+		return engine.Value{}, false
+	}
+	return r.args[n-1], true
+}
+
+// isComparedName reports whether token i is a word in double quotes that begins a comparison with something other than a column.
+// rqlite takes such a word for a string if no column has that name, and a misspelt one then selects all rows or none. In
+// backticks it is a name in any case. Elsewhere a program may mean the string, as in plan="pro".
+func (ts tokens) isComparedName(i int) bool {
+	t := ts[i]
+	if t.text[0] != '"' || !isPlainName(t.text[1:max(1, len(t.text)-1)]) || !ts.is(i-1, "WHERE", "AND", "OR", "NOT", "ON", "WHEN", "HAVING", "(") {
+		return false
+	}
+	operand := i + 1
+	for ts.is(operand, "=", "!", "<", ">", "IS", "NOT", "LIKE", "GLOB", "BETWEEN", "IN") {
+		operand++
+	}
+	if operand == i+1 {
+		return false
+	}
+	if ts.is(operand, "(") {
+		operand++
+	}
+	return !ts.at(operand).isName() || ts.is(operand, "NULL", "TRUE", "FALSE", "SELECT") || isSensitive(ts[operand].text)
+}
+
+func isPlainName(s string) bool {
+	l := sqllex.Lexer{SQL: s, SQLite: true}
+	return l.Next() && l.Kind == sqllex.Word && l.End-l.Start == len(s) && !startsWithDigit(s)
+}

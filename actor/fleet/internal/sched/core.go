@@ -166,10 +166,12 @@ type Core struct {
 func New(cfg Config, definitions []Definition) *Core {
 	c := &Core{cfg: cfg, definitions: make(map[string]*definition), slots: make(map[int64]*Slot)}
 	c.gates, c.pools = make(map[gateKey]*gate), make(map[permit.Key]*pool)
-	c.feed = feed.New(cfg.Feed, sink{c})
+	cfg.Feed.Priorities = make(map[string]int)
 	for _, d := range definitions {
 		c.definitions[d.Name] = &definition{Definition: d}
+		cfg.Feed.Priorities[d.Name] = d.Priority
 	}
+	c.feed = feed.New(cfg.Feed, sink{c})
 	return c
 }
 

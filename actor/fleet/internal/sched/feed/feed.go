@@ -11,9 +11,9 @@
 // (sweep.go, heard.go). On PostgreSQL a row may become visible after one with a higher number, so each poll rereads
 // from the watermark (watermark.go).
 //
-// A slot that was just gained, or a definition that has run out of memory, has a scan of its own until it has caught
-// up. Each page of that scan comes with the timers and delegated events of its executions, so the new owner handles
-// them in the order in which the old one would have.
+// A slot that was just gained has a scan of its own until it has caught up. So has a definition that has run out of
+// memory, or is flooded beside a more urgent one (passing.go). Each page of that scan comes with the timers and
+// delegated events of its executions, so the new owner handles them in the order in which the old one would have.
 //
 // # Dead rows
 //
@@ -46,6 +46,8 @@ type Config struct {
 	Concurrent bool
 	// Patience is how long polls reread rows for the sake of a writer that is still open.
 	Patience time.Duration
+	// Priorities has those of the definitions.
+	Priorities map[string]int
 }
 
 // Room is how much more a definition can take into memory.
@@ -106,6 +108,8 @@ type Feed struct {
 	covered time.Time
 	// cluttered is [Probe.Cluttered].
 	cluttered bool
+	// fullPages is how many the live scan has read in a row.
+	fullPages int
 
 	top int64 // the highest sequence number that is known to be given out
 	shortcut
@@ -165,6 +169,14 @@ func (f *Feed) Remove(id int64) {
 
 // Throttle leaves new events of a definition in the database until it has room again.
 func (f *Feed) Throttle(definition string) {
+	f.setAside(definition)
+	for _, b := range f.backlogs {
+		b.eager = b.eager && b.definition != definition
+	}
+}
+
+// setAside gives the live slots of a definition a scan of their own. It returns nil if there are none.
+func (f *Feed) setAside(definition string) *scan {
 	b := &scan{definition: definition, done: f.live.done, at: f.live.done}
 	f.live.slots = slices.DeleteFunc(f.live.slots, func(s *slot) bool {
 		if s.definition == definition {
@@ -172,9 +184,11 @@ func (f *Feed) Throttle(definition string) {
 		}
 		return s.scan == b
 	})
-	if len(b.slots) > 0 {
-		f.backlogs = append(f.backlogs, b)
+	if len(b.slots) == 0 {
+		return nil
 	}
+	f.backlogs = append(f.backlogs, b)
+	return b
 }
 
 // Gone tells that a row was removed or parked.

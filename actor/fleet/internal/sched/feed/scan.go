@@ -18,6 +18,8 @@ type scan struct {
 	started    int64     // of a backlog: the tasks of its definition at its last read
 	served     int64     // its last read
 	fallen     fallen    // of a backlog
+	// eager tells that a backlog is read as fast as the live scan would have, since its timers wait for that.
+	eager bool
 
 	done int64 // all rows up to here were delivered
 	at   int64 // how far this pass has come; done between passes
@@ -139,6 +141,7 @@ func (f *Feed) scanned(now time.Time, r *Read, res *Result) {
 		f.noteLoneCall(rows, r.top)
 		f.prune()
 		f.advance(now)
+		f.passFlood(res.rows)
 	case complete && len(s.slots) > 0:
 		f.goLive(now, s)
 	}

@@ -19,14 +19,21 @@ type link struct {
 	prev, next *mailbox
 }
 
-func (l *list) push(m *mailbox) {
-	m.link = link{in: l, prev: l.last}
-	if l.last == nil {
+func (l *list) push(m *mailbox) { l.insert(m, nil) }
+
+// insert puts a mailbox before another, or last if that is nil.
+func (l *list) insert(m, next *mailbox) {
+	m.link = link{in: l, next: next}
+	if next == nil {
+		m.prev, l.last = l.last, m
+	} else {
+		m.prev, next.prev = next.prev, m
+	}
+	if m.prev == nil {
 		l.first = m
 	} else {
-		l.last.next = m
+		m.prev.next = m
 	}
-	l.last = m
 	l.len++
 }
 

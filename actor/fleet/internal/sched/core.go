@@ -16,7 +16,8 @@
 //	                  blocked   quarantined
 //	          blocked: not due, in backoff, or held: suspended, delegated, locked, conflict, database
 //	          under a limit, before ready: queued (behind its group), asking or throttled (for a permit)
-//	          errand, in place of preparing and running: offers its event to others, without a worker
+//	          errand, in place of preparing and running, has no worker: it offers its event to others, or only ends work
+//	          aside, in place of ready: waits for an errand that only ends work
 //	          a workflow's turn, for the commit before a step: running ─▶ yielded ─▶ resuming ─worker─▶ running
 //
 //	slot      owned (catching up ⇄ live) ─▶ draining ─▶ released
@@ -90,7 +91,7 @@ type definition struct {
 	guests  *Slot // nil while the definition does not run
 	count   [states]int
 	started int64 // tasks
-	ready   [Priorities]lanes
+	ready   [closingLevel + 1]lanes
 	busy    list // mailboxes with a task
 	full    bool // it is in Core.full
 	slots   int  // that take events
@@ -146,6 +147,7 @@ type Core struct {
 
 	deadlines deadlines[*mailbox]
 	polls     polls
+	errands   errands
 	limits
 	fairness
 	trial
@@ -230,6 +232,8 @@ func (c *Core) step() bool {
 		m := c.deadlines[0]
 		c.deadlines.remove(m)
 		c.review(m)
+	case c.mayStartErrand():
+		c.startErrand(c.errands.waiting.first)
 	default:
 		c.nextTrial()
 		if m := c.pick(); m != nil && m.state == resuming {

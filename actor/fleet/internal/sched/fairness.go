@@ -11,13 +11,18 @@ const Priorities = 5
 // fairness lets definitions take turns, and the executions of one, so that none waits behind the
 // backlog of another.
 type fairness struct {
-	turns [Priorities][]*definition // that had ready mailboxes when they were last looked at
+	turns [closingLevel + 1][]*definition // that had ready mailboxes when they were last looked at
 	// wait is how far off the next turn of each priority is. The nearest goes first, and of equal ones the higher.
 	wait [Priorities]int
+	// closedLast tells that the last turn was that of a mailbox which is closing.
+	closedLast bool
 }
 
 // level returns the priority at which a mailbox without a task competes.
 func (m *mailbox) level() int {
+	if m.ending == Closing {
+		return closingLevel
+	}
 	level := m.slot.def.Priority
 	if x := m.cache.State; x != nil {
 		level = min(max(level, x.Priority), Priorities-1)
@@ -88,10 +93,12 @@ func (c *Core) pick() *mailbox {
 	}
 	best, bestAt := -1, 0
 	for level := Priorities - 1; level >= 0; level-- {
-		c.turns[level] = slices.DeleteFunc(c.turns[level], func(d *definition) bool { return d.ready[level].len() == 0 })
-		if at := slices.IndexFunc(c.turns[level], c.hasWorker); at >= 0 && (best < 0 || c.wait[level] < c.wait[best]) {
+		if at := c.nextAt(level); at >= 0 && (best < 0 || c.wait[level] < c.wait[best]) {
 			best, bestAt = level, at
 		}
+	}
+	if at := c.nextAt(closingLevel); at >= 0 && (best < 0 || !c.closedLast) {
+		return c.takeTurn(closingLevel, at)
 	}
 	if best < 0 {
 		return nil
@@ -101,9 +108,21 @@ func (c *Core) pick() *mailbox {
 		c.wait[level] = max(0, c.wait[level]-passed) // a priority that rests saves no turns
 	}
 	c.wait[best] = 1 << (Priorities - 1 - best)
-	d := c.turns[best][bestAt]
-	c.turns[best] = append(slices.Delete(c.turns[best], bestAt, bestAt+1), d)
-	return d.ready[best].next()
+	return c.takeTurn(best, bestAt)
+}
+
+// nextAt returns where the first definition of a level is that can start a mailbox, or -1.
+func (c *Core) nextAt(level int) int {
+	c.turns[level] = slices.DeleteFunc(c.turns[level], func(d *definition) bool { return d.ready[level].len() == 0 })
+	return slices.IndexFunc(c.turns[level], c.hasWorker)
+}
+
+// takeTurn returns the next mailbox of that definition, which then goes last.
+func (c *Core) takeTurn(level, at int) *mailbox {
+	d := c.turns[level][at]
+	c.turns[level] = append(slices.Delete(c.turns[level], at, at+1), d)
+	c.closedLast = level == closingLevel
+	return d.ready[level].next()
 }
 
 func (c *Core) hasWorker(d *definition) bool {

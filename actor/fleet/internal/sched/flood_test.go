@@ -24,7 +24,9 @@ func (f flood) Poll(question *feed.Question, q store.InboxQuery) (feed.Page, err
 }
 
 func (f flood) Inbox(q store.InboxQuery) (found []store.InboxEntry, _ error) {
-	wants := func(definition string) bool { return !q.Delayed && slices.Contains(q.Slots, store.Slot(definition, "")) }
+	wants := func(definition string) bool {
+		return !q.Delayed && slices.Contains(q.Slots, store.Slot(definition, ""))
+	}
 	if wants("order") {
 		for seq := q.After + 1; seq <= int64(f) && len(found) < q.Limit; seq++ {
 			found = append(found, event(seq, "order", fmt.Sprint(seq)))

@@ -75,10 +75,19 @@ func (c *Core) leads(m *mailbox, needs *Needs) bool {
 		m.gate.count(1)
 	}
 	g := m.gate
-	if g.head == nil && (g.queue.len == 0 || g.queue.first == m) {
+	if g.head == nil && (g.queue.len == 0 || g.queue.first == m || m.ending == Closing) {
 		g.head = m
 	}
 	return g.head == m
+}
+
+// enqueue puts a mailbox behind the head.
+func (g *gate) enqueue(m *mailbox) {
+	if m.ending == Closing {
+		g.queue.insert(m, g.queue.first)
+	} else {
+		g.queue.push(m)
+	}
 }
 
 func (c *Core) gateOf(d *definition, needs *Needs) *gate {

@@ -14,6 +14,7 @@ const (
 	idle                     // no events; it caches the execution's state
 	blocked                  // until its deadline: the first event is not due, in backoff, or held
 	polling                  // the first event has fallen due, and waits for a poll to find earlier ones
+	aside                    // the first event may need no worker, and waits for its errand
 	queued                   // behind the head of its gate
 	asking                   // for permits that are probably there, so it keeps its worker
 	throttled                // waits for a permit
@@ -39,6 +40,7 @@ type mailbox struct {
 	generation uint32
 	// shared tells that another process may run a handler of the execution, so tasks take its lock.
 	shared bool
+	ending Ending
 	hold   hold
 	batch  int // bounds the next task
 	cache  Cache
@@ -66,22 +68,24 @@ type Reason uint8
 
 // The reasons.
 const (
-	NoReason  Reason = iota
-	Suspended        // the execution is
-	Delegated        // the event waits for a program that can handle it
-	Locked           // another process has the execution's lock
-	Conflict         // somebody else changed the execution or its events
-	Database         // it does not answer
+	NoReason    Reason = iota
+	Suspended          // the execution is
+	Delegated          // the event waits for a program that can handle it
+	Locked             // another process has the execution's lock
+	Conflict           // somebody else changed the execution or its events
+	Database           // it does not answer
+	NeedsWorker        // the task was an errand
 )
 
 // backoffs says when a held event is tried again: after first, then doubling up to a limit. Nobody
 // wakes a guest, and many guests may wait for one lock, so they have limits of their own.
 var backoffs = [...]struct{ first, owner, guest time.Duration }{
-	Suspended: {time.Second, 5 * time.Minute, 30 * time.Second},
-	Delegated: {time.Second, 30 * time.Second, 30 * time.Second},
-	Locked:    {50 * time.Millisecond, 2 * time.Second, 10 * time.Second},
-	Conflict:  {10 * time.Microsecond, 100 * time.Millisecond, 100 * time.Millisecond},
-	Database:  {time.Second, time.Second, time.Second},
+	Suspended:   {time.Second, 5 * time.Minute, 30 * time.Second},
+	Delegated:   {time.Second, 30 * time.Second, 30 * time.Second},
+	Locked:      {50 * time.Millisecond, 2 * time.Second, 10 * time.Second},
+	Conflict:    {10 * time.Microsecond, 100 * time.Millisecond, 100 * time.Millisecond},
+	Database:    {time.Second, time.Second, time.Second},
+	NeedsWorker: {},
 }
 
 // hold keeps one event waiting. An event that goes before it, such as a request to cancel, is not held.
@@ -119,7 +123,7 @@ func (c *Core) review(m *mailbox) {
 	}
 	m.events.Advance(c.now)
 	head := m.events.Head()
-	worthKeeping := !m.slot.guest && (m.cache.State != nil || m.shared)
+	worthKeeping := !m.slot.guest && (m.cache.State != nil || m.shared || m.ending == Closing)
 	switch {
 	case head == nil && !worthKeeping:
 		c.drop(m)
@@ -133,6 +137,8 @@ func (c *Core) review(m *mailbox) {
 	case head.Seq == m.hold.seq && m.hold.until.After(c.now):
 		c.enter(m, blocked)
 		c.deadlines.set(m, m.hold.until)
+	case m.mayNeedNoWorker(head):
+		c.enter(m, aside)
 	case head.Value.crashes >= TrialAfter && c.resumeAt.After(c.now):
 		c.enter(m, blocked)
 		c.deadlines.set(m, c.resumeAt)
@@ -170,7 +176,9 @@ func (c *Core) enter(m *mailbox, s state) {
 	}
 	switch s {
 	case queued:
-		m.gate.queue.push(m)
+		m.gate.enqueue(m)
+	case aside:
+		c.errands.waiting.push(m)
 	case asking, throttled:
 		m.gate.pools[m.gate.lacks].waiters.push(m)
 	case idle:
@@ -206,6 +214,8 @@ func (c *Core) count(m *mailbox, n int) {
 	case yielded, resuming:
 		c.yields += n
 		c.yieldedBytes += n * m.task.size
+	case errand:
+		c.errands.underWay += n
 	case committing:
 		c.commits += n
 	}

@@ -107,11 +107,8 @@ func (c *Core) offer(d *definition) {
 	soon := int(d.started - d.startedThen) // as many get a worker here before the next round
 	var chosen []*mailbox
 	for m := range d.lastWaiting(min(d.count[ready]+d.count[queued]-soon, offerSearch)) {
-		switch class := m.events.Head().Class; {
-		case m.slot.guest:
-		case class == inboxrow.Wake && m.shared: // a thief's report, behind which the next event waits
-			chosen = append(chosen, m)
-		case class == inboxrow.Plain && m.hold.reason == NoReason && len(d.offers) < max(2, d.slots):
+		isPlain := !m.slot.guest && m.events.Head().Class == inboxrow.Plain
+		if isPlain && m.hold.reason == NoReason && len(d.offers) < max(2, d.slots) {
 			chosen, d.offers = append(chosen, m), append(d.offers, m)
 		}
 	}
@@ -119,7 +116,7 @@ func (c *Core) offer(d *definition) {
 		m.events.Advance(c.now) // a timer may go first now
 		if head := m.events.Head(); head.Due(c.now) && head.Class != inboxrow.Delayed {
 			t := c.newTask(m, 1)
-			t.Offer = t.Class != inboxrow.Wake
+			t.Offer = true
 			c.launch(t, errand)
 			c.feed.ExpectDelegated(c.now) // its row shows when it is taken
 		}

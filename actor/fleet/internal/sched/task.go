@@ -26,6 +26,10 @@ type Task struct {
 	Direct *Direct
 	// Offer tells that the event is not to be handled, but delegated to whoever has an idle worker.
 	Offer bool
+	// Errand tells that the task has no worker, and must run no code of the application.
+	Errand bool
+	// Closing tells that the last task has found the execution so.
+	Closing bool
 	// Guest tells that another process owns the execution, and Shared that handlers need its lock.
 	Guest, Shared bool
 	// Declined tells that this process has found that it cannot handle the first event.
@@ -84,6 +88,7 @@ type Result struct {
 	// Batch bounds the next task; 0 means the default.
 	Batch   int
 	Sharing Sharing
+	Ending  Ending
 	Cache   Cache
 }
 
@@ -139,6 +144,7 @@ func (c *Core) newTask(m *mailbox, limit int) *Task {
 	t := &Task{
 		Definition: s.def.Name, Execution: m.id, Slot: s, Class: head.Class, Guest: s.guest, Shared: m.shared || s.guest,
 		Declined: m.hold.reason == Delegated && m.hold.seq == head.Seq, OnTrial: c.defendant == m, mailbox: m,
+		Closing: m.ending == Closing,
 	}
 	t.Events = t.one[:0]
 	if head.Class >= inboxrow.Started && !t.Shared { // otherwise somebody may have changed the state
@@ -294,6 +300,7 @@ func (c *Core) settle(m *mailbox, res *Result) {
 	if res.Sharing != SharingUnknown {
 		m.shared = res.Sharing == Shared
 	}
+	m.ending = cmp.Or(res.Ending, m.ending)
 	m.batch = min(cmp.Or(res.Batch, c.cfg.Batch), c.cfg.Batch)
 	if res.Hold == NoReason && len(res.Changed) == 0 { // a million mailboxes may wait, so they keep no state
 		m.cache = res.Cache

@@ -30,6 +30,7 @@ func (c *Core) Verify() error {
 			case m.state == closed, (m.task != nil) != (m.state > ready), m.task == nil && (m.state == idle) != (m.events.Len() == 0):
 				err = fmt.Errorf("mailbox %s is in state %d with %d events", m.id, m.state, m.events.Len())
 			case (m.state == blocked || m.state == polling || m.state == resuming) && m.heapAt == 0, m.state == quarantined && c.defendant == nil,
+				m.state == aside && c.mayStartErrand(),
 				m.state == queued && m.gate.head == nil && m.gate.queue.first.heapAt == 0,
 				lacksPermit && !m.gate.pools[m.gate.lacks].asked && m.gate.pools[m.gate.lacks].heapAt == 0,
 				(m.state == ready || m.state == resuming) && c.hasWorker(d) && c.commits < c.cfg.Commits:

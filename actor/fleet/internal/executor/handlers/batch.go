@@ -74,6 +74,10 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		if t.task.Scheduled.Direct != nil && (verdict != lifecycle.Handle || t.batch.first) {
 			break
 		}
+		if t.task.Scheduled.Errand && t.def.mayRunCode(verdict, x) {
+			out.NeedsWorker = i == 0
+			break
+		}
 		out.Err, out.Suspended = t.variant.Apply(verdict, e), verdict == lifecycle.Wait
 		if record.IsCall(&e.Event) {
 			out.Err = t.answer(e, verdict, replied, t.failCalledJob(e, verdict, out.Err))
@@ -94,6 +98,7 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	}
 	t.SaveFamily(&t.batch.commit)
 	out.Handled = len(t.batch.events)
+	out.Ending = t.ending(events[0], out)
 	return out
 }
 

@@ -70,6 +70,9 @@ type Outcome struct {
 	// Err is why the next event failed. Suspended tells that it has to wait.
 	Err       error
 	Suspended bool
+	// NeedsWorker tells that an errand has stopped before its first event, which may run code of the application.
+	NeedsWorker bool
+	Ending      sched.Ending
 	// Withdrawn and WithdrawnAt are those of [sched.Result], once the commit has succeeded.
 	Withdrawn   int64
 	WithdrawnAt record.Snapshot
@@ -125,7 +128,10 @@ func (a *Attempt) Run() {
 	}
 	a.result.Withdrawn = out.Withdrawn
 	a.result.WithdrawnAt = out.WithdrawnAt
+	a.result.Ending = out.Ending
 	switch {
+	case out.NeedsWorker:
+		a.result.Hold = sched.NeedsWorker
 	case out.Handled > 0 && a.handedOver: // with the delegated event gone, the others are the new owner's
 	case out.Err != nil:
 		a.fail(a.events[out.Handled], out.Err)

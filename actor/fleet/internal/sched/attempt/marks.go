@@ -16,6 +16,7 @@ var ErrCrashed = errors.New("the process crashed or was killed each time the han
 func (a *Attempt) recordStart() bool {
 	e := a.events[0]
 	switch {
+	case a.Task.Errand:
 	case e.Crashes >= sched.ParkAfter:
 		f := a.Executor.Explain(e, ErrCrashed)
 		f.Kind = Permanent

@@ -272,6 +272,7 @@ func (t *task) Explain(e *store.InboxEntry, err error) attempt.Failure {
 
 func (t *task) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 	t.next, t.first = t.state, events[0]
+	defer func() { out.Ending = t.ending(out) }()
 	for i, e := range events {
 		switch {
 		case i > 0 && !t.owned(), slices.Contains(t.stops, e.Name):
@@ -280,6 +281,9 @@ func (t *task) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 			t.strays++
 		case t.next.status == store.StatusSuspended && feed.RowOf(e).Class > inboxrow.Urgent:
 			out.Suspended = true
+		case t.Errand:
+			out.NeedsWorker = i == 0
+			return out
 		case !t.p.knows(e.Event.Kind):
 			out.Err = errUnhandled
 		case i == 0 && t.w.oneIn(4) && !(t.yield() && t.owned()):
@@ -294,6 +298,20 @@ func (t *task) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		out.Handled++
 	}
 	return out
+}
+
+func (t *task) ending(out attempt.Outcome) sched.Ending {
+	switch {
+	case out.NeedsWorker && t.first.Event.Kind == inboxrow.CancelKind:
+		t.w.seen["cleanup went first"]++
+		return sched.Closing
+	case t.next.status.Finished():
+		if t.Errand && t.Class > inboxrow.Cancel {
+			t.w.seen["dropped without a worker"]++
+		}
+		return sched.Ended
+	}
+	return sched.NotEnding
 }
 
 // call is the handler.

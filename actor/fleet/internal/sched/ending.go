@@ -1,0 +1,53 @@
+package sched
+
+import "github.com/quorate/quorate/internal/sql/inboxrow"
+
+// What only ends work does not queue behind work. A wake event, a request to cancel and the events that a cancelled
+// execution has left mostly run no code of the application, but only the executor can tell. So they are first tried in
+// an errand, which has neither a worker nor permits, and stops before any such code.
+//
+// A cleanup that does run code goes before all priorities, and so do the later turns of a cancelled run. Those get every
+// other worker at most, so that cancelling a backlog does not stop urgent work.
+
+// Ending is what a task has found out about the end of its execution.
+type Ending uint8
+
+// The findings.
+const (
+	EndingUnknown Ending = iota
+	NotEnding
+	Closing // it was asked to end, and needs a worker for that
+	Ended   // it was cancelled, probably with the events that wait
+)
+
+const (
+	// closingLevel is where the mailboxes compete that are closing.
+	closingLevel = Priorities
+	maxErrands   = 256
+)
+
+// errands has the mailboxes that wait for one.
+type errands struct {
+	waiting  list
+	underWay int
+}
+
+// mayNeedNoWorker reports whether the first event is to be tried in an errand.
+func (m *mailbox) mayNeedNoWorker(head *item) bool {
+	onlyEnds := head.Class <= inboxrow.Cancel || m.ending == Ended
+	wasTried := m.hold.reason == NeedsWorker && m.hold.seq == head.Seq
+	return onlyEnds && !wasTried && head.Value.crashes == 0 && !m.slot.def.OwnWorkers
+}
+
+func (c *Core) mayStartErrand() bool {
+	return c.errands.waiting.len > 0 && c.errands.underWay < maxErrands && c.commits < c.cfg.Commits
+}
+
+func (c *Core) startErrand(m *mailbox) {
+	if c.review(m); m.state != aside {
+		return // the clock was set
+	}
+	t := c.newTask(m, m.batch)
+	t.Errand = true
+	c.launch(t, errand)
+}

@@ -6,7 +6,8 @@
 //
 // The form with go vet caches the results of unchanged packages. The check looks at each function that has a
 // *flow.Run, outside its steps, and at the functions of your module that it calls. With -shallow it stays within
-// each package, which is faster. Package [github.com/quorate/quorate/client/quoratevet/analyzer] has it for other drivers.
+// each package, which is faster. Files behind build tags need -tags, as for go build.
+// Package [github.com/quorate/quorate/client/quoratevet/analyzer] has it for other drivers.
 //
 // # What it reports
 //
@@ -34,9 +35,48 @@
 package main
 
 import (
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+
 	"golang.org/x/tools/go/analysis/singlechecker"
 
 	"github.com/quorate/quorate/client/quoratevet/analyzer"
 )
 
-func main() { singlechecker.Main(analyzer.New()) }
+func main() {
+	if err := passOnTags(os.Args[1:]); err != nil {
+		fmt.Fprintln(os.Stderr, "quoratevet: -tags:", err)
+		os.Exit(1)
+	}
+	singlechecker.Main(analyzer.New())
+}
+
+// passOnTags gives the flag -tags to the go command that lists the files. The driver accepts that flag, and ignores it.
+func passOnTags(args []string) error {
+	tags, found := tagsIn(args)
+	if !found {
+		return nil
+	}
+	flags, err := exec.Command("go", "env", "GOFLAGS").Output() // the variable would hide those of go env -w
+	if err != nil {
+		return fmt.Errorf("go env: %w", err)
+	}
+	return os.Setenv("GOFLAGS", strings.TrimSpace(string(flags))+" -tags="+strings.Join(strings.Fields(tags), ","))
+}
+
+// tagsIn returns the value of the last -tags.
+func tagsIn(args []string) (tags string, found bool) {
+	for i, arg := range args {
+		name, value, hasValue := strings.Cut(arg, "=")
+		switch {
+		case name != "-tags" && name != "--tags":
+		case hasValue:
+			tags, found = value, true
+		case i+1 < len(args):
+			tags, found = args[i+1], true
+		}
+	}
+	return tags, found
+}

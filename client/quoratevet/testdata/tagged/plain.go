@@ -1,0 +1,2 @@
+// Package tagged has a mistake behind a build tag.
+package tagged

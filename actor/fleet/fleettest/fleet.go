@@ -154,17 +154,26 @@ const settling = 20 * time.Millisecond
 func (f *Fleet) Wait() {
 	f.t.Helper()
 	began := time.Now()
+	if busy := f.waitPatiently(); busy != nil {
+		f.t.Fatalf("fleettest: a handler or publisher does not return: %s was due %s ago\n\n%s", describe(busy), time.Since(began).Round(time.Second), f.handling(busy))
+	}
+}
+
+// waitPatiently waits until the fleet is idle, or else returns the event that is still due after its patience.
+func (f *Fleet) waitPatiently() (busy *store.InboxEntry) {
+	f.t.Helper()
+	began := time.Now()
 	for {
 		f.run()
 		next := f.next()
 		nothingDue := next == nil || due(next).After(time.Now())
 		if nothingDue || time.Since(began) >= settling && f.throttled(next) {
-			return
+			return nil
 		}
 		if since := due(next); time.Since(began) > patience && !since.IsZero() && time.Since(since) < patience {
 			f.t.Fatalf("fleettest: there is always something to do, so the fleet is never idle; now it is %s", describe(next))
 		} else if time.Since(began) > patience {
-			f.t.Fatalf("fleettest: a handler or publisher does not return: %s was due %s ago\n\n%s", describe(next), time.Since(began).Round(time.Second), f.handling(next))
+			return next
 		}
 		time.Sleep(max(time.Millisecond, time.Since(began)/20))
 	}
@@ -190,7 +199,21 @@ const lead = time.Second
 // Advance lets time pass, with all that happens meanwhile, and waits until the fleet is idle.
 // The fleet is stopped while nothing is due, so a month takes milliseconds; with [time.Sleep] it
 // would take minutes.
+//
+// A handler that is at work after d gets up to a minute more. If that is not enough, Advance logs it and
+// returns, and the handler goes on. [Fleet.AdvanceExactly] gives it no more time.
 func (f *Fleet) Advance(d time.Duration) {
+	f.t.Helper()
+	f.AdvanceExactly(d)
+	if busy := f.waitPatiently(); busy != nil {
+		f.handling(busy)
+		f.t.Logf("fleettest: Advance has waited a minute more for %s, which is still being handled; AdvanceExactly does not wait", describe(busy))
+	}
+}
+
+// AdvanceExactly is [Fleet.Advance] without the wait: time stops after d, also in the middle of a handler.
+// If the fleet has yet to start, at least a second passes.
+func (f *Fleet) AdvanceExactly(d time.Duration) {
 	f.t.Helper()
 	end := time.Now().Add(d)
 	busy := time.Now() // since when something is due
@@ -217,7 +240,6 @@ func (f *Fleet) Advance(d time.Duration) {
 		}
 		time.Sleep(min(time.Until(until), time.Until(end)))
 	}
-	f.Wait()
 }
 
 // run starts the fleet, unless it runs, and waits until all goroutines do.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -284,4 +285,40 @@ func TestRunOnAFile(t *testing.T) {
 			t.Error(f.Execution("j"))
 		}
 	})
+}
+
+func TestAdvanceWhileAJobSleeps(t *testing.T) {
+	for name, c := range map[string]struct {
+		sleeps  time.Duration
+		advance func(*fleettest.Fleet, time.Duration)
+		isDone  bool
+		atMost  time.Duration
+	}{
+		"Advance waits for a short job":    {40 * time.Second, (*fleettest.Fleet).Advance, true, 45 * time.Second},
+		"Advance leaves a long one":        {4 * time.Minute, (*fleettest.Fleet).Advance, false, 95 * time.Second},
+		"AdvanceExactly waits for neither": {40 * time.Second, (*fleettest.Fleet).AdvanceExactly, false, 30 * time.Second},
+	} {
+		t.Run(name, func(t *testing.T) {
+			fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+				var ends atomic.Int32
+				job := fleet.Job(f.Fleet, "encode", func(context.Context, string) (string, error) {
+					time.Sleep(c.sleeps)
+					ends.Add(1)
+					return "", nil
+				})
+				if _, err := job.Send(t.Context(), "a", "").Await(t.Context()); err != nil {
+					t.Fatal(err)
+				}
+				began := time.Now()
+				c.advance(f, 30*time.Second)
+				if took := time.Since(began); took < 30*time.Second || took > c.atMost || (ends.Load() == 1) != c.isDone {
+					t.Errorf("%s have passed, and the job has ended %d times", took, ends.Load())
+				}
+				c.advance(f, c.sleeps)
+				if ends.Load() != 1 {
+					t.Errorf("in the end, the job has ended %d times", ends.Load())
+				}
+			})
+		})
+	}
 }

@@ -175,6 +175,7 @@ func (f *Fleet) useLimits(definition string, limits []Limit) {
 
 // announceLimits lets the CLI and other processes know the named limits, until ctx ends.
 func (f *Fleet) announceLimits(ctx context.Context) {
+	f.warnOfRatesOfTurns()
 	const afterError = 5 * time.Second
 	for pause := time.Duration(0); retry.Sleep(ctx, pause); {
 		pause = permitdb.UseInterval
@@ -185,6 +186,19 @@ func (f *Fleet) announceLimits(ctx context.Context) {
 		pause = afterError
 		if f.options.news.IsNews("named limits") {
 			f.options.log.Warn("fleet: other processes may not know the named limits", "error", err)
+		}
+	}
+}
+
+// warnOfRatesOfTurns reports each rate that a workflow shares with jobs or handlers. Such a rate is probably a service's,
+// which the steps of a turn then call more often than it allows.
+func (f *Fleet) warnOfRatesOfTurns() {
+	for name, limit := range f.namedLimits {
+		workflows := slices.DeleteFunc(slices.Clone(limit.Definitions), func(d string) bool { return !f.definitions[d].handlers.Workflow })
+		isMixed := len(workflows) > 0 && len(workflows) < len(limit.Definitions)
+		if limit.Numbers.Rate > 0 && isMixed && f.options.news.IsNews("rate of turns "+name) {
+			f.options.log.Warn("fleet: a workflow shares a rate with jobs or handlers, but a whole turn counts as one start, whatever its steps do; "+
+				"to limit a step, make it a job", "limit", name, "workflows", workflows)
 		}
 	}
 }

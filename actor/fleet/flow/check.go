@@ -23,7 +23,8 @@ type Finding struct {
 	ID string
 	// Err is why it would be parked or left to another program, or nil.
 	Err error
-	// Anew names the steps of any kind that it would execute although it is past their place.
+	// Anew names the steps of any kind that it would execute although it is past their place. That includes an open wait
+	// which has moved up, so that the run would wait again at its present place.
 	Anew []string
 }
 
@@ -105,6 +106,10 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 		found.Err = m.parking
 	}
 	waits := m.run.awaited != nil
+	var moved []string
+	if waits {
+		moved = movedWaits(m.run, newMachine())
+	}
 	m.run.unwind()
 	for _, e := range m.log.entries[len(entries):] {
 		wouldRun := isStep(e) && e.Kind != runlog.Undo && e.State != runlog.Cancelled
@@ -123,6 +128,11 @@ func (w *workflow) check(ctx context.Context, id string) (Finding, error) {
 	}
 	if found.Err == nil && waits {
 		found.Err = foresee(m.run, newMachine())
+	}
+	for _, name := range moved {
+		if !slices.Contains(found.Anew, name) {
+			found.Anew = append(found.Anew, name)
+		}
 	}
 	return found, nil
 }

@@ -83,3 +83,59 @@ func TestCheckFindsAQueuedRunWhoseInputDoesNotFit(t *testing.T) {
 		wantFinding(t, flow.Define(open(t, eng), "w", func(*flow.Run, int) (string, error) { return "", nil }), "does not fit int")
 	})
 }
+
+// The wait that is open moves up to the first tool, which would get the approval that was meant for the second.
+func TestCheckFindsAWaitThatHasMovedUp(t *testing.T) {
+	for _, by := range []string{"message", "answer"} {
+		t.Run(by, func(t *testing.T) {
+			inMemory(t, func(t *testing.T, eng engine.Engine) {
+				var s service
+				agent := func(f *fleet.Fleet, tools string, needApproval string) *textFlow {
+					approve := flow.Question[int, int](f, "w", "approve")
+					return flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
+						for _, tool := range strings.Fields(tools) {
+							_, _ = flow.Do(r, "think", s.do)
+							verdict := "yes"
+							if strings.Contains(needApproval, tool) && by == "message" {
+								verdict, _ = flow.Expect(r, note).Await()
+							} else if strings.Contains(needApproval, tool) {
+								_, _ = flow.Answer(r, approve, time.Hour, double)
+							}
+							if verdict == "yes" {
+								_, _ = flow.Do(r, "tool", s.do)
+							}
+						}
+						return "", nil
+					})
+				}
+				f := open(t, eng)
+				w := agent(f, "mail refund search", "refund")
+				stop := run(t, f)
+				startRun(t, w, "x", "")
+				time.Sleep(4 * time.Second)
+				stop()
+				wait := map[string]string{"message": "note", "answer": "approve"}[by]
+				for needApproval, found := range map[string]string{
+					"refund":        "[]",
+					"refund search": "[]",
+					"mail refund":   "[{x <nil> [" + wait + "]}]",
+				} {
+					findings, err := flow.Check(t.Context(), agent(open(t, eng), "mail refund search", needApproval))
+					must(t, err)
+					want(t, needApproval, fmt.Sprint(findings), found)
+				}
+			})
+		})
+	}
+}
+
+func TestCheckLeavesAWaitThatKeepsItsMeaning(t *testing.T) {
+	for before, after := range map[string]string{"a w": "w a", "a w w": "w w"} {
+		inMemory(t, func(t *testing.T, eng engine.Engine) {
+			takeTurns(t, eng, before)
+			findings, err := flow.Check(t.Context(), new(script).define(open(t, eng), func() string { return after }))
+			must(t, err)
+			want(t, after, len(findings), 0)
+		})
+	}
+}

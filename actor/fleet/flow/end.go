@@ -47,7 +47,7 @@ func (m *machine) cancel() error {
 // closeWork ends or withdraws the steps, waits and calls of a run that is cancelled or fails. The caller cancels the
 // children.
 func (m *machine) closeWork() error {
-	if err := m.stopSteps(); err != nil {
+	if err := m.stopSteps(errGivenUp); err != nil {
 		return err
 	}
 	if err := m.withdrawCalls(); err != nil {
@@ -59,7 +59,7 @@ func (m *machine) closeWork() error {
 // cancelOpen ends the open entries, except compensations, running children, and the calls whose replies a closing run
 // awaits.
 func (m *machine) cancelOpen() error {
-	if err := m.stopSteps(); err != nil {
+	if err := m.stopSteps(errGivenUp); err != nil {
 		return err
 	}
 	m.parking = nil // a step that is cancelled needs no operator

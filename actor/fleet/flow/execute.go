@@ -22,7 +22,7 @@ import (
 // runningAttempt is an attempt of a step that is under way. It has nothing to do with a [store.Execution].
 type runningAttempt struct {
 	ctx      *stepContext
-	cancel   context.CancelFunc
+	cancel   context.CancelCauseFunc
 	deadline time.Time
 	hung     bool // the step has ignored its deadline
 }
@@ -91,7 +91,7 @@ func (m *machine) launch() error {
 	m.since = cmp.Or(m.since, time.Now())
 	for _, o := range due {
 		deadline := time.Now().Add(o.policy.Timeout)
-		ctx, cancel := context.WithDeadlineCause(m.ctx, deadline, fleet.ErrTimeout)
+		ctx, cancel := attemptContext(m.ctx, deadline)
 		x := runningAttempt{cancel: cancel, deadline: deadline}
 		x.ctx = &stepContext{Context: ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
 		m.executing[o.Entry] = x
@@ -99,6 +99,18 @@ func (m *machine) launch() error {
 		go execute(x.ctx, m.turn.Steps.Attempt(runlog.BaseName(o.Name), key, nth))
 	}
 	return nil
+}
+
+// errGivenUp is the cause with which a step's context ends if the run no longer wants the step.
+var errGivenUp = fmt.Errorf("%w: %w", context.Canceled, ErrCancelled)
+
+func attemptContext(parent context.Context, deadline time.Time) (context.Context, context.CancelCauseFunc) {
+	timed, stopTimer := context.WithDeadlineCause(parent, deadline, fleet.ErrTimeout)
+	ctx, cancel := context.WithCancelCause(timed)
+	return ctx, func(cause error) {
+		cancel(cause)
+		stopTimer()
+	}
 }
 
 // spawnChildren starts children and sends calls, and then leaves only open steps in the queue. If a request has to
@@ -199,7 +211,7 @@ func (m *machine) saveEarlierStatements(o outcome) error {
 
 // release forgets an attempt that has ended.
 func (m *machine) release(e *runlog.Entry) {
-	m.executing[e].cancel()
+	m.executing[e].cancel(nil)
 	close(m.executing[e].ctx.over)
 	delete(m.executing, e)
 }
@@ -290,15 +302,16 @@ func ifRefused(e runlog.Entry, p attempt.Policy) func(error) (*runlog.Entry, err
 	}
 }
 
-func (m *machine) cancelSteps() {
+// cancelSteps ends the contexts of the executing steps. cause is nil if they are going to run again.
+func (m *machine) cancelSteps(cause error) {
 	for _, x := range m.executing {
-		x.cancel()
+		x.cancel(cause)
 	}
 }
 
 // stopSteps cancels the executing steps and waits for them. A step that succeeds all the same counts as done.
-func (m *machine) stopSteps() error {
-	m.cancelSteps()
+func (m *machine) stopSteps(cause error) error {
+	m.cancelSteps(cause)
 	for len(m.executing) > 0 {
 		m.extendTimeout()
 		if err := m.collect(<-m.outcomes); err != nil {
@@ -315,7 +328,7 @@ func (m *machine) windDown(why error) {
 	mayFinish, cancelled := m.turn.Journal.Rescue(why, m.takeChanged()), m.turn.Inbox.Cancelled()
 	for len(m.executing) > 0 {
 		if !mayFinish {
-			m.cancelSteps()
+			m.cancelSteps(nil)
 		}
 		m.extendTimeout()
 		select {
@@ -328,13 +341,16 @@ func (m *machine) windDown(why error) {
 			mayFinish = m.turn.Journal.Rescue(why, m.takeChanged()) && mayFinish
 		case <-cancelled:
 			mayFinish, cancelled = false, nil
+			if m.turn.Inbox.HasCancelRequest() {
+				m.cancelSteps(errGivenUp)
+			}
 		}
 	}
 }
 
 // abandonSteps is stopSteps for a turn that can store nothing more.
 func (m *machine) abandonSteps() {
-	m.cancelSteps()
+	m.cancelSteps(nil)
 	for len(m.executing) > 0 {
 		if o := <-m.outcomes; o.report != nil {
 			m.refuseCursor(o.report)

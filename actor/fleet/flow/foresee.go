@@ -2,6 +2,7 @@ package flow
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/quorate/quorate/internal/format/runlog"
 )
@@ -45,4 +46,27 @@ func (s *scout) receive(o *operation) {
 	if err := o.accepts(unread[taken].Value); err != nil && s.misfit == nil {
 		s.misfit = fmt.Errorf("its message %q would be parked: %w", o.message, err)
 	}
+}
+
+// movedWaits returns the open waits that now stand above a step which came before them, while their name is used
+// again further down. Such a wait takes the message or call that was meant for the later place.
+func movedWaits(paused *Run, stored *machine) (names []string) {
+	passed := stored.log.entries[:min(paused.lastUnreached()+1, len(stored.log.entries))]
+	for _, wait := range paused.awaited.choices() {
+		if !wait.Open() || wait.Kind != runlog.Receive && wait.Kind != runlog.Answer {
+			continue
+		}
+		crossed := slices.DeleteFunc(slices.Clone(passed), func(e *runlog.Entry) bool {
+			return !hasEffect(e) || paused.declared[e.Name] != nil || !stored.preceded(e, wait.Entry)
+		})
+		name := runlog.BaseName(wait.Name)
+		showsMove := func(way *Run) bool {
+			waitsAgain := way.uses[name] > paused.uses[name]
+			return waitsAgain && slices.ContainsFunc(crossed, func(e *runlog.Entry) bool { return way.declared[e.Name] != nil })
+		}
+		if len(crossed) > 0 && slices.ContainsFunc(stored.roam(""), showsMove) {
+			names = append(names, wait.Name)
+		}
+	}
+	return names
 }

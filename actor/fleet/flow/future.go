@@ -110,7 +110,7 @@ func (f *Future[T]) Cancel() {
 	o.Withdrawn = true
 	switch x, executes := m.executing[o.Entry]; {
 	case executes:
-		x.cancel()
+		x.cancel(errGivenUp)
 	case m.log.children[o.Child] != o.Entry:
 		m.log.fail(o.Entry, errWithdrawn())
 	case !again:

@@ -225,7 +225,7 @@ func arrival(e turn.Event) int64 {
 func (m *machine) drive() error {
 	for {
 		if m.ctx.Err() != nil {
-			if err := m.stopSteps(); err != nil {
+			if err := m.stopSteps(nil); err != nil {
 				return err
 			}
 			return cmp.Or(m.saveOutcomes(), context.Cause(m.ctx))

@@ -101,7 +101,7 @@ func (m *machine) saveCursor(r *report) error {
 // refuseCursor interrupts a step whose cursor cannot be stored, so that its attempt does not count.
 func (m *machine) refuseCursor(r *report) {
 	if x := m.executing[r.from.step.Entry]; x.ctx == r.from {
-		x.cancel()
+		x.cancel(nil)
 	}
 	r.stored <- fleet.ErrStopped
 }

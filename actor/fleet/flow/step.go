@@ -17,6 +17,10 @@ import (
 // Errors and panics are retried as a handler's are, with [fleet.Permanent], [fleet.Again] and the options
 // [fleet.WithMaxAttempts], [fleet.WithRetryPause], [fleet.WithBackoff] and [fleet.WithTimeout]. With [fleet.WithHalt], a step that
 // runs out of attempts parks the run instead of returning its error. Cheap steps may have [WithSharedCommit].
+//
+// If the run gives an executing step up, by being cancelled or ending or by [Future.Cancel], then [context.Cause] of the
+// step's context matches [ErrCancelled] as well as [context.Canceled]. It does not when a deployment interrupts the step,
+// nor after [fleet.Fleet.Terminate].
 func Do[T any](r *Run, name string, do func(ctx context.Context, key string) (T, error), opts ...fleet.Option) (T, error) {
 	f := Go(r, name, do, opts...)
 	if f.o.isDetached {

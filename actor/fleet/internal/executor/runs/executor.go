@@ -88,6 +88,7 @@ type executor struct {
 	parking  error                          // why the run is parked for such a refusal
 
 	dispensable omission // in the latest commit of a turn, until that is stored
+	writing     writing  // likewise
 }
 
 func (t *executor) Load(cached bool) error { return t.handlers.Load(cached) }
@@ -159,6 +160,9 @@ func (t *executor) Interrupt() error {
 		return false
 	})
 	wasResumed := now.held.Load() && x != nil && x.Status != store.StatusSuspended
+	if asked {
+		now.requested.Store(true)
+	}
 	if asked || wasResumed {
 		now.cancel.Do(func() { close(now.cancelled) })
 	}

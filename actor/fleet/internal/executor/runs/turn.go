@@ -42,6 +42,7 @@ type runTurn struct {
 
 	cancelled chan struct{}
 	cancel    sync.Once
+	requested atomic.Bool // a request to cancel waits
 	held      atomic.Bool // the turn has found its run suspended
 	hangs     hangs
 	listener
@@ -101,6 +102,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	}
 	t.begun, t.counted, task.handlers.State, task.unsaved = true, h.Entries, committed.Execution(), nil
 	task.dispensable = omission{}
+	task.writing = writing{}
 	t.hasSQLOfStep = false
 	*x = *task.handlers.State.Clone() // in place, since the batch holds it
 	s.Commit, s.Changed = store.Commit{Execution: x}, nil
@@ -126,6 +128,7 @@ func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.I
 	known, _ := slices.BinarySearchFunc(changed, t.counted, func(e *runlog.Entry, place int) int { return e.Place - place })
 	t.executor.start, t.executor.unsaved = h.Start, changed[:known:known]
 	t.executor.dispensable = omission{effects: h.Dispensable, event: t.call.Event.Seq}
+	t.executor.writing = writing{step: stepToBlame(h, changed), event: t.call.Event}
 	return fault.Permanent(runlog.Write(t.executor.store.Sync(), &t.step.Commit, h, changed, needs))
 }
 
@@ -219,6 +222,7 @@ func childEnd(c record.Child) turn.ChildEnd {
 }
 
 func (t *runTurn) Cancelled() <-chan struct{} { return t.cancelled }
+func (t *runTurn) HasCancelRequest() bool     { return t.requested.Load() }
 func (t *runTurn) Life() context.Context      { return t.executor.task.Env.Stopping }
 func (t *runTurn) Leaving() bool              { return t.Life().Err() != nil || !t.executor.host.Owned() }
 func (t *runTurn) Extend(from time.Time)      { t.call.ExpireAfter(time.Until(from.Add(t.call.Timeout))) }

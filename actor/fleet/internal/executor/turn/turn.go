@@ -167,6 +167,8 @@ type Inbox interface {
 	Stray(message *runlog.Entry) (returned bool)
 	// Cancelled is closed when a request to cancel waits behind this turn.
 	Cancelled() <-chan struct{}
+	// HasCancelRequest tells that from the other reason for which Cancelled is closed: see [Journal.Rescue].
+	HasCancelRequest() bool
 }
 
 // Worker is the process in which the turn is taken.

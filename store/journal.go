@@ -11,19 +11,19 @@ const (
 	whenDeleted            = ` quorate_executions_deleted AFTER DELETE ON executions `
 	deletedTrigger         = `CREATE TRIGGER IF NOT EXISTS` + whenDeleted + `BEGIN DELETE FROM quorate_journal WHERE execution_id=old.id; END`
 	deletedTriggerPostgres = `CREATE OR REPLACE TRIGGER` + whenDeleted + `REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION quorate_deleted()`
+)
 
-	// It runs with its owner's rights, so that deleting an execution needs none on the journal. Its plan is
-	// cached, perhaps while the table is empty.
-	quorateDeleted = `DO $do$BEGIN
-CREATE OR REPLACE FUNCTION quorate_deleted() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET enable_seqscan=off AS
-$$BEGIN
+// quorateDeleted runs with its owner's rights, so that deleting an execution needs none on the journal. Its plan is
+// cached, perhaps while the table is empty.
+var quorateDeleted = definer{
+	name:   "quorate_deleted",
+	header: `() RETURNS trigger SET enable_seqscan=off`,
+	tables: []string{"quorate_journal"},
+	body: `BEGIN
 	DELETE FROM quorate_journal WHERE execution_id=ANY(ARRAY(SELECT id::text COLLATE "C" FROM gone));
 	RETURN NULL;
-END$$;
-EXECUTE format('ALTER FUNCTION quorate_deleted() SET search_path=%s,pg_temp',(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_journal'::regclass));
-REVOKE ALL ON FUNCTION quorate_deleted() FROM PUBLIC;
-END$do$`
-)
+END`,
+}
 
 func journalSize(c *Commit) (size int) {
 	for _, row := range hidden.Of(c).rows {

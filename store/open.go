@@ -55,6 +55,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 		s.log.Warn(`quorate: lists are slow and jobs are not counted until "quorate migrate" has built their indexes, and this process has started again`)
 	}
 	s.citus.report(s.log)
+	s.reportSurroundings(ctx)
 	if !s.mustExist {
 		// PostgreSQL's engine then checks the sequences with the read below.
 		ctx = sequences.Require(ctx)

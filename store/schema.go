@@ -13,7 +13,7 @@ import (
 
 // schemaVersion grows when this library changes what it adds to the tables in a
 // way that older versions of it must not write to.
-const schemaVersion = 7
+const schemaVersion = 8
 
 // object is a table, column or index that the store needs, and how to make it.
 // Tables that others made are adopted as they are; what they lack is added.
@@ -168,13 +168,13 @@ var triggersPostgres = []object{
 	{"quorate_others", quorateOthers},
 	{"quorate_others_inserted", `CREATE OR REPLACE TRIGGER quorate_others_inserted BEFORE INSERT` + listTriggerPostgres},
 	{"quorate_others_updated", `CREATE OR REPLACE TRIGGER quorate_others_updated BEFORE UPDATE` + listTriggerPostgres},
-	{"quorate_receive", quorateReceive},
+	quorateReceive.object(),
 	{"quorate_inbox_received", `CREATE OR REPLACE TRIGGER quorate_inbox_received BEFORE INSERT ON quorate_inbox FOR EACH ROW WHEN ` + isForeignEvent + ` EXECUTE FUNCTION quorate_receive()`},
 	{"quorate_removed", quorateRemoved},
 	{"quorate_inbox_removed", removedTriggerPostgres},
-	{"quorate_deleted", quorateDeleted},
+	quorateDeleted.object(),
 	{"quorate_executions_deleted", deletedTriggerPostgres},
-	{"quorate_drop_stream", quorateDropStream},
+	quorateDropStream.object(),
 	{"quorate_streams_ended", endedTriggerPostgres},
 	{"quorate_streams_abandoned", abandonedTriggerPostgres},
 	{"quorate_relabel", quorateRelabel},

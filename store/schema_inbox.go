@@ -40,12 +40,14 @@ const (
 var stampTrigger = object{"quorate_inbox_stamped", `CREATE TRIGGER IF NOT EXISTS quorate_inbox_stamped AFTER INSERT ON quorate_inbox WHEN ` + isForeignEvent +
 	` BEGIN UPDATE quorate_inbox SET arrived=CAST(round((julianday('now')-2440587.5)*86400000) AS INTEGER) WHERE seq=new.seq; END`}
 
-// quorateReceive defines the trigger's function for PostgreSQL. It runs with its owner's
-// rights, so that a sender needs only the right to insert into the inbox. Therefore it looks
-// only into Quorate's schemas, and nobody else may attach it to a table.
-const quorateReceive = `DO $do$BEGIN
-CREATE OR REPLACE FUNCTION quorate_receive() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS
-$$DECLARE problem text; id text; k text; latest bigint;
+// quorateReceive is the trigger's function for PostgreSQL. It runs with its owner's
+// rights, so that a sender needs only the right to insert into the inbox.
+var quorateReceive = definer{
+	name:      "quorate_receive",
+	header:    `() RETURNS trigger`,
+	tables:    []string{"quorate_received"},
+	functions: []string{"quorate_json", "quorate_json_type"},
+	body: `DECLARE problem text; id text; k text; latest bigint;
 BEGIN
 	NEW.arrived:=floor(extract(epoch FROM clock_timestamp())*1000);
 	SELECT ` + inboxProblem + ` INTO problem FROM (SELECT NEW.definition_id,NEW.execution_id,NEW.due) e;
@@ -72,10 +74,8 @@ BEGIN
 		END IF;
 	END IF;
 	RETURN NEW;
-END$$;
-EXECUTE format('ALTER FUNCTION quorate_receive() SET search_path=%I,%s,pg_temp',current_schema(),(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_inbox'::regclass));
-REVOKE ALL ON FUNCTION quorate_receive() FROM PUBLIC;
-END$do$`
+END`,
+}
 
 // quorateJSONType defines quorate_json_type(data, field): the type of the field, or null.
 const quorateJSONType = `CREATE OR REPLACE FUNCTION quorate_json_type(data text,field text) RETURNS text` + readField + `

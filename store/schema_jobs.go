@@ -3,7 +3,6 @@ package store
 import (
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
-	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -20,8 +19,19 @@ func jobObjects(d engine.Dialect) []object {
 		jobs,
 		demand,
 		{plan.SendCalls, plan.CreateSendCalls},
-		{plan.SendFunction, plan.CreateSendFunction},
+		quorateSend.object(),
 	}
+}
+
+// quorateSend runs with its owner's rights, so that a sender needs none on a table.
+var quorateSend = definer{
+	name:      plan.SendFunction,
+	types:     plan.SendTypes,
+	header:    plan.SendHeader,
+	body:      plan.SendBody,
+	tables:    []string{"quorate_inbox", "quorate_sent"},
+	sequences: []string{plan.SendCalls},
+	isGranted: true,
 }
 
 // quorateValue defines quorate_value(data, field): the JSON value for which the field stands, or null.
@@ -39,22 +49,3 @@ const quorateValue = `CREATE OR REPLACE FUNCTION quorate_value(data text,field t
 		RETURN NULL;
 	END;
 END$$`
-
-// stepDown leads to the version of the release [migration.Previous]. It loses only what rows say of earlier attempts.
-var stepDown = &migration.Step{To: 6, Ready: migration.AwaitWorkers, SQL: func(traits engine.Traits) []string {
-	ddl := []string{`DROP VIEW IF EXISTS ` + jobrows.ViewName, `DROP VIEW IF EXISTS ` + jobrows.DemandName}
-	if traits.Dialect == engine.PostgreSQL {
-		ddl = append(ddl,
-			`DROP FUNCTION IF EXISTS quorate_value(text,text)`,
-			`DROP FUNCTION IF EXISTS `+plan.SendSignature,
-			`DROP SEQUENCE IF EXISTS `+plan.SendCalls,
-		)
-	}
-	return append(ddl,
-		`DROP INDEX IF EXISTS `+indexStarts,
-		`DROP INDEX IF EXISTS `+indexTouched,
-		`DROP INDEX IF EXISTS `+indexTried,
-		`ALTER TABLE quorate_inbox DROP COLUMN max_attempts`,
-		`ALTER TABLE quorate_inbox DROP COLUMN earlier_errors`,
-	)
-}}

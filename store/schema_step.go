@@ -12,6 +12,9 @@ func (bridge) PostgresSchema() (migration.Versioned, []migration.Object) {
 	var objects []migration.Object
 	for _, o := range schemaOf(engine.PostgreSQL) {
 		described := migration.Object{Name: o.name, DDL: o.ddl}
+		if o.isReplaceable() {
+			described.Change = inPlace(o)
+		}
 		if isSearchIndex(o) {
 			described.Unless = sqlLargeInbox[engine.PostgreSQL]
 		}
@@ -27,3 +30,12 @@ func (bridge) PostgresSchema() (migration.Versioned, []migration.Object) {
 func versioned() migration.Versioned {
 	return migration.Versioned{Name: "store", Version: schemaVersion, Down: stepDown, Table: "quorate_schema", Where: "id=1"}
 }
+
+// stepDown leads to the version of the release [migration.Previous]. It gives the functions and views that have changed
+// since then their earlier definitions, and so loses nothing.
+var stepDown = &migration.Step{To: 7, Ready: migration.AwaitWorkers, SQL: func(traits engine.Traits) (ddl []string) {
+	for _, previous := range migration.PreviousObjects(traits.Dialect) {
+		ddl = append(ddl, replace(traits.Dialect, object{previous.Name, previous.DDL})...)
+	}
+	return ddl
+}}

@@ -21,25 +21,22 @@ const (
 	whenAbandoned            = ` quorate_streams_abandoned AFTER DELETE ON quorate_inbox FOR EACH ROW WHEN (old.checkpoints>0) `
 	abandonedTrigger         = `CREATE TRIGGER IF NOT EXISTS` + whenAbandoned + `BEGIN ` + dropAbandoned + ` END`
 	abandonedTriggerPostgres = `CREATE OR REPLACE TRIGGER` + whenAbandoned + `EXECUTE FUNCTION quorate_drop_stream()`
+)
 
-	// It runs with its owner's rights, since a role of an earlier release has none on the table.
-	quorateDropStream = `DO $do$BEGIN
-CREATE OR REPLACE FUNCTION quorate_drop_stream() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET enable_seqscan=off AS
-$$BEGIN
+// quorateDropStream runs with its owner's rights, since a role of an earlier release has none on the table.
+var quorateDropStream = definer{
+	name:   "quorate_drop_stream",
+	header: `() RETURNS trigger SET enable_seqscan=off`,
+	tables: []string{"quorate_streams", "quorate_inbox", "executions"},
+	body: `BEGIN
 	IF TG_LEVEL='ROW' THEN
 		` + dropAbandoned + `
 	ELSE
 		DELETE FROM quorate_streams WHERE execution_id=ANY(ARRAY(SELECT id::text COLLATE "C" FROM gone));
 	END IF;
 	RETURN NULL;
-END$$;
-EXECUTE format('ALTER FUNCTION quorate_drop_stream() SET search_path=%s,%s,%s,pg_temp',
-	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_streams'::regclass),
-	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_inbox'::regclass),
-	(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='executions'::regclass));
-REVOKE ALL ON FUNCTION quorate_drop_stream() FROM PUBLIC;
-END$do$`
-)
+END`,
+}
 
 // quorate_erasing has the descendants that an erasure has found, until it is complete: see cleanup.Erasure.
 const erasingTable = `CREATE TABLE IF NOT EXISTS quorate_erasing(target TEXT NOT NULL,execution_id TEXT NOT NULL,chosen INTEGER NOT NULL DEFAULT 0,PRIMARY KEY(target,execution_id)) WITHOUT ROWID`

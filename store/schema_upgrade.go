@@ -41,7 +41,7 @@ const columnOfVersion1 = "executions.quorate_status"
 const upgradeMarker = "quorate_upgrading"
 
 // changes returns the statements that complete the schema. For an upgrade they also replace
-// the triggers, since a name does not tell which version made one.
+// the triggers, functions and views, since a name does not tell which version made one.
 func (s *Store) changes(found catalog, upgrade bool) []string {
 	var ddl []string
 	if upgrade && found.has[columnOfVersion1] {
@@ -57,16 +57,24 @@ func (s *Store) changes(found catalog, upgrade bool) []string {
 	} else if found.has[stampTrigger.name] { // a file was loaded into a cluster
 		ddl = append(ddl, `DROP TRIGGER IF EXISTS `+stampTrigger.name)
 	}
+	joinsTables := s.traits.Dialect == engine.PostgreSQL && found.has["quorate_inbox"]
+	var added []string
 	for _, o := range objects {
 		switch {
-		case upgrade && strings.HasPrefix(o.ddl, "CREATE TRIGGER "):
-			ddl = append(ddl, `DROP TRIGGER IF EXISTS `+o.name, o.ddl)
-		case found.lacks(o), upgrade && strings.Contains(o.ddl, "CREATE OR REPLACE FUNCTION "):
+		case found.lacks(o) && joinsTables && o.standsAlone():
+			ddl = append(ddl, inPlace(o))
+			added = append(added, o.name)
+		case found.lacks(o):
 			ddl = append(ddl, o.ddl)
+		case upgrade && o.isReplaceable():
+			ddl = append(ddl, replace(s.traits.Dialect, o)...)
 		}
 	}
-	if found.has[movedFunctions] {
-		ddl = append(ddl, mendFunctions)
+	if len(added) > 0 {
+		ddl = append(ddl, migration.CloseToOutsiders(added))
+	}
+	if found.has[movedFunctions] && !upgrade {
+		ddl = append(ddl, mendFunctions()...)
 	}
 	return ddl
 }

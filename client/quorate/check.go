@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -75,14 +76,29 @@ func sequenceChecks(c *call) ([]rule, error) {
 	return rules, nil
 }
 
+// surroundingChecks raise no alarm, since a right program may have what they find.
+func surroundingChecks(found migration.Surroundings) []rule {
+	naming := func(what string, names []string, advice string) rule {
+		return rule{what, fmt.Sprint("SELECT ", len(names)), "", strings.Join(names, ", ") + ": " + advice, true}
+	}
+	return []rule{
+		naming("the views and quorate_send let in no role that the tables keep out", found.Outsiders, migration.AdviceOnOutsiders),
+		naming("the search_path tells which tables are meant", found.OtherSchemas, migration.AdviceOnSchemas),
+	}
+}
+
 // check verifies the database.
 func check(c *call) error {
 	more, err := sequenceChecks(c)
 	if err != nil {
 		return err
 	}
+	around, err := migration.LookAround(c, c.engine)
+	if err != nil {
+		return err
+	}
 	if c.engine.Traits().Dialect == engine.PostgreSQL {
-		more = append(more, rightChecks...)
+		more = slices.Concat(more, rightChecks, surroundingChecks(around))
 	}
 	bad := false
 	var causes []string
@@ -118,6 +134,10 @@ func check(c *call) error {
 	}
 	if !c.json {
 		t.print(c.out)
+	}
+	if len(around.Senders)+len(around.Readers) > 0 {
+		c.footer("Roles with the right to send: %s", strings.Join(around.Senders, ", "))
+		c.footer("Roles with the right to read inputs and results: %s", strings.Join(around.Readers, ", "))
 	}
 	for _, cause := range causes {
 		c.footer("%s", cause)

@@ -90,7 +90,7 @@ func TestMigrateSaysThatItWaitsForATransaction(t *testing.T) {
 	}
 	endDump := func() { _ = dump.Close(t.Context()) }
 	defer endDump()
-	if _, err := dump.Exec(ctx, "BEGIN; LOCK quorate_inbox IN ACCESS SHARE MODE"); err != nil {
+	if _, err := dump.Exec(ctx, "BEGIN; LOCK quorate_jobs IN ACCESS SHARE MODE"); err != nil {
 		t.Fatal(err)
 	}
 	out := watchedOutput{"waits for another transaction", endDump}
@@ -135,6 +135,19 @@ func TestCommandsWithoutDDLRights(t *testing.T) {
 	expectOutput(t, app, "check", 0, "ok")
 	untrusting, _, _ := strings.Cut(app, "&trusted_owners")
 	expectOutput(t, untrusting, "status", 1, "trusted_owners")
+}
+
+func TestCheckNamesWhoMaySendAndRead(t *testing.T) {
+	roles := compat.NewRoles(t)
+	app := compat.Texts(t, roles.App.Open(t), "SELECT current_user::text")[0]
+	owner := roles.Owner.Address
+	expectOutput(t, owner, "migrate", 0, "up to date")
+	expectOutput(t, owner, "check", 0, "right to send: "+app+", ")
+	expectOutput(t, owner, "check", 0, "right to read inputs and results: "+app+", ")
+	expectOutput(t, owner, "check -json", 0, `"exceptions":0,"holds":"the views and quorate_send let in no role`)
+
+	roles.Owner.Script(t, "ALTER TABLE executions ENABLE ROW LEVEL SECURITY")
+	expectOutput(t, owner, "check", 0, app+": Quorate's tables keep them out")
 }
 
 func TestSequencesBehindTheirTables(t *testing.T) {

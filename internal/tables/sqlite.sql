@@ -549,76 +549,10 @@ FROM (SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition
 
 -- schema
 CREATE VIEW IF NOT EXISTS quorate_jobs AS
-SELECT q.execution_id AS id,q.definition_id AS definition,
-  CASE
-    WHEN q.parked=1 THEN 'parked'
-    WHEN CASE
-      WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-    END>0
-      AND NOT (
-        substr(q.error,length(q.error)-26)>=',until='
-          AND substr(q.error,length(q.error)-26)<',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow')
-      )
-      THEN 'running'
-    WHEN q.attempts>0 THEN 'retrying'
-    WHEN q.due>(strftime ('%J','n'||'ow')-2440587.5)*86400000 OR q.retry_at>(strftime ('%J','n'||'ow')-2440587.5)*86400000
-      THEN 'scheduled'
-    ELSE 'queued'
-  END AS state,
-  (
-    SELECT CASE
-      WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
-        THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
-      ELSE o
-    END
-    FROM (
-      SELECT CASE
-        WHEN NOT json_valid(CAST(q.event AS TEXT)) THEN NULL
-        WHEN json_type(CAST(q.event AS TEXT),'$."data"') IS NOT NULL
-          THEN substr(
-            json_extract(CAST(q.event AS TEXT),'$."data"','$[0]'),2,
-              length(json_extract(CAST(q.event AS TEXT),'$."data"','$[0]'))-length('[,null]')
-          )
-      END AS o
-    )
-  ) AS input,
-  NULL AS result,
-  CASE
-    WHEN q.exhausted_after>0 THEN q.exhausted_by
-    WHEN q.attempts+q.parked>0
-      THEN nullif(
-        CASE
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-          END=0
-            THEN q.error
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-          END>1
-            THEN substr(
-              q.error,1,
-                CASE
-                  WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
-                  ELSE 0
-                END-2
-            )
-        END,
-          ''
-      )
-  END AS error,
-  CASE WHEN q.exhausted_after>0 THEN q.exhausted_after ELSE q.attempts END AS attempts,
-  CASE
-    WHEN q.exhausted_after>0 OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts
-  END AS attempts_left,
-  CASE
-    WHEN q.slot<0 AND q.arrived>0 THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(q.arrived)/1e3,'unixepoch')
-    ELSE strftime (
-      '%Y-%m-%dT%H:%M:%fZ',
-        CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END
-    )
-  END AS sent_at,
-  CASE
-    WHEN CASE
+SELECT id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at
+FROM (
+  SELECT q.execution_id AS id,q.definition_id AS definition,
+    CASE
       WHEN q.parked=1 THEN 'parked'
       WHEN CASE
         WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
@@ -632,99 +566,8 @@ SELECT q.execution_id AS id,q.definition_id AS definition,
       WHEN q.due>(strftime ('%J','n'||'ow')-2440587.5)*86400000 OR q.retry_at>(strftime ('%J','n'||'ow')-2440587.5)*86400000
         THEN 'scheduled'
       ELSE 'queued'
-    END IN ('scheduled','retrying')
-      THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3,'unixepoch')
-  END AS next_attempt_at,
-  NULL AS finished_at
-FROM quorate_inbox q
-WHERE name IS NULL
-  AND instr(event,'"start"')>0
-  AND CASE
-    WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-    WHEN instr(q.event,'"start"')=0 THEN false
-    ELSE coalesce(
-      CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-    )
-  END
-  AND NOT coalesce(
+    END AS state,
     (
-      SELECT CASE
-        WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
-          THEN q.seq<=CASE
-            WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-          END
-      END
-      FROM executions w
-      WHERE w.id=q.execution_id
-    ),
-      false
-  )
-  AND NOT coalesce(
-    (
-      SELECT CASE
-        WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-          THEN NOT (instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
-        ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
-      END
-      FROM executions x
-      WHERE x.id=q.execution_id
-    ),
-      false
-  )
-UNION ALL
-SELECT e.id,e.definition_id,
-  CASE
-    WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN lower(rtrim(e.quorate_list,'+'))
-    WHEN rtrim(e.quorate_list,'+')='SUSPENDED' AND instr(CAST(e.data AS TEXT),'"halted_by":')>0 THEN 'parked'
-    WHEN rtrim(e.quorate_list,'+')='SUSPENDED' THEN 'suspended'
-    WHEN e.quorate_summary LIKE '%;is=retrying;%;v='||e.version||'"%' THEN 'retrying'
-    ELSE 'running'
-  END,
-  CASE
-    WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0
-      THEN coalesce(
-        (
-          SELECT CASE
-            WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
-              THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
-            ELSE o
-          END
-          FROM (
-            SELECT CASE
-              WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL
-              WHEN json_type(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"') IS NOT NULL
-                THEN substr(
-                  json_extract(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"','$[0]'),2,
-                    length(
-                      json_extract(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"','$[0]')
-                    )-length('[,null]')
-                )
-            END AS o
-          )
-        ),
-          (
-            SELECT (
-              SELECT CASE
-                WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
-                  THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
-                ELSE o
-              END
-              FROM (
-                SELECT CASE
-                  WHEN NOT json_valid(CAST(j.data AS TEXT)) THEN NULL
-                  WHEN json_type(CAST(j.data AS TEXT),'$."value"') IS NOT NULL
-                    THEN substr(
-                      json_extract(CAST(j.data AS TEXT),'$."value"','$[0]'),2,
-                        length(json_extract(CAST(j.data AS TEXT),'$."value"','$[0]'))-length('[,null]')
-                    )
-                END AS o
-              )
-            )
-            FROM quorate_journal j
-            WHERE j.execution_id=e.id AND j.place=0
-          )
-      )
-    ELSE (
       SELECT CASE
         WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
           THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
@@ -732,19 +575,161 @@ SELECT e.id,e.definition_id,
       END
       FROM (
         SELECT CASE
-          WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL
-          WHEN json_type(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"') IS NOT NULL
+          WHEN NOT json_valid(CAST(q.event AS TEXT)) THEN NULL
+          WHEN json_type(CAST(q.event AS TEXT),'$."data"') IS NOT NULL
             THEN substr(
-              json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'),2,
-                length(json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'))-length('[,null]')
+              json_extract(CAST(q.event AS TEXT),'$."data"','$[0]'),2,
+                length(json_extract(CAST(q.event AS TEXT),'$."data"','$[0]'))-length('[,null]')
             )
         END AS o
       )
-    )
-  END,
-  CASE
-    WHEN rtrim(e.quorate_list,'+')='DONE'
-      THEN (
+    ) AS input,
+    NULL AS result,
+    CASE
+      WHEN q.exhausted_after>0 THEN q.exhausted_by
+      WHEN q.attempts+q.parked>0
+        THEN nullif(
+          CASE
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
+              ELSE 0
+            END=0
+              THEN q.error
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
+              ELSE 0
+            END>1
+              THEN substr(
+                q.error,1,
+                  CASE
+                    WHEN q.error LIKE '%running since % in process % on %'
+                      THEN instr(char(10)||q.error,char(10)||'running since ')
+                    ELSE 0
+                  END-2
+              )
+          END,
+            ''
+        )
+    END AS error,
+    CASE WHEN q.exhausted_after>0 THEN q.exhausted_after ELSE q.attempts END AS attempts,
+    CASE
+      WHEN q.exhausted_after>0 OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts
+    END AS attempts_left,
+    CASE
+      WHEN q.slot<0 AND q.arrived>0 THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(q.arrived)/1e3,'unixepoch')
+      ELSE strftime (
+        '%Y-%m-%dT%H:%M:%fZ',
+          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END
+      )
+    END AS sent_at,
+    CASE
+      WHEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN CASE
+          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
+        END>0
+          AND NOT (
+            substr(q.error,length(q.error)-26)>=',until='
+              AND substr(q.error,length(q.error)-26)<',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow')
+          )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>(strftime ('%J','n'||'ow')-2440587.5)*86400000 OR q.retry_at>(strftime ('%J','n'||'ow')-2440587.5)*86400000
+          THEN 'scheduled'
+        ELSE 'queued'
+      END IN ('scheduled','retrying')
+        THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3,'unixepoch')
+    END AS next_attempt_at,
+    NULL AS finished_at,
+    name IS NULL
+      AND instr(event,'"start"')>0
+      AND CASE
+        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+        WHEN instr(q.event,'"start"')=0 THEN false
+        ELSE coalesce(
+          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+        )
+      END
+      AND NOT coalesce(
+        (
+          SELECT CASE
+            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              THEN q.seq<=CASE
+                WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+              END
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+      AND NOT coalesce(
+        (
+          SELECT CASE
+            WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+              THEN NOT (instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
+            ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+          END
+          FROM executions x
+          WHERE x.id=q.execution_id
+        ),
+          false
+      ) AS is_shown
+  FROM quorate_inbox q
+  UNION ALL
+  SELECT e.id,e.definition_id,
+    CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN lower(rtrim(e.quorate_list,'+'))
+      WHEN rtrim(e.quorate_list,'+')='SUSPENDED' AND instr(CAST(e.data AS TEXT),'"halted_by":')>0 THEN 'parked'
+      WHEN rtrim(e.quorate_list,'+')='SUSPENDED' THEN 'suspended'
+      WHEN e.quorate_summary LIKE '%;is=retrying;%;v='||e.version||'"%' THEN 'retrying'
+      ELSE 'running'
+    END,
+    CASE
+      WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0
+        THEN coalesce(
+          (
+            SELECT CASE
+              WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
+                THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
+              ELSE o
+            END
+            FROM (
+              SELECT CASE
+                WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL
+                WHEN json_type(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"') IS NOT NULL
+                  THEN substr(
+                    json_extract(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"','$[0]'),2,
+                      length(
+                        json_extract(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"','$[0]')
+                      )-length('[,null]')
+                  )
+              END AS o
+            )
+          ),
+            (
+              SELECT (
+                SELECT CASE
+                  WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
+                    THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
+                  ELSE o
+                END
+                FROM (
+                  SELECT CASE
+                    WHEN NOT json_valid(CAST(j.data AS TEXT)) THEN NULL
+                    WHEN json_type(CAST(j.data AS TEXT),'$."value"') IS NOT NULL
+                      THEN substr(
+                        json_extract(CAST(j.data AS TEXT),'$."value"','$[0]'),2,
+                          length(json_extract(CAST(j.data AS TEXT),'$."value"','$[0]'))-length('[,null]')
+                      )
+                  END AS o
+                )
+              )
+              FROM quorate_journal j
+              WHERE j.execution_id=e.id AND j.place=0
+            )
+        )
+      ELSE (
         SELECT CASE
           WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
             THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
@@ -753,155 +738,165 @@ SELECT e.id,e.definition_id,
         FROM (
           SELECT CASE
             WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL
-            WHEN json_type(CAST(e.data AS TEXT),'$."context"') IS NOT NULL
+            WHEN json_type(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"') IS NOT NULL
               THEN substr(
-                json_extract(CAST(e.data AS TEXT),'$."context"','$[0]'),2,
-                  length(json_extract(CAST(e.data AS TEXT),'$."context"','$[0]'))-length('[,null]')
+                json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'),2,
+                  length(json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'))-length('[,null]')
               )
           END AS o
         )
       )
-  END,
-  coalesce(
-    nullif(CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."error"') END,''),
-      json_extract(
-        CASE
-          WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."errors"')
-        END,
-          '$[#-1]'
-      )
-  ),
-  CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."attempts"') END,
-  NULL,
-  coalesce(
-    strftime (
-      '%Y-%m-%dT%H:%M:%fZ',
-        (
-          CASE
-            WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."sent"')
+    END,
+    CASE
+      WHEN rtrim(e.quorate_list,'+')='DONE'
+        THEN (
+          SELECT CASE
+            WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
+              THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
+            ELSE o
           END
-        )/1e3,
-        'unixepoch'
+          FROM (
+            SELECT CASE
+              WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL
+              WHEN json_type(CAST(e.data AS TEXT),'$."context"') IS NOT NULL
+                THEN substr(
+                  json_extract(CAST(e.data AS TEXT),'$."context"','$[0]'),2,
+                    length(json_extract(CAST(e.data AS TEXT),'$."context"','$[0]'))-length('[,null]')
+                )
+            END AS o
+          )
+        )
+    END,
+    coalesce(
+      nullif(CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."error"') END,''),
+        json_extract(
+          CASE
+            WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."errors"')
+          END,
+            '$[#-1]'
+        )
     ),
+    CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."attempts"') END,
+    NULL,
+    coalesce(
       strftime (
         '%Y-%m-%dT%H:%M:%fZ',
-          (CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"') END)/1,'unixepoch'
-      )
-  ),
-  NULL,
-  CASE
-    WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-      THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(nullif(e.quorate_moved,0))/1e6,'unixepoch')
-  END
-FROM executions e
-WHERE CASE
-  WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-    THEN (
-      instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0
-        OR instr(CAST(e.data AS TEXT),'"quorate_reusable":')>0
-        OR e.quorate_list IN ('CANCELLED','CANCELLED+') AND CAST(e.data AS TEXT) LIKE '%"context":{}%'
-    )
-      AND NOT EXISTS(
-        SELECT 1
-        FROM quorate_inbox q
-        WHERE q.execution_id=e.id
-          AND q.definition_id||''=e.definition_id
-          AND name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
-                  THEN q.seq<=CASE
-                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                  END
+          (
+            CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."sent"')
+            END
+          )/1e3,
+          'unixepoch'
+      ),
+        strftime (
+          '%Y-%m-%dT%H:%M:%fZ',
+            (CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"') END)/1,
+            'unixepoch'
+        )
+    ),
+    NULL,
+    CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(nullif(e.quorate_moved,0))/1e6,'unixepoch')
+    END,
+    CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        THEN (
+          instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0
+            OR instr(CAST(e.data AS TEXT),'"quorate_reusable":')>0
+            OR e.quorate_list IN ('CANCELLED','CANCELLED+')
+              AND CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."context"') END='{}'
+        )
+          AND NOT EXISTS(
+            SELECT 1
+            FROM quorate_inbox q
+            WHERE q.execution_id=e.id
+              AND q.definition_id||''=e.definition_id
+              AND name IS NULL
+              AND instr(event,'"start"')>0
+              AND CASE
+                WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",')
+                  THEN true
+                WHEN instr(q.event,'"start"')=0 THEN false
+                ELSE coalesce(
+                  CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',
+                    false
+                )
               END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
-                  )
-                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          AND CASE
-            WHEN q.parked=0
-              OR q.seq>=CASE
-                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."parked_from"')
-              END
-              THEN true
-            ELSE CASE
-              WHEN q.slot<0 AND q.arrived>0 THEN q.arrived/1e3
-              ELSE round(
+              AND NOT coalesce(
                 (
-                  strftime (
-                    '%s',
-                      CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END
-                  )-CAST(
+                  SELECT CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                      THEN q.seq<=CASE
+                        WHEN json_valid(CAST(w.data AS TEXT))
+                          THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                      END
+                  END
+                  FROM executions w
+                  WHERE w.id=q.execution_id
+                ),
+                  false
+              )
+              AND NOT coalesce(
+                (
+                  SELECT CASE
+                    WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      THEN NOT (
+                        instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                      )
+                    ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                  END
+                  FROM executions x
+                  WHERE x.id=q.execution_id
+                ),
+                  false
+              )
+              AND CASE
+                WHEN q.parked=0
+                  OR q.seq>=CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."parked_from"')
+                  END
+                  THEN true
+                ELSE CASE
+                  WHEN q.slot<0 AND q.arrived>0 THEN q.arrived/1e3
+                  ELSE round(
+                    (
+                      strftime (
+                        '%s',
+                          CASE
+                            WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"')
+                          END
+                      )-CAST(
+                        substr(
+                          CASE
+                            WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"')
+                          END,
+                            18
+                        ) AS REAL
+                      )
+                    )/60
+                  )*60+CAST(
                     substr(
                       CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END,
                         18
                     ) AS REAL
                   )
-                )/60
-              )*60+CAST(
-                substr(
-                  CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END,18
-                ) AS REAL
-              )
-            END>=CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"') END+0.000002
-          END
-        LIMIT 1 OFFSET 0
-      )
-  ELSE instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0
-END;
-
--- schema
-DROP TRIGGER IF EXISTS quorate_executions_deleted;
-
--- schema
-DROP TRIGGER IF EXISTS quorate_inbox_received;
-
--- schema
-DROP TRIGGER IF EXISTS quorate_inbox_removed;
-
--- schema
-DROP TRIGGER IF EXISTS quorate_others_inserted;
-
--- schema
-DROP TRIGGER IF EXISTS quorate_others_updated;
-
--- schema
-DROP TRIGGER IF EXISTS quorate_streams_abandoned;
-
--- schema
-DROP TRIGGER IF EXISTS quorate_streams_ended;
+                END>=CASE
+                  WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"')
+                END+0.000002
+              END
+            LIMIT 1 OFFSET 0
+          )
+      ELSE instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0
+    END
+  FROM executions e
+) parts
+WHERE is_shown;
 
 -- schema (sqlite)
 CREATE TRIGGER IF NOT EXISTS quorate_inbox_stamped AFTER INSERT ON quorate_inbox WHEN (new.slot<0 AND new.due<>1) BEGIN
 UPDATE quorate_inbox SET arrived=CAST(round((julianday('now')-2440587.5)*86400000) AS INTEGER) WHERE seq=new.seq;
 END;
-
--- schema (sqlite)
-DROP TRIGGER IF EXISTS quorate_inbox_stamped;
 
 -- DELETE quorate_cache
 DELETE FROM quorate_cache WHERE space=?1;

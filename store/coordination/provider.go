@@ -62,7 +62,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 		return nil, fmt.Errorf("open the coordination provider: %w", err)
 	}
 	p := &Provider{options: o, eng: eng, traits: eng.Traits(), phase: rand.Int64N(int64(time.Hour)), quit: make(chan struct{})}
-	p.id = lease.KnowsStore7 + strconv.FormatUint(rand.Uint64(), 36)
+	p.id = lease.KnowsStore8 + strconv.FormatUint(rand.Uint64(), 36)
 	p.anchors = anchors{p: p, taking: make(chan struct{}, 1), byLease: make(map[time.Duration]*anchor)}
 	p.slots = slotWatch{p: p, waiters: make(map[time.Duration][]*slotWaiter)}
 	p.writes = newLane(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {

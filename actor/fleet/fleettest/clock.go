@@ -117,7 +117,8 @@ func (c *serverClock) stop() {
 	switch {
 	case c.timer != nil:
 		c.timer.Stop()
-		if err := c.redefine(nil, inRealTime, dropClock); err != nil {
+		restore := func(definition, _ string) string { return inRealTime(definition) }
+		if err := c.redefine(nil, restore, dropClock); err != nil {
 			c.t.Errorf("fleettest: give the database its real clock back: %v", err)
 		}
 	case c.denied != nil:
@@ -132,7 +133,7 @@ func (c *serverClock) stop() {
 }
 
 // redefine changes the functions and views in one transaction, with other statements before and after.
-func (c *serverClock) redefine(before []string, change func(definition string) string, after []string) error {
+func (c *serverClock) redefine(before []string, change func(definition, schema string) string, after []string) error {
 	return c.request(func(ctx context.Context) error {
 		results, err := c.server.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: selectDefinitions}})
 		if err != nil {
@@ -140,7 +141,7 @@ func (c *serverClock) redefine(before []string, change func(definition string) s
 		}
 		var changed []string
 		for _, row := range query.RowsOf(results...) {
-			changed = append(changed, change(row.Text(0)))
+			changed = append(changed, change(row.Text(0), row.Text(1)))
 		}
 		return c.server.Define(ctx, slices.Concat(before, changed, after))
 	})

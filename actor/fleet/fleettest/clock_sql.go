@@ -74,34 +74,38 @@ var dropClock = []string{
 const setClock = `SELECT set_config('synchronous_commit','off',true),setval('quorate_test_now',?),` +
 	`setval('quorate_test_seen',extract(epoch FROM clock_timestamp())::bigint)`
 
-// selectDefinitions returns a statement for each of Quorate's functions and views that makes it again.
-const selectDefinitions = `SELECT pg_get_functiondef(oid) FROM pg_proc WHERE pg_function_is_visible(oid) AND proname IN ('quorate_receive','` + plan.SendFunction + `')` +
+// selectDefinitions returns a statement for each of Quorate's functions and views that makes it again, and the schema of the clock.
+const selectDefinitions = `SELECT definition,(SELECT relnamespace::regnamespace::text FROM pg_class WHERE oid='quorate_inbox'::regclass) FROM (` +
+	`SELECT pg_get_functiondef(oid) AS definition FROM pg_proc WHERE pg_function_is_visible(oid) AND proname IN ('quorate_receive','` + plan.SendFunction + `')` +
 	` UNION ALL SELECT format('CREATE OR REPLACE VIEW %s.%I %s AS %s',relnamespace::regnamespace,relname,'WITH('||array_to_string(reloptions,',')||')',pg_get_viewdef(oid))` +
-	` FROM pg_class WHERE oid IN (to_regclass('` + jobrows.ViewName + `'),to_regclass('` + jobrows.DemandName + `'))`
+	` FROM pg_class WHERE oid IN (to_regclass('` + jobrows.ViewName + `'),to_regclass('` + jobrows.DemandName + `'))) d`
 
 const selectCalls = `SELECT coalesce(pg_sequence_last_value('` + plan.SendCalls + `'),0)`
 
 var (
 	realReading = regexp.MustCompile(`\b(clock|statement)_timestamp\(\)`)
-	fakeReading = regexp.MustCompile(`quorate_test_clock\((\w+\(\))\)`)
+	fakeReading = regexp.MustCompile(schemaPrefix + `quorate_test_clock\((\w+\(\))\)`)
+	fakeDue     = regexp.MustCompile(`\tat:=` + schemaPrefix + `quorate_test_due\(at\);\n`)
 )
 
-const (
-	realBeginning = "\nBEGIN\n"
-	fakeBeginning = realBeginning + "\tat:=quorate_test_due(at);\n"
-)
+// schemaPrefix matches a schema's name with its dot, or nothing. The server prints a view without the schemas that are on the path.
+const schemaPrefix = `(?:(?:\w+|(?:"[^"]*")+)\.)?`
 
-// inFakeTime returns a definition that goes by the fake time.
-func inFakeTime(definition string) string {
+// inFakeTime returns a definition that goes by the fake time. It names the schema of the clock, since no schema is on
+// the path of a function with its owner's rights.
+func inFakeTime(definition, schema string) string {
+	const beginning = "\nBEGIN\n"
 	definition = inRealTime(definition) // A test that was killed has left its own.
 	if strings.Contains(definition, "."+plan.SendFunction+"(") {
-		definition = strings.Replace(definition, realBeginning, fakeBeginning, 1)
+		definition = strings.Replace(definition, beginning, beginning+"\tat:="+schema+".quorate_test_due(at);\n", 1)
 	}
-	return realReading.ReplaceAllString(definition, "quorate_test_clock($0)")
+	return realReading.ReplaceAllStringFunc(definition, func(reading string) string {
+		return schema + ".quorate_test_clock(" + reading + ")"
+	})
 }
 
 // inRealTime undoes inFakeTime.
 func inRealTime(definition string) string {
-	definition = strings.Replace(definition, fakeBeginning, realBeginning, 1)
+	definition = fakeDue.ReplaceAllString(definition, "")
 	return fakeReading.ReplaceAllString(definition, "$1")
 }

@@ -1,6 +1,7 @@
 package schemafiles
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -16,17 +17,18 @@ func stepUp(current migration.Versioned, objects []migration.Object, earlier []s
 	var isLarge string
 	for _, o := range objects {
 		switch {
+		case slices.ContainsFunc(earlier, func(s step) bool { return s.makes(o) }):
 		case o.Unless != "":
-			// An earlier step may have left out its own, so they are all tried.
 			indexes = append(indexes, o.DDL)
 			isLarge = o.Unless
-		case !slices.ContainsFunc(earlier, func(s step) bool { return s.makes(o) }):
-			changes = append(changes, o.DDL)
+		default:
+			changes = append(changes, cmp.Or(o.Change, o.DDL))
 		}
 	}
-	changes = append(changes,
-		fmt.Sprintf(indexesIfSmall, isLarge, script(indexes)),
-		fmt.Sprintf(`UPDATE quorate_schema SET version=%[1]d WHERE id=1 AND version<%[1]d`, current.Version))
+	if len(indexes) > 0 {
+		changes = append(changes, fmt.Sprintf(indexesIfSmall, isLarge, script(indexes)))
+	}
+	changes = append(changes, fmt.Sprintf(`UPDATE quorate_schema SET version=%[1]d WHERE id=1 AND version<%[1]d`, current.Version))
 	return fmt.Sprintf(upBlock, current.Version, current.Down.To, patiently(changes))
 }
 

@@ -51,9 +51,9 @@ func TestTheNewestStepRepeatsNothing(t *testing.T) {
 	steps, err := allSteps()
 	must(t, err)
 	up := steps[len(steps)-1].up
-	for _, old := range []string{"TABLE IF NOT EXISTS quorate_inbox", "EXISTS commit_token", "EXISTS crashes", "quorate_inbox_due", "quorate_executions_id", "FUNCTION quorate_receive"} {
+	for _, old := range []string{"TABLE IF NOT EXISTS quorate_inbox", "EXISTS commit_token", "EXISTS crashes", "quorate_inbox_due", "quorate_executions_id", "quorate_inbox_starts", "FUNCTION quorate_removed"} {
 		if strings.Contains(up, old) {
-			t.Errorf("the step has %q, which release 0.4 had already", old)
+			t.Errorf("the step has %q, which the last release had already", old)
 		}
 	}
 }

@@ -10,8 +10,11 @@ const ViewName = "quorate_jobs"
 
 // View returns the statement that creates the view. It has two parts: a row for each start q that waits, and a row for
 // each execution e that is a workflow's run or a finished job.
+//
+// The parts give their conditions as a column, since PostgreSQL takes a join into a UNION ALL only if no part has a WHERE.
 func View(d engine.Dialect) string {
-	return createView(d) + ViewName + ` AS ` + waitingRows(d) + ` UNION ALL ` + storedRows(d)
+	const columns = `id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at`
+	return createView(d) + ViewName + ` AS SELECT ` + columns + ` FROM (` + waitingRows(d) + ` UNION ALL ` + storedRows(d) + `) parts WHERE is_shown`
 }
 
 func createView(d engine.Dialect) string {
@@ -35,8 +38,8 @@ func waitingRows(d engine.Dialect) string {
 		`CASE WHEN ` + isExhausted + ` OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts END AS attempts_left,` +
 		sentAt(d) + ` AS sent_at,` +
 		`CASE WHEN ` + state + ` IN ('` + string(Scheduled) + `','` + string(Retrying) + `') THEN ` + timeOf(d, next, "1e3") + ` END AS next_attempt_at,` +
-		nullOf(d, "timestamptz") + ` AS finished_at` +
-		` FROM quorate_inbox q WHERE ` + isOpenStart(d)
+		nullOf(d, "timestamptz") + ` AS finished_at,` +
+		isOpenStart(d) + ` AS is_shown FROM quorate_inbox q`
 }
 
 // collated gives a column of the view the collation of Quorate's tables. A table of executions that others made may have
@@ -74,15 +77,15 @@ func storedRows(d engine.Dialect) string {
 		`coalesce(nullif(` + textAt(d, "e.data", "error") + `,''),` + lastAt(d, "e.data", ofJob("errors")...) + `),` +
 		numberAt(d, "e.data", ofJob("attempts")...) + `,` +
 		nullOf(d, "bigint") + `,` + sent + `,` + nullOf(d, "timestamptz") + `,` +
-		`CASE WHEN ` + hasFinished("e") + ` THEN ` + timeOf(d, `nullif(e.quorate_moved,0)`, "1e6") + ` END` +
-		` FROM executions e WHERE CASE WHEN ` + hasFinished("e") + ` THEN (` + isRun + ` OR ` + mayBeJob(d) + `) AND NOT ` + hasSuccessor(d) +
-		` ELSE ` + isRun + ` END`
+		`CASE WHEN ` + hasFinished("e") + ` THEN ` + timeOf(d, `nullif(e.quorate_moved,0)`, "1e6") + ` END,` +
+		`CASE WHEN ` + hasFinished("e") + ` THEN (` + isRun + ` OR ` + mayBeJob(d) + `) AND NOT ` + hasSuccessor(d) +
+		` ELSE ` + isRun + ` END FROM executions e`
 }
 
 // mayBeJob is about a finished execution e. Earlier releases and operators end a job without its record. What they leave
 // looks like any other execution whose id may be used again, or that was cancelled before it had a state.
 func mayBeJob(d engine.Dialect) string {
-	isEmpty := `CAST(e.data AS TEXT) LIKE '%"context":{}%'`
+	isEmpty := textAt(d, "e.data", "context") + `='{}'`
 	return hasKey(d, "e.data", inboxrow.Reusable) + ` OR e.quorate_list IN ('CANCELLED','CANCELLED+') AND ` + isEmpty
 }
 

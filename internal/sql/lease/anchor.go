@@ -6,6 +6,9 @@ const KnowsAnchors = "a-"
 // KnowsStore7 begins the ids of providers since version 7 of the store. It tells them from those of release 0.4.
 const KnowsStore7 = KnowsAnchors + "7-"
 
+// KnowsStore8 begins them since version 8. It tells them from those of release 0.5.
+const KnowsStore8 = KnowsStore7 + "8-"
+
 // An anchor is a lease that stands for many slots: a reader of the read-write lock AnchorName. The
 // token of a slot is an id of IDLength bytes, a slash, and the token of its holder's anchor.
 //

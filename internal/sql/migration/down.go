@@ -19,10 +19,10 @@ import (
 // safe beside them.
 
 // Previous is the commit of the release to whose format the steps down lead.
-const Previous = "1d8a329"
+const Previous = "9717ccf"
 
 // PreviousNumber is the number by which messages and the manual name the release [Previous].
-const PreviousNumber = "0.4"
+const PreviousNumber = "0.5"
 
 // ErrInUse is the refusal of a step down, for rows or processes that need the newer format.
 var ErrInUse = errors.New("nothing was changed")

@@ -12,7 +12,7 @@ import (
 )
 
 // IsOwnWorker selects the anchors in quorate_rwlock_holders that workers of this release have taken.
-const IsOwnWorker = lease.IsAnchor + ` AND token LIKE '%+` + lease.KnowsStore7 + `%'`
+const IsOwnWorker = lease.IsAnchor + ` AND token LIKE '%+` + lease.KnowsStore8 + `%'`
 
 // AwaitWorkers refuses if a worker of this release renews its anchor. For one that was killed it waits until its
 // deadline, or for a whole lease if a wrong clock has set that. Workers of the previous release may go on.

@@ -14,8 +14,8 @@ import (
 const (
 	// SendFunction is the function's name. Its arguments are promised to other programs: see docs/sharing.md.
 	SendFunction = "quorate_send"
-	// SendSignature names it in GRANT and DROP.
-	SendSignature = SendFunction + "(text,text,jsonb,text,timestamptz,text)"
+	// SendTypes are the types of those arguments.
+	SendTypes = "text,text,jsonb,text,timestamptz,text"
 
 	// SendCalls is a sequence that counts the events of the function. Others see it move before the sender commits, and
 	// moving it blocks nobody. So a worker learns from it when to watch for commits.
@@ -28,13 +28,12 @@ CREATE SEQUENCE IF NOT EXISTS ` + SendCalls + `;
 GRANT SELECT ON SEQUENCE ` + SendCalls + ` TO PUBLIC;
 END$do$`
 
-// CreateSendFunction defines the function. It runs with its owner's rights, so it looks only into Quorate's schemas, and
-// only roles that were given the right may call it. It catches no error, since that would cost a subtransaction. It
+// SendHeader follows the function's name in its definition.
+const SendHeader = `(definition text,id text,data jsonb,kind text DEFAULT '` + inboxrow.StartKind + `',at timestamptz DEFAULT NULL,once text DEFAULT NULL) RETURNS boolean`
+
+// SendBody is the function's code. It catches no error, since that would cost a subtransaction. It
 // assigns the count of calls to a variable that nothing reads, since PERFORM would start an executor.
-var CreateSendFunction = `DO $do$BEGIN
-CREATE OR REPLACE FUNCTION ` + SendFunction + `(definition text,id text,data jsonb,kind text DEFAULT '` + inboxrow.StartKind + `',at timestamptz DEFAULT NULL,once text DEFAULT NULL)
-RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER AS
-$$DECLARE
+var SendBody = `DECLARE
 	sent timestamptz:=clock_timestamp();
 	payload text:=data::text;
 	problem text; envelope text; due_millis bigint:=0;
@@ -43,10 +42,7 @@ $$DECLARE
 BEGIN` + checkArguments + takeKey + fnvInto("definition_hash", "definition") + fnvInto("id_hash", "id") + insertEvent + `
 	calls:=nextval('` + SendCalls + `');
 	RETURN true;
-END$$;
-EXECUTE format('ALTER FUNCTION ` + SendSignature + ` SET search_path=%I,%s,pg_temp',current_schema(),(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_inbox'::regclass));
-REVOKE ALL ON FUNCTION ` + SendSignature + ` FROM PUBLIC;
-END$do$`
+END`
 
 // checkArguments refuses what a fleet with the default limits would refuse.
 var checkArguments = `

@@ -55,6 +55,7 @@ func commits() []bound {
 			is("inspect checkpoints", few, 0, "those of one execution"),
 			is("SELECT sqlite_master", 300, 0, "the schema").only(onSQLite, onRqlite),
 			is("SELECT pg_class", 0, 0, "the schema").only(onPostgres),
+			is("surroundings", 0, 0, "the catalog, for who may use the tables").only(onPostgres),
 			is("SELECT pg_attribute", 0, 0, "the schema").only(onPostgres),
 			is("SELECT", 0, 0, "no table").rare(),
 			is("SELECT quorate_inbox", few, 0, "the highest number, which its sequence must not be behind").only(onPostgres),

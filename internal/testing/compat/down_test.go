@@ -14,11 +14,15 @@ import (
 )
 
 func previousFixture(t *testing.T, name string) compat.Fixture {
-	sql, ok := compat.Recorded(t, "library."+name+".sql")[migration.Previous]
+	return libraryFixture(t, migration.Previous, name)
+}
+
+func libraryFixture(t *testing.T, release, name string) compat.Fixture {
+	sql, ok := compat.Recorded(t, "library."+name+".sql")[release]
 	if !ok {
-		t.Fatalf("release %s has no baseline", migration.Previous)
+		t.Fatalf("release %s has no baseline", release)
 	}
-	return compat.Fixture{Release: migration.Previous, Engine: name, SQL: sql}
+	return compat.Fixture{Release: release, Engine: name, SQL: sql}
 }
 
 // The catalog has the versions, so one that was raised without a step down fails here.

@@ -136,5 +136,5 @@ func (db Database) dumpPostgres(t testing.TB) string {
 	check(t, err)
 	out, err := exec.CommandContext(t.Context(), program, "--no-owner", "--rows-per-insert=100", "--schema", schema, u.String()).Output()
 	check(t, err)
-	return strings.NewReplacer(schema+".", "", schema, schemaPlaceholder).Replace(dumpSettings.ReplaceAllString(string(out), ""))
+	return strings.ReplaceAll(dumpSettings.ReplaceAllString(string(out), ""), schema, schemaPlaceholder)
 }

@@ -32,10 +32,10 @@ func restore(t *testing.T, f compat.Fixture) compat.Database {
 }
 
 func firstFixture(t *testing.T, name string) compat.Fixture {
-	return compat.Fixture{Release: firstRelease, Engine: name, SQL: compat.Recorded(t, "library."+name+".sql")[firstRelease]}
+	return libraryFixture(t, firstRelease, name)
 }
 
-// catalog describes columns, indexes, triggers, functions and versions.
+// catalog describes columns, indexes, triggers, functions, views and versions.
 func catalog(t *testing.T, eng engine.Engine) []string {
 	queries := []string{
 		`SELECT m.name||'.'||p.name||' '||p.type||' '||p."notnull"||' '||p.pk AS line FROM sqlite_master m JOIN pragma_table_info(m.name) p WHERE m.type='table'`,
@@ -47,7 +47,8 @@ func catalog(t *testing.T, eng engine.Engine) []string {
 			`SELECT concat_ws(' ',relname||'.'||attname,atttypid::regtype,attnotnull,attcollation) FROM pg_class c JOIN pg_attribute ON attrelid=c.oid WHERE relkind='r' AND attnum>0 AND NOT attisdropped AND relnamespace` + here,
 			`SELECT pg_get_indexdef(oid,0,true) FROM pg_class WHERE relkind='i' AND relnamespace` + here,
 			`SELECT pg_get_triggerdef(t.oid,true) FROM pg_trigger t JOIN pg_class c ON c.oid=tgrelid WHERE relnamespace` + here,
-			`SELECT concat_ws(' ',proname,prosecdef,proacl,prosrc) FROM pg_proc WHERE pronamespace` + here,
+			`SELECT concat_ws(' ',proname,prosecdef,proacl,replace(prosrc,current_schema(),'SCHEMA')) FROM pg_proc WHERE pronamespace` + here,
+			`SELECT pg_get_viewdef(oid) FROM pg_class WHERE relkind='v' AND relnamespace` + here,
 		}
 	}
 	return compat.Texts(t, eng, append(queries, `SELECT 'store '||version AS line FROM quorate_schema`,

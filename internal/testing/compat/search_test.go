@@ -17,9 +17,12 @@ import (
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
-// withLargeInbox restores the previous release's tables, with more timers than an upgrade reads.
+// beforeSearches is the last release that lacks some of the indexes.
+const beforeSearches = "1d8a329"
+
+// withLargeInbox restores that release's tables, with more timers than an upgrade reads.
 func withLargeInbox(t *testing.T, db compat.Database) {
-	previousFixture(t, db.Engine).RestoreInto(t, db)
+	libraryFixture(t, beforeSearches, db.Engine).RestoreInto(t, db)
 	n, event := 50_001, `'{}'`
 	if db.Engine == compat.Postgres {
 		n, event = 10_000, `repeat(' ',1600)||'{}'`
@@ -47,7 +50,7 @@ func expectSearchIndexes(t *testing.T, eng engine.Engine, want string) {
 func TestUpgradeIndexesOnlyASmallInbox(t *testing.T) {
 	t.Parallel()
 	compat.EachEngine(t, func(t *testing.T, name string) {
-		small := restore(t, previousFixture(t, name)).Open(t)
+		small := restore(t, libraryFixture(t, beforeSearches, name)).Open(t)
 		must(store.New(t.Context(), small))(t)
 		expectSearchIndexes(t, small, "3 false")
 
@@ -55,14 +58,14 @@ func TestUpgradeIndexesOnlyASmallInbox(t *testing.T) {
 		withLargeInbox(t, db)
 		large := db.Open(t)
 		asksForMigration(t, large)
-		expect(t, "version", "7", versionOf(t, large, "store"))
+		expect(t, "version", "8", versionOf(t, large, "store"))
 		expectSearchIndexes(t, large, "0 true")
 		if name != compat.Postgres { // there it would wait for the transactions of other tests
 			check(t, store.Migrate(t.Context(), large))
 			expectSearchIndexes(t, large, "3 false")
 		}
 		check(t, store.MigrateDown(t.Context(), large))
-		expect(t, "version", "6", versionOf(t, large, "store"))
+		expect(t, "version", "7", versionOf(t, large, "store"))
 	})
 }
 

@@ -108,10 +108,10 @@ func TestPreviousReleaseFinishesTheWorkAfterAStepDown(t *testing.T) {
 	})
 }
 
-// The previous release keeps no record of a job, and numbers a mended job's sends as those of its first try.
-func TestJobsBesideThePreviousRelease(t *testing.T) {
+// Release 0.4 keeps no record of a job, and numbers a mended job's sends as those of its first try.
+func TestJobsBesideAReleaseWithoutTheirRecords(t *testing.T) {
 	testkit.LongOnly(t)
-	previous, _ := buildWayback(t, migration.Previous)
+	previous, _ := buildWayback(t, "1d8a329")
 	db := compat.NewDatabase(t, compat.SQLite)
 	old := start(t, previous, db, "open")
 	old.ask("run")

@@ -59,9 +59,14 @@ func emptyDatabase(t *testing.T) database {
 }
 
 // previousDatabase returns the tables and rows that the previous release has written.
-func previousDatabase(t *testing.T) database {
+func previousDatabase(t *testing.T) database { return databaseOf(t, migration.Previous) }
+
+// firstRelease is the one whose tables the first file makes. The second changes the inbox.
+const firstRelease = "1d8a329"
+
+func databaseOf(t *testing.T, release string) database {
 	db := emptyDatabase(t)
-	dump, err := os.ReadFile("../compat/testdata/" + migration.Previous + "/library.postgres.sql")
+	dump, err := os.ReadFile("../compat/testdata/" + release + "/library.postgres.sql")
 	must(t, err)
 	db.exec(t, strings.ReplaceAll(string(dump), "fixture_schema", db.schema))
 	return db

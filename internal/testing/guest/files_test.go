@@ -58,7 +58,7 @@ func TestTheStepDownRefusesWhileAWorkerRuns(t *testing.T) {
 }
 
 func TestTheIndexesOfALargeInboxAreLeftToMigrate(t *testing.T) {
-	db := previousDatabase(t)
+	db := databaseOf(t, firstRelease)
 	db.exec(t, `INSERT INTO quorate_inbox(definition_id,execution_id,slot,event) SELECT 'd','e'||n,0,repeat('x',1800) FROM generate_series(1,9000) n`)
 	must(t, newGoose(t, db).up())
 	if built := db.texts(t, `SELECT 'built' WHERE to_regclass('quorate_inbox_starts') IS NOT NULL`); len(built) > 0 {
@@ -70,7 +70,7 @@ func TestTheIndexesOfALargeInboxAreLeftToMigrate(t *testing.T) {
 }
 
 func TestSendsGoOnWhileAFileWaitsForATable(t *testing.T) {
-	db := previousDatabase(t)
+	db := databaseOf(t, firstRelease)
 	dump, err := db.pool.BeginTx(t.Context(), nil)
 	must(t, err)
 	defer dump.Rollback()

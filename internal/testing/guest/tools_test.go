@@ -73,8 +73,10 @@ func TestToolsTakeThePreviousReleaseUpAndBack(t *testing.T) {
 			must(t, tool.down())
 			db.wantCatalog(t, "after down", previous)
 		}
-		must(t, tool.down())
-		db.wantCatalog(t, "below the first file", previous)
+		for _, after := range []string{"back at the first file", "below the first file"} {
+			must(t, tool.down())
+			db.wantCatalog(t, after, databaseOf(t, firstRelease).catalog(t))
+		}
 		if left := db.texts(t, rowsQuery); len(rows) == 0 || !slices.Equal(left, rows) {
 			t.Errorf("%d rows have become %d others", len(rows), len(left))
 		}

@@ -116,8 +116,8 @@ func TestJobsHaveTheirStatesAfterMigratingDownAndUp(t *testing.T) {
 		all["running"] = "cancelled"
 		w.stop()
 		w.ok(store.MigrateDown(w.ctx, w.eng))
-		if got := w.column(`SELECT name AS name FROM sqlite_master WHERE name='quorate_jobs'`); got != nil {
-			w.Error("the view is left")
+		if got := w.column(`SELECT state AS state FROM quorate_jobs WHERE id='running'`); !slices.Equal(got, []string{"cancelled"}) {
+			w.Errorf("the view of the previous release has %q", got)
 		}
 		w.op = harness.Open(w.T, w.eng)
 		w.define(harness.Open(w.T, w.eng))

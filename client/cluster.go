@@ -39,6 +39,7 @@ type cluster struct {
 	maxResponse    int64
 
 	search  singleflight.Group
+	vetting slots           // one listed node at a time: see member.go
 	pace    backoff.BackOff // belongs to the search for a leader
 	waiting atomic.Int64    // callers that wait for a leader
 	latest  atomic.Pointer[failure]
@@ -56,6 +57,7 @@ func newCluster(nodes *endpoints, o *options) *cluster {
 		nodes:          nodes,
 		lead:           newLeadership(),
 		stats:          new(counters),
+		vetting:        make(slots, 1),
 		log:            o.logger,
 		attemptTimeout: o.attemptTimeout,
 		maxResponse:    o.maxResponse,
@@ -281,7 +283,7 @@ func (c *cluster) route(ctx context.Context, cl *call) (*node, *failure) {
 		return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, err: err}
 	}
 	if cl.spread {
-		return c.anyNode(), nil
+		return c.nodes.next()[0], nil
 	}
 	return c.awaitLeader(ctx)
 }

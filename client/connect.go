@@ -47,7 +47,8 @@ func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 		e.Close()
 		return nil, err
 	}
-	for _, n := range nodes.all() {
+	c.awaitListed(ctx)
+	for _, n := range nodes.ours() {
 		if n.version().before(rollbackSince) {
 			e.rows = 1
 		}
@@ -105,7 +106,7 @@ func (c *cluster) connectOnce(ctx context.Context, limit time.Duration) error {
 	defer c.end()
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	f := c.askAll(ctx, c.nodes.all(), c.askWhoLeads)
+	f := c.askAll(ctx, c.nodes.ours(), c.askWhoLeads)
 	if f.leader == nil {
 		return f.why.toError("connect", false)
 	}

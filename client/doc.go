@@ -17,7 +17,8 @@
 // handful of requests per second, and one request tries the new leader before the others follow. A
 // write is sent again only if it was surely not applied; a read also if it may have been answered.
 // If a request hangs for half a second, the client asks the other nodes whether they have another
-// leader; if they do, it gives up at the old one at once.
+// leader; if they do, it gives up at the old one at once. If they reach the leader and the client does not,
+// requests go through one of them, as behind a load balancer, until the leader answers again.
 //
 // A node whose disk is full is avoided for 30 s. If it stays leader without being able to store
 // rows, it is asked to step down, for which the user needs rqlite's permission "leader-ops".
@@ -37,7 +38,11 @@
 //   - those that a node of this set lists as nodes of its cluster, at most 128 of them, and never one
 //     without TLS if the node that lists it has TLS. [WithConfiguredNodesOnly] leaves these out.
 //
-// A redirect can only choose among them. It is followed as POST, with the whole body and parameters.
+// A listed address may lead elsewhere from here, as localhost does through a tunnel. So it gets none of the
+// application's statements until it has shown that it shares the Raft log of the configured nodes. That takes
+// four reads at the level strong, once for each engine, and rqlite 8.38.1.
+//
+// A redirect can only choose among these nodes. It is followed as POST, with the whole body and parameters.
 //
 // # What an error means
 //

@@ -27,9 +27,12 @@ type node struct {
 	slots  slots       // one for each connection that there may be
 
 	configured bool  // its URL was given to Open
-	gateway    *node // the same address as a gateway, if it may be used as one
+	mayBalance bool  // it may stand for nodes that the client does not know
+	gateway    *node // the same address as a gateway
 	forwards   bool  // it is a gateway
 
+	member        atomic.Bool // it was listed, and has shown that it is of this cluster
+	stranger      atomic.Bool // it was listed, and has shown that it is not
 	answered      atomic.Bool // at least once
 	selfRedirects atomic.Int64
 
@@ -56,8 +59,15 @@ type flight struct {
 // String returns the address, which holds no credentials.
 func (n *node) String() string { return n.base.String() }
 
-// reachable reports whether the address is known to work from here while its node is up.
-func (n *node) reachable() bool { return n.configured || n.answered.Load() }
+// isOurs reports whether the address is known to lead to this cluster from here: see member.go.
+func (n *node) isOurs() bool { return n.configured || n.member.Load() }
+
+// isSilent reports whether the last request got no answer.
+func (n *node) isSilent() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.failures > 0
+}
 
 func (n *node) version() version {
 	if v := n.seen.Load(); v != nil {
@@ -191,17 +201,17 @@ func newEndpoints(urls []string, o *options) (*endpoints, error) {
 			e.nodes = append(e.nodes, e.newNode(*u, true))
 		}
 	}
-	if !e.fixed || len(e.nodes) == 1 { // see WithConfiguredNodesOnly
-		for _, n := range e.nodes {
-			n.gateway = e.newNode(n.base, true)
-			n.gateway.forwards, n.gateway.slots = true, n.slots
-		}
+	for _, n := range e.nodes {
+		n.mayBalance = !e.fixed || len(e.nodes) == 1 // see WithConfiguredNodesOnly
 	}
 	return e, nil
 }
 
 func (e *endpoints) newNode(base url.URL, configured bool) *node {
-	return &node{base: base, configured: configured, header: e.header, post: e.post, slots: make(slots, e.conns)}
+	n := &node{base: base, configured: configured, header: e.header, post: e.post, slots: make(slots, e.conns)}
+	n.gateway = &node{base: base, forwards: true, header: e.header, post: e.post, slots: n.slots}
+	n.gateway.gateway = n.gateway
+	return n
 }
 
 // parseNodeURLs reads lists like "http://user:pw@host1:4001,host2:4001". An element without
@@ -301,6 +311,11 @@ func (e *endpoints) all() []*node {
 	return slices.Clone(e.nodes)
 }
 
+// ours returns the nodes that may get the application's requests, and be asked about the cluster.
+func (e *endpoints) ours() []*node {
+	return slices.DeleteFunc(e.all(), func(n *node) bool { return !n.isOurs() })
+}
+
 // listed takes over the addresses that a node of the set lists, and returns the nodes that
 // they are; nil for those that are not usable. If the list is complete, nodes that were
 // listed earlier and no longer are go, except keep.
@@ -364,13 +379,15 @@ var (
 	errUnlisted    = errors.New("the node is neither configured nor listed by a known node")
 )
 
-// next returns the nodes in the order in which to try them. Each call begins with another one, and
+// next returns our nodes in the order in which to try them. Each call begins with another one, and
 // nodes that cannot be reached or are full come last.
 func (e *endpoints) next() []*node {
+	nodes := e.ours() // at least one is configured
 	e.mu.Lock()
-	order := append(slices.Clone(e.nodes[e.turn%len(e.nodes):]), e.nodes[:e.turn%len(e.nodes)]...)
+	first := e.turn % len(nodes)
 	e.turn++
 	e.mu.Unlock()
+	order := slices.Concat(nodes[first:], nodes[:first])
 	now := time.Now()
 	until := make(map[*node]time.Time, len(order))
 	for _, n := range order {

@@ -14,12 +14,12 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Behind a load balancer, the address that the leader advertises may be out of reach. A gateway then
-// takes the leader's place: a configured address whose requests ask for no redirect, so that the node
-// which gets them forwards them. See receipt.go for what that means for writes.
+// Behind a load balancer, or while the network is broken, the address that the leader advertises may be out
+// of reach. A gateway then takes the leader's place: another address, whose requests ask for no redirect, so that
+// the node which gets them forwards them. See receipt.go for what that means for writes.
 
 const (
-	// reachWait is how long an advertised address has for its first answer before a gateway is used.
+	// reachWait is how long an advertised address has for an answer before a gateway is used.
 	reachWait = 400 * time.Millisecond
 
 	// maxSelfRedirects is how often an address may redirect to itself, as a node can while it is
@@ -33,7 +33,7 @@ func (c *cluster) pathToLeader(ctx context.Context, from *node, location, path s
 	leader, err := c.resolveRedirect(ctx, from, location, path)
 	if err != nil {
 		refusal := &failure{outcome: engine.NotApplied, reason: engine.ErrProtocol, err: c.explain(from, err)}
-		if from.gateway == nil || !errors.Is(err, errUnlisted) {
+		if !from.mayBalance || !errors.Is(err, errUnlisted) {
 			return nil, refusal
 		}
 		f := c.tryGateway(ctx, from.gateway)
@@ -45,21 +45,32 @@ func (c *cluster) pathToLeader(ctx context.Context, from *node, location, path s
 		}
 		return nil, refusal
 	}
-	balancer := leader == from && from.selfRedirects.Add(1) > maxSelfRedirects
-	if from.gateway == nil || leader.reachable() && !balancer {
+	balancer := leader == from && from.mayBalance && from.selfRedirects.Add(1) > maxSelfRedirects
+	isKnown := leader.isOurs()
+	if isKnown && leader.isSilent() {
+		c.pool.dropIdle() // perhaps only the old connections are broken
+		c.awaitReach(ctx, leader)
+	}
+	if isKnown && !balancer && !leader.isSilent() {
 		return leader, nil
 	}
-	// The gateway is tried first: that tells a leader out of reach from one that has just died.
+	// The gateway tells a leader out of reach from one that has just died.
 	f := c.tryGateway(ctx, from.gateway)
 	switch {
-	case f != nil && f.redirect != "":
-		return leader, nil
-	case f != nil:
+	case f != nil && f.redirect == "":
 		return nil, f
-	case !balancer && c.awaitReach(ctx, leader):
+	case !isKnown && c.awaitReach(ctx, leader):
+		return leader, nil
+	case f == nil:
+		if !balancer {
+			c.pursue(leader)
+		}
+		return from.gateway, nil
+	case isKnown: // and nobody forwards
 		return leader, nil
 	}
-	return from.gateway, nil
+	f.redirect = ""
+	return nil, f
 }
 
 // tryGateway sends a query through a gateway that only a leader answers.
@@ -73,46 +84,63 @@ func (c *cluster) tryGateway(ctx context.Context, gateway *node) *failure {
 	return f
 }
 
-// awaitReach reports whether a listed node answers. It does not wait for one that has failed before.
+// awaitReach reports whether a node answers and is ours. It does not wait for a listed address that has only failed so far.
 func (c *cluster) awaitReach(ctx context.Context, n *node) bool {
-	n.mu.Lock()
-	failed := n.failures > 0
-	n.mu.Unlock()
+	hasHope := n.isOurs() || !n.isSilent()
 	tried := c.reach(n)
-	if !failed {
+	if hasHope {
 		select {
 		case <-tried:
 		case <-time.After(reachWait):
 		case <-ctx.Done():
 		}
 	}
-	return n.reachable()
+	return n.isOurs() && !n.isSilent()
 }
 
-// reach contacts a listed node in the background. If it leads, it takes over from a gateway.
+// reach contacts a node in the background, and vets it if it is only listed. If it leads, it takes over from a gateway.
 func (c *cluster) reach(n *node) <-chan singleflight.Result {
 	return c.search.DoChan("reach "+n.String(), func() (any, error) {
 		if !c.begin() {
 			return nil, nil
 		}
 		defer c.end()
-		if c.probeLeader(c.base, n) == nil {
-			if current := c.lead.current(); current != nil && current.forwards {
-				c.lead.replace(current, n)
-			}
+		isKnown := n.isOurs()
+		f := c.probeLeader(c.base, n)
+		if f != nil && f.noAnswer || !isKnown && !c.vet(n) {
+			return nil, nil
+		}
+		switch current := c.lead.current(); {
+		case current == nil || !current.forwards:
+		case f == nil:
+			c.lead.replace(current, n)
+		case isKnown:
+			c.lead.drop(current) // the leader that was out of reach has been replaced
 		}
 		return nil, nil
 	})
 }
 
-// anyNode returns the next reachable node, and tries to reach those that it passes over.
-func (c *cluster) anyNode() *node {
-	nodes := c.nodes.next()
-	i := slices.IndexFunc(nodes, (*node).reachable) // at least one is configured
-	for _, n := range nodes[:i] {
-		c.reach(n)
-	}
-	return nodes[i]
+// pursue goes on trying to reach a node for as long as that may help: to vet it, or to leave a gateway.
+func (c *cluster) pursue(n *node) {
+	c.search.DoChan("pursue "+n.String(), func() (any, error) {
+		if !c.begin() {
+			return nil, nil
+		}
+		defer c.end()
+		for pause := reachPauses(); c.sleep(c.base, pause.NextBackOff()); {
+			current := c.lead.current()
+			isBypassed := n.isOurs() && current != nil && current.forwards
+			if !isBypassed && !n.isUndecided() || !slices.Contains(c.nodes.all(), n) {
+				break
+			}
+			<-c.reach(n)
+			if n.isOurs() && !n.isSilent() {
+				break
+			}
+		}
+		return nil, nil
+	})
 }
 
 // withoutRedirect returns a query string that lets a follower forward the request.

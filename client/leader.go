@@ -239,7 +239,7 @@ func (c *cluster) discover() (any, error) {
 			if fatal := s.hopeless(); fatal != nil {
 				return fatal, nil
 			}
-			if f.why.noAnswer && len(s.last) < len(c.nodes.all()) {
+			if f.why.noAnswer && len(s.last) < len(c.nodes.ours()) {
 				s.ask(true) // the failure was quick, and others were not asked yet
 			}
 		case <-c.base.Done():
@@ -301,7 +301,7 @@ func (s *search) mostTelling(latest *failure) *failure {
 // hopeless returns a permanent failure if all nodes have answered and none of them gives hope.
 func (s *search) hopeless() *failure {
 	var fatal *failure
-	for _, n := range s.c.nodes.all() {
+	for _, n := range s.c.nodes.ours() {
 		f, ok := s.last[n]
 		switch {
 		case !ok:
@@ -428,6 +428,12 @@ func (c *cluster) list(ctx context.Context, n *node) (leader *node, f *failure) 
 		addresses = append(addresses, listed.Address)
 	}
 	nodes := c.nodes.listed(n, addresses, c.lead.current())
+	for _, listed := range nodes {
+		if listed != nil && listed.isUndecided() {
+			c.reach(listed)
+			c.pursue(listed)
+		}
+	}
 	if leads >= 0 {
 		leader = nodes[leads]
 	}

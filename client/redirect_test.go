@@ -164,7 +164,8 @@ func TestRedirectLoopEnds(t *testing.T) {
 func TestRedirectToUnknownHostIsNotFollowed(t *testing.T) {
 	stranger := newScript(t, func(w http.ResponseWriter, r logged) { io.WriteString(w, oneResult) })
 	lost := make(chan struct{})
-	node := newScript(t, func(w http.ResponseWriter, r logged) {
+	var node *script
+	node = newScript(t, func(w http.ResponseWriter, r logged) {
 		select {
 		case <-lost:
 		default:
@@ -172,7 +173,7 @@ func TestRedirectToUnknownHostIsNotFollowed(t *testing.T) {
 			return
 		}
 		if r.path == "/nodes" {
-			io.WriteString(w, `{"n1":{"api_addr":"http://node.test:4001","reachable":true,"leader":true}}`)
+			io.WriteString(w, `{"n1":{"api_addr":"`+node.URL+`","reachable":true,"leader":true}}`)
 			return
 		}
 		redirectTo(w, 301, stranger.URL+r.path)

@@ -14,6 +14,7 @@ const hangAfter = 500 * time.Millisecond
 var (
 	errAttemptTimeout = errors.New("no answer within the time limit of an attempt")
 	errDeposed        = errors.New("node hangs and another one leads now")
+	errCutOff         = errors.New("the leader answers only through another node")
 )
 
 // suspect starts to watch a node at which a request hangs, unless that is done already.
@@ -29,7 +30,8 @@ func (c *cluster) suspect(n *node) {
 }
 
 // watch asks the other nodes for the leader while requests hang at n. If another node leads, the
-// requests at n are given up and new ones go to that node.
+// requests at n are given up and new ones go to that node. If n leads but is cut off from this client, they go
+// through a follower.
 func (c *cluster) watch(n *node) {
 	if !c.begin() {
 		return
@@ -37,26 +39,47 @@ func (c *cluster) watch(n *node) {
 	defer c.end()
 	pause := watchPauses()
 	for {
-		others := slices.DeleteFunc(c.nodes.all(), func(o *node) bool { return o == n })
+		others := slices.DeleteFunc(c.nodes.ours(), func(o *node) bool { return o == n })
 		if len(others) == 0 || len(n.stuck(time.Now().Add(-hangAfter))) == 0 {
 			return
 		}
 		ctx, cancel := context.WithTimeout(c.base, time.Second)
 		f := c.askAll(ctx, others, c.askWhoLeadsNow)
 		cancel()
-		leaderUsable := f.leader != nil && f.leader.reachable() && !f.leader.forwards
-		if leaderUsable && f.leader.base.Host != n.base.Host {
+		leaderUsable := f.leader != nil && f.leader.isOurs() && !f.leader.forwards
+		switch {
+		case leaderUsable && f.leader.base.Host != n.base.Host:
 			n.noteSilence()
-			c.lead.replace(n, f.leader)
-			stuck := n.stuck(time.Now().Add(-hangAfter))
-			c.log.Warn("rqlite node hangs, another one leads", "node", n.String(), "leader", f.leader.String(), "requests", len(stuck))
-			for _, s := range stuck {
-				s.cancel(errDeposed)
-			}
+			requests := c.abandon(n, f.leader, errDeposed)
+			c.log.Warn("rqlite node hangs, another one leads", "node", n.String(), "leader", f.leader.String(), "requests", requests)
+			return
+		case f.leader == n && c.isCutOff(n, f.from.gateway):
+			requests := c.abandon(n, f.from.gateway, errCutOff)
+			c.log.Warn("rqlite leader answers only through another node", "node", n.String(), "through", f.from.String(), "requests", requests)
+			c.pursue(n)
 			return
 		}
 		if !c.sleep(c.base, pause.NextBackOff()) {
 			return
 		}
 	}
+}
+
+// abandon sends new requests to next in place of n, and gives up those that hang at n. It returns their number.
+func (c *cluster) abandon(n, next *node, why error) int {
+	c.lead.replace(n, next)
+	stuck := n.stuck(time.Now().Add(-hangAfter))
+	for _, s := range stuck {
+		s.cancel(why)
+	}
+	return len(stuck)
+}
+
+// isCutOff reports whether the leader answers through a gateway, but not directly. One that is merely slow does both or neither.
+func (c *cluster) isCutOff(leader, gateway *node) bool {
+	if len(leader.slots) == cap(leader.slots) {
+		return false // the question would only wait for a connection
+	}
+	f := c.probeLeader(c.base, leader)
+	return f != nil && f.noAnswer && c.tryGateway(c.base, gateway) == nil && leader.isSilent()
 }

@@ -67,6 +67,23 @@ func Unpack(t testing.TB, release string) string {
 	return tree
 }
 
+// ReleasesFrom returns the releases that a commit is or comes before. ThisTree comes before none.
+func ReleasesFrom(t testing.TB, commit string) []string {
+	t.Helper()
+	if commit == ThisTree {
+		return nil
+	}
+	baselines, err := os.ReadDir(testdata(t))
+	check(t, err)
+	var releases []string
+	for _, baseline := range baselines {
+		if gitAgrees(t, "merge-base", "--is-ancestor", commit, baseline.Name()) {
+			releases = append(releases, baseline.Name())
+		}
+	}
+	return releases
+}
+
 // Build compiles the main package at a path within a tree, such as "./client/quorate", and returns the program.
 func Build(t testing.TB, tree, pkg string) string {
 	t.Helper()
@@ -86,7 +103,11 @@ func RunTool(t testing.TB, dir, tool string, args ...string) {
 }
 
 func inHistory(t testing.TB, release string) bool {
-	cmd := exec.CommandContext(t.Context(), "git", "cat-file", "-e", release+"^{commit}")
+	return gitAgrees(t, "cat-file", "-e", release+"^{commit}")
+}
+
+func gitAgrees(t testing.TB, args ...string) bool {
+	cmd := exec.CommandContext(t.Context(), "git", args...)
 	cmd.Dir = root(t)
 	return cmd.Run() == nil
 }

@@ -1,3 +1,5 @@
+//go:build !upto_1d8a329
+
 package metamorphic
 
 import (
@@ -17,6 +19,22 @@ import (
 
 // This file is the operation fanOut. A run spawns batches and handles them as they end. One batch is told to wait, then
 // fails for good, and is mended by its tenant after the run has heard of that.
+
+const fanOut kind = "fanOut"
+
+func init() {
+	features[fanOut] = feature{
+		add: func(g *generator) {
+			if g.seed%5 == 1 {
+				g.insert(operation{kind: fanOut, name: g.name(string(fanOut)), final: true})
+			}
+		},
+		define:  (*process).defineBatch,
+		operate: (*function).fanOut,
+		use:     (*tenant).mendBatch,
+		inspect: (*world).checkEnds,
+	}
+}
 
 const (
 	batchCount = 3
@@ -54,16 +72,16 @@ func batchOf(number int) batch {
 
 func batchID(tenant string, number int) string { return fmt.Sprint(tenant, "/batch/", number) }
 
-func (p *process) defineBatch() {
+func (p *process) defineBatch(operation) {
 	backoff := func(_ int, err error) time.Duration {
 		if errors.Is(err, errBusy) {
 			return busyPause
 		}
 		return moment
 	}
-	p.batches = fleet.Job(p.fleet, "batch", p.runBatch, fleet.WithBackoff(backoff))
-	fleet.OnJobFailure(p.batches, func(ctx context.Context, b batch, _ fleet.Failure) error {
-		return p.pass(ctx, point{name: b.Task.Name + " is given up"})
+	batches := fleet.Job(p.fleet, "batch", p.runBatch, fleet.WithBackoff(backoff))
+	fleet.OnJobFailure(batches, func(ctx context.Context, b batch, _ fleet.Failure) error {
+		return p.pass(ctx, point{Name: b.Task.Name + " is given up"})
 	})
 }
 
@@ -98,9 +116,10 @@ func (p *process) runBatch(ctx context.Context, b batch) (string, error) {
 
 // fanOut writes a row for each end under one repeated name. A replay in another order would write one twice.
 func (f *function) fanOut(o operation) error {
+	batches := fleet.NewMethod[batch, string](f.fleet, "batch", fleet.Start)
 	var children []*flow.Future[string]
 	for number := range batchCount {
-		children = append(children, flow.SpawnAs(f.r, o.name, f.batches, batchID(f.tenant, number), batchOf(number)))
+		children = append(children, flow.SpawnAs(f.r, o.name, batches, batchID(f.tenant, number), batchOf(number)))
 	}
 	ends := make([]string, batchCount)
 	var order []int
@@ -122,7 +141,7 @@ func (f *function) fanOut(o operation) error {
 }
 
 // mendBatch watches the bad batch, and mends it once it has failed. A hasty tenant does not wait for the run's end.
-func (t *tenant) mendBatch(running context.Context) {
+func (t *tenant) mendBatch(running context.Context, _ operation) {
 	if !t.awaitBatch(running, fleet.JobFailed) {
 		return
 	}

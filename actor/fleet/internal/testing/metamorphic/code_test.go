@@ -17,6 +17,8 @@ const (
 
 	pageCount = 3
 	moment    = 150 * time.Millisecond
+	// longPause is a backoff that outlasts a caller's patience.
+	longPause = 4 * time.Second
 )
 
 // A task is the input of a job, and what a step or a handler carries out.
@@ -92,6 +94,9 @@ func (p *process) turnPages(ctx context.Context, t task, a action) error {
 	if err != nil {
 		return err
 	}
+	if err := p.act(ctx, t, a.Heading, headingSuffix(a, done+1)); err != nil {
+		return err
+	}
 	for page := done + 1; page <= pageCount; page++ {
 		suffix := fmt.Sprint(" of page ", page)
 		if err := p.act(ctx, t, a.Inner, suffix); err != nil {
@@ -105,6 +110,14 @@ func (p *process) turnPages(ctx context.Context, t task, a action) error {
 		}
 	}
 	return nil
+}
+
+// headingSuffix ends the names of a heading's actions.
+func headingSuffix(loop action, nextPage int) string {
+	if loop.Resumes {
+		return fmt.Sprint(" in the heading from page ", nextPage)
+	}
+	return " in the heading"
 }
 
 // rest sleeps unless the context ends.

@@ -12,9 +12,24 @@ import (
 
 // A point is a place in the application's code where something can go wrong.
 type point struct {
-	name string
-	// mendable tells that an operator can repair a permanent failure here.
-	mendable bool
+	Name string
+	// Mendable tells that an operator can repair a permanent failure here.
+	Mendable bool
+}
+
+// allows returns a mishap, or a milder one if nobody could mend it here.
+func (at point) allows(what mishap) mishap {
+	if what == failsHard && !at.Mendable {
+		return fails
+	}
+	return what
+}
+
+// A visit tells how often code has come to a point, and for which of a tenant's clients.
+type visit struct {
+	point
+	Client string
+	Times  int
 }
 
 // A mishap is what goes wrong at a point or at a write. Each happens once.
@@ -25,6 +40,7 @@ const (
 	panics     mishap = "panics"
 	defers     mishap = "defers"         // with fleet.Again
 	failsHard  mishap = "fails for good" // and is mended
+	givesUp    mishap = "gives up"       // for good, and is mended only if that parks it
 	deployment mishap = "deployment"
 	crash      mishap = "crash"
 	cancel     mishap = "cancel"
@@ -33,7 +49,10 @@ const (
 	lostAnswer mishap = "lost answer to the write"
 )
 
-var errMishap = errors.New("a mishap")
+var (
+	errMishap   = errors.New("a mishap")
+	errHopeless = errors.New("it is hopeless")
+)
 
 // A disturbance is how one run of a program differs from the undisturbed run, which is its zero value.
 type disturbance struct {
@@ -47,6 +66,10 @@ type disturbance struct {
 	crowded bool
 	// mixed runs both versions side by side, and lets a replaced process come back with the other one.
 	mixed bool
+	// outdated begins with the previous version alone.
+	outdated bool
+	// calm holds the code at a mishap until all else has come to rest, so that the order of goroutines does not decide what follows.
+	calm bool
 	// latency is the time that a write takes, so that others share the next one, and callers see what is between two.
 	latency time.Duration
 	// workers bounds the code that a process runs at once, or is 0. If they are few, executions are loaded before their
@@ -58,7 +81,7 @@ type disturbance struct {
 
 // A course is where the undisturbed run has been, and so where others can be disturbed.
 type course struct {
-	points []point
+	visits []visit
 	writes int
 }
 
@@ -66,13 +89,9 @@ func disturbances(seed uint64, c course) []disturbance {
 	r := rand.New(rand.NewPCG(seed, 1))
 	atPoints := func(n int, choices ...mishap) map[string]mishap {
 		placed := make(map[string]mishap)
-		for range min(n, len(c.points)) {
-			at := pick(r, c.points...)
-			what := pick(r, choices...)
-			if what == failsHard && !at.mendable {
-				what = fails
-			}
-			placed[at.name] = what
+		for range min(n, len(c.visits)) {
+			at := pick(r, c.visits...)
+			placed[at.Name] = at.allows(pick(r, choices...))
 		}
 		return placed
 	}
@@ -92,13 +111,26 @@ func disturbances(seed uint64, c course) []disturbance {
 		{name: "a cancellation", cancels: true, atPoints: atPoints(1, cancel), hasty: r.IntN(2) == 0, latency: pick(r, 0, slow)},
 	}
 	for i := range all {
-		all[i].workers = [...]int{1, 2, 0, 0}[seed%4]
+		all[i].workers = workersOf(seed)
 	}
 	return all
 }
 
+func workersOf(seed uint64) int { return [...]int{1, 2, 0, 0}[seed%4] }
+
 func (d disturbance) String() string {
 	return fmt.Sprintf("%s (points %q, writes %v, hasty=%t, latency=%v, workers=%d)", d.name, d.atPoints, d.atWrites, d.hasty, d.latency, d.workers)
+}
+
+// calming is longer than all the waits of a program together.
+const calming = 15 * time.Second
+
+// cancelling is how long code takes that has not noticed its cancellation. If it is calm, the news has arrived by then.
+func (d disturbance) cancelling() time.Duration {
+	if d.calm {
+		return calming / 3
+	}
+	return 2 * moment
 }
 
 // pass is called by the application's code at each point. It returns an error if the attempt is to end there.
@@ -106,7 +138,11 @@ func (p *process) pass(ctx context.Context, at point) error {
 	if p.link.cut.Load() {
 		return errMishap
 	}
-	switch p.mishapAt(at) {
+	what := p.mishapAt(at, clientOf(ctx))
+	if what != "" && p.calm {
+		time.Sleep(calming)
+	}
+	switch what {
 	case fails:
 		return errMishap
 	case panics:
@@ -115,6 +151,8 @@ func (p *process) pass(ctx context.Context, at point) error {
 		return fleet.Again(moment)
 	case failsHard:
 		return fleet.Permanent(errMishap)
+	case givesUp:
+		return fleet.Permanent(errHopeless)
 	case deployment:
 		p.replace()
 		return rest(ctx, patience)
@@ -124,7 +162,7 @@ func (p *process) pass(ctx context.Context, at point) error {
 	case cancel:
 		p.cancelRun(tenantOf(ctx))
 		// The code goes on as if it had not noticed, like a request that is already on its way.
-		time.Sleep(2 * moment)
+		time.Sleep(p.cancelling())
 	}
 	return nil
 }

@@ -1,4 +1,4 @@
-// Package metamorphic tests one rule: a disturbance changes no result. It has only tests.
+// Package metamorphic tests two rules: a disturbance changes no result, and neither does a new release. It has only tests.
 //
 // The model of package model is written from the manual, so it approves of every trap that the manual
 // describes. This judge needs no specification. A seed makes a small program: a workflow, a job and a
@@ -16,6 +16,22 @@
 //
 //	go test ./actor/fleet/internal/testing/metamorphic -run Seeds/sqlite -from 17 -seeds 1 -count 20
 //
-// Add -log to see what the fleet logs. To cover a new feature, give it a verb or an operation in
+// Add -log to see what the fleet logs. To cover more of the released API, give it a verb or an operation in
 // program_test.go, and carry that out in code_test.go or workflow_test.go.
+//
+// # Comparing releases
+//
+// TestCompatBehaviourOfPrograms builds this package with the library of a release and with this tree, and compares
+// what the two make of the same seeds on SQLite. Here the programs also have sensitive features, whose results a
+// disturbance may change, and a cancelled or failed run has to end in the same way on both sides. So nothing is left
+// to the order of goroutines: code waits at a mishap until all else has come to rest, and no process crashes.
+// It takes -from and -seeds too. After a change to the programs, compare a release with itself over some hundred seeds:
+//
+//	QUORATE_LONG=1 QUORATE_COMPARE=9717ccf..9717ccf go test ./actor/fleet/internal/testing/metamorphic -run Compat -seeds 500
+//
+// That build has the tag "compared", and a file that imports an internal package excludes itself from it.
+//
+// API that is not released yet goes into a feature with a file of its own: see feature_test.go. The file begins with
+// the constraint !upto_COMMIT, which names the newest release that lacks the API, as batches_test.go does. Both sides
+// then leave the feature out if either is that release or an older one. The line stays as it is after the next release.
 package metamorphic

@@ -1,17 +1,15 @@
+//go:build !compared
+
 package metamorphic
 
 import (
 	"cmp"
-	"flag"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
-	"go.uber.org/goleak"
-
 	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
-	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
@@ -19,15 +17,6 @@ import (
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 	"github.com/quorate/quorate/store/sqlite"
 )
-
-var (
-	firstSeed   = flag.Uint64("from", 1, "the first seed")
-	seedCount   = flag.Uint64("seeds", 0, "how many seeds to run, if not the usual few")
-	maxFailures = flag.Int("failures", 3, "stop after so many failing seeds")
-	showLog     = flag.Bool("log", false, "print the mishaps, and what the fleet logs")
-)
-
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // signs are what the usual seeds on SQLite have to bring about, as parts of lines, as mishaps and as cases.
 var signs = []string{
@@ -65,9 +54,9 @@ func TestKnownSeeds(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			faketime.Test(t, func(t *testing.T) {
 				db, err := sqlite.File(":memory:", sqlite.WithReaders(1))(t.Context())
-				harness.Must(t, err)
-				defer func() { harness.Must(t, db.Close()) }()
-				harness.Must(t, createTables(db))
+				must(t, err)
+				defer func() { must(t, db.Close()) }()
+				must(t, createTables(db))
 				if err := judge(db, seed, func(result) {}); err != nil {
 					t.Errorf("seed %d: %v\n%v", seed, err, generate(seed))
 				}
@@ -82,9 +71,9 @@ func judgeSeeds(t *testing.T, source engine.Source, usual uint64) string {
 	var seen strings.Builder
 	faketime.Test(t, func(t *testing.T) {
 		db, err := source(t.Context())
-		harness.Must(t, err)
-		defer func() { harness.Must(t, db.Close()) }()
-		harness.Must(t, createTables(db))
+		must(t, err)
+		defer func() { must(t, db.Close()) }()
+		must(t, createTables(db))
 		failures := 0
 		for n := range cmp.Or(*seedCount, usual) {
 			seed := *firstSeed + n
@@ -109,12 +98,6 @@ func judgeSeeds(t *testing.T, source engine.Source, usual uint64) string {
 func judge(db engine.Engine, seed uint64, tell func(result)) error {
 	p := generate(seed)
 	run := func(d disturbance) (result, error) {
-		if *showLog {
-			fmt.Println("==", d)
-		}
-		if err := empty(db); err != nil {
-			return result{}, err
-		}
 		r, err := play(db, p, d)
 		tell(r)
 		for _, lines := range r.lines {
@@ -142,16 +125,16 @@ func judge(db engine.Engine, seed uint64, tell func(result)) error {
 			if d.cancels && slices.Contains(lines, cancelledLine) {
 				continue
 			}
-			if differences := diff(plain.lines["acme"], lines); differences != "" {
-				return fmt.Errorf("the result of %s differs under %v\n%s", tenant, d, differences)
+			if differences := diff(plain.lines[firstTenant], lines); len(differences) > 0 {
+				return fmt.Errorf("the result of %s differs under %v\n\t%s", tenant, d, strings.Join(differences, "\n\t"))
 			}
 		}
 	}
 	return nil
 }
 
-// diff returns the lines that one side has more often than the other.
-func diff(want, got []string) string {
+// diff returns the lines that one side has more often than the other, each behind the surplus of got.
+func diff(want, got []string) []string {
 	surplus := make(map[string]int)
 	for _, line := range got {
 		surplus[line]++
@@ -162,9 +145,9 @@ func diff(want, got []string) string {
 	var lines []string
 	for line, n := range surplus {
 		if n != 0 {
-			lines = append(lines, fmt.Sprintf("\t%+d %s", n, line))
+			lines = append(lines, fmt.Sprintf("%+d %s", n, line))
 		}
 	}
 	slices.Sort(lines)
-	return strings.Join(lines, "\n")
+	return lines
 }

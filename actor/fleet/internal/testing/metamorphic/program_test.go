@@ -27,9 +27,12 @@ type action struct {
 	Verb  verb
 	Name  string
 	Inner []action `json:",omitempty"`
+	// Heading is what pages does once it knows its cursor, before the loop. With Resumes, those actions name the next page.
+	Heading []action `json:",omitempty"`
+	Resumes bool     `json:",omitempty"`
 }
 
-// A kind is something that a workflow's function does.
+// A kind is something that a workflow's function does. Each feature may bring one more.
 type kind string
 
 const (
@@ -44,7 +47,6 @@ const (
 	desk      kind = "desk" // a loop of a step, an answer, and a row for the caller's seat
 	finally   kind = "finally"
 	carryOver kind = "continue" // Run.ContinueAsNew
-	fanOut    kind = "fanOut"   // see batches_test.go
 
 	// These are edits that the manual calls safe. They differ between the two versions of a program.
 	added   kind = "added"   // a step that only the new version has
@@ -65,6 +67,8 @@ type operation struct {
 	background bool
 	// callers is how many come to a desk.
 	callers int
+	// final tells that a run with it cannot be mended once it has failed.
+	final bool
 }
 
 // A handler is one kind of call that the program's record takes.
@@ -88,8 +92,8 @@ type program struct {
 	handlers []handler
 
 	// These tell what the program needs. Each definition costs its leases.
-	usesJobs, publishes, fansOut bool
-	labels                       []string
+	usesJobs, publishes bool
+	labels              []string
 }
 
 // A version is the previous or the new code of a program.
@@ -112,11 +116,22 @@ const (
 type generator struct {
 	*rand.Rand
 	program
+	seed  uint64
 	names int
 }
 
-func generate(seed uint64) program {
-	g := &generator{Rand: rand.New(rand.NewPCG(seed, 0))}
+// generate returns a program whose result no disturbance may change.
+func generate(seed uint64) program { return newGenerator(seed).program }
+
+// generateSensitive returns the same program, with the sensitive features that its seed adds.
+func generateSensitive(seed uint64) program {
+	g := newGenerator(seed)
+	g.addFeatures(true)
+	return g.program
+}
+
+func newGenerator(seed uint64) *generator {
+	g := &generator{Rand: rand.New(rand.NewPCG(seed, 0)), seed: seed}
 	g.fails = g.oneIn(4)
 	g.halts = g.oneIn(2)
 	g.limited = g.oneIn(5)
@@ -135,12 +150,14 @@ func generate(seed uint64) program {
 		}
 		g.handlers = append(g.handlers, h)
 	}
-	// This comes last and goes by the seed itself, so that the known seeds keep their programs.
-	if seed%5 == 1 {
-		g.fansOut = true
-		g.workflow = slices.Insert(g.workflow, g.IntN(len(g.workflow)+1), operation{kind: fanOut, name: g.name(string(fanOut))})
-	}
-	return g.program
+	// These come last, so that the known seeds keep their programs.
+	g.addFeatures(false)
+	return g
+}
+
+// insert puts an operation anywhere in the workflow.
+func (g *generator) insert(o operation) {
+	g.workflow = slices.Insert(g.workflow, g.IntN(len(g.workflow)+1), o)
 }
 
 func (g *generator) oneIn(n int) bool { return g.IntN(n) == 0 }
@@ -216,13 +233,16 @@ func (g *generator) addOperation() {
 func (p program) reopens() bool {
 	return !slices.ContainsFunc(p.workflow, func(o operation) bool {
 		compensates := o.undone || o.kind == finally
-		return compensates || o.background || o.kind == desk || o.kind == fanOut
+		return compensates || o.background || o.kind == desk || o.final
 	})
 }
 
 func (a action) String() string {
 	if a.Inner == nil {
 		return a.Name
+	}
+	if a.Heading != nil {
+		return fmt.Sprint(a.Name, a.Heading, a.Inner)
 	}
 	return fmt.Sprint(a.Name, a.Inner)
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -13,6 +14,18 @@ import (
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
+
+// firstTenant is alone unless a disturbance brings a crowd.
+const firstTenant = "acme"
+
+// These are the clients of a tenant. Work carries the name of the one that has caused it, and the run's carries none.
+const (
+	runClient    = ""
+	jobClient    = "job"
+	recordClient = "record"
+)
+
+func clientOf(ctx context.Context) string { return fleet.Carried(ctx, "client") }
 
 // A tenant is the clients of one run, job and record, and what they have seen.
 type tenant struct {
@@ -33,7 +46,7 @@ func (t *tenant) see(format string, args ...any) {
 
 // serveTenants lets each tenant use the program, and returns what came of it.
 func (w *world) serveTenants() map[string][]string {
-	names := []string{"acme"}
+	names := []string{firstTenant}
 	if w.crowded {
 		names = append(names, "bolt", "cork")
 	}
@@ -60,13 +73,44 @@ func (w *world) serveTenants() map[string][]string {
 }
 
 // ask makes a call, and repeats it with the same key while it is parked.
-func ask[In any](t *tenant, m *fleet.Method[In, string], id, key string, in In) (string, error) {
+func ask[In any](ctx context.Context, m *fleet.Method[In, string], id, key string, in In) (string, error) {
 	for {
-		reply, err := m.Call(t.ctx, id, in, fleet.Once(key)).Await(t.ctx)
-		if !errors.Is(err, fleet.ErrParked) || rest(t.ctx, 2*moment) != nil {
+		reply, err := m.Call(ctx, id, in, fleet.Once(key)).Await(ctx)
+		if !errors.Is(err, fleet.ErrParked) || rest(ctx, 2*moment) != nil {
 			return reply, err
 		}
 	}
+}
+
+// outcome words an error by what a program can tell of it, since a release may change its text.
+func outcome(err error) string {
+	if err == nil {
+		return "no error"
+	}
+	var matched []string
+	if rejected, ok := errors.AsType[*fleet.RejectedError](err); ok {
+		matched = append(matched, rejected.Code)
+	}
+	for name, sentinel := range sentinels {
+		if errors.Is(err, sentinel) {
+			matched = append(matched, name)
+		}
+	}
+	if len(matched) == 0 {
+		return err.Error()
+	}
+	slices.Sort(matched)
+	return strings.Join(matched, " and ")
+}
+
+var sentinels = map[string]error{
+	"ErrFailed":        fleet.ErrFailed,
+	"ErrParked":        fleet.ErrParked,
+	"ErrDiscarded":     fleet.ErrDiscarded,
+	"ErrNoReply":       fleet.ErrNoReply,
+	"DeadlineExceeded": context.DeadlineExceeded,
+	"errMishap":        errMishap,
+	"errHopeless":      errHopeless,
 }
 
 func (t *tenant) useJob() {
@@ -74,16 +118,18 @@ func (t *tenant) useJob() {
 		return
 	}
 	jobs := fleet.NewMethod[task, string](t.client, "job", fleet.Start)
-	reply, err := ask(t, jobs, t.name+"/job", "job", task{Name: "job", Actions: t.job, Mendable: true})
-	t.see("the job replies %q, %v", reply, err)
+	ctx := fleet.Carry(t.ctx, "client", jobClient)
+	reply, err := ask(ctx, jobs, t.name+"/job", "job", task{Name: "job", Actions: t.job, Mendable: true})
+	t.see("the job replies %q, %s", reply, outcome(err))
 }
 
 func (t *tenant) useRecord() {
+	ctx := fleet.Carry(t.ctx, "client", recordClient)
 	var callers sync.WaitGroup
 	for _, h := range t.handlers {
 		callers.Go(func() {
-			reply, err := ask(t, fleet.NewMethod[struct{}, string](t.client, "record", h.name), t.name+"/record", h.name, struct{}{})
-			t.see("%s replies %q, %v", h.name, reply, err)
+			reply, err := ask(ctx, fleet.NewMethod[struct{}, string](t.client, "record", h.name), t.name+"/record", h.name, struct{}{})
+			t.see("%s replies %q, %s", h.name, reply, outcome(err))
 		})
 		if !t.hasty {
 			callers.Wait()
@@ -100,10 +146,10 @@ func (t *tenant) useWorkflow() {
 	running, ended := context.WithCancel(t.ctx)
 	var clients sync.WaitGroup
 	clients.Go(func() { t.sendWords(running) })
-	if t.fansOut {
-		clients.Go(func() { t.mendBatch(running) })
-	}
 	for _, o := range t.workflow {
+		if use := features[o.kind].use; use != nil {
+			clients.Go(func() { use(t, running, o) })
+		}
 		for caller := range o.callers {
 			clients.Go(func() { t.takeSeat(running, o, caller) })
 		}
@@ -115,7 +161,7 @@ func (t *tenant) useWorkflow() {
 	case errors.Is(err, flow.ErrCancelled):
 		t.see("%s", cancelledLine)
 	default:
-		t.see("the run returns %q, %v", result.Got, err)
+		t.see("the run returns %q, %s", result.Got, outcome(err))
 	}
 	ended()
 	clients.Wait()
@@ -165,9 +211,9 @@ func (t *tenant) takeSeat(running context.Context, o operation, caller int) {
 		return
 	}
 	question := fleet.NewMethod[int, string](t.client, "workflow", o.name)
-	seat, err := ask(t, question, runOf(t.name), fmt.Sprint(o.name, " ", caller), caller)
+	seat, err := ask(t.ctx, question, runOf(t.name), fmt.Sprint(o.name, " ", caller), caller)
 	if err != nil {
-		t.see("a caller of %s gets %v", o.name, err)
+		t.see("a caller of %s gets %s", o.name, outcome(err))
 		return
 	}
 	rows, err := t.rows()

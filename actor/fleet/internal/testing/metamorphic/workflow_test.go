@@ -31,13 +31,20 @@ func (p *process) defineWorkflow() {
 	p.questions = make(map[string]*fleet.Method[int, string])
 	for _, o := range p.workflow {
 		if o.kind == desk {
-			p.questions[o.name] = flow.Question[int, string](p.fleet, "workflow", o.name)
+			p.defineQuestion(o)
+		}
+		if define := features[o.kind].define; define != nil {
+			define(p, o)
 		}
 	}
 	flow.Define(p.fleet, "workflow", func(r *flow.Run, in progress) (progress, error) {
 		f := &function{process: p, r: r, tenant: path.Dir(r.ID()), progress: in}
 		return f.run()
 	})
+}
+
+func (p *process) defineQuestion(o operation) {
+	p.questions[o.name] = flow.Question[int, string](p.fleet, "workflow", o.name)
 }
 
 // function is one call of the workflow's function.
@@ -133,11 +140,12 @@ func (f *function) operate(o operation) error {
 		return f.learn(flow.Receive(f.r, flow.Message[string]("word"), patience))
 	case desk:
 		return f.serve(o)
-	case fanOut:
-		return f.fanOut(o)
 	case finally:
 		f.r.Finally(o.name, f.cleanup(o.name))
 		return nil
+	}
+	if ft, ok := features[o.kind]; ok {
+		return ft.operate(f, o)
 	}
 	return f.operateByVersion(o)
 }

@@ -38,7 +38,7 @@ type world struct {
 	over atomic.Bool
 
 	mu       sync.Mutex
-	visited  map[string]point
+	visited  map[string]visit
 	writes   int
 	happened []mishap
 	met      []string
@@ -47,31 +47,42 @@ type world struct {
 
 // A result is what came of a program, by tenant, as sorted lines without the tenant's name.
 type result struct {
-	lines    map[string][]string
+	lines map[string][]string
+	// ended tells that all work was done within the time limit.
+	ended    bool
 	course   course
 	happened []mishap
 	// met has the cases that have come about, but that depend on timing and so are no part of the lines.
 	met []string
 }
 
-// play runs a program on an empty database, in a bubble.
+// play empties a database, and runs a program on it. It needs a bubble.
 func play(db engine.Engine, p program, d disturbance) (result, error) {
+	if *showLog {
+		fmt.Println("==", d)
+	}
+	if err := empty(db); err != nil {
+		return result{}, err
+	}
 	ctx, end := context.WithTimeout(context.Background(), timeLimit)
 	defer end()
-	w := &world{program: p, disturbance: d, db: db, ctx: ctx, outside: newOutside(), visited: make(map[string]point)}
+	w := &world{program: p, disturbance: d, db: db, ctx: ctx, outside: newOutside(), visited: make(map[string]visit)}
 	client, err := w.open(&link{Engine: db})
 	if err != nil {
 		return result{}, err
 	}
 	w.client = client
-	w.start(current)
-	if d.mixed {
+	if !d.outdated {
+		w.start(current)
+	}
+	if d.mixed || d.outdated {
 		w.start(previous)
 	}
 	if len(d.atPoints) > 0 {
 		w.background.Go(w.mendParked)
 	}
 	lines := w.serveTenants()
+	ended := ctx.Err() == nil
 
 	w.over.Store(true)
 	end()
@@ -80,8 +91,8 @@ func play(db engine.Engine, p program, d disturbance) (result, error) {
 	// Code that a stopped process has left behind may still pass a point.
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	points := slices.SortedFunc(maps.Values(w.visited), func(a, b point) int { return strings.Compare(a.name, b.name) })
-	return result{lines, course{points, w.writes}, slices.Clone(w.happened), slices.Clone(w.met)}, errors.Join(w.errs...)
+	visits := slices.SortedFunc(maps.Values(w.visited), func(a, b visit) int { return strings.Compare(a.Name, b.Name) })
+	return result{lines, ended, course{visits, w.writes}, slices.Clone(w.happened), slices.Clone(w.met)}, errors.Join(w.errs...)
 }
 
 // check notes an error that no disturbance explains.
@@ -122,14 +133,15 @@ func (w *world) lease() time.Duration {
 }
 
 // mishapAt returns what goes wrong when code comes to a point, which is nothing after the first time.
-func (w *world) mishapAt(at point) mishap {
+func (w *world) mishapAt(at point, client string) mishap {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if _, again := w.visited[at.name]; again {
+	times := w.visited[at.Name].Times + 1
+	w.visited[at.Name] = visit{at, client, times}
+	if times > 1 {
 		return ""
 	}
-	w.visited[at.name] = at
-	return w.happens(w.atPoints[at.name], at.name)
+	return w.happens(w.atPoints[at.Name], at.Name)
 }
 
 // mishapAtWrite returns what goes wrong with the next commit of a worker.
@@ -157,7 +169,6 @@ type process struct {
 	link      *link
 	fleet     *fleet.Fleet
 	jobs      *fleet.Method[task, string]
-	batches   *fleet.Method[batch, string]
 	questions map[string]*fleet.Method[int, string]
 	// replace stops the process gracefully, and starts its successor. It does not wait.
 	replace func()
@@ -200,9 +211,6 @@ func (p *process) run(ctx context.Context) error {
 	p.fleet = f
 	if p.usesJobs {
 		p.defineJob()
-	}
-	if p.fansOut {
-		p.defineBatch()
 	}
 	p.defineWorkflow()
 	if len(p.handlers) > 0 {
@@ -272,8 +280,8 @@ func (l *link) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Res
 		return nil, errCut
 	}
 	results, err := l.Engine.Exec(ctx, stmts)
-	if l.worker != nil && l.worker.fansOut {
-		l.worker.checkEnds(stmts)
+	if l.worker != nil {
+		l.worker.inspect(stmts)
 	}
 	if l.worker != nil && slices.ContainsFunc(stmts, storesReply) {
 		l.worker.check(checkSeats(l.Engine))

@@ -88,10 +88,11 @@ vet-platforms: ## Vet the library and the CLI for macOS and Windows
 	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(GO) $(VET_SHIPPED)
 
 .PHONY: compat
-compat: ## Compare the API, commands and schema with those of all releases, and upgrade their databases
+compat: ## Compare the API, commands and schema with those of all releases, upgrade their databases, and compare behaviour with the newest; QUORATE_COMPARE=1d8a329..9717ccf chooses another pair
 	GO=$(GO) .ci/api
 	$(GO) test ./internal/testing/compat ./examples/order
 	$(GO) test -run '^TestCompat' ./internal/ops/schemafiles ./client/quorate ./bench/...
+	QUORATE_LONG=1 $(GO) test -count 1 -timeout 20m -run '^TestCompatBehaviour' ./actor/fleet/internal/testing/metamorphic ./internal/testing/compat/...
 
 .PHONY: baseline
 baseline: ## Record this tree as the release RELEASE, for make compat (needs RQLITED, QUORATE_POSTGRES_URL and pg_dump)

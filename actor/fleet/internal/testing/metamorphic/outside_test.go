@@ -13,6 +13,8 @@ type outside struct {
 	notes map[string]note // by the id of the message
 	// calls has the names of the code that was at work, in order, by tenant.
 	calls map[string][]string
+	// cleanups has the names of the compensations, in the order in which they first began, by tenant.
+	cleanups map[string][]string
 	// changed is closed and replaced with each call.
 	changed chan struct{}
 	badRows map[string]badRow // by tenant
@@ -27,7 +29,13 @@ type badRow struct {
 }
 
 func newOutside() *outside {
-	return &outside{notes: make(map[string]note), calls: make(map[string][]string), changed: make(chan struct{}), badRows: make(map[string]badRow)}
+	return &outside{
+		notes:    make(map[string]note),
+		calls:    make(map[string][]string),
+		cleanups: make(map[string][]string),
+		changed:  make(chan struct{}),
+		badRows:  make(map[string]badRow),
+	}
 }
 
 // changeRow changes the bad row of a tenant, and returns it as it was before.
@@ -70,6 +78,20 @@ func (o *outside) witness(tenant, name string) {
 	o.calls[tenant] = append(o.calls[tenant], name)
 	close(o.changed)
 	o.changed = make(chan struct{})
+}
+
+func (o *outside) beginCleanup(tenant, name string) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if !slices.Contains(o.cleanups[tenant], name) {
+		o.cleanups[tenant] = append(o.cleanups[tenant], name)
+	}
+}
+
+func (o *outside) cleanupsOf(tenant string) []string {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return slices.Clone(o.cleanups[tenant])
 }
 
 // await waits until some code has begun, and reports whether it has before the context ended.

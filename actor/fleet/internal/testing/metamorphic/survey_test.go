@@ -59,6 +59,7 @@ func (t *tenant) surveyRun() error {
 		return err
 	}
 	t.see("the run is %s, and shows %q", x.Status, shown.Got)
+	t.see("the run cleans up in the order %q", t.outside.cleanupsOf(t.name))
 	if x.Status != store.StatusDone && x.Status != store.StatusFailed && x.Status != store.StatusCancelled {
 		t.see("%s the run has not ended", wrong)
 	}

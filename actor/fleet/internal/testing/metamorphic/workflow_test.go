@@ -110,6 +110,7 @@ func (f *function) writing(name string) func(context.Context, string) (string, e
 // cleanup returns the function of a compensation, whose failure for good always parks the run.
 func (f *function) cleanup(name string) func(context.Context, string) error {
 	return func(ctx context.Context, _ string) error {
+		f.outside.beginCleanup(f.tenant, name)
 		_, err := f.perform(ctx, task{Name: name, Actions: []action{{Verb: write, Name: name}}, Mendable: true})
 		return err
 	}

@@ -1,7 +1,7 @@
 // Conflict shows what happens when two workers change the same execution, and
 // how Update makes it no problem.
 //
-//	go run ./examples/conflict
+//	go run ./examples/conflict [-db URL]
 //
 // A commit wins only if the execution is still at the version it was loaded
 // with. The loser gets a *store.ConflictError and has changed nothing.
@@ -14,32 +14,31 @@ import (
 	"log"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/examples/internal/database"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/sqlite"
 )
 
 func main() {
 	ctx := context.Background()
-	s := must(actor.Open(ctx, sqlite.File(":memory:")))
+	s := must(actor.Open(ctx, database.FromFlags(":memory:")))
 	defer s.Close(ctx)
 
 	counter := store.NewExecution("counter")
-	counter.ID = "visits"
 	done := must(s.Save(ctx, counter).Await(ctx))
 	// Two workers have the same version. The first to commit wins.
 	first, second := s.Save(ctx, done.Execution()), s.Save(ctx, done.Execution())
 	must(first.Await(ctx))
 	_, err := second.Await(ctx)
 	if lost, ok := errors.AsType[*store.ConflictError](err); ok {
-		fmt.Printf("lost: %s was expected at version %d and is at %d\n", lost.ID, lost.Expected, lost.Found)
+		fmt.Printf("lost: the counter was expected at version %d and is at %d\n", lost.Expected, lost.Found)
 	}
 	// Updates take turns, and begin again when another process comes in between.
 	var visits []*actor.UpdateFuture
 	for range 40 {
-		visits = append(visits, s.Update(ctx, "visits", increment))
+		visits = append(visits, s.Update(ctx, counter.ID, increment))
 	}
 	must(actor.AwaitAll(ctx, visits...))
-	e := must(s.Load(ctx, "visits").Await(ctx))
+	e := must(s.Load(ctx, counter.ID).Await(ctx))
 	fmt.Printf("40 workers counted a visit each: %s\n", e.Context.Raw())
 }
 

@@ -1,7 +1,7 @@
 // Http is a web service with two kinds of answers: 202 for what is accepted, and 201
 // for what is stored.
 //
-//	go run ./examples/http
+//	go run ./examples/http [-db URL]
 //	curl -i -X POST localhost:8080/clicks
 //	curl -i -X POST localhost:8080/payments
 //
@@ -18,13 +18,13 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/examples/internal/database"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/sqlite"
 )
 
 func main() {
 	ctx := context.Background()
-	s, err := actor.Open(ctx, sqlite.File("shop.db"), actor.WithOnFailure(func(_ context.Context, f actor.Failure) {
+	s, err := actor.Open(ctx, database.FromFlags("shop.db"), actor.WithOnFailure(func(_ context.Context, f actor.Failure) {
 		log.Printf("%s of %s: %v", f.Op, f.ID, f.Err) // or count it
 	}))
 	if err != nil {

@@ -1,7 +1,7 @@
 // Selecting is a worker loop around one select: it takes jobs, hands requests to
 // the store's mailbox, and collects futures, whichever is possible first.
 //
-//	go run ./examples/selecting
+//	go run ./examples/selecting [-db URL]
 //
 // Sending to the mailbox succeeds when the store has taken the request, so a
 // full store pushes back on this loop without blocking it. A nil channel is never
@@ -14,13 +14,13 @@ import (
 	"log"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/examples/internal/database"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/sqlite"
 )
 
 func main() {
 	ctx := context.Background()
-	s := must(actor.Open(ctx, sqlite.File(":memory:")))
+	s := must(actor.Open(ctx, database.FromFlags(":memory:")))
 	defer s.Close(ctx)
 	jobs := make(chan string, 1000)
 	for i := range cap(jobs) {
@@ -50,7 +50,9 @@ func work(ctx context.Context, s *actor.Store, jobs <-chan string) (stored int, 
 				continue
 			}
 			e := store.NewExecution("job")
-			e.ID = job
+			if err := e.Context.Set("name", job); err != nil {
+				return stored, err
+			}
 			if request, future, err = s.PrepareCommit(ctx, &store.Commit{Execution: e}); err != nil {
 				return stored, err
 			}

@@ -1,7 +1,7 @@
 // Shutdown stops without losing track of anything: on a signal it takes no more
 // work, gives what it has accepted some time, and says what is left.
 //
-//	go run ./examples/shutdown     and then Ctrl-C
+//	go run ./examples/shutdown [-db URL]     and then Ctrl-C
 package main
 
 import (
@@ -14,15 +14,15 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/examples/internal/database"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/sqlite"
 )
 
 func main() {
 	stop, restore := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(stop, restore) // a second signal ends the program at once
 	// What may be pending is what a shutdown may have to wait for.
-	s, err := actor.Open(stop, sqlite.File(":memory:"), actor.WithMaxPending(1000, 0))
+	s, err := actor.Open(stop, database.FromFlags(":memory:"), actor.WithMaxPending(1000, 0))
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -1,6 +1,6 @@
 // Timeout cancels orders that are not paid in time.
 //
-//	go run ./examples/timeout
+//	go run ./examples/timeout [-db URL]
 //
 // An order is created with a timer. Paying removes it. A sweeper, of which every process
 // may run one, looks for timers that are due and handles each in one commit.
@@ -14,13 +14,13 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/examples/internal/database"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/sqlite"
 )
 
 func main() {
 	ctx := context.Background()
-	s, err := actor.Open(ctx, sqlite.File(":memory:"))
+	s, err := actor.Open(ctx, database.FromFlags(":memory:"))
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -1,0 +1,20 @@
+package main
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"go.uber.org/goleak"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+func TestNoCommitIsLostWithTheLeader(t *testing.T) {
+	var out strings.Builder
+	err := run(t.Context(), &out, 20*time.Millisecond)
+	_, after, _ := strings.Cut(out.String(), "killing the leader")
+	if err != nil || !strings.Contains(after, "commits a second") || !strings.Contains(after, "each once") {
+		t.Errorf("%v:\n%s", err, out.String())
+	}
+}

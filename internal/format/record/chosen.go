@@ -62,11 +62,11 @@ func SignCancel(cancel *store.Event, p Parent) {
 
 // Cancels reports whether a request to cancel is meant for an execution that has this parent, or none.
 func Cancels(cancel *store.Event, parent Parent) bool {
-	return !IsSigned(cancel) || get[Parent](cancel.Meta, parentMeta).Mark == parent.Mark
+	return !IsSigned(cancel) || get[Parent](cancel.Meta, ParentMeta).Mark == parent.Mark
 }
 
 // IsSigned reports whether a request to cancel is that of a parent which has chosen the id.
-func IsSigned(cancel *store.Event) bool { return cancel.Meta.Has(parentMeta) }
+func IsSigned(cancel *store.Event) bool { return cancel.Meta.Has(ParentMeta) }
 
 // Overtakes reports whether an event starts another job than the child at a chosen id for which x was stored.
 func Overtakes(x *store.Execution, e *store.InboxEntry) bool {
@@ -88,7 +88,7 @@ func WithoutParent(x *store.Execution) *store.Execution {
 	x.History.Delete(parentDefinition)
 	x.History.Delete(ParentMarkKey)
 	x.History.Delete(spawnValues)
-	x.History.Delete(behalfKey)
+	x.History.Delete(BehalfKey)
 	x.History.Delete(parentTold)
 	return x
 }

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Parent is the execution that is to hear of a child's end. The child learns of it from its first event.
@@ -14,14 +13,14 @@ type Parent struct {
 }
 
 // NameParent makes an event the start of a child.
-func NameParent(start *store.Event, p Parent) error { return start.Meta.Set(parentMeta, p) }
+func NameParent(start *store.Event, p Parent) error { return start.Meta.Set(ParentMeta, p) }
 
 // ParentIn returns the parent that has sent an event, if it starts a child.
 func ParentIn(e *store.Event) (Parent, bool) {
 	if e.Kind != StartKind {
 		return Parent{}, false
 	}
-	p := get[Parent](e.Meta, parentMeta)
+	p := get[Parent](e.Meta, ParentMeta)
 	return p, p.Definition != "" && p.ID != ""
 }
 
@@ -119,16 +118,4 @@ func Await(x *store.Execution, definition string) error {
 		return nil
 	}
 	return x.History.Set(awaits+definition, true)
-}
-
-// SQLParent is [ParentIn] for a row of the inbox: the parent's id, or null.
-func SQLParent(d engine.Dialect) string {
-	const mark = `(event,'"` + parentMeta + `":')>0`
-	if d == engine.PostgreSQL {
-		return `CASE WHEN strpos` + mark + ` THEN CASE WHEN quorate_json(event,'kind')='` + StartKind + `'` +
-			` THEN quorate_json(quorate_json(quorate_json(event,'meta'),'` + parentMeta + `'),'ID') END END`
-	}
-	const text = `CAST(event AS TEXT)`
-	return `CASE WHEN instr` + mark + ` AND json_valid(` + text + `) THEN CASE WHEN json_extract(` + text + `,'$.kind')='` + StartKind + `'` +
-		` THEN json_extract(` + text + `,'$.meta.` + parentMeta + `.ID') END END`
 }

@@ -11,7 +11,7 @@ import (
 
 // The keys of an event's Meta.
 const (
-	parentMeta  = "parent"
+	ParentMeta  = "parent"
 	firstMeta   = "quorate_first"
 	traceparent = "traceparent"  // the span that sent it, as W3C Trace Context writes it
 	tracestate  = "tracestate"   // what goes with that span

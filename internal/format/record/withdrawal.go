@@ -29,7 +29,7 @@ func WithdrawnCall(e *store.Event) string {
 func AsCancelRequest(withdrawal *store.InboxEntry) *store.InboxEntry {
 	request := *withdrawal
 	request.Event.Meta.Delete(withdrawsMeta)
-	request.Event.Meta.Delete(parentMeta)
+	request.Event.Meta.Delete(ParentMeta)
 	return &request
 }
 

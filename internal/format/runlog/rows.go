@@ -8,9 +8,7 @@ import (
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/json/jsontext"
-	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Write adds a header and the entries that have changed to a commit. Unless needs is nil, the database
@@ -37,14 +35,8 @@ func needsVersion6(e *Entry) bool {
 	return e.Key != "" || e.Withdrawn
 }
 
-// A page ends after pageRows rows, or with the row that reaches 4 Mi characters.
-const (
-	pageRows = 2000
-	pageSQL  = `SELECT p.place AS place,(SELECT j.data FROM quorate_journal j WHERE j.execution_id=?1 AND j.place=p.place) AS data` +
-		` FROM (SELECT place,sum(n) OVER (ORDER BY place)-n AS earlier` +
-		` FROM (SELECT place,length(data) AS n FROM quorate_journal WHERE execution_id=?1 AND place>=?2 AND place<?3) q) p` +
-		` WHERE p.earlier<4194304 ORDER BY p.place`
-)
+// pageRows is how many rows one request reads at most.
+const pageRows = 2000
 
 // Read returns the first n entries of a run: at most [Header.Entries]. Some may be newer than x. If one
 // is missing or broken, it returns those before it and a [*store.InvalidDataError].
@@ -62,13 +54,13 @@ func Read(ctx context.Context, s *store.Store, x *store.Execution, n int) (entri
 			return &store.InvalidDataError{ID: x.ID, Reason: fmt.Sprintf("entry %d of the journal: %v", place, why)}
 		}
 		if _, found := texts[int64(place)]; !found {
-			page, err := query.Rows(ctx, s, "read journal", pageSQL, engine.Text(x.ID), engine.Int(int64(place)), engine.Int(int64(min(n, place+pageRows))))
+			page, err := hidden.Of(s).Journal(ctx, x.ID, int64(place), int64(min(n, place+pageRows)))
 			if err != nil {
 				return nil, fmt.Errorf("read the journal of %q: %w", x.ID, err)
 			}
 			for _, row := range page {
-				if _, buffered := texts[row.Int(0)]; !buffered {
-					texts[row.Int(0)] = row.Text(1)
+				if _, buffered := texts[row.Place]; !buffered {
+					texts[row.Place] = row.Data
 				}
 			}
 		}

@@ -12,8 +12,8 @@ import (
 
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 const (
@@ -93,14 +93,7 @@ func (b Begun) replace(ctx context.Context, s *store.Store, with store.Object) (
 	if b.entry == "" {
 		return false, nil
 	}
-	// The second text lets a repetition of the request find the row too.
-	update := engine.Statement{Name: "end of change", SQL: `UPDATE trace SET entry=?1 WHERE execution_id=?2 AND entry IN (?1,?3)`,
-		Args: []engine.Value{engine.Text(with.Raw()), engine.Text(ID), engine.Text(b.entry)}}
-	results, err := s.Engine().Exec(ctx, []engine.Statement{update})
-	if err != nil {
-		return false, err
-	}
-	return len(results) == 1 && results[0].RowsAffected > 0, nil
+	return tables.AuditLog{Store: s}.Replace(ctx, b.entry, with.Raw())
 }
 
 func encode(c Change) (store.Object, error) {

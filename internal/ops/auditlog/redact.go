@@ -3,6 +3,8 @@ package auditlog
 import (
 	"encoding/json"
 	"slices"
+
+	"github.com/quorate/quorate/internal/tables"
 )
 
 const (
@@ -11,10 +13,7 @@ const (
 	Withheld = "…"
 
 	// Erase is the action of erasures. Their entries stay as they are, since they are the proof.
-	Erase = "erase"
-
-	// SQLRedactable selects the rows of the log that [Redact] may change.
-	SQLRedactable = `entry LIKE '%"executions":%' AND entry NOT LIKE '%"action":"` + Erase + `"%'`
+	Erase = tables.EraseAction
 
 	erasedText = "(erased)"
 )

@@ -8,9 +8,8 @@ import (
 
 	"github.com/quorate/quorate/internal/ops/auditlog"
 	"github.com/quorate/quorate/internal/ops/words"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Audit lists operators' changes, the newest first.
@@ -54,30 +53,22 @@ func IDs(found []store.Summary) (ids []string) {
 }
 
 // Receivers returns the Executions of a change to events. Call it while they still wait.
-func Receivers(ctx context.Context, s *store.Store, seqs []int64) (ids []string, err error) {
+func Receivers(ctx context.Context, s *store.Store, seqs []int64) ([]string, error) {
 	if len(seqs) == 0 {
 		return nil, nil
 	}
-	args := query.Args(engine.Int, seqs[:min(len(seqs), maxIDs)]...)
-	rows, err := query.Rows(ctx, s, statement, `SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (`+query.Marks(len(args))+`) ORDER BY 1`, args...)
-	for _, row := range rows {
-		ids = append(ids, row.Text(0))
-	}
-	return ids, err
+	return tables.Inbox{Store: s}.Receivers(ctx, seqs[:min(len(seqs), maxIDs)])
 }
 
 func changes(ctx context.Context, s *store.Store, q Query) (found []Change, err error) {
-	sql, args := `SELECT idx,entry FROM trace WHERE execution_id=?`, []engine.Value{engine.Text(auditlog.ID)}
 	if q.Execution != "" {
-		quoted, _ := json.Marshal(q.Execution) // a string always encodes
-		sql, args = sql+" AND "+query.Instr(s.Traits().Dialect)+"(entry,?)>0", append(args, engine.Text(string(quoted)))
 		q.Limit = auditlog.MaxChanges // the text may be in another field
 	}
-	rows, err := query.Rows(ctx, s, statement, sql+` ORDER BY idx DESC LIMIT ?`, append(args, engine.Int(int64(q.Limit)))...)
+	rows, err := tables.AuditLog{Store: s}.Latest(ctx, q.Execution, q.Limit)
 	for _, row := range rows {
 		var c Change
-		if json.Unmarshal([]byte(row.Text(1)), &c) != nil || c.At.IsZero() {
-			found = append(found, Change{Error: fmt.Sprintf("entry %d is unreadable", row.Int(0))})
+		if json.Unmarshal([]byte(row.Entry), &c) != nil || c.At.IsZero() {
+			found = append(found, Change{Error: fmt.Sprintf("entry %d is unreadable", row.Index)})
 		} else if q.Execution == "" || slices.Contains(c.Executions, q.Execution) {
 			found = append(found, c)
 		}

@@ -10,9 +10,8 @@ import (
 
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/words"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Limits lists the ledgers of fleet.WithLimit, those in use first.
@@ -71,55 +70,37 @@ type ledger struct {
 	Interval time.Duration
 }
 
-const (
-	permitLocks = record.PermitsPrefix
-	holdersSQL  = `SELECT name,fence FROM quorate_locks WHERE name>='` + permitLocks + `' AND name<'fleet/permits0' AND deadline_us>?`
-	limitsSQL   = `SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now FROM quorate_permits`
-	// ofDefinition also selects the ledgers of the named limits that the definition uses.
-	ofDefinition = ` WHERE definition_id IN (SELECT CAST(?3 AS TEXT) UNION ALL SELECT '` + record.NamedLimitPrefix + `'||name FROM quorate_permits` +
-		` WHERE definition_id='` + record.LimitUses + `' AND group_id=?3)`
-	onlyLedgers = ` WHERE definition_id<>'` + record.LimitUses + `' AND definition_id<>'` + record.LimitSettings + `'`
-)
-
 func limits(ctx context.Context, s *store.Store, q Query) ([]Limit, error) {
-	sql, args := limitsSQL+onlyLedgers, []engine.Value{engine.Now(0), engine.Int(int64(q.Limit))}
-	if q.Definition != "" {
-		sql, args = limitsSQL+ofDefinition, append(args, engine.Text(q.Definition))
-	}
-	rows, err := queryOptional(ctx, s, "quorate_permits", sql+` ORDER BY until<=?1,definition_id,name,group_id LIMIT ?2`, args...)
+	rows, now, err := tables.Permits{Store: s}.List(ctx, q.Definition, q.Limit)
 	if len(rows) == 0 {
 		return nil, err
 	}
-	holders, err := query.Rows(ctx, s, statement, holdersSQL, engine.Now(0))
+	fences, err := tables.Locks{Store: s}.PermitFences(ctx)
 	if err != nil {
 		return nil, err
-	}
-	fences := make(map[string]int64)
-	for _, row := range holders {
-		fences[row.Text(0)] = row.Int(1)
 	}
 	found := make([]Limit, len(rows))
 	for i, row := range rows {
 		l := &found[i]
-		l.DefinitionID, l.Name, l.Group = row.Text(0), row.Text(1), row.Text(2)
+		l.DefinitionID, l.Name, l.Group = row.Definition, row.Name, row.Group
 		if name, isNamed := strings.CutPrefix(l.DefinitionID, record.NamedLimitPrefix); isNamed {
 			l.DefinitionID, l.Name = "", name+" "+l.Name
 		}
 		var stored ledger
-		if err := json.Unmarshal([]byte(row.Text(3)), &stored); err != nil {
+		if err := json.Unmarshal([]byte(row.Ledger), &stored); err != nil {
 			l.Err = err.Error()
 			continue
 		}
 		needed := 0
 		for _, a := range stored.Accounts {
-			if fences[fmt.Sprint(permitLocks, a.Lock)] == a.Fence { // a dead worker's account stays until the next exchange
+			if fences[fmt.Sprint(record.PermitsPrefix, a.Lock)] == a.Fence { // a dead worker's account stays until the next exchange
 				l.Held, needed = l.Held+a.Held, needed+a.Need
 			}
 		}
 		l.Running, l.Interval = stored.Limit, stored.Interval
-		l.Reached = stored.Next/1000 > row.Int(4) || l.Running > 0 && needed >= l.Running
+		l.Reached = stored.Next/1000 > now.UnixMicro() || l.Running > 0 && needed >= l.Running
 		for _, q := range stored.Queues {
-			if l.Reached && fences[fmt.Sprint(permitLocks, q.Lock)] == q.Fence {
+			if l.Reached && fences[fmt.Sprint(record.PermitsPrefix, q.Lock)] == q.Fence {
 				l.Waiting += q.Waiting
 			}
 		}

@@ -6,9 +6,8 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // NamedLimits lists the numbers of the limits that have a name: first those of the program, and then what was set.
@@ -45,38 +44,32 @@ func (l NamedLimit) Cells() []string {
 	return []string{l.Name, group, numbers, from}
 }
 
-const (
-	namedSQL    = `SELECT name,group_id,ledger FROM quorate_permits WHERE definition_id=?1`
-	usesSQL     = namedSQL + ` AND until>?2 ORDER BY name,group_id`
-	settingsSQL = namedSQL + ` ORDER BY name,group_id LIMIT ?2`
-)
-
 func namedLimits(ctx context.Context, s *store.Store, q Query) (found []NamedLimit, _ error) {
-	uses, err := queryOptional(ctx, s, "quorate_permits", usesSQL, engine.Text(record.LimitUses), engine.Now(0))
+	uses, err := tables.Permits{Store: s}.ListUses(ctx)
 	if err != nil {
 		return nil, err
 	}
 	for _, row := range uses {
-		l := namedLimitIn(row.Text(0), row)
+		l := namedLimitIn(row.Name, row)
 		last := len(found) - 1
 		if last < 0 || found[last].Name != l.Name || found[last].Numbers != l.Numbers {
 			found = append(found, l)
 			last++
 		}
-		found[last].Definitions = append(found[last].Definitions, row.Text(1))
+		found[last].Definitions = append(found[last].Definitions, row.Group)
 	}
-	settings, err := queryOptional(ctx, s, "quorate_permits", settingsSQL, engine.Text(record.LimitSettings), engine.Int(int64(q.Limit)))
+	settings, err := tables.Permits{Store: s}.ListSettings(ctx, q.Limit)
 	for _, row := range settings {
-		l := namedLimitIn(record.LimitOfSetting(row.Text(0)), row)
-		l.Group = row.Text(1)
+		l := namedLimitIn(record.LimitOfSetting(row.Name), row)
+		l.Group = row.Group
 		found = append(found, l)
 	}
 	return found, err
 }
 
-func namedLimitIn(name string, row query.Row) NamedLimit {
+func namedLimitIn(name string, row tables.PermitRow) NamedLimit {
 	l := NamedLimit{Name: name}
-	if err := json.Unmarshal([]byte(row.Text(2)), &l.Numbers); err != nil {
+	if err := json.Unmarshal([]byte(row.Ledger), &l.Numbers); err != nil {
 		l.Err = err.Error()
 	}
 	return l

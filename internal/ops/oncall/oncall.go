@@ -7,10 +7,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/quorate/quorate/internal/base/failure"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Row is a line of a list. Its JSON is what the CLI prints.
@@ -45,31 +43,5 @@ func (l List[R]) Read(ctx context.Context, s *store.Store, q Query) (rows []R, m
 
 // Labels returns the labels that the application has given an execution.
 func Labels(ctx context.Context, s *store.Store, id string) (map[string]string, error) {
-	rows, err := query.Rows(ctx, s, statement, `SELECT name,value FROM quorate_labels WHERE execution_id=?`, engine.Text(id))
-	labels := make(map[string]string)
-	for _, row := range rows {
-		if name, value := row.Text(0), row.Text(1); value != "" && !strings.HasPrefix(name, ".") {
-			labels[name] = value
-		}
-	}
-	return labels, err
-}
-
-// statement is the name of all that it sends.
-const statement = "on call"
-
-// queryOptional is query.Rows for a table that the first worker creates. Until then there are no rows.
-func queryOptional(ctx context.Context, s *store.Store, table, sql string, args ...engine.Value) ([]query.Row, error) {
-	rows, err := query.Rows(ctx, s, statement, sql, args...)
-	if !failure.Refused(err) {
-		return rows, err
-	}
-	exists := `SELECT 1 AS found FROM sqlite_master WHERE name=?`
-	if s.Engine().Traits().Dialect == engine.PostgreSQL {
-		exists = `SELECT 1 AS found WHERE to_regclass(?) IS NOT NULL`
-	}
-	if found, err := query.Rows(ctx, s, statement, exists, engine.Text(table)); err == nil && len(found) == 0 {
-		return nil, nil
-	}
-	return query.Rows(ctx, s, statement, sql, args...) // it may have been created meanwhile
+	return tables.Labels{Store: s}.Of(ctx, id)
 }

@@ -9,10 +9,8 @@ import (
 
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/words"
-	"github.com/quorate/quorate/internal/sql/inboxrow"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Schedules lists repeating timers by their pending ticks.
@@ -38,24 +36,22 @@ func (s Schedule) Cells() []string {
 
 func schedules(ctx context.Context, s *store.Store, q Query) (found []Schedule, err error) {
 	const page = 64
-	sql := `SELECT due,seq,execution_id,definition_id,name,event FROM quorate_inbox WHERE ` + inboxrow.SQLTick(s.Traits().Dialect) +
-		` AND (due,seq)>(?,?) AND due+0>0 AND parked+0=0 AND ? IN ('',definition_id) ORDER BY due,seq LIMIT ?`
-	for due, seq := engine.Int(0), engine.Int(0); len(found) < q.Limit; {
-		rows, err := query.Rows(ctx, s, statement, sql, due, seq, engine.Text(q.Definition), engine.Int(page))
+	for behind := (*tables.Tick)(nil); len(found) < q.Limit; {
+		rows, err := tables.Inbox{Store: s}.Ticks(ctx, q.Definition, behind, page)
 		if err != nil || len(rows) == 0 {
 			return found, err
 		}
 		ids := make([]string, len(rows))
 		for i, row := range rows {
-			due, seq, ids[i] = row.At(0), row.At(1), row.Text(2)
+			behind, ids[i] = &row, row.ExecutionID
 		}
 		executions, err := s.LoadMany(ctx, ids...)
 		if err != nil && !errors.Is(err, store.ErrInvalidData) {
 			return nil, err
 		}
 		for i, row := range rows {
-			c := Schedule{ExecutionID: ids[i], DefinitionID: row.Text(3), Timer: row.Text(4)}
-			if c.fill(executions[i], row.Text(5)) {
+			c := Schedule{ExecutionID: ids[i], DefinitionID: row.DefinitionID, Timer: row.Timer}
+			if c.fill(executions[i], row.Event) {
 				found = append(found, c)
 			}
 		}

@@ -9,11 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/internal/sql/lease"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Workers lists processes by the leases that they hold anyway.
@@ -39,32 +38,24 @@ func (w Worker) Cells() []string {
 		fmt.Sprintf("%d of %d", w.Slots, store.Slots), "ends in " + words.Short(time.Until(w.LeaseEnds))}
 }
 
-const (
-	slotsPrefix = "~" + record.SlotsPrefix
-	ofFleets    = ` WHERE name>='` + slotsPrefix + `' AND name<'~fleet0'`
-	workersSQL  = `SELECT name,token,` + lease.SlotDeadline + ` AS deadline_us,1 AS slots FROM quorate_locks` + ofFleets + ` AND ` + lease.SlotDeadline + `>?1` +
-		` UNION ALL SELECT name,token,deadline_us,0 FROM quorate_rwlock_holders` + ofFleets + ` AND deadline_us>?1 AND kind='r'`
-)
-
 func workers(ctx context.Context, s *store.Store, q Query) ([]Worker, error) {
-	rows, err := queryOptional(ctx, s, "quorate_locks", workersSQL, engine.Now(0))
+	rows, err := tables.Locks{Store: s}.LiveLeases(ctx)
 	if err != nil {
 		return nil, err
 	}
 	found := make(map[Worker]Worker)
 	for _, row := range rows {
-		key, slots := Worker{DefinitionID: strings.TrimPrefix(row.Text(0), "~")}, int(row.Int(3))
-		if slots > 0 { // its name ends in its number
-			key.DefinitionID = key.DefinitionID[:max(0, strings.LastIndexByte(key.DefinitionID, '/'))]
-		}
-		if key.DefinitionID = record.DefinitionOf(key.DefinitionID); q.Definition != "" && key.DefinitionID != q.Definition {
+		if q.Definition != "" && row.Definition != q.Definition {
 			continue
 		}
-		key.Name, key.Identity = lease.Worker(row.Text(1))
+		key := Worker{DefinitionID: row.Definition}
+		key.Name, key.Identity = lease.Worker(row.Token)
 		w := cmp.Or(found[key], key)
-		w.Slots += slots
-		if ends := time.UnixMicro(row.Int(2)).UTC(); ends.After(w.LeaseEnds) {
-			w.LeaseEnds = ends
+		if row.IsSlot {
+			w.Slots++
+		}
+		if row.Ends.After(w.LeaseEnds) {
+			w.LeaseEnds = row.Ends
 		}
 		found[key] = w
 	}

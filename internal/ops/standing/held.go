@@ -9,7 +9,6 @@ package standing
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
@@ -17,9 +16,8 @@ import (
 
 	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Run is one that a step holds up.
@@ -35,17 +33,6 @@ type Run struct {
 // heldPages is how many pages [HeldUp] reads of a definition. One error takes at most one.
 const heldPages = 5
 
-// heldSQL passes over runs that an earlier release has moved on without removing their error.
-func heldSQL(d engine.Dialect) string {
-	join := `executions e WHERE e.id=l.execution_id AND`
-	if d == engine.PostgreSQL {
-		join = `LATERAL (SELECT * FROM executions x WHERE x.id=l.execution_id OFFSET 0) e WHERE`
-	}
-	return `SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary FROM quorate_labels l CROSS JOIN ` + join +
-		` l.name='.error' AND l.value>? AND l.value<? AND e.definition_id||''=? AND e.quorate_list IN ('RUNNING','RUNNING+')` +
-		` AND e.quorate_summary LIKE '%` + record.VersionMark + `'||e.version||'"%' ORDER BY l.value LIMIT ?`
-}
-
 // errorRange returns two texts between which the store's index has the errors of runs that are held up, of one
 // definition or of all.
 func errorRange(definition string) (after, before string) {
@@ -59,15 +46,14 @@ func errorRange(definition string) (after, before string) {
 // HeldUp returns the runs of some definitions that are held up: up to limit with each error, and whether there may be
 // more. If there are none, that takes one request.
 func HeldUp(ctx context.Context, s *store.Store, definitions []string, limit int) (runs []Run, more bool, err error) {
-	after, sql := make(map[string]string), heldSQL(s.Traits().Dialect)
+	after := make(map[string]string)
 	for page := 1; len(definitions) > 0; page++ {
-		stmts := make([]engine.Statement, len(definitions))
+		ranges := make([]tables.ErrorRange, len(definitions))
 		for i, name := range definitions {
 			first, end := errorRange(name)
-			stmts[i] = engine.Statement{Name: "held-up runs", SQL: sql,
-				Args: []engine.Value{engine.Text(cmp.Or(after[name], first)), engine.Text(end), engine.Text(name), engine.Int(int64(limit) + 1)}}
+			ranges[i] = tables.ErrorRange{Definition: name, After: cmp.Or(after[name], first), Before: end}
 		}
-		results, err := query.All(ctx, s, stmts...)
+		results, err := tables.Labels{Store: s}.RunningWithErrors(ctx, ranges, limit+1)
 		if err != nil {
 			return nil, false, fmt.Errorf("look for runs that are held up: %w", err)
 		}
@@ -97,12 +83,9 @@ func HeldUp(ctx context.Context, s *store.Store, definitions []string, limit int
 	return slices.DeleteFunc(runs, func(r Run) bool { return !r.State.HoldsUp() }), more, nil
 }
 
-func runsIn(res engine.Result, definition string) (runs []Run) {
-	for _, row := range query.RowsOf(res) {
-		var fields [4]string // as the store writes them; a row of another shape has no position
-		_ = json.Unmarshal([]byte(row.Text(3)), &fields)
-		it := store.Summary{ID: row.Text(1), DefinitionID: definition, Status: store.StatusRunning, Version: row.Int(2), ActivePath: fields[1], Error: fields[3]}
-		runs = append(runs, Run{ExecutionID: it.ID, DefinitionID: definition, Position: record.PositionOf(&it), group: row.Text(0)})
+func runsIn(rows []tables.Erring, definition string) (runs []Run) {
+	for _, row := range rows {
+		runs = append(runs, Run{ExecutionID: row.ID, DefinitionID: definition, Position: record.PositionOf(&row.Summary), group: row.Group})
 	}
 	return runs
 }
@@ -116,9 +99,7 @@ func NextError(ctx context.Context, s *store.Store, definition, after string) (s
 
 // NextErrorWith is NextError among those with any prefix.
 func NextErrorWith(ctx context.Context, s *store.Store, prefix, after string) (string, error) {
-	row, err := query.First(ctx, s, "next error", `SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1`,
-		engine.Text(max(prefix, after)), engine.Text(prefix+string(utf8.MaxRune)))
-	return row.Text(0), err
+	return tables.Labels{Store: s}.NextError(ctx, max(prefix, after), prefix+string(utf8.MaxRune))
 }
 
 // HeldUpChild returns a child that a step holds up, of the first thousand that run; nil if there is none.

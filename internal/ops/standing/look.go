@@ -4,14 +4,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/sql/cleanup"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 const (
@@ -30,16 +28,11 @@ type Report struct {
 }
 
 // Definitions returns the one that a filter names, or else those that have executions, by one look into an index for each.
-func Definitions(ctx context.Context, s *store.Store, filter string) (names []string, _ error) {
+func Definitions(ctx context.Context, s *store.Store, filter string) ([]string, error) {
 	if filter != "" {
 		return []string{filter}, nil
 	}
-	rows, err := query.Rows(ctx, s, "definitions", `WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM executions UNION ALL`+
-		` SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x<>''`)
-	for _, row := range rows {
-		names = append(names, row.Text(0))
-	}
-	return names, err
+	return tables.Executions{Store: s}.Definitions(ctx)
 }
 
 // Unstored is what is known of the endings of a definition that no execution shows.
@@ -79,35 +72,24 @@ func (r *Report) AddTo(b *store.Backlog) {
 }
 
 func lookAtEndings(ctx context.Context, s *store.Store, definitions []string, unstored map[string]Unstored) (map[string]*Report, error) {
-	var latest []string
-	for _, list := range []string{"DONE", "DONE+", "FAILED", "FAILED+"} {
-		latest = append(latest, `SELECT * FROM (SELECT quorate_list,quorate_moved FROM executions WHERE definition_id=?1 AND quorate_list='`+list+
-			`' AND quorate_moved>?2 ORDER BY quorate_moved DESC LIMIT ?3) p`)
-	}
-	sql := `SELECT quorate_list AS list,quorate_moved AS moved FROM (` + strings.Join(latest, ` UNION ALL `) + ` ORDER BY quorate_moved DESC LIMIT ?3) q`
 	now := clock.Now(s.Engine())
-	stmts := make([]engine.Statement, len(definitions))
+	samples := make([]tables.EndedSince, len(definitions))
 	for i, name := range definitions {
-		since := engine.Int(unstored[name].sampleStart(now).UnixMicro())
-		stmts[i] = engine.Statement{Name: "latest endings", SQL: sql, Args: []engine.Value{engine.Text(name), since, engine.Int(endings)}}
+		samples[i] = tables.EndedSince{Definition: name, Time: unstored[name].sampleStart(now)}
 	}
-	results, err := query.All(ctx, s, stmts...)
+	stored, err := tables.Executions{Store: s}.LatestEndings(ctx, samples, endings)
 	if err != nil {
 		return nil, err
 	}
 	reports := make(map[string]*Report)
 	for i, name := range definitions {
-		var all []ending
-		since := unstored[name].sampleStart(now)
+		var all []tables.Ending
 		for _, t := range unstored[name].Succeeded {
-			if t.After(since) {
-				all = append(all, ending{at: t})
+			if t.After(samples[i].Time) {
+				all = append(all, tables.Ending{At: t})
 			}
 		}
-		for _, row := range query.RowsOf(results[i]) {
-			all = append(all, ending{at: time.UnixMicro(row.Int(1)), failed: strings.HasPrefix(row.Text(0), "FAILED")})
-		}
-		reports[name] = countLatest(all)
+		reports[name] = countLatest(append(all, stored[i]...))
 	}
 	return reports, nil
 }
@@ -120,17 +102,12 @@ func (u Unstored) sampleStart(now time.Time) time.Time {
 	return now.Add(-endedWithin)
 }
 
-type ending struct {
-	at     time.Time
-	failed bool
-}
-
 // countLatest returns the report on the latest of some endings.
-func countLatest(all []ending) *Report {
-	slices.SortStableFunc(all, func(a, b ending) int { return b.at.Compare(a.at) })
+func countLatest(all []tables.Ending) *Report {
+	slices.SortStableFunc(all, func(a, b tables.Ending) int { return b.At.Compare(a.At) })
 	r := &Report{Ended: min(len(all), endings)}
 	for _, e := range all[:r.Ended] {
-		if e.failed {
+		if e.Failed {
 			r.Failed++
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -13,7 +14,7 @@ import (
 func (s *Step) TakeBackFailure(failed *store.Execution) {
 	told := record.Told(failed)
 	for _, callID := range slices.Sorted(maps.Keys(told)) {
-		s.Commit.Exec(`DELETE FROM quorate_replies WHERE execution_id=? AND call_id=? AND expires=?`, s.ID, callID, told[callID])
+		tables.RemoveReply(&s.Commit, s.ID, callID, told[callID])
 	}
 	s.Check(record.AwaitAgain(s.Commit.Execution, told))
 }

@@ -24,6 +24,7 @@ import (
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/auditlog"
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -69,11 +70,11 @@ func (t Target) end() string {
 }
 
 // key is the target in quorate_erasing.
-func (t Target) key() engine.Value {
+func (t Target) key() string {
 	if t.Prefix {
-		return engine.Text("prefix " + t.Text)
+		return "prefix " + t.Text
 	}
-	return engine.Text("id " + t.Text)
+	return "id " + t.Text
 }
 
 const (
@@ -95,7 +96,7 @@ type Erasure struct {
 	caller   *caller // nil unless the application's code in a fleet has called it
 	removed  cleanup.Removed
 	noted    map[string]*note // the ids in quorate_erasing
-	changes  []logged         // of the audit log
+	changes  []tables.Logged  // of the audit log
 	left     map[string]bool  // the ids that were reported
 	pace     int              // ids for the next transaction
 	overhead int              // rows that the last pass has read, and that the next may read again

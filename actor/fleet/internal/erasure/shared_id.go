@@ -7,7 +7,7 @@ import (
 
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/cleanup"
-	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -59,18 +59,16 @@ func (e *Erasure) reportLeft(id string) {
 	}
 }
 
-var writersOf = plan.NewText("erased streams", `SELECT DISTINCT execution_id AS id,parent AS parent FROM quorate_streams WHERE execution_id IN ({?}) AND entry<>''`)
-
 // spareOthers finds the chosen ids that are shared, and leaves them only the events that are to go.
 func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 	some = slices.DeleteFunc(slices.Clone(some), func(v *victim) bool { return !v.chosen || s.Target.covers(v.id) })
 	for some := range slices.Chunk(some, 32) { // streams may be long
-		rows, err := s.db.AllRows(ctx, s.forIDs(writersOf, idsOf(some))...)
+		rows, err := s.tables().Writers(ctx, idsOf(some))
 		if err != nil {
 			return err
 		}
 		for _, row := range rows {
-			v, parent := s.byID[row.Text(0)], row.Text(1)
+			v, parent := s.byID[row.Child], row.Parent
 			if s.covers(parent) {
 				v.writers = append(v.writers, parent)
 			} else {
@@ -113,9 +111,6 @@ func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 	return err
 }
 
-var repliedTo = plan.NewText("erased ids", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
-	` WHERE (SELECT r.call_id FROM quorate_replies r WHERE r.execution_id=w.id LIMIT 1) IS NOT NULL`)
-
 // findOtherCallers finds the ids of child jobs that have replies or Once keys. A job gets no event but its start, and
 // that of a child has neither, so they are of other jobs.
 func (s *survey) findOtherCallers(ctx context.Context, some []*victim) error {
@@ -129,14 +124,11 @@ func (s *survey) findOtherCallers(ctx context.Context, some []*victim) error {
 	if err != nil {
 		return err
 	}
-	rows, err := s.db.AllRows(ctx, s.forIDs(repliedTo, jobs)...)
+	repliedTo, err := s.tables().WithReplies(ctx, jobs)
 	if err != nil {
 		return err
 	}
-	for _, row := range rows {
-		shared = append(shared, row.Text(0))
-	}
-	for _, id := range shared {
+	for _, id := range append(shared, repliedTo...) {
 		s.byID[id].shared = true
 	}
 	return nil
@@ -176,13 +168,10 @@ func (s *survey) vacate(ctx context.Context, v *victim) error {
 		}
 		c.Execution, starts = record.Requeued(c.Execution), 0
 		record.End(c.Execution, store.StatusCancelled, record.Deleted, "")
-		for _, rows := range []string{"trace WHERE execution_id=?", "quorate_journal WHERE execution_id=?", "quorate_children WHERE parent_id=?",
-			"quorate_labels WHERE execution_id=? AND name NOT LIKE '.%'"} {
-			c.Exec("DELETE FROM "+rows, v.id)
-		}
+		tables.Empty(c, v.id)
 		for _, e := range v.events {
 			if e.parent != "" { // it would begin the child anew
-				c.Exec("DELETE FROM quorate_inbox WHERE seq=? AND execution_id=?", e.Seq, v.id)
+				tables.RemoveEvent(c, v.id, e.Seq)
 				starts++
 			}
 		}

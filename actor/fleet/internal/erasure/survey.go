@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet/internal/process"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -59,7 +60,7 @@ const (
 	// maxRoots bounds the memory of a pass, at about 150 MB.
 	maxRoots = 500_000
 	// idsAtOnce bounds its requests.
-	idsAtOnce = 256
+	idsAtOnce = tables.IDsAtOnce
 )
 
 // minRoots is how many ids a pass takes from the indexes at least. Tests lower it.

@@ -6,8 +6,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/commitwatch"
-	"github.com/quorate/quorate/internal/sql/plan"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -21,16 +20,15 @@ const (
 	unusedInterval = 15 * time.Second
 	// failedInterval follows a look that has failed.
 	failedInterval = time.Second
-
-	lastCall = `SELECT coalesce(pg_sequence_last_value('` + plan.SendCalls + `'),0) AS calls`
 )
 
 // watchSQLSends wakes the fleets for the events of quorate_send, until ctx ends. It runs for each definition whose first
 // slot is owned, and one of these reads for all.
 func (w *worker) watchSQLSends(ctx context.Context) {
 	st := w.process.Store.Sync()
+	inbox := tables.Inbox{Store: st}
 	notifier, canNotify := st.Engine().(engine.Notifier)
-	if !canNotify || st.Traits().Dialect != engine.PostgreSQL {
+	if !canNotify || !inbox.HasSendFunction() {
 		return
 	}
 	select {
@@ -44,7 +42,7 @@ func (w *worker) watchSQLSends(ctx context.Context) {
 
 	var seen int64
 	for pause := time.Duration(0); retry.Sleep(ctx, pause) && !w.cannotListen.Load(); {
-		calls, err := w.countSQLSends(ctx)
+		calls, err := inbox.CallsOfSendFunction(ctx)
 		if err != nil {
 			if ctx.Err() == nil && w.env.News.IsNews("calls of quorate_send") {
 				w.process.Log.Warn("fleet: events of quorate_send wait for the next poll, since its calls cannot be counted", "error", err)
@@ -61,15 +59,4 @@ func (w *worker) watchSQLSends(ctx context.Context) {
 			pause = unusedInterval
 		}
 	}
-}
-
-func (w *worker) countSQLSends(ctx context.Context) (int64, error) {
-	st := w.process.Store.Sync()
-	ctx, cancel := context.WithTimeout(ctx, st.TimeLimit())
-	defer cancel()
-	row, err := query.First(ctx, st, "count calls", lastCall)
-	if err != nil {
-		return 0, err
-	}
-	return row.Int(0), nil
 }

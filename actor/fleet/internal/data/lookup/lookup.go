@@ -1,234 +1,41 @@
-// Package lookup holds the queries that a fleet needs on its rare paths, and that are no part of
-// the store's API. They only read.
+// Package lookup answers the questions that a fleet has on its rare paths, and that are no part of the store's API. It only reads.
 package lookup
 
 import (
 	"context"
-	"errors"
-	"slices"
-	"strconv"
-	"strings"
-	"time"
 
-	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/sql/inboxrow"
-	"github.com/quorate/quorate/internal/sql/plan"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
-const plain, lasting = inboxrow.SQLPlain, inboxrow.SQLLasting
-
-// Events selects the events that wait for one execution.
-type Events struct {
-	Store *store.Store
-	// Definition is "" for all definitions.
-	Definition, ID string
-}
-
-// Find returns an event that matches, or nil. Plain events have no index by execution, so it may
-// go through the whole backlog of the definition.
-func (q Events) Find(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
-	order := "seq+0" // the primary key would lead through all timers
-	if q.Definition != "" {
-		order = byDefinition
-	}
-	if e, err := q.find(ctx, plain, order, 1, match); e != nil || err != nil {
-		return e, err
-	}
-	// In this order, an event that is parked or replayed meanwhile is not missed.
-	return q.FindLasting(ctx, match)
-}
-
-// FindLasting is Find among the events that are parked, delayed or urgent, which an index finds.
-func (q Events) FindLasting(ctx context.Context, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
-	condition := lasting
-	if q.Definition != "" {
-		condition += " AND definition_id=?4"
-	}
-	return q.find(ctx, condition, "seq+0", page, match)
-}
-
-// Lasting returns the numbers of all that FindLasting could find.
-func (q Events) Lasting(ctx context.Context, match func(*store.InboxEntry) bool) (seqs []int64, err error) {
-	_, err = q.FindLasting(ctx, func(e *store.InboxEntry) bool {
-		if match(e) {
-			seqs = append(seqs, e.Seq)
-		}
-		return false
-	})
-	return seqs, err
-}
-
-const (
-	byDefinition = "definition_id,seq"
-	page         = 32
+// The searches of the inbox.
+type (
+	Events    = tables.Events
+	OfMany    = tables.OfMany
+	Unstarted = tables.Unstarted
+	Ref       = tables.Ref
 )
 
-func (q Events) find(ctx context.Context, condition, order string, limit int, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
-	behind := order + ">?2"
-	if order == byDefinition {
-		behind = plan.BehindInDefinition(q.Store.Traits().Dialect, "?4", "?2")
-	}
-	where := `execution_id=?1 AND ` + condition + ` AND ` + behind + ` ORDER BY ` + order + ` LIMIT ?3`
-	for after := int64(0); ; {
-		args := []engine.Value{engine.Text(q.ID), engine.Int(after), engine.Int(int64(limit))}
-		if q.Definition != "" {
-			args = append(args, engine.Text(q.Definition))
-		}
-		rows, err := hidden.Of(q.Store).Entries(ctx, "find event", where, args...)
-		if errors.Is(err, store.ErrTooLarge) && limit > 1 {
-			limit = 1
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
-		for _, e := range rows {
-			after = e.Seq
-			if match(&e) {
-				return &e, nil
-			}
-		}
-		if len(rows) < limit {
-			return nil, nil
-		}
-		limit = min(2*limit, page)
-	}
-}
+// MaxGlance is the most that a glance can take.
+const MaxGlance = tables.MaxGlance
 
-// MayBeDue reports whether a plain event waits for any execution of the definition, or another one
-// that is not parked for this execution.
-func (q Events) MayBeDue(ctx context.Context) (bool, error) {
-	found, err := query.First(ctx, q.Store, "any event", `SELECT 1 AS found WHERE EXISTS(SELECT 1 FROM quorate_inbox WHERE definition_id=?1 AND `+plain+`)`+
-		` OR EXISTS(SELECT 1 FROM quorate_inbox WHERE execution_id=?2 AND `+lasting+` AND definition_id=?1 AND parked+0=0)`, engine.Text(q.Definition), engine.Text(q.ID))
-	return found != nil, err
-}
-
-// LastSeq returns the highest number in the inbox, or 0.
+// LastSeq is [tables.Inbox.LastSeq].
 func LastSeq(ctx context.Context, s *store.Store) (int64, error) {
-	row, err := query.First(ctx, s, "last event", `SELECT coalesce(max(seq),0) AS seq FROM quorate_inbox`)
-	return row.Int(0), err
+	return tables.Inbox{Store: s}.LastSeq(ctx)
 }
 
-// LastSeqAndSnapshot is LastSeq with the snapshot that tells which events below that number are not committed yet.
+// LastSeqAndSnapshot is [tables.Inbox.LastSeqAndSnapshot].
 func LastSeqAndSnapshot(ctx context.Context, s *store.Store) (int64, record.Snapshot, error) {
-	if s.Traits().Dialect != engine.PostgreSQL {
-		seq, err := LastSeq(ctx, s)
-		return seq, "", err
-	}
-	row, err := query.First(ctx, s, "last event", `SELECT coalesce(max(seq),0) AS seq,`+plan.SQLSnapshot+` AS snapshot FROM quorate_inbox`)
-	return row.Int(0), record.Snapshot(row.Text(1)), err
+	return tables.Inbox{Store: s}.LastSeqAndSnapshot(ctx)
 }
 
-// Row is an execution as it is stored, whether or not its JSON is valid.
-type Row struct {
-	Definition string
-	Version    int64
-	Data       string
+// Execution is [tables.Executions.Raw].
+func Execution(ctx context.Context, s *store.Store, id string) (tables.RawExecution, error) {
+	return tables.Executions{Store: s}.Raw(ctx, id)
 }
 
-// Execution returns the row of an execution. Its Version is 0 if there is none, or if that column
-// is not a number.
-func Execution(ctx context.Context, s *store.Store, id string) (Row, error) {
-	row, err := query.First(ctx, s, "raw execution", `SELECT definition_id,version,data FROM executions WHERE id=?`, engine.Text(id))
-	return Row{Definition: row.Text(0), Version: row.Int(1), Data: row.Text(2)}, err
-}
-
-// laterPage is how many plain events of a definition one request goes through.
-const laterPage = 1000
-
-// Later returns the numbers of the execution's events that are due, without timers, and without plain ones up
-// to after. Unless thorough is set it gives up after a page of the definition's events, and all is false.
-func (q Events) Later(ctx context.Context, after int64, thorough bool) (seqs []int64, all bool, err error) {
-	const own, pageEnd, timed = 0, 1, 2
-	sql := `WITH page AS (SELECT seq,execution_id FROM quorate_inbox WHERE ` + plain + ` AND ` +
-		plan.BehindInDefinition(q.Store.Traits().Dialect, "?2", "?3") + ` ORDER BY ` + byDefinition + ` LIMIT ?4)` +
-		` SELECT seq,0 AS part FROM page WHERE execution_id=?1 UNION ALL SELECT max(seq),1 FROM page HAVING count(*)=?4` +
-		` UNION ALL SELECT seq,2 FROM quorate_inbox WHERE execution_id=?1 AND ` + lasting +
-		` AND definition_id=?2 AND parked+0=0 AND coalesce(name,'')='' AND due+0<=?5`
-	for {
-		rows, err := query.Rows(ctx, q.Store, "later events", sql,
-			engine.Text(q.ID), engine.Text(q.Definition), engine.Int(after), engine.Int(laterPage), engine.Int(time.Now().UnixMilli()))
-		if err != nil {
-			return nil, false, err
-		}
-		var parts [timed + 1][]int64
-		for _, row := range rows {
-			part, ok := row.At(1).Int()
-			if !ok || part < own || part > timed {
-				return nil, false, engine.ErrProtocol
-			}
-			parts[part] = append(parts[part], row.Int(0))
-		}
-		seqs = append(seqs, parts[own]...)
-		all = parts[pageEnd] == nil
-		if all {
-			seqs = append(seqs, parts[timed]...)
-		}
-		if all || !thorough {
-			slices.Sort(seqs)
-			return seqs, all, nil
-		}
-		after = parts[pageEnd][0]
-	}
-}
-
-// MayDuplicate returns the numbers of the execution's other events that may be unique, have no checkpoint and are due by
-// a time, up to limit. There are none if the event with the number seq has a checkpoint, or is gone. begun has when the
-// others are due, which have one.
-func (q Events) MayDuplicate(ctx context.Context, seq int64, dueBy time.Time, limit int) (seqs []int64, begun map[int64]time.Time, err error) {
-	rows, err := query.Rows(ctx, q.Store, "duplicates", `SELECT seq AS seq,checkpoints AS checkpoints,due AS due FROM quorate_inbox WHERE execution_id=?1 AND `+lasting+
-		` AND definition_id||''=?2 AND parked+0=0 AND seq+0<>?3 AND event LIKE '%"`+record.UniqueKey+`"%'`+
-		` AND (due+0<=?5 OR checkpoints<>0) AND (SELECT own.checkpoints FROM quorate_inbox own WHERE own.seq=?3)=0 LIMIT ?4`,
-		engine.Text(q.ID), engine.Text(q.Definition), engine.Int(seq), engine.Int(int64(limit)), engine.Int(dueBy.UnixMilli()))
-	begun = make(map[int64]time.Time)
-	for _, row := range rows {
-		seq := row.Int(0)
-		if row.Int(1) == 0 {
-			seqs = append(seqs, seq)
-		} else {
-			begun[seq] = time.UnixMilli(row.Int(2))
-		}
-	}
-	return seqs, begun, err
-}
-
-// OfMany selects the events of some hundred executions of a definition.
-type OfMany struct {
-	Store      *store.Store
-	Definition string
-	IDs        []string
-	// Failed keeps those that are parked, have failed and get another attempt, or hang.
-	Failed bool
-}
-
-// Find returns them in order. It goes through the backlog of the definition once for each 5,000 that it finds.
-func (q OfMany) Find(ctx context.Context) (refs []Ref, _ error) {
-	args := []engine.Value{engine.Text(q.Definition), engine.Int(0)}
-	places := make([]string, len(q.IDs))
-	for i, id := range q.IDs {
-		args = append(args, query.Bound(id))
-		places[i] = "substr(?" + strconv.Itoa(len(args)) + ",2)"
-	}
-	wanted := ` AND seq+0>?2 AND execution_id IN (` + strings.Join(places, ",") + `)`
-	if q.Failed {
-		wanted += ` AND (parked+0=1 OR retry_at>0 AND (attempts>0 OR slot<0) OR ` + inboxrow.SQLHung + `)`
-	}
-	const from = `SELECT definition_id,execution_id,seq,parked FROM quorate_inbox WHERE `
-	sql := selectRefs + `(` + from + plain + ` AND definition_id=?1 AND name IS NULL` + wanted +
-		` UNION ALL ` + from + lasting + ` AND definition_id||''=?1` + wanted + `) q ORDER BY q.seq+0 LIMIT ` + strconv.Itoa(scanPage)
-	for {
-		rows, err := query.Rows(ctx, q.Store, "events of many", sql, args...)
-		if err != nil {
-			return nil, err
-		}
-		refs = append(refs, refsIn(rows)...)
-		if len(rows) < scanPage {
-			return refs, nil
-		}
-		args[1] = engine.Int(refs[len(refs)-1].Seq)
-	}
+// Checkpoints is [tables.Checkpoints].
+func Checkpoints[C ~tables.Checkpoint](ctx context.Context, s *store.Store, waiting []store.InboxEntry) ([]C, int, error) {
+	return tables.Checkpoints[C](ctx, s, waiting)
 }

@@ -4,12 +4,10 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/quorate/quorate/internal/sql/lease"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // HasPreviousRelease reports whether a process of release 0.3 takes part in the slots of that name. Its provider
@@ -29,8 +27,6 @@ func HasOldMember(ctx context.Context, s *store.Store, slots string) (bool, erro
 }
 
 func hasMember(ctx context.Context, s *store.Store, slots string, with func(token string) bool) (bool, error) {
-	// A member whose lease has just ended may be about to come back.
-	rows, err := query.Rows(ctx, s, "members", `SELECT token FROM quorate_rwlock_holders WHERE name=? AND kind='r' AND deadline_us>?`,
-		engine.Text("~"+slots), engine.Now(-time.Minute))
-	return slices.ContainsFunc(rows, func(row query.Row) bool { return with(row.Text(0)) }), err
+	tokens, err := tables.Locks{Store: s}.Members(ctx, slots)
+	return slices.ContainsFunc(tokens, with), err
 }

@@ -6,8 +6,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/sql/query"
-	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/internal/tables"
 )
 
 // A limit's name, and whether it has a By, are part of the key of its ledgers. So a deployment that changes either has two
@@ -17,13 +16,8 @@ import (
 // If a definition leaves a name that another one keeps, those ledgers stay in use after the deployment. So their writers
 // sign for their definitions, which tells whether an old process is still among them.
 
-const (
-	// nextBoundSQL jumps over all groups of a bound.
-	nextBoundSQL = `SELECT name AS name FROM quorate_permits WHERE definition_id=?1 AND name>?2 ORDER BY name LIMIT 1`
-	groupsSQL    = `SELECT group_id AS group_id,ledger AS ledger,CASE WHEN until>?4 THEN 1 ELSE 0 END AS used FROM quorate_permits` +
-		` WHERE definition_id=?1 AND name=?2 AND group_id>=?3 ORDER BY group_id LIMIT ?5`
-	groupsPage = 500
-)
+// groupsPage is how many ledgers of a bound one request reads.
+const groupsPage = 500
 
 // sign notes in the ledger of a named limit which definitions this process runs under it.
 func (t *table) sign(row *permit.Row) {
@@ -38,7 +32,7 @@ func (t *table) sign(row *permit.Row) {
 // of returns the definitions that count in the ledgers with a [permit.Limit.Definition] and a stored name.
 func (u Uses) of(owner, name string) []string {
 	for l, definitions := range u {
-		if l.Definition == owner && storedText(l.Name) == name {
+		if l.Definition == owner && stored(l.Name) == name {
 			return definitions
 		}
 	}
@@ -56,18 +50,17 @@ func (c *Client) OtherLimits(ctx context.Context, definition string) ([]string, 
 		return nil, err
 	}
 	// Other programs may keep a name in use, so it counts only if a worker has lately used it for this definition.
-	lately := engine.Now(useLife - 2*UseInterval)
-	uses, err := query.Rows(ctx, c.store, "limit uses", usedBySQL, engine.Text(record.LimitUses), stored(definition), lately)
+	uses, err := c.permits().NamesUsedBy(ctx, stored(definition), useLife-2*UseInterval)
 	if err != nil {
 		return nil, err
 	}
 	for _, use := range uses {
-		bounds, err := t.otherBounds(record.NamedLimitPrefix+use.Text(0), definition)
+		bounds, err := t.otherBounds(record.NamedLimitPrefix+use, definition)
 		if err != nil {
 			return nil, err
 		}
 		if len(bounds) > 0 {
-			others = append(others, use.Text(0))
+			others = append(others, use)
 		}
 	}
 	return others, nil
@@ -77,11 +70,11 @@ func (c *Client) OtherLimits(ctx context.Context, definition string) ([]string, 
 // [permit.Limit.Definition] is owner.
 func (t *table) otherBounds(owner, definition string) (others []string, _ error) {
 	for name := ""; ; {
-		next, err := query.Rows(t.ctx, t.store, "next bound", nextBoundSQL, stored(owner), engine.Text(name))
-		if err != nil || len(next) == 0 {
+		next, found, err := t.permits().NextBound(t.ctx, stored(owner), name)
+		if !found {
 			return others, err
 		}
-		name = next[0].Text(0)
+		name = next
 		users := t.uses.of(owner, name)
 		if slices.Contains(users, definition) {
 			continue
@@ -104,15 +97,15 @@ func (t *table) otherBounds(owner, definition string) (others []string, _ error)
 // isInUse reports whether, in any ledger of a bound that counts, a live process holds permits or a rate is not at rest.
 func (t *table) isInUse(owner, name string, counts func(permit.Ledger) bool) (bool, error) {
 	holdsPermits := func(a permit.Account) bool { return a.Held > 0 && t.Alive(a.Holder) }
-	for from := engine.Text(""); ; {
-		rows, err := query.Rows(t.ctx, t.store, "ledgers of a bound", groupsSQL, stored(owner), engine.Text(name), from, engine.Now(0), engine.Int(groupsPage))
+	for from := (tables.PermitKey{Definition: stored(owner), Name: name}); ; {
+		rows, err := t.permits().Groups(t.ctx, from, groupsPage)
 		if err != nil {
 			return false, err
 		}
 		for _, row := range rows {
-			from = row.At(0)
+			from.Group = row.Group
 			var l permit.Ledger
-			if row.Int(2) == 0 || decode(row.Text(1), &l) != nil { // Whoever uses a damaged ledger reports it.
+			if !row.InUse || decode(row.Ledger, &l) != nil { // Whoever uses a damaged ledger reports it.
 				continue
 			}
 			isRate := l.Next > 0

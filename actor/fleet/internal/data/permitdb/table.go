@@ -21,24 +21,12 @@ import (
 	"github.com/quorate/quorate/internal/base/heldup"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/words"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
-)
-
-const (
-	isRow     = ` WHERE definition_id=?1 AND name=?2 AND group_id=?3`
-	readSQL   = `SELECT version AS version,ledger AS ledger,until AS until FROM quorate_permits` + isRow
-	insertSQL = `INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until) VALUES(?1,?2,?3,?4,?5,?6) ON CONFLICT(definition_id,name,group_id) DO NOTHING`
-	updateSQL = `UPDATE quorate_permits SET version=?4,ledger=?5,until=?6` + isRow + ` AND version=?7`
-	// inUseSQL leaves out the ledgers whose last accounts were closed, and those of rates at rest.
-	inUseSQL = `SELECT name AS name,group_id AS group_id,ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND until>?2 ORDER BY name,group_id LIMIT 1000`
 )
 
 // accountLife is how long a ledger counts as in use that none of its holders writes.
 const accountLife = 10 * time.Minute
-
-var nowStatement = engine.Statement{Name: "permits", SQL: `SELECT CAST(?1 AS BIGINT) AS now`, Args: []engine.Value{engine.Now(0)}}
 
 // table is a [permit.Table] for one exchange.
 type table struct {
@@ -49,27 +37,18 @@ type table struct {
 }
 
 // stored returns a text that every engine can index.
-func stored(text string) engine.Value { return engine.Text(storedText(text)) }
-
-func storedText(text string) string {
+func stored(text string) string {
 	if len(text) > 200 || !utf8.ValidString(text) || strings.ContainsRune(text, 0) {
 		text = fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(text)))
 	}
 	return text
 }
 
-func argsOf(k permit.Key, more ...engine.Value) []engine.Value {
-	return append([]engine.Value{stored(k.Definition), stored(k.Name), stored(k.Group)}, more...)
+func keyOf(k permit.Key) tables.PermitKey {
+	return tables.PermitKey{Definition: stored(k.Definition), Name: stored(k.Name), Group: stored(k.Group)}
 }
 
-// read runs statements, and returns their results and the database's time.
-func read(ctx context.Context, s *store.Store, stmts ...engine.Statement) ([]engine.Result, time.Time, error) {
-	results, err := query.All(ctx, s, append(stmts, nowStatement)...)
-	if err != nil || results[len(stmts)].Len() != 1 {
-		return nil, time.Time{}, cmp.Or(err, engine.ErrProtocol)
-	}
-	return results, time.UnixMicro(query.FirstOf(results[len(stmts)]).Int(0)), nil
-}
+func (c *Client) permits() tables.Permits { return tables.Permits{Store: c.store} }
 
 func decode[T permit.Ledger | record.LimitNumbers](text string, into *T) error {
 	if err := json.Unmarshal([]byte(text), into); err != nil {
@@ -78,34 +57,31 @@ func decode[T permit.Ledger | record.LimitNumbers](text string, into *T) error {
 	return nil
 }
 
-func (t *table) Read(keys []permit.Key) (rows []permit.Row, now time.Time, err error) {
-	stmts := make([]engine.Statement, len(keys))
+func (t *table) Read(keys []permit.Key) ([]permit.Row, time.Time, error) {
+	ledgers := make([]tables.PermitKey, len(keys))
+	var settings []tables.PermitKey
+	var named []int // the keys that those are of
 	for i, k := range keys {
-		stmts[i] = engine.Statement{Name: "permits", SQL: readSQL, Args: argsOf(k)}
-	}
-	var named []int // the keys whose settings are read behind the ledgers
-	for i, k := range keys {
+		ledgers[i] = keyOf(k)
 		if k.Named {
-			named = append(named, i)
-			stmts = append(stmts, settingOf(k))
+			named, settings = append(named, i), append(settings, settingOf(k))
 		}
 	}
-	var results []engine.Result
-	results, t.now, err = read(t.ctx, t.store, stmts...)
-	rows = make([]permit.Row, len(keys))
-	for i := 0; i < len(rows) && err == nil; i++ {
+	found, err := t.permits().Read(t.ctx, ledgers, settings)
+	t.now = found.Now
+	rows := make([]permit.Row, len(keys))
+	for i, row := range found.Rows {
 		rows[i].Key = keys[i]
-		if results[i].Len() > 0 {
-			fields := query.FirstOf(results[i])
-			rows[i].Version, rows[i].Aging = fields.Text(0), time.UnixMicro(fields.Int(2)).Sub(t.now) < accountLife/2
-			if err := decode(fields.Text(1), &rows[i].Ledger); err != nil {
+		if row != nil {
+			rows[i].Version, rows[i].Aging = row.Version, row.Until.Sub(t.now) < accountLife/2
+			if err := decode(row.Ledger, &rows[i].Ledger); err != nil {
 				rows[i].Err = fmt.Errorf("limit %q of %s, group %q: %w", keys[i].Name, keys[i].Definition, keys[i].Group, err)
 			}
 		}
 	}
-	for n := 0; n < len(named) && err == nil; n++ {
+	for n, text := range found.Settings {
 		row := &rows[named[n]]
-		setting, damaged := settingIn(results[len(keys)+n])
+		setting, damaged := settingIn(text)
 		row.Setting = setting
 		if damaged != nil {
 			row.Err = fmt.Errorf("the setting of %s, group %q: %w", row.Definition, row.Group, damaged)
@@ -123,7 +99,7 @@ func (t *table) Swap(rows []permit.Row) ([]bool, error) {
 		a, b := rows[i], rows[j]
 		return cmp.Or(cmp.Compare(a.Definition, b.Definition), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Group, b.Group))
 	})
-	stmts := make([]engine.Statement, len(rows))
+	swaps := make([]tables.PermitRow, len(rows))
 	for at, i := range order {
 		row := rows[i]
 		if row.Named {
@@ -139,18 +115,15 @@ func (t *table) Swap(rows []permit.Row) ([]bool, error) {
 		if len(row.Accounts) > 0 {
 			until = t.now.Add(accountLife).UnixMicro()
 		}
-		stmts[at] = engine.Statement{Name: "permits", SQL: insertSQL, Args: argsOf(row.Key, engine.Text(store.NewID()), engine.Text(string(text)), engine.Int(until))}
-		if row.Version != "" {
-			stmts[at].SQL, stmts[at].Args = updateSQL, append(stmts[at].Args, engine.Text(row.Version))
-		}
+		swaps[at] = tables.PermitRow{PermitKey: keyOf(row.Key), Version: row.Version, Ledger: string(text), Until: time.UnixMicro(until)}
 	}
-	results, err := t.store.Engine().Exec(heldup.With(t.ctx, heldup.Stage{Batch: true}, nil), stmts)
+	swapped, err := t.permits().Swap(heldup.With(t.ctx, heldup.Stage{Batch: true}, nil), swaps)
 	if err != nil {
 		return nil, err
 	}
 	won := make([]bool, len(rows))
 	for at, i := range order {
-		won[i] = results[at].RowsAffected == 1
+		won[i] = swapped[at]
 	}
 	return won, nil
 }
@@ -164,48 +137,44 @@ type Use struct {
 
 // Reached returns limits of a definition that hold events back, of the first thousand in use of its own and of each named one.
 func Reached(ctx context.Context, s *store.Store, definition string) ([]Use, error) {
-	results, now, err := read(ctx, s, inUse(definition), namesUsedBy(definition))
+	own, err := tables.Permits{Store: s}.InUse(ctx, stored(definition), true)
 	if failure.Refused(err) {
 		return nil, nil // no fleet of this release has made the table yet
 	}
 	if err != nil {
 		return nil, err
 	}
-	reached, err := reachedIn(results[0], "", now)
-	for _, row := range query.RowsOf(results[1]) {
+	reached, err := reachedIn(own, "")
+	for _, name := range own.Named {
 		if err != nil {
 			break
 		}
 		var named []Use
-		named, err = reachedOfNamed(ctx, s, row.Text(0))
+		named, err = reachedOfNamed(ctx, s, name)
 		reached = append(reached, named...)
 	}
 	return reached, err
 }
 
-func inUse(definition string) engine.Statement {
-	return engine.Statement{Name: "reached limits", SQL: inUseSQL, Args: []engine.Value{stored(definition), engine.Now(0)}}
-}
-
 func reachedOfNamed(ctx context.Context, s *store.Store, name string) ([]Use, error) {
-	results, now, err := read(ctx, s, inUse(record.NamedLimitPrefix+name))
+	ledgers, err := tables.Permits{Store: s}.InUse(ctx, stored(record.NamedLimitPrefix+name), false)
 	if err != nil {
 		return nil, err
 	}
-	return reachedIn(results[0], name+" ", now)
+	return reachedIn(ledgers, name+" ")
 }
 
 // reachedIn returns the limits that are reached among some ledgers, with a prefix before their names.
-func reachedIn(ledgers engine.Result, prefix string, now time.Time) (reached []Use, err error) {
-	for i := 0; err == nil && i < ledgers.Len(); i++ {
+func reachedIn(ledgers tables.LedgersInUse, prefix string) (reached []Use, err error) {
+	for i := 0; err == nil && i < len(ledgers.Rows); i++ {
 		var l permit.Ledger
-		fields, needed := query.Row(ledgers.Row(i)), 0
-		err = decode(fields.Text(2), &l)
+		row, needed := ledgers.Rows[i], 0
+		err = decode(row.Ledger, &l)
 		for _, a := range l.Accounts {
 			needed += a.Need
 		}
-		if l.Next > now.UnixNano() || l.Limit > 0 && needed >= l.Limit {
-			use := Use{Name: prefix + fields.Text(0), Group: fields.Text(1), IsRate: l.Limit == 0}
+		if l.Next > ledgers.Now.UnixNano() || l.Limit > 0 && needed >= l.Limit {
+			use := Use{Name: prefix + row.Name, Group: row.Group, IsRate: l.Limit == 0}
 			for _, q := range l.Queues {
 				use.Waiting += q.Waiting
 			}

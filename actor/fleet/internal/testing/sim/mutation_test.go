@@ -76,7 +76,7 @@ var featureFaults = []fault{
 	{"a question that is too late is too early", "../flow/answer.go", "m.log.named[runlog.Name(runlog.Answer, question, 1)] != nil", "false"},
 	{"what code sends carries no values", "effects/step.go", "record.SetValues(&e, record.ValuesOf(&s.Event))", ""},
 	{"the attempts in a stream look alike", "executor/invoke/emit.go", "s.attempt = stream.NewToken()", `s.attempt = "same"`},
-	{"a follower misses that its stream is gone", "data/stream/sql.go", "*p = page{gap: true}", "*p = page{}"},
+	{"a follower misses that its stream is gone", "data/stream/read.go", "*p = page{gap: true}", "*p = page{}"},
 	{"a unique job leaves its last duplicate", "executor/handlers/unique.go", "s.Commit.Take(duplicate)", ""},
 	{"a run that continues is not woken", "../flow/continue.go", "Wake: time.Now().UnixMicro()", "Wake: 0 * time.Now().UnixMicro()"},
 	{"an erasure leaves children", "erasure/children.go", "v.whole, v.listed = true, true", "_ = v"},

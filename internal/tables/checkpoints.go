@@ -1,4 +1,4 @@
-package lookup
+package tables
 
 import (
 	"context"
@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// checkpoint is fleet.CheckpointSummary.
-type checkpoint = struct {
+// Checkpoint is fleet.CheckpointSummary.
+type Checkpoint = struct {
 	Seq      int64
 	Name     string
 	Progress bool
@@ -23,7 +23,7 @@ type checkpoint = struct {
 }
 
 // Checkpoints returns up to 20 of those that an execution's events have, and counts the others.
-func Checkpoints[C ~checkpoint](ctx context.Context, s *store.Store, waiting []store.InboxEntry) (found []C, more int, _ error) {
+func Checkpoints[C ~Checkpoint](ctx context.Context, s *store.Store, waiting []store.InboxEntry) (found []C, more int, _ error) {
 	if len(waiting) == 0 {
 		return nil, 0, nil
 	}
@@ -37,7 +37,7 @@ func Checkpoints[C ~checkpoint](ctx context.Context, s *store.Store, waiting []s
 			` WHERE i.checkpoints>0 AND i.seq IN (`+strings.Join(seqs, ",")+`) AND c.name NOT LIKE '`+record.KeptPrefix+`%' ORDER BY c.revision=0,c.stored_at DESC,c.name LIMIT 20`,
 		engine.Text(waiting[0].ExecutionID))
 	for _, row := range rows {
-		c := checkpoint{Seq: row.Int(0), Name: row.Text(1), Progress: row.Int(2) > 0, StoredAt: time.UnixMicro(row.Int(3)).UTC(), Size: int(row.Int(4)), Preview: row.Text(5)}
+		c := Checkpoint{Seq: row.Int(0), Name: row.Text(1), Progress: row.Int(2) > 0, StoredAt: time.UnixMicro(row.Int(3)).UTC(), Size: int(row.Int(4)), Preview: row.Text(5)}
 		found, more = append(found, C(c)), int(row.Int(6))-len(rows)
 	}
 	return found, more, err

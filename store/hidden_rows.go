@@ -1,0 +1,31 @@
+package store
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// EntryColumns returns the columns of the inbox from which an entry is made, for a SELECT.
+func (bridge) EntryColumns() string { return entryColumns }
+
+// EntriesIn decodes rows that have those columns.
+func (bridge) EntriesIn(rows *engine.Result) ([]InboxEntry, error) { return entriesIn(rows, false) }
+
+// A page of a journal ends with the row that reaches 4 Mi characters.
+const journalPage = `SELECT p.place AS place,(SELECT j.data FROM quorate_journal j WHERE j.execution_id=?1 AND j.place=p.place) AS data` +
+	` FROM (SELECT place,sum(n) OVER (ORDER BY place)-n AS earlier` +
+	` FROM (SELECT place,length(data) AS n FROM quorate_journal WHERE execution_id=?1 AND place>=?2 AND place<?3) q) p` +
+	` WHERE p.earlier<4194304 ORDER BY p.place`
+
+// Journal returns the first page of an execution's rows from one place up to another.
+func (b bridge) Journal(ctx context.Context, id string, from, end int64) ([]plan.JournalRow, error) {
+	rows, err := query.Rows(ctx, b.s, "read journal", journalPage, engine.Text(id), engine.Int(from), engine.Int(end))
+	page := make([]plan.JournalRow, len(rows))
+	for i, row := range rows {
+		page[i] = plan.JournalRow{Place: row.Int(0), Data: row.Text(1)}
+	}
+	return page, err
+}

@@ -40,7 +40,7 @@ var (
 
 // errInHandler is permanent, since another attempt would do the same.
 func errInHandler(ctx context.Context) error {
-	reason := "is a handler's, where waiting for a call can deadlock; use Step.Send or Step.Spawn"
+	reason := "is that of a handler or job, where waiting for a call can deadlock; use fleet.SendTo, or in a handler Step.Spawn"
 	if invoke.CallOf(ctx).InRun {
 		reason = "is that of a workflow's step, where waiting for a call can deadlock; use flow.Spawn outside of the step, or Send"
 	}

@@ -246,7 +246,7 @@ func (f *Fleet) AdvanceExactly(d time.Duration) {
 func (f *Fleet) run() {
 	f.t.Helper()
 	if goroutine, _ := here(); goroutine != f.home {
-		panic("fleettest: Send, Wait and Advance are for the test's own goroutine; handlers use Step.Send")
+		panic("fleettest: Send, Wait and Advance are for the test's own goroutine; handlers use Step.Send, and jobs fleet.SendTo")
 	}
 	if f.stop == nil {
 		var ctx context.Context

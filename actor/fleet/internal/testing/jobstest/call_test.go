@@ -192,6 +192,20 @@ func TestCallsNeedFewReads(t *testing.T) {
 	})
 }
 
+func TestCallInAJobAdvisesWhatAJobHas(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		_, add := defineTill(f.Fleet)
+		nested := fleet.Job(f.Fleet, "nested", func(ctx context.Context, _ int) (string, error) {
+			_, refused := add.Call(ctx, "a", 1).Await(ctx)
+			return fmt.Sprint(refused), nil
+		})
+		f.Wait()
+		if advice, err := awaitReply(t, nested.Call(t.Context(), "n", 0)); !strings.Contains(advice, "use fleet.SendTo") {
+			t.Errorf("%q, %v", advice, err)
+		}
+	})
+}
+
 func TestCallEdges(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()

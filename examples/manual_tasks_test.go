@@ -4,21 +4,25 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"path"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/ncruces/go-sqlite3/driver"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleethttp"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
-// The jobs with which the manual's pages on transactions, limits and testing begin.
+// The jobs with which the manual's pages on transactions, limits, clean-up, streams and testing begin.
 
 func signUp(ctx context.Context, db *sql.DB, welcome *fleet.Method[string, string], user string) error {
 	tx, err := db.BeginTx(ctx, nil)
@@ -96,6 +100,46 @@ func TestManualLimitsOfJobs(t *testing.T) {
 			t.Errorf("reports that run: %v", running)
 		}
 		test.Advance(5 * time.Minute)
+	})
+}
+
+func TestManualRetention(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, test *fleettest.Fleet) {
+		f, ctx := test.Fleet, t.Context()
+		mail := func(context.Context, string) (struct{}, error) { return struct{}{}, nil }
+		const day = 24 * time.Hour
+		receipts := fleet.Job(f, "receipt", mail, fleet.WithRetention(30*day, 90*day))
+		_, err := receipts.Send(ctx, "receipt/17", "ann").Await(ctx)
+		must(t, err)
+
+		test.Advance(29 * day)
+		_, err = receipts.Info(ctx, "receipt/17")
+		must(t, err)
+		test.Advance(2 * day)
+		if info, err := receipts.Info(ctx, "receipt/17"); !errors.Is(err, store.ErrNotFound) {
+			t.Errorf("after 31 days the job is %q: %v", info.State, err)
+		}
+	})
+}
+
+func TestManualStreamInABrowser(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, test *fleettest.Fleet) {
+		f, ctx := test.Fleet, t.Context()
+		export := fleet.Job(f, "export", func(ctx context.Context, table string) (struct{}, error) {
+			return struct{}{}, fleet.Emit(ctx, "exporting "+table)
+		})
+		allow := func(*http.Request, string) bool { return true }
+		route := fleethttp.Follow("/exports/{n}/stream", "export/{n}", f)
+		handler := fleethttp.New(fleethttp.Config{Authorize: allow}, route)
+		_, err := export.Send(ctx, "export/1", "orders").Await(ctx)
+		must(t, err)
+		test.Wait()
+
+		response := httptest.NewRecorder()
+		handler.ServeHTTP(response, httptest.NewRequestWithContext(ctx, "GET", "/exports/1/stream", nil))
+		if events := response.Body.String(); !strings.Contains(events, "exporting orders") || !strings.Contains(events, "event: end") {
+			t.Errorf("the response is %d: %s", response.Code, events)
+		}
 	})
 }
 

@@ -8,21 +8,24 @@ import (
 )
 
 // Exec adds a write to the application's own tables. It takes effect once if the commit wins, and
-// not at all otherwise. Statements run in the order given.
+// not at all otherwise. Statements run in the order given, and count towards the commit's MaxCommit and MaxRows.
 //
-// sql is one INSERT, UPDATE, DELETE or WITH, without RETURNING; on SQLite also REPLACE, on PostgreSQL
-// also MERGE or SELECT. Its parameters are ?, ?1 or $1 on every engine. The arguments are those of
-// database/sql, and are copied; PostgreSQL takes times, durations and bytes as it does from pgx.
-// There the statements behave as in a transaction of their own, except that the commits of a batch share
-// its id, time, locks and equal notifications. A commit that calls set_config gets
-// a transaction of its own, to which the setting must be local.
-// Anything else fails the commit with [ErrInvalid].
+// sql is one INSERT, UPDATE, DELETE or WITH, without a final RETURNING. SQLite and rqlite also take REPLACE, and PostgreSQL
+// MERGE and SELECT. Anything else fails the commit with [ErrInvalid]. The parameters are ?, ?1 or $1 on every engine, and $2
+// is always the second argument, also on SQLite. Write jsonb_exists for PostgreSQL's operator ?.
 //
-// If the database refuses a statement, this commit alone fails, with an [*engine.StatementError]
-// whose Index counts the calls of Exec from 0. Changing no row is no error.
+// If the database refuses a statement, this commit alone fails, with an [*engine.StatementError] whose Index counts the calls
+// of Exec from 0. A deferred constraint that fails is reported for the last statement. Changing no row is no error.
 //
-// Some arguments need care:
+// The commit is retried outside its batch if a row is locked, a statement times out, or PostgreSQL lacks the memory for it.
 //
+// # Arguments
+//
+// The arguments are those of database/sql, including a driver.Valuer, and are copied. Text is UTF-8 without NUL, and numbers
+// are finite. PostgreSQL takes times, durations and bytes as it does from pgx. Some need care:
+//
+//   - A [time.Time] is text in UTC, such as 2026-03-02T09:00:00.000000000Z. PostgreSQL's timestamp, date and time get the wall
+//     clock of its own zone.
 //   - A [time.Duration] is nanoseconds, or an interval on PostgreSQL, also inside sql.Null or for a domain. An interval takes any
 //     other number as seconds, even of a type that is defined from time.Duration.
 //   - A []byte is a blob. PostgreSQL also takes it as text, JSON or uuid. For sqlite3.ZeroBlob, which is refused,
@@ -30,10 +33,62 @@ import (
 //   - A type with a String method stands for its underlying value, also for a text column, where pgx would call the
 //     method.
 //
-// On PostgreSQL, statements are not kept prepared, so they follow a change of a column's type at
-// once. A batch with times, durations, bytes or JSON with backslashes takes one more round trip, which asks for the
-// types. On SQLite, an index that depends on an argument, as for LIKE ?, is used once the statement has been slow
-// without it.
+// # On SQLite
+//
+// The connection has the defaults of github.com/ncruces/go-sqlite3: foreign keys are enforced, and "text" is a name, never a
+// string. FTS5, R*Tree and Geopoly are built in, but FTS3 and FTS4 are not available. Register your own functions, collations
+// and modules with sqlite3.AutoExtension before you open the store. What you give to driver.Open alone, such as pragmas or a
+// replacement for lower, does not reach this connection.
+//
+// An index that depends on an argument, as for LIKE ?, is used once the statement has been slow without it.
+//
+// # On PostgreSQL
+//
+// Statements get the planner settings of the server, role or URL. They are not kept prepared, so they follow a change of a
+// column's type at once. A batch with times, durations, bytes or JSON with backslashes takes one more round trip, which asks
+// for the types. Batches that hold statements of several executions run one at a time, which keeps them from deadlocking.
+//
+// A commit's statements behave as in a transaction of their own, also if their functions and triggers change the session.
+// After the last one its deferred triggers fire, under its own settings. Then its temporary tables are dropped, and its
+// settings and role are reset, also those made for the session. Quorate's limits on waiting change no result: if a trigger
+// may have caught one, the statements are undone and run again.
+//
+// The commits of one batch do share these:
+//
+//   - The transaction's id and time: pg_current_xact_id() and now() are equal for them.
+//   - Notifications: those with the same channel and payload are delivered once.
+//   - Locks, also those of pg_advisory_xact_lock: they are held until the batch ends.
+//
+// As in a pool of pgx, the locks of pg_advisory_lock and the values of currval stay on the connection, where later commits meet
+// them. Such a lock also outlasts statements that are undone and repeated, and can then block them. So use
+// pg_advisory_xact_lock. For the same reasons, your functions should use neither PREPARE nor a cursor WITH HOLD.
+//
+// A commit whose statement calls set_config(…, true) itself gets a transaction of its own. Use that where an audit trigger
+// tells users apart by the transaction's id. A statement that calls set_config(…, false) is refused.
+//
+// Behind a pooler or proxy, with a login trigger, or with an AfterConnect that runs SQL, each commit with statements gets a
+// transaction of its own. Settings that it makes for the session then stay on the connection. docs/postgres.md names the
+// option that brings back both the batches and the reset.
+//
+// # Deferrable constraints on PostgreSQL
+//
+// Deferred keys cost nothing extra. In the following cases the result is the same as through pgx, but comes much more slowly.
+// The statements are undone, and run again in a transaction of their own:
+//
+//   - for a commit whose deferred check fails, whose deferred trigger writes to a table with a deferrable key or trigger, or
+//     that creates such a trigger;
+//   - if over 500 tables have deferrable keys or triggers: for commits that write to a table with such a trigger, and for a
+//     moment for others on that connection;
+//   - if over 500 tables have deferrable triggers, or any has and track_counts is off: for all commits with statements.
+//
+// No commits with statements share a batch if there are both deferred constraints and over 100 that are DEFERRABLE INITIALLY
+// IMMEDIATE. One of the latter is enough if a deferred one in its schema has the same name, or if Quorate's role lacks USAGE
+// on that schema.
+//
+// A migration that adds a deferrable key or trigger holds for the next commit. Quorate can be up to a minute late if a
+// migration alters or renames such a constraint, if two migrations overlap, or if the default isolation is above READ
+// COMMITTED. The constraint may then be checked earlier or later than through pgx, and the log names it afterwards.
+// To rule that out, stop the workers for such a migration.
 func (c *Commit) Exec(sql string, args ...any) {
 	c.statements = append(c.statements, appsql.New(sql, args))
 }

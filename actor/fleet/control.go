@@ -16,6 +16,15 @@ import (
 // The definition may handle the request, see [OnCancel]; otherwise the execution is cancelled, and so are its
 // children. Where there is no such execution, nor an event that was sent to create it, the request does nothing. The
 // future resolves when the request is stored. The errors are those of [actor.Store.Send].
+//
+// A workflow's run that is parked compensates and ends, with these exceptions:
+//
+//   - After a panic outside a step it is parked again, since code behind the panic may register a compensation. It compensates
+//     after the fix, or at a second Cancel, with what is registered.
+//   - If its code does not match its journal, or a compensation fails, it stays parked. It compensates after the fix.
+//
+// An event that you send with the kind "fleet:cancel" is such a request too, and with [At] a deadline. But it waits behind
+// earlier events, for the steps that a run executes, and for the mend of a parked run. With [WithReuse] it may hit a later run of the id.
 func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFuture {
 	return f.process.SendUrgent(ctx, definition, id, record.CancelKind, nil)
 }
@@ -24,11 +33,17 @@ func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFu
 // store nothing any more. That works also while its first event waits, runs or is parked, and if
 // its JSON is broken. Its children are cancelled, its parent hears of it. One that has finished stays
 // as it is. It blocks until that is stored. The errors are those of [actor.Store.Update].
+//
+// Broken JSON is kept in the execution's History under "unreadable", as far as it fits. The parent hears of the end if
+// that text still names it.
 func (f *Fleet) Terminate(ctx context.Context, id string) error { return f.control.Terminate(ctx, id) }
 
 // Suspend holds an execution, also one that has not handled its first event yet: its events and timers
 // wait until [Fleet.Resume], except those that are replayed. It can be cancelled meanwhile. It blocks
 // until that is stored. The errors are those of [actor.Store.Update].
+//
+// Before the first event, Suspend stores an execution without a state. If no event is left that could start it, Resume
+// removes it. Under a reused id it ends as cancelled instead, with the outcome "discarded".
 func (f *Fleet) Suspend(ctx context.Context, id string) error { return f.control.Suspend(ctx, id) }
 
 // Resume lets a suspended execution go on, and one that waits for another attempt try now, even if

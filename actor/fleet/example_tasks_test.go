@@ -216,6 +216,13 @@ func ExampleMemo_skipFinishedWork() {
 		flights++
 		return fmt.Sprint("flight ", flights), nil
 	}
+	bookHotel := func(context.Context, string) (string, error) {
+		if hotelIsDown {
+			hotelIsDown = false
+			return "", errors.New("the hotel does not answer")
+		}
+		return "a hotel", nil
+	}
 
 	ctx := context.Background()
 	f, err := fleet.Open(ctx, sqlite.File(":memory:"), fleet.WithRetryPause(time.Millisecond))
@@ -228,11 +235,11 @@ func ExampleMemo_skipFinishedWork() {
 		if err != nil {
 			return "", err
 		}
-		if hotelIsDown {
-			hotelIsDown = false
-			return "", errors.New("the hotel does not answer")
+		hotel, err := fleet.Memo(ctx, "hotel", bookHotel)
+		if err != nil {
+			return "", err
 		}
-		return flight + " and a hotel in " + city, nil
+		return flight + " and " + hotel + " in " + city, nil
 	})
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {

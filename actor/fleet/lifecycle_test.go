@@ -71,7 +71,7 @@ func wantStanding(t *testing.T, f *fleet.Fleet, id, want string) {
 	}
 }
 
-// TestLifecycle tests each cell of the table in docs/lifecycle.md. "new" creates an order and "pay"
+// TestLifecycle tests each cell of the table in internal/rules/lifecycle/table.md. "new" creates an order and "pay"
 // does not. Each order that has started has a parked event "bad", to be replayed or discarded.
 func TestLifecycle(t *testing.T) {
 	stages := [...]string{"absent", "first waits", "first runs", "first parked", "running", "suspended", "finished", "deleted"}

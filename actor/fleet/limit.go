@@ -16,6 +16,19 @@ import (
 )
 
 // Limit bounds handlers over all processes: see [WithLimit]. Set Running, Rate, or both.
+//
+// Running is never exceeded while leases hold. A handler keeps its permit until it returns, even beyond its timeout, or until
+// [Fleet.Run] returns. The permits of a dead process are free after [WithLease]. On rqlite, clocks must differ by far less than that.
+//
+// Starts can bunch. A handler may start 0.5 s and a few requests after its reserved time, and then meets the punctual ones.
+// On rqlite, differences between clocks add to that. Each process may also add one start, left over from an event that needed no handler.
+//
+// Groups take turns among the executions that a process has in memory, so after its start it has to read the backlog first.
+// Processes share a reached limit evenly. Permits that cannot be divided, such as one for three processes, pass to the next
+// process every 2 s, as handlers return.
+//
+// Processes lease permits in blocks, so most handlers start without a request. The first event of an idle group waits for one
+// read and one write.
 type Limit struct {
 	// Running is how many handlers may run at the same time.
 	Running int
@@ -37,10 +50,29 @@ type Limit struct {
 	Name string
 }
 
-// WithLimit sets a limit over all processes: for [Define] on all handlers of the definition together,
-// for [On] on that handler. It may be given several times, such as for each tenant and in total. An
-// event waits until all of its limits admit it, which takes no worker and counts as no attempt. A
-// definition's limits leave out requests to cancel.
+// WithLimit sets a limit over all processes: for [Define] on all handlers of the definition together, for [On] on that handler.
+// A definition's limits leave out requests to cancel. Publishers take none.
+//
+// An event waits until all of its limits admit it. That takes no worker, counts as no attempt, and writes nothing for the
+// event. A stray also waits before it is dropped, and so does its caller. [Fleet.Status], [Fleet.Inspect] and their commands
+// name up to five reached limits of the event's definition, the longest queue first, even if only another group has reached them.
+//
+// The option may be given several times, in any order, for up to 8 bounds. Each Running and each Rate is one bound, and those
+// of a definition count towards the 8 of each handler. Without a By or a Name there may be one Running, and one Rate for each
+// Per. One more makes the definition panic.
+//
+// During a deployment each process goes by the numbers in its own program, and one without the limit is not counted.
+// These changes make a new limit, which counts apart from the old one:
+//
+//   - adding, changing or removing a Name;
+//   - adding or removing a By, or letting it return other groups;
+//   - without a Name: changing a rate's Per, or moving the limit between a definition and a handler.
+//
+// A new process logs a warning if the old limit is in use when it starts. A rate is in use until it would allow a full burst
+// again. So with one start an hour, the warning can come for about an hour after the old processes have left.
+//
+// There is no warning if By only returns other groups, since functions cannot be compared. Nor is there one if another
+// definition of the new program still uses the old Name, and the old process that used the limit last has stopped.
 func WithLimit(l Limit) Option {
 	return func(o *options) {
 		const levels = ofDefinition | ofHandler

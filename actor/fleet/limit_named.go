@@ -22,6 +22,9 @@ import (
 // to has a Running, a Rate with its Per and Burst, or both; the bound that it leaves out stays as it is. A change is
 // recorded in the audit log. The error matches [store.ErrInvalid] if the limit lacks that bound or has no groups, and
 // if neither this process nor a worker of the last week has a limit of that name. The call is safe to repeat.
+//
+// "quorate copy" takes the settings along, and [Fleet.Erase] resets no group.
+// A process that waits for a named rate looks for a new setting every 3 s, and less often beyond 1,500 groups.
 func (f *Fleet) SetLimit(ctx context.Context, name, group string, to Limit) error {
 	changed, err := f.setLimit(ctx, name, group, to)
 	if changed {

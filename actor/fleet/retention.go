@@ -15,10 +15,25 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// WithRetention removes executions some time after they have finished, with all that is their
-// own: done is for those that were done or cancelled, failed for those that failed. 0 keeps
-// them, as is the default. One stays while an event is due for it. Parked events stay until they are discarded or replayed, and the keys
-// of [Once] last as long as they would have. For [Define].
+// WithRetention removes executions some time after they have finished, with their journals, streams, timelines and labels:
+// done is for those that were done or cancelled, failed for those that failed. 0 keeps them, as is the default. For [Define].
+//
+// An execution has to be old enough both by the clock of the process and by the database's. rqlite has no such clock, so
+// there a process that is ahead removes too early. Retention takes about a tenth of the database's time while it has rows to
+// remove, and more if it would otherwise fall behind.
+//
+// Something may still wait at the id of a finished execution. Retention and the commands "quorate purge" and "quorate delete"
+// then do this:
+//
+//   - An event of a job, or of a definition with [WithReuse], whether due or not: retention waits until it is handled. purge
+//     leaves both, unless the execution finished before the definition had WithReuse. delete by id asks, and removes both.
+//     delete by a filter leaves both, unless it has "-status queued".
+//   - Another event that is due: retention waits until it is handled. The commands remove both.
+//   - A timer, parked or not, or another event for later: all three remove both.
+//   - A parked request to cancel, or a parked first event that was cancelled: only delete removes anything, and it removes both.
+//   - Other parked events, the keys of [Once], and replies: retention and purge remove only the execution. delete removes all.
+//
+// An event that arrives during the removal is not lost, but its handler may run twice.
 func WithRetention(done, failed time.Duration) Option {
 	return func(o *options) {
 		o.at(ofDefinition, "WithRetention", done >= 0 && failed >= 0)
@@ -27,6 +42,19 @@ func WithRetention(done, failed time.Duration) Option {
 }
 
 // Cleanup is how the removal of old rows stands: see docs/cleanup.md.
+//
+// Workers remove executions, replies and [Once] keys in small transactions of their own, so no send or commit waits for a large
+// deletion. Processes that only send also remove expired rows, so the tables stay steady where no fleet runs.
+//
+// Each process goes by its own clock. One that is over 10 minutes ahead removes replies at once, and a caller that has not
+// read its reply yet gets [ErrNoReply].
+//
+// "quorate status" reports retention once it is over ten minutes late, and Unswept or Kept beyond 1,000 rows. On SQLite,
+// Pinned is set once the write-ahead log has passed 128 MiB; the log shrinks with the writes after the reader has ended.
+// rqlite reports no readers. On PostgreSQL, grant pg_read_all_stats, or the transactions of other roles are noticed later.
+//
+// If the database refuses the reads, say to a role without the right for quorate_cache, "quorate status" says that it
+// does not tell how clean-up stands. The metrics of clean-up are missing then, and no alarm is raised.
 type Cleanup struct {
 	// RetentionLate is for how long the oldest finished execution should have been gone. Up to a few
 	// minutes are usual.

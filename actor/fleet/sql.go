@@ -20,6 +20,36 @@ func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 // SendTx is [Fleet.Send] within a transaction of the application on the fleet's database: the event
 // is sent if, and only if, tx commits. tx is a *sql.Tx, or postgres.Pgx of a pgx.Tx; for rqlite see
 // [Fleet.SendStatements]. [Try] has no effect. Roll tx back after an error: see [store.Store.SendTx].
+//
+// A pool, or a connection with no open transaction, is refused with [store.ErrInvalid]. SendTx has to ask the database about
+// that, unless tx is a *sql.Tx, embeds one or comes from postgres.Pgx. On SQLite it asks with VACUUM INTO NULL, which fails by
+// design and changes nothing.
+//
+// A key of [Once] counts for Send and SendTx alike, and a rollback leaves it unused.
+//
+// # On PostgreSQL
+//
+// The connection of tx needs no search path. The event counts as sent at the commit, so events that others commit meanwhile may
+// be handled first. A Cancel or Terminate that is stored before the commit leaves the event alone.
+//
+// A Send with the same Once key waits for tx, and holds up its process's later sends to that execution. Two transactions that
+// use the same keys in different orders can deadlock, as with rows, and PostgreSQL then aborts one. If it does so in a send,
+// the error matches [engine.ErrNotApplied]: roll back, and run the transaction again.
+//
+// Transactions that call pg_notify commit one after the other, each with its own flush. So SendTx puts none into tx. Instead
+// this process polls every 10 ms for transactions that have ended, and then notifies the workers. It does so whether or not
+// it runs any workers itself, but only once SendTx has been called.
+//
+// That takes up to 100 polls and 100 notifications a second, however many events there are, and each takes a transaction id.
+// None waits for the disk, but a notification waits for a synchronous standby.
+//
+// The workers hear of the commit later in these cases:
+//
+//   - A transaction that was open at the last SendTx stays open. The pause between polls grows to a fiftieth of the time since
+//     that call, and they end after a minute.
+//   - The commit comes after that minute, or the process exits without [Fleet.Close], which notifies. The workers then find the
+//     event at their next poll, within 2 s.
+//   - The workers are behind a pooler in transaction mode. They get no notifications, and find the event within 0.5 s.
 func (f *Fleet) SendTx(ctx context.Context, tx engine.Execer, definition, id, kind string, data any, opts ...SendOption) error {
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
 	if err != nil {
@@ -43,7 +73,8 @@ func (f *Fleet) sendTx(ctx context.Context, tx engine.Execer, once string, sends
 }
 
 // SendStatements returns statements that send an event as [Fleet.Send] does, to be run with the
-// application's own in one [engine.Engine.Exec]. Running them again within 24 hours sends nothing.
+// application's own in one [engine.Engine.Exec]. Running them again within 24 hours sends nothing. Whether the
+// application's own may be repeated after an unknown outcome is up to it. On PostgreSQL they end with pg_notify.
 func (f *Fleet) SendStatements(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) ([]engine.Statement, error) {
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
 	if err != nil {
@@ -68,6 +99,8 @@ func (m *Method[In, Out]) SendTx(ctx context.Context, tx engine.Execer, id strin
 
 // SendAllTx is [Method.SendTx] for many ids and payloads, such as maps.All returns, in their order. It writes none unless all
 // are valid. The options apply to each. They share statements, unless there is [Once] on SQLite.
+//
+// It sorts the Once keys of each 64 MiB of events, so two calls below that size do not deadlock each other.
 func (m *Method[In, Out]) SendAllTx(ctx context.Context, tx engine.Execer, all iter.Seq2[string, In], opts ...SendOption) (err error) {
 	var s sending
 	var sends []store.Send

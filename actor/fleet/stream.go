@@ -22,9 +22,24 @@ import (
 // a large one counts once for each KiB, and is removed with its execution.
 //
 // Emit waits through an outage until ctx ends. Its error matches [store.ErrOutcomeUnknown] if the entry may be stored.
+//
+// A stream belongs to an id, so a child has its own. It is also removed with a first event that is discarded or rejected.
+// The restart of a failed run removes what the failed try has emitted.
 func Emit[T any](ctx context.Context, value T) error { return invoke.Emit(ctx, value) }
 
 // Entry is a value of a stream.
+//
+// Code that is retried emits its entries again, under the same Key and a new Attempt. Show the new ones where the old ones
+// stood. A retry that emits nothing leaves the old ones, since it may have found the work done.
+//
+// Code that reads a cursor with [Recall] emits each page under a Key of its own, so the pages that a retry skips stay.
+// All that it emits after Recall belongs to a page, so emit a heading before Recall.
+//
+// A Void entry follows a workflow's step that has emitted and then fails for good, so that its entries are dropped before a
+// fallback emits. One also follows a step whose future is cancelled, and a step that is unfinished when its run ends, such as
+// the loser of flow.First. If a mend could resume the step at its last cursor, the entries from before that cursor stay.
+//
+// Steps that [Fleet.Cancel] or [Fleet.Terminate] stops keep their entries, so a stopped answer shows how far it has come.
 type Entry[T any] struct {
 	// Cursor lets [Follow] go on behind it.
 	Cursor string `json:"cursor"`
@@ -54,6 +69,12 @@ var ErrGap = stream.ErrGap
 // An error is yielded last: [ErrParked] if the execution cannot go on before an operator acts, after which you may follow
 // again from the last cursor; [ErrGap], [store.ErrInvalid], [store.ErrClosed], the context's, or that an entry does not fit T.
 // An outage is none. In package fleettest it gives up after a minute without an entry, unless ctx has a deadline.
+//
+// ErrParked is for an execution that is halted, has a parked first event, or is a workflow's run that waits for a parked child.
+// Such a child is noticed after some seconds, or up to a minute in a stream that has long been quiet. An execution that goes
+// on beside a parked event is followed further. Discarding a first event that has emitted gives ErrGap.
+//
+// A follower in another process than the writer's polls every 20 ms, or every 250 ms for a quiet stream.
 func Follow[T any](ctx context.Context, f *Fleet, id, after string) iter.Seq2[Entry[T], error] {
 	from := stream.Follower{Hub: &f.process.Streams, Store: f.store.Sync(), IsOver: f.control.IsOver, Standstill: f.control.Standstill, Impatient: hidden.Of(&f.options).Verify}
 	return func(yield func(Entry[T], error) bool) {

@@ -9,17 +9,32 @@ import (
 	"github.com/quorate/quorate/actor/fleet/flow"
 )
 
-const approved = flow.Message[bool]("approved")
+// payer pays an amount once for each key, and returns a receipt.
+type payer func(ctx context.Context, key string, cents int) (string, error)
 
-func defineExpense(f *fleet.Fleet, pay func(ctx context.Context, key string, cents int) (string, error)) *fleet.Method[int, string] {
-	return flow.Define(f, "expense", func(r *flow.Run, cents int) (string, error) {
-		yes, err := flow.Receive(r, approved, 48*time.Hour)
-		if errors.Is(err, flow.ErrTimeout) {
+type decision struct {
+	Cents    int // the amount that the manager has seen
+	Approved bool
+}
+
+func defineExpense(f *fleet.Fleet, pay payer) (*fleet.Method[int, string], *fleet.Method[decision, string]) {
+	decide := flow.Question[decision, string](f, "expense", "decide")
+	expenses := flow.Define(f, "expense", func(r *flow.Run, cents int) (string, error) {
+		d, err := flow.Answer(r, decide, 48*time.Hour, func(d decision) (string, error) {
+			if d.Cents != cents {
+				return "", fleet.Reject("outdated", "this decision is about another amount")
+			}
+			return "thank you", nil
+		})
+		switch {
+		case errors.Is(err, flow.ErrTimeout):
 			return "expired", nil
-		}
-		if err != nil || !yes {
-			return "declined", err
+		case err != nil:
+			return "", err
+		case !d.Approved:
+			return "declined", nil
 		}
 		return flow.Do(r, "pay", func(ctx context.Context, key string) (string, error) { return pay(ctx, key, cents) })
 	})
+	return expenses, decide
 }

@@ -27,7 +27,7 @@ func run(ctx context.Context) (err error) {
 	}
 	defer func() { err = errors.Join(err, f.Close(context.Background())) }()
 	trips := defineTrip(f, agency{book, cancel})
-	expenses := defineExpense(f, pay)
+	expenses, decide := defineExpense(f, pay)
 	research := defineAgent(f, agent{ask, use})
 	ctx, stop := context.WithCancelCause(ctx)
 	go func() { stop(f.Run(ctx)) }()
@@ -47,9 +47,11 @@ func run(ctx context.Context) (err error) {
 	if _, err := expenses.Send(ctx, "expense/7", 4200).Await(ctx); err != nil {
 		return err
 	}
-	if _, err := flow.Send(ctx, expenses, "expense/7", approved, true).Await(ctx); err != nil {
+	reply, err := decide.Call(ctx, "expense/7", decision{Cents: 4200, Approved: true}).Await(ctx)
+	if err != nil {
 		return err
 	}
+	fmt.Println(reply)
 	receipt, err := flow.Result(ctx, expenses, "expense/7")
 	if err != nil {
 		return err

@@ -20,6 +20,7 @@ func Example() {
 	// cancel hotel
 	// cancel flight
 	// no trip to Venice
+	// thank you
 	// paid 4200
 	// no news, no mail
 }
@@ -44,7 +45,7 @@ func TestTripIsCancelledInReverse(t *testing.T) {
 
 func TestExpenseExpires(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		expenses := defineExpense(f.Fleet, pay)
+		expenses, _ := defineExpense(f.Fleet, pay)
 		expenses.Send(t.Context(), "expense/7", 4200)
 		f.Advance(49 * time.Hour)
 		if got, err := flow.Result(t.Context(), expenses, "expense/7"); got != "expired" {
@@ -55,15 +56,41 @@ func TestExpenseExpires(t *testing.T) {
 
 func TestExpenseIsDecided(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
-		expenses := defineExpense(f.Fleet, pay)
+		expenses, decide := defineExpense(f.Fleet, pay)
 		for want, yes := range map[string]bool{"paid 4200": true, "declined": false} {
 			id := fleet.NewID()
 			expenses.Send(t.Context(), id, 4200)
 			f.Advance(47 * time.Hour)
-			flow.Send(t.Context(), expenses, id, approved, yes)
+			if _, err := decide.Call(t.Context(), id, decision{Cents: 4200, Approved: yes}).Await(t.Context()); err != nil {
+				t.Fatal(err)
+			}
 			if got, err := flow.Result(t.Context(), expenses, id); got != want {
 				t.Errorf("%q, %v; want %q", got, err, want)
 			}
+		}
+	})
+}
+
+func TestExpenseRejectsWrongDecisions(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		ctx := t.Context()
+		expenses, decide := defineExpense(f.Fleet, pay)
+		expectRejection := func(cents int, code string) {
+			t.Helper()
+			_, err := decide.Call(ctx, "expense/7", decision{Cents: cents, Approved: true}).Await(ctx)
+			if rejected, ok := errors.AsType[*fleet.RejectedError](err); !ok || rejected.Code != code {
+				t.Errorf("%v, want a rejection as %s", err, code)
+			}
+		}
+		f.Wait()
+		expectRejection(4200, "too_early")
+		expenses.Send(ctx, "expense/7", 4200)
+		f.Wait()
+		expectRejection(42, "outdated")
+		f.Advance(49 * time.Hour)
+		expectRejection(4200, "too_late")
+		if got, err := flow.Result(ctx, expenses, "expense/7"); got != "expired" {
+			t.Errorf("%q, %v", got, err)
 		}
 	})
 }

@@ -25,8 +25,12 @@ import (
 // Question declares a method of a workflow that its runs serve with [Answer]. Call it before [fleet.Fleet.Run] in each
 // process that defines the workflow; others may use [fleet.NewMethod]. It panics if a name is empty, or reserved as for a [Message].
 //
-// During a rollout, a call waits for a process that has declared its question. If Out is struct{}, use Question in the caller too:
-// from NewMethod such a call looks like a message, which an old process acknowledges and keeps for the run's Answer.
+// During a rollout, a call waits for a process that has declared its question. Until there is one, the call delays the run's
+// other events for about 3 seconds in every 13.
+//
+// If Out is struct{}, use Question in the caller too. From NewMethod such a call looks like a message, so an old process
+// keeps it as one, and tells the caller that it has succeeded. The run's Answer still gets it later. If it is rejected
+// then, nobody is waiting to hear that, so it is parked.
 func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[In, Out] {
 	if err := Message[In](name).check(); err != nil {
 		panic(fmt.Sprintf("flow: the question %q of %q: %v", name, workflow, err))
@@ -36,18 +40,34 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 }
 
 // Answer waits for a call of a [Question] that decide accepts, and returns its input. The error matches [ErrTimeout] if
-// no call is accepted within timeout, or [ErrCancelled].
-//
-// The reply is stored in one commit with all that the function does next, up to its next step or wait. If the database refuses
-// that commit, or the function panics on the way, the caller gets no reply until the run is mended.
+// no call is accepted within timeout, or [ErrCancelled]. A call that was sent before the timeout counts, even if it is
+// handled later.
 //
 // If decide returns [fleet.Reject], the caller gets that, the journal gets nothing, and the run goes on waiting. So it does
 // after any other error or a panic, which park the call. Replays skip decide, so it must not use r nor change
 // variables; and it may run again for the same call, so it should only compute.
 //
-// A call that comes while the function waits for a step, also for its next attempt, is decided at the function's next other wait.
-// If that is not an Answer to its question, the call is rejected: with the code "too_early" if the run has yet to come to its
-// first such Answer, and otherwise with "too_late". A call to an id without a run is "too_early".
+// The reply is stored in one commit with all that the function does next, up to its next step or wait: SQL, labels, status,
+// messages to publishers, children and calls, or its end.
+//
+// If the function panics on the way, the run is parked at once. If the database refuses the commit, that is first retried
+// while the caller waits, by default for about an hour. Once the run is parked, the caller gets [fleet.ErrParked], though it
+// may keep waiting if another step was executing. The call is decided again after the mend.
+//
+// What becomes of a call at any other time depends on what the run is doing:
+//
+//   - It waits for a step, which executes or is to be retried; it sleeps beside such a step; or it is about to continue as new.
+//     Then the call waits, and is decided when the run has moved on.
+//   - It waits for something else, or has not started. Then the call is rejected with the code "too_early", or with
+//     "too_late" if the run has come to an Answer of that question before.
+//   - It compensates, or has ended. Then the call is "too_late".
+//
+// So a loop of [Do] and Answer serves any number of callers, one in each round, as a rule in the order of their calls.
+// A [fleet.Once] key remembers a rejection by decide, but neither of the two codes: the repetition is decided anew, with its
+// own payload.
+//
+// A call that waits for a step's next attempt is listed as a delayed event. It holds up no message, timer or cancellation,
+// and costs one turn for each failed attempt.
 //
 // A call does not wait for an attempt that is more than 3 seconds away if the function has left its Answer behind: it is
 // "too_late" at once. Dry runs look for a way back to the Answer, on which the step fails, or returns zero or other invented

@@ -31,7 +31,7 @@ import (
 //
 // Such a call is dropped if it waits, is in backoff or is parked, and awaited if its handler runs. A workflow that it has
 // begun is cancelled, unless somebody else has started it too: then it is awaited. A withdrawn call gives [ErrCancelled],
-// and one that succeeds all the same its reply.
+// and one that succeeds all the same its reply. Other work at the callee's id is left alone.
 //
 // For any other call the run only stops waiting, and the call takes effect. So do the calls of a run that succeeds. A run
 // that fails before its next wait never sends the call.

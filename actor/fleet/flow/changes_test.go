@@ -185,17 +185,31 @@ var codeChanges = map[string][][3]string{
 	},
 }
 
+// documentedChanges returns the rows of the manual's tables, and the items of the list in the doc comment of Check.
+func documentedChanges(t *testing.T) (changes []string) {
+	for file, bullet := range map[string]string{"../../../docs/workflow-changes.md": "| ", "check.go": "//   - "} {
+		text, err := os.ReadFile(file)
+		must(t, err)
+		for line := range strings.Lines(string(text)) {
+			change, found := strings.CutPrefix(line, bullet)
+			if found && !strings.HasPrefix(change, "change |") {
+				changes = append(changes, plainWords(change))
+			}
+		}
+	}
+	return changes
+}
+
+func plainWords(text string) string { return strings.ToLower(strings.ReplaceAll(text, "`", "")) }
+
 func TestCodeChanges(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/workflows.md")
-	must(t, err)
-	_, tables, _ := strings.Cut(string(page), "## Changing the code")
-	tables, _, _ = strings.Cut(tables, "\n##")
-	if rows := strings.Count(tables, "\n| ") - strings.Count(tables, "\n| change |"); rows != len(codeChanges) {
-		t.Errorf("the tables have %d rows, and the test %d", rows, len(codeChanges))
+	documented := documentedChanges(t)
+	if len(documented) != len(codeChanges) {
+		t.Errorf("%d changes are documented, and the test has %d", len(documented), len(codeChanges))
 	}
 	for row, cases := range codeChanges {
-		if !strings.Contains(tables, "\n| "+row) {
-			t.Errorf("the table of changes has no row %q", row)
+		if !slices.ContainsFunc(documented, func(change string) bool { return strings.HasPrefix(change, plainWords(row)) }) {
+			t.Errorf("neither the manual nor Check tells of the change %q", row)
 		}
 		for _, c := range cases {
 			t.Run(row, func(t *testing.T) {

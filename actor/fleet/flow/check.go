@@ -34,6 +34,26 @@ type Finding struct {
 // That includes what would happen later: a compensation or [Run.Finally] that the code has lost, a stored result or message
 // that it cannot read, the input of a run that is queued. Beyond the place where a run waits, Check assumes that steps
 // return zero values, so it sees one way of several. The error is that of a read.
+//
+// The manual's page workflow-changes.md has the common changes. These are the rare ones, with what each does to runs in flight:
+//
+//   - Move a step between two receives of one message: they go on. They may be parked if you also move a step out from
+//     between the receives, or add a step above the first receive.
+//   - Move a repeated name past other steps: a run is parked if another step now stands between two uses of the name.
+//     The steps of one loop may change places.
+//   - Reorder children of one name: runs that have started them are parked, since the inputs no longer match.
+//   - Add a step above an Undo: a run that has registered the Undo is parked if the new step fails, and the Undo may need its result.
+//   - Remove a Finally: a run that has registered it is parked if it must compensate. If it would succeed, it waits for code
+//     that still has the Finally.
+//   - Change the text of a sentinel error, or the name of an error type: stored errors no longer match it, so test for the
+//     old one as well. Check lists the steps of the other branch as new.
+//
+// Removing the winner of a [First] parks the runs that have stored it, as a change of its kind would. So does changing the
+// fields of an error type that errors.As looks for.
+//
+// Removing one field of a value and adding another of its type looks like a rename. If it is none, tag the new field
+// omitzero, and keep at least one of the old fields. An input, a message or a child's result may hold extra fields that your
+// type lacked when the run first read it. Those are never taken for renamed ones.
 func Check[In, Out any](ctx context.Context, workflow *fleet.Method[In, Out]) (findings []Finding, err error) {
 	if workflow == nil {
 		return nil, errNoWorkflow

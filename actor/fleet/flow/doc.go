@@ -25,6 +25,11 @@
 // what the journal holds. So the function must depend only on its input and on what this package returns.
 // Clocks, random numbers and I/O belong inside [Do].
 //
+// A function that breaks this rule may take another path in a replay. If the executable is unchanged, the run is parked
+// when its replay swaps the inputs of children, moves a repeated name, or would succeed without a step that it has
+// stored. By then the other path's steps have run. Deploy a fix and mend the run, or terminate it. If a child's input
+// differs in each replay, say because it holds the time, that is only logged, and a swap goes unnoticed.
+//
 // # Steps
 //
 // [Do] runs a function and stores its result. A step that fails is retried with backoff, by default for 25
@@ -50,7 +55,8 @@
 //
 // [Run.Undo] registers a compensation. If the function returns an error, its compensations run in reverse order,
 // and the run fails. After [fleet.Fleet.Cancel], steps and waits return [ErrCancelled]: return that error, and
-// the run compensates and ends as cancelled.
+// the run compensates and ends as cancelled. If the function returns nil instead, the run counts as done. If it keeps
+// ignoring the error, the run is ended as cancelled.
 //
 // [Run.Finally] registers a step that also runs after success. Deferred calls are no substitute: they run each time
 // the function is unwound, and end at their first step then.
@@ -62,8 +68,9 @@
 // 1 MiB of JSON that decodes to the same value. Code that breaks these rules, panics outside a step or does
 // not match its journal parks the run, which goes on after [fleet.ActionMend].
 //
-// [Run.Changed] keeps runs in flight on an old branch. In the repository, docs/workflows.md says which changes
-// need it, and [Check] tries them on stored runs. Test workflows with [github.com/quorate/quorate/actor/fleet/fleettest], which replays them at each step.
+// [Run.Changed] keeps runs in flight on an old branch. In the repository, docs/workflow-changes.md says which changes
+// need it, and [Check] tries them on stored runs. Test workflows with [github.com/quorate/quorate/actor/fleet/fleettest].
+// It replays them at each step, and less often once the journal has over 100 entries.
 //
 // To find out which steps the code comes to, the function may be called once more, with zero values for unfinished
 // steps. No step executes then.
@@ -73,4 +80,7 @@
 // A run of n steps in a row takes n+1 commits. Three things cost a read besides: a run's first wait for a message;
 // a step or deadline that wins against a message or child during a turn; and the end of a run with
 // [fleet.WithReuse].
+//
+// A run holds a worker for a turn, which lasts from an event until the run has to wait. After 5 seconds, a turn also
+// ends between two steps. Limits, timelines and the [fleet.Observer] count turns, not steps or runs.
 package flow

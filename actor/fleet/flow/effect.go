@@ -14,8 +14,14 @@ import (
 // [fleet.Exec] in a step.
 //
 // Exec and [Run.Publish] also work in a run that was cancelled. But a cancellation goes before SQL that the database
-// refuses: the run leaves out what it has asked for since its last commit, compensates, and ends as cancelled. What the
-// function asks for once it has got [ErrCancelled] counts as a compensation, and is left out only if the run was parked.
+// refuses: the run leaves out what it has asked for since its last commit, and compensates. It ends as cancelled even if
+// its function returns nil. The journal and the log name what was left out.
+//
+// What the function asks for once it has got [ErrCancelled] counts as a compensation, and is retried. If that parks the
+// run, a second [fleet.Fleet.Cancel] leaves it out.
+//
+// Calls of Exec that go into one commit share it with each other, but with no step's statements. Each step's statements have
+// a commit of their own, so parallel steps that write commit one after the other.
 func (r *Run) Exec(name, sql string, args ...any) {
 	r.once(runlog.Exec, name, func(s *effects.Step) { s.Exec(sql, args...) })
 }

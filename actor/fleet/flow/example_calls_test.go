@@ -235,7 +235,8 @@ func ExampleCheck_beforeDeploying() {
 		log.Fatal(err)
 	}
 	defer next.Close(ctx)
-	findings, err := flow.Check(ctx, flow.Define(next, "order", version("pay")))
+	newOrders := flow.Define(next, "order", version("pay"))
+	findings, err := flow.Check(ctx, newOrders)
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -86,27 +86,24 @@ func ExampleRun_Undo_cancelBookings() {
 	// Output: true [car hotel flight]
 }
 
-// The run waits for a person's decision for up to two days.
-func ExampleReceive_waitForApproval() {
-	const approved = flow.Message[bool]("approved")
-
+// The run waits for up to two days until a webhook tells it of the payment.
+func ExampleReceive_waitForPayment() {
 	ctx := context.Background()
 	f, err := fleet.Open(ctx, sqlite.File(":memory:"))
 	if err != nil {
 		log.Fatal(err)
 	}
 	defer f.Close(ctx)
-	expenses := flow.Define(f, "expense", func(r *flow.Run, cents int) (string, error) {
-		yes, err := flow.Receive(r, approved, 48*time.Hour)
-		switch {
-		case errors.Is(err, flow.ErrTimeout):
-			return "expired", nil
-		case err != nil:
-			return "", err
-		case !yes:
-			return "declined", nil
+	const paid = flow.Message[int]("paid")
+	invoices := flow.Define(f, "invoice", func(r *flow.Run, customer string) (string, error) {
+		cents, err := flow.Receive(r, paid, 48*time.Hour)
+		if errors.Is(err, flow.ErrTimeout) {
+			return "overdue", nil
 		}
-		return fmt.Sprint(cents, " cents approved"), nil
+		if err != nil {
+			return "", err
+		}
+		return fmt.Sprint(customer, " has paid ", cents), nil
 	})
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
@@ -114,14 +111,15 @@ func ExampleReceive_waitForApproval() {
 		}
 	}()
 
-	if _, err := expenses.Send(ctx, "expense/7", 4200).Await(ctx); err != nil {
+	if _, err := invoices.Send(ctx, "invoice/7", "ann").Await(ctx); err != nil {
 		log.Fatal(err)
 	}
-	if _, err := flow.Send(ctx, expenses, "expense/7", approved, true).Await(ctx); err != nil {
+	_, err = flow.Send(ctx, invoices, "invoice/7", paid, 4200, fleet.Once("payment 81")).Await(ctx)
+	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Println(flow.Result(ctx, expenses, "expense/7"))
-	// Output: 4200 cents approved <nil>
+	fmt.Println(flow.Result(ctx, invoices, "invoice/7"))
+	// Output: ann has paid 4200 <nil>
 }
 
 // Steps run concurrently, and their results come in the order of the futures.
@@ -193,8 +191,12 @@ func ExampleSpawn_runJobAsChild() {
 	}
 	defer f.Close(ctx)
 	encode := fleet.Job(f, "encode", func(_ context.Context, name string) (string, error) { return name + ".mp4", nil })
-	uploads := flow.Define(f, "upload", func(r *flow.Run, name string) (string, error) {
-		return flow.Spawn(r, "encode", encode, name).Await()
+	uploads := flow.Define(f, "upload", func(r *flow.Run, names []string) ([]string, error) {
+		var children []*flow.Future[string]
+		for _, name := range names {
+			children = append(children, flow.Spawn(r, "encode", encode, name))
+		}
+		return flow.All(children...)
 	})
 	go func() {
 		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
@@ -202,8 +204,8 @@ func ExampleSpawn_runJobAsChild() {
 		}
 	}()
 
-	fmt.Println(uploads.Call(ctx, "upload/1", "holiday").Await(ctx))
-	// Output: holiday.mp4 <nil>
+	fmt.Println(uploads.Call(ctx, "upload/1", []string{"beach", "hike"}).Await(ctx))
+	// Output: [beach.mp4 hike.mp4] <nil>
 }
 
 // The count is stored as each child ends, so flow.Load can feed a progress bar.

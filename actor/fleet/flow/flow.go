@@ -44,8 +44,13 @@ type workflow struct {
 // Define adds a workflow to a fleet. Send of the returned method starts a run, and Call also gets its
 // result. A process without the function gets the method from [fleet.NewMethod] with [fleet.Start].
 //
-// An id has one run. Starting it again joins that run and ignores the input, unless it has finished and
-// the workflow has [fleet.WithReuse]. If run returns an error, the run is compensated and fails.
+// If run returns an error, the run is compensated and fails. That holds for any error, even [fleet.Again].
+//
+// An id has one run. Starting it again joins that run and ignores the input; the log warns if the input differs.
+// A start after the run's end begins nothing, and a call then gets the run's result.
+//
+// With [fleet.WithReuse], a start after the end begins a new run, with an empty journal and new keys. So does a start
+// that follows a [fleet.Fleet.Cancel]. It waits for the end of the cancelled run, and so do the messages behind it.
 //
 // The options and panics are those of [fleet.Define]. Options that [Do] takes are defaults for all steps.
 func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (Out, error), opts ...fleet.Option) *fleet.Method[In, Out] {

@@ -17,7 +17,13 @@ import (
 // Code without the marker leaves a run to other processes if the run has steps that this code does not
 // come to. So delete the call only when no run in flight has such a step.
 //
-// Two more edits look like old code, so that the run waits for another program. One is to delete a marker together
+// A branch that has no step with a name of its own leaves nothing in the journal. Old code notices it only if the marker
+// stands directly before it. Otherwise put a step there, even an empty one.
+//
+// A process finds out whether its code has a run's marker by dry runs. They invent results for the steps that have not
+// run: first zero values, then others.
+//
+// So two more edits look like old code, and the run waits for another program. One is to delete a marker together
 // with a later step: keep the call of Changed then. The other is to add a step above a marker, if only a particular
 // result of that step leads to the marker. Such a run goes on once another has come to the marker in the same process,
 // or at once if the step has a marker of its own. [Check] finds both.

@@ -32,9 +32,15 @@ func (m Message[T]) check() error {
 	return names.Check("message", string(m), maxName)
 }
 
-// Send sends a message to a run, as [fleet.Fleet.Send] does. The run keeps it for its [Receive], within
-// the limits of [WithJournalLimit]; beyond them it is parked. One that comes before the start is parked until the
-// run takes it. One that the run has not received by its end is a stray: see [fleet.WithStraysParked].
+// Send sends a message to a run, as [fleet.Fleet.Send] does. The run keeps it in its journal, in order, for its [Receive].
+//
+// A message that comes before the run's start is parked for the time being. The run fetches it, at the latest when it
+// first waits for a message. But if the id has finished before, the message is a stray: see [fleet.WithStraysParked].
+//
+// So is one that comes after the run's end, or was not received by then. A run that has failed keeps those instead, and
+// gets them if it is mended or restarted.
+//
+// A message beyond the limits of [WithJournalLimit] is parked, and so are later ones of its name. Mend the run once it has room.
 func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], id string, message Message[T], value T, opts ...fleet.SendOption) *actor.DoneFuture {
 	if workflow == nil {
 		return actor.Failed[struct{}](errNoWorkflow)
@@ -50,7 +56,11 @@ func Send[T, In, Out any](ctx context.Context, workflow *fleet.Method[In, Out], 
 // [ErrTimeout] if none arrives within timeout, or [ErrCancelled]. With a timeout of 0 it takes only a
 // message that was sent already. To wait without a timeout, use [Expect].
 //
-// A message that does not decode into T is parked with the error, and the next one is taken.
+// A message that was sent before the timeout counts, even if it is handled later. One that was sent after it stays for
+// the next Receive of its name. So take approvals with [Answer], which can turn a late one away.
+//
+// A message that does not decode into T is parked with the error, and the next one is taken. Mend the run once the
+// code can read it.
 func Receive[T any](r *Run, message Message[T], timeout time.Duration) (T, error) {
 	f, isNew := expect(r, message)
 	if isNew {

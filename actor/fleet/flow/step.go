@@ -14,6 +14,9 @@ import (
 // stored never runs again. One that is interrupted does, with the same key: pass that on as an idempotency
 // key. do must not use r, nor change variables of the workflow, since replays skip it.
 //
+// A crash or an outage of the database can interrupt a step. So can [fleet.Fleet.Resume], while several steps execute.
+// [fleet.Fleet.Suspend] lets executing steps finish.
+//
 // Errors and panics are retried as a handler's are, with [fleet.Permanent], [fleet.Again] and the options
 // [fleet.WithMaxAttempts], [fleet.WithRetryPause], [fleet.WithBackoff] and [fleet.WithTimeout]. With [fleet.WithHalt], a step that
 // runs out of attempts parks the run instead of returning its error. Cheap steps may have [WithSharedCommit].
@@ -58,6 +61,21 @@ func Go[T any](r *Run, name string, do func(ctx context.Context, key string) (T,
 // and may have the name of the step that it undoes. One that fails for good parks the run.
 //
 // A step that fails may have taken effect. To cover that, call Undo before it, and undo by [Run.NextKey].
+//
+// A refund must not come before its charge. So the run first stops or awaits what it has under way, including the losers
+// of [First] and futures that were cancelled:
+//
+//   - A step that executes has its context cancelled, and is awaited. One in backoff is not tried again.
+//   - A child is cancelled, and awaited.
+//   - A call is withdrawn or awaited: see [Call].
+//   - A child or call that has not begun is discarded after 5 seconds, if its definition is paused or has no worker.
+//     One that has begun needs a worker.
+//
+// A step, child or call that succeeds all the same returns its result.
+//
+// A run cannot wait for what has no reply: events that its steps have sent, messages that wait for a publisher, and the
+// children that a successful child has left running. These may take effect after the compensation. Use [Call] instead.
+// Or send the compensation by the same route, to the same id or publisher, so that it arrives after them.
 func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error, opts ...fleet.Option) {
 	r.register(name, undo, false, opts)
 }

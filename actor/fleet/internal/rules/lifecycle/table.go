@@ -1,6 +1,6 @@
 // Package lifecycle decides what an event or an operator's action does to an execution, by its
 // [record.Phase]. It has no I/O, clock or lock: executors and package control carry its verdicts out.
-// docs/lifecycle.md shows the table, and a test keeps the two equal.
+// table.md shows the table, and a test keeps the two equal.
 //
 // Some verdicts depend on more than the phase, and each of those has a rule in a file of its own:
 //

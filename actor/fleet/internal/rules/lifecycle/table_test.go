@@ -25,7 +25,7 @@ func TestDocsShowTheTable(t *testing.T) {
 		}
 		return string(text)
 	}
-	page, design, want := read("docs/lifecycle.md"), read("DESIGN.md"), "| input |"
+	page, want := read("actor/fleet/internal/rules/lifecycle/table.md"), "| input |"
 	for p := range record.Phases {
 		want += fmt.Sprintf(" %v |", p)
 	}
@@ -35,15 +35,15 @@ func TestDocsShowTheTable(t *testing.T) {
 		for p, v := range row {
 			want += " " + string(v) + " |"
 			if !strings.Contains(page, "\n| "+string(v)+" | ") {
-				t.Errorf("docs/lifecycle.md does not explain %q, the verdict on %s when %v", v, inputNames[in], record.Phase(p))
+				t.Errorf("table.md does not explain %q, the verdict on %s when %v", v, inputNames[in], record.Phase(p))
 			}
 		}
 		want += "\n"
 	}
 	if !strings.Contains(page, "\n\n"+want+"\n") {
-		t.Errorf("docs/lifecycle.md lacks this table:\n%s", want)
+		t.Errorf("table.md lacks this table:\n%s", want)
 	}
-	if parts := strings.Split(page, "```"); len(parts) < 3 || !strings.Contains(design, parts[1]) {
+	if parts := strings.Split(read("docs/lifecycle.md"), "```"); len(parts) < 3 || !strings.Contains(read("DESIGN.md"), parts[1]) {
 		t.Error("DESIGN.md and docs/lifecycle.md do not have the same picture")
 	}
 }

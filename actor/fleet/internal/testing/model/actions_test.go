@@ -30,7 +30,7 @@ func after(worlds []*world, a action) []*world {
 	return settle(worlds)
 }
 
-// act does what senders and operators do, by "Operations around the first event" in docs/lifecycle.md.
+// act does what senders and operators do, by "Operations around the first event" in rules/lifecycle/table.md.
 func (w *world) act(a action) {
 	if a.verb.takesTime() {
 		w.epoch, w.frozen = w.epoch+1, true

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// What an event does in each phase: docs/lifecycle.md.
+// What an event does in each phase: rules/lifecycle/table.md.
 
 func (e event) creates() bool { return e.kind == sent && !e.note && !e.withdrawn && !e.joined }
 

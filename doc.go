@@ -1,0 +1,72 @@
+// Package quorate is the front page of Quorate, a library for work that must outlive its process: background jobs,
+// workflows, and long-lived records such as orders. It keeps them in SQLite, PostgreSQL or rqlite. It retries what
+// fails, and when a process dies, the others take over.
+//
+// This package has no code. Most programs import package fleet and one engine.
+//
+// # A job
+//
+// Open a fleet, define the job, and call Run in each process that should do the work. Any process can send.
+//
+//	f, err := fleet.Open(ctx, sqlite.File("fleet.db"))
+//	if err != nil {
+//		return err
+//	}
+//	defer f.Close(context.Background())
+//	welcome := fleet.Job(f, "welcome", func(ctx context.Context, user string) (string, error) {
+//		return mail(ctx, fleet.Current(ctx).Key, user)
+//	})
+//	go func() { log.Print(f.Run(ctx)) }()
+//	_, err = welcome.Send(ctx, fleet.NewID(), "ann").Await(ctx)
+//
+// The job is stored when Await returns. It runs at least once, so it passes its idempotency key on.
+//
+// # A workflow
+//
+// A workflow is a sequence of steps and waits, written as one function. After a crash or a deployment it goes on
+// behind the last step that was stored.
+//
+//	trials := flow.Define(f, "trial", func(r *flow.Run, user string) (string, error) {
+//		if err := flow.Sleep(r, "free month", 30*24*time.Hour); err != nil {
+//			return "", err
+//		}
+//		return flow.Do(r, "charge", func(ctx context.Context, key string) (string, error) {
+//			return charge(ctx, key, user)
+//		})
+//	})
+//
+// # Packages
+//
+// To write the work:
+//
+//   - [github.com/quorate/quorate/actor/fleet] has jobs, handlers, calls, timers, schedules and limits.
+//   - [github.com/quorate/quorate/actor/fleet/flow] has workflows.
+//   - [github.com/quorate/quorate/actor/fleet/fleettest] runs both in fake time, for your tests.
+//   - [github.com/quorate/quorate/actor/fleet/fleethttp] serves them over HTTP.
+//
+// To store it, choose an engine:
+//
+//   - [github.com/quorate/quorate/store/sqlite] needs neither a server nor cgo.
+//   - [github.com/quorate/quorate/store/postgres] is for PostgreSQL 14 or later.
+//   - [github.com/quorate/quorate/client] is for a cluster of rqlite.
+//
+// To operate it:
+//
+//   - [github.com/quorate/quorate/client/quorate] is the CLI, which also serves the web UI.
+//   - [github.com/quorate/quorate/actor/fleet/monitor] is that web UI, for a server of your own.
+//   - [github.com/quorate/quorate/actor/fleet/health] answers probes.
+//   - [github.com/quorate/quorate/actor/telemetry] reports to OpenTelemetry.
+//   - [github.com/quorate/quorate/client/quoratevet] checks the code of workflows.
+//
+// The layers below the fleet also work on their own:
+//
+//   - [github.com/quorate/quorate/actor] is an asynchronous store of versioned records.
+//   - [github.com/quorate/quorate/store] is the same store, with calls that block.
+//   - [github.com/quorate/quorate/store/coordination] has locks and leader election.
+//   - [github.com/quorate/quorate/store/workspace] has event logs.
+//
+// # The manual
+//
+// The repository's README has a whole program, and docs/README.md is the index of the guides. Read docs/traps.md before
+// you go to production.
+package quorate

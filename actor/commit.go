@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -18,7 +19,7 @@ import (
 //	  │ Cancel, the time limit, or a Close that gives up ─────────────────────────▶ not applied, never sent
 //	  │ the older write took the same version, or was its base and lost ──────────▶ ConflictError, never sent
 //	  ▼
-//	in flight: one transaction for the whole batch
+//	in flight: one transaction for the whole batch, with the commits that were built on it (chain.go)
 //	    the time limit passes, and the engine does not answer even then ──────────▶ UnknownError
 //
 // A request ends when the first of its writes reaches its time limit, and the others are sent again. So the engine,
@@ -35,6 +36,10 @@ type CommitFuture struct {
 // Next returns the execution as it will be once the commit is won, to build the
 // next commit on without waiting. If the commit loses, whatever is built on it
 // loses too. It returns nil if the commit was invalid.
+//
+// Commits of such a chain that wait together share a request, up to 64 of them, unless they have statements of
+// [store.Commit.Exec]. Each has its own version and verdict. If the answer is lost for good, each is unknown.
+// [Store.Settle] works for any of them; [store.Store.Resolve] knows only the last two that were applied, which prove those before.
 func (f *CommitFuture) Next() *store.Execution {
 	if f.sent.w == nil {
 		return nil
@@ -73,12 +78,7 @@ func (f *doneFuture) settle(err error, unseen *round) bool {
 func newCommits(st *store.Store, o *options, ws *watchers) (*writes[*store.Write], error) {
 	return newWrites(o, st.Traits(), st.TimeLimit(), cmp.Or(o.writeInFlight, st.Traits().Writers), troubleOf(st.Engine()), writer[*store.Write]{
 		apply: func(ctx context.Context, writes []*store.Write, report func(int, error)) {
-			st.Apply(ctx, writes, func(i int, err error) {
-				if err == nil {
-					ws.sent(writes[i])
-				}
-				report(i, err)
-			})
+			st.Apply(ctx, writes, ws.reporting(writes, report))
 		},
 		id: func(w *store.Write) string {
 			if w == nil {
@@ -93,7 +93,28 @@ func newCommits(st *store.Store, o *options, ws *watchers) (*writes[*store.Write
 			return &engine.Error{Op: "write", Outcome: engine.Unknown, Err: why}
 		},
 		overtaken: (*store.Write).Overtaken,
+		chains:    reportingChains{hidden.Of(st), ws},
 	})
+}
+
+// reportingChains tells the watchers what chains have sent.
+type reportingChains struct {
+	chainer[*store.Write]
+	ws *watchers
+}
+
+func (c reportingChains) ApplyChains(ctx context.Context, writes []*store.Write, report func(int, error)) {
+	c.chainer.ApplyChains(ctx, writes, c.ws.reporting(writes, report))
+}
+
+// reporting returns a report that first tells the watchers what a write has sent.
+func (ws *watchers) reporting(writes []*store.Write, report func(int, error)) func(int, error) {
+	return func(i int, err error) {
+		if err == nil {
+			ws.sent(writes[i])
+		}
+		report(i, err)
+	}
 }
 
 // Commit stores one step of an execution, all of it or nothing, and returns the

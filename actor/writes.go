@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/batcher"
 	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -36,6 +37,8 @@ type writer[W any] struct {
 	// overtaken returns the error that next is bound to meet now that earlier has
 	// ended with err, or nil. It may be nil.
 	overtaken func(next, earlier W, err error) error
+	// chains may be nil.
+	chains chainer[W]
 }
 
 // sending is a write on its way, and part of its future.
@@ -49,6 +52,9 @@ type sending[W any] struct {
 	verdict error  // for what is queued behind it
 	told    uint64 // what lane.told became with the verdict
 	future  resolver
+
+	// mayBeApplied tells that it was sent in a chain without a definite answer, although it may be queued again.
+	mayBeApplied atomic.Bool
 }
 
 // resolver is the future of a write.
@@ -93,6 +99,9 @@ func newWrites[W any](o *options, traits engine.Traits, limit time.Duration, inF
 	}
 	var err error
 	l.b, err = batcher.New(cfg)
+	if err == nil && to.chains != nil {
+		hidden.Of(l.b).Chain(func(next, earlier *sending[W]) bool { return to.chains.Follows(next.w, earlier.w) })
+	}
 	return l, err
 }
 
@@ -124,10 +133,12 @@ func (s *sending[W]) settle(err error) {
 	s.lane.failures.report(s.ctx, Failure{Op: s.op, ID: s.lane.id(s.w), Err: err}, s.future.settle)
 }
 
-// drop settles a write that was not sent and never will be.
+// drop settles a write that leaves the queue.
 func (s *sending[W]) drop(err error) {
 	switch {
 	case errors.Is(err, store.ErrConflict): // it was overtaken
+	case s.mayBeApplied.Load():
+		err = s.pending(err)
 	case errors.Is(err, batcher.ErrExpired):
 		err = notApplied(s.op, s.lane.trouble.explain(errQueuedTooLong))
 	default:
@@ -141,7 +152,8 @@ func (s *sending[W]) drop(err error) {
 }
 
 func (s *sending[W]) cancel() bool {
-	if !s.lane.b.Withdraw(&s.ticket, ErrCancelled) {
+	// The flag is read again, since the write may have left its flight in between.
+	if s.mayBeApplied.Load() || !s.lane.b.Withdraw(&s.ticket, ErrCancelled) || s.mayBeApplied.Load() {
 		return false
 	}
 	s.settle(notApplied(s.op, ErrCancelled)) // if it was not even queued
@@ -168,7 +180,11 @@ type flight[W any] struct {
 }
 
 func (l *writes[W]) flush(ctx context.Context, batch []*batcher.Ticket[*sending[W]]) {
-	(&flight[W]{lane: l, batch: batch, ctx: ctx, left: batch, stage: heldup.Stage{State: heldup.First, Batch: true}}).fly()
+	f := &flight[W]{lane: l, batch: batch, ctx: ctx, left: batch, stage: heldup.Stage{State: heldup.First, Batch: true}}
+	if hidden.Of(l.b).HasChains(batch) {
+		f.flyChains()
+	}
+	f.fly()
 }
 
 // fly sends the batch until each write has a verdict, is taken aside, or its time limit has passed.

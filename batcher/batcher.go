@@ -96,11 +96,12 @@ type Ticket[T any] struct {
 	// order.
 	Joins bool
 
-	state    state
-	overdue  bool
-	detached bool
-	deadline time.Time
-	links    [chains]links[T]
+	state      state
+	isFollower bool // in flight with the item before it: see chain.go
+	overdue    bool
+	detached   bool
+	deadline   time.Time
+	links      [chains]links[T]
 }
 
 // Deadline is when the item's time limit passes. It is the zero time if there is
@@ -126,6 +127,8 @@ type Batcher[T any] struct {
 	cfg   Config[T]
 	ctx   context.Context // for Flush; ends when Close gives up
 	abort context.CancelCauseFunc
+
+	follows func(next, earlier T) bool // may be nil: see chain.go
 
 	mu      sync.Mutex
 	classes [classes]class[T]     // by size

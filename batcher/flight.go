@@ -53,6 +53,9 @@ func (b *Batcher[T]) take(f *flight[T]) bool {
 		}
 		t = next
 	}
+	if b.follows != nil {
+		batch, bytes = b.addFollowers(batch, bytes, kind)
+	}
 	clear(batch[len(batch):cap(batch)])
 	f.batch = batch
 	if len(batch) == 0 {

@@ -14,7 +14,12 @@ import (
 // write of the same execution, has ended with err; nil if w may still win. w must
 // not have been sent yet. Sending it could only cost a request.
 func (w *Write) Overtaken(earlier *Write, err error) error {
-	if !w.IsCommit() || !earlier.IsCommit() || w.rows.Uncertain {
+	if !w.IsCommit() || !earlier.IsCommit() {
+		return nil
+	}
+	// One that was sent in a chain may have won, but not if the commit before it has failed.
+	followsFailure := err != nil && (bridge{}).Follows(w, earlier)
+	if w.rows.Uncertain && !followsFailure {
 		return nil
 	}
 	lost := &ConflictError{ID: w.rows.ID, Expected: w.rows.Base, Found: earlier.rows.Base + 1, token: earlier.rows.Token}

@@ -111,10 +111,12 @@ func (w *Write) again() *Write {
 	if b := commit.Beside; b != nil {
 		commit.Beside = &plan.Beside{SideRows: b.SideRows}
 	}
-	return &Write{
+	second := &Write{
 		rows: plan.Write{Kind: w.rows.Kind, Uncertain: true, ID: w.rows.ID, Token: w.rows.Token, Commit: &commit},
 		size: w.size, state: w.state, settles: true,
 	}
+	second.later.Store(w.later.Load())
+	return second
 }
 
 // seen is what a row says about the commits made to it.
@@ -142,7 +144,7 @@ func (w *Write) verdict(row seen) verdict {
 	c := w.rows.Commit
 	atBase := row.version == c.Base && c.Base > 0
 	switch {
-	case row.version != NoVersion && (row.token == w.rows.Token || row.before == w.rows.Token):
+	case row.version != NoVersion && (row.token == w.rows.Token || row.before == w.rows.Token || w.hasWonWithLater(row)):
 		return verdictWon
 	case row.invalid:
 		return verdictUnclear

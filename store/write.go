@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 	"unicode/utf8"
 
@@ -35,6 +36,8 @@ type Write struct {
 	// caller's.
 	state *Execution
 	sends *[]InboxEntry // what goes into the inbox, or nil
+	// later has the tokens of the commits that were sent behind this one in a chain: see chain.go.
+	later atomic.Pointer[[]string]
 }
 
 // Key returns the execution whose writes keep their order, or "" for writes

@@ -1,0 +1,43 @@
+package actor
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/batcher"
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/hidden"
+)
+
+// chainer is a store beneath that can send several writes of one key in a request: see chain.go in package store.
+type chainer[W any] interface {
+	Follows(next, earlier W) bool
+	ApplyChains(ctx context.Context, ws []W, report func(i int, err error))
+	MayBeApplied(w W) bool
+}
+
+// flyChains sends the chains of a batch. What it leaves to fly has one write of a key at most, or sends that join. The writes
+// behind that one wait in the queue again, where its verdict may take them along.
+func (f *flight[W]) flyChains() {
+	l := f.lane
+	ws := make([]W, len(f.batch))
+	for i, t := range f.batch {
+		ws[i], t.Item.verdict = t.Item.w, errNoVerdict
+	}
+	var cancel context.CancelFunc
+	f.request, cancel = l.limited(f.ctx, f.batch)
+	defer cancel()
+	l.chains.ApplyChains(heldup.With(f.request, f.stage, nil), ws, f.report)
+
+	isDone := func(s *sending[W]) bool { return s.verdict != errNoVerdict }
+	for _, t := range f.batch {
+		t.Item.mayBeApplied.Store(!isDone(t.Item) && l.chains.MayBeApplied(t.Item.w))
+	}
+	f.batch = hidden.Of(l.b).Unchain(f.batch, isDone)
+	var left []*batcher.Ticket[*sending[W]]
+	for _, t := range f.batch {
+		if !isDone(t.Item) {
+			left = append(left, t)
+		}
+	}
+	f.left, f.again = left, nil
+}

@@ -1,0 +1,221 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/replicated"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// A chain is commits of one execution, each built on [Write.Next] of the one before. Chains share a request in
+// rounds: the first commit of each, then the second, and so on. Each round has the statements that it would have as a request of its
+// own. A commit tests the token of the one before, so it wins only if that one has.
+//
+// This is only a shortcut for commits that win. The first of a chain that has not goes through Apply, which knows each way
+// to fail. That has to learn one thing: the row of a chain that was applied has the tokens of its last commits, which prove
+// the earlier ones. So a commit remembers those that were sent behind it.
+
+// canChain reports whether a write may be in such a request. The application's statements need their own guard, and on PostgreSQL their own session.
+func (w *Write) canChain() bool {
+	return w.IsCommit() && !w.settles && !w.rows.HasStatements() && !w.rows.IsAhead()
+}
+
+// Follows reports whether next may be sent with earlier, as the next link of a chain.
+func (bridge) Follows(next, earlier *Write) bool {
+	return next.canChain() && earlier.canChain() && next.rows.BaseKnown && next.rows.BaseToken == earlier.rows.Token
+}
+
+// MayBeApplied reports whether a request with the write has ended without a definite answer.
+func (bridge) MayBeApplied(w *Write) bool { return w.rows.Uncertain }
+
+// hasWonWithLater reports whether a row has the token of a commit that was sent behind this one in a chain.
+func (w *Write) hasWonWithLater(row seen) bool {
+	later := w.later.Load()
+	return later != nil && (slices.Contains(*later, row.token) || slices.Contains(*later, row.before))
+}
+
+// ApplyChains sends the commits among writes, of which those of one execution follow each other. It reports those that
+// have won, and if ctx ends, all of them. The others are left for Apply, one of each execution at a time.
+func (b bridge) ApplyChains(ctx context.Context, writes []*Write, report func(i int, err error)) {
+	s := b.s
+	rounds := roundsOf(writes)
+	if s.onRequest != nil {
+		var done func()
+		report, done = s.observeBatch(len(slices.Concat(rounds...)), report)
+		defer done()
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, s.timeLimit, failure.ErrTimeout)
+	defer cancel()
+	a := &applying{s: s, ctx: ctx, report: report}
+	for len(rounds) > 0 {
+		rounds = a.runRounds(rounds)
+	}
+}
+
+// roundsOf sorts commits into rounds, and tells each the tokens of those behind it.
+func roundsOf(writes []*Write) (rounds [][]*Write) {
+	tokens := make(map[string][]string)
+	for i, w := range writes {
+		if !w.canChain() {
+			continue
+		}
+		round := len(tokens[w.rows.ID])
+		if round == len(rounds) {
+			rounds = append(rounds, nil)
+		}
+		w.at = int32(i)
+		rounds[round], tokens[w.rows.ID] = append(rounds[round], w), append(tokens[w.rows.ID], w.rows.Token)
+	}
+	for i, round := range rounds {
+		for _, w := range round {
+			later, earlier := tokens[w.rows.ID][i+1:], w.later.Load()
+			isLongerOneOpen := w.rows.Uncertain && earlier != nil && len(*earlier) > len(later)
+			if len(later) > 0 && !isLongerOneOpen {
+				w.later.Store(&later)
+			}
+		}
+	}
+	return rounds
+}
+
+// runRounds sends rounds in one request. If a later one has undone it, runRounds returns those before, which are worth another.
+func (a *applying) runRounds(rounds [][]*Write) (again [][]*Write) {
+	s, all := a.s, slices.Concat(rounds...)
+	plans := make([]*plan.Plan, len(rounds))
+	for i, round := range rounds {
+		plans[i] = a.planOf(round)
+	}
+	err := a.sendRounds(plans)
+	refused, isRefused := errors.AsType[*engine.StatementError](err)
+	switch {
+	case err == nil:
+		var lost []*Write
+		for _, w := range all {
+			if w.rows.Won {
+				a.won(w)
+			} else {
+				lost = append(lost, w)
+			}
+		}
+		a.lookForWinners(lost, nil)
+	case engine.OutcomeOf(err) != engine.NotApplied:
+		s.counters.unknown.Add(1)
+		markUncertain(all)
+		a.lookForWinners(all, err)
+	case isRefused:
+		// This may be the answer to a second copy of the request.
+		if noneHasWon := a.lookForWinners(all, err); noneHasWon {
+			return rounds[:roundOf(plans, refused.Index)]
+		}
+	default:
+		a.reportIfOver(all, err)
+	}
+	return nil
+}
+
+// sendRounds sends plans in one transaction. Without an error, each of their commits knows whether it won.
+func (a *applying) sendRounds(plans []*plan.Plan) error {
+	var stmts []engine.Statement
+	for _, p := range plans {
+		stmts = append(stmts, p.Statements...)
+	}
+	if n, ok := a.s.eng.(engine.Notifier); ok && slices.ContainsFunc(plans, (*plan.Plan).Sends) {
+		stmts = append(stmts, n.Notification(InboxChannel))
+	}
+	results, err := a.s.eng.Exec(a.ctx, stmts)
+	if err != nil {
+		return err
+	}
+	if len(results) != len(stmts) {
+		return errNoVerdicts()
+	}
+	for _, p := range plans {
+		if !p.Read(results[:len(p.Statements)]) {
+			return errNoVerdicts()
+		}
+		results = results[len(p.Statements):]
+	}
+	return nil
+}
+
+// roundOf returns the plan that has a statement, or 0.
+func roundOf(plans []*plan.Plan, statement int) int {
+	for i, p := range plans {
+		statement -= len(p.Statements)
+		if statement < 0 {
+			return i
+		}
+	}
+	return 0
+}
+
+// lookForWinners reports the commits that have won by an earlier request, or by one whose answer was lost. cause is the error of the last.
+func (a *applying) lookForWinners(batch []*Write, cause error) (noneHasWon bool) {
+	if len(batch) == 0 {
+		return true
+	}
+	ctx := a.ctx
+	ids := make([]string, len(batch))
+	for i, w := range batch {
+		ids[i] = w.rows.ID
+	}
+	if slices.ContainsFunc(batch, func(w *Write) bool { return w.rows.Uncertain }) {
+		ctx = replicated.Require(ctx)
+	}
+	slices.Sort(ids)
+	rows, err := a.s.look(ctx, slices.Compact(ids))
+	if err != nil {
+		markUncertain(batch)
+		a.reportIfOver(batch, errors.Join(cause, err))
+		return false
+	}
+	noneHasWon = true
+	for _, w := range batch {
+		if row, there := rows[w.rows.ID]; there && w.verdict(row) == verdictWon {
+			a.s.counters.recovered.Add(1)
+			a.won(w)
+			noneHasWon = false
+		}
+	}
+	return noneHasWon
+}
+
+// reportIfOver reports commits that have failed with err, if no time is left for another request.
+func (a *applying) reportIfOver(batch []*Write, err error) {
+	if a.ctx.Err() == nil {
+		return
+	}
+	for _, w := range batch {
+		if w.rows.Uncertain {
+			a.reportUnknown(w, UnknownError{}, err)
+		} else {
+			a.report(int(w.at), err)
+		}
+	}
+}
+
+func markUncertain(batch []*Write) {
+	for _, w := range batch {
+		w.rows.Uncertain = true
+	}
+}
+
+// planOf returns the plan of a round, in the form that run would choose.
+func (a *applying) planOf(round []*Write) *plan.Plan {
+	rows := make([]*plan.Write, len(round))
+	uncertain := false
+	for i, w := range round {
+		rows[i] = &w.rows
+		uncertain = uncertain || w.rows.Uncertain
+	}
+	apart := plan.Undoable(rows, &a.s.traits) && (a.s.contention.expected() || uncertain)
+	return plan.Build(rows, &a.s.traits, a.s.traceMax, apart)
+}
+
+func errNoVerdicts() error {
+	return &engine.Error{Op: "exec", Outcome: engine.Applied, Reason: engine.ErrProtocol, Err: errors.New("the results do not tell which commits were won")}
+}

@@ -112,7 +112,8 @@ func TestReplayedLogMakesTheSameDatabase(t *testing.T) {
 				}
 				stmts := statementsOf(t, r.Body)
 				for _, s := range stmts {
-					if m := perNode.FindString(s.SQL); m != "" {
+					isView := strings.HasPrefix(s.SQL, "CREATE VIEW ") // which reads the clock only for its readers
+					if m := perNode.FindString(s.SQL); m != "" && !isView {
 						t.Errorf("%q in %q", m, s.SQL)
 					}
 				}

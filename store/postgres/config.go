@@ -40,6 +40,9 @@ type server struct {
 	// Behind a pooler, the parameters of cfg are divided between the login and each transaction.
 	login, local map[string]string
 
+	probing       probing           // of this end
+	serverProbing map[string]string // the settings for that of the other end
+
 	sources       []string // connection strings that lead to its credentials, the best first
 	givenPassword bool     // the password is not from the password file
 
@@ -87,6 +90,7 @@ func configure(target string, o *options) ([]*server, error) {
 		}
 	}
 	login, local := splitSettings(cfg.RuntimeParams)
+	probing := keys.probing()
 	withoutFile, err := parseConfig(override(target, "passfile", ""))
 	givenPassword := err != nil || withoutFile.Password != ""
 	hosts := hostsOf(cfg)
@@ -104,7 +108,8 @@ func configure(target string, o *options) ([]*server, error) {
 		}
 		// libpq takes each host's own line of the password file, and pgx that of the first.
 		sources := slices.Compact([]string{forFiles(target, cfg, h), forFiles(target, cfg, hosts[0])})
-		servers[i] = &server{cfg: &one, scrub: secretsOf(cfg), login: login, local: local, sources: sources, givenPassword: givenPassword}
+		servers[i] = &server{cfg: &one, scrub: secretsOf(cfg), login: login, local: local, sources: sources, givenPassword: givenPassword,
+			probing: probing, serverProbing: probing.onServer(cfg.RuntimeParams)}
 	}
 	if strings.EqualFold(keys["load_balance_hosts"], "random") {
 		rand.Shuffle(len(servers), func(i, k int) { servers[i], servers[k] = servers[k], servers[i] })
@@ -144,7 +149,12 @@ func (s *server) forSession(pooled bool) *pgconn.Config {
 		cfg.RuntimeParams = s.login
 		return cfg
 	}
-	cfg.RuntimeParams["options"] = strings.TrimSpace("-c quorate.session=on " + cfg.RuntimeParams["options"])
+	// What the login sets outlasts RESET ALL. A proxy that takes options at all passes these on with the others.
+	options := "-c quorate.session=on "
+	for _, name := range slices.Sorted(maps.Keys(s.serverProbing)) {
+		options += "-c " + name + "=" + s.serverProbing[name] + " "
+	}
+	cfg.RuntimeParams["options"] = strings.TrimSpace(options + cfg.RuntimeParams["options"])
 	cfg.RuntimeParams["client_min_messages"] = "warning" // see conn.notice
 	if s.local["lock_timeout"] == "" {
 		cfg.RuntimeParams["lock_timeout"] = lockTimeout()

@@ -67,6 +67,11 @@ type meter struct {
 	net.Conn
 	left  atomic.Int64
 	total atomic.Int64
+
+	heard   atomic.Int64 // when the server last said something, in nanoseconds after born
+	born    time.Time
+	onDead  func()                // called when the kernel has given the connection up
+	severed atomic.Pointer[error] // why the engine has
 }
 
 var errAnswer = fmt.Errorf("the answer is %w", engine.ErrTooLarge)
@@ -77,7 +82,39 @@ func (m *meter) Read(b []byte) (int, error) {
 	}
 	n, err := m.Conn.Read(b)
 	m.charge(n)
-	return n, err
+	if n > 0 {
+		m.heard.Store(int64(time.Since(m.born)))
+	}
+	return n, m.explain(err)
+}
+
+func (m *meter) Write(b []byte) (int, error) {
+	n, err := m.Conn.Write(b)
+	return n, m.explain(err)
+}
+
+// explain returns the error of a read or write, or why the connection was severed.
+func (m *meter) explain(err error) error {
+	if err == nil {
+		return nil
+	}
+	if why := m.severed.Load(); why != nil {
+		return *why
+	}
+	if isDead(err) {
+		m.onDead()
+	}
+	return err
+}
+
+// quietFor returns for how long the server has said nothing.
+func (m *meter) quietFor() time.Duration { return time.Since(m.born) - time.Duration(m.heard.Load()) }
+
+// sever breaks the connection under whoever uses it. It does not block, as closing one of the application's dialer might.
+func (m *meter) sever(why error) {
+	if m.severed.CompareAndSwap(nil, &why) {
+		go m.Close()
+	}
 }
 
 // charge counts bytes, also those that an answer takes in memory only.
@@ -125,11 +162,18 @@ func (c *conn) finish() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.inUse, c.last = false, time.Now()
-	isSpoilt := c.interrupted || c.retired || c.panicked
+	isSpoilt := c.interrupted || c.retired || c.panicked || c.in.severed.Load() != nil
 	if isSpoilt || c.in.total.Load() >= 4*c.maxAnswer {
 		return false
 	}
 	return !c.pg.IsClosed() && !c.pg.IsBusy() && c.pg.TxStatus() == 'I'
+}
+
+// isInUseFor reports whether the call under way began at least that long ago.
+func (c *conn) isInUseFor(d time.Duration) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.inUse && time.Since(c.since) >= d
 }
 
 // wasInterrupted reports whether the call was asked to end.

@@ -3,7 +3,6 @@
 package postgres
 
 import (
-	"net"
 	"runtime"
 	"strings"
 	"syscall"
@@ -15,15 +14,7 @@ import (
 // isCut reports whether the server has closed an idle connection, or has said
 // something that it will close it for. It does not block.
 func isCut(pg *pgconn.PgConn) bool {
-	nc := pg.Conn()
-	for {
-		wrapped, ok := nc.(interface{ NetConn() net.Conn })
-		if !ok {
-			break
-		}
-		nc = wrapped.NetConn()
-	}
-	sc, ok := nc.(syscall.Conn)
+	sc, ok := innermost(pg.Conn()).(syscall.Conn)
 	if !ok {
 		return false
 	}

@@ -59,8 +59,8 @@
 // # Failures of the network
 //
 // A call ends within 200 ms of its context, whatever the server does. A connection that
-// has fallen silent is given up, with the idle ones that may share its fate; without a
-// context, that takes about ten seconds. Of several hosts the primary is used. During a
+// has fallen silent is given up, with the others that may share its fate; without a
+// context, that takes about ten seconds. The server gives it up after the same time, and frees its locks. Of several hosts the primary is used. During a
 // failover calls wait for the new one, for as long as [WithRetryTimeout] allows.
 //
 // # Who is trusted
@@ -114,7 +114,9 @@
 //     ssl_min_protocol_version, ssl_max_protocol_version, channel_binding and require_auth. But the modes prefer
 //     and allow are refused, since they fall back to plain text.
 //   - keepalives, keepalives_idle, keepalives_interval, keepalives_count and tcp_user_timeout replace the engine's
-//     own values, which notice a dead server in about 10 s. They do not apply with [WithDialContext].
+//     own values, which notice a dead server in about 10 s. They do not apply to the connections of [WithDialContext].
+//     The server gets the same values as tcp_keepalives_… and tcp_user_timeout, in place of its own and the role's.
+//     It gets none with keepalives=0, or if the connection string has one of these settings for it.
 //   - These are accepted, and have no effect: target_session_attrs, sslcompression, gsslib, gssencmode=disable or
 //     prefer, and pgx's pool_…, default_query_exec_mode and cache capacities.
 //   - With these [Open] fails with [engine.ErrInvalid], and names the key: sslcrl, sslcrldir, sslkeylogfile,

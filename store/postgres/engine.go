@@ -81,6 +81,9 @@ func connectEngine(ctx context.Context, o *options, servers []*server) (*Engine,
 	e := &Engine{opts: o, lanes: newLanes(o.maxConns)}
 	e.unprepared.Store(o.unprepared)
 	e.pool = newPool(e, servers)
+	if o.unprepared {
+		e.adviseOnPooler()
+	}
 	if err := e.do(ctx, "connect", patient, func(*conn) *failure { return nil }); err != nil {
 		_ = e.Close()
 		return nil, err
@@ -150,6 +153,7 @@ func (e *Engine) Ping(ctx context.Context) error {
 func (e *Engine) foundPooler(why string) {
 	if !e.unprepared.Swap(true) {
 		e.opts.logger.Info("quorate: a pooler is in front of PostgreSQL: statements are no longer prepared", "reason", why)
+		e.adviseOnPooler()
 	}
 }
 

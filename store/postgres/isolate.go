@@ -193,10 +193,7 @@ func (e *Engine) newIsolation(c *conn, l limits, several, mayReset bool) (_ *iso
 		iso.form = lone
 	}
 	given := e.pool.servers[0].local
-	if e.unprepared.Load() {
-		maps.Copy(iso.local, given)
-		iso.local["client_min_messages"] = "warning" // see conn.notice
-	}
+	e.addLoginSettings(iso.local)
 	iso.local["lock_timeout"] = cmp.Or(given["lock_timeout"], "0")
 	if l.lock > 0 {
 		iso.local["lock_timeout"] = millis(l.lock)

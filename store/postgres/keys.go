@@ -3,15 +3,12 @@ package postgres
 import (
 	"cmp"
 	"crypto/tls"
-	"net"
 	"net/netip"
 	"net/url"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
-	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
 
@@ -88,25 +85,6 @@ func (k clientKeys) number(key string, otherwise int) int {
 		return n
 	}
 	return -1
-}
-
-// dialer by default notices within about ten seconds that the other side has fallen silent.
-func (k clientKeys) dialer() *net.Dialer {
-	idle, interval, count := k.number("keepalives_idle", 5), k.number("keepalives_interval", 2), k.number("keepalives_count", 3)
-	d := &net.Dialer{KeepAlive: -1}
-	silence := 10
-	if k["keepalives"] != "0" {
-		d.KeepAliveConfig = net.KeepAliveConfig{Enable: true, Idle: time.Duration(idle) * time.Second, Interval: time.Duration(interval) * time.Second, Count: count}
-		if min(idle, interval, count) > 0 {
-			silence = int(min(int64(idle)+int64(interval)*int64(count)-1, 1<<20)) // less would cut the probes short
-		}
-	}
-	millis := max(0, k.number("tcp_user_timeout", silence*1000))
-	d.Control = func(network, _ string, raw syscall.RawConn) error {
-		setUserTimeout(network, raw, millis)
-		return nil
-	}
-	return d
 }
 
 // limitTLS sets the versions that cfg accepts.

@@ -23,7 +23,7 @@ import (
 // of what the configuration says, and errors are those of [Open].
 //
 //   - Hosts, credentials, TLS, run-time parameters, the dialer and the resolver are the pool's. MaxConnLifetime is
-//     the default of [WithMaxLifetime].
+//     the default of [WithMaxLifetime]. The dialer's TCP connections get the engine's keepalives in place of their own.
 //   - BeforeConnect, AfterConnect and BeforeClose run for each connection, and so do the callbacks of pgconn.Config
 //     other than OnNotification and BuildContextWatcherHandler. They must return when their context ends, which it
 //     does after ConnectTimeout, by default 10 seconds. If BeforeConnect fails, the server counts as unreachable.
@@ -114,9 +114,12 @@ func (m *model) servers(ctx context.Context, o *options) ([]*server, *failure) {
 	if cfg.RuntimeParams == nil {
 		cfg.RuntimeParams = make(map[string]string)
 	}
+	probing := keys.probing()
 	if o.dial != nil {
 		cfg.DialFunc = o.dial
 		cfg.LookupFunc = unresolved
+	} else {
+		cfg.DialFunc = probing.around(cfg.DialFunc)
 	}
 	// The engine sends its own requests to cancel, and ends a context to look at an idle connection.
 	cfg.BuildContextWatcherHandler = func(pg *pgconn.PgConn) ctxwatch.Handler {
@@ -133,7 +136,8 @@ func (m *model) servers(ctx context.Context, o *options) ([]*server, *failure) {
 			one.TLSConfig = tlsFor(h.Host, o.tls)
 			h.isTLSOptional = false
 		}
-		servers = append(servers, &server{place: place, cfg: &one, scrub: secrets, login: atLogin, local: local, pgx: login, isTLSOptional: h.isTLSOptional})
+		servers = append(servers, &server{place: place, cfg: &one, scrub: secrets, login: atLogin, local: local, pgx: login, isTLSOptional: h.isTLSOptional,
+			probing: probing, serverProbing: probing.onServer(cfg.RuntimeParams)})
 	}
 	return servers, nil
 }

@@ -239,7 +239,7 @@ func (p *pool) login(ctx context.Context, s *server) (*conn, *failure) {
 // dial opens a connection to one server, again without settings if that is a pooler.
 func (p *pool) dial(ctx context.Context, s *server) (*conn, error) {
 	pooled := p.e.unprepared.Load()
-	c, err := s.connect(ctx, pooled, p.e.opts, p.discard)
+	c, err := s.connect(ctx, pooled, p)
 	var refusal *pgconn.PgError
 	var why string
 	switch {
@@ -250,7 +250,7 @@ func (p *pool) dial(ctx context.Context, s *server) (*conn, error) {
 	default:
 		return c, err
 	}
-	if c, err = s.connect(ctx, true, p.e.opts, p.discard); err == nil {
+	if c, err = s.connect(ctx, true, p); err == nil {
 		p.e.foundPooler(why)
 	}
 	return c, err
@@ -282,13 +282,7 @@ func (p *pool) put(c *conn) {
 	if silent {
 		// What cut it off may have cut off others too: only those are kept that the
 		// server has answered since.
-		p.idle = slices.DeleteFunc(p.idle, func(other *conn) bool {
-			old := other.last.Before(c.since)
-			if old {
-				p.discard(other)
-			}
-			return old
-		})
+		p.discardIdle(func(other *conn) bool { return other.last.Before(c.since) })
 	}
 	p.mu.Unlock()
 	<-p.slots
@@ -337,6 +331,17 @@ func (p *pool) forget() {
 		p.discard(c)
 	}
 	p.idle = nil
+}
+
+// discardIdle drops some of the idle connections. The caller holds mu.
+func (p *pool) discardIdle(isUseless func(*conn) bool) {
+	p.idle = slices.DeleteFunc(p.idle, func(c *conn) bool {
+		if !isUseless(c) {
+			return false
+		}
+		p.discard(c)
+		return true
+	})
 }
 
 // discard closes a connection in the background, which may take a while if the server

@@ -27,15 +27,22 @@ var (
 	optionEscape = regexp.MustCompile(`(?s)\\(.)`)
 )
 
+// optionSetting returns the setting that a match of optionWord makes, if it makes one.
+func optionSetting(word []string) (name, value string, ok bool) {
+	name, value, ok = strings.Cut(optionEscape.ReplaceAllString(word[2], "$1"), "=")
+	if !ok || word[1] == "" {
+		return "", "", false
+	}
+	return strings.ToLower(strings.ReplaceAll(name, "-", "_")), value, true
+}
+
 // splitSettings divides the parameters of a connection string into those for a pooler's login and
 // those for each transaction.
 func splitSettings(params map[string]string) (login, local map[string]string) {
 	login, local = maps.Clone(params), make(map[string]string)
 	var rest []string
 	for _, m := range optionWord.FindAllStringSubmatch(params["options"], -1) {
-		name, value, ok := strings.Cut(optionEscape.ReplaceAllString(m[2], "$1"), "=")
-		name = strings.ToLower(strings.ReplaceAll(name, "-", "_"))
-		if ok && m[1] != "" && slices.Contains(perTransaction, name) {
+		if name, value, ok := optionSetting(m); ok && slices.Contains(perTransaction, name) {
 			local[name] = value
 		} else {
 			rest = append(rest, m[0])
@@ -83,11 +90,19 @@ func (e *Engine) writeSettings(lockMillis string) []engine.Statement {
 	if given["lock_timeout"] == "" {
 		settings["lock_timeout"] = lockMillis
 	}
-	if e.unprepared.Load() {
-		maps.Copy(settings, given)
-		settings["client_min_messages"] = "warning" // see conn.notice
-	}
+	e.addLoginSettings(settings)
 	return setLocal(settings)
+}
+
+// addLoginSettings adds what a transaction that writes has to set behind a pooler, since the login could not.
+func (e *Engine) addLoginSettings(settings map[string]string) {
+	if !e.unprepared.Load() {
+		return
+	}
+	s := e.pool.servers[0]
+	maps.Copy(settings, s.local)
+	maps.Copy(settings, s.serverProbing)        // the link that fails may be the pooler's own
+	settings["client_min_messages"] = "warning" // see conn.notice
 }
 
 // poolerRefusal recognises the failed logins that waiting does not cure. PgBouncer gives all its

@@ -19,9 +19,10 @@ import (
 const minVersion = 14
 
 // connect opens a connection to this host. It turns every failure, also a panic of the
-// driver, into an error. Discard gets a connection that is of no use, which the driver may
+// driver, into an error. The pool discards a connection that is of no use, which the driver may
 // still be closing.
-func (s *server) connect(ctx context.Context, pooled bool, o *options, discard func(*conn)) (_ *conn, err error) {
+func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, err error) {
+	o := p.e.opts
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.ConnectTimeout)
 	defer cancel()
 	c := &conn{server: s, maxAnswer: o.maxResponse, scrub: s.scrub, log: o.logger, born: time.Now(), statements: newStatements()}
@@ -40,7 +41,7 @@ func (s *server) connect(ctx context.Context, pooled bool, o *options, discard f
 			if err != nil {
 				return nil, err
 			}
-			c.in = &meter{Conn: nc}
+			c.in = &meter{Conn: nc, born: time.Now(), onDead: func() { p.endSiblings(s) }}
 			c.in.left.Store(maxHandshake)
 			return c.in, nil
 		}
@@ -64,7 +65,7 @@ func (s *server) connect(ctx context.Context, pooled bool, o *options, discard f
 	}
 	c.pg.Frontend().SetMaxBodyLen(int(min(o.maxResponse, 1<<30)))
 	if err := s.setUp(ctx, c, pooled, o); err != nil {
-		discard(c)
+		p.discard(c)
 		return nil, err
 	}
 	ready = true

@@ -3,6 +3,7 @@ package pgcluster
 import (
 	"bytes"
 	"context"
+	"errors"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -21,6 +22,26 @@ type Proxy struct {
 	up     context.Context // ends when the link is cut
 	cut    context.CancelFunc
 	loss   *loss // the next one; nil if none is planned
+	tear   *tear // likewise
+	links  map[*link]struct{}
+}
+
+// link is a connection that the proxy forwards.
+type link struct {
+	client, server net.Conn
+	isSilent       atomic.Bool
+}
+
+// silence makes both ends hear nothing more, not even from the kernel.
+func (l *link) silence() error {
+	l.isSilent.Store(true)
+	return errors.Join(silence(l.client), silence(l.server))
+}
+
+// tear is a request that is to arrive in part.
+type tear struct {
+	at   []byte
+	done chan error
 }
 
 // loss is an answer that is to be lost.
@@ -35,7 +56,7 @@ func StartProxy(target string) (*Proxy, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Proxy{Addr: l.Addr().String(), listener: l, target: target}
+	p := &Proxy{Addr: l.Addr().String(), listener: l, target: target, links: make(map[*link]struct{})}
 	p.up, p.cut = context.WithCancel(context.Background())
 	p.tasks.Go(func() {
 		for {
@@ -81,6 +102,50 @@ func (p *Proxy) LoseAnswer(text string) <-chan struct{} {
 	return p.loss.done
 }
 
+// Tear forwards the next request that contains text up to that text. Then its connection drops all packets, as a link
+// does that has failed. The channel tells when that has happened. See [CanSilence].
+func (p *Proxy) Tear(text string) <-chan error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.tear = &tear{at: []byte(text), done: make(chan error, 1)}
+	return p.tear.done
+}
+
+// takeTear returns the planned tear if it is for this request.
+func (p *Proxy) takeTear(request []byte) *tear {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	t := p.tear
+	if t == nil || !bytes.Contains(request, t.at) {
+		return nil
+	}
+	p.tear = nil
+	return t
+}
+
+// Forget drops all packets of the connections that there are, as a NAT does that has forgotten them. New ones work.
+// See [CanSilence].
+func (p *Proxy) Forget() (err error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for l := range p.links {
+		err = errors.Join(err, l.silence())
+	}
+	return err
+}
+
+// track notes a link until the function that it returns is called.
+func (p *Proxy) track(l *link) func() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.links[l] = struct{}{}
+	return func() {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		delete(p.links, l)
+	}
+}
+
 // takeLoss returns the planned loss if it is for this request.
 func (p *Proxy) takeLoss(request []byte) *loss {
 	p.mu.Lock()
@@ -116,11 +181,13 @@ func (p *Proxy) forward(client net.Conn) {
 		return
 	}
 	defer server.Close()
+	both := &link{client: client, server: server}
+	defer p.track(both)()
 	relay := func(from, to net.Conn, passes func([]byte) bool) {
 		defer hangUp()
 		for buf := make([]byte, 64<<10); ; {
 			n, err := from.Read(buf)
-			if err == nil && ctx.Err() == nil && passes(buf[:n]) {
+			if err == nil && ctx.Err() == nil && !both.isSilent.Load() && passes(buf[:n]) {
 				_, err = to.Write(buf[:n])
 			}
 			if err != nil {
@@ -133,6 +200,12 @@ func (p *Proxy) forward(client net.Conn) {
 		relay(client, server, func(request []byte) bool {
 			if l := p.takeLoss(request); l != nil {
 				losing.Store(l)
+			}
+			if t := p.takeTear(request); t != nil {
+				first, _, _ := bytes.Cut(request, t.at)
+				_, err := server.Write(first)
+				t.done <- errors.Join(err, both.silence())
+				return false
 			}
 			return true
 		})

@@ -1,0 +1,146 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"net"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+)
+
+// A link that drops packets tells neither end. So both kernels probe each connection, and give it up after about the
+// same time, which is less than a lease. The server's half matters most: while it waits for the rest of a request it
+// keeps the transaction's locks, and neither its limit for statements nor that for idle transactions applies.
+
+// probing is how a kernel finds out that the other end of a connection has fallen silent.
+type probing struct {
+	keepAlive net.KeepAliveConfig // a negative number leaves the choice to the system
+	// unanswered is for how long what was sent may go without an acknowledgement. Zero leaves that to the system.
+	unanswered time.Duration
+}
+
+// probing by default notices silence within about ten seconds.
+func (k clientKeys) probing() probing {
+	idle, interval, count := k.number("keepalives_idle", 5), k.number("keepalives_interval", 2), k.number("keepalives_count", 3)
+	var p probing
+	silence := 10
+	if k["keepalives"] != "0" {
+		p.keepAlive = net.KeepAliveConfig{Enable: true, Idle: time.Duration(idle) * time.Second, Interval: time.Duration(interval) * time.Second, Count: count}
+		if min(idle, interval, count) > 0 {
+			silence = int(min(int64(idle)+int64(interval)*int64(count)-1, 1<<20)) // less would cut the probes short
+		}
+	}
+	p.unanswered = time.Duration(max(0, k.number("tcp_user_timeout", silence*1000))) * time.Millisecond
+	return p
+}
+
+// dialer returns the engine's own.
+func (k clientKeys) dialer() *net.Dialer {
+	p := k.probing()
+	return &net.Dialer{KeepAlive: -1, KeepAliveConfig: p.keepAlive, Control: func(network, _ string, raw syscall.RawConn) error {
+		setUserTimeout(network, raw, int(p.unanswered.Milliseconds()))
+		return nil
+	}}
+}
+
+// around gives the probing to the connections of the application's dialer, if they show their sockets.
+func (p probing) around(dial pgconn.DialFunc) pgconn.DialFunc {
+	return func(ctx context.Context, network, address string) (net.Conn, error) {
+		nc, err := dial(ctx, network, address)
+		if err != nil {
+			return nil, err
+		}
+		if tcp, ok := innermost(nc).(*net.TCPConn); ok {
+			_ = tcp.SetKeepAliveConfig(p.keepAlive) // as in a net.Dialer, a system may lack some of it
+			if raw, err := tcp.SyscallConn(); err == nil {
+				setUserTimeout("tcp", raw, int(p.unanswered.Milliseconds()))
+			}
+		}
+		return nc, nil
+	}
+}
+
+// innermost returns the connection below TLS and other wrappers.
+func innermost(nc net.Conn) net.Conn {
+	for {
+		wrapped, ok := nc.(interface{ NetConn() net.Conn })
+		if !ok {
+			return nc
+		}
+		nc = wrapped.NetConn()
+	}
+}
+
+// onServer returns the settings that make the server probe likewise. They only make sense together, so there are none
+// if the parameters of the login have one already.
+func (p probing) onServer(params map[string]string) map[string]string {
+	if !p.keepAlive.Enable || hasProbing(params) {
+		return nil
+	}
+	settings := make(map[string]string)
+	for name, n := range map[string]int64{
+		"tcp_keepalives_idle":     int64(p.keepAlive.Idle / time.Second),
+		"tcp_keepalives_interval": int64(p.keepAlive.Interval / time.Second),
+		"tcp_keepalives_count":    int64(p.keepAlive.Count),
+		"tcp_user_timeout":        p.unanswered.Milliseconds(),
+	} {
+		if n > 0 {
+			settings[name] = strconv.FormatInt(n, 10)
+		}
+	}
+	return settings
+}
+
+// hasProbing reports whether the parameters of a login tell the server how to probe.
+func hasProbing(params map[string]string) bool {
+	for name := range params {
+		if strings.HasPrefix(strings.ToLower(name), "tcp_") {
+			return true
+		}
+	}
+	for _, word := range optionWord.FindAllStringSubmatch(params["options"], -1) {
+		if name, _, _ := optionSetting(word); strings.HasPrefix(name, "tcp_") {
+			return true
+		}
+	}
+	return false
+}
+
+// adviseOnPooler names what only the pooler can do, since the server's probes end there. Whether it does so cannot be
+// seen from here.
+func (e *Engine) adviseOnPooler() {
+	e.opts.logger.Info("quorate: the pooler has to notice dead clients, or a link that fails during a commit keeps its rows locked",
+		"pgbouncer", "tcp_keepidle=5 tcp_keepintvl=2 tcp_keepcnt=3 tcp_user_timeout=10000")
+}
+
+var errSiblingDead = errors.New("another connection to the server was found dead, and this one is silent too")
+
+// isDead reports whether the kernel has given a connection up. It names the last routing error, if there was one.
+func isDead(err error) bool {
+	return errors.Is(err, syscall.ETIMEDOUT) || errors.Is(err, syscall.EHOSTUNREACH) || errors.Is(err, syscall.ENETUNREACH)
+}
+
+// endSiblings ends the connections that seem to share the fate of one that was found dead. Otherwise each would take
+// the same time again, counted from its next request.
+//
+// It spares those that have heard from the server lately. It also spares calls that began before the silence did:
+// they may be slow statements, and if not, their own probing is about to end them.
+func (p *pool) endSiblings(dead *server) {
+	silence := dead.probing.unanswered
+	if silence == 0 {
+		return
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	isQuiet := func(c *conn) bool { return c.in.quietFor() >= silence/2 }
+	p.discardIdle(isQuiet)
+	for c := range p.busy {
+		if isQuiet(c) && !c.isInUseFor(silence) {
+			c.in.sever(errSiblingDead)
+		}
+	}
+}

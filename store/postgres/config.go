@@ -51,6 +51,12 @@ type server struct {
 	isTLSOptional bool            // the application would also connect without
 }
 
+// address returns host:port, or the path of a socket.
+func (s *server) address() string {
+	_, address := pgconn.NetworkAddress(s.cfg.Host, s.cfg.Port)
+	return address
+}
+
 // configure turns a connection string into its hosts, in order, and adds its trusted owners
 // to o. No error contains the string, since it may hold a password.
 func configure(target string, o *options) ([]*server, error) {

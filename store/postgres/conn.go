@@ -29,8 +29,10 @@ const (
 type conn struct {
 	pg          *pgconn.PgConn
 	server      *server
-	serverID    string // which database of which running server it was found to reach
-	unsynced    bool   // its commits do not wait for the disk
+	serverID    string   // which database of which running server it was found to reach
+	lineage     lineage  // of that server
+	primary     *primary // that server as the pool knows it; nil until the connection is admitted
+	unsynced    bool     // its commits do not wait for the disk
 	in          *meter
 	maxAnswer   int64
 	scrub       *scrub.Scrubber
@@ -89,6 +91,9 @@ func (m *meter) Read(b []byte) (int, error) {
 }
 
 func (m *meter) Write(b []byte) (int, error) {
+	if why := m.severed.Load(); why != nil {
+		return 0, *why
+	}
 	n, err := m.Conn.Write(b)
 	return n, m.explain(err)
 }

@@ -63,6 +63,10 @@
 // context, that takes about ten seconds. The server gives it up after the same time, and frees its locks. Of several hosts the primary is used. During a
 // failover calls wait for the new one, for as long as [WithRetryTimeout] allows.
 //
+// An engine uses one server at a time, and does not go back to an earlier timeline, which an old primary has. Such a
+// server counts as a restored backup only if it answers in the place of the one that was used, and was started after
+// that one's last answer. If the role may not call pg_control_system and pg_current_wal_lsn, timelines are not compared.
+//
 // # Who is trusted
 //
 // In a schema where several roles may create objects, one of them could create a table

@@ -88,6 +88,9 @@ func connectEngine(ctx context.Context, o *options, servers []*server) (*Engine,
 		_ = e.Close()
 		return nil, err
 	}
+	ctx, cancel := context.WithTimeout(ctx, openingSurvey)
+	defer cancel()
+	e.pool.survey(ctx)
 	return e, nil
 }
 
@@ -329,6 +332,9 @@ func (e *Engine) explain(ctx context.Context, c *conn, f *failure) *failure {
 	}
 	if f.again == moved {
 		e.pool.passOver(c.server)
+	}
+	if f.unconfirmed {
+		e.pool.surveySoon()
 	}
 	switch {
 	case !c.wasInterrupted():

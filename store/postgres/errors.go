@@ -31,6 +31,8 @@ type failure struct {
 	full    bool // a limit of the server, role or database allows no further connection
 	// unknownLock tells that nothing points to another transaction as the holder of the lock that was waited for.
 	unknownLock bool
+	// unconfirmed tells that the server's synchronous standby has not answered.
+	unconfirmed bool
 	// overdue tells that the application's statements have missed their deadline: see limits.
 	overdue bool
 	// ofApplication tells that it is the failure of a statement of the application, or of a trigger that it has deferred.

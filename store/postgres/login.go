@@ -46,8 +46,7 @@ func (s *server) renewed(ctx context.Context, o *options) (*server, *failure) {
 	if o.password != nil {
 		asking, cancel := context.WithTimeout(ctx, s.cfg.ConnectTimeout)
 		defer cancel()
-		_, addr := pgconn.NetworkAddress(s.cfg.Host, s.cfg.Port)
-		password, err := o.password(asking, addr, s.cfg.User)
+		password, err := o.password(asking, s.address(), s.cfg.User)
 		if err != nil {
 			return nil, &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: fmt.Errorf("get the password: %w", s.scrub.Error(err))}
 		}

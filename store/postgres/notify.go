@@ -42,7 +42,8 @@ func (e *Engine) Listen(ctx context.Context, channel string, wake func()) error 
 	}
 }
 
-// listen listens on one connection, until that has said a lot, of which the driver may keep some.
+// listen listens on one connection, until the pool moves to another server or the connection has said a lot, of
+// which the driver may keep some.
 func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) error {
 	if e.unprepared.Load() {
 		return (&failure{outcome: engine.NotApplied, err: fmt.Errorf("%w: a pooler does not deliver notifications", errors.ErrUnsupported)}).toError(op)
@@ -64,6 +65,7 @@ func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) er
 	listening, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(allowed, cancel)()
+	defer context.AfterFunc(c.primary.left, cancel)()
 	defer context.AfterFunc(e.pool.ending, cancel)()
 	err := c.guard(func() error { return e.subscribe(listening, c, channel) })
 	for err == nil {
@@ -81,6 +83,8 @@ func (e *Engine) listen(ctx context.Context, op, channel string, wake func()) er
 		return ended(ctx).toError(op)
 	case allowed.Err() != nil:
 		return noRoom.toError(op)
+	case c.primary.left.Err() != nil:
+		return nil
 	}
 	return c.broken(engine.NotApplied, err).toError(op)
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -19,8 +20,8 @@ const (
 	fullPause = time.Second
 )
 
-// pool holds the connections. It has no goroutine of its own: a connection is checked
-// when it is taken.
+// pool holds the connections, all to one server: see primary.go. It has no lasting goroutine of its own: a connection
+// is checked when it is taken.
 type pool struct {
 	servers []*server
 	e       *Engine
@@ -30,7 +31,9 @@ type pool struct {
 	ending context.Context // ends when the pool closes
 	end    context.CancelFunc
 	users  sync.WaitGroup // calls that have, or wait for, a connection
-	closes sync.WaitGroup // connections that are being closed
+	closes sync.WaitGroup // connections that are being closed, and a survey
+
+	surveying atomic.Bool
 
 	mu     sync.Mutex
 	closed bool
@@ -38,6 +41,9 @@ type pool struct {
 	busy   map[*conn]struct{}
 	first  int  // the server to be tried first
 	known  bool // there was a connection once
+
+	primary *primary // nil until then
+	refused string   // the id of the last old primary that was logged
 
 	reaper    *time.Timer // set while idle connections may have to be closed
 	refusal   failure     // the last one by a full server
@@ -90,6 +96,7 @@ func (p *pool) get(ctx context.Context) (*conn, *failure) {
 		return nil, closedFailure()
 	}
 	c.begin()
+	c.severIfSuperseded() // the pool may have moved since its login
 	p.busy[c] = struct{}{}
 	return c, nil
 }
@@ -228,6 +235,9 @@ func (p *pool) login(ctx context.Context, s *server) (*conn, *failure) {
 	if err != nil {
 		return nil, unreachable(s.scrub, err)
 	}
+	if f := p.admit(c); f != nil {
+		return nil, f
+	}
 	if c.unsynced {
 		p.e.unsynced.Do(func() {
 			p.e.opts.logger.Warn("quorate: synchronous_commit is off, so a crash of PostgreSQL loses acknowledged writes: add synchronous_commit=on to the connection string")
@@ -268,6 +278,10 @@ func (p *pool) put(c *conn) {
 	good, silent := c.finish(), c.isSilent()
 	p.mu.Lock()
 	delete(p.busy, c)
+	if good && !p.e.unprepared.Load() { // a pooler may have led the call elsewhere
+		c.primary.heard = c.last
+	}
+	good = good && c.primary == p.primary
 	switch {
 	case good && !p.closed && len(p.waiting) > 0:
 		p.busy[c] = struct{}{}

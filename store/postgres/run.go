@@ -165,7 +165,7 @@ func (c *conn) run(j *job) (_ []engine.Result, f *failure) {
 		f = c.broken(j.lost, err)
 	}
 	if f == nil && c.unconfirmed {
-		f = &failure{outcome: j.lost, reason: engine.ErrUnavailable, err: errUnconfirmed}
+		f = &failure{outcome: j.lost, reason: engine.ErrUnavailable, err: errUnconfirmed, unconfirmed: true}
 	}
 	if f != nil {
 		return nil, f

@@ -64,7 +64,10 @@ func (s *server) connect(ctx context.Context, pooled bool, p *pool) (_ *conn, er
 		return nil, err
 	}
 	c.pg.Frontend().SetMaxBodyLen(int(min(o.maxResponse, 1<<30)))
-	if err := s.setUp(ctx, c, pooled, o); err != nil {
+	if err = s.setUp(ctx, c, pooled, o); err == nil {
+		err = p.identify(ctx, c)
+	}
+	if err != nil {
 		p.discard(c)
 		return nil, err
 	}

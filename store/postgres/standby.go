@@ -100,5 +100,5 @@ func (e *Engine) awaitStandby(c *conn, server engine.Result, outcome engine.Outc
 
 // notConfirmed does not wrap its cause, which could pass for the refusal of a caller's statement.
 func notConfirmed(outcome engine.Outcome, cause error) *failure {
-	return &failure{outcome: outcome, reason: engine.ErrUnavailable, err: fmt.Errorf("confirm replication: %v", cause)}
+	return &failure{outcome: outcome, reason: engine.ErrUnavailable, unconfirmed: true, err: fmt.Errorf("confirm replication: %v", cause)}
 }

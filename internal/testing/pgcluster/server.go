@@ -107,6 +107,16 @@ func (s *Server) StartStandby(ctx context.Context, mode Mode) (_ *Server, err er
 	return standby, nil
 }
 
+// StartCopy starts a primary from a backup of s, on the same timeline.
+func (s *Server) StartCopy(ctx context.Context) (*Server, error) {
+	restored := &Server{bin: s.bin, password: s.password}
+	err := restored.start(ctx, "pg_basebackup", "--dbname=postgres://quorate@"+s.Addr+"/postgres", "--no-password", "--checkpoint=fast", "--no-manifest")
+	if err != nil {
+		return nil, errors.Join(err, restored.Close())
+	}
+	return restored, nil
+}
+
 // URL returns the superuser's connection string, with the standbys as further hosts. It has a
 // query, so parameters can be appended with "&".
 func (s *Server) URL(standbys ...*Server) string {

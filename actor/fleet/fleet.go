@@ -258,6 +258,9 @@ func (f *Fleet) Run(ctx context.Context) error {
 	}
 	cfg := worker.Config{Lease: f.options.lease, Grace: f.options.grace, Concurrency: f.options.concurrency}
 	cfg.Beside = append(cfg.Beside, f.reportSuccesses)
+	if _, tellsTrouble := f.store.Sync().Engine().(engine.Troubled); tellsTrouble {
+		cfg.Beside = append(cfg.Beside, f.announceFull)
+	}
 	tallies := f.tallies()
 	if len(tallies) > 0 {
 		cfg.Beside = append(cfg.Beside, func(ctx context.Context) { f.reportSums(ctx, tallies) })
@@ -278,8 +281,8 @@ func (f *Fleet) Run(ctx context.Context) error {
 }
 
 // Ready reports whether this process can handle events: nil if [Fleet.Run] is under way and the
-// database accepts its writes. Otherwise it returns [ErrNotRunning] or the engine's error. It
-// blocks for two requests, until ctx ends. Package actor/fleet/health makes an HTTP handler of it.
+// database accepts its writes. Otherwise it returns [ErrNotRunning] or the engine's error, which is
+// [engine.ErrFull] for 10 seconds after a write of this process has met that. It blocks for two requests, until ctx ends. Package actor/fleet/health makes an HTTP handler of it.
 func (f *Fleet) Ready(ctx context.Context) error {
 	f.mu.Lock()
 	life := f.life

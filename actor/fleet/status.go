@@ -35,6 +35,8 @@ type Status struct {
 	Processes, Slots int
 	// Paused tells that [Fleet.Pause] holds it.
 	Paused bool
+	// Full tells that a worker, or this process, has lately had writes refused because the database is full.
+	Full bool `json:",omitempty"`
 	// Cleanup is how the removal of old rows stands. Only [Fleet.Status] fills it in, and what follows.
 	Cleanup Cleanup `json:",omitzero"`
 	// FailingSteps are up to 20, those that hang first. The runs of the others count among Retrying.
@@ -64,6 +66,8 @@ func (s *Status) Stuck(late time.Duration) (why, detail string) {
 	switch {
 	case s.Paused:
 		return "is paused", ""
+	case s.Full:
+		return "the database is full, and refuses writes", ""
 	case s.Processes == 0 && s.Due.N+s.Retrying.N > 0:
 		return "events are due, and no process runs it", ""
 	case s.Late() > late, inboxrow.IsHung(note):
@@ -106,6 +110,10 @@ func (f *Fleet) standing(ctx context.Context) ([]Status, error) {
 	if err != nil {
 		return nil, err
 	}
+	isFull, err := f.lookWhetherFull(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for slots := range shares {
 		backlogs = append(backlogs, store.Backlog{DefinitionID: record.DefinitionOf(slots)})
 	}
@@ -116,7 +124,7 @@ func (f *Fleet) standing(ctx context.Context) ([]Status, error) {
 	for _, b := range backlogs {
 		if name := b.DefinitionID; !listed[name] {
 			share := shares[record.SlotsOf(name)]
-			listed[name], all = true, append(all, Status{Backlog: b, Processes: share.Processes, Slots: share.Taken, Paused: slices.Contains(paused, name)})
+			listed[name], all = true, append(all, Status{Backlog: b, Processes: share.Processes, Slots: share.Taken, Paused: slices.Contains(paused, name), Full: isFull})
 		}
 	}
 	slices.SortFunc(all, func(a, b Status) int { return strings.Compare(a.DefinitionID, b.DefinitionID) })
@@ -401,6 +409,8 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 	switch {
 	case in.Definition.Paused:
 		say("Its definition is paused.")
+	case in.Definition.Full && due:
+		say("The database is full, and refuses writes.")
 	case runParked && next != nil && record.IsHaltedBy(x, next):
 		say("A retry waits for a process to take it.")
 	case runParked && in.Journal.RetryFrom != "":

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cenkalti/backoff/v4"
 
+	failures "github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/base/realtime"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/base/topic"
@@ -31,6 +32,7 @@ type Engine struct {
 	numbered   atomic.Pointer[string] // the serverID whose sequences were last found in order
 	unsynced   sync.Once              // for the warning that commits do not wait for the disk
 
+	fullness   failures.Fullness
 	deferrable atomic.Pointer[deferrable] // nil until a batch needs it
 
 	mu   sync.Mutex
@@ -151,6 +153,10 @@ func (e *Engine) Ping(ctx context.Context) error {
 	}
 	return err
 }
+
+// Trouble returns an error that matches [engine.ErrFull] for 10 seconds after [Engine.Exec] has found the disk full,
+// and otherwise nil.
+func (e *Engine) Trouble() error { return e.fullness.Trouble() }
 
 // foundPooler turns prepared statements off for good.
 func (e *Engine) foundPooler(why string) {

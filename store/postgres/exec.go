@@ -75,6 +75,9 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		if results, f = e.runLimited(c, stmts, limited, stage); f == nil {
 			return nil
 		}
+		if f.code == "53100" { // a configured limit is that of one statement
+			e.fullness.Note(f.toError("exec"))
+		}
 		if crowdedLock < maxCrowdedLock && e.wasCrowded(c, stage, f) {
 			crowdedLock, f.again = max(2*crowdedLock, minCrowdedLock), contended
 			return f

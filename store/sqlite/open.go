@@ -15,6 +15,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3/vfs/memdb"
 
+	failures "github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -36,6 +37,7 @@ type Engine struct {
 	readers     readers
 	checkpoints checkpoints
 	listeners   listeners
+	fullness    failures.Fullness
 
 	closing   atomic.Bool
 	done      chan struct{} // closed when closing begins

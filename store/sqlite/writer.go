@@ -52,10 +52,15 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 		fail = e.writeTogether(ctx, stmts, results)
 	}
 	if fail != nil {
+		e.fullness.Note(fail)
 		return nil, fail
 	}
 	return results, nil
 }
+
+// Trouble returns an error that matches [engine.ErrFull] for 10 seconds after [Engine.Exec] has failed with that,
+// and otherwise nil.
+func (e *Engine) Trouble() error { return e.fullness.Trouble() }
 
 // runAll runs stmts in the open transaction. On an error it returns the index of the
 // statement that failed.

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/tables"
@@ -132,9 +133,14 @@ func (n *News) IsNews(what string) bool {
 }
 
 // CheckWritable reports whether this process may write to its database. Ping alone does not tell:
-// it passes for a file that is open for reading only, and for a user who may only read.
+// it passes for a file that is open for reading only, and for a user who may only read. And a write without rows still
+// fits into a database that is full.
 func (p *Process) CheckWritable(ctx context.Context) error {
-	if err := p.Store.Sync().Engine().Ping(ctx); err != nil {
+	eng := p.Store.Sync().Engine()
+	if err := failure.Full(eng); err != nil {
+		return fmt.Errorf("writes have failed lately: %w", err)
+	}
+	if err := eng.Ping(ctx); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second) // Exec would wait out an outage

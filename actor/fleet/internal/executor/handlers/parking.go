@@ -75,7 +75,7 @@ func (t *Executor) keepParent(start *store.InboxEntry) error {
 
 // commitBeforeParking logs the consequence if the database refuses the commit, since the event is parked all the same.
 func (t *Executor) commitBeforeParking(c *store.Commit, consequence string) error {
-	done, err := t.store.Commit(t.ctx, c).Await(t.ctx)
+	done, err := t.task.Commit(c)
 	if attempt.Refused(err) {
 		t.log.Error(consequence, "definition", t.def.Name, "execution", t.id, "error", err)
 		return nil

@@ -32,6 +32,9 @@ func (t *Executor) commitBatch() (store.Committed, error) {
 	return call.Send.Commit(t.ctx, t.State, &c)
 }
 
+// Persist makes the executor an [attempt.Persister].
+func (t *Executor) Persist(write func() error) error { return t.task.Persist(write) }
+
 // Removing an event is not fenced as a commit is: no version or token tells who has done it. So it takes the place of a
 // commit only where that would store nothing but the job's success, and the reply, which depends on the event's row.
 
@@ -55,7 +58,7 @@ func (t *Executor) dropUnrecorded() error {
 	}
 	// The success counts before the removal, whose outcome may stay unknown. A job that runs again counts again.
 	t.process.Successes.Add(t.def.Name, clock.Now(t.store.Sync().Engine()))
-	if err := t.process.Drop(t.ctx, events, t.batch.commit.Replies); err != nil {
+	if err := t.Persist(func() error { return t.process.Drop(t.ctx, events, t.batch.commit.Replies) }); err != nil {
 		return err
 	}
 	if takesDuplicate {

@@ -163,7 +163,7 @@ func (t *Task) CommitHandled(c *store.Commit) (store.Committed, error) {
 		}
 	}
 	hidden.Of(c).StreamEnd = end
-	committed, err := t.Process.Store.Commit(t.Ctx, c).Await(t.Ctx)
+	committed, err := t.Commit(c)
 	if end > 0 && err == nil && c.Execution.Status.Finished() {
 		t.Process.Streams.Committed(t.ID)
 	} else if end > 0 && attempt.Refused(err) {

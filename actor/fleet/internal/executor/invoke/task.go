@@ -60,7 +60,8 @@ type Task struct {
 
 	call      atomic.Pointer[Call]
 	cancelled atomic.Bool
-	emitter   atomic.Pointer[emitter] // of the last call that has emitted
+	emitter   atomic.Pointer[emitter]            // of the last call that has emitted
+	giveUp    atomic.Pointer[context.CancelFunc] // ends the pauses of the last write that was repeated
 }
 
 // Call returns the handler that runs, or nil.
@@ -71,6 +72,9 @@ func (t *Task) Cancel() {
 	t.cancelled.Store(true)
 	if c := t.call.Load(); c != nil {
 		c.cancel(fault.ErrStopped)
+	}
+	if giveUp := t.giveUp.Load(); giveUp != nil {
+		(*giveUp)()
 	}
 }
 

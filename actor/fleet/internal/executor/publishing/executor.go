@@ -83,8 +83,15 @@ func (t *relay[M]) Handle(events []*store.InboxEntry) attempt.Outcome {
 	return attempt.Outcome{Handled: sent, Err: err}
 }
 
+// Persist makes the executor an [attempt.Persister].
+func (t *relay[M]) Persist(write func() error) error { return t.task.Persist(write) }
+
 func (t *relay[M]) Commit() (_, _ []string, err error) {
-	if _, err = t.task.Process.Store.DropEntries(t.task.Ctx, t.delivered...).Await(t.task.Ctx); err != nil {
+	err = t.Persist(func() error {
+		_, err := t.task.Process.Store.DropEntries(t.task.Ctx, t.delivered...).Await(t.task.Ctx)
+		return err
+	})
+	if err != nil {
 		err = fault.Unreachable(fmt.Errorf("messages that were delivered may come again: %w", err))
 	}
 	return nil, nil, err

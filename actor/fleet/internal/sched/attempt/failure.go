@@ -151,6 +151,19 @@ func (a *Attempt) fail(e *store.InboxEntry, err error) {
 	}
 }
 
+// Persister is an Executor that can repeat a write while the database refuses it for reasons of its own. A failure that
+// is not stored would be tried again at once, as the same attempt.
+type Persister interface {
+	Persist(write func() error) error
+}
+
+func (a *Attempt) persist(write func() error) error {
+	if p, ok := a.Executor.(Persister); ok {
+		return p.Persist(write)
+	}
+	return write()
+}
+
 func (a *Attempt) record(e *store.InboxEntry, f Failure) {
 	next := f.Next(*e, a.Host.Now(), a.Host.Random())
 	if next.Parked {
@@ -163,7 +176,8 @@ func (a *Attempt) record(e *store.InboxEntry, f Failure) {
 		a.result.Sharing, a.result.Hold = sched.Shared, sched.Delegated
 	}
 	a.marked = slices.DeleteFunc(a.marked, func(row *store.InboxEntry) bool { return row.Seq == e.Seq }) // this write replaces its marks
-	if !a.write(&next) {
+	if err := a.persist(func() error { return a.Host.Defer(next) }); err != nil {
+		a.lost(err)
 		next.RetryAt = a.Host.Now() // it keeps its place, and the next task reads what was stored
 		a.result.Changed = append(a.result.Changed, &next)
 		return

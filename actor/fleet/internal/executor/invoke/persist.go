@@ -1,0 +1,46 @@
+package invoke
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/store"
+)
+
+// A task that ends without its write loses what the application's code has done, and the next task calls that code
+// again. A full disk refuses a write at once, so the code would run as often as the scheduler tries. Hence a task
+// repeats the write. The scheduler bounds the tasks that store, and starts no more code beyond that.
+
+// persistence is for how long. A task that stores notices no request to cancel, and the fault may be that of its own
+// SQL, such as a table on a disk of its own.
+const persistence = 2 * time.Minute
+
+// Persist repeats a write that the database refuses for reasons of its own, for as long as the task is
+// entitled to its execution. It returns the last error.
+func (t *Task) Persist(write func() error) error {
+	err := write()
+	if !failure.Passing(err) || t.Scheduled.Direct != nil { // a direct call holds up the sends behind it
+		return err
+	}
+	t.Host.Unreachable(err)
+	ctx, cancel := context.WithTimeout(t.Ctx, persistence)
+	defer cancel()
+	t.giveUp.Store(&cancel)
+	for pauses := retry.Pauses(); failure.Passing(err); err = write() {
+		if !t.Host.Entitled() || !retry.Sleep(ctx, pauses.NextBackOff()) {
+			break
+		}
+	}
+	return err
+}
+
+// Commit is [Task.Persist] for a commit.
+func (t *Task) Commit(c *store.Commit) (committed store.Committed, err error) {
+	err = t.Persist(func() (err error) {
+		committed, err = t.Process.Store.Commit(t.Ctx, c).Await(t.Ctx)
+		return err
+	})
+	return committed, err
+}

@@ -214,6 +214,10 @@ func (a *applying) settle(batch []*Write) {
 			lost = append(lost, w)
 			continue
 		}
+		if w.rows.MayHaveKept() {
+			a.report(int(w.at), ErrConflict)
+			continue
+		}
 		a.won(w)
 	}
 	if len(lost) > 0 {

@@ -208,7 +208,8 @@ type InboxEntry struct {
 	// Err is why the event cannot be read, an [*InvalidDataError]; Event is then empty.
 	Err error
 
-	fingerprint string // of the stored event
+	fingerprint string      // of the stored event
+	basis       *plan.Basis // see [bridge.DecidedOn]
 }
 
 func appendEntries(entries []InboxEntry, sends []Send, rows []plan.Send) []InboxEntry {

@@ -291,7 +291,7 @@ func (w *Write) Sent() []InboxEntry {
 
 // PrepareDrop prepares the removal of entries of the inbox that take no effect. It serves the fleet.
 func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) {
-	rows := make([]plan.InboxRow, len(seqs))
+	rows := make([]plan.Drop, len(seqs))
 	for i, seq := range seqs {
 		rows[i].Seq = seq
 	}
@@ -301,23 +301,23 @@ func (s *Store) PrepareDrop(seqs ...int64) (*Write, error) {
 // PrepareDropEntries is [Store.PrepareDrop], but leaves a row alone that holds another event
 // by now: see [Commit.Take]. It serves the fleet.
 func (s *Store) PrepareDropEntries(entries ...*InboxEntry) (*Write, error) {
-	rows := make([]plan.InboxRow, len(entries))
+	rows := make([]plan.Drop, len(entries))
 	for i, e := range entries {
 		if e == nil {
 			return nil, &InvalidError{Field: fmt.Sprintf("entries[%d]", i), Reason: "is nil"}
 		}
-		rows[i] = e.row()
+		rows[i] = plan.Drop{InboxRow: e.row(), Basis: e.basis}
 	}
 	return s.prepareDrop(rows)
 }
 
-func (s *Store) prepareDrop(rows []plan.InboxRow) (*Write, error) {
+func (s *Store) prepareDrop(rows []plan.Drop) (*Write, error) {
 	if len(rows) > s.limits.MaxRows {
 		return nil, tooLarge("number of events", len(rows), s.limits.MaxRows)
 	}
 	size := 64
 	for _, row := range rows {
-		size += 24 + len(row.Execution) + len(row.Fingerprint)
+		size += 64 + len(row.Execution) + len(row.Fingerprint)
 	}
 	return &Write{rows: plan.Write{Kind: plan.KindDrop, Plain: &plan.Plain{Drops: rows}}, size: int32(size)}, nil
 }

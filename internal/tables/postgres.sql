@@ -3328,7 +3328,7 @@ WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND t.fire_at=ANY(ARRAY[
 SELECT definition AS definition,executions AS executions FROM quorate_demand;
 
 -- drop
-WITH w(seq,id,fingerprint) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
+WITH w(seq,id,fingerprint,version,token) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?))
 DELETE
 FROM quorate_inbox
 WHERE seq=ANY(
@@ -3336,11 +3336,22 @@ WHERE seq=ANY(
     SELECT w.seq
     FROM w
     WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq)
+      AND (
+        w.version<0
+          OR w.version=coalesce(
+            (
+              SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END
+              FROM executions e
+              WHERE e.id=w.id
+            ),
+              0
+          )
+      )
   )
 );
 
 -- drop
-WITH w(seq,id,fingerprint) AS (VALUES (?,?,?))
+WITH w(seq,id,fingerprint,version,token) AS (VALUES (?,?,?,?,?))
 DELETE
 FROM quorate_inbox
 WHERE seq=ANY(
@@ -3348,6 +3359,17 @@ WHERE seq=ANY(
     SELECT w.seq
     FROM w
     WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq)
+      AND (
+        w.version<0
+          OR w.version=coalesce(
+            (
+              SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END
+              FROM executions e
+              WHERE e.id=w.id
+            ),
+              0
+          )
+      )
   )
 );
 

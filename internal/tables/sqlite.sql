@@ -2870,12 +2870,23 @@ DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES (?,?,?));
 SELECT definition AS definition,executions AS executions FROM quorate_demand;
 
 -- drop
-WITH w(seq,id,fingerprint) AS (VALUES (?,?,?))
+WITH w(seq,id,fingerprint,version,token) AS (VALUES (?,?,?,?,?))
 DELETE
 FROM quorate_inbox
 WHERE seq IN (
   SELECT i.seq
   FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND w.id IN ('',CAST(execution_id AS TEXT)) AND instr(event,w.fingerprint)>0
+  WHERE (
+    w.version<0
+      OR w.version=coalesce(
+        (
+          SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END
+          FROM executions e
+          WHERE e.id=w.id
+        ),
+          0
+      )
+  )
 );
 
 -- due events

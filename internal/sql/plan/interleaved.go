@@ -130,8 +130,7 @@ var interleaved = form{
 	journal:    journalInterleaved,
 	need:       needInterleaved,
 	deferEvent: deferWhere(`quorate_inbox.seq=ANY(ARRAY[w.seq]) AND ` + isSameEventPostgres),
-	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq=ANY(ARRAY(SELECT w.seq FROM w`+
-		` WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq)))`),
+	dropEvents: dropPostgres,
 
 	lockExecutions: NewText("lock", `WITH w(id) AS (VALUES {(?)}) SELECT e.id AS id FROM w JOIN executions e ON e.id`+isItsID+
 		` ORDER BY w.id COLLATE "C" FOR NO KEY UPDATE OF e`),

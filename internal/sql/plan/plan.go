@@ -183,12 +183,7 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 		case KindAppend:
 			p.addAppend(w)
 		case KindDrop:
-			for _, row := range w.Drops {
-				if r := w.Reply; r != nil {
-					p.add(replyDropped, w, engine.Int(row.Seq), engine.Text(row.Execution), engine.Text(row.Fingerprint), engine.Text(r.Call), engine.Int(r.Expires), engine.Text(r.Data))
-				}
-				p.add(dropEvents, w, engine.Int(row.Seq), engine.Text(row.Execution), engine.Text(row.Fingerprint))
-			}
+			p.addDrops(w)
 		}
 	}
 	switch p.form {
@@ -413,6 +408,7 @@ func (p *Plan) Read(results []engine.Result) bool {
 		p.assignSeqs(results)
 		p.readCheckpoints(results)
 		p.readAppends(results)
+		p.readDrops(results)
 	}
 	return ok
 }

@@ -82,8 +82,7 @@ var together = form{
 	need:       needTogether,
 	ahead:      aheadTogether,
 	deferEvent: deferWhere(`quorate_inbox.seq=w.seq AND ` + isSameEvent),
-	dropEvents: NewText("drop", `WITH w(seq,id,fingerprint) AS (VALUES {(?,?,?)}) DELETE FROM quorate_inbox WHERE seq IN (SELECT i.seq`+
-		` FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+`)`),
+	dropEvents: dropSQLite,
 }
 
 // isSameEvent compares a row of the inbox with an [InboxRow]. Another service may have bound

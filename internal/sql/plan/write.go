@@ -10,7 +10,7 @@ import (
 // Write is one write as rows of the tables.
 type Write struct {
 	Kind Kind
-	Won  bool // set by [Plan.Read], for commits, checkpoints and rows of streams
+	Won  bool // set by [Plan.Read], for commits, checkpoints, drops and rows of streams
 	// Uncertain is set by the sender when a request that carried this write ended
 	// without a definite answer. From then on a lost compare-and-swap may be this
 	// write's own doing, and is looked into before it is called a conflict.
@@ -175,7 +175,7 @@ type Spawn struct{ Child, RootPath, Context string }
 // Plain is the content of a write that is not a commit. Its kind says which fields count.
 type Plain struct {
 	Seqs  []int64 // acknowledged
-	Drops []InboxRow
+	Drops []Drop
 	Reply *Reply // to the one event of Drops
 	Sends []Send
 	Defer *Deferral

@@ -3,12 +3,14 @@ package process
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/data/source"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -162,6 +164,27 @@ func (p *Process) Drop(ctx context.Context, events []*store.InboxEntry, answers 
 		p.Replies.Check(answers[i].CallID) // another process may have answered first
 	}
 	return first
+}
+
+// DropFor is Drop for events that take no effect because their execution is x. A read may be old, or come from a server
+// that is no longer the primary. So if x is not what is stored, events other than calls stay, and the error is a conflict.
+func (p *Process) DropFor(ctx context.Context, x *store.Execution, events []*store.InboxEntry, answers []store.Reply) error {
+	decided := slices.Clone(events)
+	for i, e := range events {
+		if !record.IsCall(&e.Event) {
+			decided[i] = hidden.Of(p.Store.Sync()).DecidedOn(e, x)
+		}
+	}
+	err := p.Drop(ctx, decided, answers)
+	if !errors.Is(err, store.ErrConflict) {
+		return err
+	}
+	// The store cannot tell that from an event that was gone already, as after a request that was sent twice.
+	left, unread := p.Entries(ctx, Seqs(events), false)
+	if len(left) == 0 {
+		return unread
+	}
+	return err
 }
 
 // completeUnique checks a unique event, and gives it a due time: only such events have an index by execution.

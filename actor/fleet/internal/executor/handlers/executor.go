@@ -162,7 +162,7 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 		return nil, nil, err
 	}
 	if !t.batch.ran {
-		return nil, nil, t.process.Drop(t.ctx, t.batch.events, t.batch.commit.Replies)
+		return nil, nil, t.process.DropFor(t.ctx, t.State, t.batch.events, t.batch.commit.Replies)
 	}
 	if t.def.Trace {
 		if err := t.trace(); err != nil {
@@ -202,9 +202,9 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 	return t.batch.commit.Stops, set, nil
 }
 
-// dropWaiting is Drop for events that wait behind the task's own, which the scheduler then has to forget.
+// dropWaiting is DropFor for events that wait behind the task's own, which the scheduler then has to forget.
 func (t *Executor) dropWaiting(events []*store.InboxEntry, answers []store.Reply) error {
-	err := t.process.Drop(t.ctx, events, answers)
+	err := t.process.DropFor(t.ctx, t.State, events, answers)
 	if err == nil {
 		t.host.Taken(process.Seqs(events))
 	}

@@ -1,0 +1,70 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Drop is an event that is removed without a commit.
+type Drop struct {
+	InboxRow
+	// Basis is nil unless the event has to stay if its execution is no longer as it was read.
+	Basis *Basis
+}
+
+// Basis is an execution as it was read. Version is 0 if there was none, and an empty Token matches any.
+type Basis struct {
+	Version int64
+	Token   string
+}
+
+// anyVersion stands for a drop without a basis.
+const anyVersion = -1
+
+const (
+	dropFrom = `WITH w(seq,id,fingerprint,version,token) AS (VALUES {(?,?,?,?,?)}) DELETE FROM quorate_inbox WHERE `
+	isAsRead = `(w.version<0 OR w.version=coalesce((SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END` +
+		` FROM executions e WHERE e.id=w.id),0))`
+)
+
+var (
+	dropSQLite   = NewText("drop", dropFrom+`seq IN (SELECT i.seq FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+` WHERE `+isAsRead+`)`)
+	dropPostgres = NewText("drop", dropFrom+`seq=ANY(ARRAY(SELECT w.seq FROM w WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq) AND `+isAsRead+`))`)
+)
+
+func (p *Plan) addDrops(w *Write) {
+	for _, row := range w.Drops {
+		seq, id, fingerprint := engine.Int(row.Seq), engine.Text(row.Execution), engine.Text(row.Fingerprint)
+		if r := w.Reply; r != nil {
+			p.add(replyDropped, w, seq, id, fingerprint, engine.Text(r.Call), engine.Int(r.Expires), engine.Text(r.Data))
+		}
+		basis := Basis{Version: anyVersion}
+		if row.Basis != nil {
+			basis = *row.Basis
+		}
+		p.add(dropEvents, w, seq, id, fingerprint, engine.Int(basis.Version), engine.Text(basis.Token))
+	}
+}
+
+// readDrops sets Won if this request has removed all events that the batch drops. Otherwise the counts do not tell which.
+func (p *Plan) readDrops(results []engine.Result) {
+	r := p.of(dropEvents)
+	if r.Count == 0 {
+		return
+	}
+	removed := 0
+	for i := range r.Count {
+		removed += int(results[r.First+i].RowsAffected)
+	}
+	for _, w := range p.writes {
+		if w.Kind == KindDrop {
+			w.Won = removed == r.Len()
+		}
+	}
+}
+
+// MayHaveKept reports whether a write that was applied may have left an event alone because of its basis.
+func (w *Write) MayHaveKept() bool {
+	return w.Kind == KindDrop && !w.Won && slices.ContainsFunc(w.Drops, func(d Drop) bool { return d.Basis != nil })
+}

@@ -24,10 +24,9 @@ import (
 // A run that fails or is cancelled withdraws a call that a compensation may be about, and compensates only after it:
 //
 //   - one that comes after a [Run.Undo];
-//   - one that the function has been waiting for, also in [First], [All] or [AsTheyEnd], if an Undo or [Run.Finally] could
-//     follow, or another run waits for this one;
-//   - one that the function would have awaited later, if an Undo could follow, or another run waits for this one. Dry
-//     runs with invented results find that out, and may miss it.
+//   - one that the function awaits or would have awaited later, if an Undo or [Run.Finally] could follow. Dry runs with
+//     invented results find that out, and miss an Await behind a failure that a step's result has caused;
+//   - any call of a run for which another waits, unless such a dry run succeeds without awaiting or cancelling it.
 //
 // Such a call is dropped if it waits, is in backoff or is parked, and awaited if its handler runs. A workflow that it has
 // begun is cancelled, unless somebody else has started it too: then it is awaited. A withdrawn call gives [ErrCancelled],

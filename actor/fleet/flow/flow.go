@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
-	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/turn"
@@ -38,7 +37,6 @@ type workflow struct {
 
 	sameResult  func(a, b json.RawMessage) bool // whether two results decode to the same value
 	seenMarkers markerSet
-	definedAt   int64 // in this process
 }
 
 // Define adds a workflow to a fleet. Send of the returned method starts a run, and Call also gets its
@@ -74,7 +72,6 @@ func Define[In, Out any](f *fleet.Fleet, name string, run func(r *Run, in In) (O
 		return result, nil
 	}}
 	w.sameResult = decodeAlike[Out]
-	w.definedAt = time.Now().UnixMicro()
 	w.Settings, w.policy = hidden.Of(f).DefineWorkflow(name, opts, w.takeTurn)
 	w.MaxSteps, w.MaxBytes = cmp.Or(w.MaxSteps, 10_000), cmp.Or(w.MaxBytes, 16<<20)
 	start := fleet.NewMethod[In, Out](f, name, fleet.Start)

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"sync"
@@ -23,14 +24,13 @@ import (
 // A process finds out whether its code has a run's marker by dry runs. They invent results for the steps that have not
 // run: first zero values, then others.
 //
-// So two more edits look like old code, and the run waits for another program. One is to delete a marker together
-// with a later step: keep the call of Changed then. The other is to add a step above a marker, if only a particular
-// result of that step leads to the marker. Such a run goes on once another has come to the marker in the same process,
-// or at once if the step has a marker of its own. [Check] finds both.
+// So two more edits may look like old code, and the run then waits for another program. [Check] finds both. One is to
+// delete a marker together with a later step: keep the call of Changed then.
 //
-// A new first step is the exception, if the run has another step above the marker, and had passed the marker when the
-// process defined the workflow: that run goes on. So old code that is started again, as in a rollback, executes its branch
-// too if that is its first step, and dry runs with invented results come to none of the run's steps.
+// The other is to add a step above a marker, if only a particular result of that step leads to the marker. That is safe if
+// an older step stands between the two, and the dry runs come to none of the steps that follow in the other branch.
+// A run knows those steps if there are any, and it has passed the marker with a release after 0.5. Otherwise it goes on
+// once another run has come to the marker in the same process, or at once if the step has a marker of its own.
 func (r *Run) Changed(name string) bool {
 	o, isNew := r.declare(runlog.Change, name)
 	if r.m.seenMarkers.add(runlog.Name(runlog.Change, name, 1)) {
@@ -39,6 +39,8 @@ func (r *Run) Changed(name string) bool {
 	switch {
 	case r.scout != nil && r.scout.denied == o.Entry:
 		return false
+	case r.scout != nil && r.scout.flipped == o.Entry:
+		return !isTrue(o.Entry)
 	case isNew:
 		r.decide(o.Entry)
 	case o.Missed && !r.dry:
@@ -83,7 +85,22 @@ func (r *Run) decide(marker *runlog.Entry) {
 	if passed {
 		marker.After = r.lastStepBefore(from)
 	}
-	r.m.log.succeed(marker, strconv.AppendBool(nil, !passed))
+	marker.Value = strconv.AppendBool(nil, !passed)
+	marker.OtherWay = r.m.otherWay(marker)
+	r.m.log.succeed(marker, marker.Value)
+}
+
+// maxOtherWay is how many steps a marker notes. The first would do, if the same deployment could not have added it.
+const maxOtherWay = 8
+
+// otherWay returns the names of the next steps that a run would have come to if a marker had the other answer.
+func (m *machine) otherWay(marker *runlog.Entry) (names []string) {
+	for _, step := range m.dryRun(nil, &scout{flipped: marker, roams: true}).scout.passed {
+		if name := runlog.BaseName(step); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // oldBranchFrom reports whether the run may have gone past the place of a new marker, and the first place that
@@ -132,32 +149,29 @@ func (r *Run) lacks(marker *runlog.Entry) bool {
 	if !r.m.isOwn(marker) && r.m.seenMarkers.has(marker.Name) {
 		return false
 	}
-	if r.mayStandAbove(marker) {
-		return false
-	}
-	return !r.mayComeTo(marker)
+	return !r.mayComeTo(marker) && !r.mayStandAbove(marker)
 }
 
-// mayStandAbove reports whether the function seems to stand at a new first step, which no invented result gets past.
-// Old code would have come to some step of the run. A process from before the marker was stored gets no such credit,
-// since it is the old one in a rollout.
+// mayStandAbove reports whether the function seems to stand at an added step, which no invented result gets past.
+// It has yet to come to the last step before the marker. Code with only the other branch would be on its way into that.
 func (r *Run) mayStandAbove(marker *runlog.Entry) bool {
 	after, known := r.m.branchAfter(marker)
-	if !known || r.m.definedAt < marker.Began {
+	if !known || len(marker.OtherWay) == 0 {
 		return false
 	}
-	hasStepAbove := false
-	for _, e := range r.m.log.entries {
-		wasAddedAbove := e.Skips > after
-		if !isStep(e) || e.Kind == runlog.Undo || wasAddedAbove { // an Undo may stand on either side of its step
-			continue
+	var last *runlog.Entry
+	for _, e := range r.m.log.entries[:after+1] {
+		if isStep(e) && e.Kind != runlog.Undo { // an Undo may stand on either side of its step
+			last = e
 		}
-		if r.declared[e.Name] != nil || r.mayComeTo(e) {
-			return false
-		}
-		hasStepAbove = hasStepAbove || e.Place <= after
 	}
-	return hasStepAbove
+	if last == nil || r.declared[last.Name] != nil || r.mayComeTo(last) {
+		return false
+	}
+	isOfOtherWay := func(name string) bool { return slices.Contains(marker.OtherWay, runlog.BaseName(name)) }
+	return !slices.ContainsFunc(r.m.roam(""), func(way *Run) bool {
+		return slices.ContainsFunc(way.scout.passed, isOfOtherWay) || slices.ContainsFunc(slices.Collect(maps.Keys(way.declared)), isOfOtherWay)
+	})
 }
 
 // checkMarkers stops code that is about to leave the journal, and might take the other branch of a marker as well.
@@ -281,6 +295,7 @@ func (r *Run) revise(marker *runlog.Entry) {
 	if more > 0 || more == 0 && lacksFewer {
 		marker.Value = []byte("false")
 		marker.After = r.lastStepBefore(marker.Place)
+		marker.OtherWay = nil
 	}
 	marker.Missed = false
 	r.ahead, r.aheadFilled = nil, nil

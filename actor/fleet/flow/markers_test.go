@@ -39,6 +39,10 @@ func takeTurns(t *testing.T, eng engine.Engine, versions ...string) (effects []s
 func TestMarkerBesideOtherEdits(t *testing.T) {
 	for name, c := range map[string]struct{ versions, effects, state string }{
 		"old code begins with its branch":     {"b ?m -card +invoice w | card w", "b invoice", "left"},
+		"old code has only its branch":        {"b ?m -card +invoice +w | card", "b invoice", "left"},
+		"old code has a step more":            {"b ?m -card +invoice +w | c card", "b invoice", "left"},
+		"old code lacks a step below it":      {"b ?m c -card +invoice +w | card", "b c invoice", "left"},
+		"old code ends above it":              {"a b ?m +invoice +w | a", "a b invoice", "left"},
 		"the marker comes first":              {"?m -card +invoice w | card", "invoice", "left"},
 		"a step is added before it":           {"a b ?m -card +invoice w | a card w", "a b invoice", "left"},
 		"a step is added, and no wait shared": {"a b ?m -card +invoice +w | a card", "a b invoice", "left"},
@@ -67,7 +71,7 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 	for _, c := range []struct {
 		name                string
 		verdict, needed     string
-		above               string // what stands above the added step
+		above               string // what stands above the added step, or beside it
 		afterAnotherRun     bool
 		wantResult, effects string
 	}{
@@ -76,7 +80,8 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 		{"one result passes", "fine", "fine", "", false, "invoice", "a invoice"},
 		{"one result would pass", "bad", "fine", "", false, "refused", "a invoice"},
 		{"one result passes, below a Finally", "fine", "fine", "finally", false, "invoice", "a invoice"},
-		{"one result passes, below a step", "fine", "fine", "step", true, "invoice", "first a invoice first a invoice"},
+		{"one result passes, below a step", "fine", "fine", "step", false, "invoice", "first a invoice"},
+		{"one result passes, and any other waits too", "fine", "fine", "wait", true, "invoice", "a invoice a invoice"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
@@ -99,6 +104,9 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 						if screens {
 							verdict, _ := flow.Do(r, "screen", screen)
 							if verdict == "" || c.needed != "" && verdict != c.needed {
+								if c.above == "wait" { // as the old branch does after its step
+									_, _ = flow.Expect(r, note).Await()
+								}
 								return "refused", nil
 							}
 						}
@@ -126,24 +134,6 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 			})
 		})
 	}
-}
-
-// Its first step is the old branch, and it has no step in common with the run.
-func TestOldProcessIsNotTakenForANewFirstStep(t *testing.T) {
-	inMemory(t, func(t *testing.T, eng engine.Engine) {
-		var s script
-		old := open(t, eng)
-		w := s.define(old, func() string { return "card" })
-		time.Sleep(time.Second)
-		effects, _ := takeTurns(t, eng, "b ?m -card +invoice w")
-		want(t, "effects of the new process", strings.Join(effects, " "), "b invoice")
-		run(t, old)
-		sendNote(t, w, "x", "")
-		time.Sleep(4 * time.Second)
-		if state := standing(t, old); len(s.effects) > 0 || !strings.HasPrefix(state, "left") {
-			t.Errorf("effects %q, %s", s.effects, state)
-		}
-	})
 }
 
 // Two versions differ by safe edits anywhere, and by a marker anywhere above its branch. Either may get each event.

@@ -53,6 +53,9 @@ func (r *Run) hasPanicked() bool {
 	return panicked
 }
 
+// hasSucceeded reports whether the function of a dry run has returned without an error.
+func (r *Run) hasSucceeded() bool { return r.result != nil && r.failure == nil || r.next != nil }
+
 // noteAwaited notes that the function of a dry run waits for an operation, alone or beside others.
 func (o *operation) noteAwaited() {
 	if o.run.dry {

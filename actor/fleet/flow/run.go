@@ -52,7 +52,6 @@ type Run struct {
 
 	concluded   bool // the entries that were open at the function's return have been ended
 	compensates bool // the function has come to an Undo or Finally
-	undoes      bool // it has come to an Undo
 	lacksEffect bool // the cancelled run has left out an Exec or Publish, so it must not succeed
 
 	dry     bool // this is a dry run, which must not change the journal
@@ -236,7 +235,7 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 		}
 		r.scout.pass(kind, name)
 		r.unknown++
-		if r.unknown > closingSteps {
+		if r.unknown > closingSteps || r.scout.hasSeenOtherWay() {
 			r.abort(errors.New("the dry run has left the journal"))
 		}
 		return r.detached(kind, name), false

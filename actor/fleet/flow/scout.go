@@ -20,6 +20,8 @@ type scout struct {
 	fails  bool   // the open steps fail
 	spared string // the name of an entry whose failure it overlooks
 
+	flipped *runlog.Entry // a marker to which it gives the other answer, or nil
+
 	// For Check.
 	passed []string // the steps that the journal lacks
 	behind int      // how many of those came before the last entry that it has
@@ -88,6 +90,11 @@ func (s *scout) skips(o *operation) bool {
 		return s.fills && addedBehind && o.Kind != runlog.First
 	}
 	return o.Open() || o.isDetached || addedBehind || o.Name == s.spared
+}
+
+// hasSeenOtherWay reports whether it has come to as many steps as a marker notes. s may be nil.
+func (s *scout) hasSeenOtherWay() bool {
+	return s != nil && s.flipped != nil && len(s.passed) == maxOtherWay
 }
 
 // pass is called for each operation that the journal lacks. s may be nil.

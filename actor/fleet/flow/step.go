@@ -83,7 +83,6 @@ func (r *Run) Undo(name string, undo func(ctx context.Context, key string) error
 func (r *Run) register(name string, undo func(ctx context.Context, key string) error, final bool, opts []fleet.Option) {
 	o := r.declareCode(runlog.Undo, name, undo != nil, opts)
 	r.compensates = true
-	r.undoes = r.undoes || !final
 	if o.Final != final && !r.dry && !o.isDetached {
 		o.Final = final
 		r.m.log.touch(o.Entry)

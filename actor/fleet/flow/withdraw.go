@@ -55,14 +55,19 @@ func (m *machine) partCalls() (withdrawn, left []*runlog.Entry) {
 		return nil, calls
 	}
 	undos := slices.DeleteFunc(slices.Clone(m.log.entries), func(e *runlog.Entry) bool { return e.Kind != runlog.Undo || e.Final })
-	ways := append(m.waysBeforeUndo(len(undos) > 0), m.dryRun(nil, nil))
+	ways := m.waysOn()
+	seesTheEnd := slices.ContainsFunc(ways, (*Run).hasSucceeded)
+	ways = append(ways, m.dryRun(nil, nil))
 	for _, call := range calls {
 		followsUndo := slices.ContainsFunc(undos, func(undo *runlog.Entry) bool {
 			wasAddedAbove := undo.Skips >= call.Place
 			return undo.Place < call.Place || wasAddedAbove
 		})
 		isAwaited := slices.ContainsFunc(ways, func(r *Run) bool { return r.hasAwaited(call) })
-		if followsUndo || isAwaited {
+		// The Undo of a run that waits for this one comes before all of these calls. So in doubt they are withdrawn.
+		isSentAndForgotten := seesTheEnd && !call.Withdrawn
+		mayFollowAnothersUndo := m.turn.Calls.ServesAnother() && !isSentAndForgotten
+		if followsUndo || isAwaited || mayFollowAnothersUndo {
 			withdrawn = append(withdrawn, call)
 		} else {
 			left = append(left, call)
@@ -71,22 +76,12 @@ func (m *machine) partCalls() (withdrawn, left []*runlog.Entry) {
 	return withdrawn, left
 }
 
-// waysBeforeUndo returns how the function would have gone on if the run were not closing, provided that an Undo may
-// follow: the run's own, or that of a run which waits for it. The calls that it would have awaited are part of the work
-// that such an Undo takes back.
-func (m *machine) waysBeforeUndo(hasUndo bool) []*Run {
-	undoMayFollow := hasUndo || m.turn.Calls.ServesAnother()
+// waysOn returns how the function would have gone on if the run were not closing.
+func (m *machine) waysOn() []*Run {
 	if m.functionHasFailed() {
-		if !undoMayFollow {
-			return nil
-		}
 		return m.roam(m.run.culprit)
 	}
-	ways := m.roam("")
-	if !undoMayFollow && !slices.ContainsFunc(ways, func(r *Run) bool { return r.undoes }) {
-		return nil
-	}
-	return ways
+	return m.roam("")
 }
 
 func (m *machine) functionHasFailed() bool { return m.run != nil && m.run.failure != nil }

@@ -333,10 +333,9 @@ func TestDelayedCancellationIsADeadline(t *testing.T) {
 func TestWhichCallsAreWithdrawn(t *testing.T) {
 	// The words of a program: "call" sends a call and "await" waits for the oldest, "cancel" cancels the latest, "all" and
 	// "each" wait for all, "race" for the latest or the end, and "end" is where the run fails or is cancelled.
-	// The run is a "child" or is "called" by a run with an Undo.
+	// At "check" the result of a step makes it fail. The run is a "child" or is "called" by a run with an Undo.
 	for _, c := range []struct{ words, want, only string }{
 		{words: "finally call end", want: "finally charge"},
-		{words: "finally call end await", want: "finally charge"},
 		{words: "finally call cancel end", want: "finally charge"},
 		{words: "call undo end", want: "refund charge"},
 		{words: "call end undo", want: "charge"},
@@ -352,6 +351,10 @@ func TestWhichCallsAreWithdrawn(t *testing.T) {
 		{words: "finally call await", want: "finally", only: "cancel"},
 		{words: "finally call call all", want: "finally", only: "cancel"},
 		{words: "finally call call each", want: "finally", only: "cancel"},
+		{words: "finally call end await", want: "finally"},
+		{words: "finally call call await await", want: "finally", only: "cancel"},
+		{words: "child call check await", want: "refund", only: "fail"},
+		{words: "child call cancel end", want: "refund"},
 		{words: "call undo end await", want: "refund"},
 		{words: "call call await await undo", want: "", only: "cancel"},
 		{words: "child call call end await await", want: "refund"},
@@ -424,6 +427,10 @@ func (b *till) program(job *textFlow, words, how string) func(*flow.Run, string)
 			case "race":
 				var winner int
 				if winner, err = flow.First(r, "race", calls[len(calls)-1], flow.After(r, "deadline", patience)); winner == 1 {
+					err = errSoldOut
+				}
+			case "check":
+				if verdict, _ := flow.Do(r, "check", func(context.Context, string) (string, error) { return "no", nil }); verdict != "yes" {
 					err = errSoldOut
 				}
 			case "end":

@@ -173,6 +173,9 @@ type Entry struct {
 	// without the marker has added entries since code with it last looked.
 	After  int  `json:"after,omitempty"`
 	Missed bool `json:"missed,omitempty"`
+	// OtherWay has the unnumbered names of the steps that would have followed a marker with the other answer. Releases up to
+	// 0.5 leave it out.
+	OtherWay []string `json:"other_way,omitempty"`
 	// Key ends a step's idempotency key, if its name does not.
 	Key string `json:"key,omitempty"`
 	// Digest stands for a child's name and input.
@@ -225,6 +228,12 @@ func (e *Entry) encode() string {
 			b = append(b, member...)
 		}
 	}
+	texts := func(member string, values []string) {
+		if len(values) > 0 {
+			encoded, _ := json.Marshal(values) // texts always encode
+			b = append(append(b, member...), encoded...)
+		}
+	}
 	text(`,"kind":`, string(e.Kind))
 	text(`,"state":`, string(e.State))
 	number(`,"began":`, e.Began)
@@ -245,10 +254,8 @@ func (e *Entry) encode() string {
 	flag(`,"final":true`, e.Final)
 	flag(`,"withdrawn":true`, e.Withdrawn)
 	flag(`,"settled":true`, e.Settled)
-	if len(e.Declared) > 0 {
-		encoded, _ := json.Marshal(e.Declared) // texts always encode
-		b = append(append(b, `,"declared":`...), encoded...)
-	}
+	texts(`,"other_way":`, e.OtherWay)
+	texts(`,"declared":`, e.Declared)
 	if len(e.Cursors) > 0 {
 		encoded, _ := json.Marshal(e.Cursors) // they are valid
 		b = append(append(b, `,"cursors":`...), encoded...)

@@ -3,15 +3,12 @@ package flow_test
 import (
 	"context"
 	"errors"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
-	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -83,58 +80,4 @@ func TestStepsThatOutliveARefusalAreCancelledWithTheRun(t *testing.T) {
 			t.Errorf("%d calls, and the end after %s", calls.Load(), time.Since(began))
 		}
 	})
-}
-
-func TestRunWhoseOwnSQLIsRefusedIsRetrying(t *testing.T) {
-	for _, after := range []string{"a step", "a sleep", "a message"} {
-		t.Run(after, func(t *testing.T) {
-			on := inMemory
-			if after == "a step" {
-				on = everywhere
-			}
-			on(t, func(t *testing.T, eng engine.Engine) {
-				f := open(t, eng)
-				w := flow.Define(f, "w", func(r *flow.Run, _ string) (string, error) {
-					switch after {
-					case "a step":
-						_, _ = flow.Do(r, "first", nothing)
-					case "a sleep":
-						_ = flow.Sleep(r, "first", time.Second)
-					default:
-						_, _ = flow.Expect(r, note).Await()
-					}
-					r.Exec("book", insert, "row")
-					return "", flow.Sleep(r, "rest", time.Hour)
-				}, fleet.WithMaxAttempts(20), fleet.WithRetryPause(10*time.Second))
-				run(t, f)
-				startRun(t, w, "x", "")
-				if after == "a message" {
-					time.Sleep(2 * time.Second)
-					sendNote(t, w, "x", "")
-				}
-				var x *store.Execution
-				standsAt := func(state record.StepState, failed int) func() bool {
-					return func() bool {
-						var err error
-						if x, err = f.Store().Sync().Load(t.Context(), "x"); err != nil {
-							return false
-						}
-						p := record.PositionIn(x)
-						return p.State == state && p.Failed >= failed
-					}
-				}
-				until(t, "two refusals", standsAt(record.StepRetrying, 2))
-				p := record.PositionIn(x)
-				want(t, "the step", p.Step, "book")
-				want(t, "all attempts", p.Failed+p.Left, 20)
-				want(t, "the error names the table", strings.Contains(p.Error, "ledger"), true)
-				want(t, "in the view", count(t, f, "quorate_jobs WHERE state='retrying' AND error LIKE '%ledger%'"), 1)
-
-				createLedger(t, f, "")
-				until(t, "the rest", func() bool { return standsAt(record.StepSleeping, 0)() && record.PositionIn(x).Step == "rest" })
-				want(t, "the error afterwards", x.Error, "")
-				want(t, "rows", ledger(t, f), "row")
-			})
-		})
-	}
 }

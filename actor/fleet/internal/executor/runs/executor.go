@@ -88,7 +88,6 @@ type executor struct {
 	parking  error                          // why the run is parked for such a refusal
 
 	dispensable omission // in the latest commit of a turn, until that is stored
-	writing     writing  // likewise
 }
 
 func (t *executor) Load(cached bool) error { return t.handlers.Load(cached) }

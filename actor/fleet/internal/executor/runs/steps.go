@@ -82,8 +82,6 @@ func (t *executor) keepOutcomes(refusal error) error {
 		return fault.Unreachable(store.ErrConflict) // the turn is taken again, and no attempt of its event is counted
 	case t.dispensable.effects != runlog.NoEffects && attempt.Refused(refusal):
 		return t.omitEffects(refusal)
-	case attempt.Refused(refusal):
-		t.showRefusal(refusal)
 	}
 	return refusal
 }

@@ -102,7 +102,6 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	}
 	t.begun, t.counted, task.handlers.State, task.unsaved = true, h.Entries, committed.Execution(), nil
 	task.dispensable = omission{}
-	task.writing = writing{}
 	t.hasSQLOfStep = false
 	*x = *task.handlers.State.Clone() // in place, since the batch holds it
 	s.Commit, s.Changed = store.Commit{Execution: x}, nil
@@ -128,7 +127,6 @@ func (t *runTurn) write(h runlog.Header, changed []*runlog.Entry, needs *store.I
 	known, _ := slices.BinarySearchFunc(changed, t.counted, func(e *runlog.Entry, place int) int { return e.Place - place })
 	t.executor.start, t.executor.unsaved = h.Start, changed[:known:known]
 	t.executor.dispensable = omission{effects: h.Dispensable, event: t.call.Event.Seq}
-	t.executor.writing = writing{step: stepToBlame(h, changed), event: t.call.Event}
 	return fault.Permanent(runlog.Write(t.executor.store.Sync(), &t.step.Commit, h, changed, needs))
 }
 

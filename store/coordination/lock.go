@@ -62,6 +62,7 @@ const maxLease = 366 * 24 * time.Hour
 // make one object for each goroutine that contends; they are cheap. It is safe for
 // concurrent use. See [Provider.Lock].
 type Lock struct {
+	transient
 	p    *Provider
 	name string
 	opts LockOptions
@@ -158,7 +159,7 @@ func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
 		if why == released && l.opts.MinHold > 0 {
 			linger = l.opts.MinHold - time.Since(sent)
 		}
-		return []engine.Statement{l.p.lockRelease(h.name, h.token, linger)}
+		return l.releasing(h.token, linger)
 	}
 	h.vacated = func(ctx context.Context) (bool, error) { return l.p.lockVacated(ctx, h.name, h.token) }
 	h.freed = func() {
@@ -171,7 +172,7 @@ func (l *Lock) contend(ctx context.Context, wait bool) (*Held, error) {
 		p: l.p, queue: h.order(), pause: l.opts.RetryInterval,
 		try: func(ctx context.Context) (bool, error) {
 			sent = time.Now()
-			res, err := l.p.submit(ctx, h.token, h.order(), []engine.Statement{l.p.lockAcquire(l.name, h.token, l.opts.Lease, seen)})
+			res, err := l.p.submit(ctx, h.token, h.order(), []engine.Statement{l.acquiring(h.token, seen)})
 			if err != nil || res[0].Len() == 0 {
 				return false, err
 			}

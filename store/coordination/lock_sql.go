@@ -26,7 +26,9 @@ const never = -1
 const lockAcquireSQL = `INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us) VALUES(?1,?2,'',1,1,?3,?5)
 ON CONFLICT(name) DO UPDATE SET
 fence=quorate_locks.fence+CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN 0 ELSE 1 END,
-deadline_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?5 THEN quorate_locks.deadline_us ELSE ?5 END,
+` + lockTakeOver
+
+const lockTakeOver = `deadline_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?5 THEN quorate_locks.deadline_us ELSE ?5 END,
 lease_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.lease_us ELSE ?3 END,
 token=?2,version=quorate_locks.version+1
 WHERE quorate_locks.released<>?2 AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR quorate_locks.version=?6)

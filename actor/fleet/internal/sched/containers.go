@@ -12,6 +12,15 @@ import (
 type list struct {
 	first, last *mailbox
 	len         int
+	// unsorted is the first that has joined out of order since the list was sorted, or nil.
+	unsorted *mailbox
+}
+
+func (l *list) all(yield func(*mailbox) bool) {
+	m := l.first
+	for m != nil && yield(m) {
+		m = m.next
+	}
 }
 
 type link struct {
@@ -42,6 +51,9 @@ func (m *mailbox) unlink() {
 	if l == nil {
 		return
 	}
+	if l.unsorted == m {
+		l.unsorted = m.next
+	}
 	if m.prev == nil {
 		l.first = m.next
 	} else {
@@ -63,13 +75,13 @@ type alarm struct {
 	heapAt   int    // from 1 on
 }
 
-func (a *alarm) place() *alarm { return a }
+func (a *alarm) ownAlarm() *alarm { return a }
 
 // deadlines is a heap of what waits for a time.
-type deadlines[T interface{ place() *alarm }] []T
+type deadlines[T interface{ ownAlarm() *alarm }] []T
 
 func (d *deadlines[T]) set(x T, t time.Time) {
-	a := x.place()
+	a := x.ownAlarm()
 	a.deadline = t
 	if a.heapAt == 0 {
 		heap.Push(d, x)
@@ -79,17 +91,19 @@ func (d *deadlines[T]) set(x T, t time.Time) {
 }
 
 func (d *deadlines[T]) remove(x T) {
-	if at := x.place().heapAt; at > 0 {
+	if at := x.ownAlarm().heapAt; at > 0 {
 		heap.Remove(d, at-1)
 	}
 }
 
-func (d deadlines[T]) due(now time.Time) bool { return len(d) > 0 && !d[0].place().deadline.After(now) }
+func (d deadlines[T]) due(now time.Time) bool {
+	return len(d) > 0 && !d[0].ownAlarm().deadline.After(now)
+}
 
 // before returns the first deadline, or t if that is earlier.
 func (d deadlines[T]) before(t time.Time) time.Time {
 	if d.due(t) {
-		return d[0].place().deadline
+		return d[0].ownAlarm().deadline
 	}
 	return t
 }
@@ -97,24 +111,24 @@ func (d deadlines[T]) before(t time.Time) time.Time {
 func (d deadlines[T]) Len() int { return len(d) }
 
 func (d deadlines[T]) Less(i, j int) bool {
-	a, b := d[i].place(), d[j].place()
+	a, b := d[i].ownAlarm(), d[j].ownAlarm()
 	return cmp.Or(a.deadline.Compare(b.deadline), cmp.Compare(a.number, b.number)) < 0
 }
 
 func (d deadlines[T]) Swap(i, j int) {
 	d[i], d[j] = d[j], d[i]
-	d[i].place().heapAt, d[j].place().heapAt = i+1, j+1
+	d[i].ownAlarm().heapAt, d[j].ownAlarm().heapAt = i+1, j+1
 }
 
 func (d *deadlines[T]) Push(x any) {
 	*d = append(*d, x.(T))
-	x.(T).place().heapAt = len(*d)
+	x.(T).ownAlarm().heapAt = len(*d)
 }
 
 func (d *deadlines[T]) Pop() any {
 	last := len(*d) - 1
 	x := (*d)[last]
-	x.place().heapAt = 0
+	x.ownAlarm().heapAt = 0
 	*d = slices.Delete(*d, last, last+1)
 	return x
 }

@@ -14,7 +14,7 @@
 //	                        ▲   ▲                           │           ▲
 //	               deadline │   │ its trial                 └─▶ stuck ──┘  ignores its timeout; frees its worker
 //	                  blocked   quarantined
-//	          blocked: not due, in backoff, or held: suspended, delegated, locked, conflict, database
+//	          blocked: not due, in backoff, or held: suspended, delegated, locked, taken, conflict, database
 //	          under a limit, before ready: queued (behind its group), asking or throttled (for a permit)
 //	          errand, in place of preparing and running, has no worker: it offers its event to others, or only ends work
 //	          aside, in place of ready: waits for an errand that only ends work
@@ -31,6 +31,7 @@ package sched
 import (
 	"iter"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
@@ -96,6 +97,10 @@ type definition struct {
 	full    bool // it is in Core.full
 	slots   int  // that take events
 	offering
+	tempo   tempo
+	permits int // of the limit on all of its running handlers that its last task was under, or 0
+	// commonGates are all of its gates, unless it is Grouped.
+	commonGates []*gate
 
 	turnover     turnover
 	yieldAgainAt time.Time // see yieldPause
@@ -142,16 +147,19 @@ type Core struct {
 	now         time.Time
 	feed        *feed.Feed
 	definitions map[string]*definition
+	ordered     []*definition   // by name
 	slots       map[int64]*Slot // that take events
 	effects     []Effect
 
 	deadlines deadlines[*mailbox]
 	polls     polls
 	errands   errands
+	line      line
 	limits
 	fairness
 	trial
 	offerAt          time.Time // the next round of offers, if one is planned
+	checkAt          time.Time // see nextCheck
 	workers, commits int
 	bytes            int  // of events
 	cache            list // idle mailboxes, least recently used first
@@ -172,6 +180,9 @@ func New(cfg Config, definitions []Definition) *Core {
 	for _, d := range definitions {
 		c.definitions[d.Name] = &definition{Definition: d}
 		cfg.Feed.Priorities[d.Name] = d.Priority
+	}
+	for _, name := range slices.Sorted(maps.Keys(c.definitions)) {
+		c.ordered = append(c.ordered, c.definitions[name])
 	}
 	c.feed = feed.New(cfg.Feed, sink{c})
 	return c
@@ -206,11 +217,13 @@ func (c *Core) ReadDone(res *feed.Result) { c.feed.Done(c.now, res) }
 // until the next input, and when it has to be called again at the latest.
 func (c *Core) Flush() (effects []Effect, wake time.Time) {
 	c.reviewPolling()
+	c.reviewListing()
 	for c.step() {
 	}
 	c.prefetchReady()
 	c.sendAsks()
 	c.shed()
+	c.lookWhileIdle()
 	read, wake := c.feed.Next(c.now)
 	if read != nil {
 		c.emit(Effect{Action: Read, Read: read})
@@ -218,6 +231,9 @@ func (c *Core) Flush() (effects []Effect, wake time.Time) {
 	c.planOffers()
 	if !c.offerAt.IsZero() && c.offerAt.Before(wake) {
 		wake = c.offerAt
+	}
+	if c.isLooking() && c.line.lookUntil.Before(wake) {
+		wake = c.line.lookUntil
 	}
 	effects, c.effects = c.effects, c.effects[:0]
 	return effects, c.alarms.before(c.deadlines.before(wake))
@@ -242,6 +258,8 @@ func (c *Core) step() bool {
 			c.start(m)
 		} else if !c.offerAt.IsZero() && !c.offerAt.After(c.now) {
 			c.makeOffers()
+		} else if c.line.stirred && !c.isLooking() {
+			c.offerFronts()
 		} else {
 			return false
 		}

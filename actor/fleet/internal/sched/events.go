@@ -35,7 +35,11 @@ func (c sink) PutFirst(e *store.InboxEntry, readBegan time.Time) {
 func (c sink) Offer(e *store.InboxEntry) {
 	d := c.definitions[e.DefinitionID]
 	hasGuests := d != nil && d.guests != nil
-	if hasGuests && d.Knows(e.Event.Kind) && c.takes(d, e) {
+	switch {
+	case !hasGuests || !d.Knows(e.Event.Kind):
+	case c.inLine(d):
+		c.fileGuest(d, e)
+	case c.takes(d, e):
 		if feed.IsOffer(e) && d.guests.mailboxes[e.ExecutionID] == nil {
 			c.feed.ExpectDelegated(c.now)
 		}
@@ -86,6 +90,10 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 		m.task.checkAt = c.now
 		m.task.hasNews = true
 	}
+	if e.Passed && !stale {
+		c.leaveLostPlace(m)
+		c.noteTaken(m, e)
+	}
 	c.ring(m.task)
 	c.review(m)
 	if d := s.def; !d.full && c.room(d) == feed.Full {
@@ -96,6 +104,7 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	row := feed.RowOf(e)
 	b := body{generation: m.generation, digest: digestOf(e), crashes: uint8(min(e.Crashes, math.MaxUint8))}
+	b.delegated, b.staysWithOwner = e.Passed, staysWithOwner(e)
 	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
 	// One that was sent for later may go with a cancelled execution, and would then seem to create a new one.
 	b.readAhead = e.At.After(c.now)
@@ -119,11 +128,13 @@ func (c *Core) remove(m *mailbox, seq int64) bool {
 	return found
 }
 
-// forget removes events whose rows are gone.
+// forget removes events whose rows are gone. That was the execution's turn.
 func (c *Core) forget(m *mailbox, seqs []int64) {
 	for _, seq := range seqs {
 		c.feed.Gone(seq)
-		c.remove(m, seq)
+		if c.remove(m, seq) {
+			m.place.since = c.now.UnixMicro()
+		}
 	}
 }
 

@@ -41,9 +41,9 @@ func (f *fairness) lanesToJoin(d *definition, level int) *lanes {
 func (f *fairness) enqueue(m *mailbox) {
 	l := f.lanesToJoin(m.slot.def, m.level())
 	if m.gate == nil {
-		l.free.push(m)
+		l.free.join(m)
 	} else {
-		l.gated.push(m)
+		l.gated.join(m)
 	}
 }
 
@@ -107,14 +107,14 @@ func (c *Core) pick() *mailbox {
 	for level := range c.wait {
 		c.wait[level] = max(0, c.wait[level]-passed) // a priority that rests saves no turns
 	}
-	c.wait[best] = 1 << (Priorities - 1 - best)
+	c.wait[best] = stride(best)
 	return c.takeTurn(best, bestAt)
 }
 
 // nextAt returns where the first definition of a level is that can start a mailbox, or -1.
 func (c *Core) nextAt(level int) int {
 	c.turns[level] = slices.DeleteFunc(c.turns[level], func(d *definition) bool { return d.ready[level].len() == 0 })
-	return slices.IndexFunc(c.turns[level], c.hasWorker)
+	return slices.IndexFunc(c.turns[level], c.mayStart)
 }
 
 // takeTurn returns the next mailbox of that definition, which then goes last.
@@ -122,7 +122,29 @@ func (c *Core) takeTurn(level, at int) *mailbox {
 	d := c.turns[level][at]
 	c.turns[level] = append(slices.Delete(c.turns[level], at, at+1), d)
 	c.closedLast = level == closingLevel
-	return d.ready[level].next()
+	if !c.inLine(d) {
+		return d.ready[level].next()
+	}
+	d.ready[level].sort()
+	m := d.ready[level].next()
+	if g := m.gate; g != nil {
+		c.sortGate(g)
+		return g.head
+	}
+	return m
+}
+
+// stride is how far a turn puts off the next one of its priority.
+func stride(level int) int { return 1 << (Priorities - 1 - level) }
+
+// returnTurn takes back a turn that a definition could not use.
+func (f *fairness) returnTurn(d *definition, level int) {
+	if level < Priorities {
+		f.wait[level] = max(0, f.wait[level]-stride(level))
+	}
+	if at := slices.Index(f.turns[level], d); at > 0 {
+		f.turns[level] = slices.Insert(slices.Delete(f.turns[level], at, at+1), 0, d)
+	}
 }
 
 func (c *Core) hasWorker(d *definition) bool {

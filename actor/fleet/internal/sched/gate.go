@@ -47,6 +47,8 @@ type gate struct {
 	pools []*pool
 	head  *mailbox
 	queue list
+	// startedAt is the time of its last start, in microseconds since 1970.
+	startedAt int64
 	// lacks is the index of the pool that the head waits for, while the head's state is asking or throttled.
 	lacks int
 	// reserved are the pools that keep a permit for the head while it is asking.
@@ -86,7 +88,7 @@ func (g *gate) enqueue(m *mailbox) {
 	if m.ending == Closing {
 		g.queue.insert(m, g.queue.first)
 	} else {
-		g.queue.push(m)
+		g.queue.join(m)
 	}
 }
 
@@ -103,6 +105,9 @@ func (c *Core) gateOf(d *definition, needs *Needs) *gate {
 			g.pools = append(g.pools, p)
 		}
 		c.gates[needs.key(d)] = g
+		if !d.Grouped {
+			d.commonGates = append(d.commonGates, g)
+		}
 	}
 	c.lastGate = g
 	return g
@@ -129,6 +134,7 @@ func (c *Core) leaveGate(m *mailbox) {
 		c.deadlines.set(g.queue.first, c.now)
 	default:
 		delete(c.gates, g.needs.key(g.def))
+		g.def.commonGates = slices.DeleteFunc(g.def.commonGates, func(other *gate) bool { return other == g })
 		c.lastGate = nil
 		for _, p := range g.pools {
 			p.gates--

@@ -46,6 +46,9 @@ type mailbox struct {
 	cache  Cache
 	gate   *gate // from queued to ready, if limits apply to the first event
 	task   *Task
+	place  place
+	// listedBy is the feed's read that last delivered an event of a guest to the line, or 0.
+	listedBy int64
 	// prefetch is for its next task, or nil. It ends when another event comes.
 	prefetch *Prefetch
 
@@ -55,12 +58,13 @@ type mailbox struct {
 
 // body is what a mailbox keeps of an event besides its place.
 type body struct {
-	entry      *store.InboxEntry // nil if there was no room, or it was stale when it came
-	needs      *Needs
-	generation uint32
-	digest     uint16 // see Event
-	crashes    uint8
-	readAhead  bool // it came before it was due
+	entry                     *store.InboxEntry // nil if there was no room, or it was stale when it came
+	needs                     *Needs
+	generation                uint32
+	digest                    uint16 // see Event
+	crashes                   uint8
+	readAhead                 bool // it came before it was due
+	delegated, staysWithOwner bool
 }
 
 // Reason is why a task could not handle the first event.
@@ -72,6 +76,7 @@ const (
 	Suspended          // the execution is
 	Delegated          // the event waits for a program that can handle it
 	Locked             // another process has the execution's lock
+	Taken              // the event of the line runs in another process, whose end or failure a look will show
 	Conflict           // somebody else changed the execution or its events
 	Database           // it does not answer
 	NeedsWorker        // the task was an errand
@@ -83,6 +88,7 @@ var backoffs = [...]struct{ first, owner, guest time.Duration }{
 	Suspended:   {time.Second, 5 * time.Minute, 30 * time.Second},
 	Delegated:   {time.Second, 30 * time.Second, 30 * time.Second},
 	Locked:      {50 * time.Millisecond, 2 * time.Second, 10 * time.Second},
+	Taken:       {5 * time.Second, 5 * time.Second, 5 * time.Second},
 	Conflict:    {10 * time.Microsecond, 100 * time.Millisecond, 100 * time.Millisecond},
 	Database:    {time.Second, time.Second, time.Second},
 	NeedsWorker: {},
@@ -123,6 +129,7 @@ func (c *Core) review(m *mailbox) {
 	}
 	m.events.Advance(c.now)
 	head := m.events.Head()
+	c.takePlace(m, head)
 	worthKeeping := !m.slot.guest && (m.cache.State != nil || m.shared || m.ending == Closing)
 	switch {
 	case head == nil && !worthKeeping:
@@ -157,6 +164,7 @@ func (c *Core) enter(m *mailbox, s state) {
 	if m.state == s {
 		return
 	}
+	c.line.stirred = c.line.stirred || c.inLine(m.slot.def)
 	c.count(m, -1)
 	if m.state == asking {
 		c.unreserve(m.gate)

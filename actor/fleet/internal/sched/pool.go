@@ -181,6 +181,9 @@ func (c *Core) wakeWaiters(p *pool) {
 		m := p.waiters.first
 		g, hasWorker := m.gate, m.state == asking
 		c.enter(m, ready)
+		if !hasWorker && p.isCommonBound() && c.inLine(g.def) {
+			c.look()
+		}
 		if p.Named && g.def.isFull() {
 			g.passLacked()
 			continue

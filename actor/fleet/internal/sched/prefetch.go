@@ -100,6 +100,9 @@ func (c *Core) beginPrefetch(m *mailbox, atGate bool) {
 func (c *Core) prefetchReady() {
 	for level, turns := range c.turns {
 		for _, d := range turns {
+			if c.inLine(d) {
+				continue
+			}
 			l := &d.ready[level]
 			soon := min(d.turnover.recent(c.now), c.cfg.Commits)
 			for l.soon.len < soon && l.free.len > 0 {

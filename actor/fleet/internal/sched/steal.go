@@ -12,12 +12,11 @@ import (
 
 // Work stealing. An owner whose workers are all busy with slow handlers delegates a few events from the
 // end of its queue, and processes with an idle worker take them. The owner offers more only as these are
-// taken, so a fleet that is busy everywhere pays for few. Timers and delayed events are not offered:
-// delegation overwrites their due times, which decide the timeouts of workflows and how late a fleet is.
+// taken, so a fleet that is busy everywhere pays for few. Only plain events are offered. Where workers are few and
+// handlers take seconds, the line takes the place of this: see line.go.
 //
 // The owner offers as many events as it has slots, at least two, and tops them up five times a second. A process
-// that has just finished a slow handler looks for offers at once. A stolen event takes six more writes, and leaves
-// a row for its lock.
+// that has just finished a slow handler looks for offers at once. A stolen event takes six more writes.
 const (
 	// slowRun is how long a handler has to take for stealing to be worth its requests.
 	slowRun       = 100 * time.Millisecond
@@ -62,7 +61,10 @@ func (c *Core) planOffers() {
 func (c *Core) makeOffers() {
 	c.offerAt = time.Time{}
 	for _, d := range slices.Collect(c.starved) {
-		if c.isSlow(d) {
+		c.noteStall(d)
+		if c.inLine(d) {
+			c.line.stirred = true
+		} else if c.isSlow(d) {
 			c.offer(d)
 		}
 	}
@@ -96,30 +98,50 @@ func (t *Task) isSlow(now time.Time) bool { return !t.began.IsZero() && now.Sub(
 // offer tops up a definition's open offers. They go by its slots, so their sum over all processes, which
 // each of them reads, hardly grows with the fleet.
 func (c *Core) offer(d *definition) {
+	d.pruneOffers()
+	soon := int(d.started - d.startedThen) // as many get a worker here before the next round
+	var chosen []*mailbox
+	for m := range d.lastWaiting(min(d.count[ready]+d.count[queued]-soon, offerSearch)) {
+		isPlain := !m.slot.guest && m.events.Head().Class == inboxrow.Plain
+		if isPlain && m.hold.reason == NoReason && len(d.offers)+len(chosen) < max(2, d.slots) {
+			chosen = append(chosen, m)
+		}
+	}
+	c.offerAll(d, chosen)
+}
+
+// pruneOffers forgets those that are taken.
+func (d *definition) pruneOffers() {
 	d.offers = slices.DeleteFunc(d.offers, func(m *mailbox) bool {
 		head := m.events.Head()
 		if m.state == errand {
 			return false
 		}
-		headIsOffer := head != nil && head.Class == inboxrow.Started && head.Value.crashes == 0
+		headIsOffer := head != nil && head.Value.delegated && head.Value.crashes == 0
 		return !headIsOffer || m.task != nil || m.state == blocked
 	})
-	soon := int(d.started - d.startedThen) // as many get a worker here before the next round
-	var chosen []*mailbox
-	for m := range d.lastWaiting(min(d.count[ready]+d.count[queued]-soon, offerSearch)) {
-		isPlain := !m.slot.guest && m.events.Head().Class == inboxrow.Plain
-		if isPlain && m.hold.reason == NoReason && len(d.offers) < max(2, d.slots) {
-			chosen, d.offers = append(chosen, m), append(d.offers, m)
-		}
-	}
+}
+
+// offerAll delegates the first event of each mailbox.
+func (c *Core) offerAll(d *definition, chosen []*mailbox) {
 	for _, m := range chosen {
 		m.events.Advance(c.now) // a timer may go first now
-		if head := m.events.Head(); head.Due(c.now) && head.Class != inboxrow.Delayed {
-			t := c.newTask(m, 1)
-			t.Offer = true
-			c.launch(t, errand)
-			c.feed.ExpectDelegated(c.now) // its row shows when it is taken
+		if head := m.events.Head(); !head.Due(c.now) || !m.mayBeOffered(head) {
+			continue
 		}
+		c.giveWay(m)
+		t := c.newTask(m, 1)
+		t.Offer = true
+		c.launch(t, errand)
+		d.offers = append(d.offers, m)
+		c.expectOffers(d) // its row shows when it is taken
+	}
+}
+
+// expectOffers polls often for them, unless the line's looks will do.
+func (c *Core) expectOffers(d *definition) {
+	if !c.inLine(d) {
+		c.feed.ExpectDelegated(c.now)
 	}
 }
 
@@ -161,7 +183,7 @@ func (c *Core) takes(d *definition, e *store.InboxEntry) bool {
 // lookForOffers follows the end of a task that suggests that others may have too much to do.
 func (c *Core) lookForOffers(t *Task) {
 	switch d := t.Slot.def; {
-	case !d.hasPeers() || !c.isIdle(d):
+	case !d.hasPeers() || !c.isIdle(d) || c.inLine(d):
 	case t.Shared:
 		c.feed.SweepDelegated(eagerLook)
 	case t.isSlow(c.now):

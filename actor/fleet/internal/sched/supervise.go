@@ -122,9 +122,17 @@ func (c *Core) ChoreDone(t *Task, chore Action, ok bool) {
 		c.defendant = nil
 	}
 	if t.right == byLock && t.checkAt.IsZero() {
-		t.checkAt = c.now.Add(checkInterval)
+		t.checkAt = c.nextCheck()
 	}
 	c.supervise(t)
+}
+
+// nextCheck returns when tasks check next. They do so together, and can then share their requests.
+func (c *Core) nextCheck() time.Time {
+	if !c.checkAt.After(c.now) {
+		c.checkAt = c.now.Add(checkInterval)
+	}
+	return c.checkAt
 }
 
 func (c *Core) setRight(t *Task, r right) {

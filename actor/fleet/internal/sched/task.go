@@ -32,6 +32,8 @@ type Task struct {
 	Closing bool
 	// Guest tells that another process owns the execution, and Shared that handlers need its lock.
 	Guest, Shared bool
+	// Claim tells that the first event is of the line, where other processes compete for it.
+	Claim bool
 	// Declined tells that this process has found that it cannot handle the first event.
 	Declined bool
 	// Suspect tells that the start is to be recorded, and OnTrial that no other event runs that may
@@ -115,7 +117,9 @@ func (c *Core) start(m *mailbox) {
 		}
 	}
 	t := c.newTask(m, limit)
+	t.Claim = t.Shared && m.events.Head().Value.delegated && !t.Declined && c.inLine(m.slot.def)
 	if m.gate != nil {
+		m.gate.startedAt = c.now.UnixMicro()
 		for _, p := range m.gate.pools {
 			t.loans = append(t.loans, p.lend(c.now, len(t.Events)))
 			if p.IsRate() && p.flowing() && p.used-len(t.Events) < flowingStarts {
@@ -217,6 +221,9 @@ func (c *Core) Begin(t *Task) bool {
 // Returned frees the worker and the permits of a task after so many calls of handlers. No chore
 // begins after it.
 func (c *Core) Returned(t *Task, calls int) {
+	if t.right != revoked && t.mailbox.state == running && calls > 0 {
+		c.noteRun(t)
+	}
 	c.giveBack(t, calls)
 	if t.right != revoked {
 		if t.Suspect && calls > 0 {
@@ -252,7 +259,7 @@ func (c *Core) Finish(t *Task, res *Result) {
 	}
 	m := t.mailbox
 	if t.Guest && len(res.Gone) > 0 {
-		c.feed.ExpectDelegated(c.now)
+		c.expectOffers(t.Slot.def)
 	}
 	if t.outdated { // its sequence numbers may belong to other events by now
 		res = &Result{Doubt: true, Sharing: res.Sharing}
@@ -262,7 +269,11 @@ func (c *Core) Finish(t *Task, res *Result) {
 	if i := slices.IndexFunc(t.Events, func(e Event) bool { return res.Hold != NoReason && m.events.Has(e.Seq) }); i >= 0 {
 		held = t.Events[i].Seq
 	}
-	m.setHold(c.now, res.Hold, held)
+	reason := res.Hold
+	if t.Claim {
+		reason = c.settleClaim(t, reason)
+	}
+	m.setHold(c.now, reason, held)
 	c.end(t)
 	c.lookForOffers(t)
 }

@@ -33,7 +33,7 @@ func (c *Core) Verify() error {
 				m.state == aside && c.mayStartErrand(),
 				m.state == queued && m.gate.head == nil && m.gate.queue.first.heapAt == 0,
 				lacksPermit && !m.gate.pools[m.gate.lacks].asked && m.gate.pools[m.gate.lacks].heapAt == 0,
-				(m.state == ready || m.state == resuming) && c.hasWorker(d) && c.commits < c.cfg.Commits:
+				(m.state == ready || m.state == resuming) && c.mayStart(d) && c.commits < c.cfg.Commits:
 				err = fmt.Errorf("mailbox %s waits in state %d for nothing", m.id, m.state)
 			}
 		}

@@ -28,6 +28,7 @@ type driver struct {
 	permits *permitdb.Lease // nil while there is none
 	tenures map[*sched.Slot]tenure
 	active  map[*sched.Task]*task // neither finished nor abandoned
+	toCheck []*task               // guests, among the effects that are being started
 
 	sentMu  sync.Mutex
 	unheard [][]store.InboxEntry // sent by this process; the core hears of them before any other input
@@ -113,6 +114,10 @@ func (w *worker) input(tell func(*sched.Core)) {
 		w.perform(e)
 	}
 	clear(effects)
+	if len(w.toCheck) > 0 {
+		go w.checkGuests(w.toCheck)
+		w.toCheck = nil
+	}
 	if wake.Before(w.alarm) || !w.alarm.After(now) {
 		w.alarm = wake
 		w.timer.Reset(wake.Sub(now))
@@ -153,6 +158,11 @@ func (w *worker) perform(e sched.Effect) {
 	case sched.Proceed, sched.Refuse:
 		t.resumed <- e.Action == sched.Proceed
 	case sched.Note, sched.HandOver, sched.Acquit, sched.Check:
+		if e.Action == sched.Check && e.Task.Guest {
+			t.chores.Add(1)
+			w.toCheck = append(w.toCheck, t)
+			return
+		}
 		t.chores.Go(func() {
 			ok := t.attempt.Chore(e.Action)
 			w.input(func(c *sched.Core) { c.ChoreDone(e.Task, e.Action, ok) })

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store/coordination"
 )
@@ -17,7 +18,7 @@ import (
 // Two executions that share one wait for each other. If that, or an unreachable database, prevents a handover, the
 // slot waits for the handler, which is cancelled after the grace.
 
-// lockNames is so few since the rows of locks are never deleted. All releases must agree on the names.
+// lockNames is so few since releases up to 0.5 never delete the rows of these locks. All releases must agree on the names.
 const lockNames = 1 << 20
 
 // executionLocks are the locks of executions that several processes may handle.
@@ -43,6 +44,7 @@ func (x *executionLocks) try(ctx context.Context, key string) (held *coordinatio
 		if lock, err = x.provider.Lock(name, coordination.LockOptions{Lease: x.lease, KeepAlive: true}); err != nil {
 			return nil, err
 		}
+		*hidden.Of(lock) = true // it is transient, so its row goes when it is released
 	}
 	if held, err = lock.TryAcquire(ctx); !errors.Is(err, coordination.ErrWouldBlock) {
 		return held, err

@@ -33,6 +33,7 @@ type task struct {
 	chores    sync.WaitGroup
 	lock      atomic.Pointer[heldLock]
 	abandoned atomic.Bool
+	seen      sighting  // of a guest; used by its chores
 	ring      func()    // see Watch; under the core's lock
 	resumed   chan bool // answers Resume; made at its first call
 }

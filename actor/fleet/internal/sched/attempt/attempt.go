@@ -106,14 +106,7 @@ func (a *Attempt) Run() {
 		a.direct()
 		return
 	}
-	if !a.prepare(a.Task.Events) {
-		return
-	}
-	if a.Task.Class == inboxrow.Wake {
-		if !a.endBackoffs() {
-			return
-		}
-	} else if !a.share() || !a.recordStart() {
+	if !a.getReady() {
 		return
 	}
 	if !a.Host.Begin() {
@@ -140,6 +133,19 @@ func (a *Attempt) Run() {
 	case out.Handled < len(a.events): // the handlers are slow, and the rest would be read again each time
 		a.result.Batch = 2 * out.Handled
 	}
+}
+
+// getReady does all that goes before the handlers, and reports whether they may run.
+func (a *Attempt) getReady() bool {
+	switch {
+	case a.Task.Claim: // all would be read again under the lock
+		return a.lock(a.Task.Events) && a.recordStart()
+	case !a.prepare(a.Task.Events):
+		return false
+	case a.Task.Class == inboxrow.Wake:
+		return a.endBackoffs()
+	}
+	return a.share() && a.recordStart()
 }
 
 // Exited takes the place of the rest of Run after a handler has ended its goroutine.

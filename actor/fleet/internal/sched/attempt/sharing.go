@@ -33,6 +33,15 @@ func (a *Attempt) share() bool {
 	if !a.Task.Shared && !a.events[0].Passed {
 		return true
 	}
+	batch := make([]sched.Event, len(a.events))
+	for i, e := range a.events {
+		batch[i] = sched.Reread(e)
+	}
+	return a.lock(batch)
+}
+
+// lock takes the execution's lock, and prepares events as they are then.
+func (a *Attempt) lock(events []sched.Event) bool {
 	var err error
 	if a.locked, err = a.Host.Lock(); err != nil {
 		a.lost(err)
@@ -55,14 +64,17 @@ func (a *Attempt) share() bool {
 		}
 	}
 	a.complete = true
-	batch := make([]sched.Event, len(a.events))
-	for i, e := range a.events {
-		batch[i] = sched.Reread(e)
+	inboxrow.Sort(rows, a.Host.Now(), feed.RowOf)
+	batch := slices.Clone(events)
+	for i := range batch {
+		batch[i].Entry = nil
+		if at := slices.IndexFunc(rows, func(row store.InboxEntry) bool { return batch[i].Is(&row) }); at >= 0 {
+			batch[i].Entry = &rows[at]
+		}
 	}
 	if !a.prepare(batch) {
 		return false
 	}
-	inboxrow.Sort(rows, a.Host.Now(), feed.RowOf)
 	// A guest does not have the whole mailbox, and must let a request to cancel go first.
 	if a.Task.Guest && (len(rows) == 0 || rows[0].Seq != a.events[0].Seq) {
 		a.result.Hold = sched.Locked
@@ -86,7 +98,11 @@ func (a *Attempt) handOver() bool {
 // offer delegates the task's event, for which this process has no worker.
 func (a *Attempt) offer() {
 	events, _ := a.fetch(a.Task.Events, a.one[:0])
-	if len(events) == 0 || !a.Host.Begin() {
+	if len(events) == 0 {
+		return
+	}
+	if !a.Host.Begin() {
+		a.result.Hold = sched.Locked // the slot is about to go
 		return
 	}
 	offered := *events[0]

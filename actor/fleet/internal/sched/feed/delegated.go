@@ -13,6 +13,9 @@ type delegation struct {
 	expecting time.Time // more delegated events until then
 	wanted    time.Time // one sweep then, unless it is zero
 	offers    int       // that the last sweep read
+	// Of the last pass of either sweep: its first read, and how many delegated rows it has found.
+	listing   int64
+	delegated int
 }
 
 const (
@@ -41,12 +44,51 @@ func (f *Feed) SweepDelegated(gap time.Duration) {
 	}
 }
 
+// SweepDelegatedAt polls for delegated events once, at a time. It reports false if that has to be later, since the last
+// sweep was long and recent.
+func (f *Feed) SweepDelegatedAt(at time.Time) bool {
+	earliest := f.urgent.ended.Add(f.pause())
+	isInTime := !earliest.After(at)
+	if !isInTime {
+		at = earliest
+	}
+	if f.wanted.IsZero() || at.Before(f.wanted) {
+		f.wanted = at
+	}
+	return isInTime
+}
+
+// Reads returns the number of the latest read.
+func (f *Feed) Reads() int64 { return f.reads }
+
+// Listing returns the number of a read. All events that were delegated since before it, and still are, were delivered
+// by it or by a later one.
+func (f *Feed) Listing() int64 { return f.listing }
+
+// Delegated returns about how many events are delegated in the whole inbox.
+func (f *Feed) Delegated() int { return f.delegated }
+
+// countDelegated takes a page of either sweep, after the sweep has moved on.
+func (d *delegation) countDelegated(w *sweep, rows []store.InboxEntry) {
+	for i := range rows {
+		if rows[i].Passed {
+			w.delegated++
+		}
+	}
+	if w.after == nil {
+		d.listing, d.delegated = max(d.listing, w.firstRead), w.delegated
+	}
+}
+
 func (d *delegation) pause() time.Duration { return time.Duration(d.offers) * pausePerOffer }
 
 // sweptDelegated takes a page of the urgent sweep.
-func (d *delegation) sweptDelegated(rows []store.InboxEntry, first bool) {
+func (d *delegation) sweptDelegated(rows []store.InboxEntry, first, last bool) {
 	if first {
-		d.wanted, d.offers = time.Time{}, 0
+		d.offers = 0
+	}
+	if last {
+		d.wanted = time.Time{}
 	}
 	for i := range rows {
 		if IsOffer(&rows[i]) {

@@ -119,8 +119,9 @@ type Feed struct {
 	hearing
 	delegation
 
-	reads   int64 // how many were begun
-	reading *Read
+	reads     int64 // how many were begun
+	reading   *Read
+	roundTrip time.Duration
 	// What changed during the read in flight, whose rows may be older.
 	gone    map[int64]struct{}
 	doubted map[execution]struct{}
@@ -249,7 +250,11 @@ func (f *Feed) Done(now time.Time, res *Result) {
 	clear(f.doubted)
 	clear(f.worked)
 	f.took = now.Sub(r.began)
+	f.roundTrip = min(f.took, f.roundTrip+(f.took-f.roundTrip)/8)
 }
+
+// RoundTrip returns about how long the quickest of the recent reads took.
+func (f *Feed) RoundTrip() time.Duration { return f.roundTrip }
 
 // deliver hands on the rows of owned slots that are wanted, and offers delegated ones of other slots.
 // unstored is [Page.Unstored], or nil.

@@ -16,6 +16,9 @@ type sweep struct {
 	ended  time.Time         // the last pass
 	served int64             // its last read
 
+	firstRead int64 // of this pass
+	delegated int   // rows of this pass
+
 	early int // rows of this pass that were not due yet
 	// skipped is when the first row is due that this pass, or the last one, left for the next.
 	skipped time.Time
@@ -43,6 +46,9 @@ func (w *sweep) end(now time.Time) { w.after, w.ended, w.settled = nil, now, w.b
 // sweepRead prepares the next page of a sweep.
 func (f *Feed) sweepRead(now time.Time, w *sweep) *Read {
 	w.served = f.reads
+	if w.after == nil {
+		w.firstRead, w.delegated = f.reads, 0
+	}
 	r := &Read{sweep: w, query: store.InboxQuery{Delayed: true, Behind: w.after, Limit: f.Page}}
 	if w == &f.ahead {
 		if w.after == nil {
@@ -80,12 +86,13 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 	default:
 		w.end(now)
 	}
+	f.countDelegated(w, res.rows)
 	if w == &f.ahead {
 		f.sweptAhead(now, res.rows)
 		f.deliver(res.siblings, nil, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && RowOf(e).Class < inboxrow.Delayed })
 		return
 	}
-	f.sweptDelegated(res.rows, r.query.Behind == nil)
+	f.sweptDelegated(res.rows, r.query.Behind == nil, w.after == nil)
 	var full []string // decided beforehand, so that an execution gets all of its rows or none
 	for _, b := range f.backlogs {
 		if f.sink.Room(b.definition) == Full {

@@ -96,13 +96,13 @@ func TestOverloadKeepsDueTimes(t *testing.T) {
 	})
 }
 
-// Each offered event leaves a lock behind.
+// Each offered event costs writes.
 func TestFewEventsAreOfferedInVain(t *testing.T) {
 	for name, c := range map[string]struct {
 		processes int
 		takes     time.Duration
 		most      int
-	}{"alone": {1, time.Second, 0}, "fast handlers": {2, 50 * time.Millisecond, 0}, "all busy": {2, time.Second, 2 * store.Slots}} {
+	}{"alone": {1, time.Second, 0}, "fast handlers": {2, 50 * time.Millisecond, 0}, "all busy": {2, 500 * time.Millisecond, 2 * store.Slots}} {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
 				const events = 400
@@ -114,9 +114,16 @@ func TestFewEventsAreOfferedInVain(t *testing.T) {
 					run(t, f)
 				}
 				time.Sleep(4 * time.Second)
+				for _, sql := range []string{
+					`CREATE TABLE offered(seq INTEGER)`,
+					`CREATE TRIGGER offers AFTER UPDATE ON quorate_inbox WHEN old.due<>2 AND new.due=2 BEGIN INSERT INTO offered VALUES(new.seq); END`,
+				} {
+					_, err := eng.Exec(t.Context(), []engine.Statement{{SQL: sql}})
+					must(t, err)
+				}
 				flood(t, f, "job", "job/%d", "go", events, nil)
 				until(t, "all is handled", func() bool { return count(t, f, "quorate_inbox") == 0 })
-				if offered := count(t, f, "quorate_locks WHERE name LIKE 'fleet/turn/%'"); calls.Load() != events || offered > c.most {
+				if offered := count(t, f, "offered"); calls.Load() != events || offered > c.most {
 					t.Errorf("%d calls and %d offers for %d events", calls.Load(), offered, events)
 				}
 			})

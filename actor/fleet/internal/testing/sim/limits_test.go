@@ -27,9 +27,18 @@ type holder struct {
 	id permit.Holder
 }
 
-func (w *world) chooseLimits(mayBeNamed bool) {
+func (w *world) resetLimits() {
 	w.ledgers, w.starts = make(map[permit.Key]permit.Row), make(map[permit.Key][]time.Duration)
 	w.settings, w.loosest = make(map[permit.Key]permit.Setting), make(map[permit.Key]permit.Setting)
+}
+
+// isGrouped reports whether a limit counts by group.
+func (w *world) isGrouped() bool {
+	return slices.ContainsFunc(w.chosen, func(l *permit.Limit) bool { return l.Name == "by group" })
+}
+
+func (w *world) chooseLimits(mayBeNamed bool) {
+	w.resetLimits()
 	if !w.oneIn(4) {
 		return
 	}

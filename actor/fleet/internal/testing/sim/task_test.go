@@ -249,7 +249,7 @@ func (t *task) Declines(e *store.InboxEntry, _ bool) bool {
 }
 
 func (t *task) Running() (*store.InboxEntry, string) {
-	return t.running, inboxrow.Note(epoch, 1, t.p.name)
+	return t.running, inboxrow.Note(epoch, 1, t.p.name) + inboxrow.Until(t.Now().Add(20*time.Second))
 }
 
 var errUnhandled, errSnooze, errFailed = errors.New("unhandled"), errors.New("later"), errors.New("failed")
@@ -320,6 +320,10 @@ func (t *task) call(e *store.InboxEntry) error {
 	w.log("%s calls %s #%d %s, guest %t, locked %t", t.p.name, t.Execution, e.Seq, e.Event.Kind, t.Guest, t.lock != nil)
 	w.checkCall(t, e)
 	w.checkLimits(t, e)
+	w.checkLine(t, e)
+	if t.Claim && !w.line.isJudged {
+		w.seen["claimed in a storm"]++
+	}
 	if t.Guest && feed.IsOffer(e) {
 		w.seen["stolen"]++
 	}

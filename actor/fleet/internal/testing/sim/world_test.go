@@ -35,6 +35,7 @@ type world struct {
 	scripts   map[string]*script // by event id
 
 	limits
+	line               line
 	stormy, rolledBack bool
 	running            []*task
 	excused            map[string]bool
@@ -79,6 +80,9 @@ func idsIn(slot int, prefix string, n int) (ids []string) {
 
 // simulate runs a seed, and returns the first violation or "".
 func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
+	if seed%lineSeeds == lineSeeds-1 {
+		return simulateLine(seed, seen, trace)
+	}
 	w := &world{
 		loop: loop{rand: rand.New(rand.NewPCG(seed, 0)), trace: trace}, db: newDatabase(), stormy: true, jobs: seed%4 == 2,
 		locks: make(map[string]*lease), scripts: make(map[string]*script), excused: make(map[string]bool), seen: seen,
@@ -156,7 +160,7 @@ func (w *world) latency() time.Duration {
 func (w *world) newRow(id, kind string, created time.Time, s *script) row {
 	r := row{sent: w.step}
 	r.DefinitionID, r.ExecutionID, r.Event = "order", id, store.Event{ID: strconv.Itoa(len(w.scripts)), Kind: kind, CreatedTime: created}
-	if slices.Contains(children, id) {
+	if slices.Contains(children, id) || slices.Contains(urgentJobs, id) {
 		r.DefinitionID = "child"
 	}
 	if kind == inboxrow.WakeKind || kind == inboxrow.CancelKind {

@@ -1,0 +1,145 @@
+package sched
+
+import (
+	"iter"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// An owner keeps the first few mailboxes of each queue on offer to the line (line.go). What cannot be offered still keeps
+// its place: it gets the owner's first worker that nothing older waits for.
+
+const (
+	// frontSearch bounds the mailboxes of a queue that are looked at.
+	frontSearch = 512
+	// maxFronts is how many fronts may be on offer, as when older events have come before the first.
+	maxFronts = 4
+	// turnSlack is how much older than its mailbox's place an offer may seem to others.
+	turnSlack = 100 * time.Millisecond
+)
+
+// staysWithOwner reports whether an offer would spoil what a row says. Delegation overwrites the due time, which decides
+// the timeouts of workflows, the duplicates of a unique job, and how late a fleet is. And operators would take an event for
+// failed that its handler has only put off.
+func staysWithOwner(e *store.InboxEntry) bool {
+	isPutOff := e.Attempts == 0 && !e.RetryAt.IsZero()
+	if isPutOff || e.At.IsZero() {
+		return isPutOff
+	}
+	hasOnlyItsArrival := !e.At.After(e.Event.CreatedTime) && record.IsUnique(&e.Event)
+	return !hasOnlyItsArrival
+}
+
+// mayBeOffered reports whether the first event of a waiting mailbox can run elsewhere, and is not delegated yet.
+func (m *mailbox) mayBeOffered(head *item) bool {
+	isOrdinary := head.Class >= inboxrow.Started && head.Value.crashes == 0 && m.ending != Closing
+	mayRun := m.hold.reason != Suspended && m.hold.reason != Delegated
+	return isOrdinary && mayRun && !head.Value.delegated && !head.Value.staysWithOwner
+}
+
+// offerFronts tops up the offers of all definitions in the line.
+func (c *Core) offerFronts() {
+	for _, d := range c.ordered {
+		if !c.inLine(d) {
+			continue
+		}
+		d.pruneOffers()
+		var chosen []*mailbox
+		hasMore := false
+		for queue := range c.queues(d) {
+			front, more := c.frontOf(d, queue)
+			chosen, hasMore = append(chosen, front...), hasMore || more
+		}
+		room := max(0, d.slots+maxFronts*c.frontLen(d)-len(d.offers))
+		chosen = chosen[:min(len(chosen), room)]
+		c.offerAll(d, chosen)
+		if len(chosen) > 0 && hasMore { // idle workers would take them at once, and then need more
+			c.feed.SweepDelegatedAt(c.now.Add(c.lookInterval(d)))
+		}
+	}
+	c.line.stirred = false
+}
+
+// frontLen is a little more than the fleet takes from an owner between two of its looks.
+func (c *Core) frontLen(d *definition) int { return c.places(d) + 2 }
+
+// frontOf returns the mailboxes at the front of a queue that are not on offer yet, and whether more wait behind those.
+func (c *Core) frontOf(d *definition, queue iter.Seq[*mailbox]) (front []*mailbox, more bool) {
+	seen, onOffer, isBehindGuest := 0, 0, false
+	for m := range queue {
+		if seen++; seen > frontSearch || onOffer == c.frontLen(d) {
+			return front, true
+		}
+		head := m.events.Head()
+		// Others cannot tell that the execution has just had a turn, and would let it go before those that wait for theirs.
+		seemsOlder := m.place.since-sinceOf(head) > turnSlack.Microseconds()
+		switch {
+		case m.slot.guest:
+			isBehindGuest = true
+		case head.Value.delegated:
+			onOffer++
+		case m.mayBeOffered(head) && !(seemsOlder && isBehindGuest):
+			front = append(front, m)
+			onOffer++
+		}
+	}
+	return front, false
+}
+
+// queues yields, each in order, the queues whose mailboxes another process could start sooner. That is not so at a rate
+// which is reached, or at a group's limit.
+func (c *Core) queues(d *definition) iter.Seq[iter.Seq[*mailbox]] {
+	return func(yield func(iter.Seq[*mailbox]) bool) {
+		for level := Priorities - 1; level >= 0; level-- {
+			l := &d.ready[level]
+			l.sort()
+			if l.free.len > 0 && !yield(l.free.all) {
+				return
+			}
+			if d.Grouped && l.gated.len > 0 && !yield(atGates(l.gated.gates())) {
+				return
+			}
+		}
+		for _, g := range d.commonGates {
+			c.sortGate(g)
+			if !yield(atGates([]*gate{g})) {
+				return
+			}
+		}
+	}
+}
+
+// gates returns those of the first heads in a list.
+func (l *list) gates() (gates []*gate) {
+	for m := l.first; m != nil && len(gates) < frontSearch; m = m.next {
+		gates = append(gates, m.gate)
+	}
+	return gates
+}
+
+// atGates yields the heads of gates, and then their queues.
+func atGates(gates []*gate) iter.Seq[*mailbox] {
+	gates = slices.DeleteFunc(gates, func(g *gate) bool {
+		isReached := slices.ContainsFunc(g.pools, func(p *pool) bool { return p.short && !p.isCommonBound() })
+		return isReached || g.head == nil || g.head.state == asking
+	})
+	return func(yield func(*mailbox) bool) {
+		for _, g := range gates {
+			if !yield(g.head) {
+				return
+			}
+		}
+		for _, g := range gates {
+			g.queue.sort()
+			for m := range g.queue.all {
+				if !yield(m) {
+					return
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,68 @@
+package worker
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet/internal/data/source"
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// Wake events and requests to cancel go to the owner, so a guest has to check each second whether it must stop. In the
+// line most handlers run as guests, and their checks would be most of a fleet's requests. So the guests of a process
+// first look together whether anything has happened, and only those check whose execution has news.
+
+// sighting is what the last look has shown of a guest's execution.
+type sighting struct {
+	version int64 // 0 if it was not stored
+	// checks is how many are still to follow its last change. The second one is for a handler that had not come far
+	// enough to be told at the first.
+	checks int
+}
+
+const urgentPage = 1000
+
+// checkGuests does the chore Check for tasks.
+func (w *worker) checkGuests(guests []*task) {
+	ids := make([]string, len(guests))
+	loads := make([]*actor.Future[*store.Execution], len(guests))
+	for i, t := range guests {
+		ids[i] = t.invoker.ID
+		loads[i] = w.process.Store.Load(w.ctx, ids[i])
+	}
+	rows, inboxErr := feed.Timed(source.New(w.ctx, w.process.Store).Inbox, ids, inboxrow.DelegatedAt, urgentPage)
+	for i, t := range guests {
+		isNews := func(e store.InboxEntry) bool {
+			return e.ExecutionID == ids[i] && feed.RowOf(&e).Class <= inboxrow.Urgent
+		}
+		hasNews := inboxErr != nil || slices.ContainsFunc(rows, isNews)
+		go func() {
+			defer t.chores.Done()
+			t.seen.note(loads[i].Await(w.ctx))
+			ok := true
+			if hasNews || t.seen.checks > 0 {
+				ok = t.attempt.Chore(sched.Check)
+			}
+			if ok {
+				t.seen.checks = max(0, t.seen.checks-1)
+			}
+			w.input(func(c *sched.Core) { c.ChoreDone(t.invoker.Scheduled, sched.Check, ok) })
+		}()
+	}
+}
+
+// note takes the result of a load.
+func (s *sighting) note(x *store.Execution, err error) {
+	var version int64
+	if err == nil {
+		version = x.Version
+	}
+	hasFailed := err != nil && !errors.Is(err, store.ErrNotFound)
+	if hasFailed || version != s.version {
+		*s = sighting{version: version, checks: 2}
+	}
+}

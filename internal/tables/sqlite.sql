@@ -934,6 +934,9 @@ AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY ta
 DELETE FROM quorate_limits WHERE name=?1 AND key=?2;
 
 -- DELETE quorate_locks
+DELETE FROM quorate_locks WHERE name=?1 AND released=?2 AND deadline_us=0 AND fence=0;
+
+-- DELETE quorate_locks
 DELETE FROM quorate_locks WHERE name=?1 AND version=?2 AND fence=0;
 
 -- DELETE quorate_rwlock_holders
@@ -1050,6 +1053,18 @@ INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us
 VALUES('~','','',0,1,0,0)
 ON CONFLICT(name) DO UPDATE
 SET version=quorate_locks.version+1;
+
+-- INSERT quorate_locks
+INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)
+VALUES(?1,?2,'',0,?7,?3,?5)
+ON CONFLICT(name) DO UPDATE
+SET
+deadline_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?5 THEN quorate_locks.deadline_us ELSE ?5 END,
+  lease_us=CASE WHEN quorate_locks.token=?2 AND quorate_locks.deadline_us>?4 THEN quorate_locks.lease_us ELSE ?3 END,
+token=?2,
+  version=quorate_locks.version+1
+WHERE quorate_locks.released<>?2 AND (quorate_locks.deadline_us<=?4 OR quorate_locks.token=?2 OR quorate_locks.version=?6)
+RETURNING fence;
 
 -- INSERT quorate_locks
 INSERT INTO quorate_locks(name,token,released,fence,version,lease_us,deadline_us)

@@ -10,8 +10,8 @@ import (
 // A handler that runs for long is not late. It renews a note in its event's row, and the status of a fleet skips
 // events whose note is fresh.
 
-// While a handler runs for long, the last line of its row's error says so. It is for people: the
-// scheduler decides nothing by it.
+// While a handler runs for long, the last line of its row's error says so. It is for people. The
+// scheduler takes it as a hint that a try for the execution's lock would be in vain.
 var notePattern = regexp.MustCompile(`^running since \d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ in process \d+ on \S*$`)
 
 // NoteStart begins such a line.

@@ -186,7 +186,8 @@ func (c *Core) isVouchedFor(e *store.InboxEntry) bool {
 // look finds it again. The owner sees to an offer whose thief has died. A retry may be of a kind that the owner does not
 // know, so it is left alone only while its note lasts.
 func (c *Core) fileGuest(d *definition, e *store.InboxEntry) {
-	runsElsewhere := feed.IsOffer(e) && c.isTaken(e) || e.Attempts > 0 && c.isVouchedFor(e)
+	isRetry := e.Attempts > 0 || !e.RetryAt.IsZero()
+	runsElsewhere := feed.IsOffer(e) && c.isTaken(e) || isRetry && c.isVouchedFor(e)
 	if runsElsewhere || !feed.RowOf(e).Due(c.now) {
 		return
 	}

@@ -48,8 +48,8 @@ const (
 	// heldEvents takes the time as ?1.
 	heldEvents = `sum(CASE WHEN q.retry_at>?1 THEN 1 ELSE 0 END) AS held,sum(CASE WHEN q.retry_at>?1 AND ` + hasFailed + ` THEN 1 ELSE 0 END) AS retrying`
 	// hasFailed selects, of the events that wait for another attempt, those that were not just put
-	// off by their handler: it has failed, or no process knows their kind.
-	hasFailed = `(q.attempts>0 OR q.slot<0)`
+	// off by their handler. One of a kind that no process knows has no time for its next attempt.
+	hasFailed = `q.attempts>0`
 )
 
 var definitionsOfDue = engine.Statement{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "quorate_inbox n WHERE n.due=0 AND n.parked=0")}

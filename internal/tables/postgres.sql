@@ -3400,7 +3400,7 @@ FROM (
 
 -- due events
 SELECT count(*) AS n,sum(CASE WHEN q.retry_at>?1 THEN 1 ELSE 0 END) AS held,
-  sum(CASE WHEN q.retry_at>?1 AND (q.attempts>0 OR q.slot<0) THEN 1 ELSE 0 END) AS retrying,max(q.seq) AS last
+  sum(CASE WHEN q.retry_at>?1 AND q.attempts>0 THEN 1 ELSE 0 END) AS retrying,max(q.seq) AS last
 FROM (
   SELECT seq,definition_id,execution_id,slot,due,attempts,retry_at,error
   FROM quorate_inbox
@@ -3894,7 +3894,7 @@ FROM (
     ORDER BY definition_id,seq
     LIMIT ?
   ) q
-  WHERE (retry_at>0 AND (q.attempts>0 OR q.slot<0) OR error LIKE '%,hung') AND definition_id=?
+  WHERE (retry_at>0 AND q.attempts>0 OR error LIKE '%,hung') AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -3912,7 +3912,7 @@ FROM (
     ORDER BY definition_id,seq
     LIMIT ?
   ) q
-  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0)
+  WHERE retry_at>0 AND q.attempts>0
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -3930,7 +3930,7 @@ FROM (
     ORDER BY definition_id,seq
     LIMIT ?
   ) q
-  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0) AND definition_id=?
+  WHERE retry_at>0 AND q.attempts>0 AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -3948,7 +3948,7 @@ FROM (
     ORDER BY due,seq
     LIMIT ?
   ) q
-  WHERE (retry_at>0 AND (q.attempts>0 OR q.slot<0) OR error LIKE '%,hung') AND definition_id=?
+  WHERE (retry_at>0 AND q.attempts>0 OR error LIKE '%,hung') AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -3966,7 +3966,7 @@ FROM (
     ORDER BY due,seq
     LIMIT ?
   ) q
-  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0)
+  WHERE retry_at>0 AND q.attempts>0
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -3984,7 +3984,7 @@ FROM (
     ORDER BY due,seq
     LIMIT ?
   ) q
-  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0) AND definition_id=?
+  WHERE retry_at>0 AND q.attempts>0 AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -6145,7 +6145,7 @@ SELECT name,value FROM quorate_labels WHERE execution_id=?;
 
 -- overdue events
 SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 THEN 1 ELSE 0 END) AS held,
-  sum(CASE WHEN q.retry_at>?1 AND (q.attempts>0 OR q.slot<0) THEN 1 ELSE 0 END) AS retrying,
+  sum(CASE WHEN q.retry_at>?1 AND q.attempts>0 THEN 1 ELSE 0 END) AS retrying,
   min(
     CASE
       WHEN q.due>2

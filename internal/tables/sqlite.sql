@@ -2916,7 +2916,7 @@ FROM (
 
 -- due events
 SELECT count(*) AS n,sum(CASE WHEN q.retry_at>?1 THEN 1 ELSE 0 END) AS held,
-  sum(CASE WHEN q.retry_at>?1 AND (q.attempts>0 OR q.slot<0) THEN 1 ELSE 0 END) AS retrying,max(q.seq) AS last
+  sum(CASE WHEN q.retry_at>?1 AND q.attempts>0 THEN 1 ELSE 0 END) AS retrying,max(q.seq) AS last
 FROM (
   SELECT seq,definition_id,execution_id,slot,due,attempts,retry_at,error
   FROM quorate_inbox
@@ -3384,7 +3384,7 @@ FROM (
     ORDER BY definition_id,seq
     LIMIT ?
   ) q
-  WHERE (retry_at>0 AND (q.attempts>0 OR q.slot<0) OR error LIKE '%,hung') AND definition_id=?
+  WHERE (retry_at>0 AND q.attempts>0 OR error LIKE '%,hung') AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -3405,7 +3405,7 @@ FROM (
     ORDER BY definition_id,seq
     LIMIT ?
   ) q
-  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0)
+  WHERE retry_at>0 AND q.attempts>0
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -3426,7 +3426,7 @@ FROM (
     ORDER BY definition_id,seq
     LIMIT ?
   ) q
-  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0) AND definition_id=?
+  WHERE retry_at>0 AND q.attempts>0 AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -3447,7 +3447,7 @@ FROM (
     ORDER BY due,seq
     LIMIT ?
   ) q
-  WHERE (retry_at>0 AND (q.attempts>0 OR q.slot<0) OR error LIKE '%,hung') AND definition_id=?
+  WHERE (retry_at>0 AND q.attempts>0 OR error LIKE '%,hung') AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -3468,7 +3468,7 @@ FROM (
     ORDER BY due,seq
     LIMIT ?
   ) q
-  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0)
+  WHERE retry_at>0 AND q.attempts>0
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -3489,7 +3489,7 @@ FROM (
     ORDER BY due,seq
     LIMIT ?
   ) q
-  WHERE retry_at>0 AND (q.attempts>0 OR q.slot<0) AND definition_id=?
+  WHERE retry_at>0 AND q.attempts>0 AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -5616,7 +5616,7 @@ SELECT name,value FROM quorate_labels WHERE execution_id=?;
 
 -- overdue events
 SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 THEN 1 ELSE 0 END) AS held,
-  sum(CASE WHEN q.retry_at>?1 AND (q.attempts>0 OR q.slot<0) THEN 1 ELSE 0 END) AS retrying,
+  sum(CASE WHEN q.retry_at>?1 AND q.attempts>0 THEN 1 ELSE 0 END) AS retrying,
   min(
     CASE
       WHEN q.due>2

@@ -14,7 +14,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// line is three processes with one worker each, whose job takes as long as its input says.
+// line is three processes with one worker each, whose job takes as long as its input says. Without a time it puts
+// itself off.
 type line struct {
 	*fleet.Fleet
 	t   *testing.T
@@ -50,6 +51,9 @@ func (l *line) work(ctx context.Context, in task) (none, error) {
 	l.mu.Lock()
 	l.begun = append(l.begun, in.Name)
 	l.mu.Unlock()
+	if in.Takes == 0 {
+		return none{}, fleet.Again(time.Hour)
+	}
 	select {
 	case <-time.After(in.Takes):
 	case <-ctx.Done():
@@ -117,6 +121,22 @@ func TestUniqueJobOfTheLineMergesItsDuplicates(t *testing.T) {
 		}
 		if begun := l.drain()[3:]; !slices.Equal(begun, ids) {
 			t.Errorf("these have run: %v", begun)
+		}
+	})
+}
+
+func TestJobOfTheLineThatIsPutOffHasNotFailed(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		l := newLine(t, eng)
+		l.occupy()
+		l.send("polls", 0)
+		until(t, "it is put off", func() bool { return count(t, l.Fleet, "quorate_inbox WHERE due=2 AND retry_at>0") == 1 })
+		status, err := l.Status(t.Context())
+		must(t, err)
+		failed, _, err := l.Store().Sync().FailedEvents(t.Context(), store.FailedQuery{})
+		must(t, err)
+		if s := status[0]; s.Retrying.N != 0 || s.Delayed.N != 1 || len(failed) > 0 {
+			t.Errorf("%d are retrying, %d are delayed, and these have failed: %v", s.Retrying.N, s.Delayed.N, failed)
 		}
 	})
 }

@@ -44,7 +44,8 @@ func (c *Core) mayStartErrand() bool {
 }
 
 func (c *Core) startErrand(m *mailbox) {
-	if c.review(m); m.state != aside {
+	c.review(m)
+	if m.state != aside {
 		return // the clock was set
 	}
 	t := c.newTask(m, m.batch)

@@ -71,7 +71,8 @@ func (c *Core) frontLen(d *definition) int { return c.places(d) + 2 }
 func (c *Core) frontOf(d *definition, queue iter.Seq[*mailbox]) (front []*mailbox, more bool) {
 	seen, onOffer, isBehindGuest := 0, 0, false
 	for m := range queue {
-		if seen++; seen > frontSearch || onOffer == c.frontLen(d) {
+		seen++
+		if seen > frontSearch || onOffer == c.frontLen(d) {
 			return front, true
 		}
 		head := m.events.Head()

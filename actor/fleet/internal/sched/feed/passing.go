@@ -19,7 +19,8 @@ func (f *Feed) passFlood(rows []store.InboxEntry) {
 		f.fullPages = 0
 		return
 	}
-	if f.fullPages++; f.fullPages < floodPages {
+	f.fullPages++
+	if f.fullPages < floodPages {
 		return
 	}
 	flooded := commonestDefinition(rows)

@@ -28,9 +28,9 @@ import (
 // delete a marker together with a later step: keep the call of Changed then.
 //
 // The other is to add a step above a marker, if only a particular result of that step leads to the marker. That is safe if
-// an older step stands between the two, and the dry runs come to none of the steps that follow in the other branch.
-// A run knows those steps if there are any, and it has passed the marker with a release after 0.5. Otherwise it goes on
-// once another run has come to the marker in the same process, or at once if the step has a marker of its own.
+// an older step stands between the two, and the dry runs come to no step of the other branch, nor to the one after it.
+// A run knows those steps if it has passed the marker with a release after 0.5. Otherwise it goes on once another run has
+// come to the marker in the same process, or at once if the added step has a marker of its own.
 func (r *Run) Changed(name string) bool {
 	o, isNew := r.declare(runlog.Change, name)
 	if r.m.seenMarkers.add(runlog.Name(runlog.Change, name, 1)) {
@@ -93,9 +93,24 @@ func (r *Run) decide(marker *runlog.Entry) {
 // maxOtherWay is how many steps a marker notes. The first would do, if the same deployment could not have added it.
 const maxOtherWay = 8
 
-// otherWay returns the names of the next steps that a run would have come to if a marker had the other answer.
-func (m *machine) otherWay(marker *runlog.Entry) (names []string) {
-	for _, step := range m.dryRun(nil, &scout{flipped: marker, roams: true}).scout.passed {
+// otherWay returns the names of the steps that a run would have come to if a marker had the other answer. If that
+// branch has steps of its own, the list ends with the step at which the branches meet.
+func (m *machine) otherWay(marker *runlog.Entry) []string {
+	other := m.stepsAhead(&scout{flipped: marker, roams: true})
+	taken := m.stepsAhead(&scout{roams: true})
+	for i, name := range slices.Backward(other) {
+		if !slices.Contains(taken, name) {
+			other = other[:min(i+2, len(other))]
+			break
+		}
+	}
+	return other[:min(len(other), maxOtherWay)]
+}
+
+// stepsAhead returns the unnumbered names of the steps beyond the journal that a scout comes to, each once.
+func (m *machine) stepsAhead(s *scout) (names []string) {
+	m.dryRun(nil, s)
+	for _, step := range s.passed {
 		if name := runlog.BaseName(step); !slices.Contains(names, name) {
 			names = append(names, name)
 		}

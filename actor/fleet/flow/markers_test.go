@@ -42,6 +42,7 @@ func TestMarkerBesideOtherEdits(t *testing.T) {
 		"old code has only its branch":        {"b ?m -card +invoice +w | card", "b invoice", "left"},
 		"old code has a step more":            {"b ?m -card +invoice +w | c card", "b invoice", "left"},
 		"old code lacks a step below it":      {"b ?m c -card +invoice +w | card", "b c invoice", "left"},
+		"old code lacks the step after it":    {"b ?m +screen +w d ship | ship", "b screen", "left"},
 		"old code ends above it":              {"a b ?m +invoice +w | a", "a b invoice", "left"},
 		"the marker comes first":              {"?m -card +invoice w | card", "invoice", "left"},
 		"a step is added before it":           {"a b ?m -card +invoice w | a card w", "a b invoice", "left"},
@@ -81,6 +82,7 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 		{"one result would pass", "bad", "fine", "", false, "refused", "a invoice"},
 		{"one result passes, below a Finally", "fine", "fine", "finally", false, "invoice", "a invoice"},
 		{"one result passes, below a step", "fine", "fine", "step", false, "invoice", "first a invoice"},
+		{"one result passes, and all end alike", "fine", "fine", "end", false, "invoice", "a invoice"},
 		{"one result passes, and any other waits too", "fine", "fine", "wait", true, "invoice", "a invoice a invoice"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -95,6 +97,12 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 				}
 				version := func(screens bool) func(*flow.Run, string) (string, error) {
 					return func(r *flow.Run, _ string) (string, error) {
+						end := func(result string, err error) (string, error) {
+							if c.above == "end" {
+								_ = flow.Sleep(r, "end", time.Millisecond)
+							}
+							return result, err
+						}
 						switch c.above {
 						case "finally":
 							r.Finally("unlock", func(context.Context, string) error { return nil })
@@ -107,13 +115,13 @@ func TestAddedStepDecidesTheWayToAMarker(t *testing.T) {
 								if c.above == "wait" { // as the old branch does after its step
 									_, _ = flow.Expect(r, note).Await()
 								}
-								return "refused", nil
+								return end("refused", nil)
 							}
 						}
 						_, _ = flow.Do(r, "a", s.do)
 						paid, _ := flow.Do(r, map[bool]string{false: "card", true: "invoice"}[r.Changed("invoices")], s.do)
 						_, err := flow.Expect(r, note).Await()
-						return paid, err
+						return end(paid, err)
 					}
 				}
 				f, w, stop := deploy(t, eng, version(false))

@@ -235,7 +235,7 @@ func (r *Run) declare(kind runlog.Kind, name string) (o *operation, isNew bool) 
 		}
 		r.scout.pass(kind, name)
 		r.unknown++
-		if r.unknown > closingSteps || r.scout.hasSeenOtherWay() {
+		if r.unknown > closingSteps {
 			r.abort(errors.New("the dry run has left the journal"))
 		}
 		return r.detached(kind, name), false

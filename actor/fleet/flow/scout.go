@@ -92,11 +92,6 @@ func (s *scout) skips(o *operation) bool {
 	return o.Open() || o.isDetached || addedBehind || o.Name == s.spared
 }
 
-// hasSeenOtherWay reports whether it has come to as many steps as a marker notes. s may be nil.
-func (s *scout) hasSeenOtherWay() bool {
-	return s != nil && s.flipped != nil && len(s.passed) == maxOtherWay
-}
-
 // pass is called for each operation that the journal lacks. s may be nil.
 func (s *scout) pass(kind runlog.Kind, name string) {
 	if s != nil && kind != runlog.Undo && kind != runlog.Change {

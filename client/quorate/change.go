@@ -123,6 +123,9 @@ func (c *call) changeAll(targets *selection.Targets, verb, warning, done string,
 	if targets.NoRuns.N > 0 {
 		c.note("Left out, since -state %s alone changes only runs of workflows that have begun: %s. To include them, add -definition NAME or -any-definition.",
 			c.state, words.Number(targets.NoRuns, "execution"))
+		if verb == string(fleet.ActionMend) && c.state == selection.State(fleet.JobFailed) {
+			c.note("The failed jobs among them would run again from their beginning.")
+		}
 	}
 	if len(found) == 0 {
 		return c.noneChanged(fmt.Sprintf("There is no such execution to %s.", verb))

@@ -207,6 +207,9 @@ func TestAChangeByStateOf04TakesOnlyRuns(t *testing.T) {
 		t.Run(c.command, func(t *testing.T) {
 			inDepot(t, func(d *depot) {
 				remark := `only runs of workflows that have begun: ` + c.leftOut + `\. To include them, add -definition NAME or -any-definition`
+				if c.command == "mend -state failed" {
+					remark += `\.\s+The failed jobs among them would run again`
+				}
 				if got := d.changedBy(c.command+" -yes", remark, "!quorate:"); got != c.changed {
 					t.Errorf("it has changed %q, want %q", got, c.changed)
 				}

@@ -60,6 +60,7 @@ func (s *Store) Apply(ctx context.Context, writes []*Write, report func(i int, e
 	if len(writes) == 0 {
 		return
 	}
+	s.statistics.Wrote(len(writes))
 	if s.onRequest != nil {
 		var done func()
 		report, done = s.observeBatch(len(writes), report)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/sequences"
+	"github.com/quorate/quorate/internal/sql/statistics"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -63,6 +64,10 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	if s.sendTables, err = findSendTables(ctx, eng); err != nil {
 		return nil, fmt.Errorf("open store on %s: %w", s.traits.Name, err)
 	}
+	s.statistics = statistics.NewGuard(eng, s.log)
+	if !s.mustExist {
+		s.statistics.Look(ctx)
+	}
 	return s, nil
 }
 
@@ -71,6 +76,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 // after its sends. Closing twice is no error.
 func (s *Store) Close() error {
 	s.chores.Close()
+	s.statistics.Close()
 	s.commitWatch.Close()
 	if !s.owned {
 		return nil

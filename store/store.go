@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/internal/sql/commitwatch"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/sql/statistics"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -42,6 +43,7 @@ type Store struct {
 	counters   counters
 	purger     cleanup.Purger
 	chores     cleanup.Chores
+	statistics *statistics.Guard
 	sender     plan.Sender
 	sendTables plan.SendTables
 

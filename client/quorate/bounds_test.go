@@ -25,7 +25,16 @@ func TestBounds(t *testing.T) {
 func TestLargeTablesKeepTheBounds(t *testing.T) {
 	testkit.LongOnly(t)
 	t.Parallel()
-	bounds.RunWith(t, 30_000, runOn)
+	bounds.RunWith(t, bounds.Database{Rows: 30_000}, runOn)
+}
+
+// Statistics that were gathered while the tables had a few rows, or all, change nothing.
+func TestStatisticsKeepTheBounds(t *testing.T) {
+	testkit.LongOnly(t)
+	t.Parallel()
+	for name, rows := range map[string]int{"0": 0, "1": 1, "2": 2, "10": 10, "all": bounds.AllRows} {
+		t.Run(name, func(t *testing.T) { bounds.RunWith(t, bounds.Database{Rows: 3000, Analyzed: &rows}, runOn) })
+	}
 }
 
 // runOn runs a command on a database that has no name.

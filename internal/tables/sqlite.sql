@@ -6337,6 +6337,75 @@ WHERE slot<0
     ) q
   );
 
+-- statistics
+ANALYZE sqlite_master;
+
+-- statistics
+CREATE VIEW IF NOT EXISTS quorate_statistics AS SELECT 1;
+
+-- statistics
+DELETE
+FROM sqlite_stat1
+WHERE tbl IN (
+  SELECT name
+  FROM sqlite_master
+  WHERE type='table'
+    AND (
+      name LIKE 'quorate!_%' ESCAPE '!'
+        OR lower(name) IN ('executions','outbox','processed_events','timers','spawns','trace')
+          AND EXISTS(SELECT 1 FROM sqlite_master WHERE name='quorate_schema')
+    )
+);
+
+-- statistics
+DELETE
+FROM sqlite_stat4
+WHERE tbl IN (
+  SELECT name
+  FROM sqlite_master
+  WHERE type='table'
+    AND (
+      name LIKE 'quorate!_%' ESCAPE '!'
+        OR lower(name) IN ('executions','outbox','processed_events','timers','spawns','trace')
+          AND EXISTS(SELECT 1 FROM sqlite_master WHERE name='quorate_schema')
+    )
+);
+
+-- statistics
+DROP VIEW IF EXISTS quorate_statistics;
+
+-- statistics
+INSERT INTO sqlite_stat1(tbl,stat)
+SELECT name,'1048576'
+FROM (
+  SELECT name
+  FROM sqlite_master
+  WHERE type='table'
+    AND (
+      name LIKE 'quorate!_%' ESCAPE '!'
+        OR lower(name) IN ('executions','outbox','processed_events','timers','spawns','trace')
+          AND EXISTS(SELECT 1 FROM sqlite_master WHERE name='quorate_schema')
+    )
+);
+
+-- statistics
+SELECT 1 AS found
+FROM sqlite_stat1
+WHERE tbl IN (
+  SELECT name
+  FROM sqlite_master
+  WHERE type='table'
+    AND (
+      name LIKE 'quorate!_%' ESCAPE '!'
+        OR lower(name) IN ('executions','outbox','processed_events','timers','spawns','trace')
+          AND EXISTS(SELECT 1 FROM sqlite_master WHERE name='quorate_schema')
+    )
+)
+LIMIT 1;
+
+-- statistics
+SELECT name AS name FROM sqlite_master WHERE name IN ('sqlite_stat1','sqlite_stat4');
+
 -- stop
 WITH w(id,name) AS (VALUES (?,?))
 DELETE

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/sql/statistics"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -31,6 +32,7 @@ type Provider struct {
 
 	skewedLeases leaseWatch
 	anchors      anchors
+	statistics   *statistics.Guard
 
 	ctx   context.Context // of background work; ends when Close gives up
 	abort context.CancelCauseFunc
@@ -66,12 +68,15 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 	p.anchors = anchors{p: p, taking: make(chan struct{}, 1), byLease: make(map[time.Duration]*anchor)}
 	p.slots = slotWatch{p: p, waiters: make(map[time.Duration][]*slotWaiter)}
 	p.writes = newLane(eng, "exec", o.limit, p.traits.Writers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+		p.statistics.Wrote(len(stmts))
 		return p.eng.Exec(ctx, stmts)
 	})
 	p.reads = newLane(eng, "query", o.limit, p.traits.Readers, p.traits.MaxBatchBytes, func(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
 		return p.eng.Query(ctx, engine.Linearizable, stmts)
 	})
 	p.ctx, p.abort = context.WithCancelCause(context.Background())
+	p.statistics = statistics.NewGuard(eng, o.log)
+	p.statistics.Look(ctx)
 	return p, nil
 }
 
@@ -86,6 +91,7 @@ func (p *Provider) Close(ctx context.Context) error {
 		close(p.quit)
 	}
 	p.mu.Unlock()
+	p.statistics.Close()
 	idle := make(chan struct{})
 	go func() {
 		p.tasks.Wait()

@@ -150,6 +150,7 @@ func (p *Provider) renewAll(parent context.Context, due []*hold, count bool) {
 	// An engine may take a while to give up on a connection that has fallen silent, and
 	// the next attempt must not wait for that.
 	answers := make(chan answer, 1)
+	p.statistics.Wrote(len(stmts))
 	p.tasks.Go(func() {
 		results, err := p.eng.Exec(ctx, stmts)
 		answers <- answer{results, err}

@@ -217,6 +217,7 @@ func (a *applying) send(groups []*group) (again []int) {
 		uncertain = uncertain || a.all[at].uncertain
 	}
 	stmts := a.batch(groups)
+	a.s.statistics.Wrote(len(stmts))
 	for pause := retry.Pauses(); ; {
 		results, err := a.s.eng.Exec(heldup.With(a.ctx, a.stage, nil), stmts)
 		if err == nil && len(results) != len(stmts) {

@@ -136,6 +136,7 @@ func (s *Store) announce(c *commit, results []engine.Result) {
 func (s *Store) land(ctx context.Context, c *commit) (won bool, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, failure.ErrTimeout)
 	defer cancel()
+	s.statistics.Wrote(len(c.stmts))
 	uncertain := false
 	for pause := retry.Pauses(); ; {
 		results, err := s.eng.Exec(ctx, c.stmts)

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/base/turns"
 	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/sql/statistics"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -26,11 +27,12 @@ type Store struct {
 	notify engine.Notifier   // nil unless asked for
 	options
 
-	warned atomic.Int64 // when checkTime logged last, by the process's clock
-	queues turns.Queues[Ref]
-	watch  watch
-	leases lazyProvider
-	stats  struct{ reruns, conflicts, unknown, recovered, polls atomic.Uint64 }
+	warned     atomic.Int64 // when checkTime logged last, by the process's clock
+	queues     turns.Queues[Ref]
+	watch      watch
+	leases     lazyProvider
+	statistics *statistics.Guard
+	stats      struct{ reruns, conflicts, unknown, recovered, polls atomic.Uint64 }
 
 	closing   context.Context // ends when Close begins
 	stop      context.CancelFunc
@@ -72,6 +74,8 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	if err := migration.Workspace.Run(ctx, eng); err != nil {
 		return nil, fmt.Errorf("open workspaces on %s: %w", eng.Traits().Name, err)
 	}
+	s.statistics = statistics.NewGuard(eng, s.log)
+	s.statistics.Look(ctx)
 	s.closing, s.stop = context.WithCancel(context.Background())
 	return s, nil
 }
@@ -86,6 +90,7 @@ func (s *Store) Close() error {
 		s.watch.mu.Unlock()
 		s.watch.poller.Wait()
 		s.leases.close()
+		s.statistics.Close()
 	})
 	return nil
 }

@@ -28,7 +28,7 @@ func Run(t *testing.T, cli CLI, update bool) {
 			p.check(t, update, func() []string {
 				byEngine := make(map[string]*texts)
 				for _, name := range p.engines {
-					t.Run(name, func(t *testing.T) { byEngine[name] = play(t, name, pinnedRows, cli) })
+					t.Run(name, func(t *testing.T) { byEngine[name] = play(t, name, Database{Rows: pinnedRows}, cli) })
 					if byEngine[name] == nil {
 						if update {
 							t.Errorf("%s was not written, since the scenes were not played to the end on %s", p.file, name)
@@ -42,12 +42,24 @@ func Run(t *testing.T, cli CLI, update bool) {
 	}
 }
 
-// RunWith tests the bounds on each engine, with n rows of each kind that piles up.
-func RunWith(t *testing.T, n int, cli CLI) {
+// Database says how the tables are filled.
+type Database struct {
+	// Rows is how many there are of each kind that piles up.
+	Rows int
+	// Analyzed is how many rows each table had when its statistics were gathered, or [AllRows]. If it is nil, PostgreSQL has
+	// statistics of all rows and SQLite has none.
+	Analyzed *int
+}
+
+// AllRows stands for statistics of the filled tables.
+const AllRows = -1
+
+// RunWith tests the bounds on each engine.
+func RunWith(t *testing.T, db Database, cli CLI) {
 	for name := range engines {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			play(t, name, n, cli)
+			play(t, name, db, cli)
 		})
 	}
 }
@@ -55,12 +67,12 @@ func RunWith(t *testing.T, n int, cli CLI) {
 var engines = map[string]func(testing.TB, *record) engine.Engine{onSQLite: openSQLite, onRqlite: openRqlite, onPostgres: openPostgres}
 
 // play plays all scenes on an engine, and judges their work. It returns their texts, or nil if a scene was cut short.
-func play(t *testing.T, name string, n int, cli CLI) (complete *texts) {
+func play(t *testing.T, name string, db Database, cli CLI) (complete *texts) {
 	r := newRecord()
 	noted, sent := noting(engines[name](t, r))
 	eng := outside(t, noted)
 	defer func() { // also if a scene fails
-		for _, problem := range judge(table(n), name, r.all(), !t.Failed()) {
+		for _, problem := range judge(table(db.Rows), name, r.all(), !t.Failed()) {
 			t.Error(problem)
 		}
 		t.Log("the most that was seen:\n" + summary(r.all()))
@@ -69,8 +81,8 @@ func play(t *testing.T, name string, n int, cli CLI) (complete *texts) {
 		time.Sleep(time.Until(time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)))
 		ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute) // of fake time
 		defer cancel()
-		w := &world{T: t, ctx: ctx, eng: eng, record: r, texts: sent, n: n, cli: cli}
-		w.fill()
+		w := &world{T: t, ctx: ctx, eng: eng, record: r, texts: sent, n: db.Rows, cli: cli}
+		w.fill(db.Analyzed)
 		w.play()
 		complete = sent
 	})

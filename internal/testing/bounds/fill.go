@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -16,20 +17,79 @@ const day = 24 * time.Hour
 
 // fill writes the rows that months would have left. Nobody runs the definition "other"; "slow" has a
 // backlog behind a limit.
-func (w *world) fill() {
+func (w *world) fill(analyzed *int) {
 	w.ok(must(store.New(w.ctx, w.eng)).Close())
 	for _, c := range []migration.Component{migration.Coordination, migration.Workspace, migration.Rules} {
 		w.ok(c.Run(w.ctx, w.eng))
 	}
 	w.onEachTable(`ALTER TABLE %I SET (autovacuum_enabled=false)`) // else reads of an index alone count no rows
+	if analyzed != nil && *analyzed != AllRows {
+		w.analyzeFew(*analyzed)
+		w.fillAll()
+		return
+	}
+	w.fillAll()
+	if analyzed != nil || w.eng.Traits().Dialect == engine.PostgreSQL {
+		w.analyze()
+	}
+}
+
+func (w *world) fillAll() {
 	w.fillFleet(time.Now())
 	w.fillStore(time.Now())
 	w.fillCoordination(time.Now())
 	w.fillWorkspaces(time.Now())
+}
+
+func (w *world) analyze() {
+	if w.eng.Traits().Dialect == engine.SQLite {
+		w.own(`ANALYZE`)
+	}
 	w.onEachTable(fmt.Sprintf(`SET LOCAL default_statistics_target=%d; ANALYZE %%I`, w.n/25)) // of all rows: a sample would vary the plans
 }
 
-// onEachTable does nothing on SQLite, where Quorate gathers no statistics.
+// analyzeFew gathers statistics while each table has some rows, and leaves the tables empty.
+func (w *world) analyzeFew(rows int) {
+	small := *w
+	small.n = 12
+	small.fillAll()
+	tables := w.filledTables()
+	for _, table := range tables {
+		w.own(`CREATE TABLE kept_%s AS SELECT * FROM %[1]s LIMIT %d`, table, rows)
+	}
+	w.empty(tables)
+	for _, table := range tables {
+		if w.eng.Traits().Dialect == engine.PostgreSQL {
+			w.own(`TRUNCATE %s`, table) // it would count the pages of the deleted rows
+		}
+		w.own(`INSERT INTO %s SELECT * FROM kept_%[1]s`, table)
+		w.own(`DROP TABLE kept_%s`, table)
+	}
+	w.analyze()
+	w.empty(tables)
+}
+
+// filledTables returns all but those with the versions.
+func (w *world) filledTables() (tables []string) {
+	sql := `SELECT name FROM sqlite_master WHERE type='table' AND name NOT LIKE 'sqlite%'`
+	if w.eng.Traits().Dialect == engine.PostgreSQL {
+		sql = `SELECT tablename::text FROM pg_tables WHERE schemaname=current_schema()`
+	}
+	for _, row := range query.RowsOf(must(w.eng.Query(w.ctx, engine.Linearizable, []engine.Statement{{Name: ownStatement, SQL: sql}}))...) {
+		if table := row.Text(0); table != "quorate_schema" && table != "quorate_migrations" {
+			tables = append(tables, table)
+		}
+	}
+	return tables
+}
+
+func (w *world) empty(tables []string) {
+	for _, table := range tables {
+		w.own(`DELETE FROM %s`, table)
+	}
+}
+
+// onEachTable does nothing on SQLite.
 func (w *world) onEachTable(format string) {
 	if w.eng.Traits().Dialect == engine.PostgreSQL {
 		w.ok(w.eng.Define(w.ctx, []string{ownDDL + `DO $$DECLARE t text; BEGIN FOR t IN SELECT tablename FROM pg_tables WHERE schemaname=current_schema()` +

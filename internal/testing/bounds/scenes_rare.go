@@ -30,6 +30,10 @@ func (w *world) playRare() {
 	w.scene("") // the fleet bounds these by where it stands
 	w.readInEachWay()
 
+	if traits.Dialect == engine.SQLite {
+		w.own(`ANALYZE quorate_schema`) // the provider removes that
+	}
+
 	w.scene("locks that are renewed together")
 	p := must(coordination.New(w.ctx, w.eng, coordination.WithLogger(quiet)))
 	defer func() { w.ok(p.Close(context.Background())) }()

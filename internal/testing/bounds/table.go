@@ -54,6 +54,7 @@ func commits() []bound {
 			is("latest of stream", 100, 0, "the last 20"),
 			is("inspect checkpoints", few, 0, "those of one execution"),
 			is("SELECT sqlite_master", 300, 0, "the schema").only(onSQLite, onRqlite),
+			is("statistics", 5000, 3000, "the schema, and some samples of each index").only(onSQLite, onRqlite),
 			is("SELECT pg_class", 0, 0, "the schema").only(onPostgres),
 			is("surroundings", 0, 0, "the catalog, for who may use the tables").only(onPostgres),
 			is("SELECT pg_attribute", 0, 0, "the schema").only(onPostgres),

@@ -1,0 +1,94 @@
+package statistics
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// Statistics mislead once the tables have changed. So a writer looks for them when it starts, and again after some writes and some time.
+const (
+	writesBetweenLooks = 100
+	lookInterval       = 10 * time.Second
+
+	timeLimit = 5 * time.Second
+)
+
+// Guard removes statistics for one who writes. A nil Guard does nothing.
+type Guard struct {
+	eng engine.Engine
+	log *slog.Logger
+
+	ctx   context.Context // ends with Close
+	stop  context.CancelFunc
+	looks sync.WaitGroup
+
+	mu     sync.Mutex
+	writes int // since the last look
+	looked time.Time
+	warned bool
+}
+
+// NewGuard returns one for an engine, or nil if that needs none.
+func NewGuard(eng engine.Engine, log *slog.Logger) *Guard {
+	if eng.Traits().Dialect != engine.SQLite {
+		return nil
+	}
+	g := &Guard{eng: eng, log: log, looked: time.Now()}
+	g.ctx, g.stop = context.WithCancel(context.Background())
+	return g
+}
+
+// Look removes statistics now. A failure is only logged, since all still works.
+func (g *Guard) Look(ctx context.Context) {
+	if g != nil {
+		g.look(ctx, false)
+	}
+}
+
+func (g *Guard) look(ctx context.Context, everywhere bool) {
+	ctx, cancel := context.WithTimeout(ctx, timeLimit)
+	defer cancel()
+	err := Remove(ctx, g.eng, everywhere)
+	// The writes themselves report a database that is away, and the next look makes up for this one.
+	if _, isRefused := errors.AsType[*engine.StatementError](err); !isRefused {
+		return
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if !g.warned {
+		g.warned = true
+		g.log.Warn("quorate: the statistics of its tables cannot be removed, so ANALYZE and PRAGMA optimize may make it slow", "error", err)
+	}
+}
+
+// Wrote counts writes, and begins a look in the background if one is due.
+func (g *Guard) Wrote(n int) {
+	if g == nil {
+		return
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.writes += n
+	if g.writes < writesBetweenLooks || time.Since(g.looked) < lookInterval || g.ctx.Err() != nil {
+		return
+	}
+	g.writes, g.looked = 0, time.Now()
+	isCluster := g.eng.Traits().OwnClock // its nodes have none in common
+	g.looks.Go(func() { g.look(g.ctx, isCluster) })
+}
+
+// Close ends the look that is under way, and waits for that. No other follows.
+func (g *Guard) Close() {
+	if g == nil {
+		return
+	}
+	g.mu.Lock()
+	g.stop()
+	g.mu.Unlock()
+	g.looks.Wait()
+}

@@ -49,8 +49,9 @@ ON CONFLICT(space,tag,key) DO UPDATE SET mark=quorate_cache_tags.mark+excluded.m
 	cacheMarkSQL = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
 SELECT space,?2,'',mark,?3 FROM quorate_cache_tags WHERE space=?1 AND tag='' AND key=''
 ON CONFLICT(space,tag,key) DO UPDATE SET mark=excluded.mark, until=excluded.until`
-	cacheBuryTaggedSQL = `UPDATE quorate_cache SET value='', expires=0, until=?3, took=0, version=?4
-WHERE space=?1 AND key IN (SELECT key FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>'')`
+	buryWhereKey = `UPDATE quorate_cache SET value='', expires=0, until=?3, took=0, version=?4
+WHERE space=?1 AND key`
+	taggedKeys       = `(SELECT key FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>'')`
 	cacheUntagAllSQL = `DELETE FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>''`
 	cacheClearSQL    = `DELETE FROM quorate_cache WHERE space=?1`
 	cacheClearTags   = `DELETE FROM quorate_cache_tags WHERE space=?1 AND key<>''`
@@ -62,6 +63,12 @@ WHERE space=?1 AND key IN (SELECT key FROM quorate_cache_tags WHERE space=?1 AND
 SELECT space,?4,key,0,until FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3
 ON CONFLICT(space,tag,key) DO UPDATE SET until=excluded.until`
 )
+
+// With a join, PostgreSQL reads all tags for each entry if it takes the tables for small.
+var cacheBuryTaggedSQL = [...]string{
+	engine.SQLite:     buryWhereKey + ` IN ` + taggedKeys,
+	engine.PostgreSQL: buryWhereKey + `=ANY(ARRAY` + taggedKeys + `)`,
+}
 
 // entry is a row as one request saw it; the zero entry is no row.
 type entry struct {
@@ -156,7 +163,7 @@ func (c *Cache) markStatement(tag engine.Value) engine.Statement {
 func (c *Cache) deleteTagStatements(tag string) []engine.Statement {
 	return []engine.Statement{
 		c.markStatement(stored(tag)),
-		statement(cacheBuryTaggedSQL, c.space(), stored(tag), c.p.now(tombstone), nonce()),
+		statement(cacheBuryTaggedSQL[c.p.traits.Dialect], c.space(), stored(tag), c.p.now(tombstone), nonce()),
 		statement(cacheUntagAllSQL, c.space(), stored(tag)),
 	}
 }

@@ -5,12 +5,13 @@ import (
 	"context"
 	"runtime"
 
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store"
 )
 
 func newLoads(st *store.Store, o *options) (*reads[*store.Read], error) {
 	inFlight := cmp.Or(o.readInFlight, st.Traits().Readers)
-	embedded := st.Traits().Name == "sqlite"
+	embedded := nature.IsEmbedded(st.Traits())
 	return newReads(o, o.maxBatch, inFlight, st.TimeLimit(), troubleOf(st.Engine()), func(ctx context.Context, ops []*readOp[*store.Read], report func(int, error)) {
 		if embedded && len(ops) == 1 {
 			// This goroutine runs ahead of other callers that are ready, and the read never blocks. So

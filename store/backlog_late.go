@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/plan"
@@ -134,7 +135,7 @@ func (s *Store) noteDue(ctx context.Context, b *Backlog, row query.Row, now engi
 	if since.IsZero() && e.UnmarshalJSON([]byte(row.Text(1))) == nil {
 		since = e.CreatedTime
 	}
-	if since.IsZero() && s.traits.Name == "rqlite" {
+	if since.IsZero() && nature.IsReplicated(s.traits) {
 		s.stampArrivals(ctx, b.DefinitionID, now)
 	}
 	isOlder := !since.IsZero() && since.Before(b.DueSince)

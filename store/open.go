@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/internal/sql/statistics"
 	"github.com/quorate/quorate/store/engine"
@@ -46,7 +47,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 	}
 	s := &Store{options: o, eng: eng, traits: eng.Traits()}
 	hidden.Of(&s.inside).s = s
-	if s.traits.Name == "rqlite" {
+	if nature.IsReplicated(s.traits) {
 		s.large = newLargeReads(maxReadBytes)
 	}
 	if err := s.ensureSchema(ctx); err != nil {

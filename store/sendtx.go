@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -43,7 +44,7 @@ func (s *Store) sendTx(ctx context.Context, tx engine.Execer, key string, sends 
 		return &InvalidError{Field: "tx", Reason: "is nil"}
 	case isPool:
 		return &InvalidError{Field: "tx", Reason: "is a *sql.DB, not a transaction"}
-	case s.traits.Name == "rqlite":
+	case nature.IsReplicated(s.traits):
 		return &InvalidError{Field: "tx", Reason: "cannot be a transaction on rqlite: use SendStatements"}
 	}
 	mark := "?"

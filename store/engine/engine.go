@@ -60,7 +60,7 @@ type Engine interface {
 
 // Traits describes what an engine can do and what suits it.
 type Traits struct {
-	// Name is the engine's short name for logs and reports, such as "sqlite".
+	// Name is the engine's short name for logs and reports, such as "sqlite". Only two traits follow from it.
 	Name string
 
 	// Dialect is the SQL that the engine takes, where there is a difference.
@@ -94,6 +94,14 @@ type Traits struct {
 	// OwnClock says that [Now] reads the clock of this process, because the clients
 	// of the database share none.
 	OwnClock bool
+
+	// Embedded says that the database is a file which this process opens. The name "sqlite" implies it.
+	Embedded bool
+
+	// Replicated says that the engine is like rqlite: each node of a cluster runs the statements for itself, a request
+	// and its answer are held in memory whole, and the application has no transactions of its own. The name "rqlite"
+	// implies it.
+	Replicated bool
 }
 
 // Dialect is a family of SQL databases. What is written for several keeps to what

@@ -18,6 +18,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -115,7 +116,7 @@ func (s *Statement) Encode(traits *engine.Traits) (engine.Statement, error) {
 			return invalid(fmt.Errorf("argument %d: %w", i+1, err))
 		}
 	}
-	if traits.Name == "rqlite" { // its engine does this again, with the time at which it sends
+	if nature.IsReplicated(*traits) { // its engine does this again, with the time at which it sends
 		if _, err := Replicate(sql, args, Nodes{}); err != nil {
 			return invalid(err)
 		}
@@ -160,7 +161,7 @@ func encode(arg any, traits *engine.Traits) (engine.Value, error) {
 		}
 		value, arg = engine.Float(v), strconv.FormatFloat(v, 'f', -1, 64) // 1e+06 is no integer
 	case string:
-		if traits.Name == "rqlite" && names.IsBlobLiteral(v) {
+		if nature.IsReplicated(*traits) && names.IsBlobLiteral(v) {
 			return value, errors.New("rqlite would take the text for a blob literal")
 		}
 		if err := checkText(v); err != nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -86,7 +87,7 @@ func Look(ctx context.Context, db DB, definitions []string) (Report, error) {
 	switch {
 	case db.isPostgres():
 		ask(engine.Statement{Name: "oldest snapshot", SQL: oldestSnapshot}, func(row query.Row) { report.Pinned = pinnedSnapshot(row) })
-	case db.Engine.Traits().Name == "sqlite":
+	case nature.IsEmbedded(db.Engine.Traits()):
 		ask(engine.Statement{Name: "database file", SQL: `SELECT file AS file FROM pragma_database_list WHERE name='main'`},
 			func(row query.Row) { report.Pinned = pinnedLog(row.Text(0)) })
 	}

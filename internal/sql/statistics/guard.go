@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -78,8 +79,7 @@ func (g *Guard) Wrote(n int) {
 		return
 	}
 	g.writes, g.looked = 0, time.Now()
-	isCluster := g.eng.Traits().OwnClock // its nodes have none in common
-	g.looks.Go(func() { g.look(g.ctx, isCluster) })
+	g.looks.Go(func() { g.look(g.ctx, nature.IsReplicated(g.eng.Traits())) })
 }
 
 // Close ends the look that is under way, and waits for that. No other follows.

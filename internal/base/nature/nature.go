@@ -1,0 +1,11 @@
+// Package nature tells what sort of database an engine is. Engines that were written before those traits existed, and
+// their wrappers, tell it by their name.
+package nature
+
+import "github.com/quorate/quorate/store/engine"
+
+// IsEmbedded is [engine.Traits.Embedded], or the name that implies it.
+func IsEmbedded(t engine.Traits) bool { return t.Embedded || t.Name == "sqlite" }
+
+// IsReplicated is [engine.Traits.Replicated], or the name that implies it.
+func IsReplicated(t engine.Traits) bool { return t.Replicated || t.Name == "rqlite" }

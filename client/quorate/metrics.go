@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/ops/oncall"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -41,7 +42,7 @@ func newMetrics(f *fleet.Fleet) *metrics {
 		n, err2 := f.Store().Sync().Accepted(ctx)
 		return all, n, errors.Join(err, err2)
 	}}
-	m.lookAtDemand = func(ctx context.Context) (map[string]int64, error) { return readDemand(ctx, f.Store().Sync()) }
+	m.lookAtDemand = func(ctx context.Context) (map[string]int64, error) { return tables.Demand(ctx, f.Store().Sync()) }
 	return m
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/sql/lease"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
@@ -176,11 +177,11 @@ func TestCheckFindsRightsThatARestoreHasLost(t *testing.T) {
 	for _, function := range []string{"quorate_send", "quorate_receive", "quorate_deleted", "quorate_drop_stream"} {
 		roles.Owner.Script(t, "GRANT EXECUTE ON FUNCTION "+function+" TO PUBLIC")
 		expectOutput(t, roles.App.Address, "check", exitAlarm, "REVOKE ALL ON FUNCTION")
-		cure(causePublic)
+		cure(tables.CausePublic)
 	}
 	roles.Owner.Script(t, "REVOKE SELECT ON SEQUENCE quorate_send_calls FROM PUBLIC")
 	expectOutput(t, roles.App.Address, "check", 0, "GRANT SELECT ON SEQUENCE")
-	cure(causeUncounted)
+	cure(tables.CauseUncounted)
 	if out := do(t, roles.App.Address, "", 0, "check"); strings.Contains(out, "Exceptions to") {
 		t.Errorf("after both cures:\n%s", out)
 	}

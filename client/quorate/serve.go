@@ -9,16 +9,12 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/health"
 	"github.com/quorate/quorate/actor/fleet/monitor"
-	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/internal/tables"
 )
 
 // canRead reports whether the page can be shown, which is needed most while writes fail.
 func (c *call) canRead(ctx context.Context) error {
-	if c.engine.Traits().Dialect != engine.PostgreSQL {
-		return c.engine.Ping(ctx) // passes for a reader
-	}
-	_, err := c.engine.Query(ctx, engine.Linearizable, []engine.Statement{{SQL: "SELECT 1"}})
-	return err
+	return tables.CanRead(ctx, c.engine)
 }
 
 // serve shows the fleet to browsers until it is interrupted.

@@ -115,3 +115,18 @@ func (t Replies) Latest(ctx context.Context, id string) ([]store.Reply, error) {
 func RemoveReply(c *store.Commit, id, callID string, expires int64) {
 	c.Exec(`DELETE FROM quorate_replies WHERE execution_id=? AND call_id=? AND expires=?`, id, callID, expires)
 }
+
+// RemoveRepliesTo lets a commit remove all replies to a call.
+func RemoveRepliesTo(c *store.Commit, id, callID string) {
+	c.Exec(`DELETE FROM quorate_replies WHERE execution_id=? AND call_id=?`, id, callID)
+}
+
+// RemoveReplies lets a commit remove all replies of an execution.
+func RemoveReplies(c *store.Commit, id string) {
+	c.Exec(`DELETE FROM quorate_replies WHERE execution_id=?`, id)
+}
+
+// ChangeReplies lets a commit give the replies to a call other data.
+func ChangeReplies(c *store.Commit, id, callID string, data store.Object) {
+	c.Exec(`UPDATE quorate_replies SET data=? WHERE execution_id=? AND call_id=?`, data.Raw(), id, callID)
+}

@@ -118,3 +118,8 @@ func (t Streams) Latest(ctx context.Context, id string) ([]StreamRow, error) {
 		return StreamRow{Place: row.Int(0), Token: row.Text(1), Entry: row.Text(2)}
 	}), err
 }
+
+// CutStream lets the commit of a step remove the rows of a stream from a place on.
+func CutStream(step interface{ Exec(sql string, args ...any) }, id string, from int64) {
+	step.Exec(`DELETE FROM quorate_streams WHERE execution_id=? AND place>=?`, id, from)
+}

@@ -1,15 +1,13 @@
 package selection
 
 import (
-	"cmp"
 	"context"
 	"errors"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // Named is an execution that an operator has named by its id.
@@ -37,7 +35,7 @@ func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 		}
 	} else if errors.Is(err, store.ErrInvalidData) {
 		n.Unreadable = err
-		x, err = loadColumns(ctx, f.Store().Sync(), id)
+		x, err = tables.Executions{Store: f.Store().Sync()}.Columns(ctx, id)
 	}
 	if err != nil {
 		return n, err
@@ -58,13 +56,4 @@ func (n Named) Allows(a fleet.Action) bool {
 		return a == fleet.ActionTerminate || a == fleet.ActionDelete
 	}
 	return len(a.Narrow(store.ListQuery{Status: []store.Status{n.Status}}).Status) > 0
-}
-
-// loadColumns reads what is stored outside the execution's JSON.
-func loadColumns(ctx context.Context, s *store.Store, id string) (*store.Execution, error) {
-	row, err := query.First(ctx, s, "unreadable execution", `SELECT definition_id AS definition_id,version AS version FROM executions WHERE id=?`, engine.Text(id))
-	if row == nil {
-		return nil, cmp.Or[error](err, &store.NotFoundError{ID: id})
-	}
-	return &store.Execution{ID: id, DefinitionID: row.Text(0), Version: row.Int(1)}, nil
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -79,7 +80,7 @@ func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 		c := &store.Commit{Execution: record.Requeued(s.x), Sends: []store.Send{send}}
 		record.Adopt(c.Execution, &store.InboxEntry{Send: send})
 		if record.IsCall(&start) { // a caller that repeats its key gets the new outcome
-			c.Exec(`DELETE FROM quorate_replies WHERE execution_id=? AND call_id=?`, s.ID, record.CallID(&start))
+			tables.RemoveRepliesTo(c, s.ID, record.CallID(&start))
 		}
 		_, err = m.Store.Commit(ctx, c).Await(ctx)
 		return err

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -65,7 +66,7 @@ func isFromApplication(e *store.InboxEntry) bool {
 // removeLabels removes those of the failed try.
 func removeLabels(step *effects.Step, s *Subject) {
 	if !s.hasPast() {
-		step.Commit.Exec(`DELETE FROM quorate_labels WHERE execution_id=? AND name NOT LIKE '.%'`, s.ID)
+		tables.RemoveLabels(&step.Commit, s.ID)
 		return
 	}
 	h, _, _ := runlog.HeaderOf(s.x)
@@ -125,7 +126,7 @@ func takeBackAnswers(step *effects.Step, s *Subject) {
 		}
 		data, err := replies.PassingRejection(e.Event, rejection)
 		step.Check(err)
-		step.Commit.Exec(`UPDATE quorate_replies SET data=? WHERE execution_id=? AND call_id=?`, data.Raw(), s.ID, e.Event[:record.CallIDLength])
+		tables.ChangeReplies(&step.Commit, s.ID, e.Event[:record.CallIDLength], data)
 	}
 }
 
@@ -135,13 +136,7 @@ func (m Mender) freeKeys(ctx context.Context, step *effects.Step) error {
 	if len(tokens) == 0 {
 		return err
 	}
-	for some := range slices.Chunk(tokens, 100) {
-		args := make([]any, len(some))
-		for i, token := range some {
-			args[i] = token
-		}
-		step.Commit.Exec(`DELETE FROM quorate_sent WHERE token IN (?`+strings.Repeat(",?", len(some)-1)+`)`, args...)
-	}
-	step.Commit.Exec(`DELETE FROM quorate_replies WHERE execution_id=?`, step.ID)
+	tables.RemoveTokens(&step.Commit, tokens)
+	tables.RemoveReplies(&step.Commit, step.ID)
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/internal/tables"
 )
 
 // clearStream lets the commit of a restart remove what the failed try has emitted. The second has other keys, so a
@@ -23,6 +24,6 @@ func (m Mender) clearStream(ctx context.Context, step *effects.Step, s *Subject)
 		}
 		from = first
 	}
-	step.Exec(`DELETE FROM quorate_streams WHERE execution_id=? AND place>=?`, step.ID, from)
+	tables.CutStream(step, step.ID, from)
 	return nil
 }

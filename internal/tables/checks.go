@@ -65,14 +65,14 @@ func Checks(ctx context.Context, eng engine.Engine) ([]Check, migration.Surround
 	return checks, around, err
 }
 
-// checks are the rules of every database.
+// checks are the rules of every database. They have no joins, which PostgreSQL makes quadratic if it takes a table for small.
 var checks = []Check{
 	{"executions are listed as they are stored", `SELECT count(*) AS n FROM executions WHERE quorate_listed<>version`, causeTriggers, false},
 	{"finished executions say when they finished", `SELECT count(*) AS n FROM executions WHERE quorate_moved=0 AND quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CANCELLED','CANCELLED+')`, causeNoTime, true},
-	{"labels belong to executions", `SELECT count(*) AS n FROM quorate_labels l WHERE NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=l.execution_id)`, causeOrphans, false},
-	{"timers belong to executions", `SELECT count(*) AS n FROM timers t WHERE NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=t.execution_id)`, causeOrphans, false},
+	{"labels belong to executions", `SELECT count(*) AS n FROM quorate_labels l WHERE (SELECT 1 FROM executions e WHERE e.id=l.execution_id LIMIT 1) IS NULL`, causeOrphans, false},
+	{"timers belong to executions", `SELECT count(*) AS n FROM timers t WHERE (SELECT 1 FROM executions e WHERE e.id=t.execution_id LIMIT 1) IS NULL`, causeOrphans, false},
 	{"a timer of an execution is set once", `SELECT count(*) AS n FROM (SELECT 1 AS one FROM quorate_inbox WHERE name IS NOT NULL AND parked=0 GROUP BY execution_id,name HAVING count(*)>1) q`, causeBug, false},
-	{"events are for executions of their definition", `SELECT count(*) AS n FROM quorate_inbox i JOIN executions e ON e.id=i.execution_id WHERE e.definition_id<>i.definition_id AND i.definition_id NOT LIKE 'publisher:%'`, causeStray, false},
+	{"events are for executions of their definition", `SELECT count(*) AS n FROM quorate_inbox i WHERE (SELECT e.definition_id FROM executions e WHERE e.id=i.execution_id LIMIT 1)<>i.definition_id AND i.definition_id NOT LIKE 'publisher:%'`, causeStray, false},
 }
 
 // fileChecks are the rules of a file of SQLite.

@@ -1,8 +1,10 @@
 package examples
 
 import (
+	"go/ast"
 	"go/parser"
 	"go/token"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -70,4 +72,51 @@ func ownImports(t *testing.T, name, source string) (paths []string) {
 		}
 	}
 	return paths
+}
+
+// aboveTables are the folders that leave SQL and dialects to internal/tables. Below them lie the store, internal/sql and the engines.
+var aboveTables = []string{"actor/", "client/quorate/", "internal/format/", "internal/ops/"}
+
+// withOwnSQL are the parts of those whose subject is the database itself.
+var withOwnSQL = []string{
+	"internal/ops/schemafiles/", "internal/ops/transfer/", // tools for any schema
+	"actor/fleet/fleettest/", // it stands in for an engine and its clock
+	"actor/fleet/internal/testing/",
+}
+
+// askingForPostgres still go by the dialect, where they mean that transactions interleave. No file may join them.
+var askingForPostgres = []string{
+	"actor/fleet/fleet.go", "actor/fleet/sql.go", "actor/fleet/internal/executor/runs/latest.go",
+	"actor/fleet/internal/process/events.go", "actor/fleet/internal/worker/driver.go",
+}
+
+var beginsWithSQL = regexp.MustCompile(`^.\s*(SELECT |INSERT INTO |DELETE FROM |UPDATE \w+ SET |WITH \w+[( ].*AS |WHERE )`)
+
+func TestNoSQLAboveTables(t *testing.T) {
+	checked := 0
+	for name, source := range repository(t, ".go") {
+		isIn := func(folder string) bool { return strings.HasPrefix(name, folder) }
+		isExempt := slices.ContainsFunc(withOwnSQL, isIn) || slices.Contains(askingForPostgres, name) || strings.HasSuffix(name, "_test.go")
+		if !slices.ContainsFunc(aboveTables, isIn) || isExempt {
+			continue
+		}
+		checked++
+		file, err := parser.ParseFile(token.NewFileSet(), name, source, parser.SkipObjectResolution)
+		must(t, err)
+		for node := range ast.Preorder(file) {
+			switch n := node.(type) {
+			case *ast.BasicLit:
+				if beginsWithSQL.MatchString(n.Value) || strings.HasSuffix(n.Value, `/internal/sql/query"`) {
+					t.Errorf("%s has SQL, which belongs in internal/tables: %.60s", name, n.Value)
+				}
+			case *ast.SelectorExpr:
+				if n.Sel.Name == "Dialect" {
+					t.Errorf("%s goes by the dialect, which only internal/tables and the layers below it may", name)
+				}
+			}
+		}
+	}
+	if checked < 100 {
+		t.Errorf("found only %d files", checked)
+	}
 }

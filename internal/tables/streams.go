@@ -79,7 +79,8 @@ func (t Streams) Pages(ctx context.Context, from []StreamPlace, span int64) ([]S
 			if !ok || n < 0 || n >= int64(len(from)) {
 				return nil, fmt.Errorf("read streams: %w", engine.ErrProtocol)
 			}
-			if p := &pages[n]; at >= finished.First {
+			p := &pages[n]
+			if at >= finished.First {
 				p.Finished, p.Stored, p.Parked = values.Int(1), !values.At(1).IsNull(), values.Int(2)
 			} else {
 				p.Rows = append(p.Rows, StreamRow{Place: values.Int(1), Token: values.Text(2), Entry: values.Text(4)})

@@ -9,7 +9,6 @@ import (
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
-	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -119,19 +118,6 @@ func (j *journalWrite) Set(rows []plan.JournalRow, needs *InboxEntry) {
 	if needs != nil {
 		j.needs = []plan.InboxRow{needs.row()}
 	}
-}
-
-// Entries returns the events, parked or not, that a condition selects. It may end in an order and a limit.
-func (b bridge) Entries(ctx context.Context, name, where string, args ...engine.Value) ([]InboxEntry, error) {
-	results, err := query.All(ctx, b.s, engine.Statement{Name: name, SQL: `SELECT parked AS parked,` + entryColumns + ` FROM quorate_inbox WHERE ` + where, Args: args})
-	if err != nil {
-		return nil, err
-	}
-	entries, err := entriesIn(&results[0], false)
-	for i := range entries {
-		entries[i].Parked = query.Row(results[0].Row(i)).Int(0) == 1
-	}
-	return entries, err
 }
 
 // polled is what Poll returns.

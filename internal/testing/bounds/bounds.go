@@ -59,6 +59,9 @@ func RunWith(t *testing.T, db Database, cli CLI) {
 	for name := range engines {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			if ofFewRows := db.Analyzed != nil && *db.Analyzed != AllRows; ofFewRows && name == onPostgres {
+				t.Skip("some reads exceed their bounds until autovacuum has analyzed the grown tables: see docs/engines.md")
+			}
 			play(t, name, db, cli)
 		})
 	}

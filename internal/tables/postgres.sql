@@ -1978,7 +1978,7 @@ UPDATE executions SET quorate_listed=-1 WHERE true AND NOT EXISTS(SELECT 1 FROM 
 -- UPDATE quorate_cache
 UPDATE quorate_cache
 SET value='', expires=0, until=?3, took=0, version=?4
-WHERE space=?1 AND key IN (SELECT key FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>'');
+WHERE space=?1 AND key=ANY(ARRAY(SELECT key FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>''));
 
 -- UPDATE quorate_cache
 UPDATE quorate_cache SET value='', expires=0, until=?4, took=0 WHERE until+0<=?1 AND space=?2 AND key=?3 AND expires>0;
@@ -2285,10 +2285,22 @@ FROM w
 WHERE NOT EXISTS(SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token);
 
 -- application
+DELETE FROM quorate_children WHERE parent_id=?;
+
+-- application
+DELETE FROM quorate_inbox WHERE seq=? AND execution_id=?;
+
+-- application
+DELETE FROM quorate_journal WHERE execution_id=?;
+
+-- application
 DELETE FROM quorate_labels WHERE execution_id=? AND name NOT LIKE '.%';
 
 -- application
 DELETE FROM quorate_replies WHERE execution_id=? AND call_id=? AND expires=?;
+
+-- application
+DELETE FROM quorate_replies WHERE execution_id=? AND call_id=?;
 
 -- application
 DELETE FROM quorate_replies WHERE execution_id=?;
@@ -2298,6 +2310,12 @@ DELETE FROM quorate_sent WHERE token IN (?);
 
 -- application
 DELETE FROM quorate_streams WHERE execution_id=? AND place>=?;
+
+-- application
+DELETE FROM trace WHERE execution_id=?;
+
+-- application
+UPDATE quorate_replies SET data=? WHERE execution_id=? AND call_id=?;
 
 -- application in a workspace
 INSERT INTO quorate_ws_runs(tenant_id,workspace_id,id,position,rule,scope_key,status,fired_seq,next_attempt_at,body)
@@ -2417,8 +2435,9 @@ WHERE substring(data FROM '"withdrawn_up_to": *([0-9]{1,18})')::bigint>(
 
 -- check
 SELECT count(*) AS n
-FROM quorate_inbox i JOIN executions e ON e.id=i.execution_id
-WHERE e.definition_id<>i.definition_id AND i.definition_id NOT LIKE 'publisher:%';
+FROM quorate_inbox i
+WHERE (SELECT e.definition_id FROM executions e WHERE e.id=i.execution_id LIMIT 1)<>i.definition_id
+  AND i.definition_id NOT LIKE 'publisher:%';
 
 -- check
 SELECT count(*) AS n
@@ -2429,10 +2448,10 @@ WHERE has_function_privilege('public',to_regproc(name),'EXECUTE');
 SELECT count(*) AS n FROM executions WHERE quorate_listed<>version;
 
 -- check
-SELECT count(*) AS n FROM quorate_labels l WHERE NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=l.execution_id);
+SELECT count(*) AS n FROM quorate_labels l WHERE (SELECT 1 FROM executions e WHERE e.id=l.execution_id LIMIT 1) IS NULL;
 
 -- check
-SELECT count(*) AS n FROM timers t WHERE NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=t.execution_id);
+SELECT count(*) AS n FROM timers t WHERE (SELECT 1 FROM executions e WHERE e.id=t.execution_id LIMIT 1) IS NULL;
 
 -- check
 SELECT count(*) AS n WHERE NOT has_sequence_privilege('public',to_regclass('quorate_send_calls'),'SELECT');
@@ -2718,6 +2737,9 @@ FROM (
     ) e
   LIMIT ?
 ) q;
+
+-- count calls
+SELECT coalesce(pg_sequence_last_value('quorate_send_calls'),0) AS calls;
 
 -- count events
 SELECT pg_sequence_last_value(s::regclass) AS n
@@ -3511,6 +3533,9 @@ SELECT (SELECT CASE WHEN CAST(execution_id AS TEXT)=?2 THEN strpos(event,?3) END
 DELETE FROM quorate_sent WHERE token IN (?);
 
 -- erase
+UPDATE trace SET entry=? WHERE execution_id=? AND idx=? AND entry=?;
+
+-- erase
 WITH w(id,created) AS (VALUES (?,?)) DELETE FROM executions e USING w WHERE e.id=ANY(ARRAY[w.id]) AND e.quorate_created=w.created;
 
 -- erase
@@ -3707,6 +3732,12 @@ FROM executions
 WHERE true AND id COLLATE "C">=substr(?,2) AND id COLLATE "C"<substr(?,2)
 ORDER BY id COLLATE "C"
 LIMIT 1000;
+
+-- erased ids
+WITH w(id) AS (VALUES (?))
+SELECT w.id AS id
+FROM w
+WHERE (SELECT r.call_id FROM quorate_replies r WHERE r.execution_id=w.id LIMIT 1) IS NOT NULL;
 
 -- erased streams
 SELECT DISTINCT execution_id AS id,parent AS parent FROM quorate_streams WHERE execution_id IN (?) AND entry<>'';

@@ -1757,6 +1757,9 @@ SELECT lower(m.name||'.'||p.name)
 FROM sqlite_master m JOIN pragma_table_xinfo(m.name) p
 WHERE m.type='table' AND lower(m.name) IN ('executions','outbox','processed_events','timers','spawns','trace','quorate_inbox');
 
+-- SELECT sqlite_master
+SELECT name AS name FROM sqlite_master WHERE name IN ('sqlite_stat1','sqlite_stat4');
+
 -- UPDATE executions
 UPDATE executions
 SET quorate_moved=?2
@@ -2026,10 +2029,22 @@ FROM w
 WHERE NOT EXISTS(SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token);
 
 -- application
+DELETE FROM quorate_children WHERE parent_id=?;
+
+-- application
+DELETE FROM quorate_inbox WHERE seq=? AND execution_id=?;
+
+-- application
+DELETE FROM quorate_journal WHERE execution_id=?;
+
+-- application
 DELETE FROM quorate_labels WHERE execution_id=? AND name NOT LIKE '.%';
 
 -- application
 DELETE FROM quorate_replies WHERE execution_id=? AND call_id=? AND expires=?;
+
+-- application
+DELETE FROM quorate_replies WHERE execution_id=? AND call_id=?;
 
 -- application
 DELETE FROM quorate_replies WHERE execution_id=?;
@@ -2039,6 +2054,12 @@ DELETE FROM quorate_sent WHERE token IN (?);
 
 -- application
 DELETE FROM quorate_streams WHERE execution_id=? AND place>=?;
+
+-- application
+DELETE FROM trace WHERE execution_id=?;
+
+-- application
+UPDATE quorate_replies SET data=? WHERE execution_id=? AND call_id=?;
 
 -- application in a workspace
 INSERT INTO quorate_ws_runs(tenant_id,workspace_id,id,position,rule,scope_key,status,fired_seq,next_attempt_at,body)
@@ -2122,17 +2143,18 @@ WHERE quorate_moved=0 AND quorate_list IN ('DONE','DONE+','FAILED','FAILED+','CA
 
 -- check
 SELECT count(*) AS n
-FROM quorate_inbox i JOIN executions e ON e.id=i.execution_id
-WHERE e.definition_id<>i.definition_id AND i.definition_id NOT LIKE 'publisher:%';
+FROM quorate_inbox i
+WHERE (SELECT e.definition_id FROM executions e WHERE e.id=i.execution_id LIMIT 1)<>i.definition_id
+  AND i.definition_id NOT LIKE 'publisher:%';
 
 -- check
 SELECT count(*) AS n FROM executions WHERE quorate_listed<>version;
 
 -- check
-SELECT count(*) AS n FROM quorate_labels l WHERE NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=l.execution_id);
+SELECT count(*) AS n FROM quorate_labels l WHERE (SELECT 1 FROM executions e WHERE e.id=l.execution_id LIMIT 1) IS NULL;
 
 -- check
-SELECT count(*) AS n FROM timers t WHERE NOT EXISTS(SELECT 1 FROM executions e WHERE e.id=t.execution_id);
+SELECT count(*) AS n FROM timers t WHERE (SELECT 1 FROM executions e WHERE e.id=t.execution_id LIMIT 1) IS NULL;
 
 -- check
 WITH w(id) AS (VALUES (?))
@@ -3002,6 +3024,9 @@ SELECT (SELECT CASE WHEN CAST(execution_id AS TEXT)=?2 THEN instr(event,?3) END 
 DELETE FROM quorate_sent WHERE token IN (?);
 
 -- erase
+UPDATE trace SET entry=? WHERE execution_id=? AND idx=? AND entry=?;
+
+-- erase
 WITH w(id,created) AS (VALUES (?,?))
 DELETE
 FROM executions
@@ -3197,6 +3222,12 @@ SELECT id AS id FROM executions WHERE true AND id=? LIMIT 1;
 
 -- erased ids
 SELECT id AS id FROM executions WHERE true AND id>=substr(?,2) AND id<substr(?,2) ORDER BY id LIMIT 1000;
+
+-- erased ids
+WITH w(id) AS (VALUES (?))
+SELECT w.id AS id
+FROM w
+WHERE (SELECT r.call_id FROM quorate_replies r WHERE r.execution_id=w.id LIMIT 1) IS NOT NULL;
 
 -- erased streams
 SELECT DISTINCT execution_id AS id,parent AS parent FROM quorate_streams WHERE execution_id IN (?) AND entry<>'';
@@ -6402,9 +6433,6 @@ WHERE tbl IN (
     )
 )
 LIMIT 1;
-
--- statistics
-SELECT name AS name FROM sqlite_master WHERE name IN ('sqlite_stat1','sqlite_stat4');
 
 -- stop
 WITH w(id,name) AS (VALUES (?,?))

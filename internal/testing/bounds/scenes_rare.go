@@ -5,8 +5,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/commitwatch"
 	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 	"github.com/quorate/quorate/store/engine"
@@ -29,6 +31,7 @@ func (w *world) playRare() {
 
 	w.scene("") // the fleet bounds these by where it stands
 	w.readInEachWay()
+	w.useTables()
 
 	if traits.Dialect == engine.SQLite {
 		w.own(`ANALYZE quorate_schema`) // the provider removes that
@@ -45,17 +48,17 @@ func (w *world) playRare() {
 
 // noteSendsOfApplications notes those that an application runs in a transaction of its own.
 func (w *world) noteSendsOfApplications(d engine.Dialect) {
-	tables := plan.SendTables{Inbox: "quorate_inbox", Sent: "quorate_sent"}
+	names := plan.SendTables{Inbox: "quorate_inbox", Sent: "quorate_sent"}
 	sends := []plan.Send{{Definition: "order", ID: "order/1", Event: `{"meta":{"` + plan.TransactionKey + `":""}}`}}
 	plain := &plan.Write{Plain: &plan.Plain{Sends: sends}}
 	once := &plan.Write{Plain: &plan.Plain{Sends: sends}}
 	once.Token, once.Other = plan.OnceTokens(time.Now(), "key")
 
-	w.texts.add(plan.SendWithin(plain, d, tables, "?")...)
-	w.texts.add(plan.SendWithin(once, d, tables, "?")...)
-	w.texts.add(plan.SendAllWithin(sends, d, tables)...)
+	w.texts.add(plan.SendWithin(plain, d, names, "?")...)
+	w.texts.add(plan.SendWithin(once, d, names, "?")...)
+	w.texts.add(plan.SendAllWithin(sends, d, names)...)
 	if d == engine.PostgreSQL {
-		w.texts.add(plan.SendAllOnceWithin([]*plan.Write{once}, tables)...)
+		w.texts.add(plan.SendAllOnceWithin([]*plan.Write{once}, names)...)
 	}
 }
 
@@ -83,4 +86,30 @@ func (w *world) readInEachWay() {
 		q.ParentID = "x"
 		must(s.Children(w.ctx, q))
 	}
+}
+
+// useTables sends the statements of package tables that only a mend, an erasure or an upgrade needs.
+func (w *world) useTables() {
+	s := must(store.New(w.ctx, w.eng, store.WithLogger(quiet)))
+	defer func() { w.ok(s.Close()) }()
+	must(tables.Executions{Store: s}.Raw(w.ctx, "x"))
+	must(tables.Locks{Store: s}.Members(w.ctx, "x"))
+	must(tables.Permits{Store: s}.Groups(w.ctx, tables.PermitKey{}, 1))
+	must(tables.AuditLog{Store: s}.Replace(w.ctx, "x", "y"))
+	if inbox := (tables.Inbox{Store: s}); inbox.HasSendFunction() {
+		must(inbox.CallsOfSendFunction(w.ctx))
+	}
+
+	erasure := tables.Erasure{DB: cleanup.Over(w.eng, time.Minute, func(bool, time.Duration, error) {})}
+	must(erasure.WithReplies(w.ctx, []string{"x"}))
+	w.ok(erasure.Redact(w.ctx, []tables.Redaction{{}}))
+
+	c := &store.Commit{Execution: store.NewExecution("plain")}
+	tables.Empty(c, "x")
+	tables.RemoveEvent(c, "x", 0)
+	tables.RemoveReply(c, "x", "call", 0)
+	tables.RemoveRepliesTo(c, "x", "call")
+	tables.ChangeReplies(c, "x", "call", must(store.ParseObject("{}")))
+	tables.CutStream(c, "x", 0)
+	must(s.Commit(w.ctx, c))
 }

@@ -11,8 +11,9 @@ import (
 )
 
 const (
-	// The empty group comes last, so a group's own setting wins.
-	settingSQL = `SELECT ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND name=?2 AND group_id IN (?3,'') ORDER BY group_id DESC LIMIT 1`
+	// The empty group comes last, so a group's own setting wins. With IN, PostgreSQL may go through all groups.
+	settingSQL = `SELECT ledger AS ledger FROM (` + ofGroup + `?3 UNION ALL ` + ofGroup + `'') s ORDER BY group_id DESC LIMIT 1`
+	ofGroup    = `SELECT group_id,ledger FROM quorate_permits WHERE definition_id=?1 AND name=?2 AND group_id=`
 	usesSQL    = `SELECT ledger AS ledger FROM quorate_permits WHERE definition_id=?1 AND name=?2 AND until>?3 ORDER BY until DESC LIMIT 1`
 	usedBySQL  = `SELECT name AS name FROM quorate_permits WHERE definition_id=?1 AND group_id=?2 AND until>?3 ORDER BY name`
 	putSQL     = `INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until) VALUES(?1,?2,?3,'',?4,?5)` +

@@ -4950,8 +4950,15 @@ LIMIT ?5;
 
 -- limit setting
 SELECT ledger AS ledger
-FROM quorate_permits
-WHERE definition_id=?1 AND name=?2 AND group_id IN (?3,'')
+FROM (
+  SELECT group_id,ledger
+  FROM quorate_permits
+  WHERE definition_id=?1 AND name=?2 AND group_id=?3
+  UNION ALL
+  SELECT group_id,ledger
+  FROM quorate_permits
+  WHERE definition_id=?1 AND name=?2 AND group_id=''
+) s
 ORDER BY group_id DESC
 LIMIT 1;
 

@@ -112,6 +112,9 @@ func (t *executor) Handle(events []*store.InboxEntry) attempt.Outcome {
 	return out
 }
 
+// Persist makes the executor an [attempt.Persister].
+func (t *executor) Persist(write func() error) error { return t.task.Persist(write) }
+
 func (t *executor) Commit() (stopped, set []string, err error) {
 	if stopped, set, err = t.handlers.Commit(); attempt.Refused(err) {
 		err = t.keepOutcomes(err)

@@ -94,7 +94,7 @@ func (t *executor) storeOutcomes(x *store.Execution, outcomes []*runlog.Entry) e
 		if err != nil {
 			return err
 		}
-		committed, err := t.store.Commit(t.ctx, c).Await(t.ctx)
+		committed, err := t.task.Commit(c)
 		if attempt.Refused(err) {
 			return err
 		} else if err != nil {

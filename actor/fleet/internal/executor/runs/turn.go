@@ -81,7 +81,7 @@ func (t *runTurn) Save(h runlog.Header, changed []*runlog.Entry) error {
 	task.handlers.SaveFamily(&s.Commit)
 	// Stop the handler's timeout during the commit, for which the store has a time limit of its own.
 	t.call.ExpireAfter(time.Until(record.LastDue))
-	committed, err := task.store.Commit(task.ctx, &s.Commit).Await(task.ctx)
+	committed, err := task.task.Commit(&s.Commit)
 	t.Extend(time.Now())
 	if err != nil { // the children that have changed must not get into a commit that only parks the run or keeps outcomes
 		*s.Family = effects.NewFamily(task.ctx, task.store.Sync(), task.handlers.State)

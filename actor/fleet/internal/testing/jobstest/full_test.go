@@ -59,6 +59,14 @@ func TestAFullDiskRepeatsTheWriteAndNotTheCode(t *testing.T) {
 		"job":              job(nil),
 		"without a record": job(nil, fleet.WithoutRecord()),
 		"failure":          job(errors.New("declined"), fleet.WithMaxAttempts(1)),
+		"earlier step": func(f *fleet.Fleet, work func()) {
+			flow.Define(f, "work", func(r *flow.Run, _ int) (int, error) {
+				if _, err := flow.Do(r, "mail", func(context.Context, string) (int, error) { work(); return 0, nil }); err != nil {
+					return 0, err
+				}
+				return flow.Do(r, "note", func(context.Context, string) (int, error) { return 0, nil })
+			})
+		},
 		"last step": func(f *fleet.Fleet, work func()) {
 			flow.Define(f, "work", func(r *flow.Run, _ int) (int, error) {
 				return flow.Do(r, "mail", func(context.Context, string) (int, error) { work(); return 0, nil })

@@ -188,6 +188,10 @@ func (w *worker) perform(e sched.Effect) {
 		bell.Ring(w.slotsMoved)
 	case sched.Rollback:
 		w.tasks.Go(func() {
+			if e.Text == feed.NewServer {
+				w.process.Log.Info("fleet: the inbox is read again", "reason", e.Text)
+				return
+			}
 			w.process.Log.Warn("fleet: the database may have been rolled back, so the inbox is read again", "reason", e.Text)
 		})
 	case sched.Overflow:

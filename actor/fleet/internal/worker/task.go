@@ -115,7 +115,7 @@ func (t *task) Taken(seqs []int64) {
 
 func (t *task) abandon() {
 	t.abandoned.Store(true)
-	if t.invoker.Call() != nil {
+	if t.invoker.RunsCode() {
 		t.w.process.Log.Error("fleet: a handler goes on although its context has ended; others take its execution over", "definition", t.def.Name, "execution", t.invoker.ID)
 	}
 	t.Unlock()

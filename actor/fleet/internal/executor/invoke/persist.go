@@ -20,6 +20,8 @@ const persistence = 2 * time.Minute
 // Persist repeats a write that the database refuses for reasons of its own, for as long as the task is
 // entitled to its execution. It returns the last error.
 func (t *Task) Persist(write func() error) error {
+	t.storing.Store(true)
+	defer t.storing.Store(false)
 	err := write()
 	if !failure.Passing(err) || t.Scheduled.Direct != nil { // a direct call holds up the sends behind it
 		return err

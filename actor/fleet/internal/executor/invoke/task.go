@@ -60,12 +60,16 @@ type Task struct {
 
 	call      atomic.Pointer[Call]
 	cancelled atomic.Bool
+	storing   atomic.Bool                        // see Persist
 	emitter   atomic.Pointer[emitter]            // of the last call that has emitted
 	giveUp    atomic.Pointer[context.CancelFunc] // ends the pauses of the last write that was repeated
 }
 
 // Call returns the handler that runs, or nil.
 func (t *Task) Call() *Call { return t.call.Load() }
+
+// RunsCode reports whether a handler runs, and is not a workflow's turn that waits for its commit.
+func (t *Task) RunsCode() bool { return t.Call() != nil && !t.storing.Load() }
 
 // Cancel ends the context of the handler that runs, and lets no other one start.
 func (t *Task) Cancel() {

@@ -38,6 +38,9 @@ const (
 	quietMarkInterval = failoverTime - 10*time.Millisecond
 )
 
+// NewServer is the reason of a [Sink.Reset] that is only a precaution: nothing shows that commits were lost.
+const NewServer = "the server was restarted or replaced"
+
 // planProbes adds the probes that are due to the read of a scan.
 func (f *Feed) planProbes(now time.Time, r *Read) {
 	r.watches = len(f.stragglers) > 0
@@ -82,10 +85,10 @@ func (f *Feed) rolledBack(now time.Time, r *Read, res *Result) bool {
 	why, latest := "", cmp.Or(res.after, p)
 	f.suspicious = f.suspicious && (r.audit == nil || f.audited.IsZero())
 	switch {
-	case f.server != "" && latest.Server != f.server:
-		why = "the server was restarted or replaced"
 	case p.LastIsExact && p.Last < r.top:
 		why = "sequence numbers went back"
+	case f.server != "" && latest.Server != f.server:
+		why = NewServer
 	case len(f.stragglers) == 0 && slices.ContainsFunc(p.Plain, f.missedAny):
 		why = "an event appeared among those that were read"
 	}

@@ -281,8 +281,9 @@ func TestCancelledRunsThatHaveLentTheirWorkersUndoWhatTheyDid(t *testing.T) {
 		}
 		cancelled := applyToAll(t, other, cancel, 1, 1+runs, 1)
 		awaitRest(t, other)
+		const margin = roundTrip / 2 // heardWithin is approximate, and so many requests at once use all of it
 		for n, returned := range cancelled {
-			d.wantNoneAfter(t, n, returned.Add(heardWithin))
+			d.wantNoneAfter(t, n, returned.Add(heardWithin+margin))
 			if done, undone := len(d.of(n)), len(d.of(-n)); done != undone {
 				t.Errorf("run %d has done %d steps, and undone %d", n, done, undone)
 			}

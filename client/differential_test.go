@@ -50,7 +50,7 @@ var choices = map[string][]string{
 		`strftime('%Y %j %H:%M:%f',{when}{shift})`, `timediff({when},{when})`, `date()`, `unixepoch()`, `datetime(/* ) */)`, `strftime('%s')`,
 		`CURRENT_TIMESTAMP`, `current_date`, `CURRENT_TIME`, `'date(''now'') CURRENT_TIME'`},
 	"ofRow":  {`{time}`, `date(ends{shift})`, `datetime(coalesce(accounts.ends,{when}){shift})`, `accounts.current_date`},
-	"plan":   {`plan`, `plan`, `plan`, `"plan"`, `[plan]`, `paln`, `"paln"`},
+	"plan":   {`plan`, `plan`, `plan`, `"plan"`, `[plan]`, `paln`, `[paln]`},
 	"where":  {`id={id}`, `{plan}<>'pro' AND ends<date({when})`, `{plan} LIKE {=100!%} ESCAPE '!' AND date({=2020-01-01}) IS NOT NULL`, `{plan} IN ('free') OR {ofRow}>{time}`},
 	"id":     {`1`, `2`, `3`, `4`, `5`},
 	"number": {`random()`, `RANDOM ()`, `random()/2`, `"random"()`},

@@ -56,7 +56,10 @@ func Replicate(sql string, args []engine.Value, nodes Nodes) (Replicated, error)
 		ts.write(&text, false)
 		args = args[count:]
 	}
-	result.SQL = text.String() + rest
+	result.SQL = sql
+	if text.String()+rest != sql {
+		result.SQL = text.String() // rqlite would count no rows for a statement before a comment
+	}
 	return result, nil
 }
 
@@ -69,7 +72,8 @@ var sensitive = []string{
 // needsLook spares nearly all statements the cost of keeping their tokens.
 func needsLook(sql string) bool {
 	for l := (sqllex.Lexer{SQL: sql, SQLite: true}); l.Next(); {
-		if l.Kind == sqllex.Quoted || l.Kind == sqllex.Word && isSensitive(sql[l.Start:l.End]) {
+		isName := l.Kind == sqllex.Quoted || l.Kind == sqllex.Word
+		if isName && isSensitive(strings.Trim(sql[l.Start:l.End], "\"`[]")) {
 			return true
 		}
 	}
@@ -112,9 +116,6 @@ func (r *replicator) run() error {
 // changeWrite goes backwards, so that the arguments of a call have been changed when it is.
 func (r *replicator) changeWrite() error {
 	for i := len(r.tokens) - 1; i >= 0; i-- {
-		if r.isComparedName(i) {
-			r.tokens[i].out = "`" + strings.Trim(r.tokens[i].text, `"`) + "`"
-		}
 		if r.isClockKeyword(i) {
 			r.tokens[i].out = r.clockText(r.tokens[i].name())
 		}
@@ -145,8 +146,8 @@ func (r *replicator) sensitiveCall(i int) (call, bool) {
 	return r.callAt(i)
 }
 
-// checkSchema warns of defaults, triggers and views, which run where no client can give them a time. Their random
-// values become constants, as rqlite would make them, since rows with other keys on each node do more harm.
+// checkSchema warns of defaults, triggers and views, which run where no client can give them a time or a random value.
+// They stay as they are written: a constant would give every row the same token.
 func (r *replicator) checkSchema(kind, name string) {
 	if strings.HasPrefix(name, "quorate_") {
 		return
@@ -161,10 +162,7 @@ func (r *replicator) checkSchema(kind, name string) {
 		case isRandom && kind == "VIEW":
 			r.warn(subject + " draws random values, so a write that reads it leaves other rows on each node")
 		case isRandom:
-			r.warn(subject + " draws a random value, which on rqlite is a constant or differs between the nodes; pass the value as an argument")
-			if constant, err := r.randomConstant(c); err == nil {
-				r.replace(c.span, constant)
-			}
+			r.warn(subject + " draws a random value, which differs between the nodes; pass the value as an argument")
 		case !r.isClockKeyword(i) && !(isCall && r.readsClock(c)):
 		case kind == "VIEW":
 			r.warn(subject + " reads the clock, so a write that reads it leaves other rows on each node")
@@ -187,30 +185,4 @@ func (r *replicator) argument(s span) (engine.Value, bool) {
 		return engine.Value{}, false
 	}
 	return r.args[n-1], true
-}
-
-// isComparedName reports whether token i is a word in double quotes that begins a comparison with something other than a column.
-// rqlite takes such a word for a string if no column has that name, and a misspelt one then selects all rows or none. In
-// backticks it is a name in any case. Elsewhere a program may mean the string, as in plan="pro".
-func (ts tokens) isComparedName(i int) bool {
-	t := ts[i]
-	if t.text[0] != '"' || !isPlainName(t.text[1:max(1, len(t.text)-1)]) || !ts.is(i-1, "WHERE", "AND", "OR", "NOT", "ON", "WHEN", "HAVING", "(") {
-		return false
-	}
-	operand := i + 1
-	for ts.is(operand, "=", "!", "<", ">", "IS", "NOT", "LIKE", "GLOB", "BETWEEN", "IN") {
-		operand++
-	}
-	if operand == i+1 {
-		return false
-	}
-	if ts.is(operand, "(") {
-		operand++
-	}
-	return !ts.at(operand).isName() || ts.is(operand, "NULL", "TRUE", "FALSE", "SELECT") || isSensitive(ts[operand].text)
-}
-
-func isPlainName(s string) bool {
-	l := sqllex.Lexer{SQL: s, SQLite: true}
-	return l.Next() && l.Kind == sqllex.Word && l.End-l.Start == len(s) && !startsWithDigit(s)
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store/engine"
@@ -50,7 +51,7 @@ func (s *Store) changes(found catalog, upgrade bool) []string {
 	if upgrade && found.version > 0 && found.version < repairedVersion {
 		ddl = append(ddl, `CREATE TABLE IF NOT EXISTS `+upgradeMarker+`(id INTEGER)`)
 	}
-	stamps := s.traits.Name == "sqlite"
+	stamps := nature.IsEmbedded(s.traits)
 	objects := schemaOf(s.traits.Dialect)
 	if stamps {
 		objects = append(slices.Clone(objects), stampTrigger)

@@ -26,7 +26,7 @@ const transientDeleteSQL = `DELETE FROM quorate_locks WHERE name=?1 AND released
 // acquiring returns the statement that takes the lock.
 func (l *Lock) acquiring(token string, seen int64) engine.Statement {
 	stmt := l.p.lockAcquire(l.name, token, l.opts.Lease, seen)
-	if *hidden.Of(l) {
+	if *hidden.Of(&l.transient) {
 		stmt.SQL, stmt.Args = transientAcquireSQL, append(stmt.Args, engine.Int(1+rand.Int64N(1<<52)))
 	}
 	return stmt
@@ -35,7 +35,7 @@ func (l *Lock) acquiring(token string, seen int64) engine.Statement {
 // releasing returns the statements that give the lock back.
 func (l *Lock) releasing(token string, linger time.Duration) []engine.Statement {
 	stmts := []engine.Statement{l.p.lockRelease(l.name, token, linger)}
-	if *hidden.Of(l) {
+	if *hidden.Of(&l.transient) {
 		stmts = append(stmts, statement(transientDeleteSQL, engine.Text(l.name), engine.Text(token)))
 	}
 	return stmts

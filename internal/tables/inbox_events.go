@@ -233,7 +233,7 @@ func (q OfMany) Find(ctx context.Context) (refs []Ref, _ error) {
 	}
 	wanted := ` AND seq+0>?2 AND execution_id IN (` + strings.Join(places, ",") + `)`
 	if q.Failed {
-		wanted += ` AND (parked+0=1 OR retry_at>0 AND (attempts>0 OR slot<0) OR ` + inboxrow.SQLHung + `)`
+		wanted += ` AND (parked+0=1 OR retry_at>0 AND attempts>0 OR ` + inboxrow.SQLHung + `)`
 	}
 	const from = `SELECT definition_id,execution_id,seq,parked FROM quorate_inbox WHERE `
 	sql := selectRefs + `(` + from + plain + ` AND definition_id=?1 AND name IS NULL` + wanted +

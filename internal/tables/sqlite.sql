@@ -3281,7 +3281,7 @@ FROM (
     AND name IS NULL
     AND seq+0>?2
     AND execution_id IN (substr(?,2))
-    AND (parked+0=1 OR retry_at>0 AND (attempts>0 OR slot<0) OR error LIKE '%,hung')
+    AND (parked+0=1 OR retry_at>0 AND attempts>0 OR error LIKE '%,hung')
   UNION ALL
   SELECT definition_id,execution_id,seq,parked
   FROM quorate_inbox
@@ -3289,7 +3289,7 @@ FROM (
     AND definition_id||''=?1
     AND seq+0>?2
     AND execution_id IN (substr(?,2))
-    AND (parked+0=1 OR retry_at>0 AND (attempts>0 OR slot<0) OR error LIKE '%,hung')
+    AND (parked+0=1 OR retry_at>0 AND attempts>0 OR error LIKE '%,hung')
 ) q
 ORDER BY q.seq+0
 LIMIT 5000;

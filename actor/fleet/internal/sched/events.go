@@ -2,7 +2,6 @@ package sched
 
 import (
 	"math"
-	"slices"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
@@ -82,7 +81,7 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	if class == inboxrow.Wake {
 		wake := record.WakeIn(e)
 		c.forget(m, wake.Discarded)
-		if m.state == stuck && slices.ContainsFunc(m.task.Events, func(e Event) bool { return e.Seq == wake.GivenUp }) {
+		if m.hangsAt(wake.GivenUp) {
 			m.task.stopAt = c.now
 		}
 	}

@@ -252,6 +252,19 @@ func (c *Core) Stuck(t *Task) bool {
 	return true
 }
 
+// hangsAt reports whether the handler of an event ignores its timeout.
+func (m *mailbox) hangsAt(seq int64) bool {
+	return m.state == stuck && slices.ContainsFunc(m.task.Events, func(e Event) bool { return e.Seq == seq })
+}
+
+// GiveUp tells a guest's task of the request that an owner gets as a wake event: to abandon the handler of an event, if that hangs.
+func (c *Core) GiveUp(t *Task, seq int64) {
+	if t.right != revoked && t.mailbox.hangsAt(seq) {
+		t.stopAt = c.now
+		c.supervise(t)
+	}
+}
+
 // Finish ends a task.
 func (c *Core) Finish(t *Task, res *Result) {
 	if t.right == revoked {

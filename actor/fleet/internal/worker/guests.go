@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/source"
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -35,6 +36,7 @@ func (w *worker) checkGuests(guests []*task) {
 		loads[i] = w.process.Store.Load(w.ctx, ids[i])
 	}
 	rows, inboxErr := feed.Timed(source.New(w.ctx, w.process.Store).Inbox, ids, inboxrow.DelegatedAt, urgentPage)
+	givenUp := givenUpIn(rows)
 	for i, t := range guests {
 		isNews := func(e store.InboxEntry) bool {
 			return e.ExecutionID == ids[i] && feed.RowOf(&e).Class <= inboxrow.Urgent
@@ -50,9 +52,24 @@ func (w *worker) checkGuests(guests []*task) {
 			if ok {
 				t.seen.checks = max(0, t.seen.checks-1)
 			}
-			w.input(func(c *sched.Core) { c.ChoreDone(t.invoker.Scheduled, sched.Check, ok) })
+			w.input(func(c *sched.Core) {
+				for _, seq := range givenUp {
+					c.GiveUp(t.invoker.Scheduled, seq)
+				}
+				c.ChoreDone(t.invoker.Scheduled, sched.Check, ok)
+			})
 		}()
 	}
+}
+
+// givenUpIn returns the events whose hung handlers an operator has asked to call again.
+func givenUpIn(rows []store.InboxEntry) (seqs []int64) {
+	for i := range rows {
+		if e := &rows[i]; feed.RowOf(e).Class == inboxrow.Wake {
+			seqs = append(seqs, record.WakeIn(e).GivenUp)
+		}
+	}
+	return seqs
 }
 
 // note takes the result of a load.

@@ -21,6 +21,11 @@ func HasMemberBefore7(ctx context.Context, s *store.Store, slots string) (bool, 
 	return hasMember(ctx, s, slots, func(token string) bool { return !strings.Contains(token, "+"+lease.KnowsStore7) })
 }
 
+// HasMemberBefore8 is HasPreviousRelease for any release before store schema 8.
+func HasMemberBefore8(ctx context.Context, s *store.Store, slots string) (bool, error) {
+	return hasMember(ctx, s, slots, func(token string) bool { return !strings.Contains(token, "+"+lease.KnowsStore8) })
+}
+
 // HasOldMember is HasPreviousRelease for a release before store schema 4.
 func HasOldMember(ctx context.Context, s *store.Store, slots string) (bool, error) {
 	return hasMember(ctx, s, slots, func(token string) bool { return !strings.HasPrefix(token, lease.TokenPrefix) })

@@ -143,7 +143,7 @@ func (a *Attempt) getReady() bool {
 	case !a.prepare(a.Task.Events):
 		return false
 	case a.Task.Class == inboxrow.Wake:
-		return a.endBackoffs()
+		return a.awaitGuest() && a.endBackoffs()
 	}
 	return a.share() && a.recordStart()
 }

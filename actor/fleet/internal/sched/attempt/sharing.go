@@ -5,6 +5,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -40,8 +41,21 @@ func (a *Attempt) share() bool {
 	return a.lock(batch)
 }
 
-// lock takes the execution's lock, and prepares events as they are then.
-func (a *Attempt) lock(events []sched.Event) bool {
+// awaitGuest keeps a request to give up hung code in the inbox while another process may run that code, since a guest
+// finds it only there. It reports whether the task's wake events can be handled.
+func (a *Attempt) awaitGuest() bool {
+	givesUp := func(e *store.InboxEntry) bool {
+		wake := record.WakeIn(e)
+		return wake.GivenUp > 0 || wake.Hung
+	}
+	if !a.Task.Shared || !slices.ContainsFunc(a.events, givesUp) {
+		return true
+	}
+	return a.tryLock()
+}
+
+// tryLock reports whether it has got the execution's lock.
+func (a *Attempt) tryLock() bool {
 	var err error
 	if a.locked, err = a.Host.Lock(); err != nil {
 		a.lost(err)
@@ -49,6 +63,13 @@ func (a *Attempt) lock(events []sched.Event) bool {
 	}
 	if !a.locked {
 		a.result.Hold, a.result.Sharing = sched.Locked, sched.Shared
+	}
+	return a.locked
+}
+
+// lock takes the execution's lock, and prepares events as they are then.
+func (a *Attempt) lock(events []sched.Event) bool {
+	if !a.tryLock() {
 		return false
 	}
 	a.result.Doubt = true // of all that was read without the lock

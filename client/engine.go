@@ -29,7 +29,7 @@ type Engine struct {
 	c      *cluster
 	rows   int // per statement
 	closed atomic.Bool
-	schema schemaNotes
+	schema *schemaNotes // by pointer, so that an Engine stays comparable
 }
 
 // defaultRows is how many rows a statement carries. The server parses its text each time.

@@ -109,7 +109,7 @@ func (e *Engine) note(r appsql.Replicated) {
 	if len(r.Warnings)+len(r.Indexed) == 0 {
 		return
 	}
-	s := &e.schema
+	s := e.schema
 	s.mu.Lock()
 	indexed := make(map[string]bool)
 	maps.Copy(indexed, s.indexed)

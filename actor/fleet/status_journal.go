@@ -129,7 +129,7 @@ func (r *storedRun) entry(e *runlog.Entry) JournalEntry {
 	switch {
 	case e.IsUnusedUndo():
 		out.State = "registered"
-	case e.Withdrawn && e.State == runlog.Failed, e.IsCancelledChild():
+	case e.Withdrawn && e.State == runlog.Failed, e.IsCancelledChild:
 		out.State = "cancelled"
 	case e.Open() && r.x.Status.Finished():
 		out.State = "abandoned"

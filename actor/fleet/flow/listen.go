@@ -155,6 +155,7 @@ func (m *machine) endChildren(ends []turn.ChildEnd, e turn.Event) {
 			} else {
 				m.log.succeed(child, end.Value)
 			}
+			child.IsCancelledChild = end.IsCancelled
 			child.Ended, child.Order = arrival(e), m.log.nextOrder()
 		}
 	}

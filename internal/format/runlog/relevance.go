@@ -3,7 +3,6 @@ package runlog
 import (
 	"cmp"
 	"slices"
-	"strings"
 )
 
 // IsUnusedUndo reports whether an entry is a compensation that has not begun.
@@ -14,12 +13,6 @@ func (e *Entry) IsUnusedUndo() bool {
 
 // IsInBackoff reports whether an entry has failed, and waits for its next attempt.
 func (e *Entry) IsInBackoff() bool { return e.State == Waiting && e.Error != nil }
-
-// IsCancelledChild reports whether an entry is a child that has ended as cancelled. It is stored as failed, since the
-// state Cancelled would tell the function that its own run is. The error of a child that has failed begins with its step.
-func (e *Entry) IsCancelledChild() bool {
-	return e.Kind == Child && e.State == Failed && strings.HasPrefix(e.Error.Text, ErrCancelled.Error())
-}
 
 // IsAwaited reports whether the run may be waiting for an entry.
 func (e *Entry) IsAwaited() bool {
@@ -43,7 +36,7 @@ func (h *Header) ByRelevance(entries []*Entry) []*Entry {
 func (h *Header) FailedStep(entries []*Entry) (last *Entry) {
 	for _, e := range entries {
 		isFailedStep := e.State == Failed && e.Kind != Message && !e.Withdrawn
-		followsFailure := e.IsCancelledChild() && h.Closed != 0 && e.Ended >= h.Closed
+		followsFailure := e.IsCancelledChild && h.Closed != 0 && e.Ended >= h.Closed
 		if h.Failure != nil && isFailedStep && !followsFailure {
 			last = e
 			if e.Name == h.RetryFrom {

@@ -190,6 +190,9 @@ type Entry struct {
 	Withdrawn bool `json:"withdrawn,omitempty"`
 	// Settled tells of such a call that its reply has come since, or that its run has closed without withdrawing it.
 	Settled bool `json:"settled,omitempty"`
+	// IsCancelledChild tells of a child that has ended as cancelled. Its state is Failed, since Cancelled would tell the
+	// function that its own run is. Releases up to 0.5 leave it out.
+	IsCancelledChild bool `json:"cancelled_child,omitempty"`
 	// Cursors are those of a step that has not succeeded, by name.
 	Cursors map[string]json.RawMessage `json:"cursors,omitempty"`
 	// Error is the last one, even if a later attempt has succeeded.
@@ -254,6 +257,7 @@ func (e *Entry) encode() string {
 	flag(`,"final":true`, e.Final)
 	flag(`,"withdrawn":true`, e.Withdrawn)
 	flag(`,"settled":true`, e.Settled)
+	flag(`,"cancelled_child":true`, e.IsCancelledChild)
 	texts(`,"other_way":`, e.OtherWay)
 	texts(`,"declared":`, e.Declared)
 	if len(e.Cursors) > 0 {

@@ -213,6 +213,7 @@ func childEnd(c record.Child) turn.ChildEnd {
 		}
 	case store.StatusCancelled:
 		end.Error = runlog.NewError(effects.CancelledAs(c.Outcome))
+		end.IsCancelled = true
 	default:
 		end.Value = json.RawMessage(record.Unpack(c.Result))
 	}

@@ -201,6 +201,8 @@ type ChildEnd struct {
 	ID    string
 	Value json.RawMessage
 	Error *runlog.Error
+	// IsCancelled tells that the error is not one of its own.
+	IsCancelled bool
 }
 
 // Handler takes a turn. It wraps [ErrOtherCode] or record.ErrRefused to say what becomes of its event.

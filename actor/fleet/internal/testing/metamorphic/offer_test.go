@@ -32,12 +32,13 @@ func (f *function) offer(o operation) error {
 	if !errors.Is(err, flow.ErrTimeout) {
 		return err
 	}
+	body := f.writing(o.name)
 	return f.learn(flow.Do(f.r, o.name+" lapses", func(ctx context.Context, key string) (string, error) {
 		if !f.outside.stands(f.tenant, o.name) {
 			f.witness(ctx, o.name)
 			return "", fleet.Again(longPause)
 		}
-		return f.writing(o.name)(ctx, key)
+		return body(ctx, key)
 	}))
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -26,6 +27,7 @@ type desk struct {
 	failures      int // of the model's next calls, each after its first token
 	running, most int
 	paid          []int
+	heard         []Message // what the model was given last
 }
 
 func newDesk(t *testing.T, f *fleettest.Fleet) *desk {
@@ -35,6 +37,7 @@ func newDesk(t *testing.T, f *fleettest.Fleet) *desk {
 		fails := false
 		locked(func() {
 			d.running++
+			d.heard = history
 			d.most, fails, d.failures = max(d.most, d.running), d.failures > 0, max(0, d.failures-1)
 		})
 		defer locked(func() { d.running-- })
@@ -59,6 +62,26 @@ func (d *desk) want(request, body string, status int, text string) {
 	if d.api.ServeHTTP(w, r); w.Code != status || !strings.Contains(w.Body.String(), text) {
 		d.t.Fatalf("%s %s: %d %s", request, body, w.Code, w.Body)
 	}
+}
+
+func (d *desk) status(id string) Status {
+	d.t.Helper()
+	w := httptest.NewRecorder()
+	d.api.ServeHTTP(w, httptest.NewRequest("GET", "/chats/"+id, nil))
+	var answer struct{ State Status }
+	if err := json.Unmarshal(w.Body.Bytes(), &answer); err != nil {
+		d.t.Fatal(err)
+	}
+	return answer.State
+}
+
+func approval(seen Status, cents int) string {
+	return fmt.Sprintf(`{"Reply":%q,"Cents":%d}`, seen.Reply, cents)
+}
+
+func (d *desk) stop(id string, seen Status) {
+	d.t.Helper()
+	d.want("POST "+id+"/stop", fmt.Sprintf("%q", seen.Reply), 202, id)
 }
 
 func (d *desk) say(id, text string) {
@@ -100,14 +123,80 @@ func TestRefundIsStreamedAndApproved(t *testing.T) {
 		d.say("acme/1", "a refund, please")
 		d.Advance(10 * time.Second)
 		d.want("GET acme/1", "", 200, `"Refund":1500`)
-		d.want("POST acme/1/approve", "2000", 422, "grant 0 to 1500 cents")
-		d.want("POST acme/1/approve", "1000", 200, "1000 cents are granted")
+		seen := d.status("acme/1")
+		d.want("POST acme/1/approve", approval(seen, 2000), 422, "grant 0 to 1500 cents")
+		d.want("POST acme/1/approve", approval(seen, 1000), 200, "1000 cents are granted")
 		d.Wait()
-		d.want("POST acme/1/approve", "1000", 422, "too_")
+		d.want("POST acme/1/approve", approval(seen, 1000), 422, "too_")
 		d.want("GET acme/1", "", 200, `"Refund":0`)
 		d.wantTranscript("acme/1", "user: a refund, please", "agent: I am sorry to hear that.", "tool: 1000 cents were paid back", "agent: I have heard back")
 		if !slices.Equal(d.paid, []int{1000}) {
 			t.Errorf("paid %v", d.paid)
+		}
+	})
+}
+
+func TestLateClickDoesNotApproveTheNextRefund(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		d := newDesk(t, f)
+		d.say("acme/1", "refund")
+		d.Advance(time.Minute)
+		expired := d.status("acme/1")
+		d.Advance(2 * time.Hour)
+		d.say("acme/1", "another refund")
+		d.Advance(time.Minute)
+		d.want("POST acme/1/approve", approval(expired, 1500), 422, "outdated")
+		d.want("POST acme/1/approve", approval(d.status("acme/1"), 700), 200, "700 cents are granted")
+		d.Wait()
+		if !slices.Equal(d.paid, []int{700}) {
+			t.Errorf("paid %v", d.paid)
+		}
+	})
+}
+
+func TestStopKeepsTheHalfAnswer(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		d := newDesk(t, f)
+		d.say("acme/1", "hello")
+		d.AdvanceExactly(time.Second)
+		first := d.status("acme/1")
+		if !first.Talking {
+			t.Fatalf("the status is %+v", first)
+		}
+		d.stop("acme/1", first)
+		d.Advance(time.Minute)
+		d.wantTranscript("acme/1", "user: hello", "agent: You said")
+		half := strings.TrimPrefix(d.transcript("acme/1")[1], "agent: ")
+		if strings.HasSuffix(half, "once.") {
+			t.Fatalf("the reply went on to its end: %q", half)
+		}
+
+		d.say("acme/1", "again")
+		d.AdvanceExactly(time.Second)
+		d.stop("acme/1", first) // a late click
+		d.Advance(time.Minute)
+		if second := d.transcript("acme/1")[3]; !strings.HasSuffix(second, "once.") {
+			t.Errorf("a late click has stopped the next reply: %q", second)
+		}
+		if remembered := d.heard[1].Text; remembered != half {
+			t.Errorf("the user saw %q, and the model remembers %q", half, remembered)
+		}
+	})
+}
+
+func TestStopBetweenAttemptsLetsTheChatGoOn(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
+		d := newDesk(t, f)
+		d.failures = 20
+		d.say("acme/1", "hello")
+		d.Advance(time.Minute)
+		d.stop("acme/1", d.status("acme/1"))
+		d.Wait()
+		d.failures = 0
+		d.say("acme/1", "again")
+		d.Advance(10 * time.Second)
+		if lines := d.transcript("acme/1"); !strings.Contains(lines[len(lines)-1], "You said “again”") {
+			t.Errorf("got %q", lines)
 		}
 	})
 }

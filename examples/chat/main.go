@@ -1,4 +1,4 @@
-// Chat is a support agent as a workflow. Its tokens are streamed to a page, a human approves its refunds, and
+// Chat is a support agent as a workflow. Its tokens are streamed to a page with a stop button, a human approves its refunds, and
 // the conversation has no end. Kill it while it talks and start it again: the page goes on by itself.
 //
 //	go run ./examples/chat

@@ -80,6 +80,9 @@ var (
 		`UPDATE OR ABORT main.draws AS d SET r={number} WHERE label={label} AND {number}<>0`,
 		`UPDATE {rows} SET r=1 WHERE label={label} AND n=(SELECT n FROM draws WHERE label={label} ORDER BY {number} LIMIT 1)`,
 		`DELETE FROM {rows} WHERE label={label} AND n IN (SELECT n FROM draws WHERE label={label} ORDER BY {number} LIMIT 2)`,
+		`INSERT INTO tokens SELECT {label},{label}*1000+rank() OVER (ORDER BY {number}) FROM accounts`,
+		`UPDATE draws SET r=s.place FROM (SELECT n,rank() OVER (ORDER BY {number}) AS place FROM draws d WHERE label={label}) s WHERE label={label} AND draws.n=s.n`,
+		`DELETE FROM {rows} WHERE label={label} AND n IN (SELECT n FROM main.draws AS d WHERE n<3 AND {number}<>0)`,
 		`INSERT INTO keyed VALUES({label},1,0) ON CONFLICT DO UPDATE SET r={random}`,
 	}
 	refusedForms = []string{

@@ -20,8 +20,9 @@ const asWritten = "norwtime&norwrandom"
 
 // replicated is a write that has the same result on all nodes.
 type replicated struct {
-	stmts  []engine.Statement
-	guards []int // the indexes of the statements that were added, in order
+	stmts   []engine.Statement
+	guards  []int // the indexes of the statements that were added, in order
+	drawing []int // the indexes of the caller's statements that draw a value for each row
 }
 
 // replicate returns what to send for stmts.
@@ -36,6 +37,9 @@ func (e *Engine) replicate(stmts []engine.Statement) (replicated, error) {
 		e.note(r)
 		st.SQL = r.SQL
 		w.stmts = append(w.stmts, st)
+		if r.DrawsByRow {
+			w.drawing = append(w.drawing, i)
+		}
 		if r.Guard != "" {
 			w.guards = append(w.guards, len(w.stmts))
 			w.stmts = append(w.stmts, engine.Statement{SQL: r.Guard})
@@ -46,7 +50,7 @@ func (e *Engine) replicate(stmts []engine.Statement) (replicated, error) {
 
 // restate takes the guards out of the answer.
 func (w replicated) restate(results []engine.Result, err error) ([]engine.Result, error) {
-	if len(w.guards) == 0 {
+	if len(w.guards)+len(w.drawing) == 0 {
 		return results, err
 	}
 	if err == nil {
@@ -60,6 +64,8 @@ func (w replicated) restate(results []engine.Result, err error) ([]engine.Result
 		refused.Index -= earlier
 		if isGuard {
 			refused.Index, refused.Message = refused.Index-1, appsql.GuardFailure
+		} else if slices.Contains(w.drawing, refused.Index) {
+			refused.Message = appsql.ExplainKey(refused.Message)
 		}
 	}
 	if value, ok := errors.AsType[*DecodeError](err); ok {

@@ -84,6 +84,11 @@ func TestApplicationsSQL(t *testing.T) {
 		for _, bit := range []int{0, 1, 2, 20, 32, 33, 62, 63} {
 			want(fmt.Sprintf(`SELECT sum((r>>%d)&1) BETWEEN 400 AND 600 FROM users`, bit), `[1]`)
 		}
+		if r := exec(`UPDATE users SET r=0 WHERE id IN (SELECT id FROM users WHERE random()%2=0)`); r.RowsAffected < 400 || r.RowsAffected > 600 {
+			t.Errorf("%d of 1000 rows were chosen", r.RowsAffected)
+		}
+		exec(`UPDATE users SET r=s.place FROM (SELECT id,row_number() OVER (ORDER BY random()) AS place FROM users) s WHERE users.id=s.id`)
+		want(`SELECT count(DISTINCT r),sum(id<=500 AND r<=500) BETWEEN 200 AND 300 FROM users`, `[1000 1]`)
 		if r := exec(`DELETE FROM users WHERE random()%2=0`); r.RowsAffected < 400 || r.RowsAffected > 600 {
 			t.Errorf("%d of 1000 rows were deleted", r.RowsAffected)
 		}
@@ -110,11 +115,14 @@ func TestCommitsWithTimesAndRandomValues(t *testing.T) {
 			t.Fatal(err)
 		}
 		for sql, want := range map[string]string{
-			`DELETE FROM users WHERE paln<>'pro' AND ends<date(?)`:                  "no such column: paln",
-			`UPDATE users SET code=hex(randomblob(8)) WHERE ends<date(?)`:           "cannot give several rows random values",
-			`UPDATE users SET code=total_changes() WHERE ends<date(?)`:              `cannot run "UPDATE users`,
-			`UPDATE users SET code=CURRENT_TIMESTAMP WHERE ends<date(?,'+1 month')`: "<nil>",
-			`DELETE FROM users WHERE plan LIKE 'pr!%' ESCAPE '!' AND ends<date(?)`:  "<nil>",
+			`DELETE FROM users WHERE paln<>'pro' AND ends<date(?)`:                                                     "no such column: paln",
+			`UPDATE users SET code=hex(randomblob(8)) WHERE ends<date(?)`:                                              "cannot give several rows random values",
+			`UPDATE users SET code=(SELECT sum(random()%9) FROM users) WHERE ends<date(?)`:                             "cannot give several rows random values",
+			`WITH RECURSIVE n(i) AS (SELECT ? UNION SELECT random()%2 FROM n) INSERT INTO users(plan) SELECT i FROM n`: "cannot give several rows random values",
+			`INSERT INTO users(plan) SELECT ? FROM users a JOIN users b ON random()>0`:                                 "cannot give several rows random values",
+			`UPDATE users SET code=total_changes() WHERE ends<date(?)`:                                                 `cannot run "UPDATE users`,
+			`UPDATE users SET code=CURRENT_TIMESTAMP WHERE ends<date(?,'+1 month')`:                                    "<nil>",
+			`DELETE FROM users WHERE plan LIKE 'pr!%' ESCAPE '!' AND ends<date(?)`:                                     "<nil>",
 		} {
 			c := &store.Commit{Execution: store.NewExecution("user")}
 			c.Exec(sql, "2030-01-01")

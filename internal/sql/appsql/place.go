@@ -4,6 +4,8 @@ package appsql
 type place struct {
 	query  *query // nil outside of any
 	clause clause
+	// inWindow tells that it is in the brackets behind OVER.
+	inWindow bool
 }
 
 // query is one SELECT, VALUES, UPDATE or DELETE.
@@ -12,6 +14,7 @@ type query struct {
 	open    int   // the index of that bracket, or -1
 	writes  bool  // it is an UPDATE or DELETE
 	hasFrom bool  // for one that writes: beside its own table
+	from    int   // the index of that FROM
 }
 
 type clause uint8
@@ -65,15 +68,17 @@ func (ts tokens) locate() bool {
 			if ts.opensNames(i, isOwn && here.isSet()) {
 				here.clause = inNames
 			}
+			here.inWindow = here.inWindow || ts.is(i-1, "OVER")
 		case word == ")" && inner.open >= 0:
 			ts[inner.open].partner = i
 			here, open = inner.outer, open[:len(open)-1]
 		case word == "SELECT", word == "VALUES":
-			here = place{&query{outer: inner.outer, open: inner.open}, inValues}
+			here = place{query: &query{outer: inner.outer, open: inner.open}, clause: inValues}
 		case word == "UPDATE", word == "DELETE":
-			here = place{&query{outer: inner.outer, open: inner.open, writes: true}, inOther}
+			here = place{query: &query{outer: inner.outer, open: inner.open, writes: true}, clause: inOther}
 		case isOwn && word == "FROM" && !ts.is(i-1, "DISTINCT", "DELETE"):
-			here.query.hasFrom, here.clause = true, inOther
+			here.query.hasFrom, here.query.from = true, i
+			here.clause = inOther
 		case isOwn:
 			here.clause = ts.clauseAt(i, here.clause)
 		}
@@ -83,6 +88,24 @@ func (ts tokens) locate() bool {
 		}
 	}
 	return true
+}
+
+// onlyTable returns the name by which a SELECT knows its table, if it reads just one.
+func (ts tokens) onlyTable(q *query) (name string, ok bool) {
+	endsFrom := func(i int) bool {
+		return i >= len(ts) || ts.is(i, ")", ";", "WHERE", "GROUP", "ORDER", "LIMIT", "UNION", "EXCEPT", "INTERSECT", "RETURNING")
+	}
+	last := ts.lastOfName(q.from + 1)
+	if q.writes || !ts.at(last).isName() {
+		return "", false
+	}
+	switch {
+	case ts.is(last+1, "AS"):
+		last += 2
+	case !endsFrom(last + 1):
+		last++
+	}
+	return ts.at(last).text, ts.at(last).isName() && endsFrom(last+1)
 }
 
 func (p place) isSet() bool { return p.query != nil && p.query.writes && p.clause == inValues }

@@ -42,8 +42,7 @@ func (r *replicator) fixRandom(c call) error {
 	}
 	// A subquery that refers to an outer row is run for each, and would repeat its values. That of an IN seldom
 	// does, and is there to change several rows.
-	isSubquery := here.within(place.isPerRow)
-	if isSubquery && r.hasColumns(here.query) && !r.is(here.query.open-1, "IN") {
+	if here.within(place.isPerRow) && r.hasColumns(here.query) && !r.is(here.query.open-1, "IN") {
 		r.result.Guard = failIfSeveral
 	}
 	var text string
@@ -53,15 +52,11 @@ func (r *replicator) fixRandom(c call) error {
 		text, err = r.randomConstant(c)
 	case c.function == "randomblob":
 		text, err = r.blobOfOneRow(c, here)
-	case !here.query.writes && here.clause != inCondition:
-		text = randomOf(rowNumber)
-	case isSubquery:
-		err = errRandomChoice
-	case here.clause != inValues:
-		text = randomOf(rowid)
 	default:
-		text = randomOf(rowidOrZero)
-		r.guardRowids(here.query)
+		var key string
+		key, err = r.keyOfRow(here)
+		text = randomOf(key)
+		r.result.DrawsByRow = true
 	}
 	if err != nil {
 		return err
@@ -72,6 +67,33 @@ func (r *replicator) fixRandom(c call) error {
 		r.replace(span{c.first, c.first + 1}, " coalesce("+text+",") // a parameter has to stay
 	}
 	return nil
+}
+
+// keyOfRow returns an expression that differs from row to row, and that SQLite allows here.
+func (r *replicator) keyOfRow(here place) (string, error) {
+	mayNumberRows := !here.query.writes && here.clause != inCondition && !here.inWindow
+	table, readsOneTable := r.onlyTable(here.query)
+	switch {
+	case mayNumberRows:
+		return rowNumber, nil
+	case readsOneTable:
+		return table + "." + rowid, nil
+	case here.within(place.isPerRow):
+		return "", errRandomChoice // The name alone might be the rowid of the outer row.
+	case here.query.writes && here.clause == inValues:
+		r.guardRowids(here.query)
+		return rowidOrZero, nil
+	}
+	return rowid, nil
+}
+
+// ExplainKey adds the cause to SQLite's refusal of a statement with [Replicated.DrawsByRow], if that names what was put in.
+func ExplainKey(refusal string) string {
+	namesKey := strings.Contains(refusal, rowid) || strings.Contains(refusal, "window function")
+	if !namesKey {
+		return refusal
+	}
+	return GuardFailure + " (" + refusal + ")"
 }
 
 // hasColumns reports whether a subquery names anything but functions.

@@ -22,6 +22,8 @@ type Replicated struct {
 	SQL string
 	// Guard, if there is one, has to follow directly. It fails if the result cannot be right: see [GuardFailure].
 	Guard string
+	// DrawsByRow tells that random() now depends on the number or rowid of a row, which SQLite may refuse: see [ExplainKey].
+	DrawsByRow bool
 	// Warnings say what may differ between the nodes all the same.
 	Warnings []string
 	// Indexed has the columns that a CREATE INDEX gives to a function for times.

@@ -30,7 +30,7 @@ var replicatedTexts = map[string]string{
 	`UPDATE t SET a=randomblob(n)`:                                                `refused`,
 	`UPDATE t SET a=randomblob(4); DELETE FROM t`:                                 `refused`,
 	`DELETE FROM t WHERE randomblob(1)=x'00'`:                                     `refused`,
-	`DELETE FROM t WHERE a IN (SELECT a FROM u WHERE random()>0)`:                 `refused`,
+	`DELETE FROM t WHERE a IN (SELECT a FROM u,v WHERE random()>0)`:               `refused`,
 	`CREATE TABLE c AS SELECT randomblob(4) FROM t`:                               `refused`,
 	`DELETE FROM t WHERE date` + strings.Repeat(`(`, 2*maxDepth):                  `refused`,
 	`UPDATE t SET a=` + strings.Repeat(`date(1||`, 40) + strings.Repeat(`1)`, 40): `refused`,

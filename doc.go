@@ -17,7 +17,7 @@
 //		return mail(ctx, fleet.Current(ctx).Key, user)
 //	})
 //	go func() { log.Print(f.Run(ctx)) }()
-//	_, err = welcome.Send(ctx, fleet.NewID(), "ann").Await(ctx)
+//	_, err = welcome.Enqueue(ctx, "ann").Await(ctx)
 //
 // The job is stored when Await returns. It runs at least once, so it passes its idempotency key on.
 //

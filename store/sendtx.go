@@ -37,7 +37,8 @@ func (b bridge) SendAllTx(ctx context.Context, tx engine.Execer, key string, sen
 	return b.s.sendTx(ctx, tx, key, sends)
 }
 
-func (s *Store) sendTx(ctx context.Context, tx engine.Execer, key string, sends []Send) error {
+// checkTx refuses what cannot be a transaction on the store's database.
+func (s *Store) checkTx(tx engine.Execer) error {
 	_, isPool := tx.(*sql.DB)
 	switch {
 	case tx == nil, tx == (*sql.Tx)(nil):
@@ -45,13 +46,24 @@ func (s *Store) sendTx(ctx context.Context, tx engine.Execer, key string, sends 
 	case isPool:
 		return &InvalidError{Field: "tx", Reason: "is a *sql.DB, not a transaction"}
 	case nature.IsReplicated(s.traits):
-		return &InvalidError{Field: "tx", Reason: "cannot be a transaction on rqlite: use SendStatements"}
+		return &InvalidError{Field: "tx", Reason: "cannot be a transaction on rqlite: use SendStatements or EnqueueStatements"}
 	}
-	mark := "?"
+	return nil
+}
+
+// txMark is what begins a parameter for the application's driver.
+func (s *Store) txMark() string {
 	if s.traits.Dialect == engine.PostgreSQL {
-		mark = "$"
+		return "$"
 	}
-	stmts, err := s.sendWithin(key, sends, mark)
+	return "?"
+}
+
+func (s *Store) sendTx(ctx context.Context, tx engine.Execer, key string, sends []Send) error {
+	if err := s.checkTx(tx); err != nil {
+		return err
+	}
+	stmts, err := s.sendWithin(key, sends, s.txMark())
 	if err != nil || len(sends) == 0 {
 		return err
 	}
@@ -59,30 +71,44 @@ func (s *Store) sendTx(ctx context.Context, tx engine.Execer, key string, sends 
 		return err
 	}
 	for _, st := range stmts {
-		args := make([]any, len(st.Args))
-		for i, v := range st.Args {
-			if n, ok := v.Int(); ok {
-				args[i] = n
-			} else if text, ok := v.Text(); ok {
-				args[i] = text
-			}
-		}
-		if _, err := tx.ExecContext(ctx, st.SQL, args...); err != nil {
-			if isDeadlock(err) {
-				err = fmt.Errorf("%w: roll the transaction back and run it again: %w", engine.ErrNotApplied, err)
-			}
+		if _, err := tx.ExecContext(ctx, st.SQL, driverArgs(st)...); err != nil {
 			if len(sends) > 1 {
-				return fmt.Errorf("send %d events in a transaction: %w", len(sends), err)
+				return fmt.Errorf("send %d events in a transaction: %w", len(sends), explainDeadlock(err))
 			}
-			return fmt.Errorf("send to %q in a transaction: %w", sends[0].ExecutionID, err)
+			return fmt.Errorf("send to %q in a transaction: %w", sends[0].ExecutionID, explainDeadlock(err))
 		}
 	}
+	s.sentWithin(ctx, tx)
+	return nil
+}
+
+// driverArgs returns the arguments of a statement for the application's driver.
+func driverArgs(st engine.Statement) []any {
+	args := make([]any, len(st.Args))
+	for i, v := range st.Args {
+		if n, ok := v.Int(); ok {
+			args[i] = n
+		} else if text, ok := v.Text(); ok {
+			args[i] = text
+		}
+	}
+	return args
+}
+
+// sentWithin follows the statements that have sent events in tx.
+func (s *Store) sentWithin(ctx context.Context, tx engine.Execer) {
 	if s.traits.Dialect == engine.SQLite {
 		s.warnIfLessDurable(ctx, tx)
 	} else if n, ok := s.eng.(engine.Notifier); ok {
 		s.commitWatch.Sent(n, s.log)
 	}
-	return nil
+}
+
+func explainDeadlock(err error) error {
+	if isDeadlock(err) {
+		return fmt.Errorf("%w: roll the transaction back and run it again: %w", engine.ErrNotApplied, err)
+	}
+	return err
 }
 
 // isDeadlock reports whether PostgreSQL has aborted a transaction to end a deadlock. That undoes the earlier statements of

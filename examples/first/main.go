@@ -13,7 +13,6 @@ import (
 	"log"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
@@ -25,19 +24,21 @@ func main() {
 	}
 	defer f.Close(ctx)
 
-	welcome := fleet.Job(f, "welcome", func(ctx context.Context, user string) (string, error) {
-		return "sent a mail to " + user, nil // after an error or a crash, it would run again
+	working, stop := context.WithCancel(ctx)
+	defer stop()
+	welcome := fleet.Job(f, "welcome", func(ctx context.Context, user string) (struct{}, error) {
+		fmt.Println("sent a mail to", user) // after an error or a crash, it would run again
+		stop()                              // one job is enough here; a service would go on
+		return struct{}{}, nil
 	})
-	go func() {
-		// Run works until Close. Any number of processes may call it.
-		if err := f.Run(ctx); !errors.Is(err, store.ErrClosed) {
-			log.Fatal(err)
-		}
-	}()
 
-	result, err := welcome.Call(ctx, fleet.NewID(), "ann").Await(ctx)
-	if err != nil {
+	// When Await returns, the job is stored.
+	if _, err := welcome.Enqueue(ctx, "ann").Await(ctx); err != nil {
 		log.Fatal(err)
 	}
-	fmt.Println(result)
+
+	// Run does the work. Any number of processes may call it.
+	if err := f.Run(working); !errors.Is(err, context.Canceled) {
+		log.Fatal(err)
+	}
 }

@@ -21,7 +21,13 @@ func init() {
 	demos["background"] = func(ctx context.Context, f *fleet.Fleet, start func()) error {
 		resize := defineResize(f)
 		start()
-		_, err := resize.Send(ctx, "photo/1", Image{4000, 3000}).Await(ctx) // stored; it runs in the background
+		receipt, err := resize.Enqueue(ctx, Image{4000, 3000}, fleet.Once("upload-17")).Await(ctx)
+		if err != nil {
+			return err
+		}
+		fmt.Println("job", receipt.ID, "is a duplicate:", receipt.Duplicate)
+
+		_, err = resize.Send(ctx, "photo/1", Image{4000, 3000}).Await(ctx)
 		if err != nil {
 			return err
 		}

@@ -7183,6 +7183,146 @@ WHERE (
 ORDER BY w.n
 RETURNING seq;
 
+-- send
+WITH w(n,token,next,later,own,definition,target,slot,due,event) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+),
+  f AS MATERIALIZED (
+    SELECT w.*,
+      coalesce(
+        (
+          SELECT substr(s.token,length(w.token)+1)
+          FROM quorate_sent s
+          WHERE s.token>w.next||'@' AND s.token<w.next||'A'
+          ORDER BY s.token
+          LIMIT 1
+        ),
+          (
+            SELECT substr(s.token,length(w.token)+1)
+            FROM quorate_sent s
+            WHERE s.token>w.token||'@' AND s.token<w.token||'A'
+            ORDER BY s.token
+            LIMIT 1
+          )
+      ) AS found
+    FROM w
+  ),
+  h AS (SELECT w.*,coalesce(w.found,w.own) AS holder FROM f w WHERE w.found IS NOT NULL OR true),
+  r AS (
+    INSERT INTO quorate_sent(token)
+    SELECT unnest(
+      ARRAY[h.later||h.holder,substr(h.later,1,10)||substr(h.holder,1,26)||substr(h.later,11)||h.holder,
+        substr(h.later,1,10)||substr(h.holder,1,26)||substr(h.later,11)]
+    )
+    FROM h
+    ON CONFLICT(token) DO NOTHING
+  ),
+  e AS (
+    INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+    SELECT w.definition,w.target,w.slot,w.due,w.event
+    FROM h w
+    WHERE w.found IS NULL
+    ORDER BY w.n
+    RETURNING seq
+  )
+SELECT h.later||h.holder AS quorate_receipt,NULL::bigint AS seq
+FROM h
+UNION ALL
+SELECT NULL,e.seq
+FROM e;
+
+-- send
+WITH w(n,token,next,later,own,definition,target,slot,due,event) AS (
+  VALUES (?1::bigint,?2::text,?3::text,?4::text,?5::text,?6::text,?7::text,?8::bigint,?9::bigint,?10::text)
+),
+  t AS (INSERT INTO quorate_sent(token) VALUES(?2::text) ON CONFLICT(token) DO NOTHING RETURNING token),
+  f AS MATERIALIZED (
+    SELECT w.*,
+      coalesce(
+        (
+          SELECT substr(s.token,length(w.token)+1)
+          FROM quorate_sent s
+          WHERE s.token>w.next||'@' AND s.token<w.next||'A'
+          ORDER BY s.token
+          LIMIT 1
+        ),
+          (
+            SELECT substr(s.token,length(w.token)+1)
+            FROM quorate_sent s
+            WHERE s.token>w.token||'@' AND s.token<w.token||'A'
+            ORDER BY s.token
+            LIMIT 1
+          )
+      ) AS found
+    FROM w
+  ),
+  h AS (SELECT w.*,coalesce(w.found,w.own) AS holder FROM f w WHERE w.found IS NOT NULL OR w.token IN (SELECT t.token FROM t)),
+  r AS (
+    INSERT INTO quorate_sent(token)
+    SELECT unnest(
+      ARRAY[h.later||h.holder,substr(h.later,1,10)||substr(h.holder,1,26)||substr(h.later,11)||h.holder,
+        substr(h.later,1,10)||substr(h.holder,1,26)||substr(h.later,11)]
+    )
+    FROM h
+    ON CONFLICT(token) DO NOTHING
+  ),
+  e AS (
+    INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+    SELECT w.definition,w.target,w.slot,w.due,
+      concat(w.event,extract(epoch FROM pg_postmaster_start_time())::bigint,'/'::text,pg_current_xact_id(),'"}}'::text)
+    FROM h w
+    WHERE w.found IS NULL
+    ORDER BY w.n
+  )
+SELECT h.later||h.holder AS quorate_receipt
+FROM h;
+
+-- send
+WITH w(n,token,next,later,own,definition,target,slot,due,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?)),
+  f AS MATERIALIZED (
+    SELECT w.*,
+      coalesce(
+        (
+          SELECT substr(s.token,length(w.token)+1)
+          FROM quorate_sent s
+          WHERE s.token>w.next||'@' AND s.token<w.next||'A'
+          ORDER BY s.token
+          LIMIT 1
+        ),
+          (
+            SELECT substr(s.token,length(w.token)+1)
+            FROM quorate_sent s
+            WHERE s.token>w.token||'@' AND s.token<w.token||'A'
+            ORDER BY s.token
+            LIMIT 1
+          )
+      ) AS found
+    FROM w
+  ),
+  h AS (SELECT w.*,coalesce(w.found,w.own) AS holder FROM f w WHERE w.found IS NOT NULL OR true),
+  r AS (
+    INSERT INTO quorate_sent(token)
+    SELECT unnest(
+      ARRAY[h.later||h.holder,substr(h.later,1,10)||substr(h.holder,1,26)||substr(h.later,11)||h.holder,
+        substr(h.later,1,10)||substr(h.holder,1,26)||substr(h.later,11)]
+    )
+    FROM h
+    ON CONFLICT(token) DO NOTHING
+  ),
+  e AS (
+    INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+    SELECT w.definition,w.target,w.slot,w.due,w.event
+    FROM h w
+    WHERE w.found IS NULL
+    ORDER BY w.n
+    RETURNING seq
+  )
+SELECT h.later||h.holder AS quorate_receipt,NULL::bigint AS seq
+FROM h
+UNION ALL
+SELECT NULL,e.seq
+FROM e;
+
 -- sent
 INSERT INTO quorate_sent(token) VALUES (?) ON CONFLICT(token) DO NOTHING;
 

@@ -6335,6 +6335,65 @@ FROM w
 WHERE NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token)
 ORDER BY w.n;
 
+-- send
+WITH w(n,token,next,later,own,definition,target,slot,due,event) AS (VALUES (?,?,?,?,?,?,?,?,?,?))
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT w.definition,w.target,w.slot,w.due,w.event
+FROM w
+WHERE coalesce(
+  (
+    SELECT substr(s.token,length(w.token)+1)
+    FROM quorate_sent s
+    WHERE s.token>w.next||'@' AND s.token<w.next||'A'
+    ORDER BY s.token
+    LIMIT 1
+  ),
+    (
+      SELECT substr(s.token,length(w.token)+1)
+      FROM quorate_sent s
+      WHERE s.token>w.token||'@' AND s.token<w.token||'A'
+      ORDER BY s.token
+      LIMIT 1
+    )
+) IS NULL
+ORDER BY w.n;
+
+-- send
+WITH w(token,next,later,own) AS (VALUES (?,?,?,?)),
+  h AS MATERIALIZED (
+    SELECT w.later,
+      coalesce(
+        coalesce(
+          (
+            SELECT substr(s.token,length(w.token)+1)
+            FROM quorate_sent s
+            WHERE s.token>w.next||'@' AND s.token<w.next||'A'
+            ORDER BY s.token
+            LIMIT 1
+          ),
+            (
+              SELECT substr(s.token,length(w.token)+1)
+              FROM quorate_sent s
+              WHERE s.token>w.token||'@' AND s.token<w.token||'A'
+              ORDER BY s.token
+              LIMIT 1
+            )
+        ),
+          w.own
+      ) AS holder
+    FROM w
+  )
+INSERT INTO quorate_sent(token)
+SELECT h.later||h.holder
+FROM h
+UNION ALL
+SELECT substr(h.later,1,10)||substr(h.holder,1,26)||substr(h.later,11)||h.holder
+FROM h
+WHERE true
+ON CONFLICT(token) DO UPDATE
+SET token=excluded.token
+RETURNING token AS quorate_receipt;
+
 -- sent
 INSERT INTO quorate_sent(token) VALUES (?) ON CONFLICT(token) DO NOTHING;
 

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"database/sql/driver"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/quorate/quorate/store/engine"
@@ -18,6 +19,9 @@ func Pgx(tx interface {
 	if tx == nil {
 		return nil
 	}
+	if querier, ok := tx.(pgxQuerier); ok {
+		return pgxTx{tx.Exec, querier}
+	}
 	return pgxExec(tx.Exec)
 }
 
@@ -29,4 +33,23 @@ func (pgxExec) IsPgxTransaction() {}
 func (exec pgxExec) ExecContext(ctx context.Context, query string, args ...any) (sql.Result, error) {
 	tag, err := exec(ctx, query, args...)
 	return driver.RowsAffected(tag.RowsAffected()), err
+}
+
+type pgxQuerier interface {
+	Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error)
+}
+
+// pgxTx can also read, which enqueuing with a key takes.
+type pgxTx struct {
+	pgxExec
+	querier pgxQuerier
+}
+
+// QueryTexts returns the only column of a statement's rows.
+func (tx pgxTx) QueryTexts(ctx context.Context, query string, args ...any) ([]string, error) {
+	rows, err := tx.querier.Query(ctx, query, args...)
+	if err != nil {
+		return nil, err
+	}
+	return pgx.CollectRows(rows, pgx.RowTo[string])
 }

@@ -13,10 +13,10 @@ func Catalog(traits *engine.Traits) []engine.Statement {
 	texts := []*Text{Load[d], LoadForEvent[d], Look[d], IsProcessed}
 	var stmts []engine.Statement
 	if d == engine.PostgreSQL {
-		texts = slices.Concat(texts, interleaved[:], optimistic[:], []*Text{guardInterleaved})
+		texts = slices.Concat(texts, interleaved[:], optimistic[:], []*Text{guardInterleaved, sendKeyedPostgres})
 		stmts = append(stmts, takeTurn)
 	} else {
-		texts = slices.Concat(texts, together[:], apart[:], []*Text{guardApart})
+		texts = slices.Concat(texts, together[:], apart[:], []*Text{guardApart, sendKeyedSQLite, receiptSQLite})
 		stmts = append(stmts, engine.Statement{Name: "forget", SQL: forgetLost}, engine.Statement{Name: "check", SQL: rowCheck})
 	}
 	for _, t := range texts {

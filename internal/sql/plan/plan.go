@@ -44,6 +44,8 @@ const (
 	sendAlone
 	sendOnce // in place of it, where a request may arrive twice
 	sent
+	sendKeyed // with a key that counts within the definition
+	receipt   // of such a key; not on PostgreSQL
 	replyDropped
 	deferEvent
 	dropEvents
@@ -71,7 +73,7 @@ type form [statements]*Text
 var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
-		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
+		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, sendKeyed, receipt, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
 		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal,
 	}
 )
@@ -150,6 +152,10 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 			}
 		case KindSend:
 			p.sends = true
+			if w.HasReceipt() {
+				p.addKeyed(w)
+				continue
+			}
 			if w.Other == "" && !LeavesTokens(traits) {
 				p.addSends(sendAlone, w, w.Plain.Sends)
 				continue
@@ -230,11 +236,15 @@ func (p *Plan) size() int {
 
 // add adds a row: what rows of this form begin with, and the values that are its own.
 func (p *Plan) add(s statement, w *Write, values ...engine.Value) {
+	p.addAs(p.form[s], s, w, values...)
+}
+
+// addAs is add for a statement whose text is the same in each form.
+func (p *Plan) addAs(t *Text, s statement, w *Write, values ...engine.Value) {
 	if p.others == nil {
 		p.others = new([statements - take]Rows)
 	}
 	r := p.of(s)
-	t := p.form[s]
 	r.Text = t
 	if r.Args == nil && w != nil && s != sent { // most writes of a kind have the same rows
 		r.Args = make([]engine.Value, 0, p.kinds[w.Kind]*t.params)
@@ -404,6 +414,7 @@ func (p *Plan) Read(results []engine.Result) bool {
 	default:
 		ok = p.readTogether(results)
 	}
+	ok = ok && p.readReceipts(results)
 	if ok {
 		p.assignSeqs(results)
 		p.readCheckpoints(results)

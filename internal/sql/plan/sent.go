@@ -117,6 +117,13 @@ func oncePeriod(t time.Time) int64 { return t.Unix() / int64(OncePeriod/time.Sec
 
 func onceToken(period int64, key string) string { return fmt.Sprintf("~%08d/%s", period, key) }
 
+// splitToken returns what onceToken was given.
+func splitToken(token string) (period int64, key string) {
+	digits, key, _ := strings.Cut(strings.TrimPrefix(token, "~"), "/")
+	period, _ = strconv.ParseInt(digits, 10, 64)
+	return period, key
+}
+
 // ExpiredKeys returns the tokens and links of the periods that have ended on every clock.
 func ExpiredKeys(now time.Time) Tokens {
 	return Tokens{"~", onceToken(oncePeriod(now.Add(-clockError)), "")}
@@ -160,8 +167,7 @@ func OnceLinks(now time.Time, execution string) []Tokens {
 
 // LinkedTokens returns a link and the tokens that it stands for.
 func LinkedTokens(link string) []string {
-	digits, rest, _ := strings.Cut(strings.TrimPrefix(link, "~"), "/")
+	period, rest := splitToken(link)
 	_, key, _ := strings.Cut(rest, "/")
-	period, _ := strconv.ParseInt(digits, 10, 64) // as OnceLinks wrote it
 	return []string{link, onceToken(period, key), onceToken(period-1, key)}
 }

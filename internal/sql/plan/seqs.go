@@ -19,7 +19,7 @@ func (p *Plan) assignSeqs(results []engine.Result) {
 	p.assign(results, send, beside(func(b *Beside) (int, *SeqRange) { return len(b.Sends), &b.SendSeqs }))
 	for _, s := range [...]statement{sendAlone, sendOnce} {
 		p.assign(results, s, func(w *Write) (int, *SeqRange) {
-			if w.Kind != KindSend {
+			if w.Kind != KindSend || w.HasReceipt() {
 				return 0, nil
 			}
 			return len(w.Plain.Sends), &w.Plain.SendSeqs
@@ -93,7 +93,12 @@ func returned(results []engine.Result) []SeqRange {
 	var runs []SeqRange
 	for i := range results {
 		for r := range results[i].Len() {
-			seq, ok := results[i].Row(r)[0].Int()
+			row := results[i].Row(r)
+			last := row[len(row)-1]
+			if last.IsNull() { // The row is a receipt.
+				continue
+			}
+			seq, ok := last.Int()
 			if !ok {
 				return nil
 			}

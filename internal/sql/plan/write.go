@@ -189,7 +189,9 @@ type Plain struct {
 	// it; nil for its own. See [Share].
 	Request *Write
 	// Other is a second token that an event leaves which is accepted once: see [OnceTokens].
-	Other    string
+	Other string
+	// Holder is the id that holds the key of a write with a receipt, set by [Plan.Read]: see receipt.go.
+	Holder   string
 	SendSeqs SeqRange // as of a commit
 }
 

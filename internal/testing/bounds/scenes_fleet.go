@@ -160,6 +160,9 @@ func (w *world) playFleet() {
 	must(a.export.Send(ctx, "export/1", none{}).Await(ctx))
 	must(a.export.Send(ctx, "export/empty", none{}).Await(ctx))
 	must(w.eng.Exec(ctx, must(a.mail.SendStatements(ctx, "mail/tx/1", none{}, fleet.Once("key")))))
+	for range 2 {
+		must(a.mail.Enqueue(ctx, none{}, fleet.Once("key")).Await(ctx))
+	}
 	for _, id := range []string{"trip/1", "trip/2"} {
 		must(a.trip.Send(ctx, id, 5).Await(ctx))
 	}

@@ -56,6 +56,7 @@ func (w *world) noteSendsOfApplications(d engine.Dialect) {
 
 	w.texts.add(plan.SendWithin(plain, d, names, "?")...)
 	w.texts.add(plan.SendWithin(once, d, names, "?")...)
+	w.texts.add(plan.EnqueueWithin(once, d, names, "?")...)
 	w.texts.add(plan.SendAllWithin(sends, d, names)...)
 	if d == engine.PostgreSQL {
 		w.texts.add(plan.SendAllOnceWithin([]*plan.Write{once}, names)...)

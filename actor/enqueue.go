@@ -1,0 +1,41 @@
+package actor
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/store"
+)
+
+type receiptFuture struct {
+	Future[store.Receipt]
+	sent sending[*store.Write]
+	st   *store.Store
+}
+
+func (f *receiptFuture) settle(err error, unseen *round) bool {
+	if err != nil {
+		return f.resolve(store.Receipt{}, err, unseen)
+	}
+	return f.resolve(hidden.Of(f.st).Receipt(f.sent.w), nil, nil)
+}
+
+// Enqueue is [Store.Send] for an event to a new id, with a key that counts within its definition, or "". If err is
+// not nil, the event could not be made, and the future fails as that of [Store.RejectSend] does. try is for [Store.Try].
+func (b bridge) Enqueue(ctx context.Context, try bool, key string, e store.Send, err error) *Future[store.Receipt] {
+	var w *store.Write
+	if err == nil {
+		w, err = hidden.Of(b.s.st).PrepareEnqueue(key, e)
+	}
+	f := &receiptFuture{st: b.s.st}
+	f.op = &f.sent
+	f.sent = sending[*store.Write]{lane: b.s.commits, op: "send", ctx: ctx, w: w, future: f}
+	f.sent.ticket.Item = &f.sent
+	if w != nil {
+		// Those with one key take turns. A new id has no order to keep.
+		f.sent.ticket.Key, f.sent.ticket.Size = w.Key(), w.Size()
+	}
+	to := Store{core: b.s.core, try: try}
+	to.send(ctx, &f.sent, err)
+	return &f.Future
+}

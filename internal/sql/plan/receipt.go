@@ -1,0 +1,195 @@
+package plan
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/store/engine"
+)
+
+// An enqueued event goes to a new id, and its key counts within its definition. Whoever repeats the key has to learn
+// the first id. So such a key leaves a receipt in quorate_sent, under the later of its two periods:
+//
+//	~00016000/+KEY@HASH/ID
+//
+// What follows the key is the holder: the id, behind the prefix of its links, which SQL could not compute. An event
+// is accepted unless its key has a receipt in this period or the next. Either way the sender then writes the receipt
+// of the holder for its own periods, so a repetition lets the time begin again, and reads it back. The sender whose
+// id is the holder is the first, however often its request has arrived.
+//
+// The receipt has a link as any token does, so deletion and erasure remove it, also those of earlier releases.
+// On PostgreSQL the senders of a key wait for each other at its two tokens, which have a link of their own.
+
+const (
+	// definitionKeyMark begins a key that counts within a definition. It sorts before the digits, as links require.
+	definitionKeyMark = "+"
+	// receiptColumn is the name under which statements return receipts.
+	receiptColumn = "quorate_receipt"
+)
+
+// DefinitionKey returns what [OnceTokens] takes for a key that counts within a definition.
+func DefinitionKey(digest string) string { return definitionKeyMark + digest }
+
+// IsOfDefinition reports whether a token, receipt or link belongs to such a key.
+func IsOfDefinition(token string) bool { return strings.Contains(token, definitionKeyMark) }
+
+// HasReceipt reports whether w sends one event whose key counts within its definition.
+func (w *Write) HasReceipt() bool { return w.Kind == KindSend && IsOfDefinition(w.Other) }
+
+// The rows of the statements have the key's token in this period, the next one, and the later of those that it covers.
+const (
+	keyedColumns = `WITH w(n,token,next,later,own,definition,target,slot,due,event)`
+	keyedRows    = keyedColumns + ` AS (VALUES {(?,?,?,?,?,?,?,?,?,?)})`
+	receiptRows  = `WITH w(token,next,later,own) AS (VALUES {(?,?,?,?)})`
+
+	insertKeyed = `(definition_id,execution_id,slot,due,event) SELECT w.definition,w.target,w.slot,w.due,`
+)
+
+// storedHolder is the holder of the key of the row w, or null.
+func storedHolder(sent string) string {
+	under := func(token string) string {
+		return `(SELECT substr(s.token,length(w.token)+1) FROM ` + sent + ` s WHERE s.token>` + token + `||'@' AND s.token<` + token + `||'A' ORDER BY s.token LIMIT 1)`
+	}
+	return `coalesce(` + under("w.next") + `,` + under("w.token") + `)`
+}
+
+// The receipt of the row h, and the links of its key and of that receipt.
+var (
+	receiptOfRow = `h.later||h.holder`
+	keyLinkOfRow = `substr(h.later,1,` + strconv.Itoa(len(onceToken(0, ""))) + `)||substr(h.holder,1,` + strconv.Itoa(len(linkPrefix(""))) + `)` +
+		`||substr(h.later,` + strconv.Itoa(len(onceToken(0, ""))+1) + `)`
+	receiptLinkOfRow = keyLinkOfRow + `||h.holder`
+)
+
+var (
+	sendKeyedSQLite = NewText("send", keyedRows+` INSERT INTO quorate_inbox`+insertKeyed+`w.event FROM w WHERE `+storedHolder("quorate_sent")+` IS NULL ORDER BY w.n`).number()
+	// The update changes nothing. It makes the statement return a receipt that was there.
+	receiptSQLite = NewText("send", receiptRows+`,h AS MATERIALIZED (SELECT w.later,coalesce(`+storedHolder("quorate_sent")+`,w.own) AS holder FROM w)`+
+		` INSERT INTO quorate_sent(token) SELECT `+receiptOfRow+` FROM h UNION ALL SELECT `+receiptLinkOfRow+` FROM h WHERE true`+
+		` ON CONFLICT(token) DO UPDATE SET token=excluded.token RETURNING token AS `+receiptColumn)
+
+	// It follows the statement that takes the tokens, and so sees the receipts of those for whom that has waited.
+	sendKeyedPostgres = NewText("send", keyedRows+decideKeys("quorate_sent", "true")+
+		`,e AS (`+insertFirst("quorate_inbox", "w.event")+` RETURNING seq)`+
+		` SELECT `+receiptOfRow+` AS `+receiptColumn+`,NULL::bigint AS seq FROM h UNION ALL SELECT NULL,e.seq FROM e`).number().withArrays()
+)
+
+// decideKeys makes the rows h from the rows w on PostgreSQL, and writes their receipts. It leaves out a row whose key has
+// no receipt, unless that meets isFree.
+func decideKeys(sent, isFree string) string {
+	return `,f AS MATERIALIZED (SELECT w.*,` + storedHolder(sent) + ` AS found FROM w)` +
+		`,h AS (SELECT w.*,coalesce(w.found,w.own) AS holder FROM f w WHERE w.found IS NOT NULL OR ` + isFree + `)` +
+		`,r AS (INSERT INTO ` + sent + `(token) SELECT unnest(ARRAY[` + receiptOfRow + `,` + receiptLinkOfRow + `,` + keyLinkOfRow + `]) FROM h` +
+		` ON CONFLICT(token) DO NOTHING)`
+}
+
+// insertFirst sends the events of those rows h that are no duplicates.
+func insertFirst(inbox, event string) string {
+	return `INSERT INTO ` + inbox + insertKeyed + event + ` FROM h w WHERE w.found IS NULL ORDER BY w.n`
+}
+
+// keyedRow returns the values of keyedColumns, but for the first.
+func (w *Write) keyedRow() [9]engine.Value {
+	e, next := &w.Plain.Sends[0], w.Other
+	if w.Other < w.Token {
+		period, key := splitToken(w.Token)
+		next = onceToken(period+1, key)
+	}
+	return [...]engine.Value{
+		engine.Text(w.Token), engine.Text(next), engine.Text(max(w.Token, w.Other)), engine.Text(linkPrefix(e.ID) + e.ID),
+		engine.Text(e.Definition), engine.Text(e.ID), engine.Int(Slot(e.Definition, e.ID)), engine.Int(e.Due), engine.Text(e.Event),
+	}
+}
+
+func (p *Plan) addKeyed(w *Write) {
+	row := w.keyedRow()
+	if p.traits.Dialect == engine.PostgreSQL {
+		p.addAs(sendKeyedPostgres, sendKeyed, w, row[:]...)
+		p.add(sent, w)
+		p.add(sent, &Write{Token: w.Other})
+		return
+	}
+	p.addAs(sendKeyedSQLite, sendKeyed, w, row[:]...)
+	p.addAs(receiptSQLite, receipt, w, row[:4]...)
+}
+
+// OnceKey returns the key in the tokens of a write.
+func (w *Write) OnceKey() string {
+	_, key := splitToken(w.Token)
+	return key
+}
+
+// ParseReceipt returns the key of a receipt, and the id that holds it. ok is false for any other text, such as a link.
+func ParseReceipt(text string) (key, id string, ok bool) {
+	_, rest, _ := strings.Cut(text, "/")
+	key, holder, _ := strings.Cut(rest, "@")
+	_, id, _ = strings.Cut(holder, "/")
+	return key, id, IsOfDefinition(key) && id != ""
+}
+
+// VisitReceipts goes through those among the results of any statements.
+func VisitReceipts(results []engine.Result, visit func(key, id string)) {
+	for i := range results {
+		column := results[i].Column(receiptColumn)
+		if column < 0 {
+			continue
+		}
+		for r := range results[i].Len() {
+			text, _ := results[i].Row(r)[column].Bytes()
+			if key, id, ok := ParseReceipt(text); ok {
+				visit(key, id)
+			}
+		}
+	}
+}
+
+// readReceipts sets Holder, and the numbers of the events. It reports false unless each key has a holder.
+func (p *Plan) readReceipts(results []engine.Result) bool {
+	if p.of(sendKeyed).Count == 0 {
+		return true
+	}
+	holders := make(map[string]string, p.of(sendKeyed).Len())
+	VisitReceipts(results, func(key, id string) { holders[key] = id })
+	for _, w := range p.writes {
+		if !w.HasReceipt() {
+			continue
+		}
+		if w.Holder = holders[w.OnceKey()]; w.Holder == "" {
+			return false
+		}
+	}
+	p.assign(results, sendKeyed, func(w *Write) (int, *SeqRange) {
+		if !w.HasReceipt() || w.IsDuplicate() {
+			return 0, nil
+		}
+		return 1, &w.Plain.SendSeqs
+	})
+	return true
+}
+
+// IsDuplicate reports whether the key of a write that was applied is held by another id.
+func (w *Write) IsDuplicate() bool { return w.HasReceipt() && w.Holder != w.Plain.Sends[0].ID }
+
+// EnqueueWithin is [SendWithin] for a write that has a receipt, which the last statement returns in its only column.
+//
+// On PostgreSQL there is one statement. If it has waited for the first sender of the key, it cannot see that one's
+// receipt, and so it sends and returns nothing. Run it again then.
+func EnqueueWithin(w *Write, dialect engine.Dialect, tables SendTables, mark string) []engine.Statement {
+	row := w.keyedRow()
+	args := append([]engine.Value{engine.Int(0)}, row[:]...)
+	if dialect != engine.PostgreSQL {
+		return []engine.Statement{
+			{Name: "send", SQL: sendKeyedSQLite.one, Args: args},
+			{Name: "send", SQL: receiptSQLite.one, Args: row[:4], Returning: true},
+		}
+	}
+	// The tables' names are left out of this, since a schema's name may have a question mark.
+	marked := func(sql string) string { return strings.ReplaceAll(sql, "?", mark) }
+	event, argument := stampedAlone("w.event", w.Plain.Sends[0].Event)
+	args[len(args)-1] = engine.Text(argument)
+	sql := keyedColumns + marked(` AS (VALUES (?1::bigint,?2::text,?3::text,?4::text,?5::text,?6::text,?7::text,?8::bigint,?9::bigint,?10::text))`) +
+		`,t AS (INSERT INTO ` + tables.Sent + marked(`(token) VALUES(?2::text),(?11::text) ON CONFLICT(token) DO NOTHING RETURNING token)`) +
+		decideKeys(tables.Sent, `w.token IN (SELECT t.token FROM t)`) +
+		`,e AS (` + insertFirst(tables.Inbox, event) + `) SELECT ` + receiptOfRow + ` AS ` + receiptColumn + ` FROM h`
+	return []engine.Statement{{Name: "send", SQL: sql, Args: append(args, engine.Text(w.Other)), Returning: true}}
+}

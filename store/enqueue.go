@@ -1,0 +1,180 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"database/sql"
+	"encoding/hex"
+	"errors"
+	"fmt"
+
+	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/ids"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// To enqueue is to send an event to a new id. Its key counts within its definition: see receipt.go in package plan.
+
+// Receipt tells what has become of a job or a run that was enqueued. It serves the fleet, as fleet.Receipt.
+type Receipt struct {
+	// ID is that of the job or run. For a duplicate it is that of the first one with the key.
+	ID string
+	// Duplicate tells that the key was in use, so that nothing was enqueued.
+	Duplicate bool
+}
+
+func receiptFor(own, holder string) Receipt { return Receipt{ID: holder, Duplicate: holder != own} }
+
+// giveKey makes w, which sends one event, one with a receipt.
+func (s *Store) giveKey(w *plan.Write, key string) {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q/%s", w.Plain.Sends[0].Definition, key))
+	w.ID = plan.DefinitionKey(hex.EncodeToString(sum[:16]))
+	w.Token, w.Other = plan.OnceTokens(clock.Now(s.eng), w.ID)
+	w.ID = "~" + w.ID // two of them never share a transaction
+}
+
+// PrepareEnqueue is [Store.PrepareSend] for an event to a new id. The key may be "".
+func (b bridge) PrepareEnqueue(key string, e Send) (*Write, error) {
+	w, err := b.s.PrepareSend(e)
+	if err == nil && key != "" {
+		b.s.giveKey(&w.rows, key)
+	}
+	return w, err
+}
+
+// Receipt returns that of a write of PrepareEnqueue, which was applied.
+func (bridge) Receipt(w *Write) Receipt {
+	own := w.rows.Plain.Sends[0].ID
+	return receiptFor(own, cmp.Or(w.rows.Holder, own))
+}
+
+// enqueueWithin returns the statements of [plan.EnqueueWithin], and the key under which they return the receipt.
+func (s *Store) enqueueWithin(key string, e Send, mark string) ([]engine.Statement, string, error) {
+	rows, _, err := s.limits.encodeSends(nil, []Send{e})
+	if err != nil {
+		return nil, "", err
+	}
+	w := &plan.Write{Kind: plan.KindSend, Plain: &plan.Plain{Sends: rows}}
+	s.giveKey(w, key)
+	return plan.EnqueueWithin(w, s.traits.Dialect, s.sendTables, mark), w.OnceKey(), nil
+}
+
+// EnqueueStatements is [Store.SendStatements] for an event to a new id. receipt finds its receipt among any results.
+func (b bridge) EnqueueStatements(key string, e Send) (stmts []engine.Statement, receipt func([]engine.Result) (Receipt, error), err error) {
+	stmts, stored, err := b.s.enqueueWithin(cmp.Or(key, ids.Random()), e, "?")
+	if err != nil {
+		return nil, nil, err
+	}
+	if b.s.traits.Dialect == engine.PostgreSQL {
+		stmts = append(stmts, stmts[0]) // The first may only wait for another sender of the key.
+	}
+	if n, ok := b.s.eng.(engine.Notifier); ok {
+		stmts = append(stmts, n.Notification(InboxChannel))
+	}
+	return stmts, func(results []engine.Result) (Receipt, error) {
+		holder := ""
+		plan.VisitReceipts(results, func(key, id string) {
+			if key == stored {
+				holder = id
+			}
+		})
+		if holder == "" {
+			return Receipt{}, &InvalidError{Field: "results", Reason: "lack those of the statements that enqueue"}
+		}
+		return receiptFor(e.ExecutionID, holder), nil
+	}, nil
+}
+
+// EnqueueTx is [Store.SendTx] for an event to a new id.
+func (b bridge) EnqueueTx(ctx context.Context, tx engine.Execer, key string, e Send) (Receipt, error) {
+	s := b.s
+	if key == "" {
+		if err := s.SendTx(ctx, tx, "", e); err != nil {
+			return Receipt{}, err
+		}
+		return Receipt{ID: e.ExecutionID}, nil
+	}
+	if err := s.checkTx(tx); err != nil {
+		return Receipt{}, err
+	}
+	reader, err := readerOf(tx)
+	if err != nil {
+		return Receipt{}, err
+	}
+	stmts, _, err := s.enqueueWithin(key, e, s.txMark())
+	if err != nil {
+		return Receipt{}, err
+	}
+	if err := s.requireTransaction(ctx, tx); err != nil {
+		return Receipt{}, err
+	}
+	holder, err := runForHolder(ctx, tx, reader, stmts)
+	if err != nil {
+		return Receipt{}, fmt.Errorf("enqueue for %.200q in a transaction: %w", e.DefinitionID, explainDeadlock(err))
+	}
+	s.sentWithin(ctx, tx)
+	return receiptFor(e.ExecutionID, holder), nil
+}
+
+// runForHolder runs the statements of [plan.EnqueueWithin], and returns the id that holds their key.
+func runForHolder(ctx context.Context, tx engine.Execer, reader textReader, stmts []engine.Statement) (string, error) {
+	last := stmts[len(stmts)-1]
+	for _, st := range stmts[:len(stmts)-1] {
+		if _, err := tx.ExecContext(ctx, st.SQL, driverArgs(st)...); err != nil {
+			return "", err
+		}
+	}
+	// The second try sees the sender for whom the first has waited, unless that one's job is deleted just then.
+	const tries = 3
+	for range tries {
+		texts, err := reader.QueryTexts(ctx, last.SQL, driverArgs(last)...)
+		if err != nil {
+			return "", err
+		}
+		for _, text := range texts {
+			if _, id, ok := plan.ParseReceipt(text); ok {
+				return id, nil
+			}
+		}
+	}
+	return "", errors.New("the key is taken, but the database returns no receipt for it")
+}
+
+// textReader returns the only column of a statement's rows. The result of postgres.Pgx is one.
+type textReader interface {
+	QueryTexts(ctx context.Context, query string, args ...any) ([]string, error)
+}
+
+type sqlQuerier interface {
+	QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error)
+}
+
+func readerOf(tx engine.Execer) (textReader, error) {
+	switch tx := tx.(type) {
+	case textReader:
+		return tx, nil
+	case sqlQuerier:
+		return sqlReader{tx}, nil
+	}
+	return nil, &InvalidError{Field: "tx", Reason: fmt.Sprintf("is a %T without QueryContext, which it takes to enqueue with Once", tx)}
+}
+
+type sqlReader struct{ tx sqlQuerier }
+
+func (r sqlReader) QueryTexts(ctx context.Context, query string, args ...any) (texts []string, _ error) {
+	rows, err := r.tx.QueryContext(ctx, query, args...)
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	for rows.Next() {
+		var text string
+		if err := rows.Scan(&text); err != nil {
+			return nil, err
+		}
+		texts = append(texts, text)
+	}
+	return texts, rows.Err()
+}

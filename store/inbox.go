@@ -137,11 +137,12 @@ const selectEntries = `SELECT ` + entryColumns + ` FROM quorate_inbox`
 
 const entryColumns = `seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,` +
 	`CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,` +
-	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors`
+	`attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,` +
+	`was_due AS was_due`
 
 // entriesIn returns the rows of selectEntries.
 func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
-	sent, err := columns(res, "seq", "definition", "id", "due", "name", "event", "arrived")
+	sent, err := columns(res, "seq", "definition", "id", "due", "name", "event", "arrived", "was_due")
 	if err != nil {
 		return nil, err
 	}
@@ -156,7 +157,7 @@ func entriesIn(res *engine.Result, parked bool) ([]InboxEntry, error) {
 		e.DefinitionID, _ = row[sent[1]].Bytes()
 		e.ExecutionID, _ = row[sent[2]].Bytes()
 		if due, _ := row[sent[3]].Int(); due == passed {
-			e.Passed = true
+			e.Passed, e.At = true, fromMillis(row[sent[7]])
 		} else {
 			e.At = fromMillis(row[sent[3]])
 		}
@@ -190,7 +191,7 @@ func counterOf(v engine.Value) int {
 }
 
 // passed is when events are due that are for any process: long ago, so that they are among the
-// few that an index finds.
+// few that an index finds. The column was_due keeps the time for which such an event was sent, unless release 0.5 has passed it.
 const passed = 2
 
 // fewSlots is up to how many slots are read one by one: 8 of a definition, and the one for any process.

@@ -54,7 +54,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 		return nil, fmt.Errorf("open store on %s: %w", s.traits.Name, err)
 	}
 	if !s.searches.areComplete() {
-		s.log.Warn(`quorate: lists are slow and jobs are not counted until "quorate migrate" has built their indexes, and this process has started again`)
+		s.log.Warn(`quorate: indexes are missing until "quorate migrate" has built them, and this process has started again`, "meanwhile", s.searches.consequence())
 	}
 	s.citus.report(s.log)
 	s.reportSurroundings(ctx)

@@ -78,7 +78,8 @@ var tableObjects = []inDialects{
 	alike("quorate_inbox", `CREATE TABLE IF NOT EXISTS quorate_inbox(seq INTEGER PRIMARY KEY AUTOINCREMENT,definition_id TEXT NOT NULL,execution_id TEXT NOT NULL,`+
 		`slot INTEGER NOT NULL DEFAULT -1,due INTEGER NOT NULL DEFAULT 0,name TEXT,event TEXT NOT NULL,`+
 		`attempts INTEGER NOT NULL DEFAULT 0,retry_at INTEGER NOT NULL DEFAULT 0,parked INTEGER NOT NULL DEFAULT 0,error TEXT,crashes INTEGER NOT NULL DEFAULT 0,replayed INTEGER NOT NULL DEFAULT 0,arrived INTEGER NOT NULL DEFAULT 0,`+
-		`checkpoints INTEGER NOT NULL DEFAULT 0,exhausted_after INTEGER NOT NULL DEFAULT 0,exhausted_by TEXT,max_attempts INTEGER NOT NULL DEFAULT 0,earlier_errors TEXT)`),
+		`checkpoints INTEGER NOT NULL DEFAULT 0,exhausted_after INTEGER NOT NULL DEFAULT 0,exhausted_by TEXT,max_attempts INTEGER NOT NULL DEFAULT 0,earlier_errors TEXT,`+
+		`was_due INTEGER NOT NULL DEFAULT 0)`),
 	alike("quorate_checkpoints", checkpointsTable),
 	alike("quorate_journal", journalTable),
 	alike("quorate_streams", streamsTable),
@@ -110,6 +111,7 @@ var tableObjects = []inDialects{
 	alike("quorate_inbox.exhausted_by", `ALTER TABLE quorate_inbox ADD COLUMN exhausted_by TEXT`),
 	alike("quorate_inbox.max_attempts", `ALTER TABLE quorate_inbox ADD COLUMN max_attempts INTEGER NOT NULL DEFAULT 0`),
 	alike("quorate_inbox.earlier_errors", `ALTER TABLE quorate_inbox ADD COLUMN earlier_errors TEXT`),
+	alike("quorate_inbox.was_due", `ALTER TABLE quorate_inbox ADD COLUMN was_due INTEGER NOT NULL DEFAULT 0`),
 }
 
 var indexObjects = []inDialects{

@@ -15,9 +15,9 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// The search indexes serve only those who look. Without them lists are slower but right, and the status of a fleet
+// The search indexes mostly serve those who look. Without them lists are slower but right, and the status of a fleet
 // neither counts jobs nor sees what waits behind a backoff. An event that is handled at once is in none of them, unless
-// it is a start. Building one reads the whole inbox, so an upgrade does that only if the inbox is small, and otherwise
+// it is a start or has a priority. Building one reads the whole inbox, so an upgrade does that only if the inbox is small, and otherwise
 // leaves it to [Migrate].
 const (
 	indexAside   = "quorate_inbox_aside"
@@ -25,8 +25,10 @@ const (
 	indexStarts  = "quorate_inbox_starts"
 	indexTouched = "quorate_inbox_touched"
 	indexTried   = "quorate_inbox_tried"
+	// indexPriority serves workers. Without it, a job that was sent with a priority waits until it has been read.
+	indexPriority = "quorate_inbox_priority"
 
-	searchVersion = 7 // the first that has them all
+	searchVersion = 8 // the first that has them all
 )
 
 func searchIndexes(d engine.Dialect) []object {
@@ -36,23 +38,39 @@ func searchIndexes(d engine.Dialect) []object {
 		{indexStarts, `CREATE INDEX IF NOT EXISTS ` + indexStarts + ` ON quorate_inbox(execution_id) WHERE ` + jobrows.Starts(d)},
 		{indexTouched, `CREATE INDEX IF NOT EXISTS ` + indexTouched + ` ON quorate_inbox(definition_id,` + jobrows.Stage(d) + `,seq) WHERE ` + jobrows.Touched},
 		{indexTried, `CREATE INDEX IF NOT EXISTS ` + indexTried + ` ON quorate_inbox(execution_id) WHERE ` + isTried},
+		{indexPriority, `CREATE INDEX IF NOT EXISTS ` + indexPriority + ` ON quorate_inbox(definition_id,` + inboxrow.SQLPriority(d) + `,` + inboxrow.SQLNotBefore + `,seq)` +
+			` WHERE ` + inboxrow.SQLPrioritized(d)},
 	}
 }
+
+// CanSearchPriorities reports whether the inbox has the indexes by which jobs with a priority pass a backlog.
+func (b bridge) CanSearchPriorities() bool { return b.s.searches.priorities && b.s.searches.jobs }
 
 // isTried selects the events that hold up the others of their execution until their next attempt has ended.
 const isTried = `retry_at>0 AND parked=0`
 
 func isSearchIndex(o object) bool {
-	return slices.Contains([]string{indexAside, indexTicks, indexStarts, indexTouched, indexTried}, o.name)
+	return slices.Contains([]string{indexAside, indexTicks, indexStarts, indexTouched, indexTried, indexPriority}, o.name)
 }
 
 // searches tells what the indexes that are there can find.
 type searches struct {
 	lists bool // queued executions and schedules, behind any number of timers
 	jobs  bool // jobs by id and by state, and the events that wait for another attempt
+
+	priorities bool // the events that were sent with one
 }
 
-func (s searches) areComplete() bool { return s.lists && s.jobs }
+func (s searches) areComplete() bool { return s.lists && s.jobs && s.priorities }
+
+// consequence tells an operator what the missing ones mean.
+func (s searches) consequence() string {
+	const noPassing = "a job with a priority does not pass a backlog that has not been read"
+	if s.lists && s.jobs {
+		return noPassing
+	}
+	return "lists are slow, jobs are not counted, and " + noPassing
+}
 
 // sqlLargeInbox returns a row if the indexes would keep writers waiting for more than some 50 ms.
 var sqlLargeInbox = [...]string{
@@ -67,6 +85,8 @@ func (c catalog) searches() searches {
 	return searches{
 		lists: c.hasValid(indexAside) && c.hasValid(indexTicks),
 		jobs:  c.hasValid(indexStarts) && c.hasValid(indexTouched) && c.hasValid(indexTried),
+
+		priorities: c.hasValid(indexPriority),
 	}
 }
 

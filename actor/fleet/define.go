@@ -82,7 +82,7 @@ type definition struct {
 func (f *Fleet) newDefinition(name string, o options) *definition {
 	d := &definition{name: name, options: o}
 	d.worker = worker.Definition{
-		Name: name, Priority: o.priority, Workers: o.concurrency, Periodic: o.periodic, Kinds: make(map[string][]worker.Limit),
+		Name: name, Priority: o.priority, Workers: o.concurrency, Periodic: o.periodic, Job: o.job, Kinds: make(map[string][]worker.Limit),
 		NewExecutor: d.handlers.NewExecutor, Lead: func(ctx context.Context) { f.cleanUp(ctx, d) },
 	}
 	d.handlers = handlers.Definition{

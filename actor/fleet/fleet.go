@@ -152,6 +152,8 @@ type sending struct {
 	store.Send
 	once string
 	try  bool
+	// invalid is why an option is refused, or nil.
+	invalid error
 }
 
 // At makes an event due later. Until then it holds up no others. A time that has passed means
@@ -220,7 +222,7 @@ func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, dat
 		option.Apply(&changed, opts)
 		s = changed
 	}
-	err = f.process.Complete(ctx, &s.Send)
+	err = cmp.Or(s.invalid, f.process.Complete(ctx, &s.Send))
 	return s, err
 }
 

@@ -203,6 +203,12 @@ CREATE INDEX IF NOT EXISTS quorate_inbox_now ON quorate_inbox(definition_id,seq)
 CREATE INDEX IF NOT EXISTS quorate_inbox_parked ON quorate_inbox(seq) WHERE parked=1;
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(
+  definition_id,substr(event,strpos(event,'"quorate_priority":')+19,1),(CASE WHEN retry_at>due THEN retry_at ELSE due END),seq
+)
+WHERE name IS NULL AND parked+0=0 AND strpos(event,'"quorate_priority":')>0;
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_slot ON quorate_inbox(slot,(seq+0));
 
 -- schema
@@ -635,7 +641,8 @@ CREATE TABLE IF NOT EXISTS quorate_inbox(
     event text COLLATE "C" NOT NULL,attempts bigint NOT NULL DEFAULT 0,retry_at bigint NOT NULL DEFAULT 0,
     parked bigint NOT NULL DEFAULT 0,error text COLLATE "C",crashes bigint NOT NULL DEFAULT 0,replayed bigint NOT NULL DEFAULT 0,
     arrived bigint NOT NULL DEFAULT 0,checkpoints bigint NOT NULL DEFAULT 0,exhausted_after bigint NOT NULL DEFAULT 0,
-    exhausted_by text COLLATE "C",max_attempts bigint NOT NULL DEFAULT 0,earlier_errors text COLLATE "C"
+    exhausted_by text COLLATE "C",max_attempts bigint NOT NULL DEFAULT 0,earlier_errors text COLLATE "C",
+    was_due bigint NOT NULL DEFAULT 0
 );
 
 -- schema
@@ -917,6 +924,7 @@ EXECUTE $$CREATE OR REPLACE FUNCTION quorate_send(definition text,id text,data j
 $$DECLARE
 	sent timestamptz:=clock_timestamp();
 	payload text:=data::text;
+	priority text:=coalesce(current_setting('quorate.priority',true),'');
 	problem text; envelope text; due_millis bigint:=0;
 	bytes bytea; definition_hash bigint; id_hash bigint; slot_number bigint; calls bigint;
 	digest text; period bigint; beside bigint; tokens text[]; is_new boolean;
@@ -933,6 +941,7 @@ BEGIN
 		WHEN strpos(kind,'''')>0 AND kind~'^[[:space:]]*[xX]''.*''[[:space:]]*$' THEN 'kind has the shape of a blob literal'
 		WHEN id='quorate/fleet' THEN 'id is that of the fleet''s own settings'
 		WHEN kind='fleet:wake' THEN 'kind is fleet:wake, which is reserved'
+		WHEN priority NOT IN ('','0','1','2','3','4') THEN 'the setting quorate.priority is not within 0 to 4'
 		WHEN data IS NULL THEN 'data is NULL: pass a JSON value, such as ''{}'''
 		WHEN octet_length(payload)>16777216 THEN 'data is above the limit of 16 MiB' END;
 	IF problem IS NOT NULL THEN
@@ -969,7 +978,8 @@ BEGIN
 	slot_number:=(definition_hash<<8)|(id_hash%%64);
 	envelope:='{"id":"'||replace(gen_random_uuid()::text,'-','')||'","kind":'||to_json(kind)::text||
 		',"created_time":"'||to_char(sent AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS.US"Z"')||'","received_time":null,"data":'||payload||
-		',"meta":{"quorate_transaction":"'||extract(epoch FROM pg_postmaster_start_time())::bigint::text||'/'||pg_current_xact_id()::text||'"}}';
+		',"meta":{"quorate_transaction":"'||extract(epoch FROM pg_postmaster_start_time())::bigint::text||'/'||pg_current_xact_id()::text||'"'||
+		CASE WHEN priority='' THEN '' ELSE ',"quorate_priority":'||priority END||'}}';
 	INSERT INTO %1$s(definition_id,execution_id,slot,due,event) VALUES(definition,id,slot_number,due_millis,envelope);
 	calls:=nextval(%3$L);
 	RETURN true;
@@ -3188,7 +3198,8 @@ WITH w(
 UPDATE quorate_inbox
 SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,
   exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,
-  slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END
+  was_due=CASE WHEN w.parked=2 AND due>2 THEN due ELSE was_due END,slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,
+  due=CASE WHEN w.parked=2 THEN 2 ELSE due END
 FROM w
 WHERE quorate_inbox.seq=ANY(ARRAY[w.seq])
   AND w.id IN ('',execution_id)
@@ -3204,7 +3215,8 @@ WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after
 UPDATE quorate_inbox
 SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,
   exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,
-  slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END
+  was_due=CASE WHEN w.parked=2 AND due>2 THEN due ELSE was_due END,slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,
+  due=CASE WHEN w.parked=2 THEN 2 ELSE due END
 FROM w
 WHERE quorate_inbox.seq=ANY(ARRAY[w.seq])
   AND w.id IN ('',execution_id)
@@ -3276,7 +3288,7 @@ GROUP BY definition_id;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=? AND (name IS NOT NULL OR due>0 OR parked=1) AND parked=0
 ORDER BY seq
@@ -3446,7 +3458,7 @@ WHERE q.execution_id=?4 AND q.name IS NULL;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE seq IN (?) AND due+0=0 AND parked+0=0
 ORDER BY seq;
@@ -4061,7 +4073,7 @@ GROUP BY definition_id,error,id;
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND coalesce(name,'')='' AND definition_id||''=?2
 ORDER BY parked,CASE WHEN parked=0 AND (attempts+retry_at>0 OR error<>'') THEN 0 ELSE 1 END,
@@ -4072,7 +4084,7 @@ LIMIT ?3 OFFSET ?4;
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND definition_id=?4 AND seq+0>?2
 ORDER BY seq+0
@@ -4082,7 +4094,7 @@ LIMIT ?3;
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=?1 AND due=0 AND parked=0 AND (definition_id,seq)>(?4,?2) AND definition_id<=?4
 ORDER BY definition_id,seq
@@ -4092,7 +4104,7 @@ LIMIT ?3;
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=?1 AND name IS NULL AND strpos(event,'"start"')>0 AND due+parked=0 AND definition_id||''=?4 AND seq+0>?2
 ORDER BY seq+0
@@ -4255,7 +4267,7 @@ FROM unnest(ARRAY[?]) s(n),
     SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
       CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
       attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,
-      max_attempts AS max_attempts,earlier_errors AS earlier_errors
+      max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
     FROM quorate_inbox
     WHERE parked=0 AND due<=? AND slot=s.n AND seq+0>?
     ORDER BY seq+0
@@ -4271,7 +4283,7 @@ FROM unnest(ARRAY[?]) s(n),
     SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
       CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
       attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,
-      max_attempts AS max_attempts,earlier_errors AS earlier_errors
+      max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
     FROM quorate_inbox
     WHERE parked=0 AND due<=? AND slot=s.n AND seq+0>?
     ORDER BY seq+0
@@ -4284,7 +4296,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0
   AND due>0
@@ -4298,7 +4310,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND (due,seq)>(?,?) AND due<=?
 ORDER BY due+0,seq
@@ -4308,7 +4320,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND due<=?
 ORDER BY due+0,seq
@@ -4318,7 +4330,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
@@ -4328,7 +4340,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due>0
 ORDER BY due,seq
@@ -4338,7 +4350,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due>0 AND (due,seq)>(?,?)
 ORDER BY due,seq
@@ -4348,7 +4360,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due>0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY due,seq
@@ -4358,7 +4370,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND seq IN (?)
 ORDER BY seq
@@ -4368,7 +4380,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
@@ -4378,7 +4390,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=1 AND seq IN (?)
 ORDER BY seq
@@ -4388,7 +4400,8 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors,(SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
+  earlier_errors AS earlier_errors,was_due AS was_due,
+  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
 FROM quorate_inbox
 WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
@@ -4398,7 +4411,8 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors,(SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
+  earlier_errors AS earlier_errors,was_due AS was_due,
+  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
 FROM quorate_inbox
 WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
@@ -6248,7 +6262,7 @@ GROUP BY definition_id;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=? AND (name IS NOT NULL OR due>0 OR parked=1) AND parked=1
 ORDER BY seq
@@ -6280,6 +6294,24 @@ SELECT version AS version,ledger AS ledger,until AS until FROM quorate_permits W
 
 -- permits
 UPDATE quorate_permits SET version=?4,ledger=?5,until=?6 WHERE definition_id=?1 AND name=?2 AND group_id=?3 AND version=?7;
+
+-- plain starts
+SELECT seq AS seq
+FROM quorate_inbox
+WHERE execution_id=? AND name IS NULL AND strpos(event,'"start"')>0 AND due+parked=0 AND definition_id||''=?
+LIMIT ?;
+
+-- prioritized events
+SELECT seq AS seq,definition_id AS definition,execution_id AS id
+FROM quorate_inbox
+WHERE name IS NULL
+  AND parked+0=0
+  AND strpos(event,'"quorate_priority":')>0
+  AND definition_id=?
+  AND substr(event,strpos(event,'"quorate_priority":')+19,1)=?
+  AND (CASE WHEN retry_at>due THEN retry_at ELSE due END)<=?
+ORDER BY (CASE WHEN retry_at>due THEN retry_at ELSE due END),seq
+LIMIT ?;
 
 -- processed
 WITH w(id,token,event,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))

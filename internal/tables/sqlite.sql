@@ -35,6 +35,12 @@ CREATE INDEX IF NOT EXISTS quorate_inbox_now ON quorate_inbox(definition_id,seq)
 CREATE INDEX IF NOT EXISTS quorate_inbox_parked ON quorate_inbox(seq) WHERE parked=1;
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(
+  definition_id,substr(event,instr(event,'"quorate_priority":')+19,1),(CASE WHEN retry_at>due THEN retry_at ELSE due END),seq
+)
+WHERE name IS NULL AND parked+0=0 AND instr(event,'"quorate_priority":')>0;
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_starts ON quorate_inbox(execution_id) WHERE name IS NULL AND instr(event,'"start"')>0;
 
 -- schema
@@ -157,7 +163,8 @@ CREATE TABLE IF NOT EXISTS quorate_inbox(
     due INTEGER NOT NULL DEFAULT 0,name TEXT,event TEXT NOT NULL,attempts INTEGER NOT NULL DEFAULT 0,
     retry_at INTEGER NOT NULL DEFAULT 0,parked INTEGER NOT NULL DEFAULT 0,error TEXT,crashes INTEGER NOT NULL DEFAULT 0,
     replayed INTEGER NOT NULL DEFAULT 0,arrived INTEGER NOT NULL DEFAULT 0,checkpoints INTEGER NOT NULL DEFAULT 0,
-    exhausted_after INTEGER NOT NULL DEFAULT 0,exhausted_by TEXT,max_attempts INTEGER NOT NULL DEFAULT 0,earlier_errors TEXT
+    exhausted_after INTEGER NOT NULL DEFAULT 0,exhausted_by TEXT,max_attempts INTEGER NOT NULL DEFAULT 0,earlier_errors TEXT,
+    was_due INTEGER NOT NULL DEFAULT 0
 );
 
 -- schema
@@ -2743,7 +2750,8 @@ WITH w(
 UPDATE quorate_inbox
 SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,
   exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,
-  slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END
+  was_due=CASE WHEN w.parked=2 AND due>2 THEN due ELSE was_due END,slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,
+  due=CASE WHEN w.parked=2 THEN 2 ELSE due END
 FROM w
 WHERE quorate_inbox.seq=w.seq
   AND w.id IN ('',CAST(execution_id AS TEXT))
@@ -2816,7 +2824,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=? AND (name IS NOT NULL OR due>0 OR parked=1) AND parked=0
 ORDER BY seq
@@ -2826,7 +2834,7 @@ LIMIT 1000;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=? AND (name IS NOT NULL OR due>0 OR parked=1) AND parked=0
 ORDER BY seq
@@ -2963,7 +2971,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE seq IN (?) AND due+0=0 AND parked+0=0
 ORDER BY seq;
@@ -2972,7 +2980,7 @@ ORDER BY seq;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE seq IN (?) AND due+0=0 AND parked+0=0
 ORDER BY seq;
@@ -3575,7 +3583,7 @@ GROUP BY definition_id,error,id;
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND coalesce(name,'')='' AND definition_id||''=?2
 ORDER BY parked,CASE WHEN parked=0 AND (attempts+retry_at>0 OR error<>'') THEN 0 ELSE 1 END,
@@ -3586,7 +3594,7 @@ LIMIT ?3 OFFSET ?4;
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND definition_id=?4 AND seq+0>?2
 ORDER BY seq+0
@@ -3596,7 +3604,7 @@ LIMIT ?3;
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=?1 AND due=0 AND parked=0 AND definition_id=?4 AND seq>?2
 ORDER BY definition_id,seq
@@ -3606,7 +3614,7 @@ LIMIT ?3;
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=?1 AND name IS NULL AND instr(event,'"start"')>0 AND due+parked=0 AND definition_id||''=?4 AND seq+0>?2
 ORDER BY seq+0
@@ -3742,7 +3750,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0
   AND due>0
@@ -3757,7 +3765,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND (due,seq)>(?,?) AND due<=?
 ORDER BY due+0,seq
@@ -3768,7 +3776,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND due<=?
 ORDER BY due+0,seq
@@ -3779,7 +3787,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
@@ -3790,7 +3798,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due>0
 ORDER BY due,seq
@@ -3801,7 +3809,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due>0 AND (due,seq)>(?,?)
 ORDER BY due,seq
@@ -3812,7 +3820,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due>0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY due,seq
@@ -3823,7 +3831,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND seq IN (?)
 ORDER BY seq
@@ -3834,7 +3842,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
@@ -3845,7 +3853,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=1 AND seq IN (?)
 ORDER BY seq
@@ -3856,7 +3864,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due,
   (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
 FROM quorate_inbox
 WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
@@ -3868,7 +3876,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due,
   (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
 FROM quorate_inbox
 WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
@@ -3879,7 +3887,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0
   AND due>0
@@ -3893,7 +3901,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND (due,seq)>(?,?) AND due<=?
 ORDER BY due+0,seq
@@ -3903,7 +3911,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?) AND due+0>0 AND due<=?
 ORDER BY due+0,seq
@@ -3913,7 +3921,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
@@ -3923,7 +3931,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due>0
 ORDER BY due,seq
@@ -3933,7 +3941,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due>0 AND (due,seq)>(?,?)
 ORDER BY due,seq
@@ -3943,7 +3951,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND due>0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY due,seq
@@ -3953,7 +3961,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND seq IN (?)
 ORDER BY seq
@@ -3963,7 +3971,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
@@ -3973,7 +3981,7 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE parked=1 AND seq IN (?)
 ORDER BY seq
@@ -3983,7 +3991,8 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors,(SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
+  earlier_errors AS earlier_errors,was_due AS was_due,
+  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
 FROM quorate_inbox
 WHERE parked=0 AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
@@ -3993,7 +4002,8 @@ LIMIT ?;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors,(SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
+  earlier_errors AS earlier_errors,was_due AS was_due,
+  (SELECT 1 FROM executions x WHERE x.id=quorate_inbox.execution_id LIMIT 1) AS is_stored
 FROM quorate_inbox
 WHERE parked=0 AND seq>? AND due<=? AND ((CASE slot>>6 WHEN ? THEN ? ELSE 0 END>>CAST(slot&63 AS INTEGER))&1)<>0
 ORDER BY seq
@@ -5720,7 +5730,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN octet_length(event)<=… THEN event END AS event,
   CASE WHEN octet_length(event)>… THEN octet_length(event) END AS withheld,CASE WHEN slot<0 THEN arrived END AS arrived,
   exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,attempts AS attempts,crashes AS crashes,replayed AS replayed,
-  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors
+  retry_at AS retry_at,error AS error,max_attempts AS max_attempts,earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=? AND (name IS NOT NULL OR due>0 OR parked=1) AND parked=1
 ORDER BY seq
@@ -5730,7 +5740,7 @@ LIMIT 1000;
 SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
-  earlier_errors AS earlier_errors
+  earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
 WHERE execution_id=? AND (name IS NOT NULL OR due>0 OR parked=1) AND parked=1
 ORDER BY seq
@@ -5787,6 +5797,24 @@ SELECT version AS version,ledger AS ledger,until AS until FROM quorate_permits W
 
 -- permits
 UPDATE quorate_permits SET version=?4,ledger=?5,until=?6 WHERE definition_id=?1 AND name=?2 AND group_id=?3 AND version=?7;
+
+-- plain starts
+SELECT seq AS seq
+FROM quorate_inbox
+WHERE execution_id=? AND name IS NULL AND instr(event,'"start"')>0 AND due+parked=0 AND definition_id||''=?
+LIMIT ?;
+
+-- prioritized events
+SELECT seq AS seq,definition_id AS definition,execution_id AS id
+FROM quorate_inbox
+WHERE name IS NULL
+  AND parked+0=0
+  AND instr(event,'"quorate_priority":')>0
+  AND definition_id=?
+  AND substr(event,instr(event,'"quorate_priority":')+19,1)=?
+  AND (CASE WHEN retry_at>due THEN retry_at ELSE due END)<=?
+ORDER BY (CASE WHEN retry_at>due THEN retry_at ELSE due END),seq
+LIMIT ?;
 
 -- processed
 INSERT INTO processed_events(execution_id,event_id,quorate_at) VALUES (?,?,?) ON CONFLICT(execution_id,event_id) DO NOTHING;

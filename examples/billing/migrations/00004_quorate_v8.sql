@@ -17,6 +17,8 @@ LOOP
 BEGIN
 PERFORM pg_advisory_xact_lock(5791837264019283746);
 
+ALTER TABLE quorate_inbox ADD COLUMN IF NOT EXISTS was_due bigint NOT NULL DEFAULT 0;
+
 DO $place$DECLARE
 	usual_path text:=current_setting('search_path');
 	home_schema name;
@@ -215,6 +217,7 @@ EXECUTE $$CREATE OR REPLACE FUNCTION quorate_send(definition text,id text,data j
 $$DECLARE
 	sent timestamptz:=clock_timestamp();
 	payload text:=data::text;
+	priority text:=coalesce(current_setting('quorate.priority',true),'');
 	problem text; envelope text; due_millis bigint:=0;
 	bytes bytea; definition_hash bigint; id_hash bigint; slot_number bigint; calls bigint;
 	digest text; period bigint; beside bigint; tokens text[]; is_new boolean;
@@ -231,6 +234,7 @@ BEGIN
 		WHEN strpos(kind,'''')>0 AND kind~'^[[:space:]]*[xX]''.*''[[:space:]]*$' THEN 'kind has the shape of a blob literal'
 		WHEN id='quorate/fleet' THEN 'id is that of the fleet''s own settings'
 		WHEN kind='fleet:wake' THEN 'kind is fleet:wake, which is reserved'
+		WHEN priority NOT IN ('','0','1','2','3','4') THEN 'the setting quorate.priority is not within 0 to 4'
 		WHEN data IS NULL THEN 'data is NULL: pass a JSON value, such as ''{}'''
 		WHEN octet_length(payload)>16777216 THEN 'data is above the limit of 16 MiB' END;
 	IF problem IS NOT NULL THEN
@@ -267,7 +271,8 @@ BEGIN
 	slot_number:=(definition_hash<<8)|(id_hash%%64);
 	envelope:='{"id":"'||replace(gen_random_uuid()::text,'-','')||'","kind":'||to_json(kind)::text||
 		',"created_time":"'||to_char(sent AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS.US"Z"')||'","received_time":null,"data":'||payload||
-		',"meta":{"quorate_transaction":"'||extract(epoch FROM pg_postmaster_start_time())::bigint::text||'/'||pg_current_xact_id()::text||'"}}';
+		',"meta":{"quorate_transaction":"'||extract(epoch FROM pg_postmaster_start_time())::bigint::text||'/'||pg_current_xact_id()::text||'"'||
+		CASE WHEN priority='' THEN '' ELSE ',"quorate_priority":'||priority END||'}}';
 	INSERT INTO %1$s(definition_id,execution_id,slot,due,event) VALUES(definition,id,slot_number,due_millis,envelope);
 	calls:=nextval(%3$L);
 	RETURN true;
@@ -285,6 +290,12 @@ END IF;
 PERFORM set_config('search_path',usual_path,true);
 END LOOP;
 END$place$;
+
+IF EXISTS(SELECT 1 AS large WHERE pg_relation_size('quorate_inbox')>16000000) THEN
+	RAISE WARNING 'quorate: the inbox is large: run "quorate migrate", which builds its indexes without holding up writes';
+ELSE
+CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(definition_id,substr(event,strpos(event,'"quorate_priority":')+19,1),(CASE WHEN retry_at>due THEN retry_at ELSE due END),seq) WHERE name IS NULL AND parked+0=0 AND strpos(event,'"quorate_priority":')>0;
+END IF;
 
 UPDATE quorate_schema SET version=8 WHERE id=1 AND version<8;
 
@@ -564,6 +575,10 @@ END IF;
 PERFORM set_config('search_path',usual_path,true);
 END LOOP;
 END$place$;
+
+DROP INDEX IF EXISTS quorate_inbox_priority;
+
+ALTER TABLE quorate_inbox DROP COLUMN was_due;
 
 DELETE FROM quorate_schema WHERE id=1 AND version>=7 AND version<8;
 

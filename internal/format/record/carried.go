@@ -57,12 +57,14 @@ type Carried struct {
 	Values store.Object
 	// Span is that of a run's first turn, within which the later ones are. It is zero for other code.
 	Span Span
+	// Priority is that of a run's start.
+	Priority Priority
 }
 
 // CarriedBy returns what a run has kept from its start.
 func CarriedBy(run *store.Execution) Carried {
 	kept := store.Event{Meta: get[store.Object](run.History, runCarries)}
-	return Carried{Values: ValuesOf(&kept), Span: SpanOf(&kept)}
+	return Carried{Values: ValuesOf(&kept), Span: SpanOf(&kept), Priority: PriorityOf(&kept)}
 }
 
 // Keep lets a run keep it.
@@ -73,6 +75,7 @@ func (c Carried) Keep(run *store.Execution) {
 	}
 	var e store.Event
 	SetValues(&e, c.Values)
+	SetPriority(&e, c.Priority)
 	if c.Span.Parent != "" {
 		_ = SetSpan(&e, c.Span)
 	}
@@ -80,7 +83,11 @@ func (c Carried) Keep(run *store.Execution) {
 }
 
 // EndTrace lets the next turn of a run begin a new trace.
-func EndTrace(run *store.Execution) { Carried{Values: CarriedBy(run).Values}.Keep(run) }
+func EndTrace(run *store.Execution) {
+	c := CarriedBy(run)
+	c.Span = Span{}
+	c.Keep(run)
+}
 
 // ValuesFor returns the values that an execution works under: those of its run, or else of the first of its events that has any.
 // x may be nil.

@@ -17,6 +17,10 @@ const (
 	// SendTypes are the types of those arguments.
 	SendTypes = "text,text,jsonb,text,timestamptz,text"
 
+	// prioritySetting gives the function's events a priority. It is no argument, since operators' grants name the function
+	// with its types or without: the first would fail after a change of them, and the second beside an overload.
+	prioritySetting = "quorate.priority"
+
 	// SendCalls is a sequence that counts the events of the function. Others see it move before the sender commits, and
 	// moving it blocks nobody. So a worker learns from it when to watch for commits.
 	SendCalls = "quorate_send_calls"
@@ -36,6 +40,7 @@ const SendHeader = `(definition text,id text,data jsonb,kind text DEFAULT '` + i
 var SendBody = `DECLARE
 	sent timestamptz:=clock_timestamp();
 	payload text:=data::text;
+	priority text:=coalesce(current_setting('` + prioritySetting + `',true),'');
 	problem text; envelope text; due_millis bigint:=0;
 	bytes bytea; definition_hash bigint; id_hash bigint; slot_number bigint; calls bigint;
 	digest text; period bigint; beside bigint; tokens text[]; is_new boolean;
@@ -49,6 +54,7 @@ var checkArguments = `
 	problem:=CASE` + nameProblems("definition") + nameProblems("id") + nameProblems("kind") + `
 		WHEN id='quorate/fleet' THEN 'id is that of the fleet''s own settings'
 		WHEN kind='` + inboxrow.WakeKind + `' THEN 'kind is ` + inboxrow.WakeKind + `, which is reserved'
+		WHEN priority NOT IN ('','0','1','2','3','4') THEN 'the setting ` + prioritySetting + ` is not within 0 to 4'
 		WHEN data IS NULL THEN 'data is NULL: pass a JSON value, such as ''{}'''
 		WHEN octet_length(payload)>16777216 THEN 'data is above the limit of 16 MiB' END;
 	IF problem IS NOT NULL THEN
@@ -102,5 +108,6 @@ var insertEvent = `
 	slot_number:=(definition_hash<<8)|(id_hash%` + strconv.Itoa(Slots) + `);
 	envelope:='{"id":"'||replace(gen_random_uuid()::text,'-','')||'","kind":'||to_json(kind)::text||
 		',"created_time":"'||to_char(sent AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS.US"Z"')||'","received_time":null,"data":'||payload||
-		',"meta":{"` + TransactionKey + `":"'||` + serverStart + `||pg_current_xact_id()::text||'"}}';
+		',"meta":{"` + TransactionKey + `":"'||` + serverStart + `||pg_current_xact_id()::text||'"'||
+		CASE WHEN priority='' THEN '' ELSE ',"` + inboxrow.PriorityKey + `":'||priority END||'}}';
 	INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) VALUES(definition,id,slot_number,due_millis,envelope);`

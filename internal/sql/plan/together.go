@@ -111,6 +111,7 @@ func deferWhere(isIts string) *Text {
 	return NewText("defer", `WITH w(seq,id,fingerprint,attempts,crashes,retry_at,parked,error,exhausted_after,exhausted_by,max_attempts,earlier_errors) AS (VALUES {(?,?,?,?,?,?,?,?,?,?,?,?)})`+
 		` UPDATE quorate_inbox SET attempts=w.attempts,crashes=w.crashes,retry_at=w.retry_at,error=w.error,parked=CASE WHEN w.parked=1 THEN 1 ELSE 0 END,`+
 		`exhausted_after=w.exhausted_after,exhausted_by=w.exhausted_by,max_attempts=w.max_attempts,earlier_errors=w.earlier_errors,`+
+		`was_due=CASE WHEN w.parked=2 AND due>2 THEN due ELSE was_due END,`+
 		`slot=CASE WHEN w.parked=2 THEN -1 ELSE slot END,due=CASE WHEN w.parked=2 THEN 2 ELSE due END FROM w WHERE `+isIts+` AND quorate_inbox.parked=0 AND quorate_inbox.attempts<=w.attempts`)
 }
 

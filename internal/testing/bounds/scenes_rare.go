@@ -97,6 +97,8 @@ func (w *world) useTables() {
 	must(tables.Locks{Store: s}.Members(w.ctx, "x"))
 	must(tables.Permits{Store: s}.Groups(w.ctx, tables.PermitKey{}, 1))
 	must(tables.AuditLog{Store: s}.Replace(w.ctx, "x", "y"))
+	must(tables.Inbox{Store: s}.Prioritized(w.ctx, []string{"mail"}, time.Now(), 1000))
+	must(tables.Inbox{Store: s}.PlainStarts(w.ctx, []tables.Ref{{Definition: "mail", ID: "x"}}, 100))
 	if inbox := (tables.Inbox{Store: s}); inbox.HasSendFunction() {
 		must(inbox.CallsOfSendFunction(w.ctx))
 	}

@@ -77,6 +77,8 @@ func inbox() []bound {
 		is("members", few, 0, "the processes of one definition").rare(),
 		is("raw execution", few, 0, "its key").rare(),
 		is("inbox", 1500, 0, "a page, of up to 250 for queued executions"),
+		is("prioritized events", 3000, 0, "the first 1,000 of one definition and priority").rare(),
+		is("plain starts", 300, 0, "up to 100 of one execution").rare(),
 		is("audit", 20_000, 0, "a span of 10,000 numbers"),
 		is("transactions", 0, 0, "those that are open, for a role that may not see locks").rare(),
 		is("find event", few, 0, "the timers and parked events of one execution").rare(),

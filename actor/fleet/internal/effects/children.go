@@ -107,6 +107,9 @@ func (s *Step) tell(p record.Parent, end record.Child, spawnValues store.Object)
 	}
 	sent := &s.Commit.Sends[len(s.Commit.Sends)-1].Event
 	record.AddValuesUnder(sent, spawnValues)
+	if _, isStart := record.ParentIn(&s.Event); isStart { // a job has the priority of the run that has spawned it
+		record.SetPriority(sent, record.PriorityOf(&s.Event))
+	}
 	record.AddressEnd(sent, p)
 }
 

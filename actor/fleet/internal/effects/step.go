@@ -35,6 +35,9 @@ type Step struct {
 	// chooser is [record.ChosenBy] for a step from [Step.Aside], which has no execution.
 	chooser string
 
+	// Priority is that of a workflow's run, which the events of its turn get.
+	Priority record.Priority
+
 	// Ledger notes what the application's code asks for while that runs, and is otherwise nil.
 	Ledger *asked.Ledger
 	Within *asked.Memo // of the context through which the code is asking, or nil
@@ -129,6 +132,7 @@ func (s *Step) newEvent(kind string, data any) (store.Event, error) {
 		s.Check(record.SetSpan(&e, span))
 	}
 	record.SetValues(&e, record.ValuesOf(&s.Event))
+	record.SetPriority(&e, s.Priority)
 	e.ID = s.nextID()
 	s.Check(s.Err) // the event is not sent after an earlier error, which the ledger has to know
 	return e, s.Err

@@ -79,6 +79,8 @@ type Definition struct {
 	Workers int
 	// OwnWorkers exempts it from the process's limit.
 	OwnWorkers bool
+	// Job tells that its executions are jobs, whose only plain events are starts.
+	Job bool
 	// Knows reports whether it has a handler for a kind of event.
 	Knows func(kind string) bool
 	// Needs returns the limits that apply to an event, or nil. It is nil if the definition has none.
@@ -99,7 +101,7 @@ type definition struct {
 	offering
 	tempo   tempo
 	permits int // of the limit on all of its running handlers that its last task was under, or 0
-	// commonGates are all of its gates, unless it is Grouped.
+	// commonGates are all of its gates, the most urgent first, unless it is Grouped.
 	commonGates []*gate
 
 	turnover     turnover
@@ -177,9 +179,13 @@ func New(cfg Config, definitions []Definition) *Core {
 	c := &Core{cfg: cfg, definitions: make(map[string]*definition), slots: make(map[int64]*Slot)}
 	c.gates, c.pools = make(map[gateKey]*gate), make(map[permit.Key]*pool)
 	cfg.Feed.Priorities = make(map[string]int)
+	cfg.Feed.Jobs = make(map[string]bool)
 	for _, d := range definitions {
 		c.definitions[d.Name] = &definition{Definition: d}
 		cfg.Feed.Priorities[d.Name] = d.Priority
+		if d.Job {
+			cfg.Feed.Jobs[d.Name] = true
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.definitions)) {
 		c.ordered = append(c.ordered, c.definitions[name])

@@ -23,6 +23,9 @@ type rig struct {
 // rows answers every query with the same rows.
 type rows []store.InboxEntry
 
+func (rows) Prioritized([]string, time.Time, int) ([]feed.Ref, error) { return nil, nil }
+func (rows) PlainStarts([]feed.Ref, int) ([][]int64, error)           { return nil, nil }
+
 func (r rows) Inbox(store.InboxQuery) ([]store.InboxEntry, error) { return r, nil }
 func (rows) Now() time.Time                                       { return time.Time{} }
 func (rows) Probe(feed.Question) (*feed.Probe, error)             { return &feed.Probe{}, nil }

@@ -103,7 +103,8 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	row := feed.RowOf(e)
 	b := body{generation: m.generation, digest: digestOf(e), crashes: uint8(min(e.Crashes, math.MaxUint8))}
-	b.delegated, b.staysWithOwner = e.Passed, staysWithOwner(e)
+	b.delegated, b.staysWithOwner = e.Passed, m.slot.def.staysWithOwner(e)
+	b.priority = record.PriorityOf(&e.Event)
 	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
 	// One that was sent for later may go with a cancelled execution, and would then seem to create a new one.
 	b.readAhead = e.At.After(c.now)
@@ -117,7 +118,9 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 		b.needs = needs(e)
 		m.events.stamped = m.events.stamped || record.HasTransaction(&e.Event)
 	}
-	c.bytes += m.events.Add(item{Row: row, Value: b})
+	it := item{Row: row, Value: b}
+	m.notePriority(it)
+	c.bytes += m.events.Add(it)
 	return row.Class
 }
 
@@ -141,5 +144,5 @@ func (c *Core) empty(m *mailbox) {
 	for it := range m.events.All {
 		c.bytes -= it.Value.size()
 	}
-	m.events = queue{}
+	m.events, m.latest = queue{}, nil
 }

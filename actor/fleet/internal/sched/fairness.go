@@ -3,10 +3,12 @@ package sched
 import (
 	"cmp"
 	"slices"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
 // Priorities is the number of priorities. A higher one is more urgent.
-const Priorities = 5
+const Priorities = inboxrow.MaxPriority + 1
 
 // fairness lets definitions take turns, and the executions of one, so that none waits behind the
 // backlog of another.
@@ -23,8 +25,8 @@ func (m *mailbox) level() int {
 	if m.ending == Closing {
 		return closingLevel
 	}
-	level := m.slot.def.Priority
-	if x := m.cache.State; x != nil {
+	level := m.slot.def.Priority + int(m.raise)
+	if x := m.cache.State; x != nil && m.raise == 0 {
 		level = min(max(level, x.Priority), Priorities-1)
 	}
 	return level

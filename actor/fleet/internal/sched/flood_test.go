@@ -15,6 +15,9 @@ type flood int64
 
 func (flood) Now() time.Time { return time.Time{} }
 
+func (flood) Prioritized([]string, time.Time, int) ([]feed.Ref, error) { return nil, nil }
+func (flood) PlainStarts([]feed.Ref, int) ([][]int64, error)           { return nil, nil }
+
 func (f flood) Probe(feed.Question) (*feed.Probe, error) {
 	return &feed.Probe{Last: int64(f) + 1, LastIsExact: true}, nil
 }

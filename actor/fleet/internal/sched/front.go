@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -16,22 +15,20 @@ import (
 const (
 	// frontSearch bounds the mailboxes of a queue that are looked at.
 	frontSearch = 512
-	// maxFronts is how many fronts may be on offer, as when older events have come before the first.
+	// maxFronts is how many fronts of one queue may be on offer, as when older events have come before the first.
+	// Each further queue adds one, up to the number of priorities.
 	maxFronts = 4
 	// turnSlack is how much older than its mailbox's place an offer may seem to others.
 	turnSlack = 100 * time.Millisecond
 )
 
-// staysWithOwner reports whether an offer would spoil what a row says. Delegation overwrites the due time, which decides
-// the timeouts of workflows, the duplicates of a unique job, and how late a fleet is. And operators would take an event for
-// failed that its handler has only put off.
-func staysWithOwner(e *store.InboxEntry) bool {
+// staysWithOwner reports whether an offer would spoil what a row says. A worker of release 0.5 does not see the due time
+// of a delegated event, which decides the timeouts of workflows. For a job's start that costs at most one more run of a
+// unique one. And operators would take an event for failed that its handler has only put off.
+func (d *definition) staysWithOwner(e *store.InboxEntry) bool {
 	isPutOff := e.Attempts == 0 && !e.RetryAt.IsZero()
-	if isPutOff || e.At.IsZero() {
-		return isPutOff
-	}
-	hasOnlyItsArrival := !e.At.After(e.Event.CreatedTime) && record.IsUnique(&e.Event)
-	return !hasOnlyItsArrival
+	startsJob := d.Job && e.Name == ""
+	return isPutOff || !e.At.IsZero() && !startsJob
 }
 
 // mayBeOffered reports whether the first event of a waiting mailbox can run elsewhere, and is not delegated yet.
@@ -49,12 +46,13 @@ func (c *Core) offerFronts() {
 		}
 		d.pruneOffers()
 		var chosen []*mailbox
-		hasMore := false
+		hasMore, fronts := false, maxFronts-1
 		for queue := range c.queues(d) {
 			front, more := c.frontOf(d, queue)
 			chosen, hasMore = append(chosen, front...), hasMore || more
+			fronts++
 		}
-		room := max(0, d.slots+maxFronts*c.frontLen(d)-len(d.offers))
+		room := max(0, d.slots+min(fronts, maxFronts+Priorities)*c.frontLen(d)-len(d.offers))
 		chosen = chosen[:min(len(chosen), room)]
 		c.offerAll(d, chosen)
 		if len(chosen) > 0 && hasMore { // idle workers would take them at once, and then need more

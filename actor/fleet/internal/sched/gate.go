@@ -29,20 +29,22 @@ func (n *Needs) equal(other *Needs) bool {
 
 // gateKey names a gate. Definitions that share limits have gates of their own, since the head of one may lack a worker.
 type gateKey struct {
-	def  *definition
-	keys [MaxLimits]permit.Key
+	def   *definition
+	raise int8
+	keys  [MaxLimits]permit.Key
 }
 
-func (n *Needs) key(d *definition) gateKey {
-	k := gateKey{def: d}
+func (n *Needs) key(d *definition, raise int8) gateKey {
+	k := gateKey{def: d, raise: raise}
 	copy(k.keys[:], n.Keys)
 	return k
 }
 
-// gate queues the mailboxes whose first events have the same needs. Only its head competes for workers
-// and permits, so groups take turns however long their queues are.
+// gate queues the mailboxes whose first events have the same needs and priority. Only its head competes for
+// workers and permits, so groups take turns however long their queues are.
 type gate struct {
 	def   *definition
+	raise int8 // of its mailboxes
 	needs *Needs
 	pools []*pool
 	head  *mailbox
@@ -73,7 +75,7 @@ func (c *Core) leads(m *mailbox, needs *Needs) bool {
 		if m.state == ready { // it moves to the other lane
 			c.enter(m, closed)
 		}
-		m.gate = c.gateOf(m.slot.def, needs)
+		m.gate = c.gateOf(m.slot.def, m.raise, needs)
 		m.gate.count(1)
 	}
 	g := m.gate
@@ -92,21 +94,22 @@ func (g *gate) enqueue(m *mailbox) {
 	}
 }
 
-func (c *Core) gateOf(d *definition, needs *Needs) *gate {
-	if g := c.lastGate; g != nil && g.def == d && g.needs.equal(needs) {
+func (c *Core) gateOf(d *definition, raise int8, needs *Needs) *gate {
+	if g := c.lastGate; g != nil && g.def == d && g.raise == raise && g.needs.equal(needs) {
 		return g
 	}
-	g := c.gates[needs.key(d)]
+	g := c.gates[needs.key(d, raise)]
 	if g == nil {
-		g = &gate{def: d, needs: needs}
+		g = &gate{def: d, raise: raise, needs: needs}
 		for _, key := range needs.Keys {
 			p := c.poolOf(key)
 			p.gates++
 			g.pools = append(g.pools, p)
 		}
-		c.gates[needs.key(d)] = g
+		c.gates[needs.key(d, raise)] = g
 		if !d.Grouped {
 			d.commonGates = append(d.commonGates, g)
+			slices.SortStableFunc(d.commonGates, func(a, b *gate) int { return int(b.raise - a.raise) })
 		}
 	}
 	c.lastGate = g
@@ -133,7 +136,7 @@ func (c *Core) leaveGate(m *mailbox) {
 	case g.queue.len > 0:
 		c.deadlines.set(g.queue.first, c.now)
 	default:
-		delete(c.gates, g.needs.key(g.def))
+		delete(c.gates, g.needs.key(g.def, g.raise))
 		g.def.commonGates = slices.DeleteFunc(g.def.commonGates, func(other *gate) bool { return other == g })
 		c.lastGate = nil
 		for _, p := range g.pools {
@@ -155,7 +158,7 @@ func (c *Core) admit(m *mailbox, limit int) int {
 		free := p.free(c.now)
 		// The heads that already wait for the pool go first. Otherwise a group whose own permit comes back together
 		// with a shared permit would always take both.
-		if free == 0 || i >= g.passed && free <= len(p.woken)+p.waiters.len {
+		if free == 0 || i >= g.passed && free <= len(p.woken)+p.waiters.len() {
 			g.lacks = i
 			// Only an asking head reserves permits, and two heads must not each reserve what the other waits for.
 			othersGoFirst := p.reserved > 0 || len(p.woken) > 0 || free > 0
@@ -172,7 +175,7 @@ func (c *Core) admit(m *mailbox, limit int) int {
 		}
 		// Later events of a batch may never run, so they take only the starts that nobody waits for.
 		if p.IsRate() {
-			limit = min(limit, max(1, free-g.queue.len-p.waiters.len))
+			limit = min(limit, max(1, free-g.queue.len-p.waiters.len()))
 		}
 	}
 	return limit
@@ -188,7 +191,7 @@ func (c *Core) clearWoken(g *gate) {
 	g.woken = false
 	at := slices.Index(p.woken, g)
 	p.woken = slices.Delete(p.woken, at, at+1)
-	if p.waiters.len > 0 {
+	if p.waiters.len() > 0 {
 		c.touch(p)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -115,16 +116,19 @@ func TestWhatStaysWithItsOwner(t *testing.T) {
 		change func(*store.InboxEntry)
 		stays  bool
 	}{
-		"plain":   {func(*store.InboxEntry) {}, false},
-		"retry":   {func(e *store.InboxEntry) { e.Attempts, e.RetryAt = 1, now }, false},
-		"put off": {func(e *store.InboxEntry) { e.RetryAt = now }, true},
-		"delayed": {func(e *store.InboxEntry) { e.At = now.Add(time.Second) }, true},
-		"timer":   {func(e *store.InboxEntry) { e.At, e.Name = now, "tick" }, true},
-		"urgent":  {func(e *store.InboxEntry) { e.At = inboxrow.UrgentAt }, true},
+		"plain":          {func(*store.InboxEntry) {}, false},
+		"retry":          {func(e *store.InboxEntry) { e.Attempts, e.RetryAt = 1, now }, false},
+		"put off":        {func(e *store.InboxEntry) { e.RetryAt = now }, true},
+		"delayed":        {func(e *store.InboxEntry) { e.At = now.Add(time.Second) }, true},
+		"delayed job":    {func(e *store.InboxEntry) { e.At = now.Add(time.Second) }, false},
+		"timer of a job": {func(e *store.InboxEntry) { e.At, e.Name = now, "tick" }, true},
+		"timer":          {func(e *store.InboxEntry) { e.At, e.Name = now, "tick" }, true},
+		"urgent":         {func(e *store.InboxEntry) { e.At = inboxrow.UrgentAt }, true},
 	} {
 		e := event(1, "order", "a")
 		e.Event.CreatedTime = now
-		if c.change(&e); staysWithOwner(&e) != c.stays {
+		d := &definition{Definition: Definition{Job: strings.HasSuffix(name, "job")}}
+		if c.change(&e); d.staysWithOwner(&e) != c.stays {
 			t.Errorf("%s: it stays: %t", name, !c.stays)
 		}
 	}

@@ -3,6 +3,7 @@ package sched
 import (
 	"time"
 
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -41,6 +42,9 @@ type mailbox struct {
 	// shared tells that another process may run a handler of the execution, so tasks take its lock.
 	shared bool
 	ending Ending
+	// raise is how far the priorities of its events put it above its definition, or below: see priority.go.
+	raise  int8
+	latest *latest
 	hold   hold
 	batch  int // bounds the next task
 	cache  Cache
@@ -63,6 +67,7 @@ type body struct {
 	generation                uint32
 	digest                    uint16 // see Event
 	crashes                   uint8
+	priority                  record.Priority
 	readAhead                 bool // it came before it was due
 	delegated, staysWithOwner bool
 }
@@ -129,6 +134,7 @@ func (c *Core) review(m *mailbox) {
 	}
 	m.events.Advance(c.now)
 	head := m.events.Head()
+	c.takePriority(m, head)
 	c.takePlace(m, head)
 	worthKeeping := !m.slot.guest && (m.cache.State != nil || m.shared || m.ending == Closing)
 	switch {

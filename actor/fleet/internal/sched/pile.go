@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 )
 
@@ -15,8 +16,15 @@ type pile []chunk
 
 const chunkLen = 256
 
+// The lowest bits of the difference between two numbers.
+const (
+	hasNeeds = 1 << iota
+	hasPriority
+	flagBits = iota
+)
+
 // chunk has for each event the differences of its number and time to those of the one before, its
-// digest, and the index of its needs if it has any, which the lowest bit of the first difference tells.
+// digest, and the index of its needs and its priority if it has those, which the lowest bits of the first difference tell.
 type chunk struct {
 	first, last int64 // sequence numbers
 	since       int64 // of the last event
@@ -29,7 +37,10 @@ func (c *chunk) append(it item) {
 	if c.len == 0 {
 		c.first, c.last = it.Seq, it.Seq
 	}
-	step := uint64(it.Seq-c.last) << 1
+	step := uint64(it.Seq-c.last) << flagBits
+	if it.Value.priority != 0 {
+		step |= hasPriority
+	}
 	if needs := it.Value.needs; needs == nil {
 		c.data = binary.AppendUvarint(c.data, step)
 	} else {
@@ -37,7 +48,10 @@ func (c *chunk) append(it item) {
 		if i < 0 {
 			i, c.needs = len(c.needs), append(c.needs, needs)
 		}
-		c.data = append(binary.AppendUvarint(c.data, step|1), byte(i))
+		c.data = append(binary.AppendUvarint(c.data, step|hasNeeds), byte(i))
+	}
+	if it.Value.priority != 0 {
+		c.data = append(c.data, byte(it.Value.priority))
 	}
 	c.data = binary.AppendVarint(c.data, it.Since-c.since)
 	c.data = binary.LittleEndian.AppendUint16(c.data, it.Value.digest)
@@ -53,13 +67,16 @@ func (c *chunk) all(yield func(item) bool) {
 	it.Since = 0
 	for data := c.data; len(data) > 0; {
 		step, n := binary.Uvarint(data)
-		data, it.Value.needs = data[n:], nil
-		if step&1 == 1 {
+		data, it.Value.needs, it.Value.priority = data[n:], nil, 0
+		if step&hasNeeds != 0 {
 			data, it.Value.needs = data[1:], c.needs[data[0]]
+		}
+		if step&hasPriority != 0 {
+			data, it.Value.priority = data[1:], record.Priority(data[0])
 		}
 		later, n := binary.Varint(data)
 		data, it.Value.digest = data[n+2:], binary.LittleEndian.Uint16(data[n:])
-		it.Seq += int64(step >> 1)
+		it.Seq += int64(step >> flagBits)
 		it.Since += later
 		if !yield(it) {
 			return

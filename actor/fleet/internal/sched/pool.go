@@ -16,13 +16,13 @@ type pool struct {
 	running  int
 	interval time.Duration
 
-	gates    int     // that need it
-	waiting  int     // mailboxes at these, for operators
-	pins     int     // heads that wait for a later pool, and keep a permit of this one meanwhile
-	reserved int     // by heads that are asking another pool
-	waiters  list    // heads that lack it
-	woken    []*gate // whose heads lacked it, and are ready since it has permits for them
-	short    bool    // the last grant was less than it needed, so waiting may take long
+	gates    int      // that need it
+	waiting  int      // mailboxes at these, for operators
+	pins     int      // heads that wait for a later pool, and keep a permit of this one meanwhile
+	reserved int      // by heads that are asking another pool
+	waiters  waitlist // heads that lack it
+	woken    []*gate  // whose heads lacked it, and are ready since it has permits for them
+	short    bool     // the last grant was less than it needed, so waiting may take long
 
 	asked  bool // it is in Core.asks, or its ask is in flight
 	askAt  time.Time
@@ -139,7 +139,7 @@ func (c *Core) giveBack(t *Task, calls int) {
 		default:
 			p.take(-unused)
 		}
-		if p.waiters.len > 0 || p.contended || p.heapAt == 0 {
+		if p.waiters.len() > 0 || p.contended || p.heapAt == 0 {
 			c.touch(p)
 		}
 	}
@@ -169,7 +169,7 @@ func (c *Core) tend(p *pool) {
 // A named pool keeps no permit for a head whose definition is full, since the other definitions would then wait for that
 // definition's handlers. Such a head tries again when it gets a worker.
 func (c *Core) wakeWaiters(p *pool) {
-	if p.Named && p.waiters.len > 0 {
+	if p.Named && p.waiters.len() > 0 {
 		for _, g := range slices.Clone(p.woken) {
 			if g.def.isFull() {
 				g.passLacked()
@@ -177,8 +177,8 @@ func (c *Core) wakeWaiters(p *pool) {
 			}
 		}
 	}
-	for p.free(c.now) > len(p.woken) && p.waiters.len > 0 {
-		m := p.waiters.first
+	for p.free(c.now) > len(p.woken) && p.waiters.len() > 0 {
+		m := p.waiters.takeTurn()
 		g, hasWorker := m.gate, m.state == asking
 		c.enter(m, ready)
 		if !hasWorker && p.isCommonBound() && c.inLine(g.def) {
@@ -198,7 +198,7 @@ func (c *Core) wakeWaiters(p *pool) {
 
 // nextAsk returns when a pool has to be tended again, and whether it asks then.
 func (c *Core) nextAsk(p *pool) (at time.Time, ask bool) {
-	waits := p.waiters.len > 0
+	waits := p.waiters.len() > 0
 	if p.Running > 0 {
 		idleWhileWanted := p.contended && p.gates == 0 && p.held > p.used
 		surplus := p.held > max(p.share, p.used) || idleWhileWanted
@@ -242,7 +242,7 @@ func (c *Core) sendAsks() {
 
 func (c *Core) askOf(p *pool) permit.Ask {
 	ask := permit.Ask{Key: p.Key, Unsure: p.unsure, Refusals: p.refusals, Waiting: p.waiting}
-	for m := p.waiters.first; m != nil; m = m.next {
+	for m := range p.waiters.all {
 		ask.Need += c.demand(m.gate)
 	}
 	workers := c.cfg.Workers
@@ -300,8 +300,8 @@ func (c *Core) Exchanged(grants []permit.Grant) {
 			c.refuse(p, g.Wait)
 		}
 		c.tend(p)
-		for range p.waiters.len { // in their order
-			if m := p.waiters.first; (p.short || len(p.woken) > 0) && m.state == asking { // a woken head may need its worker
+		for _, m := range slices.Collect(p.waiters.all) { // they keep their order
+			if (p.short || len(p.woken) > 0) && m.state == asking { // a woken head may need its worker
 				c.enter(m, throttled)
 			} else {
 				m.unlink()

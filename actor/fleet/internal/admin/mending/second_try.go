@@ -28,6 +28,7 @@ func (m Mender) beginAnew(ctx context.Context, s *Subject) error {
 	}
 	step := effects.New(ctx, m.Store.Sync(), record.Requeued(s.x))
 	record.SetValues(&step.Event, record.CarriedBy(s.x).Values)
+	step.Priority = record.CarriedBy(s.x).Priority
 	step.SendAt(time.Time{}, s.DefinitionID, s.ID, record.StartKind, input)
 	step.TakeBackFailure(s.x)
 	if s.hasContinued() {

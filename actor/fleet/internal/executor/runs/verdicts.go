@@ -89,19 +89,22 @@ func (t *executor) withdrawRetry(cancel *store.InboxEntry) error {
 	return fault.Unreachable(err)
 }
 
-// StartCall begins a turn. A run keeps the values and the span of its first turn, and takes all later turns under those.
+// StartCall begins a turn. A run keeps the values, the priority and the span of its first turn, and takes all later turns under those.
 func (t *executor) StartCall(name string, h *handlers.Handler, s *effects.Step, e *store.InboxEntry) *invoke.Call {
 	x := s.Commit.Execution
 	begun := record.IsRun(x)
-	under := record.Carried{Values: record.ValuesOf(&s.Event)}
+	under := record.Carried{Values: record.ValuesOf(&s.Event), Priority: record.PriorityOf(&s.Event)}
 	if begun {
 		under = record.CarriedBy(x)
 		record.SetValues(&s.Event, under.Values)
 	}
+	// The scheduler goes by the state's priority for the messages and replies that have none.
+	s.Priority, x.Priority = under.Priority, under.Priority.Or(x.Priority)
 	c, span := t.handlers.StartCallUnder(under, name, h, s, e)
 	isFirstSpan := under.Span.Parent == "" && span.Parent != ""
 	if !begun || isFirstSpan {
-		record.Carried{Values: under.Values, Span: span}.Keep(x)
+		under.Span = span
+		under.Keep(x)
 	}
 	return c
 }

@@ -14,6 +14,7 @@
 // A slot that was just gained has a scan of its own until it has caught up. So has a definition that has run out of
 // memory, or is flooded beside a more urgent one (passing.go). Each page of that scan comes with the timers and
 // delegated events of its executions, so the new owner handles them in the order in which the old one would have.
+// Jobs that were sent with a priority pass what a scan has yet to read (express.go).
 //
 // # Dead rows
 //
@@ -48,6 +49,8 @@ type Config struct {
 	Patience time.Duration
 	// Priorities has those of the definitions.
 	Priorities map[string]int
+	// Jobs has the definitions whose only plain events are starts.
+	Jobs map[string]bool
 }
 
 // Room is how much more a definition can take into memory.
@@ -104,6 +107,7 @@ type Feed struct {
 	backlogs []*scan // of the others
 	ahead    sweep   // delayed events of live slots
 	urgent   sweep   // urgent events of the other slots, and delegated ones
+	express  express
 	// covered is the due time up to which all delayed events of live slots were delivered.
 	covered time.Time
 	// cluttered is [Probe.Cluttered].
@@ -240,6 +244,8 @@ func (f *Feed) Done(now time.Time, res *Result) {
 		f.Notify(now) // the rows do not count
 	case r.peek:
 		f.peeked(now, res.before.Last)
+	case r.express != nil:
+		f.expressed(now, r, res)
 	case r.scan != nil:
 		f.scanned(now, r, res)
 	default:

@@ -192,14 +192,20 @@ func (f *Feed) Next(now time.Time) (*Read, time.Time) {
 	if behind && isIdle && now.Before(f.wakesUntil) {
 		consider(f.urgent.due(now, wakeInterval+f.pause()), f.urgent.served, nil, &f.urgent)
 	}
-	if nextScan == nil && nextSweep == nil {
+	if due, isNeeded := f.expressDue(now); isNeeded {
+		consider(due, f.express.served, nil, nil)
+	}
+	if oldest > f.reads {
 		return nil, wake
 	}
 	f.reads++
-	if nextScan != nil {
+	switch {
+	case nextScan != nil:
 		f.reading = f.scanRead(now, nextScan)
-	} else {
+	case nextSweep != nil:
 		f.reading = f.sweepRead(now, nextSweep)
+	default:
+		f.reading = f.expressRead(now)
 	}
 	f.reading.top, f.reading.began = f.top, now
 	return f.reading, wake

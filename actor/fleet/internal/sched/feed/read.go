@@ -17,6 +17,10 @@ type Source interface {
 	// Poll reads rows in the order of their numbers. With a question it is a Probe and then a read, which sees all
 	// that was committed before the probe ended.
 	Poll(*Question, store.InboxQuery) (Page, error)
+	// Prioritized lists the first due rows of each definition and priority above 0, the higher priorities first.
+	Prioritized(definitions []string, now time.Time, limit int) ([]Ref, error)
+	// PlainStarts returns, for the execution of each row, the numbers of up to limit plain starts.
+	PlainStarts(rows []Ref, limit int) ([][]int64, error)
 }
 
 // Page is what a poll has found.
@@ -84,12 +88,13 @@ type Read struct {
 	siblingsUntil time.Time
 	fallen        fallen // of a backlog
 
-	scan  *scan // or
-	sweep *sweep
-	peek  bool  // only the probe is made
-	first bool  // page of the scan's pass
-	top   int64 // the Feed's, when the read began
-	began time.Time
+	scan    *scan  // or
+	sweep   *sweep // or
+	express *expressRead
+	peek    bool  // only the probe is made
+	first   bool  // page of the scan's pass
+	top     int64 // the Feed's, when the read began
+	began   time.Time
 }
 
 // Result is what a Read has found, or why it failed.
@@ -99,10 +104,15 @@ type Result struct {
 	rows, siblings []store.InboxEntry
 	unstored       []int64
 	overdue        *overdue
+	// prioritized are the rows of a list, or those of a fetch whose executions it has read.
+	prioritized []Ref
 }
 
 // Perform makes the requests of a read. It does not touch the Feed, so it needs no lock.
 func (r *Read) Perform(src Source) *Result {
+	if r.express != nil {
+		return r.express.perform(src, r.siblingsUntil, r.query.Limit)
+	}
 	res := &Result{}
 	vouched := r.readRows(src, res)
 	if res.Err == nil && len(res.rows) > 0 && !r.siblingsUntil.IsZero() {

@@ -181,7 +181,10 @@ func (d *database) deferRow(e store.InboxEntry) {
 	r.Attempts, r.Crashes, r.RetryAt, r.Error, r.Parked = e.Attempts, e.Crashes, e.RetryAt, e.Error, e.Parked
 	r.ExhaustedAfter = e.ExhaustedAfter
 	if e.Passed && !e.Parked {
-		r.Passed, r.At, r.slot = true, time.Time{}, -1
+		r.Passed, r.slot = true, -1
+		if !r.At.After(inboxrow.DelegatedAt) {
+			r.At = time.Time{}
+		}
 	}
 }
 

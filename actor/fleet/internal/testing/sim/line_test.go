@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
 
@@ -41,6 +42,7 @@ func simulateLine(seed uint64, seen map[string]int, trace *strings.Builder) stri
 	w := &world{
 		loop: loop{rand: rand.New(rand.NewPCG(seed, 0)), trace: trace}, db: newDatabase(), stormy: true,
 		locks: make(map[string]*lease), scripts: make(map[string]*script), excused: make(map[string]bool), seen: seen,
+		prioritizes: seed/lineSeeds%2 == 1,
 	}
 	defer w.close()
 	l := &w.loop
@@ -60,7 +62,11 @@ func simulateLine(seed uint64, seen map[string]int, trace *strings.Builder) stri
 	const sending = 40 * time.Second
 	for i := range len(jobIDs[0]) {
 		slot := pick(l, 0, 0, 0, 0, 0, 1, 1, 2)
-		w.after(2*time.Second+w.upTo(sending), nil, func() { w.sendJob(jobIDs[slot][i]) })
+		var priority record.Priority
+		if slot == 2 && w.prioritizes { // the urgent jobs are of the same definition as the others
+			slot, priority = w.rand.IntN(2), record.NewPriority(1)
+		}
+		w.after(2*time.Second+w.upTo(sending), nil, func() { w.sendJob(jobIDs[slot][i], priority) })
 	}
 	for range w.rand.IntN(3) {
 		w.after(w.upTo(sending), nil, func() {
@@ -75,9 +81,10 @@ func simulateLine(seed uint64, seen map[string]int, trace *strings.Builder) stri
 	return w.failure
 }
 
-func (w *world) sendJob(id string) {
+func (w *world) sendJob(id string, priority record.Priority) {
 	s := &script{takes: 1500*time.Millisecond + w.upTo(3*time.Second), failures: w.rand.IntN(7) / 6}
 	r := w.newRow(id, "old", w.clock(), s)
+	record.SetPriority(&r.Event, priority)
 	if w.oneIn(8) {
 		r.At, r.delayed = w.clock().Add(w.upTo(10*time.Second)).Truncate(time.Millisecond), true
 	}
@@ -101,7 +108,12 @@ func (p *process) couldRun(r *row) bool {
 		return false
 	}
 	isOwn := func(t *tenure) bool { return slots[t.index].id == r.slot }
-	return !r.delayed || slices.ContainsFunc(p.tenures, isOwn)
+	isJob := w.prioritizes && r.DefinitionID == "order"
+	return !r.delayed || isJob || slices.ContainsFunc(p.tenures, isOwn)
+}
+
+func isUrgent(e *store.InboxEntry) bool {
+	return e.DefinitionID == "child" || record.PriorityOf(&e.Event) != 0
 }
 
 // checkLine holds when a handler starts.
@@ -116,15 +128,18 @@ func (w *world) checkLine(t *task, e *store.InboxEntry) {
 		return
 	}
 	w.seen["judged in the line"]++
+	if record.PriorityOf(&e.Event) != 0 {
+		w.seen["priority judged in the line"]++
+	}
 	runsUrgent := slices.ContainsFunc(p.tasks, func(t *task) bool { return t.Definition == "child" }) // it may run one at a time
 	for i := range w.db.rows {
 		switch r := &w.db.rows[i]; {
 		case !p.couldRun(r):
-		case r.DefinitionID == e.DefinitionID:
+		case isUrgent(&r.InboxEntry) == isUrgent(e):
 			if older := waitsSince(e).Sub(waitsSince(&r.InboxEntry)); older > muchOlder {
 				w.fail("%s begins #%d while #%d waits, which is %s older", p.name, e.Seq, r.Seq, older)
 			}
-		case runsUrgent:
+		case runsUrgent, isUrgent(e):
 		case r.Event.ID == passedBefore:
 			w.fail("%s begins #%d, and so passes the urgent #%d twice", p.name, e.Seq, r.Seq)
 		case w.line.passed[p] == "":

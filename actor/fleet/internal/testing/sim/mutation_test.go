@@ -42,6 +42,8 @@ var faults = []fault{
 	{"a gate keeps its head whatever comes", "sched/place.go", "c.giveWay(g.head)", "_ = g"},
 	{"a claim takes no lock", "sched/attempt/attempt.go", "a.lock(a.Task.Events)", "a.prepare(a.Task.Events)"},
 	{"nobody tries an offer again whose thief has died", "sched/mailbox.go", "{5 * time.Second, 5 * time.Second, 5 * time.Second}", "{time.Hour, time.Hour, time.Hour}"},
+	{"a job passes a backlog without the earlier ones of its id", "sched/feed/express.go", "append(seqs, ofOne...)", "append(seqs, x.rows[i].Seq)"},
+	{"the priority of a send does not count", "sched/priority.go", "	m.raise = raise\n", ""},
 	{"crashes are not counted", "sched/attempt/marks.go", "row.Crashes += weight", "_ = weight"},
 	{"a fallback is never given up", "sched/attempt/failure.go", " && e.ExhaustedAfter == 0", ""},
 	{"a refused statement fails the first event of its commit", "sched/attempt/attempt.go", "case len(events) > 1:", "case false:"},

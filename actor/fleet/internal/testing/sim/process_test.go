@@ -50,7 +50,7 @@ type tenure struct {
 func (w *world) start(old bool) {
 	w.started++
 	p := &process{w: w, name: fmt.Sprint("p", w.started), old: old, skew: w.upTo(2*w.skew+1) - w.skew}
-	p.core = sched.New(w.config, []sched.Definition{{Name: "order", Knows: p.knows, Needs: w.needs, Grouped: w.isGrouped()}, {Name: "child", Priority: 1, Workers: 1, Knows: p.knows, Needs: w.needs, Grouped: w.isGrouped()}})
+	p.core = sched.New(w.config, []sched.Definition{{Name: "order", Job: w.prioritizes, Knows: p.knows, Needs: w.needs, Grouped: w.isGrouped()}, {Name: "child", Priority: 1, Workers: 1, Knows: p.knows, Needs: w.needs, Grouped: w.isGrouped()}})
 	w.processes = append(w.processes, p)
 	w.log("%s starts, old: %t", p.name, old)
 	p.input(func() { p.core.Open("order"); p.core.Open("child"); p.core.Notified(w.notifies) })

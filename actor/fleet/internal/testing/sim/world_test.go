@@ -22,10 +22,12 @@ type world struct {
 	notifies bool
 	lossy    bool // requests fail, and processes stall
 	jobs     bool // handlers use checkpoints, SQL and schedules
-	skew     time.Duration
-	delay    time.Duration // of a usual request
-	pause    time.Duration // between two lists of writers
-	targets  []string      // of events
+	// prioritizes tells that sends have priorities, and that "order" counts as a job.
+	prioritizes bool
+	skew        time.Duration
+	delay       time.Duration // of a usual request
+	pause       time.Duration // between two lists of writers
+	targets     []string      // of events
 
 	db        *database
 	processes []*process // that want slots
@@ -84,7 +86,7 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 		return simulateLine(seed, seen, trace)
 	}
 	w := &world{
-		loop: loop{rand: rand.New(rand.NewPCG(seed, 0)), trace: trace}, db: newDatabase(), stormy: true, jobs: seed%4 == 2,
+		loop: loop{rand: rand.New(rand.NewPCG(seed, 0)), trace: trace}, db: newDatabase(), stormy: true, jobs: seed%4 == 2, prioritizes: seed%7 < 3,
 		locks: make(map[string]*lease), scripts: make(map[string]*script), excused: make(map[string]bool), seen: seen,
 	}
 	defer w.close()
@@ -260,6 +262,9 @@ func (w *world) send() {
 	}
 	if w.oneIn(10) {
 		r.At, r.delayed = w.clock().Add(w.upTo(7*time.Second)).Truncate(time.Millisecond), true
+	}
+	if w.prioritizes && w.oneIn(2) {
+		record.SetPriority(&r.Event, record.NewPriority(w.rand.IntN(sched.Priorities)))
 	}
 	switch {
 	case w.oneIn(8): // another service, in a long transaction

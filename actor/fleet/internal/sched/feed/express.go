@@ -1,0 +1,149 @@
+package feed
+
+import (
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// A job that was sent with a priority passes the rows that a scan has yet to read. While a scan is behind, the first
+// such jobs are listed at intervals, and those that are news are fetched with all that goes before them. The list has
+// no position, so neither a late commit nor a rollback can get behind it.
+//
+// Only jobs can do so. All of their plain events are starts, and only those have an index by execution.
+
+const (
+	expressInterval = 200 * time.Millisecond
+	// expressPause is how many times as long as a list has taken the next one waits at least.
+	expressPause = 8
+	// A fetch is for so many executions. One that has maxStarts waiting is left to the scan.
+	expressBatch, maxStarts = 100, 100
+)
+
+// express is the Feed's part in it.
+type express struct {
+	news   []Ref     // of the last list, that are not fetched yet
+	nextAt time.Time // of the next list
+	served int64     // its last read
+}
+
+// expressRead is a list of some definitions, or else a fetch of some rows.
+type expressRead struct {
+	definitions []string
+	rows        []Ref
+}
+
+// jobsBehind returns the definitions of jobs that may have many rows which no scan has read.
+func (f *Feed) jobsBehind() (definitions []string) {
+	for _, b := range f.backlogs {
+		if f.Jobs[b.definition] && (b.served > 0 || f.sink.Room(b.definition) != Plenty) {
+			definitions = append(definitions, b.definition)
+		}
+	}
+	if f.fullPages >= floodPages {
+		for _, s := range f.live.slots {
+			if f.Jobs[s.definition] {
+				definitions = append(definitions, s.definition)
+			}
+		}
+	}
+	slices.Sort(definitions)
+	return slices.Compact(definitions)
+}
+
+// expressDue returns when the next such read is due, if one is needed. None is while a rollback is suspected.
+func (f *Feed) expressDue(now time.Time) (at time.Time, isNeeded bool) {
+	if f.suspicious && len(f.live.slots) > 0 {
+		return now, false
+	}
+	if len(f.express.news) > 0 {
+		return now, true
+	}
+	isBehind := f.fullPages >= floodPages || slices.ContainsFunc(f.backlogs, func(b *scan) bool { return f.Jobs[b.definition] })
+	if !isBehind || len(f.Jobs) == 0 {
+		return now, false
+	}
+	return f.express.nextAt, f.express.nextAt.After(now) || len(f.jobsBehind()) > 0
+}
+
+func (f *Feed) expressRead(now time.Time) *Read {
+	x := &f.express
+	x.served = f.reads
+	r := &Read{express: &expressRead{}, query: store.InboxQuery{Limit: f.Page}, siblingsUntil: now.Add(f.Horizon)}
+	if len(x.news) == 0 {
+		r.express.definitions = f.jobsBehind()
+		return r
+	}
+	n := min(len(x.news), expressBatch)
+	r.express.rows, x.news = x.news[:n:n], x.news[n:]
+	return r
+}
+
+// perform reads the plain rows before those with a due time, so that none of the latter is missing which goes before them.
+func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
+	res := &Result{}
+	if len(x.rows) == 0 {
+		res.prioritized, res.Err = src.Prioritized(x.definitions, src.Now(), page)
+		return res
+	}
+	starts, err := src.PlainStarts(x.rows, maxStarts)
+	if err != nil {
+		return &Result{Err: err}
+	}
+	var seqs []int64
+	var ids []string
+	for i, ofOne := range starts {
+		if len(ofOne) < maxStarts && len(seqs) < page {
+			seqs, ids = append(seqs, ofOne...), append(ids, x.rows[i].Execution)
+			res.prioritized = append(res.prioritized, x.rows[i])
+		}
+	}
+	if len(seqs) > 0 {
+		res.rows, res.Err = src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
+	}
+	if res.Err == nil && len(ids) > 0 {
+		res.siblings, res.Err = Timed(src.Inbox, ids, until, page)
+	}
+	return res
+}
+
+// expressed takes a list or a fetch.
+func (f *Feed) expressed(now time.Time, r *Read, res *Result) {
+	if len(r.express.rows) == 0 {
+		f.takeList(res.prioritized)
+		f.express.nextAt = now.Add(max(expressInterval, expressPause*now.Sub(r.began)))
+		return
+	}
+	fetched := make(map[execution]bool)
+	for _, row := range res.prioritized {
+		fetched[execution{row.Definition, row.Execution}] = true
+	}
+	// What falls due after all that the read has seen may be younger than a plain row that it could not see.
+	seenUpTo := r.began.UnixMicro()
+	for i := range res.rows {
+		seenUpTo = max(seenUpTo, res.rows[i].Event.CreatedTime.UnixMicro())
+	}
+	isInTurn := func(s *slot, e *store.InboxEntry) bool {
+		row := RowOf(e)
+		isTooYoung := row.Class == inboxrow.Delayed && row.Since > seenUpTo
+		return s.added < f.reads && fetched[execution{e.DefinitionID, e.ExecutionID}] && !isTooYoung
+	}
+	f.deliver(slices.Concat(res.siblings, res.rows), nil, isInTurn)
+}
+
+// takeList keeps one row of each execution that this process owns, if that row has not been delivered.
+func (f *Feed) takeList(rows []Ref) {
+	listed := make(map[execution]bool)
+	for _, row := range rows {
+		x := execution{row.Definition, row.Execution}
+		if listed[x] || f.slotOf(row.Definition, row.Execution) == nil {
+			continue
+		}
+		if _, isDelivered := f.sink.Has(row); !isDelivered {
+			listed[x] = true
+			f.express.news = append(f.express.news, row)
+		}
+	}
+}

@@ -1,0 +1,130 @@
+package sched
+
+// A send may have a priority in place of its definition's. A mailbox competes at that of its first event, or at a higher
+// one of an event behind it, since the events of an execution keep their order. Under a limit each priority has
+// gates of its own, and their heads share a pool's permits as priorities share workers.
+
+// latest has, for each priority, the number of a mailbox's last event that was sent with it and was due when it came, or 0.
+type latest [Priorities]int64
+
+// notePriority takes an event that joins a mailbox.
+func (m *mailbox) notePriority(it item) {
+	if it.Value.priority == 0 || it.Value.readAhead {
+		return
+	}
+	if m.latest == nil {
+		m.latest = new(latest)
+	}
+	level := it.Value.priority.Or(0)
+	m.latest[level] = max(m.latest[level], it.Seq)
+}
+
+// sentLevel returns the priority that the events of a mailbox call for. head may be nil.
+func (m *mailbox) sentLevel(head *item) int {
+	level := m.slot.def.Priority
+	if head == nil {
+		m.latest = nil
+		return level
+	}
+	level = head.Value.priority.Or(level)
+	for higher := Priorities - 1; m.latest != nil && higher > level; higher-- {
+		if seq := m.latest[higher]; seq > 0 && m.events.Has(seq) {
+			return higher
+		}
+		m.latest[higher] = 0
+	}
+	return level
+}
+
+// takePriority takes a mailbox out of its queue if it belongs in that of another priority. head may be nil.
+func (c *Core) takePriority(m *mailbox, head *item) {
+	raise := int8(m.sentLevel(head) - m.slot.def.Priority)
+	if raise == m.raise {
+		return
+	}
+	if m.isInQueue() {
+		c.giveWay(m)
+		c.enter(m, closed)
+	}
+	m.raise = raise
+}
+
+// waitlist has the heads of gates that lack a pool. Those at their definitions' priorities take turns, whatever those are.
+type waitlist struct {
+	ordinary list
+	raised   *raisedLanes // nil until a head comes whose event has another priority
+}
+
+// raisedLanes has a lane for each priority.
+type raisedLanes struct {
+	lanes [Priorities]list
+	// wait is as in fairness. The last one is that of the ordinary heads.
+	wait [Priorities + 1]int
+}
+
+func (w *waitlist) push(m *mailbox) {
+	if m.raise == 0 {
+		w.ordinary.push(m)
+		return
+	}
+	if w.raised == nil {
+		w.raised = new(raisedLanes)
+	}
+	w.raised.lanes[m.slot.def.Priority+int(m.raise)].push(m)
+}
+
+func (w *waitlist) len() int {
+	n := w.ordinary.len
+	if w.raised != nil {
+		for i := range w.raised.lanes {
+			n += w.raised.lanes[i].len
+		}
+	}
+	return n
+}
+
+func (w *waitlist) all(yield func(*mailbox) bool) {
+	for lane := range Priorities + 1 {
+		for m := w.first(lane); m != nil; m = m.next {
+			if !yield(m) {
+				return
+			}
+		}
+	}
+}
+
+// first returns the first head of a lane, or nil.
+func (w *waitlist) first(lane int) *mailbox {
+	switch {
+	case lane == Priorities:
+		return w.ordinary.first
+	case w.raised == nil:
+		return nil
+	}
+	return w.raised.lanes[lane].first
+}
+
+// takeTurn returns the head that gets the next permit. There has to be one.
+func (w *waitlist) takeTurn() *mailbox {
+	if w.raised == nil {
+		return w.ordinary.first
+	}
+	wait := &w.raised.wait
+	best, bestLevel := -1, 0
+	for lane := range wait {
+		m := w.first(lane)
+		if m == nil {
+			continue
+		}
+		level := m.slot.def.Priority + int(m.raise)
+		if best < 0 || wait[lane] < wait[best] || wait[lane] == wait[best] && level > bestLevel {
+			best, bestLevel = lane, level
+		}
+	}
+	passed := wait[best]
+	for lane := range wait {
+		wait[lane] = max(0, wait[lane]-passed)
+	}
+	wait[best] = stride(bestLevel)
+	return w.first(best)
+}

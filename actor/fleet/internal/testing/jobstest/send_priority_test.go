@@ -1,0 +1,162 @@
+package jobstest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// startOrder has the inputs of a job's attempts, as they have begun.
+type startOrder struct {
+	mu     sync.Mutex
+	inputs []string
+}
+
+// job takes a second. Its first attempt fails for the input "flaky".
+func (o *startOrder) job(ctx context.Context, in string) (none, error) {
+	o.mu.Lock()
+	o.inputs = append(o.inputs, in)
+	o.mu.Unlock()
+	time.Sleep(time.Second)
+	if in == "flaky" && fleet.Current(ctx).Attempt == 1 {
+		return none{}, errors.New("not yet")
+	}
+	return none{}, nil
+}
+
+// named returns the inputs other than "" so far.
+func (o *startOrder) named() []string {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(o.inputs), func(in string) bool { return in == "" })
+}
+
+func sendNamed(t *testing.T, job *fleet.Method[string, none], id, in string, opts ...fleet.SendOption) {
+	t.Helper()
+	_, err := job.Send(t.Context(), id, in, opts...).Await(t.Context())
+	must(t, err)
+}
+
+var emptyInput = map[string]string{"$value": ""}
+
+func TestPriorityOfASend(t *testing.T) {
+	for name, scarce := range map[string]fleet.Option{
+		"workers": fleet.WithConcurrency(1),
+		"permits": fleet.WithLimit(fleet.Limit{Running: 1}),
+		"rate":    fleet.WithLimit(fleet.Limit{Rate: 1, Per: time.Second}),
+	} {
+		t.Run(name, func(t *testing.T) {
+			inMemory(t, func(t *testing.T, eng engine.Engine) {
+				var order startOrder
+				f := open(t, eng)
+				job := fleet.Job(f, "job", order.job, scarce, fleet.WithPriority(1))
+				sendNamed(t, job, "low", "low", fleet.Priority(0), fleet.At(time.Now().Add(time.Hour)))
+				flood(t, f, "job", "job/%d", fleet.Start, 100, emptyInput)
+				run(t, f)
+				time.Sleep(2 * time.Second)
+				sendNamed(t, job, "a", "earlier")
+				sendNamed(t, job, "a", "urgent", fleet.Priority(4))
+				sendNamed(t, job, "b", "flaky", fleet.Priority(4))
+				sendNamed(t, job, "c", "delayed", fleet.Priority(4), fleet.At(time.Now().Add(5*time.Second)))
+				sendNamed(t, job, "d", "ordinary")
+				time.Sleep(12 * time.Second)
+				got := order.named()
+				if slices.Index(got, "earlier") > slices.Index(got, "urgent") {
+					t.Errorf("the events of an id have changed places: %q", got)
+				}
+				if slices.Sort(got); !slices.Equal(got, []string{"delayed", "earlier", "flaky", "flaky", "urgent"}) {
+					t.Errorf("these have passed the backlog: %q", got)
+				}
+			})
+		})
+	}
+}
+
+func TestPriorityBelowTheDefinitions(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var order startOrder
+		f := open(t, eng)
+		job := fleet.Job(f, "job", order.job, fleet.WithConcurrency(1), fleet.WithPriority(4))
+		for i := range 20 {
+			sendNamed(t, job, fmt.Sprint(i), "", fleet.Priority(0))
+		}
+		sendNamed(t, job, "a", "ordinary")
+		run(t, f)
+		time.Sleep(4 * time.Second)
+		if got := order.named(); len(got) != 1 {
+			t.Errorf("the job without a priority waits: %q", got)
+		}
+	})
+}
+
+// A process that starts reads 5,000 jobs of a backlog, and more only as it works them off.
+func TestPriorityPassesABacklogThatIsNotRead(t *testing.T) {
+	harness.Engines{Calm: true}.Everywhere(t, func(t *testing.T, eng engine.Engine) {
+		var order startOrder
+		f := open(t, eng)
+		job := fleet.Job(f, "job", order.job, fleet.WithConcurrency(2))
+		flood(t, f, "job", "job/%d", fleet.Start, 7000, emptyInput)
+		sendNamed(t, job, "a", "earlier")
+		run(t, f)
+		sendNamed(t, job, "a", "urgent", fleet.Priority(1))
+		sendNamed(t, job, "a", "delayed", fleet.Priority(4), fleet.At(time.Now().Add(time.Second)))
+		until(t, "the urgent jobs have begun", func() bool { return len(order.named()) == 3 })
+		if got := order.named(); !slices.Equal(got, []string{"earlier", "urgent", "delayed"}) {
+			t.Errorf("they have begun as %q", got)
+		}
+		if left := count(t, f, "quorate_inbox"); left < 6000 {
+			t.Errorf("only %d jobs of the backlog were passed", left)
+		}
+	})
+}
+
+func TestRunGivesItsPriorityToItsChildren(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var order startOrder
+		f := open(t, eng, fleet.WithConcurrency(1))
+		job := fleet.Job(f, "job", order.job)
+		workflow := flow.Define(f, "workflow", func(r *flow.Run, _ string) (none, error) {
+			if _, err := flow.Spawn(r, "first", job, "child").Await(); err != nil {
+				return none{}, err
+			}
+			if err := flow.Sleep(r, "pause", time.Second); err != nil {
+				return none{}, err
+			}
+			return flow.Call(r, "second", job, "callee", "call").Await()
+		})
+		relay := fleet.Job(f, "relay", func(ctx context.Context, in string) (none, error) {
+			return none{}, fleet.SendTo(ctx, workflow, "run", in, fleet.Priority(4))
+		})
+		flood(t, f, "job", "job/%d", fleet.Start, 100, emptyInput)
+		sendNamed(t, relay, "relay", "")
+		run(t, f)
+		time.Sleep(15 * time.Second)
+		if got := order.named(); !slices.Equal(got, []string{"child", "call"}) {
+			t.Errorf("these have passed the backlog: %q", got)
+		}
+	})
+}
+
+func TestPriorityOutOfRangeIsRefused(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		for _, n := range []int{-1, 5, 256} {
+			if _, err := f.Send(t.Context(), "job", "a", fleet.Start, nil, fleet.Priority(n)).Await(t.Context()); !errors.Is(err, store.ErrInvalid) {
+				t.Errorf("priority %d: %v", n, err)
+			}
+		}
+		if n := count(t, f, "quorate_inbox"); n != 0 {
+			t.Errorf("%d events were sent", n)
+		}
+	})
+}

@@ -1,0 +1,24 @@
+package fleet
+
+import (
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// Priority gives an event a priority from 0 to 4 in place of its definition's: see [WithPriority]. It holds for
+// workers and for the permits of limits, also after a delay or a failed attempt. The events of one id keep their order, so
+// those that wait before it are taken along. A workflow's run keeps the priority of its start, and gives it to
+// the children and calls that it starts. Any other number fails the send with [store.ErrInvalid].
+//
+// A process holds about 100,000 executions of a definition that only wait for a worker. Of a larger backlog it reads ahead
+// only the jobs that were sent with a priority above 0; other events count from when they have been read.
+// A worker of release 0.5 ignores the option.
+func Priority(n int) SendOption {
+	return func(s *sending) {
+		priority := record.NewPriority(n)
+		if priority == 0 {
+			s.invalid = &store.InvalidError{Field: "Priority", Reason: "is not within 0 to 4"}
+		}
+		record.SetPriority(&s.Event, priority)
+	}
+}

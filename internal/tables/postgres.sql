@@ -3106,6 +3106,763 @@ FROM (
 ) r
 GROUP BY r.state;
 
+-- count on a shelf
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND e.quorate_summary LIKE '%;is=%' THEN 'running'
+    WHEN NOT strpos(CAST(e.data AS TEXT),'"quorate_workflow":')>0 THEN ''
+    WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+') AND strpos(CAST(e.data AS TEXT),'"halted_by":')>0 THEN 'parked'
+    ELSE lower(rtrim(e.quorate_list,'+'))
+  END AS state
+  FROM executions e
+  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  ORDER BY e.quorate_moved DESC
+  LIMIT ?
+) s
+GROUP BY s.state;
+
+-- count on a shelf
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT lower(rtrim(e.quorate_list,'+')) AS state
+  FROM executions e
+  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  ORDER BY e.quorate_moved DESC
+  LIMIT ?
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (
+          q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL AND q.definition_id=substr(?5,2)
+        )
+          THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE due>0 AND parked=0 AND due<=?1 AND (due,seq)<(?4,?3)
+    ORDER BY q.due DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
+    ORDER BY definition_id DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
+    ORDER BY definition_id DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(1,?3)
+      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=1
+    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+      q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(2,?3)
+      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=2
+    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+      q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(3,?3)
+      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=3
+    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+      q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
+              THEN true
+            WHEN strpos(q.event,'"start"')=0 THEN false
+            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(4,?3)
+      AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=4
+    ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+      q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
 -- create
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data,quorate_tx
@@ -3278,6 +4035,34 @@ WITH RECURSIVE d(x) AS (
 SELECT x AS x
 FROM d
 WHERE x IS NOT NULL;
+
+-- definitions with events
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM quorate_inbox
+  WHERE due=0 AND parked=0
+  UNION ALL
+  SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x<>'';
+
+-- definitions with events
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM quorate_inbox
+  WHERE name IS NULL AND due+parked>0
+  UNION ALL
+  SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE name IS NULL AND due+parked>0 AND definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x<>'';
 
 -- delayed events
 SELECT definition_id AS definition,count(*) AS n
@@ -3832,6 +4617,9 @@ FROM (
 ) q
 ORDER BY q.seq+0
 LIMIT 5000;
+
+-- events that fell due
+SELECT seq AS seq FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?;
 
 -- expired executions
 SELECT *
@@ -5222,6 +6010,37 @@ WHERE name IS NULL
 ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
 LIMIT 1000;
 
+-- jobs with a label
+SELECT e.quorate_moved AS moved,e.id AS id
+FROM (
+  SELECT execution_id AS x FROM quorate_labels WHERE name=substr(?1,2) AND value=substr(?2,2) ORDER BY execution_id LIMIT ?3
+) v
+  CROSS JOIN LATERAL (SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x OFFSET 0) e;
+
+-- jobs with a label
+SELECT q.seq AS seq
+FROM (
+  SELECT execution_id AS x FROM quorate_labels WHERE name=substr(?1,2) AND value=substr(?2,2) ORDER BY execution_id LIMIT ?3
+) v
+  CROSS JOIN LATERAL (
+    SELECT * FROM quorate_inbox q WHERE name IS NULL AND strpos(event,'"start"')>0 AND q.execution_id=v.x OFFSET 0
+  ) q
+LIMIT ?3;
+
+-- jobs with a prefix
+SELECT quorate_moved AS moved,id AS id
+FROM executions
+WHERE id COLLATE "C">=substr(?,2) AND id COLLATE "C"<substr(?,2)
+ORDER BY id COLLATE "C"
+LIMIT ?;
+
+-- jobs with a prefix
+SELECT seq AS seq
+FROM quorate_inbox
+WHERE name IS NULL AND strpos(event,'"start"')>0 AND execution_id>=substr(?,2) AND execution_id<substr(?,2)
+ORDER BY execution_id
+LIMIT ?;
+
 -- journal
 WITH w(id,token,place,data) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?))
 INSERT INTO quorate_journal(execution_id,place,data)
@@ -5405,6 +6224,75 @@ FROM (
   ORDER BY quorate_moved DESC
   LIMIT ?3
 ) q;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?2,2),?1) AND definition_id>=substr(?2,2)
+ORDER BY definition_id DESC,q.seq DESC
+LIMIT ?3;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?2,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(1,?1)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=1
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+  q.seq DESC
+LIMIT ?3;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?2,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(2,?1)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=2
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+  q.seq DESC
+LIMIT ?3;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?2,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(3,?1)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=3
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+  q.seq DESC
+LIMIT ?3;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?2,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(4,?1)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=4
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+  q.seq DESC
+LIMIT ?3;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)<(substr(?2,2),?1) AND definition_id>=substr(?2,2)
+ORDER BY definition_id DESC,q.seq DESC
+LIMIT ?3;
+
+-- latest executions
+SELECT quorate_moved AS moved,id AS id
+FROM executions
+WHERE definition_id=substr(?,2) AND quorate_list=? AND (quorate_moved,id COLLATE "C")<(?,substr(?,2))
+ORDER BY quorate_moved DESC,id COLLATE "C" DESC
+LIMIT ?;
 
 -- latest of stream
 SELECT place AS place,token AS token,entry AS entry
@@ -6958,6 +7846,67 @@ SELECT 1 AS found FROM quorate_cache WHERE space='~retention' AND key=?;
 -- retention notices
 SELECT key AS key,value AS value FROM quorate_cache WHERE space='~retention' AND expires+0>?;
 
+-- rows of jobs
+WITH v(x) AS (VALUES (CAST(? AS BIGINT)))
+SELECT CASE
+  WHEN name IS NULL
+    AND strpos(event,'"start"')>0
+    AND CASE
+      WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
+      WHEN strpos(q.event,'"start"')=0 THEN false
+      ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+    END
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+            THEN NOT (strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
+          ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+        END
+        FROM executions x
+        WHERE x.id=q.execution_id
+      ),
+        false
+    )
+    THEN 1
+  ELSE 0
+END AS is_open,
+  q.parked AS is_parked,
+  (
+    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT)
+    FROM quorate_labels l
+    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
+  ) AS labels,
+  seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM v CROSS JOIN LATERAL (SELECT * FROM quorate_inbox q WHERE q.seq=v.x OFFSET 0) q;
+
+-- rows of jobs
+WITH v(x) AS (VALUES (substr(?,2)))
+SELECT e.id AS id,e.definition_id AS definition,e.quorate_list AS list,e.version AS version,e.quorate_moved AS moved,
+  e.data AS data,(SELECT j.data FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0) AS entry,
+  (
+    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels
+FROM v CROSS JOIN LATERAL (SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x OFFSET 0) e;
+
 -- sample of keys
 SELECT (count(*)*greatest(1,pg_relation_size('quorate_sent')/current_setting('block_size')::float8/64))::bigint AS n,
   (min(ctid)::text::point)[0]::bigint AS page
@@ -7366,6 +8315,48 @@ INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until)
 VALUES(?1,?2,?3,'',?4,?5)
 ON CONFLICT(definition_id,name,group_id) DO UPDATE
 SET ledger=excluded.ledger,until=excluded.until;
+
+-- shelves
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  s(y) AS (VALUES ('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),
+  k(y) AS (SELECT y FROM s UNION ALL SELECT y||'+' FROM s)
+SELECT d.x AS definition,k.y AS list,
+  (
+    SELECT CASE
+      WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow":')>0 OR strpos(CAST(e.data AS TEXT),'"quorate_job":')>0
+        THEN 'job or run'
+      WHEN k.y IN ('RUNNING','RUNNING+') AND NOT strpos(CAST(e.data AS TEXT),'"unstarted_at_version":')>0
+        OR k.y IN ('DONE','DONE+') AND NOT strpos(CAST(e.data AS TEXT),'"quorate_reusable":')>0
+        THEN 'handlers'
+      ELSE 'any'
+    END
+    FROM executions e
+    WHERE e.definition_id=d.x AND e.quorate_list=k.y
+    ORDER BY e.quorate_moved DESC
+    LIMIT 1
+  ) AS sort
+FROM d CROSS JOIN k
+WHERE d.x<>'';
+
+-- sizes of jobs
+WITH v(x) AS (VALUES (CAST(? AS BIGINT)))
+SELECT q.seq AS seq,'' AS id,octet_length(CAST(q.event AS TEXT)) AS size
+FROM v CROSS JOIN LATERAL (SELECT * FROM quorate_inbox q WHERE q.seq=v.x OFFSET 0) q;
+
+-- sizes of jobs
+WITH v(x) AS (VALUES (substr(?,2)))
+SELECT e.quorate_moved AS moved,e.id AS id,
+  octet_length(CAST(e.data AS TEXT))+coalesce(
+    (SELECT octet_length(CAST(j.data AS TEXT)) FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0),0
+  ) AS size
+FROM v CROSS JOIN LATERAL (SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x OFFSET 0) e;
 
 -- spawn
 WITH w(n,id,token,child,root_path,context) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?))

@@ -2723,6 +2723,745 @@ FROM (
 ) r
 GROUP BY r.state;
 
+-- count on a shelf
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND e.quorate_summary LIKE '%;is=%' THEN 'running'
+    WHEN NOT instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0 THEN ''
+    WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+') AND instr(CAST(e.data AS TEXT),'"halted_by":')>0 THEN 'parked'
+    ELSE lower(rtrim(e.quorate_list,'+'))
+  END AS state
+  FROM executions e
+  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  ORDER BY e.quorate_moved DESC
+  LIMIT ?
+) s
+GROUP BY s.state;
+
+-- count on a shelf
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT lower(rtrim(e.quorate_list,'+')) AS state
+  FROM executions e
+  WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
+  ORDER BY e.quorate_moved DESC
+  LIMIT ?
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND instr(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (
+          q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL AND q.definition_id=substr(?5,2)
+        )
+          THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CASE
+                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                END
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE due>0 AND parked=0 AND due<=?1 AND (due,seq)<(?4,?3)
+    ORDER BY q.due DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND instr(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CASE
+                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                END
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL AND due+parked>0 AND definition_id=substr(?4,2) AND seq<?3
+    ORDER BY q.definition_id DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND instr(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CASE
+                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                END
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE due=0 AND parked=0 AND definition_id=substr(?4,2) AND seq<?3
+    ORDER BY q.definition_id DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND instr(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CASE
+                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                END
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND seq<?3
+      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=1
+    ORDER BY q.definition_id DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND instr(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CASE
+                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                END
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND seq<?3
+      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=2
+    ORDER BY q.definition_id DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND instr(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CASE
+                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                END
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND seq<?3
+      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
+    ORDER BY q.definition_id DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND instr(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                  )
+                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (true) THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+            WHEN instr(q.event,'"start"')=0 THEN false
+            ELSE coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                THEN q.seq<=CASE
+                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                END
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN CASE
+              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
+              ELSE 0
+            END>0
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL
+      AND (attempts+retry_at+parked>0 OR error<>'')
+      AND definition_id=substr(?4,2)
+      AND seq<?3
+      AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=4
+    ORDER BY q.definition_id DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
 -- create
 INSERT INTO executions(
   id,definition_id,version,commit_token,quorate_created,quorate_moved,quorate_list,quorate_listed,quorate_summary,data
@@ -2813,6 +3552,34 @@ WITH RECURSIVE d(x) AS (
 SELECT x AS x
 FROM d
 WHERE x IS NOT NULL;
+
+-- definitions with events
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM quorate_inbox
+  WHERE due=0 AND parked=0
+  UNION ALL
+  SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x<>'';
+
+-- definitions with events
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM quorate_inbox
+  WHERE name IS NULL AND due+parked>0
+  UNION ALL
+  SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE name IS NULL AND due+parked>0 AND definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x<>'';
 
 -- delayed events
 SELECT definition_id AS definition,count(*) AS n
@@ -3315,6 +4082,9 @@ FROM (
 ) q
 ORDER BY q.seq+0
 LIMIT 5000;
+
+-- events that fell due
+SELECT seq AS seq FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?;
 
 -- expired executions
 SELECT *
@@ -4813,6 +5583,33 @@ WHERE name IS NULL
 ORDER BY q.definition_id,q.seq
 LIMIT 1000;
 
+-- jobs with a label
+SELECT e.quorate_moved AS moved,e.id AS id
+FROM (
+  SELECT execution_id AS x FROM quorate_labels WHERE name=substr(?1,2) AND value=substr(?2,2) ORDER BY execution_id LIMIT ?3
+) v
+  CROSS JOIN executions e
+WHERE e.id=v.x;
+
+-- jobs with a label
+SELECT q.seq AS seq
+FROM (
+  SELECT execution_id AS x FROM quorate_labels WHERE name=substr(?1,2) AND value=substr(?2,2) ORDER BY execution_id LIMIT ?3
+) v
+  CROSS JOIN quorate_inbox q
+WHERE name IS NULL AND instr(event,'"start"')>0 AND q.execution_id=v.x
+LIMIT ?3;
+
+-- jobs with a prefix
+SELECT quorate_moved AS moved,id AS id FROM executions WHERE id>=substr(?,2) AND id<substr(?,2) ORDER BY id LIMIT ?;
+
+-- jobs with a prefix
+SELECT seq AS seq
+FROM quorate_inbox
+WHERE name IS NULL AND instr(event,'"start"')>0 AND execution_id>=substr(?,2) AND execution_id<substr(?,2)
+ORDER BY execution_id
+LIMIT ?;
+
 -- journal
 INSERT INTO quorate_journal(execution_id,place,data)
 VALUES (?,?,?)
@@ -4927,6 +5724,71 @@ FROM (
   ORDER BY quorate_moved DESC
   LIMIT ?3
 ) q;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE due=0 AND parked=0 AND definition_id=substr(?2,2) AND seq<?1
+ORDER BY q.definition_id DESC,q.seq DESC
+LIMIT ?3;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?2,2)
+  AND seq<?1
+  AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=1
+ORDER BY q.definition_id DESC,q.seq DESC
+LIMIT ?3;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?2,2)
+  AND seq<?1
+  AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=2
+ORDER BY q.definition_id DESC,q.seq DESC
+LIMIT ?3;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?2,2)
+  AND seq<?1
+  AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
+ORDER BY q.definition_id DESC,q.seq DESC
+LIMIT ?3;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?2,2)
+  AND seq<?1
+  AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=4
+ORDER BY q.definition_id DESC,q.seq DESC
+LIMIT ?3;
+
+-- latest events
+SELECT q.seq AS seq
+FROM quorate_inbox q
+WHERE name IS NULL AND due+parked>0 AND definition_id=substr(?2,2) AND seq<?1
+ORDER BY q.definition_id DESC,q.seq DESC
+LIMIT ?3;
+
+-- latest executions
+SELECT quorate_moved AS moved,id AS id
+FROM executions
+WHERE definition_id=substr(?,2) AND quorate_list=? AND (quorate_moved,id)<(?,substr(?,2))
+ORDER BY quorate_moved DESC,id DESC
+LIMIT ?;
 
 -- latest of stream
 SELECT place AS place,token AS token,entry AS entry
@@ -6315,6 +7177,71 @@ SELECT 1 AS found FROM quorate_cache WHERE space='~retention' AND key=?;
 -- retention notices
 SELECT key AS key,value AS value FROM quorate_cache WHERE space='~retention' AND expires+0>?;
 
+-- rows of jobs
+WITH v(x) AS (VALUES (CAST(? AS BIGINT)))
+SELECT CASE
+  WHEN name IS NULL
+    AND instr(event,'"start"')>0
+    AND CASE
+      WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
+      WHEN instr(q.event,'"start"')=0 THEN false
+      ELSE coalesce(
+        CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+      )
+    END
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            THEN q.seq<=CASE
+              WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+            END
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+    AND NOT coalesce(
+      (
+        SELECT CASE
+          WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+            THEN NOT (instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
+          ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+        END
+        FROM executions x
+        WHERE x.id=q.execution_id
+      ),
+        false
+    )
+    THEN 1
+  ELSE 0
+END AS is_open,
+  q.parked AS is_parked,
+  (
+    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
+    FROM quorate_labels l
+    WHERE l.execution_id=q.execution_id AND l.name NOT LIKE '.%'
+  ) AS labels,
+  seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
+  CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
+  attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
+  earlier_errors AS earlier_errors,was_due AS was_due
+FROM v CROSS JOIN quorate_inbox q
+WHERE q.seq=v.x;
+
+-- rows of jobs
+WITH v(x) AS (VALUES (substr(?,2)))
+SELECT e.id AS id,e.definition_id AS definition,e.quorate_list AS list,e.version AS version,e.quorate_moved AS moved,
+  e.data AS data,(SELECT j.data FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0) AS entry,
+  (
+    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
+    FROM quorate_labels l
+    WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels
+FROM v CROSS JOIN executions e
+WHERE e.id=v.x;
+
 -- schedule
 INSERT INTO timers(execution_id,path,fire_at) VALUES (?,?,?) ON CONFLICT(execution_id,path) DO UPDATE SET fire_at=excluded.fire_at;
 
@@ -6433,6 +7360,49 @@ INSERT INTO quorate_permits(definition_id,name,group_id,version,ledger,until)
 VALUES(?1,?2,?3,'',?4,?5)
 ON CONFLICT(definition_id,name,group_id) DO UPDATE
 SET ledger=excluded.ledger,until=excluded.until;
+
+-- shelves
+WITH RECURSIVE d(x) AS (
+  SELECT min(definition_id)
+  FROM executions
+  UNION ALL
+  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  s(y) AS (VALUES ('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),
+  k(y) AS (SELECT y FROM s UNION ALL SELECT y||'+' FROM s)
+SELECT d.x AS definition,k.y AS list,
+  (
+    SELECT CASE
+      WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0 OR instr(CAST(e.data AS TEXT),'"quorate_job":')>0 THEN 'job or run'
+      WHEN k.y IN ('RUNNING','RUNNING+') AND NOT instr(CAST(e.data AS TEXT),'"unstarted_at_version":')>0
+        OR k.y IN ('DONE','DONE+') AND NOT instr(CAST(e.data AS TEXT),'"quorate_reusable":')>0
+        THEN 'handlers'
+      ELSE 'any'
+    END
+    FROM executions e
+    WHERE e.definition_id=d.x AND e.quorate_list=k.y
+    ORDER BY e.quorate_moved DESC
+    LIMIT 1
+  ) AS sort
+FROM d CROSS JOIN k
+WHERE d.x<>'';
+
+-- sizes of jobs
+WITH v(x) AS (VALUES (CAST(? AS BIGINT)))
+SELECT q.seq AS seq,'' AS id,length(CAST(q.event AS BLOB)) AS size
+FROM v CROSS JOIN quorate_inbox q
+WHERE q.seq=v.x;
+
+-- sizes of jobs
+WITH v(x) AS (VALUES (substr(?,2)))
+SELECT e.quorate_moved AS moved,e.id AS id,
+  length(CAST(e.data AS BLOB))+coalesce(
+    (SELECT length(CAST(j.data AS BLOB)) FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0),0
+  ) AS size
+FROM v CROSS JOIN executions e
+WHERE e.id=v.x;
 
 -- spawn
 INSERT INTO spawns(parent_id,child_id,root_path,context) VALUES (?,?,?,?);

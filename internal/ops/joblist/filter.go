@@ -1,0 +1,91 @@
+package joblist
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/store"
+)
+
+// filter decides about each row that was read, however it was found.
+type filter struct {
+	Query
+	words []string
+}
+
+func newFilter(q Query) filter {
+	q.Search = strings.TrimSpace(q.Search)
+	return filter{Query: q, words: strings.Fields(q.Search)}
+}
+
+// isSearch reports whether most rows may be read in vain.
+func (f filter) isSearch() bool { return f.Prefix+f.Error+f.Search != "" || len(f.Labels) > 0 }
+
+// keeps also replaces the row's input by what may be shown of it.
+func (f filter) keeps(row *Row, labels []store.Label) bool {
+	lacks := func(l store.Label) bool { return !slices.Contains(labels, l) }
+	switch {
+	case f.State != "" && row.State != f.State:
+		return false
+	case !strings.HasPrefix(row.ID, f.Prefix), slices.ContainsFunc(f.Labels, lacks), !errortext.Contains(row.Error, f.Error):
+		return false
+	}
+	row.Input = f.shown(row)
+	if len(f.words) == 0 || hasLabel(labels, f.Search) { // a value may have several words
+		return true
+	}
+	texts := append([]string{row.ID, row.Definition, row.Error, readable(row.Input)}, row.EarlierErrors...)
+	text := strings.ToLower(strings.Join(texts, "\n"))
+	for _, word := range f.words {
+		if !strings.Contains(text, strings.ToLower(word)) && !hasLabel(labels, word) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasLabel takes no parts, by which one could spell out a label that is not shown.
+func hasLabel(labels []store.Label, text string) bool {
+	return slices.ContainsFunc(labels, func(l store.Label) bool { return text == l.Value || text == l.Name+"="+l.Value })
+}
+
+// shown gives Show an input in the form in which it gets that everywhere else.
+func (f filter) shown(row *Row) json.RawMessage {
+	if f.Show == nil || row.Input == nil {
+		return row.Input
+	}
+	data := string(row.Input)
+	if !row.IsRun {
+		packed, _ := record.Pack(row.Input) // it has come from an object
+		data = packed.Raw()
+	}
+	data = f.Show(row.Definition, data)
+	if data == "" {
+		return nil
+	}
+	if object, err := store.ParseObject(data); err == nil && !row.IsRun {
+		data = record.Unpack(object)
+	}
+	return json.RawMessage(data)
+}
+
+// readable adds to JSON the texts in it that have escapes, so that "R&D" finds "R\u0026D".
+func readable(data json.RawMessage) string {
+	text := string(data)
+	if !strings.Contains(text, `\`) {
+		return text
+	}
+	all := []string{text}
+	for tokens := json.NewDecoder(strings.NewReader(text)); ; {
+		token, err := tokens.Token()
+		if err != nil {
+			return strings.Join(all, "\n")
+		}
+		if s, isText := token.(string); isText {
+			all = append(all, s)
+		}
+	}
+}

@@ -1,0 +1,228 @@
+package joblist
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/postgres"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
+)
+
+type mail struct{ To, Fault string }
+
+const day = 24 * time.Hour
+
+// shop is a fleet with a job, a workflow and handlers.
+type shop struct {
+	*fleettest.Fleet
+	t *testing.T
+}
+
+func inShop(t *testing.T, test func(t *testing.T, s shop)) {
+	run := func(t *testing.T, f *fleettest.Fleet) {
+		send := func(ctx context.Context, m mail) (int, error) {
+			switch m.Fault {
+			case "park":
+				return 0, fleet.Permanent(errors.New("mailbox is full"))
+			case "retry":
+				return 0, errors.New("no route")
+			}
+			return 1, nil
+		}
+		fleet.Job(f.Fleet, "mail", func(ctx context.Context, m mail) (int, error) {
+			if err := fleet.Label(ctx, "domain", m.To[strings.Index(m.To, "@")+1:]); err != nil {
+				return 0, err
+			}
+			return send(ctx, m)
+		}, fleet.WithRetryPause(day))
+		fleet.Job(f.Fleet, "idle", send)
+		flow.Define(f.Fleet, "signup", func(r *flow.Run, m mail) (int, error) {
+			if _, err := flow.Do(r, "greet", func(ctx context.Context, _ string) (int, error) { return send(ctx, m) }, fleet.WithRetryPause(day)); err != nil || m.Fault != "sleep" {
+				return 0, err
+			}
+			return 0, flow.Sleep(r, "rest", 300*day)
+		})
+		fleet.On(fleet.Define[mail](f.Fleet, "cart"), fleet.Start, func(context.Context, *fleet.Step[mail], mail) error { return nil })
+		test(t, shop{f, t})
+	}
+	t.Run("sqlite", func(t *testing.T) { fleettest.Run(t, run) })
+	t.Run("postgres", func(t *testing.T) { fleettest.RunOn(t, postgres.Server(postgrestest.Schema(t)), run) })
+}
+
+// start sends a start, a second after the last.
+func (s shop) start(definition, id string, m mail, opts ...fleet.SendOption) {
+	s.Advance(time.Second)
+	s.Send(definition, id, fleet.Start, m, opts...)
+	s.Wait()
+	s.Waiting(id) // a failure that the test has seen does not fail it
+}
+
+func (s shop) do(err error) {
+	s.t.Helper()
+	if err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func (s shop) page(q Query) Page {
+	s.t.Helper()
+	page, err := Read(s.t.Context(), s.Fleet.Fleet, q)
+	s.do(err)
+	return page
+}
+
+// ids returns those of all pages.
+func (s shop) ids(q Query) (ids []string) {
+	s.t.Helper()
+	for {
+		page := s.page(q)
+		for _, row := range page.Rows {
+			ids = append(ids, row.ID)
+		}
+		if q.Cursor = page.Next; q.Cursor == "" {
+			return ids
+		}
+	}
+}
+
+func (s shop) wants(q Query, ids ...string) {
+	s.t.Helper()
+	if got := s.ids(q); !slices.Equal(got, ids) {
+		s.t.Errorf("%+v finds %q, not %q", q, got, ids)
+	}
+}
+
+func TestListsAndCountsAgree(t *testing.T) {
+	inShop(t, func(t *testing.T, s shop) {
+		s.do(s.Pause(t.Context(), "idle"))
+		s.start("mail", "done", mail{To: "ann@a.example"})
+		s.start("mail", "parked", mail{Fault: "park"})
+		s.start("signup", "run-done", mail{})
+		s.start("cart", "cart", mail{})
+		s.start("mail", "retrying", mail{Fault: "retry"})
+		s.start("signup", "run-retrying", mail{Fault: "retry"})
+		s.start("mail", "scheduled", mail{}, fleet.At(time.Now().Add(day)))
+		s.start("signup", "run-sleeping", mail{To: strings.Repeat("x", 2000), Fault: "sleep"})
+		s.start("idle", "overdue", mail{}, fleet.At(time.Now().Add(time.Second)))
+		s.start("idle", "queued", mail{})
+		s.start("signup", "run-suspended", mail{Fault: "sleep"})
+		s.do(s.Suspend(t.Context(), "run-suspended"))
+		s.Advance(time.Second)
+
+		for _, limit := range []int{1, 3, 0} {
+			s.wants(Query{Limit: limit}, "run-suspended", "queued", "overdue", "run-sleeping", "scheduled", "run-retrying", "retrying", "run-done", "parked", "done")
+		}
+		census, err := Count(t.Context(), s.Fleet.Fleet, "")
+		s.do(err)
+		for state, ids := range map[fleet.JobState][]string{
+			fleet.JobScheduled: {"scheduled"}, fleet.JobQueued: {"queued", "overdue"}, fleet.JobRunning: {"run-sleeping"},
+			fleet.JobRetrying: {"run-retrying", "retrying"}, fleet.JobParked: {"parked"}, Suspended: {"run-suspended"},
+			fleet.JobDone: {"run-done", "done"}, fleet.JobFailed: nil,
+		} {
+			s.wants(Query{State: state}, ids...)
+			if n := census.Sum()[state]; n != (store.Count{N: len(ids)}) {
+				t.Errorf("%v are counted as %s, and %d listed", n, state, len(ids))
+			}
+		}
+		s.wants(Query{Definition: "signup", State: fleet.JobRetrying}, "run-retrying")
+		for _, row := range s.page(Query{}).Rows {
+			if !strings.Contains(string(row.Input), `"To"`) {
+				t.Errorf("%s has the input %q", row.ID, row.Input)
+			}
+		}
+	})
+}
+
+func TestSearch(t *testing.T) {
+	inShop(t, func(t *testing.T, s shop) {
+		s.start("mail", "m/1", mail{To: "R&D@a.example"})
+		s.start("mail", "m/2", mail{To: "ann@b.example"})
+		s.start("mail", "m/2", mail{To: "bob@b.example", Fault: "park"})
+		s.start("signup", "s/1", mail{To: "ann@b.example", Fault: "retry"})
+
+		s.wants(Query{Search: "ANN@"}, "s/1", "m/2")
+		s.wants(Query{Search: "mail ann@"}, "m/2")
+		s.wants(Query{Search: "r&d"}, "m/1")
+		s.wants(Query{Search: "m/", Limit: 1}, "m/2", "m/2", "m/1")
+		s.wants(Query{Search: "is full"}, "m/2")
+		s.wants(Query{Search: "domain=a.example"}, "m/1")
+		s.wants(Query{Error: "Route"}, "s/1")
+		s.wants(Query{Prefix: "s/"}, "s/1")
+		s.wants(Query{Labels: []store.Label{{Name: "domain", Value: "b.example"}}, State: fleet.JobParked}, "m/2")
+
+		hideMails := func(definition, data string) string {
+			if definition == "mail" {
+				return ""
+			}
+			return data
+		}
+		s.wants(Query{Search: "ann@", Show: hideMails}, "s/1")
+		s.wants(Query{Search: "a.exam", Show: hideMails})
+		if row := s.page(Query{Prefix: "m/1", Show: hideMails}).Rows[0]; row.Input != nil {
+			t.Errorf("the input %s is shown", row.Input)
+		}
+	})
+}
+
+func TestSearchStopsAndGoesOn(t *testing.T) {
+	inShop(t, func(t *testing.T, s shop) {
+		s.start("mail", "old", mail{To: "ann@a.example"})
+		for i := range 12 {
+			s.start("mail", fmt.Sprint("new/", i), mail{To: "bob@b.example"})
+		}
+		page := s.page(Query{Search: "ann", MostRead: 5})
+		if age := time.Since(page.BackTo).Round(time.Second); len(page.Rows) > 0 || !page.Stopped || page.Read != 5 || age != 4*time.Second {
+			t.Errorf("it got back %v: %+v", age, page)
+		}
+		s.wants(Query{Search: "ann", MostRead: 5}, "old")
+		for _, byIndex := range []string{"ol", "domain=a.example"} {
+			if page := s.page(Query{Search: byIndex, MostRead: 5}); len(page.Rows) != 1 {
+				t.Errorf("%s does not find the old one at once: %+v", byIndex, page)
+			}
+			s.wants(Query{Search: byIndex, MostRead: 5}, "old")
+		}
+	})
+}
+
+func TestLargeInputsAreReadInParts(t *testing.T) {
+	inShop(t, func(t *testing.T, s shop) {
+		var ids []string
+		for i := range 7 {
+			ids = slices.Insert(ids, 0, fmt.Sprint(i))
+			s.start("mail", ids[0], mail{To: strings.Repeat("x", 900<<10) + "end"}, fleet.At(time.Now().Add(day)))
+		}
+		s.wants(Query{Search: "xend"}, ids...)
+	})
+}
+
+func TestBadQueries(t *testing.T) {
+	inShop(t, func(t *testing.T, s shop) {
+		for _, q := range []Query{{State: "busy"}, {Limit: -1}, {Cursor: "e30"}, {Search: "\x00"}, {Prefix: "\xff"}, {Error: strings.Repeat("x", maxText+1)}} {
+			_, err := Read(t.Context(), s.Fleet.Fleet, q)
+			testkit.WantErr(t, err, store.ErrInvalid)
+		}
+	})
+}
+
+func FuzzCursor(f *testing.F) {
+	f.Add(cursor{{Order: 7, ID: "a"}}.String())
+	f.Fuzz(func(t *testing.T, text string) {
+		c, err := parseCursor(text)
+		if err != nil {
+			return
+		}
+		if again, err := parseCursor(c.String()); err != nil || again != c {
+			t.Errorf("%v became %v: %v", c, again, err)
+		}
+	})
+}

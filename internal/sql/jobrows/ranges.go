@@ -1,0 +1,67 @@
+package jobrows
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// This file has the SQL for one list of all jobs and runs. Unlike the rest of the package, it does not take the events of
+// a definition for starts without a look.
+
+// Range is the events of one definition in one index, by their numbers.
+type Range struct {
+	from       source
+	definition string
+}
+
+// AllEvents returns the ranges that together have each event of a definition that is no timer.
+func AllEvents(definition string) []Range {
+	return []Range{{source{index: inboxrow.SQLPlain}, definition}, {source{index: inboxrow.SQLAside}, definition}}
+}
+
+// RangesOf returns those that have the jobs in a state, among others. They lack the queued jobs that were sent for later.
+func RangesOf(definition string, state State) (ranges []Range) {
+	for _, from := range sources {
+		if from.mayHave(state) && !from.byTime {
+			ranges = append(ranges, Range{from, definition})
+		}
+	}
+	return ranges
+}
+
+// Latest returns the query for the n highest numbers below one, which is 0 for the first.
+func (r Range) Latest(d engine.Dialect, below int64, n int) (sql string, args []engine.Value) {
+	b := &statement{dialect: d}
+	where, order := b.within(r.from, Place{Definition: r.definition, Seq: below}, true)
+	limit := b.bind(engine.Int(int64(n)))
+	return `SELECT q.seq AS seq FROM quorate_inbox q WHERE ` + where + ` ORDER BY ` + strings.Join(order, " DESC,") + ` DESC LIMIT ` + limit, b.args
+}
+
+// IsOpenStart is 1 for a row q of the inbox that stands for a job, or for a run that has not begun, and otherwise 0. No
+// index can serve it, so it leaves the plan to the other conditions.
+func IsOpenStart(d engine.Dialect) string {
+	return `CASE WHEN ` + isOpenStart(d) + ` THEN 1 ELSE 0 END`
+}
+
+// CountStarts returns the statements that count those rows of a definition, and what adds up their results.
+func CountStarts(d engine.Dialect, now time.Time, definition string) (stmts []engine.Statement, sum func([]engine.Result) Counts) {
+	for _, from := range sources {
+		b := newStatement(d, now)
+		rows := b.rows(from, Place{Definition: definition}, MostCounted+1, true)
+		state := `CASE WHEN r.state IS NULL THEN NULL WHEN (SELECT ` + IsOpenStart(d) + ` FROM quorate_inbox q WHERE q.seq=r.seq)=1 THEN r.state END`
+		sql := `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state FROM (` + rows + `) r LIMIT ` + strconv.Itoa(MostCounted+1) + `) s GROUP BY s.state`
+		stmts = append(stmts, engine.Statement{Name: "count starts", SQL: sql, Args: b.args})
+	}
+	return stmts, func(results []engine.Result) Counts {
+		counts := make(Counts)
+		for i, from := range sources {
+			counts.add(from, query.RowsOf(results[i]))
+		}
+		return counts
+	}
+}

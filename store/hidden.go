@@ -46,9 +46,9 @@ func (b bridge) Uncreate(ctx context.Context, x *Execution) (bool, error) {
 	return cleanup.Uncreate(ctx, b.s.tables(), victimOf(x))
 }
 
-// DecidedOn returns a copy of an entry that PrepareDropEntries removes only while its execution is stored as x, or is
+// DecidedOn returns a copy of an entry that PrepareDropEntries and PrepareReply remove only while its execution is stored as x, or is
 // not stored if x has no version. The write fails with [ErrConflict] if it may have left such an entry, and may have
-// removed others then. The copy is not for PrepareReply, whose reply would not depend on x.
+// removed others then.
 func (bridge) DecidedOn(e *InboxEntry, x *Execution) *InboxEntry {
 	if e.row().Execution != x.ID { // as when no parameter would find that execution
 		return e

@@ -23,27 +23,36 @@ type Basis struct {
 const anyVersion = -1
 
 const (
-	dropFrom = `WITH w(seq,id,fingerprint,version,token) AS (VALUES {(?,?,?,?,?)}) DELETE FROM quorate_inbox WHERE `
+	dropFrom = `WITH w(seq,id,fingerprint,version,token,call_id,expires) AS (VALUES {(?,?,?,?,?,?,?)}) DELETE FROM quorate_inbox WHERE `
 	isAsRead = `(w.version<0 OR w.version=coalesce((SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END` +
 		` FROM executions e WHERE e.id=w.id),0))`
+	// A call goes if its reply was stored. On PostgreSQL a second look at the execution could find another version than the
+	// reply's statement did, and leave a call to be handled that has been turned away.
+	isAnswered = `(SELECT 1 FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0=w.expires) IS NOT NULL`
+	mayGo      = `CASE WHEN w.call_id='' THEN ` + isAsRead + ` ELSE ` + isAnswered + ` END`
 )
 
 var (
-	dropSQLite   = NewText("drop", dropFrom+`seq IN (SELECT i.seq FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+` WHERE `+isAsRead+`)`)
-	dropPostgres = NewText("drop", dropFrom+`seq=ANY(ARRAY(SELECT w.seq FROM w WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq) AND `+isAsRead+`))`)
+	dropSQLite   = NewText("drop", dropFrom+`seq IN (SELECT i.seq FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND `+isSameEvent+` WHERE `+mayGo+`)`)
+	dropPostgres = NewText("drop", dropFrom+`seq=ANY(ARRAY(SELECT w.seq FROM w WHERE (SELECT `+isSameEventPostgres+` FROM quorate_inbox i WHERE i.seq=w.seq) AND `+mayGo+`))`)
 )
 
 func (p *Plan) addDrops(w *Write) {
 	for _, row := range w.Drops {
 		seq, id, fingerprint := engine.Int(row.Seq), engine.Text(row.Execution), engine.Text(row.Fingerprint)
-		if r := w.Reply; r != nil {
-			p.add(replyDropped, w, seq, id, fingerprint, engine.Text(r.Call), engine.Int(r.Expires), engine.Text(r.Data))
-		}
 		basis := Basis{Version: anyVersion}
 		if row.Basis != nil {
 			basis = *row.Basis
 		}
-		p.add(dropEvents, w, seq, id, fingerprint, engine.Int(basis.Version), engine.Text(basis.Token))
+		version, token := engine.Int(basis.Version), engine.Text(basis.Token)
+		var awaited Reply
+		if r := w.Reply; r != nil {
+			p.add(replyDropped, w, seq, id, fingerprint, version, token, engine.Text(r.Call), engine.Int(r.Expires), engine.Text(r.Data))
+			if row.Basis != nil {
+				awaited = *r
+			}
+		}
+		p.add(dropEvents, w, seq, id, fingerprint, version, token, engine.Text(awaited.Call), engine.Int(awaited.Expires))
 	}
 }
 

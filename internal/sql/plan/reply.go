@@ -15,7 +15,7 @@ const (
 	insertReplies = `INSERT INTO quorate_replies(execution_id,call_id,expires,data)`
 	selectReplies = insertReplies + ` SELECT w.id,w.call_id,w.expires,w.data FROM w WHERE `
 	keepReplies   = ` ON CONFLICT DO NOTHING`
-	dropReplies   = `WITH w(seq,id,fingerprint,call_id,expires,data) AS (VALUES {(?,?,?,?,?,?)}) ` + selectReplies
+	dropReplies   = `WITH w(seq,id,fingerprint,version,token,call_id,expires,data) AS (VALUES {(?,?,?,?,?,?,?,?)}) ` + selectReplies + isAsRead + ` AND `
 )
 
 var (

@@ -167,20 +167,23 @@ func (p *Process) Drop(ctx context.Context, events []*store.InboxEntry, answers 
 }
 
 // DropFor is Drop for events that take no effect because their execution is x. A read may be old, or come from a server
-// that is no longer the primary. So if x is not what is stored, events other than calls stay, and the error is a conflict.
+// that is no longer the primary. So if x is not what is stored, they stay without a reply, and the error is a conflict.
 func (p *Process) DropFor(ctx context.Context, x *store.Execution, events []*store.InboxEntry, answers []store.Reply) error {
 	decided := slices.Clone(events)
 	for i, e := range events {
-		if !record.IsCall(&e.Event) {
-			decided[i] = hidden.Of(p.Store.Sync()).DecidedOn(e, x)
-		}
+		decided[i] = hidden.Of(p.Store.Sync()).DecidedOn(e, x)
 	}
-	err := p.Drop(ctx, decided, answers)
+	return p.DropDecided(ctx, decided, answers)
+}
+
+// DropDecided is DropFor for events from the store's DecidedOn. Either all of them are parked, or none.
+func (p *Process) DropDecided(ctx context.Context, events []*store.InboxEntry, answers []store.Reply) error {
+	err := p.Drop(ctx, events, answers)
 	if !errors.Is(err, store.ErrConflict) {
 		return err
 	}
 	// The store cannot tell that from an event that was gone already, as after a request that was sent twice.
-	left, unread := p.Entries(ctx, Seqs(events), false)
+	left, unread := p.Entries(ctx, Seqs(events), events[0].Parked)
 	if len(left) == 0 {
 		return unread
 	}

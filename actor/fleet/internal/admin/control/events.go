@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
@@ -22,7 +23,11 @@ func (o Operator) Replay(ctx context.Context, seqs ...int64) error {
 		if err := o.tellOwners(ctx, waiting, func([]int64) record.Wake { return record.Wake{} }); err != nil {
 			return err
 		}
-		kept, err := o.dropObsolete(ctx, parked) // one that was parked since has had its attempt, and is not replayed unseen
+		var kept []int64
+		err := o.retryConflicts(ctx, func() (err error) {
+			kept, err = o.dropObsolete(ctx, parked) // one that was parked since has had its attempt, and is not replayed unseen
+			return err
+		})
 		if err != nil {
 			return err
 		}
@@ -35,12 +40,12 @@ func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry) (
 	var gone []*store.InboxEntry
 	for i, load := range o.loadAll(ctx, parked) {
 		e := &parked[i]
-		obsolete, err := o.isObsolete(ctx, load, e)
+		over, err := o.overRunOf(ctx, load, e)
 		switch {
 		case err != nil:
 			return nil, err
-		case obsolete:
-			gone = append(gone, e)
+		case over != nil:
+			gone = append(gone, hidden.Of(o.Store.Sync()).DecidedOn(e, over))
 		default:
 			kept = append(kept, e.Seq)
 		}
@@ -48,23 +53,29 @@ func (o Operator) dropObsolete(ctx context.Context, parked []store.InboxEntry) (
 	if len(gone) == 0 {
 		return kept, nil
 	}
+	if err := o.dropAsDiscarded(ctx, gone); err != nil {
+		return nil, err
+	}
 	o.Log.Warn("fleet: parked events are dropped instead of replayed, since they were cancelled or their runs have ended",
 		"count", len(gone), "definition", gone[0].DefinitionID, "execution", gone[0].ExecutionID)
-	return kept, o.dropAsDiscarded(ctx, gone)
+	return kept, nil
 }
 
-// isObsolete reports whether a parked event belongs to a run that is over. load is that of its execution.
-func (o Operator) isObsolete(ctx context.Context, load *actor.Future[*store.Execution], e *store.InboxEntry) (bool, error) {
+// overRunOf returns the execution of a parked event if the event belongs to a run that is over, and otherwise nil.
+func (o Operator) overRunOf(ctx context.Context, load *actor.Future[*store.Execution], e *store.InboxEntry) (*store.Execution, error) {
 	x, err := load.Await(ctx)
 	switch {
 	case errors.Is(err, store.ErrInvalidData), errors.Is(err, store.ErrInvalid):
-		return false, nil
+		return nil, nil
 	case errors.Is(err, store.ErrNotFound):
 		x = record.New(e.DefinitionID, e.ExecutionID)
 	case err != nil:
-		return false, err
+		return nil, err
 	}
-	return o.judgeLeftover(ctx, lifecycle.IsObsolete, x, e)
+	if isObsolete, err := o.judgeLeftover(ctx, lifecycle.IsObsolete, x, e); !isObsolete || err != nil {
+		return nil, err
+	}
+	return x, nil
 }
 
 // dropAsDiscarded removes events, and tells the callers among their senders.
@@ -75,7 +86,7 @@ func (o Operator) dropAsDiscarded(ctx context.Context, events []*store.InboxEntr
 			answers = append(answers, replies.CallDiscarded.To(&e.Event))
 		}
 	}
-	return o.Drop(ctx, events, answers)
+	return o.DropDecided(ctx, events, answers)
 }
 
 // Discard removes events.

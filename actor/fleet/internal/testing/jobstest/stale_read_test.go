@@ -2,7 +2,9 @@ package jobstest
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -10,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/wire"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -60,4 +63,83 @@ func TestAnOldReadDeletesNoEvent(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The same read would turn a call away as a stray.
+func TestAnOldReadRejectsNoCall(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		start := func(eng engine.Engine) (*fleet.Fleet, func()) {
+			f := open(t, eng)
+			d := fleet.Define[struct{}](f, "account", fleet.WithCreatedBy("open"))
+			fleet.On(d, "open", func(context.Context, *fleet.Step[struct{}], struct{}) error { return nil })
+			fleet.OnCall(d, "ask", func(_ context.Context, _ *fleet.Step[struct{}], n int) (int, error) { return n + 1, nil })
+			return f, run(t, f)
+		}
+		f, stop := start(eng)
+		_, err := f.Send(t.Context(), "account", "a", "open", struct{}{}).Await(t.Context())
+		must(t, err)
+		until(t, "it is open", func() bool { return count(t, f, "executions WHERE id='a'") == 1 })
+		stop()
+
+		var misled atomic.Bool
+		link := &wire.Wire{Engine: eng}
+		link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			results, err := send()
+			for i := range results {
+				if stmts[i].Name == "load" && slices.Contains(stmts[i].Args, engine.Text("a")) && !misled.Swap(true) {
+					results[i].Values = nil
+				}
+			}
+			return results, err
+		})
+		start(link)
+		ask := fleet.NewMethod[int, int](f, "account", "ask")
+		if got, err := ask.Call(t.Context(), "a", 1).Await(t.Context()); got != 2 || !misled.Load() {
+			t.Errorf("the reply is %d, %v; a read was old: %v", got, err, misled.Load())
+		}
+		if _, err := ask.Call(t.Context(), "nobody", 1).Await(t.Context()); err == nil || errors.Is(err, store.ErrOutcomeUnknown) {
+			t.Errorf("a call that is a stray: %v", err)
+		}
+		until(t, "the calls are gone", func() bool { return count(t, f, "quorate_inbox") == 0 })
+	})
+}
+
+// A replay drops a parked event whose run is over, which an old read may only pretend.
+func TestAReplayDropsNoEventOnAnOldRead(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		ctx, link := t.Context(), &wire.Wire{Engine: eng}
+		f := open(t, link)
+		fleet.On(fleet.Define[struct{}](f, "account", fleet.WithReuse()), "debit", func(_ context.Context, _ *fleet.Step[struct{}], in struct{ Fails bool }) error {
+			if in.Fails {
+				return fleet.Permanent(errors.New("declined"))
+			}
+			return nil
+		})
+		stop := run(t, f)
+		for _, fails := range []bool{false, true} {
+			_, err := f.Send(ctx, "account", "a", "debit", struct{ Fails bool }{fails}).Await(ctx)
+			must(t, err)
+		}
+		until(t, "it is parked", func() bool { return count(t, f, "quorate_inbox WHERE parked=1") == 1 })
+		stop()
+		in, err := f.Inspect(ctx, "a")
+		must(t, err)
+		must(t, f.Terminate(ctx, "a"))
+
+		var once sync.Once
+		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			if slices.ContainsFunc(stmts, func(st engine.Statement) bool { return st.Name == "drop" }) {
+				once.Do(func() {
+					if _, err := eng.Exec(ctx, []engine.Statement{{SQL: "DELETE FROM executions WHERE id='a'"}}); err != nil {
+						t.Error(err)
+					}
+				})
+			}
+			return send()
+		})
+		must(t, f.Replay(ctx, in.Waiting[0].Seq))
+		if count(t, f, "executions WHERE id='a'") != 0 || count(t, f, "quorate_inbox WHERE parked=0 AND CAST(event AS TEXT) LIKE '%debit%'") != 1 {
+			t.Error("the event was not replayed")
+		}
+	})
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/cenkalti/backoff/v4"
 	"golang.org/x/sync/singleflight"
 
+	failures "github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -34,6 +35,8 @@ type cluster struct {
 	stats *counters
 	log   *slog.Logger
 	limit *rateLimit // nil: none
+
+	fullness failures.Fullness
 
 	attemptTimeout time.Duration
 	maxResponse    int64

@@ -112,6 +112,7 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 		return nil
 	}
 	if err := e.send(ctx, &cl, stmts); err != nil {
+		e.c.fullness.Note(err)
 		return nil, err
 	}
 	return results, nil

@@ -1,6 +1,7 @@
 package client_test
 
 import (
+	"errors"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -79,6 +80,26 @@ func TestLeaderWithoutRoomForRowsIsAskedToStepDown(t *testing.T) {
 		}
 		if _, err := e.Exec(within(t, 5*time.Second), count("b")); err != nil {
 			t.Error(err)
+		}
+	})
+}
+
+// A write without rows may still fit, so its success must not hide what the others have met.
+func TestAFullDiskIsTheEnginesTrouble(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
+		full := c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute}, rqlitetest.ErrorUnapplied(noRoom))
+		_, err := e.Exec(t.Context(), count("a"))
+		wantKinds(t, err, engine.ErrNotApplied, engine.ErrFull)
+		full.Remove()
+		if _, err := e.Exec(within(t, time.Second), count("a")); err != nil {
+			t.Fatal(err)
+		}
+		if why := e.Trouble(); !errors.Is(why, engine.ErrFull) {
+			t.Errorf("the trouble is %v", why)
+		}
+		time.Sleep(11 * time.Second)
+		if why := e.Trouble(); why != nil {
+			t.Errorf("later it is %v", why)
 		}
 	})
 }

@@ -10,8 +10,12 @@ var _ engine.Troubled = (*Engine)(nil)
 
 // Trouble returns why no leader is known at the moment, or nil if one is. The
 // error matches [engine.ErrUnavailable], and [engine.ErrNoLeader] if the nodes
-// answered that there is none.
+// answered that there is none. For 10 seconds after [Engine.Exec] has failed with
+// [engine.ErrFull], it returns an error that matches that instead.
 func (e *Engine) Trouble() error {
+	if full := e.c.fullness.Trouble(); full != nil {
+		return full
+	}
 	f := e.c.latest.Load()
 	if f == nil || e.c.lead.current() != nil {
 		return nil

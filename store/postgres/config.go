@@ -95,6 +95,7 @@ func configure(target string, o *options) ([]*server, error) {
 			o.trustedOwners = append(o.trustedOwners, role)
 		}
 	}
+	o.putSchemaFirst(cfg.RuntimeParams)
 	login, local := splitSettings(cfg.RuntimeParams)
 	probing := keys.probing()
 	withoutFile, err := parseConfig(override(target, "passfile", ""))

@@ -126,6 +126,7 @@ func (m *model) servers(ctx context.Context, o *options) ([]*server, *failure) {
 		return &pgconn.DeadlineContextWatcherHandler{Conn: pg.Conn()}
 	}
 	adjust(cfg, keys)
+	o.putSchemaFirst(cfg.RuntimeParams)
 	atLogin, local := splitSettings(cfg.RuntimeParams)
 	secrets := secretsOf(cfg, &m.config.ConnConfig.Config)
 	var servers []*server

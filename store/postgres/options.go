@@ -24,6 +24,7 @@ type options struct {
 	retryTimeout  time.Duration
 	maxResponse   int64
 	unprepared    bool
+	schema        string
 	trustedOwners []string
 	password      func(ctx context.Context, addr, user string) (string, error)
 	tls           *tls.Config
@@ -42,6 +43,9 @@ func newOptions(opts []Option) (*options, error) {
 	o.fixedPool = o.maxConns != 0
 	if o.maxConns > 10_000 {
 		return nil, &engine.InvalidError{Field: "WithMaxConns", Reason: "is above 10,000"}
+	}
+	if len(o.schema) > maxSchemaName || strings.ContainsRune(o.schema, 0) {
+		return nil, &engine.InvalidError{Field: "WithSchema", Reason: "is longer than 63 bytes, or has a NUL"}
 	}
 	for _, name := range o.sessionSettings {
 		isCustom := settingName.MatchString(name) && strings.Contains(name, ".")
@@ -105,6 +109,14 @@ func WithSessionSettings(names ...string) Option {
 		o.namesSettings = true
 	}
 }
+
+// WithSchema names the schema of Quorate's tables, without quotes. The engine's connections have it in front of their
+// search_path, so the application's own need not have it. Behind it comes the path of the connection string or of
+// AfterConnect, or else "$user",public: not that of ALTER ROLE or ALTER DATABASE.
+//
+// Opening fails with [engine.ErrSchema] if the schema does not exist or the role may not use it, and if the path
+// leads to Quorate's tables in another schema.
+func WithSchema(name string) Option { return func(o *options) { o.schema = name } }
 
 // WithTrustedOwners names roles whose tables and functions may be used, beside those
 // that the package's documentation lists: for example the role of another service that

@@ -82,6 +82,11 @@ func (s *server) setUp(ctx context.Context, c *conn, pooled bool, o *options) er
 	if err != nil {
 		return err
 	}
+	if changed && !pooled { // behind a pooler each transaction sets the path
+		if err := o.keepSchemaFirst(ctx, c); err != nil {
+			return err
+		}
+	}
 	if err := s.check(ctx, c, pooled, o); err != nil {
 		return err
 	}
@@ -112,6 +117,9 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 	if pooled {
 		setup = append(setup, setLocal(s.local)...)
 	}
+	if o.schema != "" {
+		setup = append(setup, askSchemas)
+	}
 	j := &job{stmts: append(setup, o.inspection()...), lost: engine.NotApplied, unprepared: true}
 	j.stmts = slices.Insert(j.stmts, len(j.stmts)-1, sessionOrigin, setPlanner) // under the inspection's search_path
 	for _, st := range j.stmts {
@@ -136,6 +144,11 @@ func (s *server) check(ctx context.Context, c *conn, pooled bool, o *options) er
 		return errStandby
 	case session == engine.Text("shared") && !pooled:
 		return errSettingsIgnored
+	}
+	if o.schema != "" {
+		if err := o.judgeSchemas(results[len(setup)-1]); err != nil {
+			return err
+		}
 	}
 	return c.judge(results)
 }

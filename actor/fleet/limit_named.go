@@ -19,7 +19,8 @@ import (
 // group, or if group is "" for all that have none of their own, and they outlast restarts and deployments until
 // [Fleet.ResetLimit]. Lowering a limit interrupts no handler.
 //
-// to has a Running, a Rate with its Per and Burst, or both; the bound that it leaves out stays as it is. A change is
+// to has a Running, a Rate with its Per and Burst, or both; the bound that it leaves out stays as it is. Per is a second
+// by default, whatever the program's limit has; a warning tells if those differ. A change is
 // recorded in the audit log. The error matches [store.ErrInvalid] if the limit lacks that bound or has no groups, and
 // if neither this process nor a worker of the last week has a limit of that name. The call is safe to repeat.
 //
@@ -62,6 +63,7 @@ func (f *Fleet) setLimit(ctx context.Context, name, group string, to Limit) (cha
 	if err := checkSetting(name, group, to, standing.Program); err != nil {
 		return false, err
 	}
+	f.warnOfOtherUnit(name, to, standing.Program)
 	n := to.numbers()
 	settings := make(map[string]record.LimitNumbers)
 	running := record.LimitNumbers{Running: n.Running}
@@ -84,6 +86,16 @@ func (f *Fleet) setLimit(ctx context.Context, name, group string, to Limit) (cha
 		return true, fmt.Errorf("set the limit %q: %w", name, err)
 	}
 	return true, nil
+}
+
+// warnOfOtherUnit reports a rate that counts by the second only because it names no unit.
+func (f *Fleet) warnOfOtherUnit(name string, to Limit, program record.LimitNumbers) {
+	lacksUnit := to.Rate > 0 && to.Per == 0
+	if lacksUnit && program.Per != time.Second && f.options.news.IsNews("unit of "+name) {
+		f.options.log.Warn("fleet: a rate without a unit is set per second, but the program gives this limit another unit; "+
+			"name the one that you mean, in Limit.Per or as in rate=100/m",
+			"limit", name, "set", fmt.Sprint(to.Rate, "/", time.Second), "program", fmt.Sprint(program.Rate, "/", program.Per))
+	}
 }
 
 // checkSetting refuses numbers that would have no effect on a limit that the program has.

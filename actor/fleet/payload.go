@@ -45,7 +45,7 @@ func missesRequiredField[T any](o store.Object) bool {
 }
 
 // payloadReader returns what decodes the events of one handler. One with a state or with optional fields may not
-// need their data, so it only warns if all of that is lost.
+// need their data, so it only warns if all of that is lost. Any handler warns if a part seems to be.
 func payloadReader[T, S any](d *Definition[S], read func(store.Object, any) error) func(e *store.Event, v *T) error {
 	var warned firstTimes
 	return func(e *store.Event, v *T) error {
@@ -54,6 +54,11 @@ func payloadReader[T, S any](d *Definition[S], read func(store.Object, any) erro
 		}
 		lost := record.ErrIfAllLost(e.Data, v)
 		if lost == nil {
+			unfilled := statejson.CheckFilled(record.Unpack(e.Data), v)
+			if unfilled != nil && warned.isFirst(unfilled.Error()) {
+				d.f.options.log.Warn("fleet: a field gets nothing of an event's data, which has an unknown key; "+
+					"give the field that key as its json tag, or the option omitzero if it may be missing", "definition", d.d.name, "kind", e.Kind, "error", unfilled)
+			}
 			return nil
 		}
 		if d.d.job && missesRequiredField[T](e.Data) {

@@ -52,9 +52,9 @@ func (c *call) warnings() *slog.Logger {
 func (c *call) openSource(source engine.Source) (err error) {
 	quiet := slog.New(slog.DiscardHandler)
 	log := quiet
-	// The fleet warns if a second try may meet work that was compensated, or if a suspension replaces a record.
-	mayRestartOrSuspend := c.name == "restart" || c.name == "suspend" || c.name == "serve"
-	if mayRestartOrSuspend {
+	// The fleet warns if a second try may meet work that was compensated, if a suspension replaces a record, or if a rate lacks its unit.
+	mayWarn := c.name == "restart" || c.name == "suspend" || c.name == "set-limit" || c.name == "serve"
+	if mayWarn {
 		log = c.warnings()
 	}
 	c.Fleet, err = fleet.Open(c, source, fleet.WithLogger(log),

@@ -116,7 +116,7 @@ func (s *Service) SetPlan(ctx context.Context, customer, plan string) error {
 	if !isPaid {
 		return s.f.ResetLimit(ctx, "deliveries", customer)
 	}
-	return s.f.SetLimit(ctx, "deliveries", customer, fleet.Limit{Rate: rate})
+	return s.f.SetLimit(ctx, "deliveries", customer, fleet.Limit{Rate: rate, Per: time.Second})
 }
 
 // SetURL registers or corrects an endpoint, and tries at once what has failed at the old one.

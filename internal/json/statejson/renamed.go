@@ -32,9 +32,7 @@ func CheckKnown(text string, t reflect.Type) error {
 		return nil
 	}
 	c := compareFields(text, p, nil)
-	c.absent = slices.DeleteFunc(c.absent, func(f *jsontype.Field) bool {
-		return f.Type.Kind() == reflect.Pointer || f.Type.Kind() == reflect.Interface
-	})
+	c.absent = slices.DeleteFunc(c.absent, mayBeNil)
 	if c.checkSuits(t) == nil {
 		return nil
 	}

@@ -51,11 +51,11 @@ func parsePositive(text string) (int, error) {
 	return n, nil
 }
 
-// parseStarts reads 10, 10/s, 100/m or 5/30s.
+// parseStarts reads 10, 10/s, 100/m or 5/30s. per is 0 if the text has no unit.
 func parseStarts(text string) (rate int, per time.Duration, err error) {
 	number, unit, hasUnit := strings.Cut(text, "/")
 	if rate, err = parsePositive(number); err != nil || !hasUnit {
-		return rate, time.Second, err
+		return rate, 0, err
 	}
 	if strings.IndexFunc(unit, unicode.IsLetter) == 0 {
 		unit = "1" + unit

@@ -12,7 +12,7 @@ func TestParseLimit(t *testing.T) {
 	for text, want := range map[string]string{
 		"running=5":                    "5 0 0s 0",
 		" Rate=100/m,  running=2 ":     "2 100 1m0s 0",
-		"rate=10":                      "0 10 1s 0",
+		"rate=10":                      "0 10 0s 0",
 		"rate=5/30s burst=3":           "0 5 30s 3",
 		"rate=1000/day":                "0 1000 24h0m0s 0",
 		"":                             "",

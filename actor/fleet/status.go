@@ -150,6 +150,9 @@ type Inspection struct {
 	// handled, and then those that were parked. Messages that it has published and that are not
 	// delivered are among them: their definition is the publisher's.
 	Waiting []store.InboxEntry
+	// MoreWaiting tells that there may be others: Waiting has 1,000 at most of the parked events, of those that were
+	// sent for later, and of the rest.
+	MoreWaiting bool `json:",omitempty"`
 	// Children are its children, with theirs that have begun: up to a hundred in all. Those that
 	// have not begun are pending.
 	Children []Relative
@@ -246,7 +249,14 @@ func (f *Fleet) Inspect(ctx context.Context, id string) (*Inspection, error) {
 	} else if run != nil {
 		in.Journal, parked = run.journal(inspectedEntries), replies.DescribeParked(ctx, f.store.Sync(), x, run.entries)
 	}
-	in.Why = in.why(waits, limits, run) + describeAttemptsLeft(x) + parked + describeSchedules(x) + describeVersion(x)
+	obstacle, err := f.describeObstacle(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	in.Why = in.why(waits, limits, run) + obstacle + describeAttemptsLeft(x) + parked + describeSchedules(x) + describeVersion(x)
+	if in.MoreWaiting = mayBeCut(in.Waiting); in.MoreWaiting {
+		in.Why += " More events may wait: 1,000 at most are listed of the due, the delayed and the parked ones."
+	}
 	return in, nil
 }
 

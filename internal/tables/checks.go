@@ -55,14 +55,19 @@ func Checks(ctx context.Context, eng engine.Engine) ([]Check, migration.Surround
 	if err != nil {
 		return nil, migration.Surroundings{}, err
 	}
+	ofTimers, err := timerCheck(ctx, eng)
+	if err != nil {
+		return nil, migration.Surroundings{}, err
+	}
+	common := append(slices.Clip(checks), ofTimers)
 	around, err := migration.LookAround(ctx, eng)
 	switch {
 	case eng.Traits().Dialect == engine.PostgreSQL:
-		return slices.Concat(checks, ofSequences, rightChecks, surroundingChecks(around)), around, err
+		return slices.Concat(common, ofSequences, rightChecks, surroundingChecks(around)), around, err
 	case nature.IsEmbedded(eng.Traits()):
-		return slices.Concat(checks, fileChecks), around, err
+		return slices.Concat(common, fileChecks), around, err
 	}
-	return checks, around, err
+	return common, around, err
 }
 
 // checks are the rules of every database. They have no joins, which PostgreSQL makes quadratic if it takes a table for small.

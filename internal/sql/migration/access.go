@@ -69,7 +69,7 @@ const (
 	AdviceOnOutsiders = "Quorate's tables keep them out, but they can read all jobs or start any. Unless that is meant, run as the owner:" +
 		" REVOKE ALL ON quorate_jobs,quorate_demand FROM the_role; REVOKE ALL ON FUNCTION quorate_send FROM the_role"
 	AdviceOnSchemas = "processes that use those tables do not see the work in these." +
-		" Give all processes of a fleet a search_path that has their schema, and no other with Quorate's tables"
+		" Give all processes of a fleet postgres.WithSchema, or a search_path that has their schema, and no other with Quorate's tables"
 )
 
 var sqlSurroundings = `SELECT 'sender' AS kind,g.role AS name FROM ` + grantsOn("quorate_send", "quorate_inbox") + ` WHERE g.privilege IN ('EXECUTE','INSERT')` +

@@ -56,6 +56,7 @@ func commits() []bound {
 			is("SELECT sqlite_master", 300, 0, "the schema").only(onSQLite, onRqlite),
 			is("statistics", 5000, 3000, "the schema, and some samples of each index").only(onSQLite, onRqlite),
 			is("SELECT pg_class", 0, 0, "the schema").only(onPostgres),
+			is("blocker", few, 0, "its keys, and the server's sessions").only(onPostgres),
 			is("surroundings", 0, 0, "the catalog, for who may use the tables").only(onPostgres),
 			is("SELECT pg_attribute", 0, 0, "the schema").only(onPostgres),
 			is("SELECT", 0, 0, "no table").rare(),

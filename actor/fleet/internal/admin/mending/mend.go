@@ -67,6 +67,9 @@ func Mend(m Mender, ctx context.Context, s *Subject) Plan {
 	case s.x != nil && s.x.Status.Finished():
 		return refuse("it has ended")
 	case s.run != nil:
+		if p, isLost := m.restoreTimer(ctx, s); isLost {
+			return p
+		}
 		if why := lookup.ParkedChild(ctx, m.Store.Sync(), s.x); why != "" {
 			return refuse("mend its child instead: " + why)
 		}

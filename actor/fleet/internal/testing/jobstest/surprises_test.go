@@ -1,0 +1,151 @@
+package jobstest
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+)
+
+func openWithLog(t *testing.T, eng engine.Engine) (*fleet.Fleet, *testkit.Buffer) {
+	log := new(testkit.Buffer)
+	return open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(log, nil)))), log
+}
+
+func TestAFieldThatGetsNothingBesideAnUnknownKeyIsReported(t *testing.T) {
+	type Customer struct{ CustomerID int64 }
+	type order struct {
+		ID int64
+		Customer
+		Note *string
+	}
+	for payload, warnings := range map[string]int{
+		`{"id":1,"customer_id":7}`:             1,
+		`{"id":1,"customerid":7,"region":3}`:   0,
+		`{"id":1,"customerid":0,"region":3}`:   0,
+		`{"id":1}`:                             0,
+		`{"id":1,"customerid":7,"remark":"a"}`: 0,
+	} {
+		inMemory(t, func(t *testing.T, eng engine.Engine) {
+			f, log := openWithLog(t, eng)
+			fleet.Job(f, "ship", func(context.Context, order) (int, error) { return 0, nil })
+			run(t, f)
+			for _, id := range []string{"a", "b"} {
+				enqueue(t, t.Context(), fleet.NewMethod[json.RawMessage, int](f, "ship", fleet.Start), id, json.RawMessage(payload))
+			}
+			until(t, "both are done", func() bool { return count(t, f, "executions WHERE quorate_list='DONE'") == 2 })
+			if strings.Count(log.String(), "WARN") != warnings || strings.Count(log.String(), "has customer_id but no CustomerID") != warnings {
+				t.Errorf("%s: %s", payload, log)
+			}
+		})
+	}
+}
+
+func TestARateWithoutItsUnitIsReported(t *testing.T) {
+	for _, c := range []struct {
+		program, set time.Duration
+		warnings     int
+	}{{time.Minute, 0, 1}, {time.Minute, time.Second, 0}, {time.Minute, time.Minute, 0}, {0, 0, 0}} {
+		inMemory(t, func(t *testing.T, eng engine.Engine) {
+			f, log := openWithLog(t, eng)
+			fleet.Job(f, "mail", func(context.Context, int) (int, error) { return 0, nil }, fleet.WithLimit(fleet.Limit{Name: "mails", Rate: 60, Per: c.program}))
+			for rate := range 2 {
+				must(t, f.SetLimit(t.Context(), "mails", "", fleet.Limit{Rate: 120 + rate, Per: c.set}))
+			}
+			if strings.Count(log.String(), "WARN") != c.warnings || strings.Count(log.String(), "set=120/1s program=60/1m0s") != c.warnings {
+				t.Errorf("%+v: %s", c, log)
+			}
+		})
+	}
+}
+
+func TestInspectSaysThatItListsOnlySomeEvents(t *testing.T) {
+	for _, c := range []struct {
+		due, delayed int
+		isCut        bool
+	}{{1234, 0, true}, {0, 1001, true}, {600, 600, false}} {
+		inMemory(t, func(t *testing.T, eng engine.Engine) {
+			f := open(t, eng)
+			var sends []*actor.DoneFuture
+			for i := range c.due + c.delayed {
+				var opts []fleet.SendOption
+				if i >= c.due {
+					opts = append(opts, fleet.At(time.Now().Add(time.Hour)))
+				}
+				sends = append(sends, f.Send(t.Context(), "account", "a", "debit", struct{}{}, opts...))
+			}
+			for _, sent := range sends {
+				_, err := sent.Await(t.Context())
+				must(t, err)
+			}
+			in, err := f.Inspect(t.Context(), "a")
+			must(t, err)
+			if strings.Contains(in.Why, "1,000") != c.isCut || in.MoreWaiting != c.isCut {
+				t.Errorf("%+v: %d are listed: %s", c, len(in.Waiting), in.Why)
+			}
+		})
+	}
+}
+
+func TestARunWhoseTimerIsGoneIsFoundAndMended(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		ctx, f := t.Context(), open(t, eng)
+		flow.Define(f, "nap", func(r *flow.Run, _ int) (int, error) { return 0, flow.Sleep(r, "night", time.Minute) })
+		stop := run(t, f)
+		for _, id := range []string{"lost", "sound"} {
+			enqueue(t, ctx, fleet.NewMethod[int, int](f, "nap", fleet.Start), id, 1)
+		}
+		until(t, "both sleep", func() bool { return count(t, f, "quorate_inbox WHERE name IS NOT NULL") == 2 })
+		stop()
+		complaints := func() (all string) {
+			checks, _, err := tables.Checks(ctx, eng)
+			must(t, err)
+			for _, k := range checks {
+				n, err := k.Exceptions(ctx, eng)
+				must(t, err)
+				if n > 0 && !k.Harmless {
+					all += k.Cause
+				}
+			}
+			return all
+		}
+		if got := complaints(); got != "" {
+			t.Fatal(got)
+		}
+		_, err := eng.Exec(ctx, []engine.Statement{{SQL: "DELETE FROM quorate_inbox WHERE execution_id='lost'"}})
+		must(t, err)
+
+		if got := complaints(); !strings.Contains(got, `"lost"`) || strings.Contains(got, "sound") {
+			t.Errorf("the check says: %s", got)
+		}
+		for id, isLost := range map[string]bool{"lost": true, "sound": false} {
+			in, err := f.Inspect(ctx, id)
+			must(t, err)
+			if strings.Contains(in.Why, "timer is gone") != isLost {
+				t.Errorf("%s: %s", id, in.Why)
+			}
+			if err := f.Do(ctx, fleet.ActionMend, store.Summary{ID: id, DefinitionID: "nap"}); (err == nil) != isLost {
+				t.Fatalf("mend %s: %v", id, err)
+			}
+		}
+		began := time.Now()
+		again := open(t, eng)
+		flow.Define(again, "nap", func(r *flow.Run, _ int) (int, error) { return 0, flow.Sleep(r, "night", time.Minute) })
+		run(t, again)
+		until(t, "it wakes", func() bool { return count(t, f, "executions WHERE id='lost' AND quorate_list='DONE'") == 1 })
+		if slept := time.Since(began); slept < 30*time.Second {
+			t.Errorf("the mend has cut its sleep to %v", slept)
+		}
+	})
+}

@@ -2375,6 +2375,32 @@ FROM (
 ) q
 WHERE id=?4;
 
+-- blocker
+SELECT pid::bigint,concat_ws(', ',usename,nullif(application_name,''),host(client_addr),state),
+  coalesce(extract(epoch FROM age),0)::bigint
+FROM (SELECT *,statement_timestamp()-xact_start AS age FROM pg_stat_activity) a
+WHERE coalesce(age>interval '1 second',true)
+  AND backend_xid=ANY(ARRAY(SELECT xmax FROM quorate_inbox WHERE seq=?1 UNION ALL SELECT xmax FROM executions WHERE id=?2))
+ORDER BY age DESC NULLS LAST
+LIMIT 1;
+
+-- blocker
+SELECT pid::bigint,concat_ws(', ',usename,nullif(application_name,''),host(client_addr),state),
+  coalesce(extract(epoch FROM age),0)::bigint
+FROM (SELECT *,statement_timestamp()-xact_start AS age FROM pg_stat_activity) a
+WHERE coalesce(age>interval '1 second',true)
+  AND pid=ANY(
+    ARRAY(
+      SELECT unnest(pg_blocking_pids(l.pid))
+      FROM pg_locks l
+      WHERE l.mode='RowExclusiveLock'
+        AND l.database=(SELECT oid FROM pg_database WHERE datname=current_database())
+        AND l.relation IN ('executions'::regclass,'quorate_inbox'::regclass)
+    )
+  )
+ORDER BY age DESC NULLS LAST
+LIMIT 1;
+
 -- cancel
 WITH w(id,token,path) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
 DELETE
@@ -2465,6 +2491,22 @@ SELECT count(*) AS n FROM timers t WHERE (SELECT 1 FROM executions e WHERE e.id=
 
 -- check
 SELECT count(*) AS n WHERE NOT has_sequence_privilege('public',to_regclass('quorate_send_calls'),'SELECT');
+
+-- check
+SELECT id AS id,count(*) OVER () AS n
+FROM (
+  SELECT CAST(id AS TEXT) AS id
+  FROM executions
+  WHERE CASE
+    WHEN quorate_list IN ('RUNNING','RUNNING+') AND CAST(data AS TEXT) LIKE '%"wake"%'
+      THEN quorate_json(quorate_json(quorate_json(CAST(data AS TEXT),'history'),'quorate_workflow'),'wake')
+  END IS NOT NULL EXCEPT
+  SELECT CAST(execution_id AS TEXT)
+  FROM quorate_inbox
+  WHERE parked=0 AND (name='workflow' OR due<=2 OR attempts>0)
+) q
+ORDER BY id
+LIMIT 100;
 
 -- check
 WITH w(id,token) AS (VALUES (?,?))
@@ -4162,7 +4204,9 @@ WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND t.fire_at=ANY(ARRAY[
 SELECT definition AS definition,executions AS executions FROM quorate_demand;
 
 -- drop
-WITH w(seq,id,fingerprint,version,token) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?))
+WITH w(seq,id,fingerprint,version,token,call_id,expires) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
 DELETE
 FROM quorate_inbox
 WHERE seq=ANY(
@@ -4170,22 +4214,28 @@ WHERE seq=ANY(
     SELECT w.seq
     FROM w
     WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq)
-      AND (
-        w.version<0
-          OR w.version=coalesce(
-            (
-              SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END
-              FROM executions e
-              WHERE e.id=w.id
-            ),
-              0
+      AND CASE
+        WHEN w.call_id=''
+          THEN (
+            w.version<0
+              OR w.version=coalesce(
+                (
+                  SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END
+                  FROM executions e
+                  WHERE e.id=w.id
+                ),
+                  0
+              )
           )
-      )
+        ELSE (
+          SELECT 1 FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0=w.expires
+        ) IS NOT NULL
+      END
   )
 );
 
 -- drop
-WITH w(seq,id,fingerprint,version,token) AS (VALUES (?,?,?,?,?))
+WITH w(seq,id,fingerprint,version,token,call_id,expires) AS (VALUES (?,?,?,?,?,?,?))
 DELETE
 FROM quorate_inbox
 WHERE seq=ANY(
@@ -4193,17 +4243,23 @@ WHERE seq=ANY(
     SELECT w.seq
     FROM w
     WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq)
-      AND (
-        w.version<0
-          OR w.version=coalesce(
-            (
-              SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END
-              FROM executions e
-              WHERE e.id=w.id
-            ),
-              0
+      AND CASE
+        WHEN w.call_id=''
+          THEN (
+            w.version<0
+              OR w.version=coalesce(
+                (
+                  SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END
+                  FROM executions e
+                  WHERE e.id=w.id
+                ),
+                  0
+              )
           )
-      )
+        ELSE (
+          SELECT 1 FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0=w.expires
+        ) IS NOT NULL
+      END
   )
 );
 
@@ -7819,19 +7875,39 @@ WHERE true
 ON CONFLICT DO NOTHING;
 
 -- reply
-WITH w(seq,id,fingerprint,call_id,expires,data) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?))
+WITH w(seq,id,fingerprint,version,token,call_id,expires,data) AS (
+  SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?)
+)
 INSERT INTO quorate_replies(execution_id,call_id,expires,data)
 SELECT w.id,w.call_id,w.expires,w.data
 FROM w
-WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)
+WHERE (
+  w.version<0
+    OR w.version=coalesce(
+      (
+        SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END FROM executions e WHERE e.id=w.id
+      ),
+        0
+    )
+)
+  AND (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)
 ON CONFLICT DO NOTHING;
 
 -- reply
-WITH w(seq,id,fingerprint,call_id,expires,data) AS (VALUES (?,?,?,?,?,?))
+WITH w(seq,id,fingerprint,version,token,call_id,expires,data) AS (VALUES (?,?,?,?,?,?,?,?))
 INSERT INTO quorate_replies(execution_id,call_id,expires,data)
 SELECT w.id,w.call_id,w.expires,w.data
 FROM w
-WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)
+WHERE (
+  w.version<0
+    OR w.version=coalesce(
+      (
+        SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END FROM executions e WHERE e.id=w.id
+      ),
+        0
+    )
+)
+  AND (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)
 ON CONFLICT DO NOTHING;
 
 -- retention notice

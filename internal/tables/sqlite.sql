@@ -2140,6 +2140,9 @@ LIMIT ?;
 INSERT INTO quorate_lost(id) SELECT NULL WHERE changes()<>?1;
 
 -- check
+SELECT 0;
+
+-- check
 SELECT count(*) AS n
 FROM (SELECT 1 AS one FROM quorate_inbox WHERE name IS NOT NULL AND parked=0 GROUP BY execution_id,name HAVING count(*)>1) q;
 
@@ -2162,6 +2165,22 @@ SELECT count(*) AS n FROM quorate_labels l WHERE (SELECT 1 FROM executions e WHE
 
 -- check
 SELECT count(*) AS n FROM timers t WHERE (SELECT 1 FROM executions e WHERE e.id=t.execution_id LIMIT 1) IS NULL;
+
+-- check
+SELECT id AS id,count(*) OVER () AS n
+FROM (
+  SELECT CAST(id AS TEXT) AS id
+  FROM executions
+  WHERE CASE
+    WHEN quorate_list IN ('RUNNING','RUNNING+') AND CAST(data AS TEXT) LIKE '%"wake"%'
+      THEN CASE WHEN json_valid(CAST(data AS TEXT)) THEN json_extract(CAST(data AS TEXT),'$.history.quorate_workflow.wake') END
+  END IS NOT NULL EXCEPT
+  SELECT CAST(execution_id AS TEXT)
+  FROM quorate_inbox
+  WHERE parked=0 AND (name='workflow' OR due<=2 OR attempts>0)
+) q
+ORDER BY id
+LIMIT 100;
 
 -- check
 WITH w(id) AS (VALUES (?))
@@ -3682,23 +3701,27 @@ DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES (?,?,?));
 SELECT definition AS definition,executions AS executions FROM quorate_demand;
 
 -- drop
-WITH w(seq,id,fingerprint,version,token) AS (VALUES (?,?,?,?,?))
+WITH w(seq,id,fingerprint,version,token,call_id,expires) AS (VALUES (?,?,?,?,?,?,?))
 DELETE
 FROM quorate_inbox
 WHERE seq IN (
   SELECT i.seq
   FROM w CROSS JOIN quorate_inbox i ON i.seq=w.seq AND w.id IN ('',CAST(execution_id AS TEXT)) AND instr(event,w.fingerprint)>0
-  WHERE (
-    w.version<0
-      OR w.version=coalesce(
-        (
-          SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END
-          FROM executions e
-          WHERE e.id=w.id
-        ),
-          0
+  WHERE CASE
+    WHEN w.call_id=''
+      THEN (
+        w.version<0
+          OR w.version=coalesce(
+            (
+              SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END
+              FROM executions e
+              WHERE e.id=w.id
+            ),
+              0
+          )
       )
-  )
+    ELSE (SELECT 1 FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0=w.expires) IS NOT NULL
+  END
 );
 
 -- due events
@@ -7158,11 +7181,20 @@ WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
 ON CONFLICT DO NOTHING;
 
 -- reply
-WITH w(seq,id,fingerprint,call_id,expires,data) AS (VALUES (?,?,?,?,?,?))
+WITH w(seq,id,fingerprint,version,token,call_id,expires,data) AS (VALUES (?,?,?,?,?,?,?,?))
 INSERT INTO quorate_replies(execution_id,call_id,expires,data)
 SELECT w.id,w.call_id,w.expires,w.data
 FROM w
-WHERE (SELECT w.id IN ('',CAST(execution_id AS TEXT)) AND instr(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq)
+WHERE (
+  w.version<0
+    OR w.version=coalesce(
+      (
+        SELECT CASE WHEN w.token IN ('',CAST(e.commit_token AS TEXT)) THEN e.version ELSE -1 END FROM executions e WHERE e.id=w.id
+      ),
+        0
+    )
+)
+  AND (SELECT w.id IN ('',CAST(execution_id AS TEXT)) AND instr(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq)
 ON CONFLICT DO NOTHING;
 
 -- retention notice

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/internal/base/nature"
-	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -20,13 +20,12 @@ import (
 // that is suspended, and no note vouches for a handler that runs.
 func (s *Store) isFree() string {
 	const (
-		isVouchedFor = `substr(q.error,length(q.error)-` + inboxrow.UntilOffset + `) BETWEEN ?2 AND '` + inboxrow.UntilNever + `'`
-		isSuspended  = `EXISTS(SELECT 1 FROM executions e WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+'))`
+		isSuspended = `EXISTS(SELECT 1 FROM executions e WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+'))`
 		// Events that are due at the times 1 and 2 go before a retrying one. If that one is late, it says so itself.
 		isBehindRetry = `q.retry_at=0 AND q.due NOT IN (1,2) AND EXISTS(SELECT 1 FROM quorate_inbox h WHERE h.execution_id=q.execution_id AND ` +
 			isTried + ` AND h.definition_id||''=q.definition_id LIMIT 1 OFFSET 0)`
 	)
-	condition := `q.retry_at<=?1 AND (q.error IS NULL OR NOT ` + isVouchedFor + `) AND NOT ` + isSuspended
+	condition := `q.retry_at<=?1 AND NOT ` + facts.SQLIsVouchedFor(s.traits.Dialect, "q", "?2") + ` AND NOT ` + isSuspended
 	if s.searches.jobs {
 		condition += ` AND NOT (` + isBehindRetry + `)`
 	}
@@ -121,7 +120,8 @@ func (s *Store) sampleFree(ctx context.Context, definition string, behind int64,
 		}
 	}
 	if s.searches.jobs { // a handler that hangs is alone, and may be anywhere
-		hung := `SELECT ` + dueColumns + ` FROM quorate_inbox WHERE definition_id=? AND ` + jobrows.Noted(s.traits.Dialect) + ` AND ` + inboxrow.SQLHung + ` LIMIT 1`
+		hung := `SELECT ` + dueColumns + ` FROM quorate_inbox q WHERE definition_id=? AND ` + jobrows.Noted(s.traits.Dialect) +
+			` AND ` + facts.SQLIsHung(s.traits.Dialect, "q") + ` LIMIT 1`
 		stmts = append(stmts, engine.Statement{Name: "oldest event", SQL: hung, Args: []engine.Value{engine.Text(definition)}})
 	}
 	res, err = s.query(ctx, Linearizable, stmts)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/cleanup"
-	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -164,5 +164,5 @@ func (b bridge) Counts(ctx context.Context, queries []ListQuery) ([]Count, error
 
 // StuckEvents is FailedEvents, to which events whose handler hangs count as retrying.
 func (b bridge) StuckEvents(ctx context.Context, q FailedQuery) ([]FailedGroup, bool, error) {
-	return b.s.failedEvents(ctx, q, `(`+isRetried+` OR `+inboxrow.SQLHung+`)`)
+	return b.s.failedEvents(ctx, q, `(`+isRetried+` OR `+facts.SQLIsHung(b.s.traits.Dialect, "q")+`)`)
 }

@@ -1,5 +1,7 @@
 package store
 
+import "github.com/quorate/quorate/internal/sql/facts"
+
 // Status is where an [Execution] stands in its life: [StatusPending], [StatusRunning],
 // [StatusSuspended] or [StatusCancelling], and in the end [StatusDone], [StatusFailed]
 // or [StatusCancelled].
@@ -40,5 +42,5 @@ func (s Status) Valid() bool {
 // Finished reports whether s is final: done, cancelled or failed. A status that
 // is not [Status.Valid] is not finished.
 func (s Status) Finished() bool {
-	return s == StatusDone || s == StatusCancelled || s == StatusFailed
+	return facts.IsFinished(string(s))
 }

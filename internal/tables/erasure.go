@@ -7,7 +7,7 @@ import (
 
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/cleanup"
-	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
@@ -93,16 +93,21 @@ type ErasedExecution struct {
 
 const isParent = `name='.parent'`
 
-// has is null unless JSON has a key, or a text that looks like it.
+// has is null unless JSON has a key, or a text that looks like it. It suits what only leads to a further look.
 func has(column, key string) string {
 	return `CASE WHEN CAST(` + column + ` AS TEXT) LIKE '%"` + key + `"%' THEN 1 END`
 }
 
+// oneIf is null unless a condition holds.
+func oneIf(condition string) string { return `CASE WHEN ` + condition + ` THEN 1 END` }
+
 func selectErased(d engine.Dialect) *plan.Text {
 	return plan.NewText("erased executions", `SELECT id AS id,definition_id AS definition,quorate_created AS created,quorate_list AS list,`+
 		`(SELECT l.value FROM quorate_labels l WHERE l.execution_id=CAST(executions.id AS TEXT) AND l.`+isParent+`) AS parent,`+has("data", string(record.RunningChildren))+` AS children,`+
-		has("data", record.ParentMarkKey)+` AS chosen,`+has("data", record.CallingRunsKey)+` AS called,`+
-		sqlBehalf(d, "data", "history")+` AS behalf,`+has("data", record.RunHeaderKey)+` AS run,`+has("data", inboxrow.Reusable)+` AS reusable FROM executions WHERE id IN ({?})`)
+		oneIf(facts.SQLHas(d, "data", "history", record.ParentMarkKey))+` AS chosen,`+
+		oneIf(facts.SQLHas(d, "data", "history", record.CallingRunsKey))+` AS called,`+
+		sqlBehalf(d, "data", "history")+` AS behalf,`+
+		oneIf(facts.SQLIsRun(d, "executions"))+` AS run,`+oneIf(facts.SQLIsReusable(d, "executions"))+` AS reusable FROM executions WHERE id IN ({?})`)
 }
 
 // sqlBehalf is the mark of a row, or null. It parses only the rows that have the key's text.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -23,7 +24,8 @@ func selectEvents(d engine.Dialect) string {
 	return `SELECT seq AS seq,execution_id AS id,definition_id AS definition,` + sqlParent(d) + ` AS parent,parked AS parked,` +
 		`CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"` + record.WakeKind + `"%' THEN 1 END AS wake,` +
 		`CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,` + // Spawn takes the start's id, which the store writes first
-		has("event", record.CallingRunKey) + ` AS called,` + sqlBehalf(d, "event", "meta") + ` AS behalf FROM quorate_inbox WHERE `
+		oneIf(facts.SQLHas(d, "event", "meta", record.CallingRunKey)) + ` AS called,` +
+		sqlBehalf(d, "event", "meta") + ` AS behalf FROM quorate_inbox WHERE `
 }
 
 // sqlParent is [record.ParentIn] for a row of the inbox: the parent's id, or null.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -233,7 +233,7 @@ func (q OfMany) Find(ctx context.Context) (refs []Ref, _ error) {
 	}
 	wanted := ` AND seq+0>?2 AND execution_id IN (` + strings.Join(places, ",") + `)`
 	if q.Failed {
-		wanted += ` AND (parked+0=1 OR retry_at>0 AND attempts>0 OR ` + inboxrow.SQLHung + `)`
+		wanted += ` AND (parked+0=1 OR retry_at>0 AND attempts>0 OR ` + facts.SQLIsHung(q.Store.Traits().Dialect, "quorate_inbox") + `)`
 	}
 	const from = `SELECT definition_id,execution_id,seq,parked FROM quorate_inbox WHERE `
 	sql := selectRefs + `(` + from + plain + ` AND definition_id=?1 AND name IS NULL` + wanted +

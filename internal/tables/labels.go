@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -55,7 +56,7 @@ func heldSQL(d engine.Dialect) string {
 	}
 	return `SELECT l.value AS error,e.id AS id,e.version AS version,e.quorate_summary AS summary FROM quorate_labels l CROSS JOIN ` + join +
 		` l.name='.error' AND l.value>? AND l.value<? AND e.definition_id||''=? AND e.quorate_list IN ('RUNNING','RUNNING+')` +
-		` AND e.quorate_summary LIKE '%` + record.VersionMark + `'||e.version||'"%' ORDER BY l.value LIMIT ?`
+		` AND ` + facts.SQLIsCurrent(d, "e") + ` ORDER BY l.value LIMIT ?`
 }
 
 // RunningWithErrors returns up to limit of each range, by their groups, in one request.

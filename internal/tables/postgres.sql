@@ -123,11 +123,11 @@ CREATE
     LIMIT 50000
   ),
   with_plain(name) AS (
-    SELECT min(definition_id)
-    FROM quorate_inbox
-    WHERE due=0 AND parked=0
+    SELECT (SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 ORDER BY definition_id LIMIT 1)
     UNION ALL
-    SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name)
+    SELECT (
+      SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name ORDER BY definition_id LIMIT 1
+    )
     FROM with_plain p
     WHERE p.name IS NOT NULL
   )
@@ -327,47 +327,30 @@ WHEN (old.checkpoints>0) EXECUTE FUNCTION quorate_drop_stream();
 CREATE OR REPLACE VIEW quorate_jobs AS
 SELECT id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at
 FROM (
-  SELECT q.execution_id COLLATE "C" AS id,q.definition_id COLLATE "C" AS definition,
-    CASE
-      WHEN q.parked=1 THEN 'parked'
-      WHEN CASE
-        WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-      END>0
-        AND NOT (
-          substr(q.error,length(q.error)-26)>=',until='
-            AND substr(q.error,length(q.error)-26)<',until='||to_char(
-              statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-            )
-        )
-        THEN 'running'
-      WHEN q.attempts>0 THEN 'retrying'
-      WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-        THEN 'scheduled'
-      ELSE 'queued'
-    END AS state,
+  SELECT q.execution_id COLLATE "C" AS id,q.definition_id COLLATE "C" AS definition,q.state AS state,
     quorate_value(CAST(q.event AS TEXT),'data') AS input,CAST(NULL AS jsonb) AS result,
     CASE
       WHEN q.exhausted_after>0 THEN q.exhausted_by
       WHEN q.attempts+q.parked>0
         THEN nullif(
-          CASE
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
-              ELSE 0
-            END=0
-              THEN q.error
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
-              ELSE 0
-            END>1
-              THEN substr(
-                q.error,1,
-                  CASE
-                    WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
-                    ELSE 0
-                  END-2
-              )
-          END,
+          substr(
+            substr(
+              chr(10)||q.error,1,
+                length(q.error)-coalesce(
+                  length(
+                    CASE
+                      WHEN strpos(q.error,'running since ')>0
+                        THEN substring(
+                          q.error
+                          FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                        )
+                    END
+                  ),
+                    -1
+                )
+            ),
+              2
+          ),
             ''
         )
     END AS error,
@@ -384,42 +367,36 @@ FROM (
       )
     END AS sent_at,
     CASE
-      WHEN CASE
-        WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (
-            substr(q.error,length(q.error)-26)>=',until='
-              AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-              )
-          )
-          THEN 'running'
-        WHEN q.attempts>0 THEN 'retrying'
-        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-          THEN 'scheduled'
-        ELSE 'queued'
-      END IN ('scheduled','retrying')
+      WHEN q.state IN ('scheduled','retrying')
         THEN to_timestamp((CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3)
     END AS next_attempt_at,
     CAST(NULL AS timestamptz) AS finished_at,
-    name IS NULL
+    q.is_in
+      AND name IS NULL
       AND strpos(event,'"start"')>0
       AND CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       AND NOT coalesce(
         (
           SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CAST(
                 substring(
                   quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                 ) AS bigint
               )
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -431,37 +408,239 @@ FROM (
           SELECT CASE
             WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
               THEN NOT (
-                strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                  ELSE false
+                END
+                  OR CASE
+                    WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                      THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                    ELSE false
+                  END
               )
-            ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+            ELSE CASE
+              WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+              ELSE false
+            END
           END
           FROM executions x
           WHERE x.id=q.execution_id
         ),
           false
       ) AS is_shown
-  FROM quorate_inbox q
+  FROM (
+    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
+      max_attempts,CAST('parked' AS TEXT) AS state,parked+0>0 AS is_in
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
+      max_attempts,CAST('scheduled' AS TEXT) AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                )
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+          THEN 'scheduled'
+        ELSE 'queued'
+      END='scheduled' AS is_in
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
+      max_attempts,CAST('queued' AS TEXT) AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                )
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+          THEN 'scheduled'
+        ELSE 'queued'
+      END='queued' AS is_in
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
+      max_attempts,CAST('running' AS TEXT) AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                )
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+          THEN 'scheduled'
+        ELSE 'queued'
+      END='running' AS is_in
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
+      max_attempts,CAST('retrying' AS TEXT) AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                )
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+          THEN 'scheduled'
+        ELSE 'queued'
+      END='retrying' AS is_in
+    FROM quorate_inbox q
+  ) q
   UNION ALL
-  SELECT e.id,e.definition_id,
+  SELECT e.id,e.definition_id,e.state,
     CASE
-      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN lower(rtrim(e.quorate_list,'+'))
-      WHEN rtrim(e.quorate_list,'+')='SUSPENDED' AND strpos(CAST(e.data AS TEXT),'"halted_by":')>0 THEN 'parked'
-      WHEN rtrim(e.quorate_list,'+')='SUSPENDED' THEN 'suspended'
-      WHEN e.quorate_summary LIKE '%;is=retrying;%;v='||e.version||'"%' THEN 'retrying'
-      ELSE 'running'
-    END,
-    CASE
-      WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow":')>0
+      WHEN CASE
+        WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+        ELSE false
+      END
         THEN coalesce(
           quorate_value(quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_journal'),'0'),'value'),
             (SELECT quorate_value(CAST(j.data AS TEXT),'value') FROM quorate_journal j WHERE j.execution_id=e.id AND j.place=0)
         )
       ELSE quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'input')
     END,
-    CASE WHEN rtrim(e.quorate_list,'+')='DONE' THEN quorate_value(CAST(e.data AS TEXT),'context') END,
+    CASE WHEN e.state='done' THEN quorate_value(CAST(e.data AS TEXT),'context') END,
     coalesce(
       nullif(quorate_json(CAST(e.data AS TEXT),'error'),''),
-        quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'errors')->>-1
+        quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'errors')->>-1,
+        CASE
+          WHEN e.state='retrying'
+            THEN (
+              SELECT nullif(
+                substr(
+                  substr(
+                    chr(10)||q.error,1,
+                      length(q.error)-coalesce(
+                        length(
+                          CASE
+                            WHEN strpos(q.error,'running since ')>0
+                              THEN substring(
+                                q.error
+                                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                              )
+                          END
+                        ),
+                          -1
+                      )
+                  ),
+                    2
+                ),
+                  ''
+              )
+              FROM quorate_inbox q
+              WHERE q.execution_id=e.id
+                AND q.definition_id||''=e.definition_id
+                AND retry_at>0
+                AND parked=0
+                AND CASE
+                  WHEN q.parked=1 THEN 'parked'
+                  WHEN (
+                    CASE
+                      WHEN strpos(q.error,'running since ')>0
+                        THEN substring(
+                          q.error
+                          FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                        )
+                    END IS NOT NULL
+                      AND NOT (
+                        substr(q.error,length(q.error)-26)>=',until='
+                          AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                            statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                          )
+                      )
+                  )
+                    THEN 'running'
+                  WHEN q.attempts>0 THEN 'retrying'
+                  WHEN q.due>extract(epoch FROM statement_timestamp())*1000
+                    OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+                    THEN 'scheduled'
+                  ELSE 'queued'
+                END='retrying'
+                AND NOT coalesce(
+                  (
+                    SELECT CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                        THEN q.seq<=CAST(
+                          substring(
+                            quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                          ) AS bigint
+                        )
+                          AND NOT (
+                            q.exhausted_after>0
+                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                              AND CASE
+                                WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                                  THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                                ELSE false
+                              END
+                          )
+                    END
+                    FROM executions w
+                    WHERE w.id=q.execution_id
+                  ),
+                    false
+                )
+              LIMIT 1
+            )
+        END
     ),
     CAST(
       substring(
@@ -483,80 +662,275 @@ FROM (
     ),
     CAST(NULL AS timestamptz),
     CASE WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN to_timestamp((nullif(e.quorate_moved,0))/1e6) END,
-    CASE
-      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-        THEN (
-          strpos(CAST(e.data AS TEXT),'"quorate_workflow":')>0
-            OR strpos(CAST(e.data AS TEXT),'"quorate_reusable":')>0
-            OR e.quorate_list IN ('CANCELLED','CANCELLED+') AND quorate_json(CAST(e.data AS TEXT),'context')='{}'
-        )
-          AND NOT EXISTS(
-            SELECT 1
-            FROM quorate_inbox q
-            WHERE q.execution_id=e.id
-              AND q.definition_id||''=e.definition_id
-              AND name IS NULL
-              AND strpos(event,'"start"')>0
-              AND CASE
-                WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-                  THEN true
-                WHEN strpos(q.event,'"start"')=0 THEN false
-                ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+    e.is_in
+      AND CASE
+        WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+          THEN (
+            (
+              CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
               END
-              AND NOT coalesce(
-                (
-                  SELECT CASE
-                    WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
-                      THEN q.seq<=CAST(
-                        substring(
-                          quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                        ) AS bigint
-                      )
-                  END
-                  FROM executions w
-                  WHERE w.id=q.execution_id
-                ),
-                  false
-              )
-              AND NOT coalesce(
-                (
-                  SELECT CASE
-                    WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      THEN NOT (
-                        strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0
-                          OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
-                      )
-                    ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
-                  END
-                  FROM executions x
-                  WHERE x.id=q.execution_id
-                ),
-                  false
-              )
-              AND CASE
-                WHEN q.parked=0
-                  OR q.seq>=CAST(
-                    substring(
-                      quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'parked_from') FROM '^[0-9]{1,18}'
-                    ) AS bigint
-                  )
-                  THEN true
-                ELSE CASE
-                  WHEN q.slot<0 AND q.arrived>0 THEN to_timestamp((q.arrived)/1e3)
-                  ELSE CAST(
-                    substring(
-                      quorate_json(CAST(q.event AS TEXT),'created_time')
-                      FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$'
-                    ) AS timestamptz
-                  )
-                END>=to_timestamp((quorate_micros(CAST(e.data AS TEXT),'created_at'))/1e6)+interval '2 microseconds'
+                OR rtrim(e.quorate_list,'+')='CANCELLED' AND coalesce(quorate_json(CAST(e.data AS TEXT),'context')='{}',false)
+            )
+              OR CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                ELSE false
               END
-            LIMIT 1 OFFSET 0
           )
-      ELSE strpos(CAST(e.data AS TEXT),'"quorate_workflow":')>0
-    END
-  FROM executions e
-) parts
+            AND NOT EXISTS(
+              SELECT 1
+              FROM quorate_inbox q
+              WHERE q.execution_id=e.id
+                AND q.definition_id||''=e.definition_id
+                AND name IS NULL
+                AND strpos(event,'"start"')>0
+                AND CASE
+                  WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123))
+                    THEN true
+                  WHEN strpos(CAST(q.event AS TEXT),'"start"')>0
+                    THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+                  ELSE false
+                END
+                AND NOT coalesce(
+                  (
+                    SELECT CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                        THEN q.seq<=CAST(
+                          substring(
+                            quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                          ) AS bigint
+                        )
+                          AND NOT (
+                            q.exhausted_after>0
+                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                              AND CASE
+                                WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                                  THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                                ELSE false
+                              END
+                          )
+                    END
+                    FROM executions w
+                    WHERE w.id=q.execution_id
+                  ),
+                    false
+                )
+                AND NOT coalesce(
+                  (
+                    SELECT CASE
+                      WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        THEN NOT (
+                          CASE
+                            WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                              THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                            ELSE false
+                          END
+                            OR CASE
+                              WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                                THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                              ELSE false
+                            END
+                        )
+                      ELSE CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                        ELSE false
+                      END
+                    END
+                    FROM executions x
+                    WHERE x.id=q.execution_id
+                  ),
+                    false
+                )
+                AND CASE
+                  WHEN q.parked=0
+                    OR q.seq>=CAST(
+                      substring(
+                        quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'parked_from') FROM '^[0-9]{1,18}'
+                      ) AS bigint
+                    )
+                    THEN true
+                  ELSE CASE
+                    WHEN q.slot<0 AND q.arrived>0 THEN to_timestamp((q.arrived)/1e3)
+                    ELSE CAST(
+                      substring(
+                        quorate_json(CAST(q.event AS TEXT),'created_time')
+                        FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$'
+                      ) AS timestamptz
+                    )
+                  END>=to_timestamp((quorate_micros(CAST(e.data AS TEXT),'created_at'))/1e6)+interval '2 microseconds'
+                END
+              LIMIT 1 OFFSET 0
+            )
+        ELSE CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+          ELSE false
+        END
+      END
+  FROM (
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('done' AS TEXT) AS state,
+      e.quorate_list IN ('DONE','DONE+') AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('failed' AS TEXT) AS state,
+      e.quorate_list IN ('FAILED','FAILED+') AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('cancelled' AS TEXT) AS state,
+      e.quorate_list IN ('CANCELLED','CANCELLED+') AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('parked' AS TEXT) AS state,
+      e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
+          ELSE false
+        END AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('suspended' AS TEXT) AS state,
+      e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND NOT CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
+          ELSE false
+        END AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('retrying' AS TEXT) AS state,
+      e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
+        AND (
+          coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
+            OR (
+              SELECT 1
+              FROM quorate_inbox q
+              WHERE q.execution_id=e.id
+                AND q.definition_id||''=e.definition_id
+                AND retry_at>0
+                AND parked=0
+                AND CASE
+                  WHEN q.parked=1 THEN 'parked'
+                  WHEN (
+                    CASE
+                      WHEN strpos(q.error,'running since ')>0
+                        THEN substring(
+                          q.error
+                          FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                        )
+                    END IS NOT NULL
+                      AND NOT (
+                        substr(q.error,length(q.error)-26)>=',until='
+                          AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                            statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                          )
+                      )
+                  )
+                    THEN 'running'
+                  WHEN q.attempts>0 THEN 'retrying'
+                  WHEN q.due>extract(epoch FROM statement_timestamp())*1000
+                    OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+                    THEN 'scheduled'
+                  ELSE 'queued'
+                END='retrying'
+                AND NOT coalesce(
+                  (
+                    SELECT CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                        THEN q.seq<=CAST(
+                          substring(
+                            quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                          ) AS bigint
+                        )
+                          AND NOT (
+                            q.exhausted_after>0
+                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                              AND CASE
+                                WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                                  THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                                ELSE false
+                              END
+                          )
+                    END
+                    FROM executions w
+                    WHERE w.id=q.execution_id
+                  ),
+                    false
+                )
+              LIMIT 1
+            ) IS NOT NULL
+        ) AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('running' AS TEXT) AS state,
+      e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
+        AND NOT (
+          coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
+            OR (
+              SELECT 1
+              FROM quorate_inbox q
+              WHERE q.execution_id=e.id
+                AND q.definition_id||''=e.definition_id
+                AND retry_at>0
+                AND parked=0
+                AND CASE
+                  WHEN q.parked=1 THEN 'parked'
+                  WHEN (
+                    CASE
+                      WHEN strpos(q.error,'running since ')>0
+                        THEN substring(
+                          q.error
+                          FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                        )
+                    END IS NOT NULL
+                      AND NOT (
+                        substr(q.error,length(q.error)-26)>=',until='
+                          AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                            statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                          )
+                      )
+                  )
+                    THEN 'running'
+                  WHEN q.attempts>0 THEN 'retrying'
+                  WHEN q.due>extract(epoch FROM statement_timestamp())*1000
+                    OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+                    THEN 'scheduled'
+                  ELSE 'queued'
+                END='retrying'
+                AND NOT coalesce(
+                  (
+                    SELECT CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                        THEN q.seq<=CAST(
+                          substring(
+                            quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                          ) AS bigint
+                        )
+                          AND NOT (
+                            q.exhausted_after>0
+                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                              AND CASE
+                                WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                                  THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                                ELSE false
+                              END
+                          )
+                    END
+                    FROM executions w
+                    WHERE w.id=q.execution_id
+                  ),
+                    false
+                )
+              LIMIT 1
+            ) IS NOT NULL
+        ) AS is_in
+    FROM executions e
+  ) e
+) halves
 WHERE is_shown;
 
 -- schema
@@ -2806,20 +3180,29 @@ FROM (
       WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-          WHEN strpos(q.event,'"start"')=0 THEN false
-          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CAST(
                 substring(
                   quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                 ) AS bigint
               )
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2828,10 +3211,16 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN strpos(q.error,'running since ')>0
+                THEN substring(
+                  q.error
+                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -2854,20 +3243,29 @@ FROM (
         THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-          WHEN strpos(q.event,'"start"')=0 THEN false
-          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CAST(
                 substring(
                   quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                 ) AS bigint
               )
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2876,10 +3274,16 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN strpos(q.error,'running since ')>0
+                THEN substring(
+                  q.error
+                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -2901,20 +3305,29 @@ FROM (
       WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-          WHEN strpos(q.event,'"start"')=0 THEN false
-          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CAST(
                 substring(
                   quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                 ) AS bigint
               )
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2923,10 +3336,16 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN strpos(q.error,'running since ')>0
+                THEN substring(
+                  q.error
+                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -2948,20 +3367,29 @@ FROM (
       WHEN NOT (true) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-          WHEN strpos(q.event,'"start"')=0 THEN false
-          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CAST(
                 substring(
                   quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                 ) AS bigint
               )
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2970,10 +3398,16 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN strpos(q.error,'running since ')>0
+                THEN substring(
+                  q.error
+                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3000,20 +3434,29 @@ FROM (
       WHEN NOT (true) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-          WHEN strpos(q.event,'"start"')=0 THEN false
-          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CAST(
                 substring(
                   quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                 ) AS bigint
               )
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -3022,10 +3465,16 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN strpos(q.error,'running since ')>0
+                THEN substring(
+                  q.error
+                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3052,20 +3501,29 @@ FROM (
       WHEN NOT (true) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-          WHEN strpos(q.event,'"start"')=0 THEN false
-          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CAST(
                 substring(
                   quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                 ) AS bigint
               )
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -3074,10 +3532,16 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN strpos(q.error,'running since ')>0
+                THEN substring(
+                  q.error
+                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3104,20 +3568,29 @@ FROM (
       WHEN NOT (true) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-          WHEN strpos(q.event,'"start"')=0 THEN false
-          ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CAST(
                 substring(
                   quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                 ) AS bigint
               )
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -3126,10 +3599,16 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN strpos(q.error,'running since ')>0
+                THEN substring(
+                  q.error
+                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -4027,9 +4506,22 @@ WHERE quorate_inbox.seq=ANY(ARRAY[w.seq])
 SELECT definition_id AS definition FROM executions WHERE id=?;
 
 -- definitions
-SELECT min(definition_id) AS next
-FROM quorate_inbox
-WHERE name IS NULL AND (attempts+retry_at+parked>0 OR error<>'') AND definition_id>substr(?,2);
+SELECT (
+  SELECT definition_id
+  FROM quorate_inbox
+  WHERE name IS NULL AND (attempts+retry_at+parked>0 OR error<>'') AND definition_id>substr(?,2)
+  ORDER BY definition_id
+  LIMIT 1
+) AS next;
+
+-- definitions
+SELECT (
+  SELECT definition_id
+  FROM quorate_inbox
+  WHERE name IS NULL AND due+parked>0 AND definition_id>substr(?,2)
+  ORDER BY definition_id
+  LIMIT 1
+) AS next;
 
 -- definitions
 SELECT min(definition_id) AS next FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>substr(?,2);
@@ -4443,7 +4935,14 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
   END AS parent,
   parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
   CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
-  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN CASE
+      WHEN strpos(CAST(event AS TEXT),'"quorate_calling_run"')>0
+        THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_calling_run') IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS called,
   CASE
     WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
       THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
@@ -4461,7 +4960,14 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
   END AS parent,
   parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
   CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
-  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN CASE
+      WHEN strpos(CAST(event AS TEXT),'"quorate_calling_run"')>0
+        THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_calling_run') IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS called,
   CASE
     WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
       THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
@@ -4481,7 +4987,14 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
   END AS parent,
   parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
   CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
-  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN CASE
+      WHEN strpos(CAST(event AS TEXT),'"quorate_calling_run"')>0
+        THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_calling_run') IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS called,
   CASE
     WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
       THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
@@ -4501,7 +5014,14 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
   END AS parent,
   parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
   CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
-  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN CASE
+      WHEN strpos(CAST(event AS TEXT),'"quorate_calling_run"')>0
+        THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_calling_run') IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS called,
   CASE
     WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
       THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
@@ -4515,14 +5035,42 @@ LIMIT 1000;
 SELECT id AS id,definition_id AS definition,quorate_created AS created,quorate_list AS list,
   (SELECT l.value FROM quorate_labels l WHERE l.execution_id=CAST(executions.id AS TEXT) AND l.name='.parent') AS parent,
   CASE WHEN CAST(data AS TEXT) LIKE '%"running_children"%' THEN 1 END AS children,
-  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_parent_mark"%' THEN 1 END AS chosen,
-  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_calling_runs"%' THEN 1 END AS called,
+  CASE
+    WHEN CASE
+      WHEN strpos(CAST(data AS TEXT),'"quorate_parent_mark"')>0
+        THEN quorate_json(quorate_json(CAST(data AS TEXT),'history'),'quorate_parent_mark') IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS chosen,
+  CASE
+    WHEN CASE
+      WHEN strpos(CAST(data AS TEXT),'"quorate_calling_runs"')>0
+        THEN quorate_json(quorate_json(CAST(data AS TEXT),'history'),'quorate_calling_runs') IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS called,
   CASE
     WHEN strpos(CAST(data AS TEXT),'"quorate_on_behalf_of"')>0
       THEN quorate_json(quorate_json(CAST(data AS TEXT),'history'),'quorate_on_behalf_of')
   END AS behalf,
-  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_workflow"%' THEN 1 END AS run,
-  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_reusable"%' THEN 1 END AS reusable
+  CASE
+    WHEN CASE
+      WHEN strpos(CAST(executions.data AS TEXT),'"quorate_workflow"')>0
+        THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS run,
+  CASE
+    WHEN CASE
+      WHEN strpos(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+        THEN quorate_json(quorate_json(CAST(executions.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS reusable
 FROM executions
 WHERE id IN (?);
 
@@ -4647,7 +5195,20 @@ FROM (
     AND name IS NULL
     AND seq+0>?2
     AND execution_id IN (substr(?,2))
-    AND (parked+0=1 OR retry_at>0 AND attempts>0 OR error LIKE '%,hung')
+    AND (
+      parked+0=1
+        OR retry_at>0 AND attempts>0
+        OR (
+          CASE
+            WHEN strpos(quorate_inbox.error,'running since ')>0
+              THEN substring(
+                quorate_inbox.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND substr(quorate_inbox.error,length(quorate_inbox.error)-length(',hung')+1)=',hung'
+        )
+    )
   UNION ALL
   SELECT definition_id,execution_id,seq,parked
   FROM quorate_inbox
@@ -4655,7 +5216,20 @@ FROM (
     AND definition_id||''=?1
     AND seq+0>?2
     AND execution_id IN (substr(?,2))
-    AND (parked+0=1 OR retry_at>0 AND attempts>0 OR error LIKE '%,hung')
+    AND (
+      parked+0=1
+        OR retry_at>0 AND attempts>0
+        OR (
+          CASE
+            WHEN strpos(quorate_inbox.error,'running since ')>0
+              THEN substring(
+                quorate_inbox.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND substr(quorate_inbox.error,length(quorate_inbox.error)-length(',hung')+1)=',hung'
+        )
+    )
 ) q
 ORDER BY q.seq+0
 LIMIT 5000;
@@ -4781,7 +5355,20 @@ FROM (
     ORDER BY definition_id,seq
     LIMIT ?
   ) q
-  WHERE (retry_at>0 AND q.attempts>0 OR error LIKE '%,hung') AND definition_id=?
+  WHERE (
+    retry_at>0 AND q.attempts>0
+      OR (
+        CASE
+          WHEN strpos(q.error,'running since ')>0
+            THEN substring(
+              q.error
+              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+            )
+        END IS NOT NULL
+          AND substr(q.error,length(q.error)-length(',hung')+1)=',hung'
+      )
+  )
+    AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -4835,7 +5422,20 @@ FROM (
     ORDER BY due,seq
     LIMIT ?
   ) q
-  WHERE (retry_at>0 AND q.attempts>0 OR error LIKE '%,hung') AND definition_id=?
+  WHERE (
+    retry_at>0 AND q.attempts>0
+      OR (
+        CASE
+          WHEN strpos(q.error,'running since ')>0
+            THEN substring(
+              q.error
+              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+            )
+        END IS NOT NULL
+          AND substr(q.error,length(q.error)-length(',hung')+1)=',hung'
+      )
+  )
+    AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -4912,6 +5512,62 @@ FROM (
   LIMIT ?
 ) q
 GROUP BY definition_id,error,id;
+
+-- failed turns
+SELECT q.definition_id AS definition,q.execution_id AS id,q.error AS error,q.attempts AS attempts,q.max_attempts AS most
+FROM quorate_inbox q
+WHERE execution_id IN (substr(?,2))
+  AND retry_at>0
+  AND parked=0
+  AND CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN strpos(q.error,'running since ')>0
+          THEN substring(
+            q.error
+            FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END='retrying'
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+          THEN q.seq<=CAST(
+            substring(quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}') AS bigint
+          )
+            AND NOT (
+              q.exhausted_after>0
+                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                AND CASE
+                  WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                    THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                  ELSE false
+                END
+            )
+      END
+      FROM executions w
+      WHERE w.id=q.execution_id
+    ),
+      false
+  )
+  AND (
+    SELECT e.definition_id=q.definition_id
+      AND CASE
+        WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+        ELSE false
+      END
+    FROM executions e
+    WHERE e.id=q.execution_id
+  );
 
 -- find event
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -5100,7 +5756,7 @@ WHERE l.name='.error'
   AND l.value<?
   AND e.definition_id||''=?
   AND e.quorate_list IN ('RUNNING','RUNNING+')
-  AND e.quorate_summary LIKE '%;v='||e.version||'"%'
+  AND coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;v='||e.version
 ORDER BY l.value
 LIMIT ?;
 
@@ -5292,10 +5948,16 @@ FROM (
   SELECT q.execution_id AS id,
     CASE
       WHEN q.parked=1 THEN 'parked'
-      WHEN CASE
-        WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-      END>0
-        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+      WHEN (
+        CASE
+          WHEN strpos(q.error,'running since ')>0
+            THEN substring(
+              q.error
+              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+            )
+        END IS NOT NULL
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+      )
         THEN 'running'
       WHEN q.attempts>0 THEN 'retrying'
       WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5307,19 +5969,28 @@ FROM (
     AND name IS NULL
     AND strpos(event,'"start"')>0
     AND CASE
-      WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-      WHEN strpos(q.event,'"start"')=0 THEN false
-      ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+      WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      ELSE false
     END
     AND NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5330,8 +6001,23 @@ FROM (
       (
         SELECT CASE
           WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-            THEN NOT (strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
-          ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+            THEN NOT (
+              CASE
+                WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+                OR CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                  ELSE false
+                END
+            )
+          ELSE CASE
+            WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
         END
         FROM executions x
         WHERE x.id=q.execution_id
@@ -5347,20 +6033,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5369,10 +6064,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5390,20 +6091,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5412,10 +6122,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5433,20 +6149,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5455,10 +6180,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5476,20 +6207,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5498,10 +6238,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5520,20 +6266,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
       THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5542,10 +6297,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5563,20 +6324,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5585,10 +6355,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5606,20 +6382,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5628,10 +6413,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5649,20 +6440,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5671,10 +6471,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5696,20 +6502,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5718,10 +6533,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5743,20 +6564,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5765,10 +6595,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5790,20 +6626,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5812,10 +6657,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5837,20 +6688,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5859,10 +6719,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5884,20 +6750,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5906,10 +6781,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5931,20 +6812,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5953,10 +6843,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5978,20 +6874,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -6000,10 +6905,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -6025,20 +6936,29 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-        WHEN strpos(q.event,'"start"')=0 THEN false
-        ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -6047,10 +6967,16 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -6973,7 +7899,17 @@ WHERE seq IN (
         LIMIT ?5
       ) q
       WHERE q.retry_at<=?1
-        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND substr(q.error,length(q.error)-26) BETWEEN ?2
+            AND ',until=9'
+        )
         AND NOT EXISTS(
           SELECT 1
           FROM executions e
@@ -7003,7 +7939,17 @@ WHERE seq IN (
       ) q
       WHERE q.slot>=0
         AND q.retry_at<=?1
-        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND substr(q.error,length(q.error)-26) BETWEEN ?2
+            AND ',until=9'
+        )
         AND NOT EXISTS(
           SELECT 1
           FROM executions e
@@ -7146,7 +8092,17 @@ SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 T
     CASE
       WHEN q.due>2
         AND q.retry_at<=?1
-        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND substr(q.error,length(q.error)-26) BETWEEN ?2
+            AND ',until=9'
+        )
         AND NOT EXISTS(
           SELECT 1
           FROM executions e
@@ -7169,7 +8125,17 @@ SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 T
     CASE
       WHEN q.due<=2
         AND q.retry_at<=?1
-        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND substr(q.error,length(q.error)-26) BETWEEN ?2
+            AND ',until=9'
+        )
         AND NOT EXISTS(
           SELECT 1
           FROM executions e
@@ -8946,7 +9912,18 @@ SELECT execution_id AS id,seq AS seq,CASE WHEN parked=0 THEN due END AS due,
         SELECT 1
         FROM executions e
         WHERE e.id=quorate_inbox.execution_id
-          AND (CAST(e.data AS TEXT) LIKE '%"quorate_reusable"%' OR CAST(e.data AS TEXT) LIKE '%"withdrawn_up_to"%')
+          AND (
+            CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+              ELSE false
+            END
+              OR CASE
+                WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                ELSE false
+              END
+          )
       )
     WHEN name IS NULL
       THEN (
@@ -8954,7 +9931,20 @@ SELECT execution_id AS id,seq AS seq,CASE WHEN parked=0 THEN due END AS due,
         FROM executions e
         WHERE e.id=quorate_inbox.execution_id
           AND (
-            CAST(e.data AS TEXT) LIKE '%"withdrawn_up_to"%' OR CAST(quorate_inbox.event AS TEXT) LIKE '%"kind":"fleet:cancel"%'
+            CASE
+              WHEN strpos(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+              ELSE false
+            END
+              OR CASE
+                WHEN quorate_inbox.slot>=0
+                  AND strpos(quorate_inbox.event,',"kind":"fleet:cancel",') BETWEEN 1
+                  AND strpos(substr(quorate_inbox.event,2,200),chr(123))
+                  THEN true
+                WHEN strpos(CAST(quorate_inbox.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(quorate_json(CAST(quorate_inbox.event AS TEXT),'kind')='fleet:cancel',false)
+                ELSE false
+              END
           )
       )
   END AS restarts,

@@ -508,11 +508,11 @@ CREATE VIEW IF NOT EXISTS quorate_demand AS WITH RECURSIVE overdue AS (
   LIMIT 50000
 ),
   with_plain(name) AS (
-    SELECT min(definition_id)
-    FROM quorate_inbox
-    WHERE due=0 AND parked=0
+    SELECT (SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 ORDER BY definition_id LIMIT 1)
     UNION ALL
-    SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name)
+    SELECT (
+      SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name ORDER BY definition_id LIMIT 1
+    )
     FROM with_plain p
     WHERE p.name IS NOT NULL
   )
@@ -555,25 +555,12 @@ SELECT d.name AS definition,
 FROM (SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue) d;
 
 -- schema
-CREATE VIEW IF NOT EXISTS quorate_jobs AS
+CREATE VIEW IF NOT EXISTS quorate_jobs AS WITH quorate_clock AS (
+  SELECT (strftime ('%J','n'||'ow')-2440587.5)*86400000 AS millis,',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow') AS until
+)
 SELECT id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at
 FROM (
-  SELECT q.execution_id AS id,q.definition_id AS definition,
-    CASE
-      WHEN q.parked=1 THEN 'parked'
-      WHEN CASE
-        WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-      END>0
-        AND NOT (
-          substr(q.error,length(q.error)-26)>=',until='
-            AND substr(q.error,length(q.error)-26)<',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow')
-        )
-        THEN 'running'
-      WHEN q.attempts>0 THEN 'retrying'
-      WHEN q.due>(strftime ('%J','n'||'ow')-2440587.5)*86400000 OR q.retry_at>(strftime ('%J','n'||'ow')-2440587.5)*86400000
-        THEN 'scheduled'
-      ELSE 'queued'
-    END AS state,
+  SELECT q.execution_id AS id,q.definition_id AS definition,q.state AS state,
     (
       SELECT CASE
         WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
@@ -596,25 +583,26 @@ FROM (
       WHEN q.exhausted_after>0 THEN q.exhausted_by
       WHEN q.attempts+q.parked>0
         THEN nullif(
-          CASE
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
-              ELSE 0
-            END=0
-              THEN q.error
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
-              ELSE 0
-            END>1
-              THEN substr(
-                q.error,1,
-                  CASE
-                    WHEN q.error LIKE '%running since % in process % on %'
-                      THEN instr(char(10)||q.error,char(10)||'running since ')
-                    ELSE 0
-                  END-2
-              )
-          END,
+          substr(
+            substr(
+              char(10)||q.error,1,
+                length(q.error)-coalesce(
+                  length(
+                    CASE
+                      WHEN instr(q.error,'running since ')>0
+                        THEN (
+                          SELECT l
+                          FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                          WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                            AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                        )
+                    END
+                  ),
+                    -1
+                )
+            ),
+              2
+          ),
             ''
         )
     END AS error,
@@ -630,40 +618,40 @@ FROM (
       )
     END AS sent_at,
     CASE
-      WHEN CASE
-        WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (
-            substr(q.error,length(q.error)-26)>=',until='
-              AND substr(q.error,length(q.error)-26)<',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow')
-          )
-          THEN 'running'
-        WHEN q.attempts>0 THEN 'retrying'
-        WHEN q.due>(strftime ('%J','n'||'ow')-2440587.5)*86400000 OR q.retry_at>(strftime ('%J','n'||'ow')-2440587.5)*86400000
-          THEN 'scheduled'
-        ELSE 'queued'
-      END IN ('scheduled','retrying')
+      WHEN q.state IN ('scheduled','retrying')
         THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3,'unixepoch')
     END AS next_attempt_at,
     NULL AS finished_at,
-    name IS NULL
+    q.is_in
+      AND name IS NULL
       AND instr(event,'"start"')>0
       AND CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       AND NOT coalesce(
         (
           SELECT CASE
-            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CASE
                 WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
               END
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -674,26 +662,156 @@ FROM (
         (
           SELECT CASE
             WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-              THEN NOT (instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
-            ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+              THEN NOT (
+                CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+                  OR CASE
+                    WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(x.data AS TEXT))
+                          THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
+            ELSE CASE
+              WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                THEN CASE
+                  WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                END IS NOT NULL
+              ELSE false
+            END
           END
           FROM executions x
           WHERE x.id=q.execution_id
         ),
           false
       ) AS is_shown
-  FROM quorate_inbox q
+  FROM (
+    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
+      max_attempts,CAST('parked' AS TEXT) AS state,parked+0>0 AS is_in
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
+      max_attempts,CAST('scheduled' AS TEXT) AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
+        ELSE 'queued'
+      END='scheduled' AS is_in
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
+      max_attempts,CAST('queued' AS TEXT) AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
+        ELSE 'queued'
+      END='queued' AS is_in
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
+      max_attempts,CAST('running' AS TEXT) AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
+        ELSE 'queued'
+      END='running' AS is_in
+    FROM quorate_inbox q
+    UNION ALL
+    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
+      max_attempts,CAST('retrying' AS TEXT) AS state,
+      CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (
+              substr(q.error,length(q.error)-26)>=',until='
+                AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
+            )
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
+        ELSE 'queued'
+      END='retrying' AS is_in
+    FROM quorate_inbox q
+  ) q
   UNION ALL
-  SELECT e.id,e.definition_id,
+  SELECT e.id,e.definition_id,e.state,
     CASE
-      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN lower(rtrim(e.quorate_list,'+'))
-      WHEN rtrim(e.quorate_list,'+')='SUSPENDED' AND instr(CAST(e.data AS TEXT),'"halted_by":')>0 THEN 'parked'
-      WHEN rtrim(e.quorate_list,'+')='SUSPENDED' THEN 'suspended'
-      WHEN e.quorate_summary LIKE '%;is=retrying;%;v='||e.version||'"%' THEN 'retrying'
-      ELSE 'running'
-    END,
-    CASE
-      WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0
+      WHEN CASE
+        WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+          THEN CASE
+            WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+          END IS NOT NULL
+        ELSE false
+      END
         THEN coalesce(
           (
             SELECT CASE
@@ -755,7 +873,7 @@ FROM (
       )
     END,
     CASE
-      WHEN rtrim(e.quorate_list,'+')='DONE'
+      WHEN e.state='done'
         THEN (
           SELECT CASE
             WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
@@ -781,7 +899,89 @@ FROM (
             WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."errors"')
           END,
             '$[#-1]'
-        )
+        ),
+        CASE
+          WHEN e.state='retrying'
+            THEN (
+              SELECT nullif(
+                substr(
+                  substr(
+                    char(10)||q.error,1,
+                      length(q.error)-coalesce(
+                        length(
+                          CASE
+                            WHEN instr(q.error,'running since ')>0
+                              THEN (
+                                SELECT l
+                                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                              )
+                          END
+                        ),
+                          -1
+                      )
+                  ),
+                    2
+                ),
+                  ''
+              )
+              FROM quorate_inbox q
+              WHERE q.execution_id=e.id
+                AND q.definition_id||''=e.definition_id
+                AND retry_at>0
+                AND parked=0
+                AND CASE
+                  WHEN q.parked=1 THEN 'parked'
+                  WHEN (
+                    CASE
+                      WHEN instr(q.error,'running since ')>0
+                        THEN (
+                          SELECT l
+                          FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                          WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                            AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                        )
+                    END IS NOT NULL
+                      AND NOT (
+                        substr(q.error,length(q.error)-26)>=',until='
+                          AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
+                      )
+                  )
+                    THEN 'running'
+                  WHEN q.attempts>0 THEN 'retrying'
+                  WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
+                  ELSE 'queued'
+                END='retrying'
+                AND NOT coalesce(
+                  (
+                    SELECT CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                        THEN q.seq<=CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                        END
+                          AND NOT (
+                            q.exhausted_after>0
+                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                              AND CASE
+                                WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                                  THEN CASE
+                                    WHEN json_valid(CAST(w.data AS TEXT))
+                                      THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                                  END IS NOT NULL
+                                ELSE false
+                              END
+                          )
+                    END
+                    FROM executions w
+                    WHERE w.id=q.execution_id
+                  ),
+                    false
+                )
+              LIMIT 1
+            )
+        END
     ),
     CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."attempts"') END,
     NULL,
@@ -806,98 +1006,325 @@ FROM (
       WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
         THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(nullif(e.quorate_moved,0))/1e6,'unixepoch')
     END,
-    CASE
-      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-        THEN (
-          instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0
-            OR instr(CAST(e.data AS TEXT),'"quorate_reusable":')>0
-            OR e.quorate_list IN ('CANCELLED','CANCELLED+')
-              AND CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."context"') END='{}'
-        )
-          AND NOT EXISTS(
-            SELECT 1
-            FROM quorate_inbox q
-            WHERE q.execution_id=e.id
-              AND q.definition_id||''=e.definition_id
-              AND name IS NULL
-              AND instr(event,'"start"')>0
-              AND CASE
-                WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",')
-                  THEN true
-                WHEN instr(q.event,'"start"')=0 THEN false
-                ELSE coalesce(
-                  CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',
+    e.is_in
+      AND CASE
+        WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+          THEN (
+            (
+              CASE
+                WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+                  END IS NOT NULL
+                ELSE false
+              END
+                OR rtrim(e.quorate_list,'+')='CANCELLED'
+                  AND coalesce(
+                    CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."context"') END='{}',
+                      false
+                  )
+            )
+              OR CASE
+                WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+                  END IS NOT NULL
+                ELSE false
+              END
+          )
+            AND NOT EXISTS(
+              SELECT 1
+              FROM quorate_inbox q
+              WHERE q.execution_id=e.id
+                AND q.definition_id||''=e.definition_id
+                AND name IS NULL
+                AND instr(event,'"start"')>0
+                AND CASE
+                  WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123))
+                    THEN true
+                  WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+                    THEN coalesce(
+                      CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',
+                        false
+                    )
+                  ELSE false
+                END
+                AND NOT coalesce(
+                  (
+                    SELECT CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                        THEN q.seq<=CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                        END
+                          AND NOT (
+                            q.exhausted_after>0
+                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                              AND CASE
+                                WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                                  THEN CASE
+                                    WHEN json_valid(CAST(w.data AS TEXT))
+                                      THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                                  END IS NOT NULL
+                                ELSE false
+                              END
+                          )
+                    END
+                    FROM executions w
+                    WHERE w.id=q.execution_id
+                  ),
                     false
                 )
-              END
-              AND NOT coalesce(
-                (
-                  SELECT CASE
-                    WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
-                      THEN q.seq<=CASE
-                        WHEN json_valid(CAST(w.data AS TEXT))
-                          THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                      END
-                  END
-                  FROM executions w
-                  WHERE w.id=q.execution_id
-                ),
-                  false
-              )
-              AND NOT coalesce(
-                (
-                  SELECT CASE
-                    WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      THEN NOT (
-                        instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
-                      )
-                    ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
-                  END
-                  FROM executions x
-                  WHERE x.id=q.execution_id
-                ),
-                  false
-              )
-              AND CASE
-                WHEN q.parked=0
-                  OR q.seq>=CASE
-                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."parked_from"')
-                  END
-                  THEN true
-                ELSE CASE
-                  WHEN q.slot<0 AND q.arrived>0 THEN q.arrived/1e3
-                  ELSE round(
-                    (
-                      strftime (
-                        '%s',
+                AND NOT coalesce(
+                  (
+                    SELECT CASE
+                      WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        THEN NOT (
                           CASE
-                            WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"')
+                            WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                              THEN CASE
+                                WHEN json_valid(CAST(x.data AS TEXT))
+                                  THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                              END IS NOT NULL
+                            ELSE false
                           END
-                      )-CAST(
-                        substr(
-                          CASE
-                            WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"')
-                          END,
-                            18
-                        ) AS REAL
+                            OR CASE
+                              WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                                THEN CASE
+                                  WHEN json_valid(CAST(x.data AS TEXT))
+                                    THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                                END IS NOT NULL
+                              ELSE false
+                            END
+                        )
+                      ELSE CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                    END
+                    FROM executions x
+                    WHERE x.id=q.execution_id
+                  ),
+                    false
+                )
+                AND CASE
+                  WHEN q.parked=0
+                    OR q.seq>=CASE
+                      WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."parked_from"')
+                    END
+                    THEN true
+                  ELSE CASE
+                    WHEN q.slot<0 AND q.arrived>0 THEN q.arrived/1e3
+                    ELSE round(
+                      (
+                        strftime (
+                          '%s',
+                            CASE
+                              WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"')
+                            END
+                        )-CAST(
+                          substr(
+                            CASE
+                              WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"')
+                            END,
+                              18
+                          ) AS REAL
+                        )
+                      )/60
+                    )*60+CAST(
+                      substr(
+                        CASE
+                          WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"')
+                        END,
+                          18
+                      ) AS REAL
+                    )
+                  END>=CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"')
+                  END+0.000002
+                END
+              LIMIT 1 OFFSET 0
+            )
+        ELSE CASE
+          WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+            END IS NOT NULL
+          ELSE false
+        END
+      END
+  FROM (
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('done' AS TEXT) AS state,
+      e.quorate_list IN ('DONE','DONE+') AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('failed' AS TEXT) AS state,
+      e.quorate_list IN ('FAILED','FAILED+') AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('cancelled' AS TEXT) AS state,
+      e.quorate_list IN ('CANCELLED','CANCELLED+') AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('parked' AS TEXT) AS state,
+      e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND CASE
+          WHEN instr(CAST(e.data AS TEXT),'"halted_by"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."halted_by"')
+            END IS NOT NULL
+          ELSE false
+        END AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('suspended' AS TEXT) AS state,
+      e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND NOT CASE
+          WHEN instr(CAST(e.data AS TEXT),'"halted_by"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."halted_by"')
+            END IS NOT NULL
+          ELSE false
+        END AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('retrying' AS TEXT) AS state,
+      e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
+        AND (
+          coalesce(
+            CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,''
+          ) LIKE '%;is=retrying;%;v='||e.version
+            OR (
+              SELECT 1
+              FROM quorate_inbox q
+              WHERE q.execution_id=e.id
+                AND q.definition_id||''=e.definition_id
+                AND retry_at>0
+                AND parked=0
+                AND CASE
+                  WHEN q.parked=1 THEN 'parked'
+                  WHEN (
+                    CASE
+                      WHEN instr(q.error,'running since ')>0
+                        THEN (
+                          SELECT l
+                          FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                          WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                            AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                        )
+                    END IS NOT NULL
+                      AND NOT (
+                        substr(q.error,length(q.error)-26)>=',until='
+                          AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
                       )
-                    )/60
-                  )*60+CAST(
-                    substr(
-                      CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END,
-                        18
-                    ) AS REAL
                   )
-                END>=CASE
-                  WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"')
-                END+0.000002
-              END
-            LIMIT 1 OFFSET 0
-          )
-      ELSE instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0
-    END
-  FROM executions e
-) parts
+                    THEN 'running'
+                  WHEN q.attempts>0 THEN 'retrying'
+                  WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
+                  ELSE 'queued'
+                END='retrying'
+                AND NOT coalesce(
+                  (
+                    SELECT CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                        THEN q.seq<=CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                        END
+                          AND NOT (
+                            q.exhausted_after>0
+                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                              AND CASE
+                                WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                                  THEN CASE
+                                    WHEN json_valid(CAST(w.data AS TEXT))
+                                      THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                                  END IS NOT NULL
+                                ELSE false
+                              END
+                          )
+                    END
+                    FROM executions w
+                    WHERE w.id=q.execution_id
+                  ),
+                    false
+                )
+              LIMIT 1
+            ) IS NOT NULL
+        ) AS is_in
+    FROM executions e
+    UNION ALL
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('running' AS TEXT) AS state,
+      e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
+        AND NOT (
+          coalesce(
+            CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,''
+          ) LIKE '%;is=retrying;%;v='||e.version
+            OR (
+              SELECT 1
+              FROM quorate_inbox q
+              WHERE q.execution_id=e.id
+                AND q.definition_id||''=e.definition_id
+                AND retry_at>0
+                AND parked=0
+                AND CASE
+                  WHEN q.parked=1 THEN 'parked'
+                  WHEN (
+                    CASE
+                      WHEN instr(q.error,'running since ')>0
+                        THEN (
+                          SELECT l
+                          FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                          WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                            AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                        )
+                    END IS NOT NULL
+                      AND NOT (
+                        substr(q.error,length(q.error)-26)>=',until='
+                          AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock)
+                      )
+                  )
+                    THEN 'running'
+                  WHEN q.attempts>0 THEN 'retrying'
+                  WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
+                  ELSE 'queued'
+                END='retrying'
+                AND NOT coalesce(
+                  (
+                    SELECT CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                        THEN q.seq<=CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                        END
+                          AND NOT (
+                            q.exhausted_after>0
+                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                              AND CASE
+                                WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                                  THEN CASE
+                                    WHEN json_valid(CAST(w.data AS TEXT))
+                                      THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                                  END IS NOT NULL
+                                ELSE false
+                              END
+                          )
+                    END
+                    FROM executions w
+                    WHERE w.id=q.execution_id
+                  ),
+                    false
+                )
+              LIMIT 1
+            ) IS NOT NULL
+        ) AS is_in
+    FROM executions e
+  ) e
+) halves
 WHERE is_shown;
 
 -- schema (sqlite)
@@ -2404,20 +2831,33 @@ FROM (
       WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-          WHEN instr(q.event,'"start"')=0 THEN false
-          ELSE coalesce(
-            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-          )
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CASE
                 WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
               END
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2426,10 +2866,18 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN instr(q.error,'running since ')>0
+                THEN (
+                  SELECT l
+                  FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                  WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                    AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -2452,20 +2900,33 @@ FROM (
         THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-          WHEN instr(q.event,'"start"')=0 THEN false
-          ELSE coalesce(
-            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-          )
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CASE
                 WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
               END
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2474,10 +2935,18 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN instr(q.error,'running since ')>0
+                THEN (
+                  SELECT l
+                  FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                  WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                    AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -2499,20 +2968,33 @@ FROM (
       WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-          WHEN instr(q.event,'"start"')=0 THEN false
-          ELSE coalesce(
-            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-          )
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CASE
                 WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
               END
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2521,10 +3003,18 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN instr(q.error,'running since ')>0
+                THEN (
+                  SELECT l
+                  FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                  WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                    AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -2546,20 +3036,33 @@ FROM (
       WHEN NOT (true) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-          WHEN instr(q.event,'"start"')=0 THEN false
-          ELSE coalesce(
-            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-          )
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CASE
                 WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
               END
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2568,10 +3071,18 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN instr(q.error,'running since ')>0
+                THEN (
+                  SELECT l
+                  FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                  WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                    AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -2597,20 +3108,33 @@ FROM (
       WHEN NOT (true) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-          WHEN instr(q.event,'"start"')=0 THEN false
-          ELSE coalesce(
-            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-          )
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CASE
                 WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
               END
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2619,10 +3143,18 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN instr(q.error,'running since ')>0
+                THEN (
+                  SELECT l
+                  FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                  WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                    AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -2648,20 +3180,33 @@ FROM (
       WHEN NOT (true) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-          WHEN instr(q.event,'"start"')=0 THEN false
-          ELSE coalesce(
-            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-          )
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CASE
                 WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
               END
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2670,10 +3215,18 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN instr(q.error,'running since ')>0
+                THEN (
+                  SELECT l
+                  FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                  WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                    AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -2699,20 +3252,33 @@ FROM (
       WHEN NOT (true) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
-          WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-          WHEN instr(q.event,'"start"')=0 THEN false
-          ELSE coalesce(
-            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-          )
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
         END
         THEN NULL
       WHEN NOT coalesce(
         (
           SELECT CASE
-            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
               THEN q.seq<=CASE
                 WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
               END
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                )
           END
           FROM executions w
           WHERE w.id=q.execution_id
@@ -2721,10 +3287,18 @@ FROM (
       )
         THEN CASE
           WHEN q.parked=1 THEN 'parked'
-          WHEN CASE
-            WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-          END>0
-            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          WHEN (
+            CASE
+              WHEN instr(q.error,'running since ')>0
+                THEN (
+                  SELECT l
+                  FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                  WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                    AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
             THEN 'running'
           WHEN q.attempts>0 THEN 'retrying'
           WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3521,9 +4095,22 @@ WHERE quorate_inbox.seq=w.seq
 SELECT definition_id AS definition FROM executions WHERE id=?;
 
 -- definitions
-SELECT min(definition_id) AS next
-FROM quorate_inbox
-WHERE name IS NULL AND (attempts+retry_at+parked>0 OR error<>'') AND definition_id>substr(?,2);
+SELECT (
+  SELECT definition_id
+  FROM quorate_inbox
+  WHERE name IS NULL AND (attempts+retry_at+parked>0 OR error<>'') AND definition_id>substr(?,2)
+  ORDER BY definition_id
+  LIMIT 1
+) AS next;
+
+-- definitions
+SELECT (
+  SELECT definition_id
+  FROM quorate_inbox
+  WHERE name IS NULL AND due+parked>0 AND definition_id>substr(?,2)
+  ORDER BY definition_id
+  LIMIT 1
+) AS next;
 
 -- definitions
 SELECT min(definition_id) AS next FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>substr(?,2);
@@ -3882,7 +4469,16 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
   END AS parent,
   parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
   CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
-  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN CASE
+      WHEN instr(CAST(event AS TEXT),'"quorate_calling_run"')>0
+        THEN CASE
+          WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$."meta"."quorate_calling_run"')
+        END IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS called,
   CASE
     WHEN instr(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0 AND json_valid(CAST(event AS TEXT))
       THEN json_extract(CAST(event AS TEXT),'$.meta.quorate_on_behalf_of')
@@ -3900,7 +4496,16 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
   END AS parent,
   parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
   CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
-  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN CASE
+      WHEN instr(CAST(event AS TEXT),'"quorate_calling_run"')>0
+        THEN CASE
+          WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$."meta"."quorate_calling_run"')
+        END IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS called,
   CASE
     WHEN instr(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0 AND json_valid(CAST(event AS TEXT))
       THEN json_extract(CAST(event AS TEXT),'$.meta.quorate_on_behalf_of')
@@ -3920,7 +4525,16 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
   END AS parent,
   parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
   CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
-  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN CASE
+      WHEN instr(CAST(event AS TEXT),'"quorate_calling_run"')>0
+        THEN CASE
+          WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$."meta"."quorate_calling_run"')
+        END IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS called,
   CASE
     WHEN instr(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0 AND json_valid(CAST(event AS TEXT))
       THEN json_extract(CAST(event AS TEXT),'$.meta.quorate_on_behalf_of')
@@ -3940,7 +4554,16 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
   END AS parent,
   parked AS parked,CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"fleet:wake"%' THEN 1 END AS wake,
   CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,
-  CASE WHEN CAST(event AS TEXT) LIKE '%"quorate_calling_run"%' THEN 1 END AS called,
+  CASE
+    WHEN CASE
+      WHEN instr(CAST(event AS TEXT),'"quorate_calling_run"')>0
+        THEN CASE
+          WHEN json_valid(CAST(event AS TEXT)) THEN json_extract(CAST(event AS TEXT),'$."meta"."quorate_calling_run"')
+        END IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS called,
   CASE
     WHEN instr(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0 AND json_valid(CAST(event AS TEXT))
       THEN json_extract(CAST(event AS TEXT),'$.meta.quorate_on_behalf_of')
@@ -3954,14 +4577,52 @@ LIMIT 1000;
 SELECT id AS id,definition_id AS definition,quorate_created AS created,quorate_list AS list,
   (SELECT l.value FROM quorate_labels l WHERE l.execution_id=CAST(executions.id AS TEXT) AND l.name='.parent') AS parent,
   CASE WHEN CAST(data AS TEXT) LIKE '%"running_children"%' THEN 1 END AS children,
-  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_parent_mark"%' THEN 1 END AS chosen,
-  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_calling_runs"%' THEN 1 END AS called,
+  CASE
+    WHEN CASE
+      WHEN instr(CAST(data AS TEXT),'"quorate_parent_mark"')>0
+        THEN CASE
+          WHEN json_valid(CAST(data AS TEXT)) THEN json_extract(CAST(data AS TEXT),'$."history"."quorate_parent_mark"')
+        END IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS chosen,
+  CASE
+    WHEN CASE
+      WHEN instr(CAST(data AS TEXT),'"quorate_calling_runs"')>0
+        THEN CASE
+          WHEN json_valid(CAST(data AS TEXT)) THEN json_extract(CAST(data AS TEXT),'$."history"."quorate_calling_runs"')
+        END IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS called,
   CASE
     WHEN instr(CAST(data AS TEXT),'"quorate_on_behalf_of"')>0 AND json_valid(CAST(data AS TEXT))
       THEN json_extract(CAST(data AS TEXT),'$.history.quorate_on_behalf_of')
   END AS behalf,
-  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_workflow"%' THEN 1 END AS run,
-  CASE WHEN CAST(data AS TEXT) LIKE '%"quorate_reusable"%' THEN 1 END AS reusable
+  CASE
+    WHEN CASE
+      WHEN instr(CAST(executions.data AS TEXT),'"quorate_workflow"')>0
+        THEN CASE
+          WHEN json_valid(CAST(executions.data AS TEXT))
+            THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_workflow"')
+        END IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS run,
+  CASE
+    WHEN CASE
+      WHEN instr(CAST(executions.data AS TEXT),'"quorate_reusable"')>0
+        THEN CASE
+          WHEN json_valid(CAST(executions.data AS TEXT))
+            THEN json_extract(CAST(executions.data AS TEXT),'$."history"."quorate_reusable"')
+        END IS NOT NULL
+      ELSE false
+    END
+      THEN 1
+  END AS reusable
 FROM executions
 WHERE id IN (?);
 
@@ -4079,7 +4740,26 @@ FROM (
     AND name IS NULL
     AND seq+0>?2
     AND execution_id IN (substr(?,2))
-    AND (parked+0=1 OR retry_at>0 AND attempts>0 OR error LIKE '%,hung')
+    AND (
+      parked+0=1
+        OR retry_at>0 AND attempts>0
+        OR (
+          CASE
+            WHEN instr(quorate_inbox.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (
+                  SELECT substr(
+                    quorate_inbox.error,length(rtrim(quorate_inbox.error,replace(quorate_inbox.error,char(10),'')))+1
+                  ) AS l
+                )
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND substr(quorate_inbox.error,length(quorate_inbox.error)-length(',hung')+1)=',hung'
+        )
+    )
   UNION ALL
   SELECT definition_id,execution_id,seq,parked
   FROM quorate_inbox
@@ -4087,7 +4767,26 @@ FROM (
     AND definition_id||''=?1
     AND seq+0>?2
     AND execution_id IN (substr(?,2))
-    AND (parked+0=1 OR retry_at>0 AND attempts>0 OR error LIKE '%,hung')
+    AND (
+      parked+0=1
+        OR retry_at>0 AND attempts>0
+        OR (
+          CASE
+            WHEN instr(quorate_inbox.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (
+                  SELECT substr(
+                    quorate_inbox.error,length(rtrim(quorate_inbox.error,replace(quorate_inbox.error,char(10),'')))+1
+                  ) AS l
+                )
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND substr(quorate_inbox.error,length(quorate_inbox.error)-length(',hung')+1)=',hung'
+        )
+    )
 ) q
 ORDER BY q.seq+0
 LIMIT 5000;
@@ -4216,7 +4915,22 @@ FROM (
     ORDER BY definition_id,seq
     LIMIT ?
   ) q
-  WHERE (retry_at>0 AND q.attempts>0 OR error LIKE '%,hung') AND definition_id=?
+  WHERE (
+    retry_at>0 AND q.attempts>0
+      OR (
+        CASE
+          WHEN instr(q.error,'running since ')>0
+            THEN (
+              SELECT l
+              FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+              WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+            )
+        END IS NOT NULL
+          AND substr(q.error,length(q.error)-length(',hung')+1)=',hung'
+      )
+  )
+    AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -4279,7 +4993,22 @@ FROM (
     ORDER BY due,seq
     LIMIT ?
   ) q
-  WHERE (retry_at>0 AND q.attempts>0 OR error LIKE '%,hung') AND definition_id=?
+  WHERE (
+    retry_at>0 AND q.attempts>0
+      OR (
+        CASE
+          WHEN instr(q.error,'running since ')>0
+            THEN (
+              SELECT l
+              FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+              WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+            )
+        END IS NOT NULL
+          AND substr(q.error,length(q.error)-length(',hung')+1)=',hung'
+      )
+  )
+    AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -4371,6 +5100,68 @@ FROM (
   LIMIT ?
 ) q
 GROUP BY definition_id,error,id;
+
+-- failed turns
+SELECT q.definition_id AS definition,q.execution_id AS id,q.error AS error,q.attempts AS attempts,q.max_attempts AS most
+FROM quorate_inbox q
+WHERE execution_id IN (substr(?,2))
+  AND retry_at>0
+  AND parked=0
+  AND CASE
+    WHEN q.parked=1 THEN 'parked'
+    WHEN (
+      CASE
+        WHEN instr(q.error,'running since ')>0
+          THEN (
+            SELECT l
+            FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+            WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+              AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+          )
+      END IS NOT NULL
+        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+    )
+      THEN 'running'
+    WHEN q.attempts>0 THEN 'retrying'
+    WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+    ELSE 'queued'
+  END='retrying'
+  AND NOT coalesce(
+    (
+      SELECT CASE
+        WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+          THEN q.seq<=CASE
+            WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+          END
+            AND NOT (
+              q.exhausted_after>0
+                AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                AND CASE
+                  WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+            )
+      END
+      FROM executions w
+      WHERE w.id=q.execution_id
+    ),
+      false
+  )
+  AND (
+    SELECT e.definition_id=q.definition_id
+      AND CASE
+        WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+          THEN CASE
+            WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+          END IS NOT NULL
+        ELSE false
+      END
+    FROM executions e
+    WHERE e.id=q.execution_id
+  );
 
 -- find event
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -4534,7 +5325,7 @@ WHERE e.id=l.execution_id
   AND l.value<?
   AND e.definition_id||''=?
   AND e.quorate_list IN ('RUNNING','RUNNING+')
-  AND e.quorate_summary LIKE '%;v='||e.version||'"%'
+  AND coalesce(CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,'') LIKE '%;v='||e.version
 ORDER BY l.value
 LIMIT ?;
 
@@ -4832,10 +5623,18 @@ FROM (
   SELECT q.execution_id AS id,
     CASE
       WHEN q.parked=1 THEN 'parked'
-      WHEN CASE
-        WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-      END>0
-        AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+      WHEN (
+        CASE
+          WHEN instr(q.error,'running since ')>0
+            THEN (
+              SELECT l
+              FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+              WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+            )
+        END IS NOT NULL
+          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+      )
         THEN 'running'
       WHEN q.attempts>0 THEN 'retrying'
       WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -4847,19 +5646,31 @@ FROM (
     AND name IS NULL
     AND instr(event,'"start"')>0
     AND CASE
-      WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-      WHEN instr(q.event,'"start"')=0 THEN false
-      ELSE coalesce(
-        CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-      )
+      WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+      WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+        THEN coalesce(
+          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+        )
+      ELSE false
     END
     AND NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -4870,8 +5681,30 @@ FROM (
       (
         SELECT CASE
           WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-            THEN NOT (instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
-          ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+            THEN NOT (
+              CASE
+                WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                  END IS NOT NULL
+                ELSE false
+              END
+                OR CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+            )
+          ELSE CASE
+            WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
         END
         FROM executions x
         WHERE x.id=q.execution_id
@@ -4887,20 +5720,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -4909,10 +5754,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -4930,20 +5783,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -4952,10 +5817,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -4973,20 +5846,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -4995,10 +5880,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5016,20 +5909,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5038,10 +5943,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5060,20 +5973,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
       THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5082,10 +6007,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5103,20 +6036,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5125,10 +6070,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5146,20 +6099,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5168,10 +6133,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5189,20 +6162,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5211,10 +6196,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5236,20 +6229,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5258,10 +6263,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5283,20 +6296,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5305,10 +6330,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5330,20 +6363,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5352,10 +6397,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5377,20 +6430,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5399,10 +6464,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5424,20 +6497,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5446,10 +6531,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5471,20 +6564,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5493,10 +6598,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5518,20 +6631,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5540,10 +6665,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -5565,20 +6698,32 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     WHEN NOT (true) THEN NULL
     WHEN (q.due IN (1,2) OR q.parked=1)
       AND NOT CASE
-        WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-        WHEN instr(q.event,'"start"')=0 THEN false
-        ELSE coalesce(
-          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-        )
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
       END
       THEN NULL
     WHEN NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -5587,10 +6732,18 @@ SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS
     )
       THEN CASE
         WHEN q.parked=1 THEN 'parked'
-        WHEN CASE
-          WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ') ELSE 0
-        END>0
-          AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
           THEN 'running'
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -6405,7 +7558,19 @@ WHERE seq IN (
         LIMIT ?5
       ) q
       WHERE q.retry_at<=?1
-        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND substr(q.error,length(q.error)-26) BETWEEN ?2
+            AND ',until=9'
+        )
         AND NOT EXISTS(
           SELECT 1
           FROM executions e
@@ -6435,7 +7600,19 @@ WHERE seq IN (
       ) q
       WHERE q.slot>=0
         AND q.retry_at<=?1
-        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND substr(q.error,length(q.error)-26) BETWEEN ?2
+            AND ',until=9'
+        )
         AND NOT EXISTS(
           SELECT 1
           FROM executions e
@@ -6554,7 +7731,19 @@ SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 T
     CASE
       WHEN q.due>2
         AND q.retry_at<=?1
-        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND substr(q.error,length(q.error)-26) BETWEEN ?2
+            AND ',until=9'
+        )
         AND NOT EXISTS(
           SELECT 1
           FROM executions e
@@ -6577,7 +7766,19 @@ SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 T
     CASE
       WHEN q.due<=2
         AND q.retry_at<=?1
-        AND (q.error IS NULL OR NOT substr(q.error,length(q.error)-26) BETWEEN ?2 AND ',until=9')
+        AND NOT (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND substr(q.error,length(q.error)-26) BETWEEN ?2
+            AND ',until=9'
+        )
         AND NOT EXISTS(
           SELECT 1
           FROM executions e
@@ -7733,7 +8934,22 @@ SELECT execution_id AS id,seq AS seq,CASE WHEN parked=0 THEN due END AS due,
         SELECT 1
         FROM executions e
         WHERE e.id=quorate_inbox.execution_id
-          AND (CAST(e.data AS TEXT) LIKE '%"quorate_reusable"%' OR CAST(e.data AS TEXT) LIKE '%"withdrawn_up_to"%')
+          AND (
+            CASE
+              WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+                THEN CASE
+                  WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+                END IS NOT NULL
+              ELSE false
+            END
+              OR CASE
+                WHEN instr(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END IS NOT NULL
+                ELSE false
+              END
+          )
       )
     WHEN name IS NULL
       THEN (
@@ -7741,7 +8957,28 @@ SELECT execution_id AS id,seq AS seq,CASE WHEN parked=0 THEN due END AS due,
         FROM executions e
         WHERE e.id=quorate_inbox.execution_id
           AND (
-            CAST(e.data AS TEXT) LIKE '%"withdrawn_up_to"%' OR CAST(quorate_inbox.event AS TEXT) LIKE '%"kind":"fleet:cancel"%'
+            CASE
+              WHEN instr(CAST(e.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN CASE
+                  WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."withdrawn_up_to"')
+                END IS NOT NULL
+              ELSE false
+            END
+              OR CASE
+                WHEN quorate_inbox.slot>=0
+                  AND instr(quorate_inbox.event,',"kind":"fleet:cancel",') BETWEEN 1
+                  AND instr(substr(quorate_inbox.event,2,200),char(123))
+                  THEN true
+                WHEN instr(CAST(quorate_inbox.event AS TEXT),'"fleet:cancel"')>0
+                  THEN coalesce(
+                    CASE
+                      WHEN json_valid(CAST(quorate_inbox.event AS TEXT))
+                        THEN json_extract(CAST(quorate_inbox.event AS TEXT),'$."kind"')
+                    END='fleet:cancel',
+                      false
+                  )
+                ELSE false
+              END
           )
       )
   END AS restarts,

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -23,20 +24,19 @@ const (
 	ParkedFrom      Number = inboxrow.ParkedFrom  // the first event that was parked after it had finished, though sent by the time it began
 	StateVersion    Number = "state_version"      // how many migrations the state has had
 
-	HaltedByKey      = inboxrow.HaltedBy   // the id of the parked event; for SQL
-	withdrawnParked  = "withdrawn_parked"  // the ids of cancelled events that a replay may give, or has given, a higher number
-	noState          = "quorate_no_state"  // it went on or ended without its first event, and no handler has had its state
-	reusable         = inboxrow.Reusable   // tells processes without the definition that it has WithReuse
-	parentDefinition = "parent_definition" // where its end is sent
-	awaits           = "awaits:"           // and a definition: a program that spawned such children handles their ends
-	lastFailure      = "last_failure"      // it was cancelled when OnFailure had its turn already
-	result           = "result"            // what its parent gets
-	schedulePrefix   = "cron:"             // and a timer's name
-	callers          = "quorate_callers"   // the calls that wait for the end of a run
-	runHeader        = inboxrow.RunHeader  // see package runlog
-	RunHeaderKey     = runHeader           // for SQL
-	runBuffer        = inboxrow.RunBuffer  // likewise
-	unreadable       = "unreadable"        // the broken JSON of an execution that was ended
+	HaltedByKey      = inboxrow.HaltedBy    // the id of the parked event; for SQL
+	withdrawnParked  = "withdrawn_parked"   // the ids of cancelled events that a replay may give, or has given, a higher number
+	noState          = "quorate_no_state"   // it went on or ended without its first event, and no handler has had its state
+	reusable         = inboxrow.Reusable    // tells processes without the definition that it has WithReuse
+	parentDefinition = "parent_definition"  // where its end is sent
+	awaits           = "awaits:"            // and a definition: a program that spawned such children handles their ends
+	lastFailure      = inboxrow.LastFailure // it was cancelled when OnFailure had its turn already
+	result           = "result"             // what its parent gets
+	schedulePrefix   = "cron:"              // and a timer's name
+	callers          = "quorate_callers"    // the calls that wait for the end of a run
+	runHeader        = inboxrow.RunHeader   // see package runlog
+	runBuffer        = inboxrow.RunBuffer   // likewise
+	unreadable       = "unreadable"         // the broken JSON of an execution that was ended
 )
 
 // get returns the value of a key, such as one of History or Meta: the zero value if it is missing or broken.
@@ -93,7 +93,7 @@ func withdrawnParkedOf(x *store.Execution) []string { return get[[]string](x.His
 // left to OnFailure is not, until its run has ended.
 func IsWithdrawn(x *store.Execution, e *store.InboxEntry) bool {
 	isLeftToOnFailure := e.ExhaustedAfter > 0 && !x.Status.Finished() && x.History.Has(lastFailure)
-	if !WithdrawnUpTo.In(x) || IsOwn(e) || isLeftToOnFailure {
+	if !facts.HasWithdrawn(x.History) || IsOwn(e) || isLeftToOnFailure {
 		return false
 	}
 	isEarlier := SeqOf(e) <= WithdrawnUpTo.Of(x) && !WithdrawnAt(x).Misses(&e.Event)
@@ -110,7 +110,7 @@ func LeaveToOnFailure(x *store.Execution) {
 func KeepUnreadable(x *store.Execution, text string) error { return x.History.Set(unreadable, text) }
 
 // IsRun reports whether an execution is the run of a workflow that has begun.
-func IsRun(x *store.Execution) bool { return x.History.Has(runHeader) }
+func IsRun(x *store.Execution) bool { return facts.IsRun(x.History) }
 
 // RunHeader returns the header of a run's journal.
 func RunHeader[H any](x *store.Execution) (h H, err error) {

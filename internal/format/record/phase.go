@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/store"
 )
 
@@ -33,7 +34,7 @@ func PhaseOf(x *store.Execution) Phase {
 		return Reusable
 	case x.Status.Finished():
 		return Finished
-	case x.Status == store.StatusSuspended && x.History.Has(HaltedByKey):
+	case x.Status == store.StatusSuspended && facts.IsHalted(x.History):
 		return Halted
 	case x.Status == store.StatusSuspended:
 		return Suspended
@@ -119,12 +120,12 @@ func Halt(x *store.Execution, e *store.InboxEntry, reason string) {
 
 // HaltReason returns what was given to [Halt], if an execution names a parked event.
 func HaltReason(x *store.Execution) (reason string, halted bool) {
-	return strings.TrimPrefix(x.Error, haltPrefix), x.History.Has(HaltedByKey)
+	return strings.TrimPrefix(x.Error, haltPrefix), facts.IsHalted(x.History)
 }
 
 // IsHaltedBy reports whether an execution is halted because this event was parked.
 func IsHaltedBy(x *store.Execution, e *store.InboxEntry) bool {
-	return x.Status == store.StatusSuspended && x.History.Has(HaltedByKey) && get[string](x.History, HaltedByKey) == e.Event.ID
+	return x.Status == store.StatusSuspended && facts.IsHalted(x.History) && get[string](x.History, HaltedByKey) == e.Event.ID
 }
 
 // GoOn ends a suspension or a halt, in a commit that handles an event.
@@ -136,7 +137,7 @@ func GoOn(x *store.Execution) {
 
 // Resume is GoOn for an operator, whose commit handles no event.
 func Resume(x *store.Execution) {
-	if !x.History.Has(HaltedByKey) {
+	if !facts.IsHalted(x.History) {
 		KeepUnstarted(x)
 	} else if !HasStarted(x) { // it goes on without the parked event, even its first
 		MarkNoState(x)
@@ -168,7 +169,7 @@ func Reopen(x *store.Execution) {
 }
 
 // IsReusable reports whether an event may start an execution afresh once it has finished.
-func IsReusable(x *store.Execution) bool { return x.History.Has(reusable) }
+func IsReusable(x *store.Execution) bool { return facts.IsReusable(x.History) }
 
 // IsReuseUnknown reports whether only its definition can tell that: it was terminated before its first step, and
 // no worker has marked it since.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/store"
 )
 
@@ -49,8 +50,8 @@ type Position struct {
 const (
 	// HeldUp begins the error of each run that is held up.
 	HeldUp = "held up in "
-	// VersionMark goes before the version, which ends a path. It is for SQL.
-	VersionMark = ";v="
+	// VersionMark goes before the version, which ends a path.
+	VersionMark = facts.VersionMark
 )
 
 // stepLength is how much of a step's name a position keeps.
@@ -88,7 +89,7 @@ func Stand(x *store.Execution, p Position) {
 	p.Step = Storable(p.Step, stepLength)
 	path := append(append(make([]byte, 0, 96), '/'), url.PathEscape(p.Step)...)
 	number := func(name string, n int64) { path = strconv.AppendInt(append(path, name...), n, 10) }
-	path = append(append(path, ";is="...), p.State...)
+	path = append(append(path, facts.StateMark...), p.State...)
 	number(";since=", p.Since.Unix())
 	forgetHoldUp(x)
 	if p.State.HoldsUp() {
@@ -109,14 +110,13 @@ func forgetHoldUp(x *store.Execution) {
 // PositionOf returns the position of a listed run. It is zero for other executions, for runs that are done or
 // cancelled, and for those that release 0.3 has moved last.
 func PositionOf(it *store.Summary) (p Position) {
-	path, rest, found := strings.Cut(it.ActivePath, ";is=")
+	path, rest, found := strings.Cut(it.ActivePath, facts.StateMark)
 	step, err := url.PathUnescape(strings.TrimPrefix(path, "/"))
 	if !found || err != nil {
 		return Position{}
 	}
 	state, rest, _ := strings.Cut(rest, ";")
 	p.Step, p.State = step, StepState(state)
-	current := false
 	for field := range strings.SplitSeq(rest, ";") {
 		name, value, _ := strings.Cut(field, "=")
 		n, _ := strconv.ParseInt(value, 10, 64)
@@ -127,8 +127,6 @@ func PositionOf(it *store.Summary) (p Position) {
 			p.Failed = int(n)
 		case "left":
 			p.Left = int(n)
-		case "v":
-			current = n == it.Version
 		}
 	}
 	switch {
@@ -138,7 +136,7 @@ func PositionOf(it *store.Summary) (p Position) {
 	case it.Status == store.StatusSuspended:
 		return Position{Step: step, State: StepSuspended, Since: it.MovedAt}
 	case it.Status == store.StatusFailed && p.State == StepFailed:
-	case it.Status != store.StatusRunning || !current:
+	case it.Status != store.StatusRunning || !facts.IsCurrent(it.ActivePath, it.Version):
 		return Position{}
 	case p.State.HoldsUp():
 		p.Error = strings.TrimPrefix(it.Error, HeldUpAt(it.DefinitionID, step))

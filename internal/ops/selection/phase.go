@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -18,7 +19,8 @@ import (
 type Standing struct {
 	// Status is what a filter finds it by.
 	Status store.Status
-	// Phase is halted, cancelling or the state of a job that has not ended, which no status tells, or "".
+	// Phase is what no status tells, or "": halted, cancelling, the state of a job that has not ended, or retrying for a
+	// run whose turn has failed.
 	Phase string
 	// At is where a listed run stands, if that is known.
 	At record.Position
@@ -35,7 +37,8 @@ func (s Standing) String() string {
 	return name + " (" + s.Phase + ")"
 }
 
-// State returns the word by which [Executions.At] finds it, or "".
+// State returns the word by which [Executions.At] finds it, or "". Only a run whose turn has failed is still found by the
+// state of its step, since a change by a filter must not take more runs than it did.
 func (s Standing) State() string {
 	switch {
 	case s.Status.Finished():
@@ -136,6 +139,9 @@ func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.
 				sent[it.ID] = it.CreatedAt
 			}
 		}
+		if err := noteFailedTurns(ctx, f, some, all); err != nil {
+			return nil, err
+		}
 		for requests := (store.InboxQuery{Executions: open, Delayed: true, Until: inboxrow.DelegatedAt, Limit: 100}); ; {
 			urgent, err := f.Store().Sync().Inbox(ctx, requests)
 			if err != nil {
@@ -153,4 +159,24 @@ func (q Executions) Standings(ctx context.Context, f *fleet.Fleet, list []store.
 		}
 	}
 	return all, nil
+}
+
+// noteFailedTurns lets the runs of a list stand as retrying whose turn has failed, as when their own SQL was refused.
+func noteFailedTurns(ctx context.Context, f *fleet.Fleet, list []store.Summary, all map[string]Standing) error {
+	if !hidden.Of(f.Store().Sync()).CanSearchJobs() {
+		return nil
+	}
+	var running []string
+	for _, it := range list {
+		if it.Status == store.StatusRunning {
+			running = append(running, it.ID)
+		}
+	}
+	turns, err := jobrows.FailedTurns(ctx, f.Store().Sync(), running)
+	for _, turn := range turns {
+		s := all[turn.ID]
+		s.Phase, s.At.Error = string(jobrows.Retrying), turn.Error
+		all[turn.ID] = s
+	}
+	return err
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -131,24 +132,14 @@ func findChildren(ctx context.Context, db DB, victims []*Victim) error {
 }
 
 const (
-	isThere      = `(SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1`
-	isReusable   = `(CAST(e.data AS TEXT) LIKE '%"` + inboxrow.Reusable + `"%' OR ` + hasWithdrawn + `)`
-	hasWithdrawn = `CAST(e.data AS TEXT) LIKE '%"` + inboxrow.Withdrawn + `"%'`
-	isCancel     = `CAST(quorate_inbox.event AS TEXT) LIKE '%"kind":"` + inboxrow.CancelKind + `"%'`
+	isThere = `(SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1)=1`
 
 	selectLinks = `WITH w(id,a,b) AS (VALUES {(?,?,?)}) SELECT s.token AS token,w.id AS id FROM w CROSS JOIN `
 )
 
 var (
-	// Under the same id, but another definition, the inbox has the messages that an execution has
-	// published; these are not its own.
-	lastingOf = plan.NewText("waiting events", `SELECT execution_id AS id,seq AS seq,CASE WHEN parked=0 THEN due END AS due,CASE WHEN name IS NULL AND parked=0 THEN`+
-		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND `+isReusable+`) WHEN name IS NULL THEN`+
-		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND (`+hasWithdrawn+` OR `+isCancel+`)) END AS restarts,`+
-		`CASE WHEN name IS NULL AND parked=0 THEN 1 END AS sent FROM quorate_inbox WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate_inbox.execution_id)`+
-		` AND `+inboxrow.SQLLasting+` AND execution_id IN ({?})`)
-	reusableOf = plan.NewText("reusable executions", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
-		` WHERE (SELECT 1 FROM executions e WHERE e.id=w.id AND `+isReusable+` LIMIT 1)=1`)
+	lastingOf  = dialects{engine.SQLite: selectLasting(engine.SQLite), engine.PostgreSQL: selectLasting(engine.PostgreSQL)}
+	reusableOf = dialects{engine.SQLite: selectReusable(engine.SQLite), engine.PostgreSQL: selectReusable(engine.PostgreSQL)}
 	// If there is no execution yet, its events stay, and so does what keeps them from being repeated.
 	receivedOf = plan.NewText("received events", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
 		` WHERE (SELECT 1 FROM quorate_received r WHERE r.execution_id=w.id LIMIT 1)=1 AND `+isThere)
@@ -158,13 +149,34 @@ var (
 	}
 )
 
+// mayBeginAgain is about an execution e. If it has withdrawn events, only its definition could tell that it does not.
+func mayBeginAgain(d engine.Dialect) string {
+	return `(` + facts.SQLIsReusable(d, "e") + ` OR ` + facts.SQLHasWithdrawn(d, "e") + `)`
+}
+
+// selectLasting goes by the definition too. Under the same id, but another definition, the inbox has the messages that
+// an execution has published; these are not its own.
+func selectLasting(d engine.Dialect) *plan.Text {
+	isCancel := facts.SQLIsOfKind(d, "quorate_inbox", inboxrow.CancelKind)
+	return plan.NewText("waiting events", `SELECT execution_id AS id,seq AS seq,CASE WHEN parked=0 THEN due END AS due,CASE WHEN name IS NULL AND parked=0 THEN`+
+		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND `+mayBeginAgain(d)+`) WHEN name IS NULL THEN`+
+		` (SELECT 1 FROM executions e WHERE e.id=quorate_inbox.execution_id AND (`+facts.SQLHasWithdrawn(d, "e")+` OR `+isCancel+`)) END AS restarts,`+
+		`CASE WHEN name IS NULL AND parked=0 THEN 1 END AS sent FROM quorate_inbox WHERE definition_id=(SELECT e.definition_id FROM executions e WHERE e.id=quorate_inbox.execution_id)`+
+		` AND `+inboxrow.SQLLasting+` AND execution_id IN ({?})`)
+}
+
+func selectReusable(d engine.Dialect) *plan.Text {
+	return plan.NewText("reusable executions", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
+		` WHERE (SELECT 1 FROM executions e WHERE e.id=w.id AND `+mayBeginAgain(d)+` LIMIT 1)=1`)
+}
+
 // findIndexed looks for what an index by execution finds.
 func findIndexed(ctx context.Context, db DB, victims []*Victim) error {
 	traits := db.Engine.Traits()
 	traits.RowsPerStatement = max(traits.RowsPerStatement, pageSize)
 	at, now := byID(victims), db.now().UnixMilli()
 	for some := range slices.Chunk(victims, pageSize) {
-		lasting, received, reusable := plan.Rows{Text: lastingOf}, plan.Rows{Text: receivedOf}, plan.Rows{Text: reusableOf}
+		lasting, received, reusable := plan.Rows{Text: lastingOf[traits.Dialect]}, plan.Rows{Text: receivedOf}, plan.Rows{Text: reusableOf[traits.Dialect]}
 		for _, v := range some {
 			lasting.Args = append(lasting.Args, engine.Text(v.ID))
 			if v.due {

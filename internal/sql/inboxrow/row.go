@@ -33,11 +33,12 @@ const Withdrawn = "withdrawn_up_to"
 
 // The keys of History that the view of jobs reads. Package record describes them.
 const (
-	JobRecord  = "quorate_job"
-	RunHeader  = "quorate_workflow"
-	RunBuffer  = "quorate_journal"
-	HaltedBy   = "halted_by"
-	ParkedFrom = "parked_from"
+	JobRecord   = "quorate_job"
+	RunHeader   = "quorate_workflow"
+	RunBuffer   = "quorate_journal"
+	HaltedBy    = "halted_by"
+	ParkedFrom  = "parked_from"
+	LastFailure = "last_failure"
 )
 
 // Packed is the only member of an object that stands for another JSON value.

@@ -1,6 +1,7 @@
 package jobrows
 
 import (
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -20,9 +21,10 @@ func Demand(d engine.Dialect) string {
 	const (
 		columns = `definition_id,execution_id,due,retry_at`
 		plain   = ` FROM quorate_inbox WHERE ` + inboxrow.SQLPlain
+		first   = ` ORDER BY definition_id LIMIT 1`
 		// This jumps from one definition to the next in the index.
-		withPlain = `SELECT min(definition_id)` + plain +
-			` UNION ALL SELECT (SELECT min(definition_id)` + plain + ` AND definition_id>p.name) FROM with_plain p WHERE p.name IS NOT NULL`
+		withPlain = `SELECT (SELECT definition_id` + plain + first + `)` +
+			` UNION ALL SELECT (SELECT definition_id` + plain + ` AND definition_id>p.name` + first + `) FROM with_plain p WHERE p.name IS NOT NULL`
 		definitions = `SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue`
 	)
 	now := `(SELECT CAST(` + nowMillis(d) + ` AS BIGINT))`
@@ -42,7 +44,7 @@ func Demand(d engine.Dialect) string {
 // isPaused looks for a definition in the fleet's settings: see record.SettingsID.
 func isPaused(d engine.Dialect, definition string) string {
 	const isSettings = `s.id='quorate/fleet'`
-	paused := textAt(d, "s.data", "context", "paused")
+	paused := facts.SQLText(d, "s.data", "context", "paused")
 	if d == engine.PostgreSQL {
 		return `EXISTS(SELECT 1 FROM executions s WHERE ` + isSettings + ` AND CAST(` + paused + ` AS jsonb)@>to_jsonb(` + definition + `))`
 	}

@@ -1,10 +1,13 @@
 // Package jobrows says in SQL how jobs stand: for counts and lists by state, and for the views quorate_jobs and quorate_demand.
 //
 // A job's state is not stored. Until the job ends it follows from the row of its start in the inbox, and afterwards from
-// the status of its execution. The fleet's package lifecycle has the same rules in Go, and a test compares the two.
+// the status of its execution. Package facts has what both rest on.
 package jobrows
 
 import (
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -33,7 +36,7 @@ func (s State) IsOpen() bool {
 	return s == Scheduled || s == Queued || s == Running || s == Retrying || s == Parked
 }
 
-// The conditions of two indexes of the inbox. A query has to repeat one to the letter.
+// The conditions of three indexes of the inbox. A query has to repeat one to the letter.
 
 // Starts is the condition of the index by id, which has all starts. Another event is in it only if it has that word too.
 func Starts(d engine.Dialect) string {
@@ -44,11 +47,18 @@ func Starts(d engine.Dialect) string {
 // which it never does for one that succeeds within a second.
 const Touched = `name IS NULL AND (attempts+retry_at+parked>0 OR error<>'')`
 
+// Tried is the condition of the other index by id. It has the events that hold up the others of their execution until their
+// next attempt has ended.
+const Tried = `retry_at>0 AND parked=0`
+
+// isParked implies the condition of no index that has the parked events of all definitions.
+const isParked = `parked+0>0`
+
 // The values of [Stage]. An index cannot depend on the time, so they tell only which states a row may have.
 const (
 	stagePutOff = "1" // scheduled, or queued once that time has come
 	stageFailed = "2" // retrying
-	stageNoted  = "3" // running, or any other open state if a crash has left the note
+	stageNoted  = "3" // running, or any other open state if a crash has left the note or an error has its words
 	stageParked = "4"
 )
 
@@ -58,43 +68,36 @@ func Stage(d engine.Dialect) string {
 		` WHEN attempts>0 THEN ` + stageFailed + ` ELSE ` + stagePutOff + ` END)`
 }
 
-// Noted selects, by that index, the events that have the note of a running handler.
+// Noted selects, by that index, the events that may have the note of a running handler.
 func Noted(d engine.Dialect) string { return Touched + ` AND ` + Stage(d) + `=` + stageNoted }
 
-// The rest of this file is about a row q of the inbox.
-
-// isStart parses only the rows that may be a start, and that do not begin as Quorate writes one.
-func isStart(d engine.Dialect) string {
-	const kind = `"kind":"` + inboxrow.StartKind + `",`
-	firstKind := query.Instr(d) + `(q.event,'"kind":')`
-	return `CASE WHEN q.slot>=0 AND ` + firstKind + `>0 AND ` + firstKind + `=` + query.Instr(d) + `(q.event,'` + kind + `') THEN true` +
-		` WHEN ` + query.Instr(d) + `(q.event,'"` + inboxrow.StartKind + `"')=0 THEN false` +
-		` ELSE coalesce(` + textAt(d, "q.event", "kind") + `='` + inboxrow.StartKind + `',false) END`
+// Waiting is what the state of an open job depends on, from the row of its start.
+type Waiting struct {
+	Parked      bool
+	Error       string
+	Attempts    int
+	At, RetryAt time.Time
 }
 
-// isWithdrawn tells that q was cancelled with its execution. Such a row may stay until it is due.
-func isWithdrawn(d engine.Dialect) string {
-	upTo := numberAt(d, "w.data", "history", inboxrow.Withdrawn)
-	return `coalesce((SELECT CASE WHEN ` + hasKey(d, "w.data", inboxrow.Withdrawn) + ` THEN q.seq<=` + upTo + ` END` +
-		` FROM executions w WHERE w.id=q.execution_id),false)`
-}
-
-// notePlace is where the note of a running handler begins in the row's error, counted from 1, or 0 if it has none.
-func notePlace(d engine.Dialect) string {
-	newline := `char(10)`
-	if d == engine.PostgreSQL {
-		newline = `chr(10)`
+// State returns that state.
+func (w Waiting) State(now time.Time) State {
+	switch {
+	case w.Parked:
+		return Parked
+	case facts.IsRunning(w.Error, now):
+		return Running
+	case w.Attempts > 0:
+		return Retrying
+	case w.At.After(now), w.RetryAt.After(now):
+		return Scheduled
 	}
-	return `CASE WHEN q.error LIKE '%` + inboxrow.NoteStart + `% in process % on %' THEN ` +
-		query.Instr(d) + `(` + newline + `||q.error,` + newline + `||'` + inboxrow.NoteStart + `') ELSE 0 END`
+	return Queued
 }
 
-// stateOf is the state of the job that q starts. now is in milliseconds, and until is [inboxrow.Until] of the same time.
+// stateOf is [Waiting.State] for a row q of the inbox. now is in milliseconds, and until is [inboxrow.Until] of the same time.
 func stateOf(d engine.Dialect, now, until string) string {
-	noteEnd := `substr(q.error,length(q.error)-` + inboxrow.UntilOffset + `)`
-	hasLapsed := noteEnd + `>='` + inboxrow.UntilMark + `' AND ` + noteEnd + `<` + until
 	return `CASE WHEN q.parked=1 THEN '` + string(Parked) + `'` +
-		` WHEN ` + notePlace(d) + `>0 AND NOT (` + hasLapsed + `) THEN '` + string(Running) + `'` +
+		` WHEN ` + facts.SQLIsRunning(d, "q", until) + ` THEN '` + string(Running) + `'` +
 		` WHEN q.attempts>0 THEN '` + string(Retrying) + `'` +
 		` WHEN q.due>` + now + ` OR q.retry_at>` + now + ` THEN '` + string(Scheduled) + `'` +
 		` ELSE '` + string(Queued) + `' END`

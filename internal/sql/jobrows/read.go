@@ -3,7 +3,6 @@ package jobrows
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -139,7 +138,7 @@ func (q Search) nextRange(ctx context.Context, at Place) (Place, error) {
 	if from.byTime || q.Definition != "" {
 		return Place{Source: at.Source + 1}, nil
 	}
-	sql := `SELECT min(definition_id) AS next FROM quorate_inbox WHERE ` + from.index + ` AND definition_id>substr(?,2)`
+	sql := `SELECT (SELECT definition_id FROM quorate_inbox WHERE ` + from.index + ` AND definition_id>substr(?,2) ORDER BY definition_id LIMIT 1) AS next`
 	row, err := query.First(ctx, q.Store, "definitions", sql, query.Bound(at.Definition))
 	if row.Text(0) == "" {
 		return Place{Source: at.Source + 1}, err
@@ -147,24 +146,21 @@ func (q Search) nextRange(ctx context.Context, at Place) (Place, error) {
 	return Place{Source: at.Source, Definition: row.Text(0)}, nil
 }
 
+const idsPerRequest = 250
+
 // byTurn has the states in the order in which the jobs of one id have their turn.
 var byTurn = []State{Running, Retrying, Queued, Scheduled, Parked}
 
 // StatesAt returns the states that the open jobs at some ids have, each once. That of the job whose turn it is comes
 // first. It reads all starts of those ids.
 func StatesAt(ctx context.Context, s query.Store, ids []string) (map[string][]State, error) {
-	const perRequest = 250
 	d := s.Engine().Traits().Dialect
 	states := make(map[string][]State)
-	for some := range slices.Chunk(ids, perRequest) {
+	for some := range slices.Chunk(ids, idsPerRequest) {
 		b := newStatement(d, clock.Now(s.Engine()))
-		var list []string
-		for _, id := range some {
-			list = append(list, b.bindText(id))
-		}
 		// A job that was put off keeps its turn.
 		sql := `SELECT r.id AS id,r.state AS state,max(r.put_off) AS put_off FROM (SELECT q.execution_id AS id,` + stateOf(d, b.now, b.until) + ` AS state,` +
-			`CASE WHEN q.retry_at>0 AND q.parked=0 THEN 1 ELSE 0 END AS put_off FROM quorate_inbox q WHERE execution_id IN (` + strings.Join(list, ",") + `)` +
+			`CASE WHEN q.retry_at>0 AND q.parked=0 THEN 1 ELSE 0 END AS put_off FROM quorate_inbox q WHERE execution_id IN (` + b.bindTexts(some) + `)` +
 			` AND ` + isOpenStart(d) + `) r GROUP BY r.id,r.state`
 		rows, err := query.Rows(ctx, s, "jobs at ids", sql, b.args...)
 		if err != nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -20,7 +21,7 @@ type source struct {
 	byTime bool
 	// owns selects the rows q of the range that count for it.
 	owns string
-	// usual are the states that its rows have. rare are those that a crash can lead to.
+	// usual are the states that its rows have. rare are those that a crash or the words of an error can lead to.
 	usual, rare []State
 }
 
@@ -68,6 +69,15 @@ func (b *statement) bindText(text string) string {
 	return `substr(` + b.bind(query.Bound(text)) + `,2)`
 }
 
+// bindTexts returns a list of such parameters.
+func (b *statement) bindTexts(texts []string) string {
+	var list []string
+	for _, text := range texts {
+		list = append(list, b.bindText(text))
+	}
+	return strings.Join(list, ",")
+}
+
 // rows returns the query for up to n rows of a source behind a place. It gives seq, due, definition, id and state. The
 // state is null for a row that starts no open job, or that counts for another source or definition.
 func (b *statement) rows(s source, behind Place, n int, latestFirst bool) string {
@@ -83,8 +93,8 @@ func (b *statement) rows(s source, behind Place, n int, latestFirst bool) string
 	}
 	// An event may be large, and only these rows of a job's definition can be anything but a start.
 	mayBeOther := `q.due IN (1,2) OR q.parked=1`
-	state := `CASE WHEN NOT (` + counts + `) THEN NULL WHEN (` + mayBeOther + `) AND NOT ` + isStart(d) + ` THEN NULL` +
-		` WHEN NOT ` + isWithdrawn(d) + ` THEN ` + stateOf(d, b.now, b.until) + ` END`
+	state := `CASE WHEN NOT (` + counts + `) THEN NULL WHEN (` + mayBeOther + `) AND NOT ` + facts.SQLIsStart(d, "q") + ` THEN NULL` +
+		` WHEN NOT ` + facts.SQLIsWithdrawn(d, "q") + ` THEN ` + stateOf(d, b.now, b.until) + ` END`
 	return `SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,` + state + ` AS state` +
 		` FROM quorate_inbox q WHERE ` + where + ` ORDER BY ` + strings.Join(order, direction+",") + direction + ` LIMIT ` + strconv.Itoa(n)
 }

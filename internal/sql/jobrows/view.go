@@ -1,6 +1,9 @@
 package jobrows
 
 import (
+	"strings"
+
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -8,13 +11,43 @@ import (
 // ViewName is that of the view. Its columns are promised to other programs: see docs/tables.md.
 const ViewName = "quorate_jobs"
 
-// View returns the statement that creates the view. It has two parts: a row for each start q that waits, and a row for
+// View returns the statement that creates the view. It has two halves: a row for each start q that waits, and a row for
 // each execution e that is a workflow's run or a finished job.
 //
-// The parts give their conditions as a column, since PostgreSQL takes a join into a UNION ALL only if no part has a WHERE.
+// Each half reads its table in a part for each state. There the state is a constant, so a database leaves out the parts that
+// a query does not ask for. Halves and parts give their conditions as a column, since PostgreSQL takes a join into a UNION ALL
+// only if nothing in it has a WHERE.
 func View(d engine.Dialect) string {
 	const columns = `id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at`
-	return createView(d) + ViewName + ` AS SELECT ` + columns + ` FROM (` + waitingRows(d) + ` UNION ALL ` + storedRows(d) + `) parts WHERE is_shown`
+	with, state := stateInView(d)
+	halves := waitingRows(d, state) + ` UNION ALL ` + storedRows(d, state)
+	return createView(d) + ViewName + ` AS ` + with + `SELECT ` + columns + ` FROM (` + halves + `) halves WHERE is_shown`
+}
+
+// stateInView returns [stateOf] by the database's clock, and the WITH clause that it needs. SQLite would read its clock anew
+// for each part, so a job that falls due during a query would be shown twice or not at all.
+func stateInView(d engine.Dialect) (with, state string) {
+	until := `'` + inboxrow.UntilMark + `'||` + nowText(d)
+	if d == engine.PostgreSQL {
+		return "", stateOf(d, nowMillis(d), until)
+	}
+	with = `WITH quorate_clock AS (SELECT ` + nowMillis(d) + ` AS millis,` + until + ` AS until) `
+	return with, stateOf(d, `(SELECT millis FROM quorate_clock)`, `(SELECT until FROM quorate_clock)`)
+}
+
+// part is the rows of a table that have one state.
+type part struct {
+	state     State
+	condition string
+}
+
+// inParts returns a table under the same name, with the columns state and is_in beside some of its own.
+func inParts(table, name, columns string, parts []part) string {
+	var selects []string
+	for _, p := range parts {
+		selects = append(selects, `SELECT `+columns+`,CAST('`+string(p.state)+`' AS TEXT) AS state,`+p.condition+` AS is_in FROM `+table+` `+name)
+	}
+	return `(` + strings.Join(selects, ` UNION ALL `) + `) ` + name
 }
 
 func createView(d engine.Dialect) string {
@@ -24,22 +57,24 @@ func createView(d engine.Dialect) string {
 	return `CREATE VIEW IF NOT EXISTS `
 }
 
-func waitingRows(d engine.Dialect) string {
-	now := nowMillis(d)
-	state := stateOf(d, now, `'`+inboxrow.UntilMark+`'||`+nowText(d))
+func waitingRows(d engine.Dialect, state string) string {
+	const columns = `seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,max_attempts`
+	parts := []part{{Parked, isParked}}
+	for _, s := range []State{Scheduled, Queued, Running, Retrying} {
+		parts = append(parts, part{s, state + `='` + string(s) + `'`})
+	}
 	isExhausted := `q.exhausted_after>0`
-	failure := `CASE WHEN ` + notePlace(d) + `=0 THEN q.error WHEN ` + notePlace(d) + `>1 THEN substr(q.error,1,` + notePlace(d) + `-2) END`
 	next := `CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END`
-	return `SELECT ` + collated(d, "q.execution_id") + ` AS id,` + collated(d, "q.definition_id") + ` AS definition,` + state + ` AS state,` +
+	return `SELECT ` + collated(d, "q.execution_id") + ` AS id,` + collated(d, "q.definition_id") + ` AS definition,q.state AS state,` +
 		valueAt(d, "q.event", "data") + ` AS input,` +
 		nullOf(d, "jsonb") + ` AS result,` +
-		`CASE WHEN ` + isExhausted + ` THEN q.exhausted_by WHEN q.attempts+q.parked>0 THEN nullif(` + failure + `,'') END AS error,` +
+		`CASE WHEN ` + isExhausted + ` THEN q.exhausted_by WHEN q.attempts+q.parked>0 THEN ` + inboxrow.SQLWithoutNote(d, "q.error") + ` END AS error,` +
 		`CASE WHEN ` + isExhausted + ` THEN q.exhausted_after ELSE q.attempts END AS attempts,` +
 		`CASE WHEN ` + isExhausted + ` OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts END AS attempts_left,` +
 		sentAt(d) + ` AS sent_at,` +
-		`CASE WHEN ` + state + ` IN ('` + string(Scheduled) + `','` + string(Retrying) + `') THEN ` + timeOf(d, next, "1e3") + ` END AS next_attempt_at,` +
+		`CASE WHEN q.state IN ('` + string(Scheduled) + `','` + string(Retrying) + `') THEN ` + timeOf(d, next, "1e3") + ` END AS next_attempt_at,` +
 		nullOf(d, "timestamptz") + ` AS finished_at,` +
-		isOpenStart(d) + ` AS is_shown FROM quorate_inbox q`
+		`q.is_in AND ` + isOpenStart(d) + ` AS is_shown FROM ` + inParts("quorate_inbox", "q", columns, parts)
 }
 
 // collated gives a column of the view the collation of Quorate's tables. A table of executions that others made may have
@@ -53,46 +88,57 @@ func collated(d engine.Dialect, column string) string {
 
 // isOpenStart selects the starts that are going to begin a job or a run, or that are parked on the way to that.
 func isOpenStart(d engine.Dialect) string {
-	mayBeginAgain := hasKey(d, "x.data", inboxrow.Reusable) + ` OR ` + hasKey(d, "x.data", inboxrow.Withdrawn)
-	isTaken := `CASE WHEN ` + hasFinished("x") + ` THEN NOT (` + mayBeginAgain + `) ELSE ` + hasKey(d, "x.data", inboxrow.RunHeader) + ` END`
-	return Starts(d) + ` AND ` + isStart(d) + ` AND NOT ` + isWithdrawn(d) +
+	mayBeginAgain := facts.SQLIsReusable(d, "x") + ` OR ` + facts.SQLHasWithdrawn(d, "x")
+	isTaken := `CASE WHEN ` + facts.SQLIsFinished("x") + ` THEN NOT (` + mayBeginAgain + `) ELSE ` + facts.SQLIsRun(d, "x") + ` END`
+	return Starts(d) + ` AND ` + facts.SQLIsStart(d, "q") + ` AND NOT ` + facts.SQLIsWithdrawn(d, "q") +
 		` AND NOT coalesce((SELECT ` + isTaken + ` FROM executions x WHERE x.id=q.execution_id),false)`
 }
 
-func storedRows(d engine.Dialect) string {
-	const status = `rtrim(e.quorate_list,'+')`
-	ofJob := func(key string) []string { return []string{"history", inboxrow.JobRecord, key} }
-	isRun := hasKey(d, "e.data", inboxrow.RunHeader)
-	isRetrying := `e.quorate_summary LIKE '%;is=retrying;%;v='||e.version||'"%'`
-	state := `CASE WHEN ` + hasFinished("e") + ` THEN lower(` + status + `)` +
-		` WHEN ` + status + `='SUSPENDED' AND ` + hasKey(d, "e.data", inboxrow.HaltedBy) + ` THEN '` + string(Parked) + `'` +
-		` WHEN ` + status + `='SUSPENDED' THEN 'suspended'` +
-		` WHEN ` + isRetrying + ` THEN '` + string(Retrying) + `' ELSE '` + string(Running) + `' END`
-	inputOfRun := `coalesce(` + valueAt(d, "e.data", "history", inboxrow.RunBuffer, "0", "value") +
-		`,(SELECT ` + valueAt(d, "j.data", "value") + ` FROM quorate_journal j WHERE j.execution_id=e.id AND j.place=0))`
-	sent := `coalesce(` + timeOf(d, numberAt(d, "e.data", ofJob("sent")...), "1e3") + `,` + beganAt(d) + `)`
-	return `SELECT e.id,e.definition_id,` + state + `,` +
-		`CASE WHEN ` + isRun + ` THEN ` + inputOfRun + ` ELSE ` + valueAt(d, "e.data", ofJob("input")...) + ` END,` +
-		`CASE WHEN ` + status + `='DONE' THEN ` + valueAt(d, "e.data", "context") + ` END,` +
-		`coalesce(nullif(` + textAt(d, "e.data", "error") + `,''),` + lastAt(d, "e.data", ofJob("errors")...) + `),` +
-		numberAt(d, "e.data", ofJob("attempts")...) + `,` +
-		nullOf(d, "bigint") + `,` + sent + `,` + nullOf(d, "timestamptz") + `,` +
-		`CASE WHEN ` + hasFinished("e") + ` THEN ` + timeOf(d, `nullif(e.quorate_moved,0)`, "1e6") + ` END,` +
-		`CASE WHEN ` + hasFinished("e") + ` THEN (` + isRun + ` OR ` + mayBeJob(d) + `) AND NOT ` + hasSuccessor(d) +
-		` ELSE ` + isRun + ` END FROM executions e`
+// storedParts takes the state of a row q of the inbox.
+func storedParts(d engine.Dialect, state string) []part {
+	inStatus := func(statuses ...string) string {
+		var lists []string
+		for _, s := range statuses {
+			lists = append(lists, `'`+s+`','`+s+`+'`)
+		}
+		return `e.quorate_list IN (` + strings.Join(lists, ",") + `)`
+	}
+	isUnderWay := inStatus("RUNNING", "PENDING", "CANCELLING", "")
+	isRetrying := `(` + facts.SQLIsRetrying(d, "e") + ` OR ` + ofFailedTurn(d, state, "1") + ` IS NOT NULL)`
+	return []part{
+		{Done, inStatus("DONE")},
+		{Failed, inStatus("FAILED")},
+		{Cancelled, inStatus("CANCELLED")},
+		{Parked, inStatus("SUSPENDED") + ` AND ` + facts.SQLIsHalted(d, "e")},
+		{"suspended", inStatus("SUSPENDED") + ` AND NOT ` + facts.SQLIsHalted(d, "e")},
+		{Retrying, isUnderWay + ` AND ` + isRetrying},
+		{Running, isUnderWay + ` AND NOT ` + isRetrying},
+	}
 }
 
-// mayBeJob is about a finished execution e. Earlier releases and operators end a job without its record. What they leave
-// looks like any other execution whose id may be used again, or that was cancelled before it had a state.
-func mayBeJob(d engine.Dialect) string {
-	isEmpty := textAt(d, "e.data", "context") + `='{}'`
-	return hasKey(d, "e.data", inboxrow.Reusable) + ` OR e.quorate_list IN ('CANCELLED','CANCELLED+') AND ` + isEmpty
+func storedRows(d engine.Dialect, state string) string {
+	const columns = `id,definition_id,quorate_list,quorate_moved,data`
+	ofJob := func(key string) []string { return []string{"history", inboxrow.JobRecord, key} }
+	isRun := facts.SQLIsRun(d, "e")
+	errorOfTurn := `CASE WHEN e.state='` + string(Retrying) + `' THEN ` + ofFailedTurn(d, state, inboxrow.SQLWithoutNote(d, "q.error")) + ` END`
+	inputOfRun := `coalesce(` + valueAt(d, "e.data", "history", inboxrow.RunBuffer, "0", "value") +
+		`,(SELECT ` + valueAt(d, "j.data", "value") + ` FROM quorate_journal j WHERE j.execution_id=e.id AND j.place=0))`
+	sent := `coalesce(` + timeOf(d, facts.SQLNumber(d, "e.data", ofJob("sent")...), "1e3") + `,` + beganAt(d) + `)`
+	return `SELECT e.id,e.definition_id,e.state,` +
+		`CASE WHEN ` + isRun + ` THEN ` + inputOfRun + ` ELSE ` + valueAt(d, "e.data", ofJob("input")...) + ` END,` +
+		`CASE WHEN e.state='` + string(Done) + `' THEN ` + valueAt(d, "e.data", "context") + ` END,` +
+		`coalesce(nullif(` + facts.SQLText(d, "e.data", "error") + `,''),` + lastAt(d, "e.data", ofJob("errors")...) + `,` + errorOfTurn + `),` +
+		facts.SQLNumber(d, "e.data", ofJob("attempts")...) + `,` +
+		nullOf(d, "bigint") + `,` + sent + `,` + nullOf(d, "timestamptz") + `,` +
+		`CASE WHEN ` + facts.SQLIsFinished("e") + ` THEN ` + timeOf(d, `nullif(e.quorate_moved,0)`, "1e6") + ` END,` +
+		`e.is_in AND CASE WHEN ` + facts.SQLIsFinished("e") + ` THEN (` + facts.SQLMayBeJob(d, "e") + ` OR ` + isRun + `) AND NOT ` + hasSuccessor(d) +
+		` ELSE ` + isRun + ` END FROM ` + inParts("executions", "e", columns, storedParts(d, state))
 }
 
 // hasSuccessor tells that a later job waits at the id of a finished execution e. Whoever asks for that id must not take
 // the earlier job's end for the answer. A parked job is a later one if e says so, or began before it was sent.
 func hasSuccessor(d engine.Dialect) string {
-	parkedLater := `q.seq>=` + numberAt(d, "e.data", "history", inboxrow.ParkedFrom)
+	parkedLater := `q.seq>=` + facts.SQLNumber(d, "e.data", "history", inboxrow.ParkedFrom)
 	isLater := `CASE WHEN q.parked=0 OR ` + parkedLater + ` THEN true ELSE ` + wasSentAfterBeginning(d) + ` END`
 	return `EXISTS(SELECT 1 FROM quorate_inbox q WHERE q.execution_id=e.id AND q.definition_id||''=e.definition_id AND ` + isOpenStart(d) + ` AND ` + isLater + ` LIMIT 1 OFFSET 0)`
 }
@@ -105,11 +151,11 @@ func wasSentAfterBeginning(d engine.Dialect) string {
 		return sentAt(d) + `>=` + began + `+interval '2 microseconds'`
 	}
 	// SQLite's functions round to milliseconds. So they give only the minute, and the seconds are read from the text.
-	created := textAt(d, "q.event", "created_time")
+	created := facts.SQLText(d, "q.event", "created_time")
 	seconds := `CAST(substr(` + created + `,18) AS REAL)`
 	minutes := `round((` + formatTime + `'%s',` + created + `)-` + seconds + `)/60)`
 	sent := `CASE WHEN ` + goesByArrival + ` THEN q.arrived/1e3 ELSE ` + minutes + `*60+` + seconds + ` END`
-	return sent + `>=` + textAt(d, "e.data", "created_at") + `+0.000002`
+	return sent + `>=` + facts.SQLText(d, "e.data", "created_at") + `+0.000002`
 }
 
 // beganAt is when the latest job or run of an execution e began. The column quorate_created has only the first.
@@ -117,11 +163,7 @@ func beganAt(d engine.Dialect) string {
 	if d == engine.PostgreSQL {
 		return timeOf(d, `quorate_micros(CAST(e.data AS TEXT),'created_at')/1000`, "1e3")
 	}
-	return timeOf(d, textAt(d, "e.data", "created_at"), "1")
-}
-
-func hasFinished(table string) string {
-	return `rtrim(` + table + `.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')`
+	return timeOf(d, facts.SQLText(d, "e.data", "created_at"), "1")
 }
 
 // goesByArrival tells that another service has written q, and that the database has noted when.
@@ -129,7 +171,7 @@ const goesByArrival = `q.slot<0 AND q.arrived>0`
 
 // sentAt is when q was sent. What another service has written in its event may be no time at all.
 func sentAt(d engine.Dialect) string {
-	created := textAt(d, "q.event", "created_time")
+	created := facts.SQLText(d, "q.event", "created_time")
 	stated := formatTime + isoFormat + `,` + created + `)`
 	if d == engine.PostgreSQL {
 		stated = `CAST(substring(` + created + ` FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$') AS timestamptz)`

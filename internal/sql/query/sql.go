@@ -29,6 +29,14 @@ func Instr(d engine.Dialect) string {
 	return "instr"
 }
 
+// Char returns the name of the function that gives the character with a number.
+func Char(d engine.Dialect) string {
+	if d == engine.PostgreSQL {
+		return "chr"
+	}
+	return "char"
+}
+
 // InByteOrder returns a column in the byte order of its texts, also if another service has made the table.
 func InByteOrder(d engine.Dialect, column string) string {
 	if d == engine.PostgreSQL {

@@ -5,31 +5,21 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
 
 // A job's state is not stored. Until the job ends it follows from the row of its start, and afterwards from the status
-// of its execution. So the jobs of earlier releases have one too. Package jobrows has the same rules in SQL.
+// of its execution. So the jobs of earlier releases have one too.
 
 // StateOfJob returns the state of the job whose start waits. If start is nil, it returns that of the stored execution x.
 func StateOfJob(x *store.Execution, start *store.InboxEntry, now time.Time) jobrows.State {
 	if start == nil {
 		return stateOfStored(x)
 	}
-	_, note := inboxrow.SplitNote(start.Error)
-	switch {
-	case start.Parked:
-		return jobrows.Parked
-	case inboxrow.SaysRunning(note, now):
-		return jobrows.Running
-	case start.Attempts > 0:
-		return jobrows.Retrying
-	case start.At.After(now), start.RetryAt.After(now):
-		return jobrows.Scheduled
-	}
-	return jobrows.Queued
+	return jobrows.Waiting{Parked: start.Parked, Error: start.Error, Attempts: start.Attempts, At: start.At, RetryAt: start.RetryAt}.State(now)
 }
 
 func stateOfStored(x *store.Execution) jobrows.State {
@@ -57,9 +47,8 @@ func NextJob(definition string, x *store.Execution, waiting []store.InboxEntry, 
 		if e.DefinitionID != definition || !IsOpenJob(x, e) {
 			continue
 		}
-		_, note := inboxrow.SplitNote(e.Error)
 		isHalting := x != nil && record.IsHaltedBy(x, e)
-		if isHalting || !e.Parked && inboxrow.SaysRunning(note, now) {
+		if isHalting || !e.Parked && facts.IsRunning(e.Error, now) {
 			return e
 		}
 		next = cmp.Or(next, e)
@@ -70,7 +59,7 @@ func NextJob(definition string, x *store.Execution, waiting []store.InboxEntry, 
 // IsOpenJob reports whether an event is the start of a job that has not ended. x is what is stored under its id, or nil.
 func IsOpenJob(x *store.Execution, e *store.InboxEntry) bool {
 	switch {
-	case e.Event.Kind != record.StartKind && e.Err == nil: // a row that cannot be read has no kind
+	case !facts.IsStart(e.Event.Kind) && e.Err == nil: // a row that cannot be read has no kind
 		return false
 	case x == nil:
 		return true

@@ -62,7 +62,7 @@ const (
 // Next returns the row of an event after a failure. random is from 0 up to 1.
 func (f Failure) Next(e store.InboxEntry, now time.Time, random float64) store.InboxEntry {
 	before, _ := inboxrow.SplitNote(e.Error)
-	e.Error, e.Crashes, e.RetryAt = f.Text, 0, time.Time{}
+	e.Error, e.Crashes, e.RetryAt = inboxrow.Failure(f.Text), 0, time.Time{}
 	switch f.Kind {
 	case Unhandled:
 		e.Passed = true

@@ -301,7 +301,7 @@ func TestViewHasRunsAndNoOtherExecutions(t *testing.T) {
 		for _, row := range all {
 			ids = append(ids, row.Text(0))
 		}
-		if got := strings.Join(ids, " "); got != "done failed long nul odd retrying running suspended torn" {
+		if got := strings.Join(ids, " "); got != "done failed long nul odd retrying running suspended" {
 			t.Errorf("the view has %s", got)
 		}
 	})

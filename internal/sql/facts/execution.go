@@ -1,0 +1,91 @@
+package facts
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// The facts of an execution. In SQL, e is the name of its row.
+
+// IsFinished reports whether a status is that of an execution that has ended.
+func IsFinished(status string) bool {
+	return status == "DONE" || status == "FAILED" || status == "CANCELLED"
+}
+
+// SQLIsFinished is [IsFinished]. It leads the planner to no index.
+func SQLIsFinished(e string) string {
+	return `rtrim(` + e + `.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')`
+}
+
+// History is store.Object.
+type History interface{ Has(key string) bool }
+
+// IsRun reports whether an execution is the run of a workflow that has begun.
+func IsRun[H History](h H) bool { return h.Has(inboxrow.RunHeader) }
+
+// SQLIsRun is [IsRun].
+func SQLIsRun(d engine.Dialect, e string) string { return inHistory(d, e, inboxrow.RunHeader) }
+
+// IsReusable reports whether an event may start an execution afresh once it has finished.
+func IsReusable[H History](h H) bool { return h.Has(inboxrow.Reusable) }
+
+// SQLIsReusable is [IsReusable].
+func SQLIsReusable(d engine.Dialect, e string) string { return inHistory(d, e, inboxrow.Reusable) }
+
+// IsHalted reports whether it is a parked event that holds a suspended execution, and not an operator.
+func IsHalted[H History](h H) bool { return h.Has(inboxrow.HaltedBy) }
+
+// SQLIsHalted is [IsHalted].
+func SQLIsHalted(d engine.Dialect, e string) string { return inHistory(d, e, inboxrow.HaltedBy) }
+
+// HasWithdrawn reports whether waiting events were cancelled with an execution.
+func HasWithdrawn[H History](h H) bool { return h.Has(inboxrow.Withdrawn) }
+
+// SQLHasWithdrawn is [HasWithdrawn].
+func SQLHasWithdrawn(d engine.Dialect, e string) string { return inHistory(d, e, inboxrow.Withdrawn) }
+
+func inHistory(d engine.Dialect, e, key string) string { return SQLHas(d, e+".data", "history", key) }
+
+// SQLMayBeJob is about a finished execution. Earlier releases and operators end a job without its record. What they leave
+// looks like any other execution whose id may be used again, or that was cancelled before it had a state. Only the view
+// has to guess so: in Go the definition tells.
+func SQLMayBeJob(d engine.Dialect, e string) string {
+	isEmpty := `coalesce(` + SQLText(d, e+".data", "context") + `='{}',false)`
+	return `(` + SQLIsReusable(d, e) + ` OR rtrim(` + e + `.quorate_list,'+')='CANCELLED' AND ` + isEmpty + `)`
+}
+
+// The marks in the active path of a run: see record.Position. The name of its step is escaped, so it has neither.
+const (
+	StateMark   = ";is="
+	VersionMark = ";v="
+)
+
+// IsCurrent reports whether the active path of a run was written with this version of it.
+func IsCurrent(activePath string, version int64) bool {
+	at := strings.LastIndex(activePath, VersionMark)
+	return at >= 0 && activePath[at+len(VersionMark):] == strconv.FormatInt(version, 10)
+}
+
+// SQLIsCurrent is [IsCurrent] for a run that has not ended.
+func SQLIsCurrent(d engine.Dialect, e string) string {
+	return activePath(d, e) + ` LIKE '%` + VersionMark + `'||` + e + `.version`
+}
+
+// SQLIsRetrying tells that the step of a running run has failed, and waits for another attempt or makes one. In Go that is
+// the state of its record.Position.
+func SQLIsRetrying(d engine.Dialect, e string) string {
+	return activePath(d, e) + ` LIKE '%` + StateMark + `retrying;%` + VersionMark + `'||` + e + `.version`
+}
+
+// activePath is that of an execution without an outcome, or the empty text. It is read from the summary, where it follows the
+// outcome, since the state may be large.
+func activePath(d engine.Dialect, e string) string {
+	summary := e + `.quorate_summary`
+	if d == engine.PostgreSQL {
+		return `coalesce(substring(` + summary + ` FROM '^.(?:""|null), *"([^"]*)"'),'')`
+	}
+	return `coalesce(CASE WHEN json_valid(` + summary + `) THEN json_extract(` + summary + `,'$[1]') END,'')`
+}

@@ -18,9 +18,9 @@ const namedRuns = 100
 // timerCheck is the rule that a run which sleeps has its timer. A run with an event that may be in its turn is left out.
 func timerCheck(ctx context.Context, eng engine.Engine) (Check, error) {
 	const text = `CAST(data AS TEXT)`
-	wake := `CASE WHEN json_valid(` + text + `) THEN json_extract(` + text + `,'$.history.` + record.RunHeaderKey + `.wake') END`
+	wake := `CASE WHEN json_valid(` + text + `) THEN json_extract(` + text + `,'$.history.` + inboxrow.RunHeader + `.wake') END`
 	if eng.Traits().Dialect == engine.PostgreSQL {
-		wake = `quorate_json(quorate_json(quorate_json(` + text + `,'history'),'` + record.RunHeaderKey + `'),'wake')`
+		wake = `quorate_json(quorate_json(quorate_json(` + text + `,'history'),'` + inboxrow.RunHeader + `'),'wake')`
 	}
 	sleeps := `CASE WHEN quorate_list IN ('RUNNING','RUNNING+') AND ` + text + ` LIKE '%"wake"%' THEN ` + wake + ` END IS NOT NULL`
 	wakes := fmt.Sprintf(`name='%s' OR due<=%d OR attempts>0`, record.RunTimer, inboxrow.DelegatedAt.UnixMilli())

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -74,6 +75,7 @@ type Commit struct {
 
 	statements []appsql.Statement // see Exec
 	taken      []plan.InboxRow    // what Take knows about Takes, at the same positions
+	earlier    *plan.EarlierJob   // see [bridge.KeepEarlierJob]
 	journal
 }
 
@@ -152,6 +154,7 @@ func (c *Commit) Join(next *Commit) {
 	c.Children = append(c.Children, next.Children...)
 	j, more := hidden.Of(&c.journal), hidden.Of(&next.journal)
 	j.rows, j.needs = append(j.rows, more.rows...), append(j.needs, more.needs...)
+	c.earlier = cmp.Or(next.earlier, c.earlier)
 	c.statements = append(c.statements, next.statements...)
 }
 

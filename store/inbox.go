@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -353,8 +354,8 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	parked := ` FROM quorate_inbox WHERE parked=1 AND seq IN (` + query.Marks(len(seqs)) + `)`
 	// They are due since long ago, so they go before all others of their executions.
 	// They arrive anew, or they would count as late for the time in which they were parked.
-	const insert = `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by)` +
-		` SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,exhausted_by`
+	insert := `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by,earlier_errors)` +
+		` SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,exhausted_by,` + inboxrow.SQLReplayedErrors(s.traits.Dialect)
 	now := []engine.Value{engine.Int(clock.Now(s.eng).UnixMilli())}
 	stmts := []engine.Statement{
 		{Name: "replay", SQL: insert + parked + ` ORDER BY seq`, Args: slices.Concat(now, args)},
@@ -363,7 +364,7 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 	if s.traits.Dialect == engine.PostgreSQL {
 		// Another one may replay the same events meanwhile, so only one gets the rows.
 		stmts = []engine.Statement{
-			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,event,checkpoints,exhausted_after,exhausted_by) ` + insert + ` FROM w ORDER BY seq`, Args: slices.Concat(args, now)},
+			{Name: "replay", SQL: `WITH w AS (DELETE` + parked + ` RETURNING seq,definition_id,execution_id,slot,event,checkpoints,exhausted_after,exhausted_by,error,earlier_errors) ` + insert + ` FROM w ORDER BY seq`, Args: slices.Concat(args, now)},
 		}
 	}
 	if n, ok := s.eng.(engine.Notifier); ok {

@@ -13,14 +13,15 @@ const (
 	deletedTriggerPostgres = `CREATE OR REPLACE TRIGGER` + whenDeleted + `REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION quorate_deleted()`
 )
 
-// quorateDeleted runs with its owner's rights, so that deleting an execution needs none on the journal. Its plan is
+// quorateDeleted runs with its owner's rights, so that deleting an execution needs none on these tables. Its plan is
 // cached, perhaps while the table is empty.
 var quorateDeleted = definer{
 	name:   "quorate_deleted",
 	header: `() RETURNS trigger SET enable_seqscan=off`,
-	tables: []string{"quorate_journal"},
+	tables: []string{"quorate_journal", "quorate_history"},
 	body: `BEGIN
 	DELETE FROM quorate_journal WHERE execution_id=ANY(ARRAY(SELECT id::text COLLATE "C" FROM gone));
+	` + dropHistoryPostgres + `
 	RETURN NULL;
 END`,
 }

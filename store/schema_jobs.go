@@ -11,13 +11,15 @@ import (
 func jobObjects(d engine.Dialect) []object {
 	jobs := object{jobrows.ViewName, jobrows.View(d)}
 	demand := object{jobrows.DemandName, jobrows.Demand(d)}
+	history := object{jobrows.HistoryName, jobrows.History(d)}
 	if d != engine.PostgreSQL {
-		return []object{jobs, demand}
+		return []object{jobs, demand, history}
 	}
 	return []object{
 		{"quorate_value", quorateValue},
 		jobs,
 		demand,
+		history,
 		{plan.SendCalls, plan.CreateSendCalls},
 		quorateSend.object(),
 	}

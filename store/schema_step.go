@@ -32,11 +32,13 @@ func versioned() migration.Versioned {
 }
 
 // stepDown leads to the version of the release [migration.Previous]. It gives the functions and views that have changed
-// since then their earlier definitions, and loses only the due times of delegated events, which that release never keeps.
+// since then their earlier definitions, and loses only what that release never keeps: the due times of delegated events, and the
+// earlier jobs of ids.
 var stepDown = &migration.Step{To: 7, Ready: migration.AwaitWorkers, SQL: func(traits engine.Traits) (ddl []string) {
 	for _, previous := range migration.PreviousObjects(traits.Dialect) {
 		ddl = append(ddl, replace(traits.Dialect, object{previous.Name, previous.DDL})...)
 	}
+	ddl = append(ddl, dropHistory(traits.Dialect)...)
 	return append(ddl,
 		`DROP INDEX IF EXISTS `+indexPriority,
 		`ALTER TABLE quorate_inbox DROP COLUMN was_due`,

@@ -122,6 +122,9 @@ func (s *Store) PrepareCommit(c *Commit) (*Write, error) {
 	if size > l.MaxCommit {
 		return nil, tooLarge("commit", size, l.MaxCommit)
 	}
+	if c.earlier != nil {
+		size += len(c.earlier.Data)
+	}
 	w.size = int32(min(size, math.MaxInt32))
 	return w, nil
 }
@@ -176,7 +179,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 		return 0, err
 	}
 	n := len(c.Emits) + len(c.Fires) + len(c.Timers) + len(c.Spawns) + len(c.Takes) + len(c.Sends) + len(c.Stops) + len(c.Replies) + len(labels) + len(c.statements)
-	hasRows := n+len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).needs) > 0
+	hasRows := n+len(c.Children)+len(hidden.Of(c).rows)+len(hidden.Of(c).needs) > 0 || c.earlier != nil
 	notesEvent := c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(c).ahead != nil
 	switch {
 	case n > l.MaxRows:
@@ -197,7 +200,7 @@ func (w *Write) addBeside(l *Limits, c *Commit, now time.Time) (size int, err er
 			return 0, err
 		}
 	}
-	b.StreamEnd, b.Ahead = hidden.Of(c).StreamEnd, hidden.Of(c).ahead
+	b.StreamEnd, b.Ahead, b.Earlier = hidden.Of(c).StreamEnd, hidden.Of(c).ahead, c.earlier
 	b.Journal, b.Needs, size = hidden.Of(c).rows, hidden.Of(c).needs, size+journalSize(c)
 	for _, label := range labels {
 		size += len(label.Name) + len(label.Value)

@@ -88,10 +88,12 @@ func (f *Fleet) newDefinition(name string, o options) *definition {
 	d.handlers = handlers.Definition{
 		Rules:  lifecycle.Rules{Name: name, Reuse: o.reuse, Job: o.job, Halt: o.halt, ParkStrays: o.parkStrays, CreatedBy: o.createdBy, Knows: d.worker.Knows},
 		Policy: o.policy(), Priority: o.priority, Periodic: o.periodic, Trace: o.trace, Payloads: o.payloads,
-		Handlers: make(map[string]*handlers.Handler), AroundSteps: o.aroundSteps(), Unrecorded: o.unrecorded,
+		Handlers: make(map[string]*handlers.Handler), AroundSteps: o.aroundSteps(),
 	}
 	if o.job {
 		d.handlers.Tally = jobtally.New(name)
+		d.handlers.Unrecorded, d.handlers.History = o.unrecorded, o.history
+		d.handlers.WithoutParking, d.handlers.FailedJobsExpire = o.unparked, o.keepFailed > 0
 	}
 	return d
 }

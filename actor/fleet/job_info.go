@@ -9,7 +9,6 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/store"
 )
@@ -31,14 +30,14 @@ const (
 	JobParked = JobState(jobrows.Parked)
 	// JobDone has succeeded.
 	JobDone = JobState(jobrows.Done)
-	// JobFailed has ended through [OnJobFailure], or has failed the call of a workflow.
+	// JobFailed has ended through [OnJobFailure] or [WithoutParking], or has failed the call of a workflow.
 	JobFailed = JobState(jobrows.Failed)
 	// JobCancelled was cancelled or terminated.
 	JobCancelled = JobState(jobrows.Cancelled)
 )
 
-// JobInfo is what there is to know about a job. One that release 0.4 or an operator has ended has kept neither its
-// attempts, nor its input, nor SentAt.
+// JobInfo is what there is to know about a job. One that release 0.4 has ended has kept neither its attempts, nor its
+// input, nor SentAt.
 type JobInfo struct {
 	State JobState
 	// Attempts is how many have ended. A mend begins the count anew.
@@ -49,7 +48,7 @@ type JobInfo struct {
 	NextAttempt time.Time `json:",omitzero"`
 	// Error is that of the last attempt that has failed, even if a later one has succeeded.
 	Error string `json:",omitempty"`
-	// EarlierErrors are the first lines of up to four errors before that one, the latest last.
+	// EarlierErrors are the first lines of up to four errors before that one, the latest last. A mend keeps them.
 	EarlierErrors []string `json:",omitempty"`
 	// SentAt is when it was sent, and FinishedAt when it has ended.
 	SentAt, FinishedAt time.Time `json:",omitzero"`
@@ -57,6 +56,13 @@ type JobInfo struct {
 	Input json.RawMessage `json:",omitempty"`
 	// Result is nil unless it is done.
 	Result json.RawMessage `json:",omitempty"`
+	// BeganAt, Took and Process tell of the last attempt of a job that has ended. Process is "host:pid". They are stored with the
+	// end, so they are zero if another process has ended the job after that attempt, as by [Fleet.Terminate].
+	BeganAt time.Time     `json:",omitzero"`
+	Took    time.Duration `json:",omitempty"`
+	Process string        `json:",omitempty"`
+	// Key names a failed job for [Fleet.MendJob]. It is empty for other jobs, and for one whose input was too large to keep.
+	Key string `json:",omitempty"`
 }
 
 // Info tells how the job at an id stands, without waiting for it. If several jobs wait there, it is the one whose turn it
@@ -64,9 +70,8 @@ type JobInfo struct {
 // those of [Method.Load], and [store.ErrInvalid] if this process has defined the method as anything but a job.
 func (m *Method[In, Out]) Info(ctx context.Context, id string) (JobInfo, error) {
 	to := hidden.Of(m)
-	rules := to.Fleet.rulesOf(to.Definition)
-	if to.Kind != Start || rules != nil && !rules.Job {
-		return JobInfo{}, &store.InvalidError{Field: "method", Reason: "is not that of a job"}
+	if err := to.checkIsJob(); err != nil {
+		return JobInfo{}, err
 	}
 	x, start, err := to.Fleet.queued.Job(ctx, to.Definition, id)
 	if err != nil {
@@ -75,12 +80,21 @@ func (m *Method[In, Out]) Info(ctx context.Context, id string) (JobInfo, error) 
 	return jobInfo(x, start), nil
 }
 
+// checkIsJob refuses a method that this process knows to be something else.
+func (a *address) checkIsJob() error {
+	rules := a.Fleet.rulesOf(a.Definition)
+	if a.Kind != Start || rules != nil && !rules.Job {
+		return &store.InvalidError{Field: "method", Reason: "is not that of a job"}
+	}
+	return nil
+}
+
 // jobInfo describes the job whose start waits. If start is nil, it describes the one that x has stored.
 func jobInfo(x *store.Execution, start *store.InboxEntry) JobInfo {
 	info := JobInfo{State: JobState(lifecycle.StateOfJob(x, start, time.Now()))}
 	if start != nil {
 		info.Attempts, info.Error = lifecycle.FailuresOf(start)
-		info.AttemptsLeft, info.EarlierErrors = lifecycle.AttemptsLeft(start), inboxrow.EarlierErrors(start.EarlierErrors)
+		info.AttemptsLeft, info.EarlierErrors = lifecycle.AttemptsLeft(start), lifecycle.EarlierErrorsOf(start)
 		info.SentAt = start.Event.CreatedTime.Truncate(time.Millisecond)
 		if start.Err == nil {
 			info.Input = json.RawMessage(record.Unpack(start.Event.Data))
@@ -93,6 +107,10 @@ func jobInfo(x *store.Execution, start *store.InboxEntry) JobInfo {
 	job, _ := record.JobOf(x)
 	info.Attempts = job.Attempts
 	info.SentAt, info.FinishedAt = job.SentAt(), x.FinishedAt
+	info.BeganAt, info.Took, info.Process = job.LastAttempt()
+	if info.State == JobFailed {
+		info.Key = job.Key
+	}
 	info.Error = x.Error
 	if last := len(job.Errors) - 1; last >= 0 {
 		info.Error = cmp.Or(x.Error, job.Errors[last])

@@ -48,6 +48,7 @@ type options struct {
 	direct      bool
 
 	keepDone, keepFailed time.Duration
+	jobOptions
 
 	limits      []worker.Limit
 	namedLimits []Limit
@@ -244,7 +245,10 @@ func (o *options) with(l level, opts []Option) (options, error) {
 	next := *o
 	next.level, next.wrong = l, nil
 	if l == ofDefinition || l == ofPublisher {
-		next.concurrency = 0
+		next.concurrency, next.jobOptions = 0, jobOptions{history: -1}
+	}
+	if l == ofPublisher { // it has no executions
+		next.keepDone, next.keepFailed = 0, 0
 	}
 	for _, opt := range opts {
 		if opt != nil {
@@ -261,6 +265,9 @@ func (o *options) with(l level, opts []Option) (options, error) {
 	needsRecord := !next.job || next.trace
 	if next.wrong == nil && next.unrecorded && needsRecord {
 		next.wrong = &store.InvalidError{Field: "WithoutRecord", Reason: "is only for a Job without WithTrace"}
+	}
+	if next.wrong == nil && (l == ofDefinition || l == ofPublisher) {
+		next.wrong = next.settleJobOptions(o.jobOptions)
 	}
 	if next.wrong != nil {
 		return next, next.wrong

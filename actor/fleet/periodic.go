@@ -25,7 +25,8 @@ func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick ti
 	if job == nil {
 		must("define "+name, &store.InvalidError{Field: "job", Reason: "is nil"})
 	}
-	d := Define[struct{}](f, name, WithReuse(), func(o *options) { o.periodic = true })
+	// Its execution is the schedule, which is not for the fleet's retention to remove.
+	d := Define[struct{}](f, name, WithReuse(), WithRetention(0, 0), func(o *options) { o.periodic = true })
 	d.on(record.ScheduleKind, []Option{unwrapped}, func(_ context.Context, s *Step[struct{}]) error {
 		if off {
 			s.Stop(periodicTimer)

@@ -16,7 +16,11 @@ import (
 )
 
 // WithRetention removes executions some time after they have finished, with their journals, streams, timelines and labels:
-// done is for those that were done or cancelled, failed for those that failed. 0 keeps them, as is the default. For [Define].
+// done is for those that were done or cancelled, failed for those that failed. 0 keeps them, as is the default. Each
+// earlier job of an id goes by its own end: see [WithHistory].
+//
+// For [Define]. For [Open] and [New] it is the default of all jobs, workflows and other definitions, apart from those of
+// [Periodic]. One whose finished executions have to stay, say to keep their ids taken, needs WithRetention(0, 0) then.
 //
 // An execution has to be old enough both by the clock of the process and by the database's. rqlite has no such clock, so
 // there a process that is ahead removes too early. Retention takes about a tenth of the database's time while it has rows to
@@ -36,7 +40,7 @@ import (
 // An event that arrives during the removal is not lost, but its handler may run twice.
 func WithRetention(done, failed time.Duration) Option {
 	return func(o *options) {
-		o.at(ofDefinition, "WithRetention", done >= 0 && failed >= 0)
+		o.at(ofFleet|ofDefinition, "WithRetention", done >= 0 && failed >= 0)
 		o.keepDone, o.keepFailed = done, failed
 	}
 }
@@ -108,7 +112,7 @@ func (f *Fleet) cleanUp(ctx context.Context, d *definition) {
 	defer tasks.Wait()
 	// One ending does not wait for the other, which may have a backlog of days.
 	for ending, keep := range map[cleanup.Ending]time.Duration{cleanup.Done: d.keepDone, cleanup.Failed: d.keepFailed} {
-		retention := &cleanup.Retention{Definition: d.name, Ending: ending, Keep: keep, Reuse: d.reuse}
+		retention := &cleanup.Retention{Definition: d.name, Ending: ending, Keep: keep, Reuse: d.reuse, Job: d.job}
 		tasks.Go(func() {
 			retention.Run(ctx, f.tables(), func(err error) {
 				f.options.log.Warn("fleet: finished executions cannot be removed", "definition", d.name, "error", err)
@@ -117,7 +121,7 @@ func (f *Fleet) cleanUp(ctx context.Context, d *definition) {
 	}
 	tasks.Go(func() {
 		// It stays silent, since retention reports the same trouble with the same table.
-		for cleanup.NoteKind(ctx, f.tables(), d.name, d.job) != nil {
+		for cleanup.NoteKind(ctx, f.tables(), d.name, cleanup.Kind{IsJob: d.job, History: d.history, Unrecorded: d.unrecorded}) != nil {
 			if !retry.Sleep(ctx, cleanup.Interval) {
 				return
 			}

@@ -139,7 +139,7 @@ func TestReplayedLogMakesTheSameDatabase(t *testing.T) {
 // after the other, so that they are logged in the order in which they take effect.
 func openFreshOn(t *testing.T, c *rqlitetest.Cluster) *world {
 	t.Helper()
-	for _, table := range []string{"quorate_schema", "quorate_lost", "executions", "outbox", "processed_events", "timers", "spawns", "trace", "quorate_inbox", "quorate_labels", "quorate_children", "quorate_checkpoints", "quorate_journal", "quorate_streams", "quorate_erasing", "quorate_replies", "quorate_sent", "quorate_received"} {
+	for _, table := range []string{"quorate_schema", "quorate_lost", "executions", "outbox", "processed_events", "timers", "spawns", "trace", "quorate_inbox", "quorate_labels", "quorate_children", "quorate_checkpoints", "quorate_journal", "quorate_streams", "quorate_erasing", "quorate_history", "quorate_replies", "quorate_sent", "quorate_received"} {
 		if _, err := c.Exec(t.Context(), "DROP TABLE IF EXISTS "+table); err != nil {
 			t.Fatal(err)
 		}

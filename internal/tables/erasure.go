@@ -44,6 +44,7 @@ func (t Erasure) rowsFor(ctx context.Context, text *plan.Text, ids []string) ([]
 var owners = []struct{ table, id, where string }{
 	{"executions", "id", "true"}, {"quorate_inbox", "execution_id", lasting}, {"quorate_replies", "execution_id", "true"},
 	{"quorate_received", "execution_id", "true"}, {"quorate_streams", "execution_id", "true"}, {"trace", "execution_id", "true"},
+	{"quorate_history", "execution_id", "true"}, {"quorate_history", "parent", "parent IS NOT NULL"}, {"quorate_history", "behalf", "behalf IS NOT NULL"},
 }
 
 // FindID visits an id for each of those tables that has it.

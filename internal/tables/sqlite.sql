@@ -20,6 +20,18 @@ CREATE INDEX IF NOT EXISTS quorate_executions_definition_list ON executions(defi
 CREATE INDEX IF NOT EXISTS quorate_executions_moved ON executions(definition_id,quorate_list,quorate_moved,id);
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_history_behalf ON quorate_history(behalf) WHERE behalf IS NOT NULL;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_history_finished ON quorate_history(definition_id,ending,finished) WHERE finished>0;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_history_key ON quorate_history(job_key) WHERE job_key IS NOT NULL;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_history_parent ON quorate_history(parent) WHERE parent IS NOT NULL;
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_aside ON quorate_inbox(definition_id,seq) WHERE name IS NULL AND due+parked>0;
 
 -- schema
@@ -156,6 +168,12 @@ CREATE TABLE IF NOT EXISTS quorate_elections (
 CREATE TABLE IF NOT EXISTS quorate_erasing(
   target TEXT NOT NULL,execution_id TEXT NOT NULL,chosen INTEGER NOT NULL DEFAULT 0,PRIMARY KEY(target,execution_id)
 ) WITHOUT ROWID;
+
+-- schema
+CREATE TABLE IF NOT EXISTS quorate_history(
+  execution_id TEXT NOT NULL,ending TEXT NOT NULL,place INTEGER NOT NULL,definition_id TEXT NOT NULL,finished INTEGER NOT NULL,
+    job_key TEXT,parent TEXT,behalf TEXT,data TEXT NOT NULL,PRIMARY KEY(execution_id,ending,place)
+);
 
 -- schema
 CREATE TABLE IF NOT EXISTS quorate_inbox(
@@ -325,6 +343,15 @@ CREATE TABLE IF NOT EXISTS trace(
 -- schema
 CREATE TRIGGER IF NOT EXISTS quorate_executions_deleted AFTER DELETE ON executions BEGIN
 DELETE FROM quorate_journal WHERE execution_id=old.id;
+END;
+
+-- schema
+CREATE TRIGGER IF NOT EXISTS quorate_history_deleted AFTER DELETE ON executions BEGIN
+DELETE
+FROM quorate_history
+WHERE execution_id=(
+  SELECT CAST(old.id AS TEXT) WHERE NOT EXISTS(SELECT 1 FROM quorate_history s WHERE s.execution_id=old.id AND s.ending='spared')
+);
 END;
 
 -- schema
@@ -558,6 +585,108 @@ FROM (SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition
 CREATE VIEW IF NOT EXISTS quorate_jobs AS WITH quorate_clock AS (
   SELECT (strftime ('%J','n'||'ow')-2440587.5)*86400000 AS millis,',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow') AS until
 )
+
+CREATE VIEW IF NOT EXISTS quorate_job_history AS
+SELECT j.id AS id,j.definition AS definition,j.place AS place,
+  lower(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."status"') END) AS state,
+  (
+    SELECT CASE
+      WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
+        THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
+      ELSE o
+    END
+    FROM (
+      SELECT CASE
+        WHEN NOT json_valid(CAST(j.data AS TEXT)) THEN NULL
+        WHEN json_type(CAST(j.data AS TEXT),'$."history"."quorate_job"."input"') IS NOT NULL
+          THEN substr(
+            json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'),2,
+              length(json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'))-length('[,null]')
+          )
+      END AS o
+    )
+  ) AS input,
+  CASE
+    WHEN CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."status"') END='DONE'
+      THEN (
+        SELECT CASE
+          WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
+            THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1)
+          ELSE o
+        END
+        FROM (
+          SELECT CASE
+            WHEN NOT json_valid(CAST(j.data AS TEXT)) THEN NULL
+            WHEN json_type(CAST(j.data AS TEXT),'$."context"') IS NOT NULL
+              THEN substr(
+                json_extract(CAST(j.data AS TEXT),'$."context"','$[0]'),2,
+                  length(json_extract(CAST(j.data AS TEXT),'$."context"','$[0]'))-length('[,null]')
+              )
+          END AS o
+        )
+      )
+  END AS result,
+  coalesce(
+    nullif(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."error"') END,''),
+      json_extract(
+        CASE
+          WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."errors"')
+        END,
+          '$[#-1]'
+      )
+  ) AS error,
+  CASE
+    WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."attempts"')
+  END AS attempts,
+  strftime (
+    '%Y-%m-%dT%H:%M:%fZ',
+      (
+        CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."sent"') END
+      )/1e3,
+      'unixepoch'
+  ) AS sent_at,
+  strftime (
+    '%Y-%m-%dT%H:%M:%fZ',
+      (
+        CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."began"') END
+      )/1e3,
+      'unixepoch'
+  ) AS began_at,
+  (
+    CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."took"') END
+  )/1e6 AS seconds,
+  CASE
+    WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."by"')
+  END AS process,
+  strftime ('%Y-%m-%dT%H:%M:%fZ',(nullif(j.finished,0))/1e6,'unixepoch') AS finished_at,
+  CASE
+    WHEN CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."status"') END='FAILED'
+      THEN CASE
+        WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."key"')
+      END
+  END AS job_key
+FROM (
+  SELECT h.execution_id AS id,h.definition_id AS definition,h.place AS place,h.finished AS finished,h.data AS data,
+    h.ending<>'spared' AS is_shown
+  FROM quorate_history h
+  UNION ALL
+  SELECT e.id,e.definition_id,
+    max(
+      coalesce(
+        (SELECT m.place FROM quorate_history m WHERE m.execution_id=e.id AND m.ending='done' ORDER BY m.place DESC LIMIT 1),0
+      ),
+        coalesce(
+          (SELECT m.place FROM quorate_history m WHERE m.execution_id=e.id AND m.ending='failed' ORDER BY m.place DESC LIMIT 1),0
+        )
+    )+1,
+    e.quorate_moved,CAST(e.data AS TEXT),
+    rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') AND instr(CAST(e.data AS TEXT),'"quorate_job":')>0
+  FROM executions e
+) j
+WHERE j.is_shown;
+
+-- schema
+CREATE VIEW IF NOT EXISTS quorate_jobs AS
 SELECT id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at
 FROM (
   SELECT q.execution_id AS id,q.definition_id AS definition,q.state AS state,
@@ -4214,6 +4343,16 @@ ORDER BY seq
 LIMIT 1000;
 
 -- delete
+DELETE FROM quorate_history WHERE execution_id IN (?) AND ending='spared';
+
+-- delete
+WITH w(id) AS (VALUES (?))
+INSERT INTO quorate_history(execution_id,ending,place,definition_id,finished,data)
+SELECT w.id,'spared',0,'',0,''
+FROM w
+WHERE (SELECT 1 FROM quorate_history h WHERE h.execution_id=w.id LIMIT 1)=1;
+
+-- delete
 WITH w(id,at) AS (VALUES (?,?))
 DELETE
 FROM executions
@@ -4231,6 +4370,12 @@ WITH w(own,id) AS (VALUES (?,?))
 DELETE
 FROM quorate_children
 WHERE true AND parent_id IN (SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL);
+
+-- delete
+WITH w(own,id) AS (VALUES (?,?))
+DELETE
+FROM quorate_history
+WHERE true AND execution_id IN (SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL);
 
 -- delete
 WITH w(own,id) AS (VALUES (?,?))
@@ -4385,6 +4530,53 @@ WHERE execution_id=?1
   AND (SELECT own.checkpoints FROM quorate_inbox own WHERE own.seq=?3)=0
 LIMIT ?4;
 
+-- earlier job
+INSERT INTO quorate_history(execution_id,ending,place,definition_id,finished,job_key,parent,behalf,data)
+VALUES(
+  ?1,?2,
+    max(
+      coalesce(
+        (SELECT m.place FROM quorate_history m WHERE m.execution_id=?1 AND m.ending='done' ORDER BY m.place DESC LIMIT 1),0
+      ),
+        coalesce(
+          (SELECT m.place FROM quorate_history m WHERE m.execution_id=?1 AND m.ending='failed' ORDER BY m.place DESC LIMIT 1),0
+        )
+    )+1,
+    ?3,?4,nullif(?5,''),nullif(?6,''),nullif(?7,''),?8
+);
+
+-- earlier job
+WITH w(id,ending,definition,finished,job_key,parent,behalf,data) AS (VALUES (?,?,?,?,?,?,?,?))
+INSERT INTO quorate_history(execution_id,ending,place,definition_id,finished,job_key,parent,behalf,data)
+SELECT w.id,w.ending,
+  max(
+    coalesce(
+      (SELECT m.place FROM quorate_history m WHERE m.execution_id=w.id AND m.ending='done' ORDER BY m.place DESC LIMIT 1),0
+    ),
+      coalesce(
+        (SELECT m.place FROM quorate_history m WHERE m.execution_id=w.id AND m.ending='failed' ORDER BY m.place DESC LIMIT 1),0
+      )
+  )+1,
+  w.definition,w.finished,nullif(w.job_key,''),nullif(w.parent,''),nullif(w.behalf,''),w.data
+FROM w
+WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id);
+
+-- earlier job
+WITH w(id,ending,definition,finished,job_key,parent,behalf,data) AS (VALUES (?,?,?,?,?,?,?,?))
+INSERT INTO quorate_history(execution_id,ending,place,definition_id,finished,job_key,parent,behalf,data)
+SELECT w.id,w.ending,
+  max(
+    coalesce(
+      (SELECT m.place FROM quorate_history m WHERE m.execution_id=w.id AND m.ending='done' ORDER BY m.place DESC LIMIT 1),0
+    ),
+      coalesce(
+        (SELECT m.place FROM quorate_history m WHERE m.execution_id=w.id AND m.ending='failed' ORDER BY m.place DESC LIMIT 1),0
+      )
+  )+1,
+  w.definition,w.finished,nullif(w.job_key,''),nullif(w.parent,''),nullif(w.behalf,''),w.data
+FROM w
+WHERE true;
+
 -- emit
 INSERT INTO outbox(target_id,event) VALUES (?,?);
 
@@ -4404,6 +4596,12 @@ SELECT (SELECT CASE WHEN CAST(execution_id AS TEXT)=?2 THEN instr(event,?3) END 
   (SELECT next_place FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1) AS place,
   (SELECT token FROM quorate_streams WHERE execution_id=?2 ORDER BY place DESC LIMIT 1) AS behind,
   (SELECT token FROM quorate_streams WHERE execution_id=?2 AND place=?4) AS token;
+
+-- erase
+DELETE FROM quorate_history WHERE behalf IN (?);
+
+-- erase
+DELETE FROM quorate_history WHERE parent IN (?);
 
 -- erase
 DELETE FROM quorate_sent WHERE token IN (?);
@@ -4627,6 +4825,26 @@ FROM executions
 WHERE id IN (?);
 
 -- erased ids
+SELECT DISTINCT execution_id AS id,parent AS parent,behalf AS behalf FROM quorate_history WHERE execution_id IN (?);
+
+-- erased ids
+SELECT behalf AS id
+FROM quorate_history
+WHERE behalf IS NOT NULL AND behalf>=substr(?,2) AND behalf<substr(?,2)
+ORDER BY behalf
+LIMIT 1000;
+
+-- erased ids
+SELECT behalf AS id FROM quorate_history WHERE behalf IS NOT NULL AND behalf=? LIMIT 1;
+
+-- erased ids
+SELECT execution_id AS id
+FROM quorate_history
+WHERE true AND execution_id>=substr(?,2) AND execution_id<substr(?,2)
+ORDER BY execution_id
+LIMIT 1000;
+
+-- erased ids
 SELECT execution_id AS id
 FROM quorate_inbox
 WHERE (name IS NOT NULL OR due>0 OR parked=1) AND execution_id>=substr(?,2) AND execution_id<substr(?,2)
@@ -4662,6 +4880,9 @@ ORDER BY execution_id
 LIMIT 1000;
 
 -- erased ids
+SELECT execution_id AS id FROM quorate_history WHERE true AND execution_id=? LIMIT 1;
+
+-- erased ids
 SELECT execution_id AS id FROM quorate_inbox WHERE (name IS NOT NULL OR due>0 OR parked=1) AND execution_id=? LIMIT 1;
 
 -- erased ids
@@ -4681,6 +4902,16 @@ SELECT id AS id FROM executions WHERE true AND id=? LIMIT 1;
 
 -- erased ids
 SELECT id AS id FROM executions WHERE true AND id>=substr(?,2) AND id<substr(?,2) ORDER BY id LIMIT 1000;
+
+-- erased ids
+SELECT parent AS id
+FROM quorate_history
+WHERE parent IS NOT NULL AND parent>=substr(?,2) AND parent<substr(?,2)
+ORDER BY parent
+LIMIT 1000;
+
+-- erased ids
+SELECT parent AS id FROM quorate_history WHERE parent IS NOT NULL AND parent=? LIMIT 1;
 
 -- erased ids
 WITH w(id) AS (VALUES (?))
@@ -4807,6 +5038,24 @@ LIMIT 5000;
 
 -- events that fell due
 SELECT seq AS seq FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?;
+
+-- expire earlier jobs
+DELETE
+FROM quorate_history
+WHERE rowid IN (
+  SELECT rowid
+  FROM quorate_history
+  WHERE definition_id=?1 AND ending=?2 AND finished>0 AND finished>=?3 AND finished<?4 AND finished<?5
+  ORDER BY finished
+  LIMIT ?6
+);
+
+-- expired earlier jobs
+SELECT finished AS finished
+FROM quorate_history
+WHERE definition_id=?1 AND ending=?2 AND finished>0 AND finished>=?3 AND finished<?4 AND finished<?5
+ORDER BY finished
+LIMIT ?6;
 
 -- expired executions
 SELECT *
@@ -5162,6 +5411,13 @@ WHERE execution_id IN (substr(?,2))
     FROM executions e
     WHERE e.id=q.execution_id
   );
+
+-- find earlier job
+SELECT place AS place,definition_id AS definition,finished AS finished,data AS data
+FROM quorate_history
+WHERE job_key=?
+ORDER BY place DESC
+LIMIT 1;
 
 -- find event
 SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name AS name,event AS event,
@@ -7494,6 +7750,20 @@ WHERE quorate_inbox.seq=w.seq AND checkpoints=0 AND w.id IN ('',CAST(execution_i
 -- members
 SELECT token FROM quorate_rwlock_holders WHERE name=? AND kind='r' AND deadline_us>?;
 
+-- mend earlier job
+DELETE
+FROM quorate_replies
+WHERE execution_id=?4 AND call_id=?5 AND (SELECT 1 FROM quorate_history WHERE job_key=?1 AND place+0=?2 AND finished=?3)=1;
+
+-- mend earlier job
+DELETE FROM quorate_history WHERE job_key=?1 AND place+0=?2 AND finished=?3;
+
+-- mend earlier job
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event)
+SELECT definition_id,execution_id,CAST(?4 AS BIGINT),CAST(?5 AS BIGINT),CAST(?6 AS TEXT)
+FROM quorate_history
+WHERE job_key=?1 AND place+0=?2 AND finished=?3;
+
 -- need
 INSERT INTO quorate_journal(execution_id,place,data)
 SELECT ?1,0,NULL
@@ -8263,6 +8533,39 @@ WHERE definition_id=?1 AND until>?2
 ORDER BY name,group_id
 LIMIT 1000;
 
+-- read history
+SELECT place AS place,definition AS definition,finished AS finished,data AS data,found AS found
+FROM (
+  SELECT q.*,sum(length(data)) OVER (ORDER BY place DESC)-length(data) AS earlier,count(*) OVER () AS found
+  FROM (
+    SELECT *
+    FROM (
+      SELECT place AS place,definition_id AS definition,finished AS finished,data AS data
+      FROM quorate_history
+      WHERE execution_id=?1 AND place<=?2 AND ending='done'
+      ORDER BY place DESC
+      LIMIT ?3
+    ) d
+    UNION ALL
+    SELECT *
+    FROM (
+      SELECT place AS place,definition_id AS definition,finished AS finished,data AS data
+      FROM quorate_history
+      WHERE execution_id=?1 AND place<=?2 AND ending='failed'
+      ORDER BY place DESC
+      LIMIT ?3
+    ) f
+    UNION ALL
+    SELECT ?4,definition_id,quorate_moved,CAST(data AS TEXT)
+    FROM executions
+    WHERE id=?1 AND ?2>=?4 AND rtrim(quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+    ORDER BY place DESC
+    LIMIT ?3
+  ) q
+) p
+WHERE earlier<4194304
+ORDER BY place DESC;
+
 -- read job sums
 SELECT value AS value FROM quorate_cache WHERE space=?1 AND expires+0>?2 LIMIT ?3;
 
@@ -8333,9 +8636,14 @@ DELETE FROM quorate_inbox WHERE parked=1 AND seq IN (?);
 
 -- replay
 INSERT INTO quorate_inbox(
-  definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by
+  definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by,earlier_errors
 )
-SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,exhausted_by
+SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,exhausted_after,exhausted_after,exhausted_by,
+  CASE
+    WHEN exhausted_after=0 AND error<>''
+      THEN substr(coalesce(earlier_errors||char(10),'')||substr(error,1,min(500,instr(error||char(10),char(10))-1)),-2016)
+    ELSE earlier_errors
+  END
 FROM quorate_inbox
 WHERE parked=1 AND seq IN (?)
 ORDER BY seq;
@@ -8406,6 +8714,9 @@ SET value=excluded.value,expires=excluded.expires,until=excluded.until,written=e
 
 -- retention notice
 SELECT 1 AS found FROM quorate_cache WHERE space='~retention' AND key=?;
+
+-- retention notice
+SELECT value AS value FROM quorate_cache WHERE space='~retention' AND key=?;
 
 -- retention notices
 SELECT key AS key,value AS value FROM quorate_cache WHERE space='~retention' AND expires+0>?;
@@ -8747,6 +9058,13 @@ DELETE
 FROM quorate_inbox
 WHERE seq IN (SELECT i.seq FROM w CROSS JOIN quorate_inbox i ON i.execution_id=w.id AND i.name=w.name);
 
+-- surplus of failed jobs
+SELECT place AS place,finished AS finished
+FROM quorate_history
+WHERE execution_id=?1 AND ending='failed'
+ORDER BY place DESC
+LIMIT 1 OFFSET ?2;
+
 -- sweep
 DELETE
 FROM quorate_limits
@@ -8847,6 +9165,61 @@ WHERE (execution_id,idx) IN (
   FROM w JOIN trace t ON t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep
 );
 
+-- trim failed jobs
+DELETE FROM quorate_history WHERE execution_id=?1 AND ending='failed' AND place<=?2 AND finished<=?3;
+
+-- trim history
+DELETE
+FROM quorate_history AS o
+WHERE o.execution_id=?1
+  AND o.ending='done'
+  AND o.place<=max(
+    coalesce((SELECT m.place FROM quorate_history m WHERE m.execution_id=?1 AND m.ending='done' ORDER BY m.place DESC LIMIT 1),0),
+      coalesce(
+        (SELECT m.place FROM quorate_history m WHERE m.execution_id=?1 AND m.ending='failed' ORDER BY m.place DESC LIMIT 1),0
+      )
+  )-?2;
+
+-- trim history
+WITH w(id,places) AS (VALUES (?,?))
+DELETE
+FROM quorate_history
+WHERE rowid IN (
+  SELECT o.rowid
+  FROM w CROSS JOIN quorate_history o
+  WHERE o.execution_id=w.id
+    AND o.ending='done'
+    AND o.place<=max(
+      coalesce(
+        (SELECT m.place FROM quorate_history m WHERE m.execution_id=w.id AND m.ending='done' ORDER BY m.place DESC LIMIT 1),0
+      ),
+        coalesce(
+          (SELECT m.place FROM quorate_history m WHERE m.execution_id=w.id AND m.ending='failed' ORDER BY m.place DESC LIMIT 1),0
+        )
+    )-w.places
+    AND NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
+);
+
+-- trim history
+WITH w(id,places) AS (VALUES (?,?))
+DELETE
+FROM quorate_history
+WHERE rowid IN (
+  SELECT o.rowid
+  FROM w CROSS JOIN quorate_history o
+  WHERE o.execution_id=w.id
+    AND o.ending='done'
+    AND o.place<=max(
+      coalesce(
+        (SELECT m.place FROM quorate_history m WHERE m.execution_id=w.id AND m.ending='done' ORDER BY m.place DESC LIMIT 1),0
+      ),
+        coalesce(
+          (SELECT m.place FROM quorate_history m WHERE m.execution_id=w.id AND m.ending='failed' ORDER BY m.place DESC LIMIT 1),0
+        )
+    )-w.places
+    AND true
+);
+
 -- trim stream
 WITH w(id,place,token,low,high) AS (VALUES (?,?,?,?,?))
 DELETE
@@ -8900,6 +9273,9 @@ SET version=executions.version+1,quorate_before=executions.commit_token,commit_t
   quorate_summary=w.summary,data=w.data
 FROM w
 WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version);
+
+-- view of jobs
+SELECT state AS state FROM quorate_job_history WHERE id='other/done/7';
 
 -- waiting calls
 WITH w(definition,id,call_id) AS (VALUES (?,?,?))

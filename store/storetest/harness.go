@@ -124,10 +124,10 @@ var groups = []group{
 // whose tests share a database, such as a cluster that takes long to start.
 func Reset(ctx context.Context, eng engine.Engine) error {
 	// PostgreSQL drops no table that a view reads.
-	ddl := []string{"DROP VIEW IF EXISTS quorate_jobs", "DROP VIEW IF EXISTS quorate_demand"}
+	ddl := []string{"DROP VIEW IF EXISTS quorate_jobs", "DROP VIEW IF EXISTS quorate_demand", "DROP VIEW IF EXISTS quorate_job_history"}
 	for _, table := range []string{
 		"quorate_schema", "quorate_lost", "executions", "outbox", "processed_events", "timers", "spawns", "trace", "quorate_inbox", "quorate_labels", "quorate_children", "quorate_checkpoints", "quorate_journal", "quorate_streams", "quorate_erasing", "quorate_replies", "quorate_sent", "quorate_received",
-		"quorate_migrations",
+		"quorate_history", "quorate_migrations",
 		"quorate_ws_workspaces", "quorate_ws_commits", "quorate_ws_events", "quorate_ws_documents", "quorate_ws_cursors", "quorate_ws_runs",
 		"quorate_locks", "quorate_rwlocks", "quorate_rwlock_holders", "quorate_elections", "quorate_schedules", "quorate_cache",
 		"quorate_cache_tags", "quorate_limits", "quorate_permits",

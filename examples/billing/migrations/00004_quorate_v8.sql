@@ -17,6 +17,8 @@ LOOP
 BEGIN
 PERFORM pg_advisory_xact_lock(5791837264019283746);
 
+CREATE TABLE IF NOT EXISTS quorate_history(execution_id text COLLATE "C" NOT NULL,ending text COLLATE "C" NOT NULL,place bigint NOT NULL,definition_id text COLLATE "C" NOT NULL,finished bigint NOT NULL,job_key text COLLATE "C",parent text COLLATE "C",behalf text COLLATE "C",data text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,ending,place));
+
 ALTER TABLE quorate_inbox ADD COLUMN IF NOT EXISTS was_due bigint NOT NULL DEFAULT 0;
 
 DO $place$DECLARE
@@ -108,9 +110,11 @@ BEGIN
 EXECUTE $$CREATE OR REPLACE FUNCTION quorate_deleted() RETURNS trigger SET enable_seqscan=off LANGUAGE plpgsql SECURITY DEFINER SET search_path=pg_catalog,pg_temp AS $$||quote_literal(format(
 $$BEGIN
 	DELETE FROM %1$s WHERE execution_id=ANY(ARRAY(SELECT id::text COLLATE "C" FROM gone));
+	DELETE FROM %2$s WHERE execution_id=ANY(ARRAY(SELECT g.id::text COLLATE "C" FROM gone g WHERE (SELECT 1 FROM %2$s s WHERE s.execution_id=g.id::text COLLATE "C" AND s.ending='spared' LIMIT 1) IS NULL));
 	RETURN NULL;
 END$$,
-(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_journal'::regclass)||'.quorate_journal'));
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_journal'::regclass)||'.quorate_journal',
+(SELECT relnamespace::regnamespace FROM pg_class WHERE oid='quorate_history'::regclass)||'.quorate_history'));
 EXECUTE format('REVOKE ALL ON FUNCTION %s FROM PUBLIC',signature);
 FOR holder IN SELECT a.grantee FROM pg_proc p,aclexplode(p.proacl) a WHERE p.oid=to_regprocedure(signature) AND a.grantee<>p.proowner LOOP
 	EXECUTE format('REVOKE ALL ON FUNCTION %s FROM %s CASCADE',signature,holder);
@@ -168,6 +172,14 @@ PERFORM set_config('search_path',usual_path,true);
 END LOOP;
 END$place$;
 
+CREATE INDEX IF NOT EXISTS quorate_history_finished ON quorate_history(definition_id,ending,finished) WHERE finished>0;
+
+CREATE INDEX IF NOT EXISTS quorate_history_key ON quorate_history(job_key) WHERE job_key IS NOT NULL;
+
+CREATE INDEX IF NOT EXISTS quorate_history_parent ON quorate_history(parent) WHERE parent IS NOT NULL;
+
+CREATE INDEX IF NOT EXISTS quorate_history_behalf ON quorate_history(behalf) WHERE behalf IS NOT NULL;
+
 DO $place$DECLARE
 	usual_path text:=current_setting('search_path');
 	home_schema name;
@@ -211,6 +223,30 @@ END IF;
 CREATE OR REPLACE VIEW quorate_demand AS WITH RECURSIVE overdue AS (SELECT definition_id,execution_id,due,retry_at FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT)) ORDER BY due DESC,seq DESC LIMIT 50000),with_plain(name) AS (SELECT (SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 ORDER BY definition_id LIMIT 1) UNION ALL SELECT (SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name ORDER BY definition_id LIMIT 1) FROM with_plain p WHERE p.name IS NOT NULL) SELECT d.name AS definition,CASE WHEN EXISTS(SELECT 1 FROM executions s WHERE s.id='quorate/fleet' AND CAST(quorate_json(quorate_json(CAST(s.data AS TEXT),'context'),'paused') AS jsonb)@>to_jsonb(d.name)) THEN 0 ELSE (SELECT count(*) FROM (SELECT 1 FROM (SELECT * FROM (SELECT definition_id,execution_id,due,retry_at FROM quorate_inbox WHERE due=0 AND parked=0 AND (definition_id,seq)>(d.name,0) AND definition_id<=d.name ORDER BY definition_id DESC,seq DESC LIMIT 50000) l UNION ALL SELECT * FROM overdue WHERE definition_id=d.name) q GROUP BY q.execution_id HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT)) OR max(q.retry_at)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT)) AND NOT coalesce((SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id COLLATE "C"=q.execution_id),false)) r) END AS executions FROM (SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue) d;
 IF view_options IS NOT NULL THEN
 	EXECUTE 'ALTER VIEW quorate_demand SET ('||view_options||')';
+END IF;
+PERFORM set_config('search_path',usual_path,true);
+END LOOP;
+END$place$;
+
+DO $place$DECLARE
+	usual_path text:=current_setting('search_path');
+	home_schema name;
+	view_options text;
+BEGIN
+FOR home_schema,view_options IN
+	WITH present(home,options) AS (
+		SELECT p.pronamespace,NULL FROM pg_proc p WHERE p.proname='quorate_job_history' AND (pg_function_is_visible(p.oid) OR p.oid IN (SELECT tgfoid FROM pg_trigger WHERE tgrelid IN (to_regclass('executions'),to_regclass('quorate_inbox'))))
+		UNION SELECT relnamespace,array_to_string(reloptions,',') FROM pg_class WHERE oid=to_regclass('quorate_job_history') AND relkind='v'
+	)
+	SELECT nspname,options FROM present JOIN pg_namespace n ON n.oid=home
+	UNION ALL SELECT nspname,NULL FROM pg_class c JOIN pg_namespace n ON n.oid=relnamespace WHERE c.oid='quorate_inbox'::regclass AND NOT EXISTS(SELECT 1 FROM present)
+LOOP
+IF home_schema<>current_schema() THEN
+	PERFORM set_config('search_path',quote_ident(home_schema)||','||usual_path,true);
+END IF;
+CREATE OR REPLACE VIEW quorate_job_history AS SELECT j.id AS id,j.definition AS definition,j.place AS place,lower(quorate_json(CAST(j.data AS TEXT),'status')) AS state,quorate_value(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'input') AS input,CASE WHEN quorate_json(CAST(j.data AS TEXT),'status')='DONE' THEN quorate_value(CAST(j.data AS TEXT),'context') END AS result,coalesce(nullif(quorate_json(CAST(j.data AS TEXT),'error'),''),quorate_value(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'errors')->>-1) AS error,CAST(substring(quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'attempts') FROM '^[0-9]{1,18}') AS bigint) AS attempts,to_timestamp((CAST(substring(quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'sent') FROM '^[0-9]{1,18}') AS bigint))/1e3) AS sent_at,to_timestamp((CAST(substring(quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'began') FROM '^[0-9]{1,18}') AS bigint))/1e3) AS began_at,(CAST(substring(quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'took') FROM '^[0-9]{1,18}') AS bigint))/1e6 AS seconds,quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'by') AS process,to_timestamp((nullif(j.finished,0))/1e6) AS finished_at,CASE WHEN quorate_json(CAST(j.data AS TEXT),'status')='FAILED' THEN quorate_json(quorate_json(quorate_json(CAST(j.data AS TEXT),'history'),'quorate_job'),'key') END AS job_key FROM (SELECT h.execution_id AS id,h.definition_id AS definition,h.place AS place,h.finished AS finished,h.data AS data,h.ending<>'spared' AS is_shown FROM quorate_history h UNION ALL SELECT e.id COLLATE "C",e.definition_id COLLATE "C",greatest(coalesce((SELECT m.place FROM quorate_history m WHERE m.execution_id=e.id COLLATE "C" AND m.ending='done' ORDER BY m.place DESC LIMIT 1),0),coalesce((SELECT m.place FROM quorate_history m WHERE m.execution_id=e.id COLLATE "C" AND m.ending='failed' ORDER BY m.place DESC LIMIT 1),0))+1,e.quorate_moved,CAST(e.data AS TEXT) COLLATE "C",rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') AND CASE WHEN strpos(CAST(e.data AS TEXT),'"quorate_job"')>0 THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job') IS NOT NULL ELSE false END FROM executions e) j WHERE j.is_shown;
+IF view_options IS NOT NULL THEN
+	EXECUTE 'ALTER VIEW quorate_job_history SET ('||view_options||')';
 END IF;
 PERFORM set_config('search_path',usual_path,true);
 END LOOP;
@@ -623,6 +659,10 @@ END IF;
 PERFORM set_config('search_path',usual_path,true);
 END LOOP;
 END$place$;
+
+DROP VIEW IF EXISTS quorate_job_history;
+
+DROP TABLE IF EXISTS quorate_history;
 
 DROP INDEX IF EXISTS quorate_inbox_priority;
 

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"time"
@@ -16,6 +17,7 @@ import (
 const (
 	jobKey     = inboxrow.JobRecord // in History: a [Job]
 	mendsMeta  = "quorate_mends"    // in the Meta of a start: how often its job was mended after it had ended as failed
+	errorsMeta = "quorate_errors"   // in the Meta of a start: the errors that its job had before it was mended
 	parentTold = "quorate_told_of"  // in History: the parent has heard of an earlier end of this job
 )
 
@@ -33,7 +35,11 @@ type Job struct {
 	Errors []string `json:"errors"`
 	// Input is the data of the start, or nil if that was not kept.
 	Input *store.Object `json:"input"`
-	// Key and Meta are those of the start. Only a failed job keeps them.
+	// Began, in milliseconds since 1970, Took, in microseconds, and By are the [Attempt], if that is known.
+	Began int64  `json:"began"`
+	Took  int64  `json:"took"`
+	By    string `json:"by"`
+	// Key and Meta are those of the start. A failed job keeps both. With a history, a cancelled one keeps its Key.
 	Key  string       `json:"key"`
 	Meta store.Object `json:"meta"`
 }
@@ -46,15 +52,31 @@ func (j Job) SentAt() time.Time {
 	return time.UnixMilli(j.Sent).UTC()
 }
 
+// Attempt is the last call of a job's function.
+type Attempt struct {
+	Began   time.Time
+	Took    time.Duration
+	Process string
+}
+
+// LastAttempt returns the fields of the [Attempt], or zero values.
+func (j Job) LastAttempt() (began time.Time, took time.Duration, process string) {
+	if j.Began == 0 {
+		return time.Time{}, 0, ""
+	}
+	return time.UnixMilli(j.Began).UTC(), time.Duration(j.Took) * time.Microsecond, j.By
+}
+
 // JobEnd is what [KeepJob] needs to know of a job that has ended.
 type JobEnd struct {
 	Start    *store.Event
 	Attempts int
-	// LastError is that of the last attempt that failed, or "".
-	LastError string
-	// EarlierErrors are the first lines of some before it, the latest last.
-	EarlierErrors []string
-	WithoutInput  bool
+	// Errors are those of the latest attempts that failed, the last one last.
+	Errors       []string
+	Last         Attempt // zero if it is not known
+	WithoutInput bool
+	// WithKey lets a job that has not failed keep the key of its start.
+	WithKey bool
 }
 
 // KeepJob notes a job in the execution that it has finished. A job must not fail for its record, so the record leaves
@@ -81,7 +103,7 @@ func KeepJob(x *store.Execution, end JobEnd, room int) {
 
 // addTo returns the JSON of a History with a [Job] in it. It writes that by hand and in one piece, since every job pays
 // for it.
-func (end JobEnd) addTo(history store.Object, withInput, withKey bool) string {
+func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 	var scratch [512]byte
 	start := end.Start
 	text := append(scratch[:0], strings.TrimSuffix(history.Raw(), "}")...)
@@ -94,22 +116,31 @@ func (end JobEnd) addTo(history store.Object, withInput, withKey bool) string {
 		text = append(text, `,"sent":`...)
 		text = strconv.AppendInt(text, start.CreatedTime.UnixMilli(), 10)
 	}
-	if end.LastError != "" {
+	if !end.Last.Began.IsZero() {
+		text = append(text, `,"began":`...)
+		text = strconv.AppendInt(text, end.Last.Began.UnixMilli(), 10)
+		text = append(text, `,"took":`...)
+		text = strconv.AppendInt(text, end.Last.Took.Microseconds(), 10)
+		text = append(text, `,"by":`...)
+		text = jsontext.AppendQuoted(text, end.Last.Process)
+	}
+	if len(end.Errors) > 0 {
 		text = append(text, `,"errors":[`...)
-		for _, earlier := range end.EarlierErrors {
-			text = jsontext.AppendQuoted(text, Storable(earlier, maxJobError))
+		for _, failure := range end.Errors {
+			text = jsontext.AppendQuoted(text, Storable(failure, maxJobError))
 			text = append(text, ',')
 		}
-		text = jsontext.AppendQuoted(text, Storable(end.LastError, maxJobError))
-		text = append(text, ']')
+		text[len(text)-1] = ']'
 	}
 	if withInput {
 		text = append(text, `,"input":`...)
 		text = append(text, start.Data.Raw()...)
 	}
-	if withKey {
+	if toMend || end.WithKey {
 		text = append(text, `,"key":`...)
 		text = jsontext.AppendQuoted(text, start.ID)
+	}
+	if toMend {
 		text = append(text, `,"meta":`...)
 		text = append(text, start.Meta.Raw()...)
 	}
@@ -125,8 +156,8 @@ func JobOf(x *store.Execution) (job Job, found bool) {
 	return job, found
 }
 
-// StartAgain returns the event that lets a failed job run again, with its input and its key. It returns false if the
-// job has not kept those.
+// StartAgain returns the event that lets a failed job run again, with its input, its key and its errors. It returns
+// false if the job has not kept the first two.
 func (j Job) StartAgain() (store.Event, bool) {
 	if j.Input == nil || j.Key == "" {
 		return store.Event{}, false
@@ -135,8 +166,15 @@ func (j Job) StartAgain() (store.Event, bool) {
 	// The event takes a new place in line, and no other send may stand for it.
 	start.Meta.Delete(firstSeq)
 	start.Meta.Delete(UniqueKey)
-	return start, start.Meta.Set(mendsMeta, MendsOf(&start)+1) == nil
+	var errors string
+	for _, failure := range j.Errors {
+		errors = inboxrow.AddEarlierError(errors, failure)
+	}
+	return start, cmp.Or(start.Meta.Set(mendsMeta, MendsOf(&start)+1), start.Meta.Set(errorsMeta, errors)) == nil
 }
+
+// ErrorsBeforeMend returns the errors that [Job.StartAgain] has put into an event, as the text of an inbox row has them.
+func ErrorsBeforeMend(start *store.Event) string { return get[string](start.Meta, errorsMeta) }
 
 // MendsOf returns how often [Job.StartAgain] has made an event.
 func MendsOf(start *store.Event) int64 { return get[int64](start.Meta, mendsMeta) }

@@ -26,7 +26,7 @@ func FuzzJobRecord(f *testing.F) {
 			return
 		}
 		x.History = store.Object{}
-		KeepJob(x, JobEnd{Start: &store.Event{ID: "k", Data: input}, Attempts: 3, LastError: text}, 1<<30)
+		KeepJob(x, JobEnd{Start: &store.Event{ID: "k", Data: input}, Attempts: 3, Errors: []string{text}}, 1<<30)
 		job, found := JobOf(x)
 		if !found || job.Attempts != 3 || len(job.Errors) != 1 {
 			t.Fatalf("the record is %s", x.History.Raw())

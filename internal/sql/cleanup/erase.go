@@ -82,6 +82,8 @@ type Erasure struct {
 	Events, Uncounted []Event
 	// Entries are emptied.
 	Entries []Entries
+	// Choosers are erased parents whose own ids others share. The earlier jobs go that were spawned on their behalf.
+	Choosers []string
 	// Wakes are sent. Afterwards nobody could tell whom they are for.
 	Wakes []plan.Send
 }
@@ -119,6 +121,12 @@ func Erase(ctx context.Context, db DB, e Erasure, notify ...engine.Statement) (R
 	for _, own := range deleteOwn {
 		all = append(all, rows(own, ids))
 	}
+	earlier := []*plan.Rows{
+		rows(eraseHistory, ids),
+		rows(eraseEarlierChildren, query.Args(engine.Text, erased...)),
+		rows(eraseEarlierOnBehalfOf, query.Args(engine.Text, slices.Concat(erased, e.Choosers)...)),
+	}
+	all = append(all, earlier...)
 	wakes := &plan.Rows{Text: sendWakes}
 	for _, w := range e.Wakes {
 		wakes.Args = append(wakes.Args, engine.Text(w.Definition), engine.Text(w.ID), engine.Int(plan.Slot(w.Definition, w.ID)), engine.Int(w.Due), engine.Text(w.Event))
@@ -134,7 +142,11 @@ func Erase(ctx context.Context, db DB, e Erasure, notify ...engine.Statement) (R
 	if err != nil {
 		return Removed{}, err
 	}
-	return Removed{affected(results, executions), affected(results, counted), affected(results, replies)}, nil
+	removed := Removed{affected(results, executions), affected(results, counted), affected(results, replies)}
+	for _, jobs := range earlier { // those that have not gone with an execution
+		removed.Executions += affected(results, jobs)
+	}
+	return removed, nil
 }
 
 func argsOf(events []Event) (args []engine.Value) {

@@ -45,7 +45,7 @@ func (p *Purger) Purge(ctx context.Context, db DB, victims []*Victim, share floa
 		return 0, fmt.Errorf("delete executions: %w", err)
 	}
 	reading := time.Since(began) - quickRead
-	n, err := p.removeAll(ctx, db, slices.DeleteFunc(victims, func(v *Victim) bool { return v.restarts }), pace{share: share}, refused)
+	n, err := p.removeAll(ctx, db, slices.DeleteFunc(victims, func(v *Victim) bool { return v.restarts }), purging, pace{share: share}, refused)
 	if err == nil && reading > 0 && !retry.Sleep(ctx, restAfter(reading, share)) {
 		err = retry.Ended(ctx)
 	}
@@ -58,15 +58,15 @@ type pace struct {
 	deadline time.Time
 }
 
-func (p *Purger) removeAll(ctx context.Context, db DB, victims []*Victim, pace pace, refused func(*Victim, error)) (total int, err error) {
+func (p *Purger) removeAll(ctx context.Context, db DB, victims []*Victim, extent extent, pace pace, refused func(*Victim, error)) (total int, err error) {
 	for len(victims) > 0 {
 		began := time.Now()
 		hurry := !pace.deadline.IsZero() && began.After(pace.deadline)
 		size := p.size(victims)
-		n, err := remove(ctx, db, victims[:size], purging)
+		n, err := remove(ctx, db, victims[:size], extent)
 		if err != nil && size > 1 && onlyOne(err) {
 			size = 1 // find out which
-			n, err = remove(ctx, db, victims[:size], purging)
+			n, err = remove(ctx, db, victims[:size], extent)
 		}
 		if err != nil && !onlyOne(err) {
 			p.startSmall()

@@ -69,9 +69,9 @@ func deleteOne(ctx context.Context, db DB, v *Victim, find func(context.Context,
 	return n > 0, err
 }
 
-// Uncreate is Delete for an execution that was stored by mistake: what waits for its id stays.
+// Uncreate is Delete for an execution that was stored by mistake: what waits for its id stays, and so do its earlier jobs.
 func Uncreate(ctx context.Context, db DB, v Victim) (bool, error) {
-	n, err := remove(ctx, db, []*Victim{&v}, purging)
+	n, err := remove(ctx, db, []*Victim{&v}, sparing)
 	return n > 0, err
 }
 
@@ -81,6 +81,7 @@ type extent uint8
 const (
 	purging  extent = iota // its replies and parked events stay, except timers
 	deleting               // they go too
+	sparing                // as purging, and the earlier jobs of its id stay
 )
 
 // The executions go first. What belongs to one goes if it is not there any more, so nothing
@@ -106,9 +107,11 @@ var (
 	// the planner from finding the rows by that condition.
 	deleteEvents = [...]dialects{
 		deleting: deleteGoneIf("quorate_inbox", "seq", `(execution_id IN (SELECT w.id FROM w)) IS TRUE`),
-		purging:  deleteGoneIf("quorate_inbox", "seq", `(execution_id IN (SELECT w.id FROM w) AND (parked=0 OR name<>'')) IS TRUE`),
+		purging:  deleteUnparked,
+		sparing:  deleteUnparked,
 	}
-	deleteSpawns = deleteGoneIf("spawns", "seq", `(parent_id IN (SELECT w.id FROM w)) IS TRUE`)
+	deleteUnparked = deleteGoneIf("quorate_inbox", "seq", `(execution_id IN (SELECT w.id FROM w) AND (parked=0 OR name<>'')) IS TRUE`)
+	deleteSpawns   = deleteGoneIf("spawns", "seq", `(parent_id IN (SELECT w.id FROM w)) IS TRUE`)
 )
 
 // dialects is a statement in each of them.
@@ -134,6 +137,7 @@ func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, 
 	rows := func(of dialects) plan.Rows { return plan.Rows{Text: of[traits.Dialect]} }
 	executions, events, spawns := rows(deleteExecutions), rows(deleteEvents[extent]), rows(deleteSpawns)
 	received, replies, tokens := rows(deleteReceived), rows(deleteReplies), rows(deleteTokens)
+	marks, unmarks := plan.Rows{Text: markSpared}, rows(unmarkSpared)
 	var ids []engine.Value
 	victims = slices.SortedFunc(slices.Values(victims), func(v, w *Victim) int { return strings.Compare(v.ID, w.ID) }) // as commits lock them
 	for _, v := range victims {
@@ -146,6 +150,9 @@ func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, 
 		if extent == deleting {
 			replies.Args = append(replies.Args, id, id)
 		}
+		if extent == sparing {
+			marks.Args, unmarks.Args = append(marks.Args, id), append(unmarks.Args, id)
+		}
 		if v.received {
 			received.Args = append(received.Args, id, id)
 		}
@@ -156,7 +163,10 @@ func remove(ctx context.Context, db DB, victims []*Victim, extent extent) (int, 
 			spawns.Args = append(spawns.Args, seq, id)
 		}
 	}
-	stmts := executions.Emit(nil, &traits)
+	var stmts []engine.Statement
+	for _, rows := range []*plan.Rows{&marks, &executions, &unmarks} {
+		stmts = rows.Emit(stmts, &traits)
+	}
 	for _, text := range deleteOwn {
 		own := plan.Rows{Text: text[traits.Dialect], Args: ids}
 		stmts = own.Emit(stmts, &traits)

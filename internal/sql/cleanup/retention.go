@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -18,8 +19,8 @@ type Ending string
 
 // Done includes executions that were cancelled.
 const (
-	Done   Ending = "done"
-	Failed Ending = "failed"
+	Done   Ending = plan.EndedDone
+	Failed Ending = plan.EndedFailed
 )
 
 // lists are the values of quorate_list for each ending.
@@ -58,6 +59,8 @@ type Retention struct {
 	Keep time.Duration
 	// Reuse tells that an event may start any of them again, also one that is not marked so.
 	Reuse bool
+	// Job tells that their ids may have earlier jobs.
+	Job bool
 
 	purger   Purger
 	passed   time.Time // the last pass took those that had finished before
@@ -102,6 +105,10 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 	var first int64
 	var refused time.Time
 	var refusal error
+	extent := purging
+	if r.Job {
+		extent, refusal = sparing, r.expireEarlierJobs(ctx, db, upTo) // an error does not keep the executions from going
+	}
 	for more := true; more; {
 		asked, size := time.Now(), r.purger.appetite()
 		victims, err := r.page(ctx, db, at, upTo, size)
@@ -141,7 +148,7 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 		pace := pace{usualShare, began.Add(looked + Interval/10 + min(span, Interval)/3 + span/2)}
 		victims = slices.DeleteFunc(victims, func(v *Victim) bool { return v.due || v.restarts || v.sent && r.Reuse })
 		r.notice.announce(ctx, db, r, victims)
-		_, err = r.purger.removeAll(ctx, db, victims, pace, func(v *Victim, err error) {
+		_, err = r.purger.removeAll(ctx, db, victims, extent, pace, func(v *Victim, err error) {
 			refused, refusal = cmp.Or(refused, time.UnixMicro(v.moved)), cmp.Or(refusal, err)
 		})
 		if err == nil && more { // a pass may take days

@@ -1,6 +1,11 @@
 package inboxrow
 
-import "strings"
+import (
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/store/engine"
+)
 
 // A row keeps the first lines of a few errors before its last one. They stand in one text, a line each, the latest last.
 const (
@@ -13,7 +18,8 @@ func EarlierErrors(text string) []string {
 	if text == "" {
 		return nil
 	}
-	return strings.Split(text, "\n")
+	lines := strings.FieldsFunc(text, func(r rune) bool { return r == '\n' })
+	return lines[max(0, len(lines)-mostEarlierErrors):] // see SQLReplayedErrors
 }
 
 // AddEarlierError returns such a text with one more error, and without the oldest if they are too many. An error without
@@ -28,4 +34,16 @@ func AddEarlierError(text, failure string) string {
 	}
 	lines := append(EarlierErrors(text), line)
 	return strings.Join(lines[max(0, len(lines)-mostEarlierErrors):], "\n")
+}
+
+// SQLReplayedErrors is that text for the row which replays a parked one. The parked row's error joins the earlier ones, unless it
+// is that of OnFailure. SQL only bounds the text's length, and leaves the counting of lines to its readers.
+func SQLReplayedErrors(d engine.Dialect) string {
+	const joinedBytes = mostEarlierErrors * (earlierErrorBytes + len("...\n"))
+	lineLength, length := strconv.Itoa(earlierErrorBytes), strconv.Itoa(joinedBytes)
+	joined := `substr(coalesce(earlier_errors||char(10),'')||substr(error,1,min(` + lineLength + `,instr(error||char(10),char(10))-1)),-` + length + `)`
+	if d == engine.PostgreSQL {
+		joined = `right(coalesce(earlier_errors||chr(10),'')||left(split_part(error,chr(10),1),` + lineLength + `),` + length + `)`
+	}
+	return `CASE WHEN exhausted_after=0 AND error<>'' THEN ` + joined + ` ELSE earlier_errors END`
 }

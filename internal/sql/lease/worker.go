@@ -13,6 +13,9 @@ var WorkerTag = sync.OnceValue(func() string {
 	return "~" + strings.ToValidUTF8(host, "?") + ":" + strconv.Itoa(os.Getpid())
 })
 
+// WorkerName is the "host:pid" of this process.
+func WorkerName() string { return strings.TrimPrefix(WorkerTag(), "~") }
+
 // Worker returns the "host:pid" in a token, and the identity behind its @. Either may be missing.
 func Worker(token string) (name, identity string) {
 	if i := strings.LastIndexByte(token, '@'); i >= 0 {

@@ -67,14 +67,14 @@ type Surroundings struct {
 // What to tell an operator of [Surroundings].
 const (
 	AdviceOnOutsiders = "Quorate's tables keep them out, but they can read all jobs or start any. Unless that is meant, run as the owner:" +
-		" REVOKE ALL ON quorate_jobs,quorate_demand FROM the_role; REVOKE ALL ON FUNCTION quorate_send FROM the_role"
+		" REVOKE ALL ON quorate_jobs,quorate_job_history,quorate_demand FROM the_role; REVOKE ALL ON FUNCTION quorate_send FROM the_role"
 	AdviceOnSchemas = "processes that use those tables do not see the work in these." +
 		" Give all processes of a fleet postgres.WithSchema, or a search_path that has their schema, and no other with Quorate's tables"
 )
 
 var sqlSurroundings = `SELECT 'sender' AS kind,g.role AS name FROM ` + grantsOn("quorate_send", "quorate_inbox") + ` WHERE g.privilege IN ('EXECUTE','INSERT')` +
-	` UNION SELECT 'reader',g.role FROM ` + grantsOn("quorate_jobs", "quorate_inbox", "executions") + ` WHERE g.privilege='SELECT'` +
-	` UNION SELECT 'outsider',g.role FROM ` + grantsOn("quorate_send", "quorate_jobs") + ` WHERE g.privilege IN ('EXECUTE','SELECT') AND g.as_owner` +
+	` UNION SELECT 'reader',g.role FROM ` + grantsOn("quorate_jobs", "quorate_job_history", "quorate_inbox", "executions", "quorate_history") + ` WHERE g.privilege='SELECT'` +
+	` UNION SELECT 'outsider',g.role FROM ` + grantsOn("quorate_send", "quorate_jobs", "quorate_job_history") + ` WHERE g.privilege IN ('EXECUTE','SELECT') AND g.as_owner` +
 	` AND ` + isOutsider(`pg_get_expr(y.polqual,y.polrelid)='true'`) +
 	` UNION SELECT 'schema',quote_ident(n.nspname) FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace` +
 	` WHERE c.relname='quorate_inbox' AND c.oid<>to_regclass('quorate_inbox')` +

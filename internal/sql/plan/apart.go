@@ -77,6 +77,7 @@ var apart = form{
 
 	ackOutbox: together[ackOutbox], ackSpawns: together[ackSpawns], deleteTimer: together[deleteTimer],
 	appendTrace: together[appendTrace], trimAppended: together[trimAppended],
+	earlierJob: earlierApart, trimEarlier: trimEarlierApart,
 	appendStream: appendSQLite, trimStream: trimStreamSQLite, needEnd: needEndApart, ahead: aheadApart,
 	sendAlone: together[sendAlone], sendOnce: together[sendOnce], sent: together[sent],
 	deferEvent: together[deferEvent], dropEvents: together[dropEvents], markEvent: markEventSQLite, checkpoint: checkpointSQLite, journal: journalApart, need: needApart,

@@ -105,6 +105,7 @@ var interleaved = form{
 
 	child: NewText("child", `WITH w(id,token,place,child,finished,bytes,data) AS (VALUES {(?,?,?,?,?,?,?)}) `+insertChildren+
 		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isWinner+replaceChildren).id().token(),
+	earlierJob: earlierInterleaved, trimEarlier: trimEarlierInterleaved,
 	appendStream: appendPostgres, trimStream: trimStreamPostgres, needEnd: needEndInterleaved,
 	reply: replyInterleaved, replyDropped: replyDroppedPostgres, lockCalls: lockCallsPostgres,
 	label: NewText("label", `WITH w(id,token,name,value) AS (VALUES {(?,?,?,?)}) INSERT INTO quorate_labels(execution_id,name,value)`+
@@ -175,7 +176,7 @@ func (p *Plan) emitInterleaved() {
 	p.emitDecisions(relistAhead, nil)
 	p.emitDecisions(relistTaking, nil)
 	p.emit(deleteTimer, appendTrace, trimAppended, sent, sendAlone, sendOnce, sendKeyed, markEvent, checkpoint, appendStream, trimStream, deferEvent, take, replyDropped, dropEvents,
-		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal)
+		fire, emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal, earlierJob, trimEarlier)
 }
 
 // firesJSON is the list of a commit's fired timers in one parameter.

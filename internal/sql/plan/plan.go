@@ -35,6 +35,8 @@ const (
 	need
 	needEnd
 	journal
+	earlierJob
+	trimEarlier
 
 	ackOutbox // what travels beside them
 	ackSpawns
@@ -74,7 +76,7 @@ var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
 		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, sendKeyed, receipt, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
-		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal,
+		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal, earlierJob, trimEarlier,
 	}
 )
 
@@ -313,6 +315,7 @@ func (p *Plan) addBeside(w *Write, keep int) {
 		p.add(child, w, engine.Int(c.Position), engine.Text(c.ID), engine.Int(finished), engine.Int(int64(len(c.Data))), engine.Text(c.Data))
 	}
 	p.addJournal(w)
+	p.addEarlierJob(w)
 	if w.StreamEnd > 0 {
 		p.add(needEnd, w, engine.Int(w.StreamEnd))
 	}

@@ -58,7 +58,8 @@ var together = form{
 		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry FROM w`).id(),
 	trim: NewText("trim", trimTrace).id(),
 
-	child:        NewText("child", insertChildren+` VALUES {(?,?,?,?,?,?)}`+replaceChildren).id(),
+	child:      NewText("child", insertChildren+` VALUES {(?,?,?,?,?,?)}`+replaceChildren).id(),
+	earlierJob: earlierTogether, trimEarlier: trimEarlierTogether,
 	appendStream: appendSQLite, trimStream: trimStreamSQLite, needEnd: needEndTogether,
 	reply: replyTogether, replyDropped: replyDroppedSQLite,
 	label: NewText("label", `INSERT INTO quorate_labels(execution_id,name,value) VALUES {(?,?,?)}`+

@@ -89,7 +89,8 @@ type SideRows struct {
 	Needs []InboxRow
 	// StreamEnd, unless it is 0, is a place of the execution's stream. The database refuses the commit if that has a row.
 	StreamEnd int64
-	Ahead     *Ahead // or nil
+	Ahead     *Ahead      // or nil
+	Earlier   *EarlierJob // or nil
 
 	Statements []engine.Statement // the application's
 }
@@ -217,6 +218,9 @@ func (c *Commit) count() int {
 		n++
 	}
 	if c.Ahead != nil {
+		n++
+	}
+	if c.Earlier != nil {
 		n++
 	}
 	return n

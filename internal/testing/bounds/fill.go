@@ -135,7 +135,7 @@ func (w *world) fillFleet(now time.Time) {
 	for _, sql := range jobsInEachState("post", "i", now) {
 		w.own(`WITH RECURSIVE g(i) AS (SELECT CAST(1 AS BIGINT) UNION ALL SELECT i+1 FROM g WHERE i<%d) %s`, min(w.n/4, 3000), sql)
 	}
-	w.ok(cleanup.NoteKind(w.ctx, cleanup.Over(w.eng, time.Minute, func(bool, time.Duration, error) {}), "post", true))
+	w.ok(cleanup.NoteKind(w.ctx, cleanup.Over(w.eng, time.Minute, func(bool, time.Duration, error) {}), "post", cleanup.Kind{IsJob: true}))
 
 	const labels = `quorate_labels(execution_id,name,value)`
 	w.insert(w.n, labels, `'other/failed/'||i,'.error','parcel # was lost'`)
@@ -153,6 +153,10 @@ func (w *world) fillFleet(now time.Time) {
 	w.insert(w.n, streams, `'speech/long',%d+i,%[1]d+i+1,1,'0123456789abcdef','{"data":{}}'`, 16<<10-2-w.n%64)
 	const ofChildren = `quorate_streams(execution_id,place,next_place,scope,token,entry,parent)`
 	w.insert(w.n, ofChildren, `'other/failed/'||i,0,1,i,'0123456789abcdef','{}','other/running/'||i`)
+	const history = `quorate_history(execution_id,ending,place,definition_id,finished,job_key,parent,behalf,data)`
+	const failedJob = `'{"status":"FAILED","error":"no","history":{"quorate_job":{"attempts":1}}}'`
+	w.insert(w.n, history, `'other/done/'||i,'failed',1,'other',%d+i,'other/'||i,'other/running/'||i,'other/failed/'||i,%s`, now.Add(-60*day).UnixMicro(), failedJob)
+	w.insert(w.n, history, `'delivery/busy','failed',i,'delivery',%d+i,'busy/'||i,NULL,NULL,%s`, now.UnixMicro(), failedJob)
 	w.insert(w.n, `quorate_erasing(target,execution_id)`, `'id other','other/done/'||i`)
 	w.insert(w.n, `quorate_received(execution_id,event_key)`, `'other/done/'||i,'k'`)
 

@@ -30,6 +30,7 @@ func (w *world) play() {
 	w.playCoordination()
 	w.playWorkspaces()
 	w.playRare()
+	w.playHistory()
 }
 
 // scene names what the statements from now on belong to.

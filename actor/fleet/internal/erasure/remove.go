@@ -107,6 +107,9 @@ func (r *removal) removeAndWake(ctx context.Context, victims []*victim, events [
 			tx.IDs = append(tx.IDs, erased)
 			continue
 		}
+		if v.whole {
+			tx.Choosers = append(tx.Choosers, v.id)
+		}
 		for _, parent := range v.writers {
 			tx.Entries = append(tx.Entries, cleanup.Entries{ID: v.id, Parent: parent})
 		}

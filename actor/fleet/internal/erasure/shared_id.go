@@ -12,7 +12,7 @@ import (
 )
 
 // Others may use the id that a parent has chosen for its child: before it, after it, and while it waits. Starts, messages,
-// children and the rows of streams tell whose they are. All else counts as that of the execution which is stored.
+// children, earlier jobs and the rows of streams tell whose they are. All else counts as that of the execution which is stored.
 
 // origin is what an execution or an event tells of whose it is.
 type origin struct {
@@ -79,6 +79,9 @@ func (s *survey) spareOthers(ctx context.Context, some []*victim) error {
 	if err := s.findOtherCallers(ctx, some); err != nil {
 		return err
 	}
+	if err := s.findOtherJobs(ctx, some); err != nil {
+		return err
+	}
 	var unknown []event
 	for _, v := range some {
 		for _, e := range v.events {
@@ -132,6 +135,17 @@ func (s *survey) findOtherCallers(ctx context.Context, some []*victim) error {
 		s.byID[id].shared = true
 	}
 	return nil
+}
+
+// findOtherJobs finds the ids whose history has jobs of others.
+func (s *survey) findOtherJobs(ctx context.Context, some []*victim) error {
+	jobs, err := s.tables().EarlierJobsAt(ctx, idsOf(some))
+	for _, job := range jobs {
+		if !s.owns(job.ID, origin{job.Parent, job.OnBehalfOf}) {
+			s.byID[job.ID].shared = true
+		}
+	}
+	return err
 }
 
 // mayBeJob goes by the definition if this process has it. The row alone does not tell a job from a handler with WithReuse.

@@ -125,7 +125,7 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 		if err != nil {
 			return err
 		}
-		replacesRecord = decision == lifecycle.ChangeNextRun
+		replacesRecord = false
 		switch decision {
 		case lifecycle.ChangeNothing:
 			return store.ErrSkip
@@ -135,7 +135,10 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 			x = record.Restarted(x)
 			record.Adopt(x, target.NextRun.Value)
 		}
-		s := o.apply(ctx, x, in)
+		s := o.apply(ctx, x, in, target.NextRun.Value)
+		if decision == lifecycle.ChangeNextRun {
+			replacesRecord = !o.keepReplaced(ctx, s, target.Stored)
+		}
 		*c = s.Commit
 		return s.Err
 	}).Await(ctx)
@@ -145,7 +148,7 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 	return err
 }
 
-// reportReplaced follows a change that has put the next run of an id in place of the finished one. An id has one record.
+// reportReplaced follows a change that has put the next run of an id in place of a finished one that is not kept.
 // Users know that the next end replaces it, but do not expect that of a suspension.
 func (o Operator) reportReplaced(id string, in lifecycle.Input) {
 	if in == lifecycle.Suspend {
@@ -170,18 +173,16 @@ func (o Operator) changeOrCreate(ctx context.Context, id string, in lifecycle.In
 	}
 	x := record.New(first.DefinitionID, id)
 	record.Adopt(x, first)
-	return o.commitStep(ctx, o.apply(ctx, x, in))
+	return o.commitStep(ctx, o.apply(ctx, x, in, first))
 }
 
-// apply returns the step that carries out the verdict on an input, and tells the owner.
-func (o Operator) apply(ctx context.Context, x *store.Execution, in lifecycle.Input) *effects.Step {
+// apply returns the step that carries out the verdict on an input, and tells the owner. first is as for terminate.
+func (o Operator) apply(ctx context.Context, x *store.Execution, in lifecycle.Input, first *store.InboxEntry) *effects.Step {
 	s := effects.New(ctx, o.Store.Sync(), x)
 	switch lifecycle.On(in, x) {
 	case lifecycle.End:
 		s.Check(o.FindParent(ctx, x))
-		s.Check(o.withdrawAll(ctx, x))
-		s.Abort(record.Terminated, !record.HasStarted(x))
-		s.Ended()
+		o.terminate(ctx, s, first)
 	case lifecycle.Hold:
 		record.Suspend(x)
 	case lifecycle.GoOn:

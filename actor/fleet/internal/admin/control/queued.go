@@ -36,8 +36,10 @@ func (o Operator) ChangeQueued(ctx context.Context, q *queued.Execution, in life
 		}
 		return o.Terminate(ctx, x.ID)
 	}
-	err := o.commitStep(ctx, o.apply(ctx, q.Next(), in))
-	if err == nil && q.Stored != nil {
+	s := o.apply(ctx, q.Next(), in, q.First)
+	isKept := o.keepReplaced(ctx, s, q.Stored)
+	err := o.commitStep(ctx, s)
+	if err == nil && q.Stored != nil && !isKept {
 		o.reportReplaced(q.Stored.ID, in)
 	}
 	switch {

@@ -32,7 +32,7 @@ func MendSparingFailedJobs(m Mender, ctx context.Context, s *Subject) Plan {
 }
 
 // runAgainBeside is runAgain that also replays the earlier jobs that are parked at the id. They follow the commit, since
-// the end of any of them would replace the failed job's record, and its input with it.
+// the end of any of them would make the failed job an earlier one.
 func (m Mender) runAgainBeside(s *Subject, job record.Job, earlier []*store.InboxEntry) Plan {
 	p := m.runAgain(s, job)
 	switch {
@@ -54,38 +54,56 @@ func (m Mender) runAgainBeside(s *Subject, job record.Job, earlier []*store.Inbo
 // runAgain is for a job that has ended as failed. One commit makes it queued and sends its start once more, so of two
 // operators only one succeeds.
 func (m Mender) runAgain(s *Subject, job record.Job) Plan {
-	refuse := func(why string) Plan { return Plan{Err: refusal{s.ID, "mended", why}} }
-	start, kept := job.StartAgain()
-	if !kept {
-		return refuse("its input was too large or too deeply nested to keep")
-	}
-	if run, called := record.CallingRunOf(&start); called {
-		return refuse("the run that has called it has acted on its failure; mend or restart " + run.ID)
+	start, err := startAgain(s.x, job)
+	if err != nil {
+		return Plan{Err: err}
 	}
 	if s.awaits(record.StartKind) {
-		return refuse("a later job is about to take its id")
+		return Plan{Err: refusal{s.ID, "mended", "a later job is about to take its id"}}
 	}
 	p := Plan{Trouble: failed, Cause: s.x.Error, HasFailedJob: true}
 	p.do = func(ctx context.Context) error {
-		// Such a worker would give the job's sends the ids of its first try, and their receivers would drop them.
-		hasOldWorker, err := lookup.HasMemberBefore7(ctx, m.Store.Sync(), record.SlotsOf(s.DefinitionID))
-		if err != nil {
+		if err := m.checkWorkers(ctx, s.DefinitionID); err != nil {
 			return err
 		}
-		if hasOldWorker {
-			return errOldWorker
-		}
-		// The event keeps the time of its first send. Without a due time it would count as late since then.
-		send := store.Send{DefinitionID: s.DefinitionID, ExecutionID: s.ID, Event: start, At: time.Now().Truncate(time.Millisecond)}
+		send := dueNow(start)
 		c := &store.Commit{Execution: record.Requeued(s.x), Sends: []store.Send{send}}
 		record.Adopt(c.Execution, &store.InboxEntry{Send: send})
-		if record.IsCall(&start) { // a caller that repeats its key gets the new outcome
-			tables.RemoveRepliesTo(c, s.ID, record.CallID(&start))
+		if record.IsCall(&send.Event) { // a caller that repeats its key gets the new outcome
+			tables.RemoveRepliesTo(c, s.ID, record.CallID(&send.Event))
 		}
-		_, err = m.Store.Commit(ctx, c).Await(ctx)
+		_, err := m.Store.Commit(ctx, c).Await(ctx)
 		return err
 	}
 	return p
+}
+
+// startAgain returns the start that runs the failed job x again, or the refusal.
+func startAgain(x *store.Execution, job record.Job) (store.Send, error) {
+	start, kept := job.StartAgain()
+	if !kept {
+		return store.Send{}, refusal{x.ID, "mended", "its input was too large or too deeply nested to keep"}
+	}
+	if run, called := record.CallingRunOf(&start); called {
+		return store.Send{}, refusal{x.ID, "mended", "the run that has called it has acted on its failure; mend or restart " + run.ID}
+	}
+	return store.Send{DefinitionID: x.DefinitionID, ExecutionID: x.ID, Event: start}, nil
+}
+
+// dueNow gives such a start a due time. It keeps the time of its first send, and would otherwise count as late since then.
+func dueNow(start store.Send) store.Send {
+	start.At = time.Now().Truncate(time.Millisecond)
+	return start
+}
+
+// checkWorkers refuses while a worker runs that would give a mended job's sends the ids of its first try. Their receivers would
+// drop them.
+func (m Mender) checkWorkers(ctx context.Context, definition string) error {
+	hasOldWorker, err := lookup.HasMemberBefore7(ctx, m.Store.Sync(), record.SlotsOf(definition))
+	if err == nil && hasOldWorker {
+		return errOldWorker
+	}
+	return err
 }
 
 // failedJob returns what the subject has kept, if it is a job that has ended as failed.

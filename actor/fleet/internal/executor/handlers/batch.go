@@ -22,6 +22,9 @@ type batch struct {
 	failed bool // a handler has ended the execution as failed
 	hasSQL bool // the next handler may want to read what it writes
 
+	restarted bool           // the commit's execution replaces the finished one that is stored
+	attempt   record.Attempt // of a job's function, for the current event; or zero
+
 	duplicate *store.InboxEntry // that the last unique job stands for, or nil
 
 	family effects.Family
@@ -61,7 +64,7 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		}
 		bytes += len(e.Event.Data.Raw())
 		if t.def.Restarts(x, e) { // in memory: nothing of that is stored unless a step succeeds
-			x, started = record.Restarted(x), false
+			x, started, t.batch.restarted = record.Restarted(x), false, true
 			t.batch.commit.Execution, t.batch.family = x, effects.NewFamily(t.ctx, t.store.Sync(), x)
 		}
 		if t.def.Overtakes(x, e) { // likewise
@@ -69,6 +72,7 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 			t.batch.commit.Execution = x
 		}
 		t.batch.tracer.begin(e)
+		t.batch.attempt = record.Attempt{}
 		t.batch.first = !started && (!t.batch.ran || record.IsPlaceholder(x))
 		verdict, replied := t.def.Decide(x, t.batch.first, t.batch.commit.Stops, e), len(t.batch.commit.Replies)
 		if t.task.Scheduled.Direct != nil && (verdict != lifecycle.Handle || t.batch.first) {
@@ -79,8 +83,9 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 			break
 		}
 		out.Err, out.Suspended = t.variant.Apply(verdict, e), verdict == lifecycle.Wait
+		out.Err = t.failGivenUpJob(e, verdict, out.Err)
 		if record.IsCall(&e.Event) {
-			out.Err = t.answer(e, verdict, replied, t.failCalledJob(e, verdict, out.Err))
+			out.Err = t.answer(e, verdict, replied, out.Err)
 		}
 		if out.Err != nil || out.Suspended {
 			break
@@ -108,7 +113,8 @@ func (t *Executor) hasRoomFor(e *store.InboxEntry, bytes int, began time.Time) b
 	isFull := bytes > maxBatchBytes || b.tracer.isFull() || b.hasSQL
 	// Events are dropped only for an end that is stored.
 	hasUnstoredEnd := b.ran && b.commit.Execution.Status.Finished()
-	if isFull || hasUnstoredEnd || time.Since(began) > maxWait {
+	mayHaveEarlierJob := b.ran && t.def.History > 1 // a commit has room for one
+	if isFull || hasUnstoredEnd || mayHaveEarlierJob || time.Since(began) > maxWait {
 		return false
 	}
 	h := t.def.handler(e.Event.Kind)

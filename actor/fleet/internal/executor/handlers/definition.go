@@ -32,15 +32,19 @@ import (
 // Definition is what a process knows of a kind of execution.
 type Definition struct {
 	lifecycle.Rules
-	Policy               attempt.Policy // of events without a handler
-	Priority             int
-	Periodic, Unrecorded bool
-	Trace, Payloads      bool
-	HasDirect            bool                // one of its handlers
-	Handlers             map[string]*Handler // by the kind of event
-	OnFailure            *Handler            // or nil
-	AroundSteps          []invoke.Middleware // of a workflow
-	Tally                *jobtally.Tally     // of a job; otherwise nil
+	Policy          attempt.Policy // of events without a handler
+	Priority        int
+	Periodic        bool
+	Trace, Payloads bool
+	HasDirect       bool                // one of its handlers
+	Handlers        map[string]*Handler // by the kind of event
+	OnFailure       *Handler            // or nil
+	AroundSteps     []invoke.Middleware // of a workflow
+	Tally           *jobtally.Tally     // of a job; otherwise nil
+	// WithoutParking lets a job that is given up end as failed. FailedJobsExpire tells that a retention removes those.
+	WithoutParking, FailedJobsExpire bool
+
+	failedAttempts failedAttempts
 }
 
 // Handler handles an event: it changes the step's execution and says what else shall happen.

@@ -177,6 +177,9 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	if t.batch.restarted {
+		t.keepReplaced(&t.batch.commit)
+	}
 	committed, err := t.commitBatch()
 	if err != nil {
 		return nil, nil, err
@@ -188,6 +191,7 @@ func (t *Executor) Commit() (stopped, set []string, err error) {
 	}
 	if t.batch.failed && t.State.Status == store.StatusFailed {
 		t.log.Warn("fleet: an execution has failed", "definition", t.def.Name, "execution", t.id, "error", t.State.Error)
+		t.trimFailedJobs()
 	}
 	if t.def.HasDirect {
 		t.task.Undelivered = t.batch.commit.Replies

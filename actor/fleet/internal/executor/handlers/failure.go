@@ -21,7 +21,7 @@ func (t *Executor) Explain(e *store.InboxEntry, err error) attempt.Failure {
 		f.Kind, f.Err, f.Text = attempt.Declined, errors.New(e.ExhaustedBy), e.ExhaustedBy
 	case lifecycle.IsExhausted(e) && (f.Kind == attempt.Retry || f.Kind == attempt.Permanent):
 		f.Text = "OnFailure: " + f.Text + "\nThe event had failed with: " + e.ExhaustedBy
-	case (t.def.OnFailure != nil || t.isCalledJob(e)) && t.reachesHandler(e, err):
+	case (t.def.OnFailure != nil || t.isNeverParked(e)) && t.reachesHandler(e, err):
 		f.HasFallback, f.Reason = true, fault.Text(err)
 	}
 	return f

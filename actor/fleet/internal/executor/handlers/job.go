@@ -1,12 +1,14 @@
 package handlers
 
 import (
+	"sync"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/store"
 )
 
@@ -18,20 +20,67 @@ func (t *Executor) keepJob(x *store.Execution, start *store.InboxEntry) {
 	}
 	end := lifecycle.EndOfJob(x, start)
 	end.WithoutInput = t.def.Unrecorded && x.Status != store.StatusFailed
+	end.WithKey = t.def.History > 1 && x.Status == store.StatusCancelled // see keepWithdrawn
+	end.Last = t.batch.attempt
+	if end.Last.Began.IsZero() {
+		end.Last = t.def.failedAttempts.last(start.Seq, end.Attempts)
+	}
 	// The other half is left for the rest of the execution's JSON, and for what the job writes with its end.
 	room := hidden.Of(t.store.Sync()).MaxState() / 2
 	record.MarkReusable(x) // as every job is; afterwards that would copy the record
 	record.KeepJob(x, end, room)
 }
 
-// countAttempt adds a call of a job's own function to the definition's sums. One that has put the job off, or that was
-// made to stop, has neither succeeded nor failed.
-func (t *Executor) countAttempt(e *store.InboxEntry, ended time.Time, took time.Duration, err error) {
+// noteAttempt keeps a call of a job's own function for the job's end, and adds it to the definition's sums. One that has put the job
+// off, or that was made to stop, has neither succeeded nor failed.
+func (t *Executor) noteAttempt(e *store.InboxEntry, began time.Time, took time.Duration, err error) {
 	if t.def.Tally == nil || lifecycle.IsExhausted(e) {
 		return
 	}
+	t.batch.attempt = record.Attempt{Began: began, Took: took, Process: lease.WorkerName()}
+	if err != nil {
+		t.def.failedAttempts.put(e.Seq, e.Attempts+1, t.batch.attempt)
+	}
 	isUndecided := err != nil && (fault.IsAgain(err) || t.task.Cancelled())
 	if !isUndecided {
-		t.def.Tally.Count(ended, took, err == nil)
+		t.def.Tally.Count(began.Add(took), took, err == nil)
 	}
+}
+
+// failedAttempts remembers the latest attempts that have not ended their jobs, by the numbers of the starts. OnFailure or a request to
+// cancel ends such a job in a later task, most often at once and in the same process.
+type failedAttempts struct {
+	mu            sync.Mutex
+	recent, older map[int64]numberedAttempt
+}
+
+type numberedAttempt struct {
+	record.Attempt
+	number int
+}
+
+// recentAttempts is how many are remembered at least.
+const recentAttempts = 2048
+
+func (f *failedAttempts) put(seq int64, number int, a record.Attempt) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.recent == nil || len(f.recent) >= recentAttempts {
+		f.recent, f.older = make(map[int64]numberedAttempt), f.recent
+	}
+	f.recent[seq] = numberedAttempt{a, number}
+}
+
+// last returns the last attempt of a job of which so many have ended. It is zero if another process has made that one.
+func (f *failedAttempts) last(seq int64, ended int) record.Attempt {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	a, found := f.recent[seq]
+	if !found {
+		a = f.older[seq]
+	}
+	if a.number < ended {
+		return record.Attempt{}
+	}
+	return a.Attempt
 }

@@ -1,6 +1,9 @@
 package handlers
 
 import (
+	"errors"
+
+	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
@@ -12,24 +15,29 @@ import (
 
 // This file answers other executions that would otherwise wait in vain.
 
-// isCalledJob reports whether an event is a run's call of a job without OnFailure. Such a job is not parked: the run
-// acts on its error, so no replay may let it take effect later.
-func (t *Executor) isCalledJob(e *store.InboxEntry) bool {
+// isNeverParked reports whether an event starts a job that ends as failed where others are parked. Apart from WithoutParking, that
+// is a run's call of a job without OnFailure: the run acts on its error, so no replay may let it take effect later.
+func (t *Executor) isNeverParked(e *store.InboxEntry) bool {
+	if !t.def.Job || e.Event.Kind != record.StartKind {
+		return false
+	}
 	_, called := record.CallingRunOf(&e.Event)
-	return called && t.def.Job && t.def.OnFailure == nil
+	return t.def.WithoutParking || called && t.def.OnFailure == nil
 }
 
-// failCalledJob ends such a job as failed if err is that of its last attempt. Otherwise it returns err.
-func (t *Executor) failCalledJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
-	hasFailed := err != nil && v == lifecycle.Handle && t.isCalledJob(e)
-	if !hasFailed || t.task.Cancelled() || t.process.Rejected(err) != nil {
+// failGivenUpJob ends such a job as failed if err is that of its last attempt. Otherwise it returns err.
+func (t *Executor) failGivenUpJob(e *store.InboxEntry, v lifecycle.Verdict, err error) error {
+	hasFailed := err != nil && v == lifecycle.Handle && t.isNeverParked(e)
+	if !hasFailed || t.task.Cancelled() || record.IsCall(&e.Event) && t.process.Rejected(err) != nil {
 		return err
 	}
 	f := t.Explain(e, err)
 	isLastAttempt := f.HasFallback && f.IsLast(e)
 	switch {
-	case f.Kind == attempt.Declined: // it was given up after a refused commit or a crash
+	case f.Kind == attempt.Declined: // by OnFailure, or it was given up after a refused commit or a crash
 		err = f.Err
+	case t.def.OnFailure != nil: // it has the first word, and what it has left half done is for an operator
+		return err
 	case f.Kind != attempt.Retry && f.Kind != attempt.Permanent:
 		return err
 	case !lifecycle.IsExhausted(e) && !isLastAttempt:
@@ -44,8 +52,22 @@ func (t *Executor) failCalledJob(e *store.InboxEntry, v lifecycle.Verdict, err e
 	s.End(store.StatusFailed, record.Failed, fault.Text(err))
 	t.keepJob(x, e)
 	s.Ended()
-	reply, err := replies.CallEnded.Encode(&e.Event, runlog.NewError(err))
-	s.Check(err)
-	s.Commit.Replies, t.batch.failed = append(s.Commit.Replies, reply), true
+	if record.IsCall(&e.Event) {
+		reply, err := failureReply(&e.Event, err)
+		s.Check(err)
+		s.Commit.Replies = append(s.Commit.Replies, reply)
+	}
+	if panicked, ok := errors.AsType[*actor.PanicError](err); ok { // a parked event would have kept the stack
+		t.log.Error("fleet: the last attempt of a job has panicked", "definition", t.def.Name, "execution", t.id, "stack", string(panicked.Stack))
+	}
+	t.batch.failed = true
 	return t.Add(s)
+}
+
+// failureReply gives a run the error itself, and any other caller what it would get after OnFailure.
+func failureReply(call *store.Event, err error) (store.Reply, error) {
+	if _, byRun := record.CallingRunOf(call); byRun {
+		return replies.CallEnded.Encode(call, runlog.NewError(err))
+	}
+	return replies.CallFailed.Encode(call, fault.Text(err))
 }

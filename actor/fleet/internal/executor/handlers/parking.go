@@ -51,6 +51,9 @@ func (t *Executor) halt(x *store.Execution, e *store.InboxEntry, why error) erro
 		record.MarkReusable(x)
 	}
 	s := effects.New(t.ctx, t.store.Sync(), x)
+	if t.State.Status.Finished() {
+		t.keepReplaced(&s.Commit)
+	}
 	if !record.HasStarted(x) { // Resume may begin the run without a first step
 		if err := t.leaveEarlierRun(s); err != nil {
 			return err

@@ -19,7 +19,7 @@ func (t *Executor) decline(start *store.InboxEntry) error {
 	if t.batch.ran {
 		s.Commit.Execution = t.batch.commit.Execution.Clone()
 	} else {
-		s.Commit.Execution = t.State.Clone()
+		s.Commit.Execution, t.batch.restarted = t.State.Clone(), false
 	}
 	outcome := t.def.DeclinedAs(t.State, t.batch.commit.Execution, start)
 	if outcome == record.Taken { // the parent may not be waiting for its child, and would never tell

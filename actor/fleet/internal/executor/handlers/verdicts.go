@@ -48,10 +48,11 @@ func (t *Executor) Apply(v lifecycle.Verdict, e *store.InboxEntry) error {
 	case lifecycle.Stray:
 		return t.stray(x, e)
 	case lifecycle.Ignore:
-		if record.IsWithdrawn(x, e) {
-			t.task.Env.Drops.Add(t.log, e, true)
+		if !record.IsWithdrawn(x, e) {
+			return nil
 		}
-		return nil
+		t.task.Env.Drops.Add(t.log, e, true)
+		return t.keepWithdrawn(e)
 	case lifecycle.Wait:
 		return nil
 	case lifecycle.Unreadable:
@@ -130,7 +131,7 @@ func (t *Executor) run(h *Handler, s *effects.Step, e *store.InboxEntry) error {
 	}
 	took := time.Since(c.Began)
 	h.took.Store(int64(took) + 1)
-	t.countAttempt(e, c.Began.Add(took), took, cmp.Or(err, s.Err))
+	t.noteAttempt(e, c.Began, took, cmp.Or(err, s.Err))
 	return c.End(err)
 }
 

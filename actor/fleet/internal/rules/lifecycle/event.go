@@ -30,6 +30,8 @@ type Rules struct {
 	Reuse, Job, Workflow bool
 	Halt, ParkStrays     bool
 	CreatedBy            []string
+	History              int // how many finished jobs an id keeps
+	Unrecorded           bool
 	// Knows reports whether this program has a handler for a kind of event.
 	Knows func(kind string) bool
 }

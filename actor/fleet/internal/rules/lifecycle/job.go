@@ -103,20 +103,36 @@ func AttemptsLeft(start *store.InboxEntry) int {
 	return max(0, start.MaxAttempts-start.Attempts)
 }
 
+// EarlierErrorsOf returns the first lines of a few errors of a job before its last one, also from before a mend.
+func EarlierErrorsOf(start *store.InboxEntry) []string {
+	return inboxrow.EarlierErrors(earlierErrors(start))
+}
+
+func earlierErrors(start *store.InboxEntry) string {
+	text := record.ErrorsBeforeMend(&start.Event)
+	for _, line := range inboxrow.EarlierErrors(start.EarlierErrors) {
+		text = inboxrow.AddEarlierError(text, line)
+	}
+	return text
+}
+
 // EndOfJob returns what a job keeps that has just finished x.
 func EndOfJob(x *store.Execution, start *store.InboxEntry) record.JobEnd {
-	end := record.JobEnd{Start: &start.Event}
-	end.Attempts, end.LastError = FailuresOf(start)
-	end.EarlierErrors = inboxrow.EarlierErrors(start.EarlierErrors)
+	attempts, lastError := FailuresOf(start)
+	earlier := earlierErrors(start)
 	endedByAttempt := x.Status != store.StatusCancelled && !IsExhausted(start)
 	if endedByAttempt {
-		end.Attempts++
+		attempts++
 	}
 	if x.Status == store.StatusFailed && endedByAttempt {
-		end.EarlierErrors = inboxrow.EarlierErrors(inboxrow.AddEarlierError(start.EarlierErrors, end.LastError))
+		earlier = inboxrow.AddEarlierError(earlier, lastError)
 	}
 	if x.Status == store.StatusFailed {
-		end.LastError = x.Error
+		lastError = x.Error
+	}
+	end := record.JobEnd{Start: &start.Event, Attempts: attempts, Errors: inboxrow.EarlierErrors(earlier)}
+	if lastError != "" {
+		end.Errors = append(end.Errors, lastError)
 	}
 	return end
 }

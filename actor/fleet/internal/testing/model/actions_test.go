@@ -8,7 +8,7 @@ import (
 // An action is a step of a script, with what the real fleet has made of it.
 type action struct {
 	step
-	// event is the name of the one that is discarded.
+	// event is the name of the one that is discarded, or of the earlier job that runs again.
 	event string
 }
 
@@ -107,7 +107,11 @@ func (w *world) actOn(x *execution, a action) {
 			w.delete(x)
 		}
 	case rerun:
-		w.rerun(x, a.do == "")
+		if a.event != "" {
+			w.rerunEarlier(x, a.event, a.do == "")
+		} else {
+			w.rerun(x, a.do == "")
+		}
 	case erase:
 		w.erase(x)
 	case discard:
@@ -217,5 +221,6 @@ func (x *execution) forget() {
 		}
 	}
 	x.unstore()
+	x.ended = nil
 	x.key, x.events, x.void, x.withdrew = caller{}, nil, true, false
 }

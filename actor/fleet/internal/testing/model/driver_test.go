@@ -358,7 +358,11 @@ func (d *driver) doTo(st step) (a action, happens bool) {
 	case resume:
 		unlessMissing(f.Resume(d.ctx, id))
 	case rerun:
-		return a, d.rerun(st)
+		if d.rerun(st) {
+			return a, true
+		}
+		a.event = d.rerunEarlier(st)
+		return a, a.event != ""
 	case remove:
 		if seen == nil || seen.Execution == nil {
 			return a, false

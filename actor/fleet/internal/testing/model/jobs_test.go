@@ -39,6 +39,7 @@ func (d *driver) compareJobs(worlds []*world) (text string) {
 		if !slices.ContainsFunc(worlds, func(w *world) bool { return w.of(id).allowsJob(v) }) {
 			check(fmt.Errorf("Info tells %+v of %s, where the fleet shows\n%s", v, id, worlds[0].describe()))
 		}
+		text += d.compareHistory(worlds, id)
 		if v.state != "" {
 			text += fmt.Sprintf("\tInfo of %s: %s %s\n", id, v.state, tried(name(v.input), v.attempts))
 		}

@@ -234,6 +234,8 @@ func (p *process) define(definition string, r rules) {
 	add(r.straysParked, fleet.WithStraysParked())
 	add(r.limit, fleet.WithLimit(fleet.Limit{Running: 1}))
 	add(r.unrecorded, fleet.WithoutRecord())
+	add(r.history, fleet.WithHistory(roomyHistory))
+	add(r.unparked, fleet.WithoutParking())
 	add(r.ownBackoff, fleet.WithBackoff(longBackoff))
 	add(r.retention, fleet.WithRetention(keep, keep))
 	switch r.shape {

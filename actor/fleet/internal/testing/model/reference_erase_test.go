@@ -43,11 +43,13 @@ func (w *world) eraseChild(x *execution, root *execution) {
 	isEntry := func(entry string) bool { return strings.HasSuffix(entry, "@"+root.id) }
 	entries, stored := strings.Fields(x.stream), x.parent == root.id
 	named := !w.chosen && x.status == "" && slices.Contains(strings.Fields(root.spawned), x.id)
+	isItsJob := func(job endedJob) bool { return job.parent == root.id }
+	x.ended = slices.DeleteFunc(x.ended, isItsJob)
 	if !stored && !named && !slices.ContainsFunc(x.events, isStart) && !slices.ContainsFunc(entries, isEntry) {
 		return
 	}
 	others := slices.DeleteFunc(entries, isEntry)
-	shared := x.status != "" && !stored || w.chosen && (len(others) > 0 ||
+	shared := x.status != "" && !stored || w.chosen && (len(others)+len(x.ended) > 0 ||
 		slices.ContainsFunc(x.events, func(e event) bool { return e.kind == sent && !e.note && !isStart(e) }))
 	if !shared {
 		w.eraseWhole(x, root.id)

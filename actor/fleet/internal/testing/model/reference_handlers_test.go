@@ -121,7 +121,7 @@ func (w *world) complete(x *execution) {
 		do = fatal
 	}
 	switch {
-	case e.exhausted && (r.onFailure == declines || r.onFailure == fails && !e.mended):
+	case e.exhausted && (r.onFailure == declines && !r.unparked || r.onFailure == fails && !e.mended):
 		e.exhausted = r.onFailure == fails
 		w.giveUp(x, e)
 	case e.exhausted:
@@ -140,7 +140,7 @@ func (w *world) complete(x *execution) {
 			e.place, e.due = backoff, due{w.epoch + r.backoffEpochs(), 0}
 		case r.onFailure != "":
 			e.exhausted = true
-		case r.shape == job && e.byRun:
+		case r.shape == job && (e.byRun || r.unparked):
 			e.exhausted = true
 			w.succeed(x, *e)
 		default:
@@ -211,9 +211,11 @@ func (w *world) succeed(x *execution, e event) {
 		w.end(x, done, "done")
 	case r.shape == job && e.exhausted:
 		w.keep(x, e)
+		w.remember(x, failed)
 		w.end(x, failed, "failed")
 	case r.shape == job:
 		w.keep(x, e)
+		w.remember(x, done)
 		x.takeDuplicate(e)
 		note(e.name)
 		w.end(x, done, "done")

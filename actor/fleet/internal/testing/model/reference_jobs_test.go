@@ -93,9 +93,14 @@ func (w *world) rerun(x *execution, corrected bool) {
 	if x.status != failed || before.byRun {
 		return
 	}
+	x.takeEnded(name(x.job.input))
+	w.queue(x, before)
+	w.startAgain(x, before, corrected)
+}
+
+func (w *world) startAgain(x *execution, before event, corrected bool) {
 	start := event{step: before.step, name: before.name, mended: before.mended || corrected, end: before.end}
 	start.in = 0
-	w.queue(x, start)
 	if x.startsChild(start) {
 		x.told = start.n
 	}

@@ -41,6 +41,8 @@ type rules struct {
 	races bool
 	// crowded lets other jobs take all workers for a moment at each step, which must change nothing.
 	crowded bool
+	// history gives a job WithHistory, and unparked WithoutParking.
+	history, unparked bool
 }
 
 // ofChild returns the rules of the definition "child".
@@ -103,7 +105,7 @@ const (
 	erase     verb = "erase"
 	replay    verb = "replay"  // of all that is parked
 	mend      verb = "mend"    // the same, and then they succeed
-	rerun     verb = "rerun"   // Do with ActionMend, of a job that has failed. It then succeeds, unless the step has a deed
+	rerun     verb = "rerun"   // Do with ActionMend, of a job that has failed, or else MendJob. It then succeeds, unless the step has a deed
 	discard   verb = "discard" // of the first parked event, or else the first that waits
 	release   verb = "release"
 	down      verb = "down"
@@ -256,6 +258,7 @@ func generate(seed uint64) (s script) {
 	s.addReruns(r)
 	s.addWaits(r)
 	s.crowded = oneIn(5) || s.shape == workflow && oneIn(2)
+	s.addHistory(oneIn)
 	s.steps = append(s.steps, step{verb: up}, step{verb: release})
 	return s
 }

@@ -33,6 +33,7 @@ type execution struct {
 	events  []event // in the order of their sends and replays
 	callers []caller
 	ran     []string
+	ended   []endedJob // the oldest first
 }
 
 // record is an execution without its lists.
@@ -166,6 +167,7 @@ func (w *world) clone() *world {
 	for i := range c.executions {
 		x := &c.executions[i]
 		x.events, x.callers, x.ran = slices.Clone(x.events), slices.Clone(x.callers), slices.Clone(x.ran)
+		x.ended = slices.Clone(x.ended)
 	}
 	return &c
 }
@@ -183,6 +185,9 @@ func (w *world) hash() uint64 {
 		}
 		for _, c := range x.callers {
 			maphash.WriteComparable(&h, c)
+		}
+		for _, job := range x.ended {
+			maphash.WriteComparable(&h, job)
 		}
 		h.WriteString(strings.Join(x.ran, " "))
 	}

@@ -1,0 +1,59 @@
+package control
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/actor/fleet/internal/effects"
+	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/store"
+)
+
+// An operator who ends a job, or stores the next one in its place, keeps of it what a worker would.
+
+// kindOf goes by the definition if this process has it, and otherwise by what its workers have posted.
+func (o Operator) kindOf(ctx context.Context, definition string) (cleanup.Kind, error) {
+	if rules := o.Rules(definition); rules != nil {
+		return cleanup.Kind{IsJob: rules.Job, History: rules.History, Unrecorded: rules.Unrecorded}, nil
+	}
+	return cleanup.KindOf(ctx, o.Store.Sync(), definition)
+}
+
+// keepReplaced lets a step that stores the next job of an id keep the finished one. stored may be nil.
+func (o Operator) keepReplaced(ctx context.Context, s *effects.Step, stored *store.Execution) (isKept bool) {
+	if stored == nil || !record.HasEndedAsJob(stored) {
+		return false
+	}
+	kind, err := o.kindOf(ctx, stored.DefinitionID)
+	s.Check(err)
+	earlier := record.EarlierJob(stored, kind.History)
+	hidden.Of(o.Store.Sync()).KeepEarlierJob(&s.Commit, earlier)
+	return earlier != nil
+}
+
+// terminate ends the execution of a step, and lets a job keep its start. first is the event that would begin the execution, or nil
+// if that is not known.
+func (o Operator) terminate(ctx context.Context, s *effects.Step, first *store.InboxEntry) {
+	x := s.Commit.Execution
+	var kind cleanup.Kind
+	var err error
+	if !record.HasStarted(x) {
+		kind, err = o.kindOf(ctx, x.DefinitionID)
+	}
+	isStart := func(e *store.InboxEntry) bool { return e.Err == nil && lifecycle.IsOpenJob(x, e) }
+	if kind.IsJob && (first == nil || !isStart(first)) {
+		first, err = o.EventsOf(x.DefinitionID, x.ID).Find(ctx, isStart)
+	}
+	s.Check(err)
+	s.Check(o.withdrawAll(ctx, x))
+	s.Abort(record.Terminated, !record.HasStarted(x))
+	if kind.IsJob && first != nil {
+		end := lifecycle.EndOfJob(x, first)
+		end.WithoutInput, end.WithKey = kind.Unrecorded, kind.History > 1
+		record.MarkReusable(x)
+		record.KeepJob(x, end, hidden.Of(o.Store.Sync()).MaxState()/2)
+	}
+	s.Ended()
+}

@@ -1,0 +1,65 @@
+package mending
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/store"
+)
+
+// MendJob runs the failed job with a key again, whether it is the last one of its id or an earlier one.
+func (m Mender) MendJob(ctx context.Context, id, key string) error {
+	if err := names.Check("id", id, names.Longest); err != nil {
+		return err
+	}
+	if key == "" {
+		return &store.InvalidError{Field: "key", Reason: "is empty"}
+	}
+	notFound := fmt.Errorf("%q has no failed job with the key %q: %w", id, key, store.ErrNotFound)
+	ifLast := m.Do(ctx, func(m Mender, _ context.Context, s *Subject) Plan {
+		if job, hasFailed := s.failedJob(); hasFailed && job.Key == key {
+			return m.runAgain(s, job)
+		}
+		return Plan{Err: notFound}
+	}, store.Summary{ID: id})
+	if !errors.Is(ifLast, store.ErrNotFound) && !errors.Is(ifLast, store.ErrConflict) {
+		return ifLast
+	}
+
+	// In this order, a job that the next one replaces meanwhile is not missed.
+	history, indexed := tables.History{Store: m.Store.Sync()}, record.IndexedKey(id, key)
+	row, err := history.WithKey(ctx, indexed)
+	if err != nil {
+		return err
+	}
+	if row == nil {
+		return ifLast
+	}
+	x, err := record.ReadEarlierJob(row.Definition, id, row.Finished, row.Data)
+	if err != nil {
+		return err
+	}
+	if x.Status != store.StatusFailed {
+		return ifLast
+	}
+	job, _ := record.JobOf(x)
+	start, err := startAgain(x, job)
+	if err != nil {
+		return err
+	}
+	if err := m.checkWorkers(ctx, x.DefinitionID); err != nil {
+		return err
+	}
+	callID := ""
+	if record.IsCall(&start.Event) {
+		callID = record.CallID(&start.Event)
+	}
+	if wasThere, err := history.Requeue(ctx, indexed, row, dueNow(start), callID); wasThere || err != nil {
+		return err
+	}
+	return notFound
+}

@@ -1,0 +1,63 @@
+package handlers
+
+import (
+	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/store"
+)
+
+// This file keeps the earlier jobs of an id: see record.EarlierJob.
+
+// failedJobsKept is how many failed jobs an id keeps if no retention removes them.
+const failedJobsKept = 100
+
+// keepReplaced lets a commit that stores the next job of the id keep the finished one.
+func (t *Executor) keepReplaced(c *store.Commit) {
+	if t.def.Job {
+		hidden.Of(t.store.Sync()).KeepEarlierJob(c, record.EarlierJob(t.State, t.def.History))
+	}
+}
+
+// keepWithdrawn adds a job to the history that was cancelled while it waited. Of the jobs that are cancelled together, the execution
+// has kept only the first, whose start comes here too.
+func (t *Executor) keepWithdrawn(start *store.InboxEntry) error {
+	if t.def.History <= 1 || start.Err != nil || start.Event.Kind != record.StartKind {
+		return nil
+	}
+	if last, _ := record.JobOf(t.State); last.Key == start.Event.ID {
+		return nil
+	}
+	kept, err := tables.History{Store: t.store.Sync()}.WithKey(t.ctx, record.IndexedKey(t.id, start.Event.ID))
+	if kept != nil || err != nil {
+		return fault.Unreachable(err)
+	}
+	job := record.New(t.def.Name, t.id)
+	record.Adopt(job, start)
+	record.End(job, store.StatusCancelled, record.Cancelled, "")
+	t.keepJob(job, start)
+
+	s := t.StepFor(start)
+	s.Commit.Execution, t.batch.restarted = t.State.Clone(), false
+	record.KeepAsItIs(s.Commit.Execution)
+	hidden.Of(t.store.Sync()).KeepEarlierJob(&s.Commit, record.EarlierJob(job, t.def.History))
+	return t.Add(s)
+}
+
+// trimFailedJobs follows the commit that has ended a job as failed. Only that adds to their number.
+func (t *Executor) trimFailedJobs() {
+	isFirstOfID := t.State.Version == 1
+	if !t.def.Job || t.def.FailedJobsExpire || isFirstOfID {
+		return
+	}
+	kept := max(failedJobsKept, t.def.History)
+	gone, err := tables.History{Store: t.store.Sync()}.TrimFailed(t.ctx, t.id, kept-1) // the last one is in the execution
+	switch {
+	case gone > 0:
+		t.log.Warn("fleet: an id has too many failed jobs, so the oldest is removed with its input; WithRetention keeps them by time instead",
+			"definition", t.def.Name, "execution", t.id, "kept", kept, "removed", gone)
+	case err != nil && t.task.Env.News.IsNews("failed jobs"): // the next failure makes up for it
+		t.log.Warn("fleet: the oldest failed jobs of an id may not have been removed", "definition", t.def.Name, "execution", t.id, "error", err)
+	}
+}

@@ -1,0 +1,65 @@
+package record
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"time"
+
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/store"
+)
+
+// An id has one execution, so its next job replaces the finished one. That commit moves a job which is to stay into a row of
+// its own. The row's data is the part of the execution's JSON that tells of the job, so that SQL reads both alike.
+
+// HasEndedAsJob reports whether an execution is a finished job that has kept its record.
+func HasEndedAsJob(x *store.Execution) bool { return x.Status.Finished() && x.History.Has(jobKey) }
+
+// EarlierJob returns the row for a finished job that is about to be replaced, or nil if it does not stay. history is how many
+// jobs its id keeps, with the one that replaces it.
+func EarlierJob(x *store.Execution, history int) *plan.EarlierJob {
+	hasFailed := x.Status == store.StatusFailed
+	if !hasFailed && history <= 1 || !HasEndedAsJob(x) {
+		return nil
+	}
+	job := get[store.Object](x.History, jobKey)
+	row := &plan.EarlierJob{
+		Ending: plan.EndedDone, Finished: x.FinishedAt.UnixMicro(), Places: max(0, history-1),
+		Parent: x.ParentID, Behalf: get[string](x.History, BehalfKey),
+	}
+	if hasFailed {
+		row.Ending = plan.EndedFailed
+	}
+	if key := get[string](job, "key"); key != "" {
+		row.Key = IndexedKey(x.ID, key)
+	}
+	failure := `""`
+	if x.Error != "" {
+		failure = string(jsontext.AppendQuoted(nil, x.Error))
+	}
+	row.Data = `{"status":"` + string(x.Status) + `","error":` + failure + `,"context":` + x.Context.Raw() + `,"history":{"` + jobKey + `":` + job.Raw() + `}}`
+	return row
+}
+
+// IndexedKey returns what finds a job in the history of an id. The key itself may be another service's, and too long for an index.
+func IndexedKey(id, key string) string {
+	sum := sha256.Sum256([]byte(id + "\x00" + key))
+	return hex.EncodeToString(sum[:16])
+}
+
+// ReadEarlierJob returns the execution that a row was made from, as far as that tells of the job.
+func ReadEarlierJob(definition, id string, finished time.Time, data string) (*store.Execution, error) {
+	row, err := store.ParseObject(data)
+	if err != nil {
+		return nil, err
+	}
+	x := &store.Execution{
+		ID: id, DefinitionID: definition, FinishedAt: finished, Status: store.Status(get[string](row, "status")), Error: get[string](row, "error"),
+		Context: get[store.Object](row, "context"), History: get[store.Object](row, "history"),
+	}
+	if !HasEndedAsJob(x) {
+		return nil, store.ErrInvalidData
+	}
+	return x, nil
+}

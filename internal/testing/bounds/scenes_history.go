@@ -1,0 +1,43 @@
+package bounds
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// playHistory has a fleet of its own, since some bounds of the others go by their number of definitions.
+func (w *world) playHistory() {
+	ctx, db := w.ctx, w.source
+	w.scene("start")
+	a := &application{Fleet: must(fleet.Open(ctx, db, fleet.WithLogger(quiet), fleet.WithObserver(fleet.NoObserver{}), fleet.WithStore(actor.WithLogger(quiet))))}
+	deliver := func(_ context.Context, fails bool) (none, error) {
+		if fails {
+			return none{}, fleet.Permanent(errors.New("no answer"))
+		}
+		return none{}, nil
+	}
+	busy := fleet.Job(a.Fleet, "delivery", deliver, fleet.WithHistory(2), fleet.WithoutParking(), fleet.WithRetention(time.Second, day))
+	failing := fleet.Job(a.Fleet, "retraction", deliver, fleet.WithoutParking())
+	defer w.run(a)()
+	time.Sleep(2 * time.Second)
+
+	w.scene("history")
+	for _, fails := range []bool{false, false, true, false, false} { // behind a long history of failures
+		_, _ = busy.Call(ctx, "delivery/busy", fails).Await(ctx)
+	}
+	for range 101 {
+		_, _ = failing.Call(ctx, "retraction/1", true).Await(ctx)
+	}
+	jobs := must(hidden.Of(a.Fleet).JobHistory(ctx, "delivery", "delivery/busy", 20))
+	w.ok(a.MendJob(ctx, "delivery/busy", jobs[2].Key))
+	const ofOneID = `SELECT state AS state FROM quorate_job_history WHERE id='other/done/7'`
+	must(w.eng.Query(ctx, engine.Linearizable, []engine.Statement{{Name: "view of jobs", SQL: ofOneID}}))
+	w.awaitNone(time.Minute, `quorate_history WHERE ending='done'`)
+	w.awaitNone(time.Minute, `executions WHERE definition_id='delivery' AND quorate_list='DONE'`)
+}

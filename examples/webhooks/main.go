@@ -1,6 +1,6 @@
 // Webhooks delivers events to customers' endpoints: in order, at the rate of each customer's plan, and with retries
 // over three days that follow Retry-After. An endpoint that stays dead is disabled, and gets all that it has missed
-// once its URL is corrected.
+// once its URL is corrected. Each customer has a log of its deliveries, and can try out a URL with a ping.
 //
 //	go run ./examples/webhooks
 package main
@@ -48,16 +48,25 @@ func main() {
 	for _, event := range []string{"order.created", "order.paid", "order.shipped"} {
 		check(s.Send(ctx, "acme", event))
 	}
-	fmt.Println("acme is disabled:", await(ctx, s, fleet.JobParked).Error)
+	fmt.Println("acme is disabled:", await(ctx, s.Status, "acme", fleet.JobParked).Error)
+
+	ping, err := s.Ping(ctx, customer.URL+"/new")
+	check(err)
+	await(ctx, s.PingStatus, ping, fleet.JobDone)
 
 	check(s.SetURL(ctx, "acme", customer.URL+"/new"))
-	await(ctx, s, fleet.JobDone)
+	await(ctx, s.Status, "acme", fleet.JobDone)
+	deliveries, err := s.Log(ctx, "acme")
+	check(err)
+	for _, d := range deliveries {
+		fmt.Printf("log: %s was answered with %s, last error %q\n", d.Input, d.Result, d.Error)
+	}
 }
 
-// await looks at acme's deliveries, as a dashboard would, until they are in a state.
-func await(ctx context.Context, s *Service, state fleet.JobState) fleet.JobInfo {
+// await looks at a job, as a dashboard would, until it is in a state.
+func await(ctx context.Context, status func(context.Context, string) (fleet.JobInfo, error), of string, state fleet.JobState) fleet.JobInfo {
 	for {
-		info, err := s.Status(ctx, "acme")
+		info, err := status(ctx, of)
 		check(err)
 		if info.State == state {
 			return info

@@ -23,9 +23,13 @@ func Example() {
 	main()
 	// Output:
 	// acme is disabled: the endpoint has answered 410
+	// the customer gets ping
 	// the customer gets order.created
 	// the customer gets order.paid
 	// the customer gets order.shipped
+	// log: "order.shipped" was answered with 200, last error ""
+	// log: "order.paid" was answered with 200, last error ""
+	// log: "order.created" was answered with 200, last error "the endpoint has answered 410"
 }
 
 // internet has the hosts "dead" and "busy", and any number that take all events.
@@ -115,6 +119,18 @@ func TestACorrectedURLEndsTheBackoff(t *testing.T) {
 		f.Advance(5 * time.Second)
 		if got := n.got("new"); len(got) != 1 {
 			t.Errorf("the new endpoint has got %v", got)
+		}
+	})
+}
+
+func TestAPingFailsAtOnce(t *testing.T) {
+	withService(t, func(t *testing.T, f *fleettest.Fleet, s *Service, n *internet) {
+		id, err := s.Ping(t.Context(), "http://dead")
+		must(t, err)
+		f.Wait()
+		info, err := s.PingStatus(t.Context(), id)
+		if info.State != fleet.JobFailed || info.Error != "the endpoint has answered 502" || len(n.got("dead")) != 1 {
+			t.Errorf("the ping is %+v: %v", info, err)
 		}
 	})
 }

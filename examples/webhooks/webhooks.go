@@ -26,7 +26,8 @@ type Service struct {
 	client    *http.Client
 	endpoints *fleet.Definition[Endpoint]
 	setURL    *fleet.Method[string, struct{}]
-	deliver   *fleet.Method[string, struct{}]
+	deliver   *fleet.Method[string, int] // returns the status of the answer
+	ping      *fleet.Method[string, int]
 }
 
 // NewService adds the definitions to a fleet.
@@ -42,12 +43,21 @@ func NewService(f *fleet.Fleet, client *http.Client) *Service {
 
 	// All deliveries to a customer have one id, which keeps them in order. When one runs out of attempts, WithHalt
 	// disables the endpoint: that delivery and the later ones wait until Enable.
-	s.deliver = fleet.Job(f, "deliver", s.post,
+	const month = 30 * 24 * time.Hour
+	s.deliver = fleet.Job(f, "deliver", s.deliverEvent,
 		fleet.WithLimit(fleet.Limit{Name: "deliveries", Rate: 1, By: path.Base}),
 		fleet.WithBackoff(backoff),
 		fleet.WithMaxAttempts(25), // with that backoff, a little over three days
 		fleet.WithTimeout(10*time.Second),
+		fleet.WithHistory(100), fleet.WithRetention(month, month), // the customer's log
 		fleet.WithHalt())
+
+	// A ping tries out a URL once. It needs no order, and so no id of ours.
+	s.ping = fleet.Job(f, "ping", func(ctx context.Context, url string) (int, error) { return s.post(ctx, url, "ping") },
+		fleet.WithMaxAttempts(1),
+		fleet.WithTimeout(10*time.Second),
+		fleet.WithRetention(time.Hour, time.Hour),
+		fleet.WithoutParking())
 	return s
 }
 
@@ -65,24 +75,28 @@ func backoff(attempt int, err error) time.Duration {
 	return min(10*time.Second<<min(attempt-1, 20), longest)
 }
 
-// post is one attempt. It reads the URL anew, since that may have been corrected.
-func (s *Service) post(ctx context.Context, event string) (struct{}, error) {
-	work := fleet.Current(ctx)
-	endpoint, _, err := s.endpoints.Load(ctx, "endpoint/"+path.Base(work.ID))
+// deliverEvent is one attempt. It reads the URL anew, since that may have been corrected.
+func (s *Service) deliverEvent(ctx context.Context, event string) (status int, err error) {
+	customer := path.Base(fleet.Current(ctx).ID)
+	endpoint, _, err := s.endpoints.Load(ctx, "endpoint/"+customer)
 	if err != nil {
-		return struct{}{}, err
+		return 0, err
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, endpoint.URL, strings.NewReader(event))
+	return s.post(ctx, endpoint.URL, event)
+}
+
+func (s *Service) post(ctx context.Context, url, event string) (status int, err error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, url, strings.NewReader(event))
 	if err != nil {
-		return struct{}{}, fleet.Permanent(err)
+		return 0, fleet.Permanent(err)
 	}
-	request.Header.Set("Webhook-Id", work.Key) // the same in each attempt
+	request.Header.Set("Webhook-Id", fleet.Current(ctx).Key) // the same in each attempt
 	response, err := s.client.Do(request)
 	if err != nil {
-		return struct{}{}, err
+		return 0, err
 	}
 	defer response.Body.Close()
-	return struct{}{}, errorOf(response)
+	return response.StatusCode, errorOf(response)
 }
 
 func errorOf(response *http.Response) error {
@@ -108,6 +122,22 @@ func (s *Service) Send(ctx context.Context, customer, event string) error {
 // Status tells how the delivery stands whose turn it is. A disabled endpoint shows as parked.
 func (s *Service) Status(ctx context.Context, customer string) (fleet.JobInfo, error) {
 	return s.deliver.Info(ctx, "webhook/"+customer)
+}
+
+// Log returns a customer's latest deliveries, the newest first, each with its event, answer, duration and errors.
+func (s *Service) Log(ctx context.Context, customer string) ([]fleet.JobInfo, error) {
+	return s.deliver.History(ctx, "webhook/"+customer)
+}
+
+// Ping tries out a URL, and returns the id for PingStatus.
+func (s *Service) Ping(ctx context.Context, url string) (id string, err error) {
+	receipt, err := s.ping.Enqueue(ctx, url).Await(ctx)
+	return receipt.ID, err
+}
+
+// PingStatus tells how a ping stands. It ends as done or failed.
+func (s *Service) PingStatus(ctx context.Context, id string) (fleet.JobInfo, error) {
+	return s.ping.Info(ctx, id)
 }
 
 // SetPlan changes a customer's rate in all processes.

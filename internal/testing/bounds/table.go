@@ -135,7 +135,6 @@ func lists() []bound {
 		is("failed turns", 3000, 0, "the events at up to 250 ids that wait for another attempt"),
 		is("running attempts", 10_000, 0, "the latest 1,000 notes of a definition").rare(),
 		is("view of jobs", 200, 0, "the rows of one id, looked for in the part of each state"),
-		is("view of jobs", few, 0, "the rows of one id"),
 		is("earlier job", few, 1, "its keys"),
 		is("trim history", few, 1, "the job that has become too old"),
 		is("read history", 1500, 0, "a page of 20"),

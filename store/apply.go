@@ -124,8 +124,12 @@ func (a *applying) run(batch []*Write) {
 		a.held = append(a.held, batch...)
 		return
 	}
+	if len(batch) > 1 && slices.ContainsFunc(batch, isOwn) {
+		a.runIsolated(batch, isOwn)
+		return
+	}
 	if len(batch) > 1 && slices.ContainsFunc(batch, configures) {
-		a.runIsolated(batch, configures)
+		a.runConfiguring(batch)
 		return
 	}
 	rows := make([]*plan.Write, len(batch))
@@ -138,7 +142,7 @@ func (a *applying) run(batch []*Write) {
 	apart := plan.Undoable(rows, &a.s.traits) && (a.s.contention.expected() || uncertain)
 	p := plan.Build(rows, &a.s.traits, a.s.traceMax, apart)
 	for {
-		err := a.send(p)
+		err := a.send(p, batch[0].isOwn)
 		switch {
 		case err == nil:
 			a.settle(batch)
@@ -189,13 +193,25 @@ func (a *applying) run(batch []*Write) {
 }
 
 // send sends a plan once. Without an error, each of its commits knows whether it won.
-func (a *applying) send(p *plan.Plan) error {
+func (a *applying) send(p *plan.Plan, isOwn bool) error {
 	if a.stage.State == heldup.Suspect {
 		p.SkipTurn()
 	}
 	ctx, stmts := a.request, p.Statements
-	if n, ok := a.s.eng.(engine.Notifier); ok && p.Sends() {
+	isPostgres := a.s.traits.Dialect == engine.PostgreSQL
+	n, notifies := a.s.eng.(engine.Notifier)
+	switch {
+	case !notifies || !p.Sends():
+	case isOwn && isPostgres: // transactions that notify would commit one after the other
+		defer a.s.commitWatch.Sent(n, a.s.log)
+	default:
 		ctx, stmts = topic.With(ctx, p.Topics()), append(stmts, n.Notification(InboxChannel))
+	}
+	if isOwn && !isPostgres {
+		if err := a.s.takeOwnTurn(ctx); err != nil {
+			return err
+		}
+		defer a.s.endOwnTurn()
 	}
 	results, err := a.s.eng.Exec(ctx, stmts)
 	if err != nil {

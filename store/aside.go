@@ -19,6 +19,9 @@ type part struct {
 
 // finish sends a batch, and then the parts of what was held up, unless the taker sends those.
 func (a *applying) finish(batch []*Write) {
+	if batch = a.handOver(batch, isOwn); len(batch) == 0 {
+		return
+	}
 	var later []part
 	for {
 		a.run(batch)
@@ -38,6 +41,23 @@ func (a *applying) finish(batch []*Write) {
 		a.request = heldup.With(a.ctx, a.stage, nil)
 		retry.Sleep(a.ctx, a.stage.Pause())
 	}
+}
+
+// handOver gives each commit that needs a transaction of its own to the taker, so that the flight does not wait for
+// it. It returns the other writes, and all of them if they are in no flight.
+func (a *applying) handOver(batch []*Write, needsOwn func(*Write) bool) []*Write {
+	isInFlight := a.taker != nil && a.stage.State == heldup.First
+	if !isInFlight || !slices.ContainsFunc(batch, needsOwn) {
+		return batch
+	}
+	alone := heldup.Stage{State: heldup.Alone, Batch: a.stage.Batch}
+	var rest []*Write
+	for _, w := range batch {
+		if !needsOwn(w) || !a.taker([]int{int(w.at)}, alone) {
+			rest = append(rest, w)
+		}
+	}
+	return rest
 }
 
 func positions(writes []*Write) []int {

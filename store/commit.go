@@ -76,6 +76,7 @@ type Commit struct {
 	statements []appsql.Statement // see Exec
 	taken      []plan.InboxRow    // what Take knows about Takes, at the same positions
 	earlier    *plan.EarlierJob   // see [bridge.KeepEarlierJob]
+	asksForOwn bool               // see own.go
 	journal
 }
 

@@ -48,6 +48,8 @@ import (
 // column's type at once. A batch with times, durations, bytes or JSON with backslashes takes one more round trip, which asks
 // for the types. Batches that hold statements of several executions run one at a time, which keeps them from deadlocking.
 //
+// What follows is about batches. With fleet.WithOwnTransaction there are none, and a commit has a real transaction.
+//
 // A commit's statements behave as in a transaction of their own, also if their functions and triggers change the session.
 // After the last one its deferred triggers fire, under its own settings. Then its temporary tables are dropped, and its
 // settings and role are reset, also those made for the session. Quorate's limits on waiting change no result: if a trigger
@@ -107,13 +109,27 @@ func (w *Write) addStatements(c *Commit, traits *engine.Traits) (size int, err e
 			size += v.Size()
 		}
 	}
+	w.isOwn = c.asksForOwn && len(c.statements) > 0
+	if w.isOwn {
+		w.rows.Statements[0].Name = appsql.OwnName
+	}
 	return size, nil
 }
 
 func configures(w *Write) bool { return w.configures }
 
-// runIsolated gives each commit that needs it a transaction of its own, behind the other writes.
+// runConfiguring runs a batch in which some commits call set_config.
+func (a *applying) runConfiguring(batch []*Write) {
+	a.s.saidConfigures.Do(func() {
+		a.s.log.Warn("store: steps whose SQL calls set_config are committed one at a time, which is slow",
+			"cure", "fleet.WithOwnTransaction() runs them side by side; postgres.WithSessionSettings() does not help here")
+	})
+	a.runIsolated(batch, configures)
+}
+
+// runIsolated gives each commit that needs it a transaction of its own, for which the other writes do not wait.
 func (a *applying) runIsolated(batch []*Write, needsOwn func(*Write) bool) {
+	batch = a.handOver(batch, needsOwn)
 	if rest := slices.DeleteFunc(slices.Clone(batch), needsOwn); len(rest) > 0 {
 		a.run(rest)
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -49,6 +50,9 @@ type Store struct {
 
 	sawUnsyncedTx atomic.Bool // see warnIfLessDurable
 	commitWatch   commitwatch.Watcher
+
+	ownTurns       chan struct{} // see own.go
+	saidConfigures sync.Once     // see runConfiguring
 }
 
 type counters struct {

@@ -31,6 +31,8 @@ type Write struct {
 	settles bool
 	// configures tells that a statement of the application changes a setting of its transaction.
 	configures bool
+	// isOwn tells that the commit has statements, and has asked for a real transaction: see own.go.
+	isOwn bool
 	// state is what a commit's row says. A copy costs less than decoding the row
 	// would: its texts and Objects are immutable, so it shares them with the
 	// caller's.

@@ -89,6 +89,7 @@ func (f *Fleet) newDefinition(name string, o options) *definition {
 		Rules:  lifecycle.Rules{Name: name, Reuse: o.reuse, Job: o.job, Halt: o.halt, ParkStrays: o.parkStrays, CreatedBy: o.createdBy, Knows: d.worker.Knows},
 		Policy: o.policy(), Priority: o.priority, Periodic: o.periodic, Trace: o.trace, Payloads: o.payloads,
 		Handlers: make(map[string]*handlers.Handler), AroundSteps: o.aroundSteps(),
+		OwnTransaction: o.ownTransaction,
 	}
 	if o.job {
 		d.handlers.Tally = jobtally.New(name)

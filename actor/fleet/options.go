@@ -47,6 +47,8 @@ type options struct {
 	periodic    bool
 	direct      bool
 
+	ownTransaction bool
+
 	keepDone, keepFailed time.Duration
 	jobOptions
 

@@ -17,6 +17,35 @@ import (
 // is a [Permanent] error.
 func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 
+// WithOwnTransaction gives each step with SQL a real transaction, so that its statements mean what they mean in pgx. By
+// default the steps of many executions share one, which is several times as fast, but has one id, one now() and one end.
+// It covers [Exec], [Step.Exec] and a workflow's Exec. Steps without SQL still share batches. For [Open], [New], [Define],
+// [Job] and workflows.
+//
+// The transaction stores the step too, so the statements still take effect exactly once, after the code has returned.
+// A workflow's calls of Exec that go into one commit share it.
+//
+// # On PostgreSQL
+//
+// These transactions run side by side, on up to half of the pool's connections. The others are left for leases, sends
+// and steps without SQL. So the steps meet each other as an application's transactions do: a statement that reads a row
+// and writes what it has read needs FOR UPDATE. A transaction that loses a deadlock, or fails to serialize, is repeated
+// without its code.
+//
+// A statement waits for a lock until the lock_timeout of the connection string, or [store.WithTimeLimit]. It keeps its
+// connection meanwhile, so enough steps that wait for one row hold up all others with this option.
+//
+// The transaction has no pg_notify, which would make it commit in turn with all others. Other processes hear of its events
+// as they do after [Fleet.SendTx], within about 10 ms. Afterwards the session is reset as after a batch: see [store.Commit.Exec].
+//
+// # On SQLite and rqlite
+//
+// Each step's deferred foreign keys are checked at its own end. These engines have one writer, so the transactions follow
+// each other, each with its own flush. Other writes wait for no more than those under way.
+func WithOwnTransaction() Option {
+	return func(o *options) { o.at(ofFleet|ofDefinition, "WithOwnTransaction", true); o.ownTransaction = true }
+}
+
 // SendTx is [Fleet.Send] within a transaction of the application on the fleet's database: the event
 // is sent if, and only if, tx commits. tx is a *sql.Tx, or postgres.Pgx of a pgx.Tx; for rqlite see
 // [Fleet.SendStatements]. [Try] has no effect. Roll tx back after an error: see [store.Store.SendTx].

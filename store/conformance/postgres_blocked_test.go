@@ -36,6 +36,8 @@ type jam struct {
 	ws   *workspace.Store
 	log  *actor.Log
 	lock *coordination.Provider
+
+	asksForOwn bool // the commits of scripts ask for a real transaction
 }
 
 // The table gate makes statements slow or failing for as long as it has a row.

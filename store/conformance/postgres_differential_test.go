@@ -15,6 +15,7 @@ import (
 	"github.com/jackc/pgx/v5/pgtype"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/testing/pgcluster"
 	"github.com/quorate/quorate/internal/testing/testkit"
@@ -201,6 +202,9 @@ func (j *jam) throughBatches(s *store.Store, shares bool, batches [][]script) ma
 		var writes []*store.Write
 		for _, script := range batch {
 			commit := commitWith(run+script.id, "")
+			if j.asksForOwn {
+				hidden.Of(s).AskForOwnTransaction(commit)
+			}
 			for _, c := range script.calls {
 				commit.Exec(c.sql, c.args...)
 			}

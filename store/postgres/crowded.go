@@ -26,7 +26,8 @@ func mayTakeAnyLock(st *engine.Statement) bool {
 
 // wasCrowded reports whether a request that would be parted has waited for a lock that no transaction keeps.
 func (e *Engine) wasCrowded(c *conn, stage heldup.Stage, f *failure) bool {
-	if !f.unknownLock || stage.State != heldup.First && stage.State != heldup.Suspect {
+	hasShortLimit := stage.State == heldup.First || stage.State == heldup.Suspect || stage.State == heldup.Alone
+	if !f.unknownLock || !hasShortLimit {
 		return false
 	}
 	found, _ := e.inquire(c, lastingLocks) // f stands if there is no answer

@@ -51,13 +51,16 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	}
 	stmts = e.narrow(ctx, stmts)
 	stage, _ := heldup.Of(ctx)
+	if slices.ContainsFunc(stmts, beginsOwnTransaction) {
+		stage.State = heldup.Own
+	}
 	in, allowed, f := e.admit(ctx, stage)
 	if f != nil {
 		return nil, f.toError("exec")
 	}
 	m := patient
 	if in != nil {
-		m |= aside
+		m |= in.mode
 		defer in.leave()
 	} else if !stage.Batch {
 		m |= single
@@ -111,15 +114,21 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 		list := frame(stmts, a, nil)
 		return list.unframe(e.runConfirmed(c, nil, list.stmts))
 	}
-	several := slices.ContainsFunc(stmts, beginsNextCommit)
 	mayReset := c.session.isPristine || e.opts.namesSettings
+	if stage.State == heldup.Own {
+		return e.runOwn(c, stmts, mayReset)
+	}
+	several := slices.ContainsFunc(stmts, beginsNextCommit)
 	run := func(l limits) ([]engine.Result, *failure) {
 		iso, f := e.newIsolation(c, l, several, mayReset)
 		if f != nil {
 			return nil, f
 		}
-		if several && !iso.separatesCommits() {
-			return nil, &failure{outcome: engine.NotApplied, err: appsql.ErrUnshared}
+		if !iso.separatesCommits() {
+			e.lanes.saidAlone.Do(func() { e.warnOfUnsharedSteps(iso) })
+			if several {
+				return nil, &failure{outcome: engine.NotApplied, err: appsql.ErrUnshared}
+			}
 		}
 		list := frame(stmts, a, iso)
 		results, f := list.unframe(e.runConfirmed(c, list.first, list.stmts))

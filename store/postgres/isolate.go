@@ -184,10 +184,16 @@ type isolation struct {
 	deferrable *deferrable
 }
 
+// sessionOf returns the state of c's session, whose kept settings include those that the application has named.
+func (e *Engine) sessionOf(c *conn) sessionState {
+	s := c.session
+	s.kept = slices.Concat(s.kept, e.opts.sessionSettings)
+	return s
+}
+
 // newIsolation returns that of a request on c.
 func (e *Engine) newIsolation(c *conn, l limits, several, mayReset bool) (_ *isolation, f *failure) {
-	iso := &isolation{limits: l, session: c.session, mayReset: mayReset, several: several, local: make(map[string]string)}
-	iso.session.kept = slices.Concat(c.session.kept, e.opts.sessionSettings)
+	iso := &isolation{limits: l, session: e.sessionOf(c), mayReset: mayReset, several: several, local: make(map[string]string)}
 	hasOnlyLoginSettings := c.session.isPristine && slices.Equal(iso.session.kept, identity)
 	if !several && hasOnlyLoginSettings {
 		iso.form = lone
@@ -205,6 +211,20 @@ func (e *Engine) newIsolation(c *conn, l limits, several, mayReset bool) (_ *iso
 // separatesCommits reports whether a boundary can undo all that a commit may leave to the next one.
 func (iso *isolation) separatesCommits() bool {
 	return iso.mayReset && !iso.session.hasTemporary && !iso.deferrable.forbidsSharing
+}
+
+// warnOfUnsharedSteps says why a boundary does not separate commits, and what helps.
+func (e *Engine) warnOfUnsharedSteps(iso *isolation) {
+	reason := "a pooler, a proxy, a login trigger or AfterConnect may have prepared the session"
+	cure := "fleet.WithOwnTransaction() runs them side by side, and postgres.WithSessionSettings() lets them share batches"
+	const onlyOwn = "fleet.WithOwnTransaction() runs them side by side; postgres.WithSessionSettings() does not help here"
+	switch {
+	case iso.session.hasTemporary:
+		reason, cure = "others have made temporary tables on the session", onlyOwn
+	case iso.deferrable.forbidsSharing:
+		reason, cure = "the database's deferrable constraints cannot be kept apart in a batch", onlyOwn
+	}
+	e.opts.logger.Warn("quorate: steps with SQL are committed one at a time, which is slow", "reason", reason, "cure", cure)
 }
 
 // keptSettings returns the expression for an array of the session's own settings, and those that make the settings again

@@ -3,12 +3,15 @@ package postgres
 import (
 	"container/list"
 	"context"
+	"errors"
+	"fmt"
 	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/store/engine"
 )
 
 // A request gets time and connections by its state: see package heldup.
@@ -18,6 +21,8 @@ import (
 //	Suspect  not at all                                           an eighth
 //	Locked   200 ms if one of Slow's is free, otherwise 10 ms     that one, or a single one for polling
 //	Slow     as the server allows                                 a quarter
+//	Alone    as First                                             a quarter, and 4 at most
+//	Own      as the server allows                                 half
 //
 // Requests with fewer tries go first, so a new batch never queues behind the search in an old one.
 //
@@ -31,19 +36,27 @@ type lanes struct {
 	polling lane // writes that look whether their lock is free
 	long    lane // writes that wait on the server, or take long
 	txs     lane // interactive transactions
+	alone   lane // commits that would share a batch if they could
+	own     lane // commits that have asked for a real transaction
 	// singles are the writes of single callers. They may use the whole pool, but the rest of them
 	// queue here, so that batches and reads get the next connection that is free.
 	singles lane
 
 	metAt atomic.Pointer[time.Time] // when a first try last used up its whole allowance
+
+	saidAlone sync.Once // for the warning that commits share no batch
 }
 
 func newLanes(maxConns int) *lanes {
 	return &lanes{
-		sorting: lane{free: max(1, maxConns/8)},
-		polling: lane{free: 1},
-		long:    lane{free: max(1, maxConns/4)},
+		sorting: lane{free: max(1, maxConns/8), mode: aside},
+		polling: lane{free: 1, mode: aside},
+		long:    lane{free: max(1, maxConns/4), mode: aside},
 		txs:     lane{free: maxConns - maxConns/4},
+		// These two are in use all the time, so they take turns in the share, which follows the room on the server.
+		alone: lane{free: max(1, min(4, maxConns/4))},
+		own:   lane{free: max(1, maxConns/2)},
+
 		singles: lane{free: maxConns},
 	}
 }
@@ -66,7 +79,7 @@ const waryTime = time.Second
 
 func millis(d time.Duration) string { return strconv.FormatInt(d.Milliseconds(), 10) }
 
-// admit waits until a request may run. It returns the lane that the caller has to leave, if any.
+// admit waits until a request may run. Unless it fails, it returns the lane that the caller has to leave, if any.
 func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*lane, allowance, *failure) {
 	l := e.lanes
 	var in *lane
@@ -76,6 +89,12 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*lane, allowance, *
 		return nil, allowance{}, nil
 	case heldup.First:
 		return nil, firstTry, nil
+	case heldup.Alone:
+		return &l.alone, firstTry, e.awaitTurn(ctx, &l.alone)
+	case heldup.Own:
+		queueing, cancel := heldup.Queueing(ctx)
+		defer cancel()
+		return &l.own, allowance{}, e.awaitTurn(queueing, &l.own)
 	case heldup.Suspect:
 		in, a = &l.sorting, sorting
 	case heldup.Slow:
@@ -93,6 +112,15 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*lane, allowance, *
 	return in, a, nil
 }
 
+// awaitTurn enters a lane in order. If the time runs out, the failure tells that the same request may succeed later.
+func (e *Engine) awaitTurn(ctx context.Context, l *lane) *failure {
+	f := e.enter(ctx, l, 0)
+	if f != nil && f.reason == nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		f.reason, f.err = engine.ErrUnavailable, fmt.Errorf("%w: %w", heldup.ErrNoTurn, f.err)
+	}
+	return f
+}
+
 // now returns the allowance of a request that has got its connection, which may have taken a while.
 func (l *lanes) now(a allowance) allowance {
 	if at := l.metAt.Load(); a == firstTry && at != nil && time.Since(*at) < waryTime {
@@ -106,6 +134,8 @@ const ranks = 12
 
 // lane lets a number of calls in: those with the fewest tries first, and otherwise in order.
 type lane struct {
+	mode mode // what it adds to that of its calls
+
 	mu     sync.Mutex
 	free   int
 	queues [ranks]list.List // of chan struct{}, closed to let a call in

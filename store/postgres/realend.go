@@ -39,7 +39,11 @@ func (e *Engine) runToRealEnd(c *conn, stmts []engine.Statement, mayReset bool) 
 		return nil, f
 	}
 	iso.form = realEnd
-	list := frame(stmts, allowance{}, iso)
+	return e.commitAndReset(c, frame(stmts, allowance{}, iso), iso)
+}
+
+// commitAndReset commits statements, and then resets the session in a round trip of its own.
+func (e *Engine) commitAndReset(c *conn, list framed, iso *isolation) ([]engine.Result, *failure) {
 	kept, _ := iso.keptSettings()
 	readKept := boundary("SELECT " + kept + "::text")
 	runAndReset := func(c *conn, setup, stmts []engine.Statement) ([]engine.Result, *failure) {
@@ -68,7 +72,11 @@ func (iso *isolation) resetSession(kept []engine.Value) []engine.Statement {
 	}
 	_, steps := iso.keptSettings()
 	restore := boundary("SELECT ARRAY["+strings.Join(steps, ",")+"]::text FROM CAST(? AS text[]) kept", kept...)
-	return append(stmts, restore, iso.resume(), end)
+	stmts = append(stmts, restore)
+	if len(iso.session.off) > 0 {
+		stmts = append(stmts, iso.resume())
+	}
+	return append(stmts, end)
 }
 
 // addLastCommit begins a commit as addCommits does, and leaves its end to the server.

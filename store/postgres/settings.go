@@ -31,7 +31,7 @@ var asOnTheServer = engine.Statement{
 		"pg_catalog.set_config('default_toast_compression',NULL,true)"}
 
 func isApplication(st engine.Statement) bool {
-	return st.Name == appsql.Name || st.Name == appsql.NextName || st.Name == appsql.TxName
+	return st.Name == appsql.Name || st.Name == appsql.NextName || st.Name == appsql.OwnName || st.Name == appsql.TxName
 }
 
 func beginsNextCommit(st engine.Statement) bool { return st.Name == appsql.NextName }

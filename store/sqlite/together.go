@@ -8,6 +8,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 
+	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -35,7 +36,7 @@ type write struct {
 	// Guarded by writer.mu.
 	state writeState
 	left  *atomic.Bool // tells the transaction that the caller has left
-	alone bool         // it has made a transaction fail
+	alone bool         // it has asked for a transaction of its own, or has made one fail
 
 	begins bool // it is a call of Begin that waits, which no later call overtakes
 	fail   *engine.Error
@@ -56,6 +57,7 @@ var errLeft = errors.New("another caller has left")
 func (e *Engine) writeTogether(ctx context.Context, stmts []engine.Statement, results []engine.Result) *engine.Error {
 	w := &write{ctx: ctx, stmts: stmts, results: results, woken: make(chan struct{}, 1)}
 	for i := range stmts {
+		w.alone = w.alone || stmts[i].Name == appsql.OwnName
 		for k := range stmts[i].Args {
 			w.size += stmts[i].Args[k].Size()
 		}

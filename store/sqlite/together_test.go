@@ -14,6 +14,7 @@ import (
 	"github.com/ncruces/go-sqlite3"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -58,6 +59,25 @@ func TestWaitingCallsShareATransaction(t *testing.T) {
 		}
 		if n.Load() != 1 {
 			t.Errorf("%d transactions", n.Load())
+		}
+	})
+}
+
+// In a shared transaction, the second call's parent would let the first one's orphan pass.
+func TestACallThatAsksForItsOwnTransactionSharesNone(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		e := openKV(t, ":memory:")
+		must(t, e.Define(t.Context(), []string{
+			"CREATE TABLE parents(id INTEGER PRIMARY KEY)",
+			"CREATE TABLE children(id INTEGER REFERENCES parents DEFERRABLE INITIALLY DEFERRED)",
+		}))
+		calls := []engine.Statement{{Name: appsql.OwnName, SQL: "INSERT INTO children VALUES(1)"}, {SQL: "INSERT INTO parents VALUES(1)"}}
+		errs := together(t, e, len(calls), func(i int) error {
+			_, err := e.Exec(t.Context(), calls[i:i+1])
+			return err
+		})
+		if errs[0] == nil || errs[1] != nil {
+			t.Errorf("the orphan has got %v, and the parent %v", errs[0], errs[1])
 		}
 	})
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 
+	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -68,7 +69,7 @@ func (c *conn) runAll(stmts []engine.Statement, results []engine.Result) (int, e
 	c.fresh()
 	for i := range stmts {
 		p, err := c.stmts.get(stmts[i].SQL)
-		if err == nil && stmts[i].Name == "application" {
+		if err == nil && (stmts[i].Name == appsql.Name || stmts[i].Name == appsql.OwnName) {
 			err = p.runApplication(c, stmts[i].Args, &results[i])
 		} else if err == nil {
 			err = p.run(c, stmts[i].Args, &results[i])

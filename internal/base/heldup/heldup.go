@@ -29,6 +29,8 @@ const (
 	Suspect              // they were in a request that was held up
 	Locked               // they wait for another transaction
 	Slow                 // they take long
+	Alone                // it is one commit, whose statements can share a transaction with no others
+	Own                  // it is one commit that has asked for a real transaction
 )
 
 // Stage is the state of a request, and how it got there.
@@ -72,6 +74,19 @@ func (s Stage) Pause() time.Duration {
 	}
 	half := 2 * time.Millisecond << min(s.Tries, 5)
 	return half + rand.N(half)
+}
+
+// ErrNoTurn is the cause of a request that has waited in vain behind others that have a transaction each.
+var ErrNoTurn = errors.New("the transactions of other steps have taken all turns")
+
+// Queueing returns the context in which an [Own] request waits for its turn. That may take half of its time. In a
+// queue that is too long, each would otherwise begin just before its deadline, and none would get to its end.
+func Queueing(ctx context.Context) (context.Context, context.CancelFunc) {
+	deadline, isLimited := ctx.Deadline()
+	if !isLimited {
+		return ctx, func() {}
+	}
+	return context.WithTimeout(ctx, time.Until(deadline)/2)
 }
 
 // ways is into how many parts a request falls. With halves, it would take two requests for each

@@ -32,6 +32,8 @@ const (
 	TxName = "application in a workspace" // its arguments are the engine's values
 	// NextName stands for Name in a batch for PostgreSQL, where the statements of another commit begin.
 	NextName = "application, next commit"
+	// OwnName stands for Name where the statements of a commit begin that has asked for a real transaction.
+	OwnName = "application, own transaction"
 )
 
 // ErrUnshared is an engine's answer to a request with the statements of several commits, if its session cannot keep

@@ -36,6 +36,7 @@ type Definition struct {
 	Priority        int
 	Periodic        bool
 	Trace, Payloads bool
+	OwnTransaction  bool                // for each commit with SQL
 	HasDirect       bool                // one of its handlers
 	Handlers        map[string]*Handler // by the kind of event
 	OnFailure       *Handler            // or nil

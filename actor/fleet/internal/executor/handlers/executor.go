@@ -62,6 +62,7 @@ func (d *Definition) NewExecutor(task *invoke.Task) attempt.Executor {
 // Init prepares an executor for a task.
 func (t *Executor) Init(d *Definition, task *invoke.Task, v Variant) {
 	task.Unrecorded = d.Unrecorded
+	task.OwnTransaction = d.OwnTransaction
 	*t = Executor{
 		ctx:     task.Ctx,
 		id:      task.ID,

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/failure"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 )
@@ -38,8 +39,16 @@ func (t *Task) Persist(write func() error) error {
 	return err
 }
 
+// ChooseTransaction tells a commit whether its statements may share one with those of others.
+func (t *Task) ChooseTransaction(c *store.Commit) {
+	if t.OwnTransaction {
+		hidden.Of(t.Process.Store.Sync()).AskForOwnTransaction(c)
+	}
+}
+
 // Commit is [Task.Persist] for a commit.
 func (t *Task) Commit(c *store.Commit) (committed store.Committed, err error) {
+	t.ChooseTransaction(c)
 	err = t.Persist(func() (err error) {
 		committed, err = t.Process.Store.Commit(t.Ctx, c).Await(t.Ctx)
 		return err

@@ -55,6 +55,8 @@ type Task struct {
 	Calls     int    // of handlers
 	// Unrecorded tells that the execution may never be stored, so that nothing would end or remove a stream.
 	Unrecorded bool
+	// OwnTransaction tells that each commit with SQL gets a real transaction.
+	OwnTransaction bool
 	// Undelivered are replies that the worker hands over when the task has ended.
 	Undelivered []store.Reply
 

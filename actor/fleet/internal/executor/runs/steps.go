@@ -42,8 +42,10 @@ func (t *runTurn) MayAttach(asked *store.Commit) bool {
 
 func (t *runTurn) HasSQLOfStep() bool { return t.hasSQLOfStep }
 
+// hasSessionSQL reports whether a commit has statements that those of another step must not join.
 func (t *runTurn) hasSessionSQL(c *store.Commit) bool {
-	return hidden.Of(t.executor.store.Sync()).HasSessionSQL(c)
+	s := hidden.Of(t.executor.store.Sync())
+	return s.HasSessionSQL(c) || t.executor.def.OwnTransaction && s.HasStatements(c)
 }
 
 func (t *runTurn) Attach(step *runlog.Entry, asked turn.Effects) {

@@ -39,10 +39,10 @@ func openService(t *testing.T, url string) *service {
 	return newService(t, postgres.Server(url), openPool(t, url))
 }
 
-func newService(t *testing.T, source engine.Source, pool *pgxpool.Pool) *service {
+func newService(t *testing.T, source engine.Source, pool *pgxpool.Pool, opts ...fleet.Option) *service {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	t.Cleanup(cancel)
-	f, err := fleet.Open(ctx, source)
+	f, err := fleet.Open(ctx, source, opts...)
 	must(t, err)
 	t.Cleanup(func() { must(t, f.Close(context.Background())) })
 	return &service{Fleet: f, t: t, ctx: ctx, pool: pool, echo: fleet.Job(f, "echo", echo)}

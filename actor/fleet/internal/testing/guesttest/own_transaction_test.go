@@ -1,0 +1,283 @@
+package guesttest
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"net/url"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/pgcluster"
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/internal/testing/wire"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/engine"
+	"github.com/quorate/quorate/store/postgres"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
+)
+
+// The trigger keeps a row's old version, unless this transaction has written it.
+const stockWithHistory = `CREATE TABLE stock(n int); INSERT INTO stock VALUES(0);
+CREATE TABLE history(n int,tx xid8 DEFAULT pg_current_xact_id(),at timestamptz DEFAULT now());
+CREATE FUNCTION keep() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN
+	IF OLD.xmin<>pg_current_xact_id()::xid THEN INSERT INTO history VALUES(OLD.n); END IF; RETURN NEW; END$$;
+CREATE TRIGGER keep BEFORE UPDATE ON stock FOR EACH ROW EXECUTE FUNCTION keep()`
+
+const (
+	restock      = "UPDATE stock SET n=n+1"
+	waitingSteps = "SELECT count(*) FROM pg_stat_activity WHERE datname=current_database() AND wait_event_type='Lock'"
+)
+
+// openLogged returns a service whose fleet has options, and the warnings of its engine.
+func openLogged(t *testing.T, way string, engineOptions []postgres.Option, opts ...fleet.Option) (*service, *testkit.Buffer) {
+	address := postgrestest.Database(t)
+	pool := openPool(t, address)
+	if way == "PgBouncer" {
+		address = pgcluster.NewBouncer(t, address).URL
+	}
+	log := new(testkit.Buffer)
+	logger := slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn}))
+	s := newService(t, postgres.Server(address, append(engineOptions, postgres.WithLogger(logger))...), pool, opts...)
+	s.exec(stockWithHistory)
+	return s, log
+}
+
+func TestOwnTransactionsKeepEachRowOfHistory(t *testing.T) {
+	const each = 10
+	for _, way := range []string{"direct", "PgBouncer"} {
+		t.Run(way, func(t *testing.T) {
+			s, log := openLogged(t, way, nil, fleet.WithOwnTransaction())
+			handler := fleet.OnCall(fleet.Define[none](s.Fleet, "shelf"), "fill", func(_ context.Context, step *fleet.Step[none], _ none) (none, error) {
+				step.Exec(restock)
+				return none{}, nil
+			})
+			workflow := flow.Define(s.Fleet, "order", func(r *flow.Run, _ none) (none, error) {
+				_, err := flow.Do(r, "step", func(ctx context.Context, _ string) (none, error) { return none{}, fleet.Exec(ctx, restock) })
+				r.Exec("run", restock)
+				return none{}, err
+			})
+			s.sendWrites("job", each, restock)
+			for i := range each {
+				_, err := workflow.Send(s.ctx, fmt.Sprint("order", i), none{}).Await(s.ctx)
+				must(t, err)
+				_, err = handler.Send(s.ctx, fmt.Sprint("shelf", i%2), none{}).Await(s.ctx)
+				must(t, err)
+			}
+			s.startWriting()
+			s.await("0", "SELECT count(*) FROM quorate_inbox")
+			s.want("40 40 40", "SELECT concat_ws(' ',max(n)+1,count(*),count(DISTINCT tx)) FROM history")
+			if log.String() != "" {
+				t.Errorf("the engine has warned: %s", log)
+			}
+		})
+	}
+}
+
+// holdStock locks the row of stock until the transaction ends.
+func (s *service) holdStock() pgx.Tx {
+	tx := s.begin()
+	_, err := tx.Exec(s.ctx, "SELECT FROM stock FOR UPDATE")
+	must(s.t, err)
+	return tx
+}
+
+func TestOwnTransactionsWaitSideBySideAndLeaveConnections(t *testing.T) {
+	const steps = 30
+	for _, way := range []string{"direct", "PgBouncer"} {
+		t.Run(way, func(t *testing.T) {
+			s, _ := openLogged(t, way, []postgres.Option{postgres.WithMaxConns(6)})
+			fleet.Job(s.Fleet, "write", writing, fleet.WithOwnTransaction())
+			holder := s.holdStock()
+			s.sendWrites("job", steps, restock)
+			s.start()
+			s.await("3", waitingSteps)
+			_, err := s.echo.Call(s.ctx, "meanwhile", []byte("1")).Await(s.ctx)
+			must(t, err)
+			s.want("3", waitingSteps)
+			must(t, holder.Rollback(s.ctx))
+			s.await(fmt.Sprint(steps), "SELECT count(*) FROM history")
+		})
+	}
+}
+
+func TestAStepThatGetsNoTurnDoesNotRunAgain(t *testing.T) {
+	timeLimit := fleet.WithStore(actor.WithStore(store.WithTimeLimit(4 * time.Second)))
+	log := new(testkit.Buffer)
+	s, _ := openLogged(t, "direct", []postgres.Option{postgres.WithMaxConns(3)}, timeLimit, fleet.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+	var runs atomic.Int64
+	queued := fleet.Job(s.Fleet, "queued", func(ctx context.Context, _ none) (none, error) {
+		runs.Add(1)
+		return none{}, fleet.Exec(ctx, "INSERT INTO notes(text) VALUES('queued')")
+	}, fleet.WithOwnTransaction())
+	fleet.Job(s.Fleet, "write", writing, fleet.WithOwnTransaction())
+	holder := s.holdStock()
+	s.sendWrites("job", 1, restock)
+	s.start()
+	s.await("1", waitingSteps)
+	call := queued.Call(s.ctx, "queued", none{})
+	for !strings.Contains(log.String(), "have taken all turns") && s.text(notesInOrder) == "" {
+		time.Sleep(10 * time.Millisecond)
+	}
+	must(t, holder.Rollback(s.ctx))
+	_, err := call.Await(s.ctx)
+	must(t, err)
+	s.want("queued", notesInOrder)
+	if got := runs.Load(); got != 1 {
+		t.Errorf("the job has run %d times", got)
+	}
+}
+
+// notifying is a wire that passes on notifications.
+type notifying struct {
+	*wire.Wire
+	inner *postgres.Engine
+}
+
+func (n notifying) Notification(channel string) engine.Statement {
+	return n.inner.Notification(channel)
+}
+
+func (n notifying) Listen(ctx context.Context, channel string, wake func()) error {
+	return n.inner.Listen(ctx, channel, wake)
+}
+
+func TestAnOwnTransactionNotifiesOnlyAfterItsEnd(t *testing.T) {
+	address := postgrestest.Schema(t)
+	pool := openPool(t, address)
+	eng, err := postgres.Open(t.Context(), address)
+	must(t, err)
+	link := notifying{&wire.Wire{Engine: eng}, eng}
+	var hasCommitted atomic.Bool
+	notified := make(chan none, 1)
+	link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+		text := fmt.Sprint(stmts)
+		isStep, notifies := strings.Contains(text, "INSERT INTO notes"), strings.Contains(text, "pg_notify")
+		if isStep && notifies {
+			t.Error("the step's transaction notifies")
+		}
+		if notifies && len(stmts) == 1 && hasCommitted.CompareAndSwap(true, false) {
+			notified <- none{}
+		}
+		results, err := send()
+		if isStep {
+			hasCommitted.Store(true)
+		}
+		return results, err
+	})
+	s := newService(t, func(context.Context) (engine.Engine, error) { return link, nil }, pool)
+	fleet.On(fleet.Define[none](s.Fleet, "sender", fleet.WithOwnTransaction()), "go", func(_ context.Context, step *fleet.Step[none], _ none) error {
+		step.Exec("INSERT INTO notes(text) VALUES('sent')")
+		step.Send("elsewhere", "e", "hello", nil)
+		return nil
+	})
+	_, err = s.Send(s.ctx, "sender", "s", "go", nil).Await(s.ctx)
+	must(t, err)
+	s.start()
+	select {
+	case <-notified:
+	case <-s.ctx.Done():
+		t.Fatal("no notification has followed")
+	}
+	s.want("elsewhere", "SELECT string_agg(definition_id,' ') FROM quorate_inbox")
+}
+
+// The first text is in the step's transaction, and the second in the reset that follows it.
+func TestAnOwnTransactionWhoseAnswerIsLostCountsOnce(t *testing.T) {
+	for _, text := range []string{"UPDATE stock", "DISCARD TEMP"} {
+		t.Run(text, func(t *testing.T) {
+			address, err := url.Parse(postgrestest.Database(t))
+			must(t, err)
+			pool := openPool(t, address.String())
+			proxy, err := pgcluster.StartProxy(address.Host)
+			must(t, err)
+			t.Cleanup(func() { must(t, proxy.Close()) })
+			address.Host = proxy.Addr
+			s := newService(t, postgres.Server(address.String(), postgres.WithUnpreparedStatements()), pool, fleet.WithOwnTransaction())
+			s.exec(stockWithHistory)
+			var runs atomic.Int64
+			job := fleet.Job(s.Fleet, "restock", func(ctx context.Context, _ none) (none, error) {
+				runs.Add(1)
+				return none{}, fleet.Exec(ctx, restock)
+			})
+			lost := proxy.LoseAnswer(text)
+			s.start()
+			_, err = job.Call(s.ctx, "a", none{}).Await(s.ctx)
+			must(t, err)
+			select {
+			case <-lost:
+			case <-s.ctx.Done():
+				t.Fatal("no answer was lost")
+			}
+			s.want("1", "SELECT n FROM stock")
+			if got := runs.Load(); got != 1 {
+				t.Errorf("the job has run %d times", got)
+			}
+		})
+	}
+}
+
+func TestOwnTransactionsThatDeadlockAreRepeated(t *testing.T) {
+	s, _ := openLogged(t, "direct", nil, fleet.WithOwnTransaction())
+	holder := s.begin()
+	_, err := holder.Exec(s.ctx, "SELECT pg_advisory_xact_lock(0)")
+	must(t, err)
+	for id, locks := range map[string][2]int{"a": {1, 2}, "b": {2, 1}} {
+		lock := func(n int) string { return fmt.Sprintf("SELECT pg_advisory_xact_lock(%d)", n) }
+		s.sendWrites(id, 1, lock(locks[0]), "SELECT pg_advisory_xact_lock_shared(0)", lock(locks[1]), restock)
+	}
+	s.startWriting()
+	s.await("2", waitingSteps)
+	must(t, holder.Rollback(s.ctx))
+	s.await("0", "SELECT count(*) FROM quorate_jobs WHERE state IN ('queued','running')")
+	s.want("a1 done, b1 done", jobStates)
+	s.want("2", "SELECT n FROM stock")
+}
+
+func TestTheFirstStepThatGoesAloneNamesBothOptions(t *testing.T) {
+	for way, warnings := range map[string]int{"direct": 0, "PgBouncer": 1} {
+		t.Run(way, func(t *testing.T) {
+			s, log := openLogged(t, way, nil)
+			s.startWriting()
+			for i := range 2 {
+				s.sendWrites(fmt.Sprint(i), 1, restock)
+				s.await(fmt.Sprint(i+1), "SELECT n FROM stock")
+				for _, option := range []string{"fleet.WithOwnTransaction", "postgres.WithSessionSettings"} {
+					if got := strings.Count(log.String(), option); got != warnings {
+						t.Errorf("after %d steps, %s is named %d times in: %s", i+1, option, got, log)
+					}
+				}
+			}
+		})
+	}
+}
+
+// The send is queued behind all steps, and would be stored only after the last of them if they kept their flight.
+func TestStepsThatGoOneAtATimeHoldUpNoSend(t *testing.T) {
+	const steps = 40
+	address := postgrestest.Database(t)
+	pool := openPool(t, address)
+	source := postgres.Server(pgcluster.NewBouncer(t, address).URL, postgres.WithLogger(slog.New(slog.DiscardHandler)))
+	s := newService(t, source, pool, fleet.WithStore(actor.WithInFlight(1, 0)))
+	var commits []*actor.CommitFuture
+	for range steps {
+		c := &store.Commit{Execution: store.NewExecution("d")}
+		c.Exec("INSERT INTO notes(text) SELECT pg_sleep(0.05)::text")
+		commits = append(commits, s.Store().Commit(s.ctx, c))
+	}
+	s.await("true", "SELECT count(*)>=2 FROM notes")
+	_, err := s.echo.Send(s.ctx, "behind", []byte("1")).Await(s.ctx)
+	must(t, err)
+	for _, commit := range commits {
+		_, err := commit.Await(s.ctx)
+		must(t, err)
+	}
+	s.want("true", "SELECT max(n.xmin::text::bigint)>max(i.xmin::text::bigint) FROM notes n,quorate_inbox i")
+}

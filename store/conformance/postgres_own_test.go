@@ -1,0 +1,57 @@
+package conformance
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
+	"github.com/quorate/quorate/store/postgres"
+)
+
+// historyTables tell transactions apart by their ids and times, which no batch can imitate. The trigger keeps a row's old
+// version unless this transaction has written it, as those of temporal tables do.
+const historyTables = `SET search_path=app;
+CREATE TABLE stock(n int,since timestamptz); INSERT INTO stock VALUES(0,'-infinity');
+CREATE TABLE stamps(id text,tx xid8,at timestamptz);
+CREATE FUNCTION keep_history() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN
+	IF OLD.xmin<>pg_current_xact_id()::xid THEN PERFORM app.note(current_setting('app.writer'),'history'); END IF;
+	RETURN NEW; END$$;
+CREATE TRIGGER history BEFORE UPDATE ON stock FOR EACH ROW EXECUTE FUNCTION keep_history();
+CREATE FUNCTION restock(id text) RETURNS void LANGUAGE sql AS $$
+	SELECT set_config('app.writer',id,true); UPDATE app.stock SET n=n+1,since=now()$$;
+CREATE FUNCTION stamp(who text) RETURNS void LANGUAGE sql AS $$
+	INSERT INTO app.stamps VALUES(who,pg_current_xact_id(),now());
+	SELECT app.note(who,format('%s with this id, %s with this time',
+		count(*) FILTER (WHERE tx=pg_current_xact_id()),count(*) FILTER (WHERE at=now()))) FROM app.stamps$$;
+GRANT ALL ON stock,stamps TO PUBLIC; RESET search_path`
+
+// Generated commits that ask for a real transaction have the same effects as through pgx, also where they look at it.
+func TestPostgresOwnTransactionsMeanWhatPgxMeans(t *testing.T) {
+	t.Parallel()
+	for _, way := range []string{"direct", "PgBouncer", "PgBouncer, named", "AfterConnect"} {
+		t.Run(way, func(t *testing.T) {
+			j, url, role := newTenants(t)
+			j.asksForOwn = true
+			must(j.app.Exec(j.ctx, historyTables+";"+bookings))(j)
+			opts, resetsSettings := []postgres.Option{postgres.WithMaxConns(1)}, way == "direct"
+			if way == "PgBouncer, named" {
+				way, resetsSettings = "PgBouncer", true
+				opts = append(opts, postgres.WithSessionSettings("app.region"))
+			}
+			var batches [][]script
+			for seed := range uint64(testkit.Size(10, 80)) {
+				a := author{Rand: rand.New(rand.NewPCG(seed, 3)), role: role, setsSession: resetsSettings}
+				batch := a.batch(fmt.Sprint("seed ", seed))
+				for i := range batch {
+					s := &batch[i]
+					stamp, restock := callOf("SELECT app.stamp($1)", s.id), callOf("SELECT app.restock($1)", s.id)
+					s.calls = append([]call{stamp, restock}, s.calls...)
+					s.calls = append(s.calls, oneOf(a, stamp, restock, callOf("INSERT INTO app.bookings VALUES($1)", s.id)))
+				}
+				batches = append(batches, batch)
+			}
+			j.compareWithPgx(j.preparedSource(way, url, opts), false, batches)
+		})
+	}
+}

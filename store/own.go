@@ -1,0 +1,43 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// A commit with statements of the application may ask for a real transaction. It then leaves its flight before anything
+// is sent, and is a batch of one. So its verdict is found as that of any other commit.
+//
+// Many such commits may wait, and sends and leases must not queue behind them. PostgreSQL's engine sees to that, since it
+// knows its pool. For the other engines the store lets only a few in at a time.
+
+// AskForOwnTransaction gives a commit a real transaction, if it has statements.
+func (bridge) AskForOwnTransaction(c *Commit) { c.asksForOwn = true }
+
+// HasStatements reports whether [Commit.Exec] was called on a commit, or on one that has joined it.
+func (bridge) HasStatements(c *Commit) bool { return len(c.statements) > 0 }
+
+func isOwn(w *Write) bool { return w.isOwn }
+
+// takeOwnTurn waits until such a commit may be sent. Unless it fails, endOwnTurn has to follow.
+func (s *Store) takeOwnTurn(ctx context.Context) error {
+	queueing, cancel := heldup.Queueing(ctx)
+	defer cancel()
+	select {
+	case s.ownTurns <- struct{}{}:
+		return nil
+	case <-queueing.Done():
+	}
+	failed := &engine.Error{Op: "exec", Outcome: engine.NotApplied, Err: retry.Ended(queueing)}
+	if errors.Is(queueing.Err(), context.DeadlineExceeded) {
+		failed.Reason, failed.Err = engine.ErrUnavailable, fmt.Errorf("%w: %w", heldup.ErrNoTurn, failed.Err)
+	}
+	return failed
+}
+
+func (s *Store) endOwnTurn() { <-s.ownTurns }

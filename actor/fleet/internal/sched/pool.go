@@ -146,6 +146,14 @@ func (c *Core) giveBack(t *Task, calls int) {
 	t.loans = nil
 }
 
+// giveBackStarts is giveBack for the loans of rates alone.
+func (c *Core) giveBackStarts(t *Task, calls int) {
+	permits := slices.DeleteFunc(slices.Clone(t.loans), func(l loan) bool { return l.Running == 0 })
+	t.loans = slices.DeleteFunc(t.loans, func(l loan) bool { return l.Running > 0 })
+	c.giveBack(t, calls)
+	t.loans = permits
+}
+
 // tend wakes waiters of a pool, and decides when it asks its ledger.
 func (c *Core) tend(p *pool) {
 	c.alarms.remove(p)

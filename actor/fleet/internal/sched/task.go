@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Task is a batch of one execution's events. Its exported fields never change. Its worker calls
+// Task is a batch of one execution's events. Its exported fields never change, but for HasSQL. Its worker calls
 // [Core.Begin] before the first handler, [Core.Returned] after the last, and always [Core.Finish].
 type Task struct {
 	Definition, Execution string
@@ -39,6 +39,9 @@ type Task struct {
 	// Suspect tells that the start is to be recorded, and OnTrial that no other event runs that may
 	// have crashed a process several times.
 	Suspect, OnTrial bool
+	// HasSQL tells that the commit writes the application's tables. The next holder of a permit may read those, so
+	// the task keeps its permits until it ends. Its worker sets this before [Core.Returned].
+	HasSQL bool
 
 	mailbox  *mailbox
 	outdated bool // the mailbox was emptied meanwhile
@@ -224,7 +227,11 @@ func (c *Core) Returned(t *Task, calls int) {
 	if t.right != revoked && t.mailbox.state == running && calls > 0 {
 		c.noteRun(t)
 	}
-	c.giveBack(t, calls)
+	if t.HasSQL && t.right != revoked {
+		c.giveBackStarts(t, calls)
+	} else {
+		c.giveBack(t, calls)
+	}
 	if t.right != revoked {
 		if t.Suspect && calls > 0 {
 			t.Slot.suspects--
@@ -336,7 +343,7 @@ func (c *Core) settle(m *mailbox, res *Result) {
 // end takes a task from its mailbox.
 func (c *Core) end(t *Task) {
 	m := t.mailbox
-	if m.state == preparing { // an abandoned handler keeps its permits until it returns
+	if m.state == preparing || m.state == committing { // an abandoned handler keeps its permits until it returns
 		c.giveBack(t, 0)
 	}
 	if m.state == yielded || m.state == resuming { // it is abandoned, and these states are counted by their tasks

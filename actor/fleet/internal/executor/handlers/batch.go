@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
@@ -102,6 +103,7 @@ func (t *Executor) Handle(events []*store.InboxEntry) (out attempt.Outcome) {
 		}
 	}
 	t.SaveFamily(&t.batch.commit)
+	t.task.Scheduled.HasSQL = hidden.Of(t.store.Sync()).HasStatements(&t.batch.commit)
 	out.Handled = len(t.batch.events)
 	out.Ending = t.ending(events[0], out)
 	return out

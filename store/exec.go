@@ -30,6 +30,8 @@ import (
 //     other number as seconds, even of a type that is defined from time.Duration.
 //   - A []byte is a blob. PostgreSQL also takes it as text, JSON or uuid. For sqlite3.ZeroBlob, which is refused,
 //     write zeroblob(?).
+//   - Any other slice is an array on PostgreSQL, as for id=ANY($1), and NULL if it is nil. It holds texts, numbers, booleans,
+//     times, JSON or nil. It is refused for a parameter that is no array, and on the other engines.
 //   - A type with a String method stands for its underlying value, also for a text column, where pgx would call the
 //     method.
 //
@@ -45,8 +47,8 @@ import (
 // # On PostgreSQL
 //
 // Statements get the planner settings of the server, role or URL. They are not kept prepared, so they follow a change of a
-// column's type at once. A batch with times, durations, bytes or JSON with backslashes takes one more round trip, which asks
-// for the types. Batches that hold statements of several executions run one at a time, which keeps them from deadlocking.
+// column's type at once. A batch with times, durations, bytes, slices or JSON with backslashes takes one more round trip, which
+// asks for the types. Batches that hold statements of several executions run one at a time, which keeps them from deadlocking.
 //
 // What follows is about batches. With fleet.WithOwnTransaction there are none, and a commit has a real transaction.
 //

@@ -83,7 +83,14 @@ func oneOf[T any](a author, choices ...T) T { return choices[a.IntN(len(choices)
 func (a author) argument() (value any, typ string) {
 	span := time.Duration(a.Int64N(1<<a.IntN(62))) * oneOf[time.Duration](a, 1, -1)
 	at := time.Unix(a.Int64N(1<<32), a.Int64N(1e9)).In(time.FixedZone("", 1800*(a.IntN(48)-24)))
-	switch a.IntN(10) {
+	switch a.IntN(13) {
+	case 10:
+		texts := []string{`a\"'é`, "", "NULL", " {b,c} "}
+		return oneOf[any](a, texts, []string{}, []string(nil), []*string{nil, &texts[0]}), oneOf(a, "text[]", "varchar[]")
+	case 11:
+		return oneOf[any](a, []int64{a.Int64(), -1}, []int32{7}, []float64{2, 1e15}), oneOf(a, "bigint[]", "numeric[]")
+	case 12:
+		return []time.Time{at}, oneOf(a, "timestamptz[]", "timestamp[]", "date[]")
 	case 0, 1:
 		return oneOf[any](a, span, &span), oneOf(a, "interval", "app.span", "app.short_span", "bigint", "app.nanos")
 	case 2:

@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -12,7 +14,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Most arguments of the application are texts that the server converts. Bytes, JSON, times and durations have
+// Most arguments of the application are texts that the server converts. Bytes, JSON, times, durations and slices have
 // no text that suits all types, so they adapt to the type of their parameter, as they do in pgx.
 
 const (
@@ -67,6 +69,9 @@ func appendAdapted(b []byte, v engine.Value, p parameter) (_ []byte, format int1
 		return strconv.AppendInt(b, nanos, 10), formatText, oid
 	}
 	if text, ok := v.Text(); ok {
+		if array, ok := appsql.ArrayText(text); ok {
+			return append(b, array...), formatText, oid
+		}
 		if json, ok := appsql.JSONText(text); ok && p.base == oidBytes {
 			return append(b, json...), formatBinary, 0
 		} else if ok {
@@ -108,7 +113,51 @@ func (c *conn) describe(j *job) (map[string][]parameter, *failure) {
 			types[sql] = append(types[sql], parameter{oid: oid, base: base})
 		}
 	}
-	return types, nil
+	return types, c.checkSlices(j, types)
+}
+
+// checkSlices refuses a slice for a parameter that is no array. Its text could pass for another value, as {} does for JSON.
+func (c *conn) checkSlices(j *job, types map[string][]parameter) *failure {
+	for i := range j.stmts {
+		st := &j.stmts[i]
+		for n, p := range types[st.SQL] {
+			text, _ := st.Args[n].Text()
+			if _, isSlice := appsql.ArrayText(text); !isSlice || !adapts(st, n) {
+				continue
+			}
+			isArray, f := c.isArray(p.base)
+			if f != nil {
+				return f
+			}
+			if !isArray {
+				return unfit(i, fmt.Errorf("argument %d is a slice, but its parameter is no array; for JSON, pass a json.RawMessage", n+1))
+			}
+		}
+	}
+	return nil
+}
+
+const sqlIsArray = `SELECT 1 FROM pg_catalog.pg_type WHERE oid=?::oid AND typcategory='A'`
+
+// isArray reports whether a type is an array. A connection asks once for each that is.
+func (c *conn) isArray(oid uint32) (bool, *failure) {
+	if slices.Contains(c.arrayTypes, oid) {
+		return true, nil
+	}
+	found, f := c.askAboutType(sqlIsArray, oid)
+	if len(found) > 0 {
+		c.arrayTypes = append(c.arrayTypes, oid)
+	}
+	return len(found) > 0, f
+}
+
+func (c *conn) askAboutType(sql string, oid uint32) ([]engine.Value, *failure) {
+	ask := engine.Statement{SQL: sql, Args: []engine.Value{engine.Int(int64(oid))}}
+	results, f := c.run(&job{stmts: []engine.Statement{ask}, texts: []*text{parse(ask.SQL)}, lost: engine.NotApplied, unprepared: true})
+	if f != nil {
+		return nil, f
+	}
+	return results[0].Values, nil
 }
 
 const sqlBaseType = `WITH RECURSIVE t(id,base) AS (SELECT 0::oid,?::oid UNION ALL SELECT p.oid,p.typbasetype FROM pg_catalog.pg_type p,t WHERE p.oid=t.base)` +
@@ -123,15 +172,14 @@ func (c *conn) baseType(oid uint32) (uint32, *failure) {
 	if base, known := c.baseTypes[oid]; known {
 		return base, nil
 	}
-	ask := engine.Statement{SQL: sqlBaseType, Args: []engine.Value{engine.Int(int64(oid))}}
-	results, f := c.run(&job{stmts: []engine.Statement{ask}, texts: []*text{parse(ask.SQL)}, lost: engine.NotApplied, unprepared: true})
+	found, f := c.askAboutType(sqlBaseType, oid)
 	if f != nil {
 		return 0, f
 	}
-	if len(results[0].Values) != 1 {
+	if len(found) != 1 {
 		return oid, nil // it was dropped just now, for which the server will refuse the statement
 	}
-	base, _ := results[0].Values[0].Int()
+	base, _ := found[0].Int()
 	if c.baseTypes == nil {
 		c.baseTypes = make(map[uint32]uint32)
 	}

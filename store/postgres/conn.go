@@ -44,6 +44,7 @@ type conn struct {
 	compression compression
 	session     sessionState
 	baseTypes   map[uint32]uint32 // of the types that parameters have had: see baseType
+	arrayTypes  []uint32          // see isArray
 	lost        engine.Outcome    // what has become of the statements if the call ends now
 	retired     bool              // not to be used again
 	panicked    bool              // the driver's state is not to be trusted

@@ -26,8 +26,8 @@ import (
 // connection.
 const (
 	// On PostgreSQL the arguments are untyped texts, but for those that depend on their parameter's
-	// type: a blob is bytes, an integer a duration, and a typed text is for [JSONText] or
-	// else [TimeTexts].
+	// type: a blob is bytes, an integer a duration, and a typed text is for [JSONText],
+	// [ArrayText] or else [TimeTexts].
 	Name   = "application"
 	TxName = "application in a workspace" // its arguments are the engine's values
 	// NextName stands for Name in a batch for PostgreSQL, where the statements of another commit begin.
@@ -43,7 +43,7 @@ var ErrUnshared = errors.New("the statements of several commits cannot share a t
 // Statement is a statement with a copy of its arguments.
 type Statement struct {
 	SQL  string
-	Args []any // each a driver.Value, a time.Duration or a json.RawMessage
+	Args []any // each a driver.Value, a time.Duration, a json.RawMessage or an [Array]
 	err  error
 }
 
@@ -67,7 +67,7 @@ func convert(arg any) (any, error) {
 		if v != nil {
 			return slices.Clone(v), nil
 		}
-	case time.Duration:
+	case time.Duration, Array:
 		return v, nil
 	case sql.Null[time.Duration]:
 		if v.Valid {
@@ -85,6 +85,9 @@ func convert(arg any) (any, error) {
 	// Told by its name, since programs without SQLite must not import the driver.
 	if t := reflect.TypeOf(arg); t != nil && t.Name() == "ZeroBlob" && t.PkgPath() == "github.com/ncruces/go-sqlite3" {
 		return nil, errors.New("sqlite3.ZeroBlob is not supported: write zeroblob(?) and pass the length")
+	}
+	if isList(arg) {
+		return arrayOf(reflect.ValueOf(arg))
 	}
 	v, err := driver.DefaultParameterConverter.ConvertValue(arg)
 	if b, ok := v.([]byte); ok {
@@ -142,6 +145,14 @@ func encode(arg any, traits *engine.Traits) (engine.Value, error) {
 			return engine.Text(jsonMark + string(v)), checkText(string(v))
 		}
 		return encode(string(v), traits)
+	case Array:
+		if traits.Dialect != engine.PostgreSQL {
+			return value, errors.New("only PostgreSQL takes a slice: pass JSON, and write IN (SELECT value FROM json_each(?))")
+		}
+		if v == "" {
+			return engine.Null(), nil
+		}
+		return engine.Text(arrayMark + string(v)), checkText(string(v))
 	case time.Duration:
 		return engine.Int(int64(v)), nil
 	case time.Time:

@@ -5,12 +5,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"time"
+
+	"github.com/quorate/quorate/internal/sql/appsql"
 )
 
 // Args are the arguments of a statement, as package appsql has converted them. Their JSON keeps their types.
 type Args []any
 
-// storedArg has one field set, or none for NULL.
+// storedArg has one value set, or none for NULL.
 type storedArg struct {
 	Text     *string        `json:"text,omitempty"`
 	Int      *int64         `json:"int,omitempty"`
@@ -20,6 +22,8 @@ type storedArg struct {
 	JSON     *string        `json:"json,omitempty"`
 	Duration *time.Duration `json:"duration,omitempty"`
 	Time     *Instant       `json:"time,omitempty"`
+	// IsArray tells that Text is an array. A release that does not know this still binds the same value.
+	IsArray bool `json:"array,omitempty"`
 }
 
 func storeArg(arg any) (storedArg, error) {
@@ -28,6 +32,11 @@ func storeArg(arg any) (storedArg, error) {
 		return storedArg{}, nil
 	case string:
 		return storedArg{Text: &v}, nil
+	case appsql.Array:
+		if v == "" {
+			return storedArg{}, nil
+		}
+		return storedArg{Text: new(string(v)), IsArray: true}, nil
 	case int64:
 		return storedArg{Int: &v}, nil
 	case float64:
@@ -57,6 +66,8 @@ func storeArg(arg any) (storedArg, error) {
 
 func (a storedArg) value() any {
 	switch {
+	case a.Text != nil && a.IsArray:
+		return appsql.Array(*a.Text)
 	case a.Text != nil:
 		return *a.Text
 	case a.Int != nil:

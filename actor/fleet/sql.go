@@ -94,10 +94,7 @@ func (f *Fleet) sendTx(ctx context.Context, tx engine.Execer, once string, sends
 	if err := hidden.Of(f.store.Sync()).SendAllTx(ctx, tx, once, sends); err != nil {
 		return err
 	}
-	// On SQLite tx now holds the write lock, so the nudge comes right after its end.
-	if f.store.Sync().Engine().Traits().Dialect == engine.SQLite || once != "" && f.isNudgeDue() {
-		f.nudge(ctx)
-	}
+	f.nudgeAfterTx(ctx, once)
 	return nil
 }
 

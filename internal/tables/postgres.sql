@@ -409,7 +409,12 @@ FROM (
         )
     )+1,
     e.quorate_moved,CAST(e.data AS TEXT) COLLATE "C",
-    rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') AND strpos(CAST(e.data AS TEXT),'"quorate_job":')>0
+    rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+      AND CASE
+        WHEN strpos(CAST(e.data AS TEXT),'"quorate_job"')>0
+          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job') IS NOT NULL
+        ELSE false
+      END
   FROM executions e
 ) j
 WHERE j.is_shown;
@@ -3764,20 +3769,28 @@ FROM (
         WHEN name IS NULL
           AND strpos(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CAST(
                     substring(
                       quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                     ) AS bigint
                   )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -3789,9 +3802,22 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -3815,21 +3841,29 @@ FROM (
           THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CAST(
                   substring(
                     quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                   ) AS bigint
                 )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -3838,11 +3872,16 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3868,20 +3907,28 @@ FROM (
         WHEN name IS NULL
           AND strpos(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CAST(
                     substring(
                       quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                     ) AS bigint
                   )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -3893,9 +3940,22 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -3916,21 +3976,29 @@ FROM (
         WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CAST(
                   substring(
                     quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                   ) AS bigint
                 )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -3939,11 +4007,16 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3969,20 +4042,28 @@ FROM (
         WHEN name IS NULL
           AND strpos(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CAST(
                     substring(
                       quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                     ) AS bigint
                   )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -3994,9 +4075,22 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -4017,21 +4111,29 @@ FROM (
         WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CAST(
                   substring(
                     quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                   ) AS bigint
                 )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -4040,11 +4142,16 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -4070,20 +4177,28 @@ FROM (
         WHEN name IS NULL
           AND strpos(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CAST(
                     substring(
                       quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                     ) AS bigint
                   )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -4095,9 +4210,22 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -4118,21 +4246,29 @@ FROM (
         WHEN NOT (true) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CAST(
                   substring(
                     quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                   ) AS bigint
                 )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -4141,11 +4277,16 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -4176,20 +4317,28 @@ FROM (
         WHEN name IS NULL
           AND strpos(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CAST(
                     substring(
                       quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                     ) AS bigint
                   )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -4201,9 +4350,22 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -4224,21 +4386,29 @@ FROM (
         WHEN NOT (true) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CAST(
                   substring(
                     quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                   ) AS bigint
                 )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -4247,11 +4417,16 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -4282,20 +4457,28 @@ FROM (
         WHEN name IS NULL
           AND strpos(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CAST(
                     substring(
                       quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                     ) AS bigint
                   )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -4307,9 +4490,22 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -4330,21 +4526,29 @@ FROM (
         WHEN NOT (true) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CAST(
                   substring(
                     quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                   ) AS bigint
                 )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -4353,11 +4557,16 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -4388,20 +4597,28 @@ FROM (
         WHEN name IS NULL
           AND strpos(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CAST(
                     substring(
                       quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                     ) AS bigint
                   )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -4413,9 +4630,22 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -4436,21 +4666,29 @@ FROM (
         WHEN NOT (true) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",')
-              THEN true
-            WHEN strpos(q.event,'"start"')=0 THEN false
-            ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CAST(
                   substring(
                     quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
                   ) AS bigint
                 )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -4459,11 +4697,16 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN strpos(chr(10)||q.error,chr(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -9206,19 +9449,28 @@ SELECT CASE
   WHEN name IS NULL
     AND strpos(event,'"start"')>0
     AND CASE
-      WHEN q.slot>=0 AND strpos(q.event,'"kind":')>0 AND strpos(q.event,'"kind":')=strpos(q.event,'"kind":"start",') THEN true
-      WHEN strpos(q.event,'"start"')=0 THEN false
-      ELSE coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+      WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+      ELSE false
     END
     AND NOT coalesce(
       (
         SELECT CASE
-          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CAST(
               substring(
                 quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
               ) AS bigint
             )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -9229,8 +9481,23 @@ SELECT CASE
       (
         SELECT CASE
           WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-            THEN NOT (strpos(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR strpos(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
-          ELSE strpos(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+            THEN NOT (
+              CASE
+                WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                  THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                ELSE false
+              END
+                OR CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                  ELSE false
+                END
+            )
+          ELSE CASE
+            WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+              THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+            ELSE false
+          END
         END
         FROM executions x
         WHERE x.id=q.execution_id

@@ -582,10 +582,6 @@ SELECT d.name AS definition,
 FROM (SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue) d;
 
 -- schema
-CREATE VIEW IF NOT EXISTS quorate_jobs AS WITH quorate_clock AS (
-  SELECT (strftime ('%J','n'||'ow')-2440587.5)*86400000 AS millis,',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow') AS until
-)
-
 CREATE VIEW IF NOT EXISTS quorate_job_history AS
 SELECT j.id AS id,j.definition AS definition,j.place AS place,
   lower(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."status"') END) AS state,
@@ -680,13 +676,22 @@ FROM (
         )
     )+1,
     e.quorate_moved,CAST(e.data AS TEXT),
-    rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') AND instr(CAST(e.data AS TEXT),'"quorate_job":')>0
+    rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+      AND CASE
+        WHEN instr(CAST(e.data AS TEXT),'"quorate_job"')>0
+          THEN CASE
+            WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"')
+          END IS NOT NULL
+        ELSE false
+      END
   FROM executions e
 ) j
 WHERE j.is_shown;
 
 -- schema
-CREATE VIEW IF NOT EXISTS quorate_jobs AS
+CREATE VIEW IF NOT EXISTS quorate_jobs AS WITH quorate_clock AS (
+  SELECT (strftime ('%J','n'||'ow')-2440587.5)*86400000 AS millis,',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow') AS until
+)
 SELECT id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at
 FROM (
   SELECT q.execution_id AS id,q.definition_id AS definition,q.state AS state,
@@ -3482,19 +3487,32 @@ FROM (
         WHEN name IS NULL
           AND instr(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CASE
                     WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                   END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -3506,9 +3524,31 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -3532,20 +3572,33 @@ FROM (
           THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CASE
                   WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                 END
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(w.data AS TEXT))
+                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -3554,11 +3607,18 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN instr(q.error,'running since ')>0
+                  THEN (
+                    SELECT l
+                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3584,19 +3644,32 @@ FROM (
         WHEN name IS NULL
           AND instr(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CASE
                     WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                   END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -3608,9 +3681,31 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -3631,20 +3726,33 @@ FROM (
         WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.due>?1) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CASE
                   WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                 END
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(w.data AS TEXT))
+                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -3653,11 +3761,18 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN instr(q.error,'running since ')>0
+                  THEN (
+                    SELECT l
+                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3683,19 +3798,32 @@ FROM (
         WHEN name IS NULL
           AND instr(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CASE
                     WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                   END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -3707,9 +3835,31 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -3730,20 +3880,33 @@ FROM (
         WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CASE
                   WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                 END
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(w.data AS TEXT))
+                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -3752,11 +3915,18 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN instr(q.error,'running since ')>0
+                  THEN (
+                    SELECT l
+                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3782,19 +3952,32 @@ FROM (
         WHEN name IS NULL
           AND instr(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CASE
                     WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                   END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -3806,9 +3989,31 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -3829,20 +4034,33 @@ FROM (
         WHEN NOT (true) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CASE
                   WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                 END
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(w.data AS TEXT))
+                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -3851,11 +4069,18 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN instr(q.error,'running since ')>0
+                  THEN (
+                    SELECT l
+                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3885,19 +4110,32 @@ FROM (
         WHEN name IS NULL
           AND instr(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CASE
                     WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                   END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -3909,9 +4147,31 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -3932,20 +4192,33 @@ FROM (
         WHEN NOT (true) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CASE
                   WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                 END
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(w.data AS TEXT))
+                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -3954,11 +4227,18 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN instr(q.error,'running since ')>0
+                  THEN (
+                    SELECT l
+                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -3988,19 +4268,32 @@ FROM (
         WHEN name IS NULL
           AND instr(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CASE
                     WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                   END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -4012,9 +4305,31 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -4035,20 +4350,33 @@ FROM (
         WHEN NOT (true) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CASE
                   WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                 END
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(w.data AS TEXT))
+                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -4057,11 +4385,18 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN instr(q.error,'running since ')>0
+                  THEN (
+                    SELECT l
+                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -4091,19 +4426,32 @@ FROM (
         WHEN name IS NULL
           AND instr(event,'"start"')>0
           AND CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           AND NOT coalesce(
             (
               SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                   THEN q.seq<=CASE
                     WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                   END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
               END
               FROM executions w
               WHERE w.id=q.execution_id
@@ -4115,9 +4463,31 @@ FROM (
               SELECT CASE
                 WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
                   THEN NOT (
-                    instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
                   )
-                ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
               END
               FROM executions x
               WHERE x.id=q.execution_id
@@ -4138,20 +4508,33 @@ FROM (
         WHEN NOT (true) THEN NULL
         WHEN (q.due IN (1,2) OR q.parked=1)
           AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-            WHEN instr(q.event,'"start"')=0 THEN false
-            ELSE coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
           END
           THEN NULL
         WHEN NOT coalesce(
           (
             SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
                 THEN q.seq<=CASE
                   WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
                 END
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(w.data AS TEXT))
+                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
             END
             FROM executions w
             WHERE w.id=q.execution_id
@@ -4160,11 +4543,18 @@ FROM (
         )
           THEN CASE
             WHEN q.parked=1 THEN 'parked'
-            WHEN CASE
-              WHEN q.error LIKE '%running since % in process % on %' THEN instr(char(10)||q.error,char(10)||'running since ')
-              ELSE 0
-            END>0
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            WHEN (
+              CASE
+                WHEN instr(q.error,'running since ')>0
+                  THEN (
+                    SELECT l
+                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
               THEN 'running'
             WHEN q.attempts>0 THEN 'retrying'
             WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
@@ -8727,19 +9117,31 @@ SELECT CASE
   WHEN name IS NULL
     AND instr(event,'"start"')>0
     AND CASE
-      WHEN q.slot>=0 AND instr(q.event,'"kind":')>0 AND instr(q.event,'"kind":')=instr(q.event,'"kind":"start",') THEN true
-      WHEN instr(q.event,'"start"')=0 THEN false
-      ELSE coalesce(
-        CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-      )
+      WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+      WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+        THEN coalesce(
+          CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+        )
+      ELSE false
     END
     AND NOT coalesce(
       (
         SELECT CASE
-          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to":')>0
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
             THEN q.seq<=CASE
               WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
             END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
         END
         FROM executions w
         WHERE w.id=q.execution_id
@@ -8750,8 +9152,30 @@ SELECT CASE
       (
         SELECT CASE
           WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-            THEN NOT (instr(CAST(x.data AS TEXT),'"quorate_reusable":')>0 OR instr(CAST(x.data AS TEXT),'"withdrawn_up_to":')>0)
-          ELSE instr(CAST(x.data AS TEXT),'"quorate_workflow":')>0
+            THEN NOT (
+              CASE
+                WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                  THEN CASE
+                    WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                  END IS NOT NULL
+                ELSE false
+              END
+                OR CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+            )
+          ELSE CASE
+            WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+              THEN CASE
+                WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+              END IS NOT NULL
+            ELSE false
+          END
         END
         FROM executions x
         WHERE x.id=q.execution_id

@@ -73,6 +73,16 @@ func (t Inbox) CallsOfSendFunction(ctx context.Context) (int64, error) {
 	return row.Int(0), err
 }
 
+// Recall gives a delegated event its slot and due time back, unless an attempt has begun since it was read. The row of
+// another service stays without a slot, since only such a row's arrival is read.
+func (t Inbox) Recall(ctx context.Context, e *store.InboxEntry) error {
+	const sql = `UPDATE quorate_inbox SET slot=CASE WHEN arrived=0 THEN ? ELSE slot END,due=was_due` +
+		` WHERE seq=? AND execution_id||''=? AND due+0=2 AND parked+0=0 AND crashes=0 AND attempts=?`
+	args := []engine.Value{engine.Int(store.Slot(e.DefinitionID, e.ExecutionID)), engine.Int(e.Seq), engine.Text(e.ExecutionID), engine.Int(int64(e.Attempts))}
+	_, err := write(ctx, t.Store, []engine.Statement{{Name: "recall", SQL: sql, Args: args}})
+	return err
+}
+
 // RemoveEvent lets a commit remove an event of an execution, and win also if that is gone.
 func RemoveEvent(c *store.Commit, id string, seq int64) {
 	c.Exec("DELETE FROM quorate_inbox WHERE seq=? AND execution_id=?", seq, id)

@@ -99,6 +99,7 @@ func (w *world) useTables() {
 	must(tables.AuditLog{Store: s}.Replace(w.ctx, "x", "y"))
 	must(tables.Inbox{Store: s}.Prioritized(w.ctx, []string{"mail"}, time.Now(), 1000))
 	must(tables.Inbox{Store: s}.PlainStarts(w.ctx, []tables.Ref{{Definition: "mail", ID: "x"}}, 100))
+	w.ok(tables.Inbox{Store: s}.Recall(w.ctx, &store.InboxEntry{}))
 	if inbox := (tables.Inbox{Store: s}); inbox.HasSendFunction() {
 		must(inbox.CallsOfSendFunction(w.ctx))
 	}

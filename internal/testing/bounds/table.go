@@ -79,6 +79,7 @@ func inbox() []bound {
 		is("raw execution", few, 0, "its key").rare(),
 		is("inbox", 1500, 0, "a page, of up to 250 for queued executions"),
 		is("prioritized events", 3000, 0, "the first 1,000 of one definition and priority").rare(),
+		is("recall", few, 1, "its key").rare(),
 		is("plain starts", 300, 0, "up to 100 of one execution").rare(),
 		is("audit", 20_000, 0, "a span of 10,000 numbers"),
 		is("transactions", 0, 0, "those that are open, for a role that may not see locks").rare(),

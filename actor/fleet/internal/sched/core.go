@@ -58,6 +58,8 @@ type Config struct {
 	Cached, CachedBytes int
 	// Suspects is how many starts are recorded in a slot whose last owner died.
 	Suspects int
+	// RecallAbove is how many events may be delegated before owners take back those that have failed.
+	RecallAbove int
 	// Grace is how long a handler may go on that has to stop.
 	Grace time.Duration
 }
@@ -67,7 +69,7 @@ func Defaults() Config {
 	return Config{
 		Feed:    feed.Config{Page: 1000, Horizon: 10 * time.Second, Early: 50_000, Patience: 10 * time.Second},
 		Workers: 256, Commits: 2048, Batch: 100, Bytes: 64 << 20, Ahead: 5_000, Active: 100_000, Mailboxes: 1_000_000,
-		Cached: 20_000, CachedBytes: 64 << 20, Suspects: 128, Grace: 20 * time.Second,
+		Cached: 20_000, CachedBytes: 64 << 20, Suspects: 128, RecallAbove: maxDelegated / 4, Grace: 20 * time.Second,
 	}
 }
 

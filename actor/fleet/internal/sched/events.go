@@ -95,6 +95,9 @@ func (c *Core) put(s *Slot, e *store.InboxEntry, stale bool) {
 	}
 	c.ring(m.task)
 	c.review(m)
+	if e.Passed && !stale {
+		c.recall(m, e)
+	}
 	if d := s.def; !d.full && c.room(d) == feed.Full {
 		d.full, c.full = true, append(c.full, d)
 	}

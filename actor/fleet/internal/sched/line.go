@@ -28,7 +28,7 @@ const (
 	// A claim holds a worker for five round trips. So handlers have to take lineRun, and lineTrips round trips.
 	lineRun   = time.Second
 	lineTrips = 40
-	// maxDelegated bounds the rows of a look. They include all stolen events that run or are in backoff.
+	// maxDelegated bounds the rows of a look. They include all stolen events that run, and some in backoff: see recall.go.
 	maxDelegated = 1000
 
 	// lookPatience is how long a worker waits for a look.

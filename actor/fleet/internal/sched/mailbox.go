@@ -51,6 +51,8 @@ type mailbox struct {
 	gate   *gate // from queued to ready, if limits apply to the first event
 	task   *Task
 	place  place
+	// offeredFor is the NotBefore that the event had which was last offered. Each failure changes that.
+	offeredFor int64
 	// listedBy is the feed's read that last delivered an event of a guest to the line, or 0.
 	listedBy int64
 	// prefetch is for its next task, or nil. It ends when another event comes.

@@ -133,6 +133,7 @@ func (c *Core) offerAll(d *definition, chosen []*mailbox) {
 		t := c.newTask(m, 1)
 		t.Offer = true
 		c.launch(t, errand)
+		m.offeredFor = m.events.Head().NotBefore
 		d.offers = append(d.offers, m)
 		c.expectOffers(d) // its row shows when it is taken
 	}

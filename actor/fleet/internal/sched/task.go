@@ -26,6 +26,8 @@ type Task struct {
 	Direct *Direct
 	// Offer tells that the event is not to be handled, but delegated to whoever has an idle worker.
 	Offer bool
+	// Recall tells that it is not to be handled, but to be delegated no longer.
+	Recall bool
 	// Errand tells that the task has no worker, and must run no code of the application.
 	Errand bool
 	// Closing tells that the last task has found the execution so.

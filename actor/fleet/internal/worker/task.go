@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
 )
@@ -143,6 +144,10 @@ func (t *task) Inbox(q store.InboxQuery) ([]store.InboxEntry, error) {
 func (t *task) Defer(e store.InboxEntry) error {
 	_, err := t.w.process.Store.Defer(t.w.ctx, e).Await(t.w.ctx)
 	return err
+}
+
+func (t *task) Recall(e store.InboxEntry) error {
+	return tables.Inbox{Store: t.w.process.Store.Sync()}.Recall(t.w.ctx, &e)
 }
 
 func (t *task) TellOwner(gone []int64) {

@@ -24,6 +24,8 @@ type Host interface {
 	Random() float64
 	Inbox(store.InboxQuery) ([]store.InboxEntry, error)
 	Defer(store.InboxEntry) error
+	// Recall gives a delegated row back to its slot.
+	Recall(store.InboxEntry) error
 	// TellOwner tells the execution's owner which events are gone. It may fail: the owner also polls.
 	TellOwner(gone []int64)
 	// Lock takes the execution's lock, unless another task has it. Unlock releases it if it is held.
@@ -100,6 +102,10 @@ func (a *Attempt) Run() {
 	a.result.Gone = a.oneGone[:0]
 	if a.Task.Offer {
 		a.offer()
+		return
+	}
+	if a.Task.Recall {
+		a.recall()
 		return
 	}
 	if a.Task.Direct != nil {

@@ -117,6 +117,17 @@ func (t *task) Defer(e store.InboxEntry) error {
 	})
 }
 
+func (t *task) Recall(e store.InboxEntry) error {
+	return t.write(nil, func(d *database) error {
+		if r := d.find(&e); r != nil && r.Passed && !r.Parked && r.Crashes == 0 && r.Attempts == e.Attempts {
+			t.w.log("%s recalls #%d", t.p.name, e.Seq)
+			t.w.seen["recalled"]++
+			r.Passed, r.slot = false, store.Slot(e.DefinitionID, e.ExecutionID)
+		}
+		return nil
+	})
+}
+
 func (t *task) TellOwner(gone []int64) { t.w.sendFrom(t.p, t.w.wakeRow(t.Execution, gone...)) }
 
 func (t *task) Lock() (bool, error) {

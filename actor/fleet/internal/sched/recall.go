@@ -1,0 +1,31 @@
+package sched
+
+import (
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// A job that has failed in the line stays delegated, and each look reads its row. So that an outage of what the jobs call
+// does not end the line, owners take such rows back once they are many. One is offered again when it is at the front.
+
+// maxRecalls bounds the errands that may be under way when another recall begins. The next look brings the rest again.
+const maxRecalls = 32
+
+// recall begins that for a delegated row that has just been read, if it is such a one.
+func (c *Core) recall(m *mailbox, e *store.InboxEntry) {
+	d, head := m.slot.def, m.events.Head()
+	hasFailed := head != nil && head.Seq == e.Seq && head.Class == inboxrow.Started && e.Attempts > 0 && !c.isTaken(e)
+	mayRunHere := d.Job && !m.slot.guest && d.Knows(e.Event.Kind) && m.hold.reason != Delegated
+	isWorthIt := c.feed.Delegated() > c.cfg.RecallAbove && c.errands.underWay < maxRecalls
+	if !hasFailed || !mayRunHere || !isWorthIt || m.task != nil || m.slot.state != owned {
+		return
+	}
+	isOfferedSinceFailure := head.NotBefore == m.offeredFor
+	if isOfferedSinceFailure || m.state == asking {
+		return
+	}
+	c.giveWay(m)
+	t := c.newTask(m, 1)
+	t.Events, t.Recall = append(t.Events[:0], Reread(e)), true // it need not be due
+	c.launch(t, errand)
+}

@@ -82,7 +82,7 @@ var commands = []command{
 		more: "NUMBERS are running=5, rate=100/m and burst=10. A bound that you leave out stays as it\nis. Without -group they hold for all groups that have none of their own."},
 	{name: "reset-limit", args: "NAME", does: "take back what was set for a named limit", flags: "group", min: 1, max: 1, writes: true, run: resetLimit,
 		more: "Without -group it takes back what was set for all groups. Groups with numbers of their\nown keep them."},
-	{name: "send", args: "DEFINITION ID KIND [JSON]", does: "send an event to an execution", flags: filters + " rate yes", max: 4, writes: true, run: send,
+	{name: "send", args: "DEFINITION ID KIND [JSON]", does: "send an event to an execution", flags: filters + " priority rate yes", max: 4, writes: true, run: send,
 		more: "JSON is an object, or - to read one from standard input.\nTo all that filters select and that have not ended: send -definition NAME KIND [JSON]\nA send by id is refused if the execution has another definition, or has finished and\ncannot be reused."},
 	{name: "backup", args: "FILE", does: "copy a SQLite database while it is in use", min: 1, max: 1, run: backup,
 		more: "It never replaces a file."},

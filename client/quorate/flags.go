@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/store"
@@ -29,6 +31,7 @@ type flags struct {
 	late                                           time.Duration
 	limit                                          int
 	rate                                           selection.Rate
+	sendOptions                                    []fleet.SendOption
 
 	given []givenFlag
 }
@@ -80,6 +83,14 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("rate", "change no faster than this `RATE`: 10/s, 100/m, 500/h", func(text string) (err error) {
 		f.rate, err = selection.ParseRate(text)
 		return err
+	})
+	s.Func("priority", "in place of the definition's: a `NUMBER` from 0 to 4, the most urgent", func(text string) error {
+		n, err := strconv.Atoi(text)
+		if err != nil || record.NewPriority(n) == 0 {
+			return errors.New("is not a number from 0 to 4")
+		}
+		f.sendOptions = []fleet.SendOption{fleet.Priority(n)}
+		return nil
 	})
 	s.BoolVar(&f.down, "down", false, "return the tables to the format of the previous release")
 	s.StringVar(&f.tool, "tool", "", "add migration files to FOLDER, for this `TOOL`: goose, golang-migrate or atlas")

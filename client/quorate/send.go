@@ -37,7 +37,7 @@ func send(c *call) error {
 	}
 	c.progress.show("sending")
 	c.beginChange(c.args[:3], []string{id})
-	if _, err := c.Send(c, definition, id, kind, data).Await(c); err != nil {
+	if _, err := c.Send(c, definition, id, kind, data, c.sendOptions...).Await(c); err != nil {
 		return err
 	}
 	c.audit.Changed++
@@ -64,7 +64,7 @@ func sendToSelected(c *call) error {
 		return err
 	}
 	kind := c.args[0]
-	return c.changeAll(targets, "send "+kind+" to", "", "Sent "+kind, c.query().Sending(c.Fleet, kind, data))
+	return c.changeAll(targets, "send "+kind+" to", "", "Sent "+kind, c.query().Sending(c.Fleet, kind, data, c.sendOptions...))
 }
 
 // maxInput bounds what is read from standard input. It is above the store's limit for an event, to

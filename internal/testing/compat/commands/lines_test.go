@@ -75,6 +75,7 @@ func flagExamples() map[string][]string {
 		"-retrying":       {"-retrying -all", "-retrying -definition job-1"},
 		"-any-definition": {"-any-definition -state parked", "-any-definition -state failed"},
 		"-rate":           {"-rate 10000/s -prefix cart/"},
+		"-priority":       {"-priority 3 -prefix run/"},
 		"-group":          {"-group acme"},
 		"-late":           {"-late 0s", "-late 1ns", "-late 1w"},
 		"-limit":          {"-limit 1"},

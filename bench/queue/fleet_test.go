@@ -117,11 +117,13 @@ func (l load) run(t *testing.T, seed uint64, jobs []job) outcome {
 		ended.Add(len(jobs))
 		for i, j := range jobs {
 			time.Sleep(time.Until(began.Add(j.sent)))
-			method := ordinary
-			if j.urgent {
+			method, options := ordinary, j.options()
+			if j.urgent && l.bySend {
+				options = append(options, fleet.Priority(4))
+			} else if j.urgent {
 				method = urgent
 			}
-			sent := method.Send(ctx, fmt.Sprint(seed, "/", i), i, j.options()...)
+			sent := method.Send(ctx, fmt.Sprint(seed, "/", i), i, options...)
 			running.Go(func() {
 				if _, err := sent.Await(ctx); err != nil {
 					t.Error(err)

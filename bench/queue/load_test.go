@@ -25,6 +25,9 @@ type load struct {
 	// The shares of the jobs that are urgent, fail once, are sent for later, or are unique.
 	urgent, failing, delayed, unique float64
 
+	// bySend tells that urgent jobs are of the same definition as the others, and are sent with a priority.
+	bySend bool
+
 	// released is how many requests release 0.5 takes for each job, with the seed 1.
 	released float64
 }

@@ -425,6 +425,9 @@ func (d *driver) send(st step) bool {
 		kind = "note"
 	}
 	var opts []fleet.SendOption
+	if st.n%3 > 0 { // the model knows no priorities, since they must change nothing about one id
+		opts = append(opts, fleet.Priority(st.n%5))
+	}
 	if st.once {
 		opts = append(opts, fleet.Once("key"))
 	}

@@ -128,6 +128,14 @@ peers: ## Compare with River and DBOS on SQLite and PostgreSQL, a private one wi
 		eval "$$server"; trap '.ci/postgres stop' EXIT; trap 'exit 1' INT TERM; fi; \
 	$(GO) run -C bench/peers -tags "sqlite$${RESTATE_SERVER:+,restate}$${TEMPORAL:+,temporal}" . $(ARGS)
 
+.PHONY: line
+line: ## Slow jobs in four processes beside River and an ideal queue, or with ARGS=-backlog an urgent job's wait (QUORATE_POSTGRES_URL and RQLITED add those)
+	$(GO) run -C bench/peers ./line $(ARGS)
+
+.PHONY: against
+against: ## Measure quick jobs with the commit RELEASE and with this tree in turn, near and at 20 ms (needs QUORATE_POSTGRES_URL; ARGS=flags of peers)
+	GO=$(GO) bench/peers/against.sh "$(RELEASE)" $(ARGS)
+
 .PHONY: bench-once
 bench-once: ## Run the Go benchmarks once, but for those that take minutes
 	$(GO) test -run '^$$' -bench . -benchtime 1x -short \

@@ -3,11 +3,17 @@ groups:
   - name: quorate
     rules:
       - alert: QuorateLate
-        expr: max by (quorate_definition) (quorate_late_seconds) > 300
+        expr: max by (quorate_definition) (quorate_wait_worker_seconds) > 300
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: The oldest due event of {{ $labels.quorate_definition }} has waited for {{ $value | humanizeDuration }}.
+          summary: An event of {{ $labels.quorate_definition }} has waited for a worker for {{ $value | humanizeDuration }}.
+      - alert: QuorateHeldBack
+        expr: max by (quorate_definition) (quorate_wait_held_seconds) > 3600
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: An event of {{ $labels.quorate_definition }} has waited at a limit, or behind its id, for {{ $value | humanizeDuration }}.
       - alert: QuorateSilent
         expr: absent(quorate_late_seconds) or max(quorate_up) == 0
         for: 5m

@@ -49,8 +49,9 @@ func (s *Store) promptEvents(definition, behind, limit string) string {
 		plan.BehindInDefinition(s.traits.Dialect, definition, behind) + ` AND due=0 AND parked=0 ORDER BY definition_id,seq LIMIT ` + limit + `) q`
 }
 
-// dueColumns are what [Store.noteDue] takes.
-const dueColumns = `retry_at AS retry_at,event AS event,execution_id AS id,error AS error,arrived AS arrived,seq AS seq`
+// dueColumns are what [Store.noteDue] takes. A delegated event has waited from when it was due.
+const dueColumns = `CASE WHEN retry_at>was_due THEN retry_at ELSE was_due END AS retry_at,` +
+	`event AS event,execution_id AS id,error AS error,arrived AS arrived,seq AS seq`
 
 // oldestFree reads the first free event among so many of a definition behind a number, and the event with the number also.
 // On rqlite the arrival of another service's event may not be known, or only roughly, so it reads the first one of our own too.

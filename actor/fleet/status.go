@@ -48,6 +48,8 @@ type Status struct {
 	Jobs *JobCounts `json:",omitempty"`
 	// Limited names the limits that are reached while events are late, and how many wait in each group.
 	Limited string `json:",omitempty"`
+	// Waits tells whether another worker would help.
+	Waits Waits `json:",omitzero"`
 }
 
 // Late returns for how long the oldest due event has waited to be handled. One whose handler runs within its

@@ -52,6 +52,9 @@ func (f *Fleet) lookAtTrouble(ctx context.Context, all []Status) error {
 	if err := f.countJobs(ctx, all, jobs); err != nil {
 		return err
 	}
+	if err := f.lookAtWaits(ctx, all); err != nil {
+		return err
+	}
 	reports, err := standing.Look(ctx, f.store.Sync(), names, unstored)
 	for i := 0; i < len(all) && err == nil; i++ {
 		s, r := &all[i], reports[names[i]]

@@ -9,7 +9,9 @@
 // One process of the whole fleet reports these, from a look at the database every 15 seconds.
 // Each has the attribute quorate.definition.
 //
-//	quorate.late        s           how long the oldest due event has waited: alert on this
+//	quorate.late        s           how long the oldest due event has waited
+//	quorate.wait.worker s           the longest wait that no limit and no handler of the same id explains: alert on this
+//	quorate.wait.held   s           the longest wait at a limit, or behind such a handler
 //	quorate.events      {event}     events that wait, by quorate.state: due, retrying, delayed, parked
 //	quorate.executions  {execution} executions by quorate.state: running, suspended, failed
 //	quorate.jobs        {job}       jobs by quorate.state: scheduled, queued, running, retrying, parked, done, failed, cancelled

@@ -42,6 +42,10 @@ func (s *status) create(m metric.Meter) error {
 	runs := gauge("quorate.step.runs", "{execution}", "Runs whose step is retrying or hung. Each error is counted to 1000.")
 	failing, err := m.Float64ObservableGauge("quorate.step.failing", metric.WithUnit("s"), metric.WithDescription("For how long the first of these runs has been at the step."))
 	errs = append(errs, err)
+	forWorker, err := m.Float64ObservableGauge("quorate.wait.worker", metric.WithUnit("s"), metric.WithDescription("The longest wait that no limit and no handler of the same id explains."))
+	errs = append(errs, err)
+	heldBack, err := m.Float64ObservableGauge("quorate.wait.held", metric.WithUnit("s"), metric.WithDescription("The longest wait at a limit, or behind a handler of the same id."))
+	errs = append(errs, err)
 	processes := gauge("quorate.processes", "{process}", "Processes that run the definition.")
 	paused := gauge("quorate.paused", "", "1 if the definition is paused, otherwise 0.")
 	retention, err := m.Float64ObservableGauge("quorate.retention.late", metric.WithUnit("s"), metric.WithDescription("For how long the oldest finished execution should have been gone."))
@@ -57,6 +61,8 @@ func (s *status) create(m metric.Meter) error {
 		for i := range latest.all {
 			d := &latest.all[i]
 			o.ObserveFloat64(late, d.Late().Seconds(), of(d.DefinitionID))
+			o.ObserveFloat64(forWorker, d.Waits.ForWorker.Seconds(), of(d.DefinitionID))
+			o.ObserveFloat64(heldBack, d.Waits.HeldBack.Seconds(), of(d.DefinitionID))
 			for _, c := range []struct {
 				of    metric.Int64Observable
 				state string
@@ -89,7 +95,7 @@ func (s *status) create(m metric.Meter) error {
 			}
 		}
 		return nil
-	}, late, events, executions, ended, jobs, runs, failing, processes, paused, retention, kept, unswept, pinned)
+	}, late, forWorker, heldBack, events, executions, ended, jobs, runs, failing, processes, paused, retention, kept, unswept, pinned)
 	return errors.Join(append(errs, err)...)
 }
 

@@ -26,6 +26,9 @@ func TestDemandIsAMetricBeyondAThousand(t *testing.T) {
 	if !strings.Contains(text, `quorate_demand{quorate_definition="mail"} 1500`+"\n") {
 		t.Errorf("1,500 jobs wait:\n%s", text)
 	}
+	if !strings.Contains(text, `quorate_worker_demand{quorate_definition="mail"} 1500`+"\n") {
+		t.Errorf("none of them waits at a limit:\n%s", text)
+	}
 	text = scrapeAfter(`DROP VIEW quorate_demand`)
 	isReported := strings.Contains(text, "quorate_up 1") && strings.Contains(text, "# quorate_demand cannot be read")
 	if !isReported || strings.Contains(text, "quorate_demand{") {

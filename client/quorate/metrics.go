@@ -97,6 +97,8 @@ func (m *metrics) text() []byte {
 		}
 	}
 	gauge("quorate_late_seconds", "How long the oldest due event has waited.", func(s *fleet.Status) float64 { return s.Late().Seconds() })
+	gauge("quorate_wait_worker_seconds", "The longest wait that no limit and no handler of the same id explains.", func(s *fleet.Status) float64 { return s.Waits.ForWorker.Seconds() })
+	gauge("quorate_wait_held_seconds", "The longest wait at a limit, or behind a handler of the same id.", func(s *fleet.Status) float64 { return s.Waits.HeldBack.Seconds() })
 	counts("quorate_events", "Events that wait, and steps that are retried,", []string{"due", "retrying", "delayed", "parked"}, func(s *fleet.Status) []store.Count {
 		return []store.Count{s.Due, s.Retrying, s.Delayed, s.Parked}
 	})

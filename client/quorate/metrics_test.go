@@ -140,7 +140,9 @@ func prometheusNames(t *testing.T) map[string]bool {
 func TestNamesOfMetrics(t *testing.T) {
 	known := prometheusNames(t)
 	own := scrape(t, &metrics{look: func(context.Context) ([]fleet.Status, int64, error) { return someStatus, 1, nil }})
-	known["quorate_up"], known["quorate_events_sent_total"], known["quorate_demand"] = true, true, true // the command's own
+	for _, ofCommand := range []string{"quorate_up", "quorate_events_sent_total", "quorate_demand", "quorate_worker_demand"} {
+		known[ofCommand] = true
+	}
 	for _, name := range regexp.MustCompile(`(?m)^quorate_\w+`).FindAllString(own, -1) {
 		if !known[name] {
 			t.Errorf("actor/telemetry does not know %s", name)

@@ -125,6 +125,7 @@ func Run(ctx context.Context, p *process.Process, leases *coordination.Provider,
 	defer stop(nil)
 	w.startDriver(ctx)
 	defer w.process.Store.WatchSends(w.sent)()
+	w.tasks.Go(func() { w.reportWaits(ctx) })
 	for _, loop := range cfg.Beside {
 		w.tasks.Go(func() { loop(ctx) })
 	}

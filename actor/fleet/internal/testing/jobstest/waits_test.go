@@ -1,0 +1,106 @@
+package jobstest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store/engine"
+)
+
+func TestOnlyAWaitForAWorkerCountsAsOne(t *testing.T) {
+	rate := fleet.WithLimit(fleet.Limit{Rate: 1, Per: time.Minute, By: func(id string) string { return id[:1] }})
+	for name, c := range map[string]struct {
+		options           []fleet.Option
+		ids               []string
+		stops             bool
+		forWorker, isHeld bool
+	}{
+		"at a limit":           {options: []fleet.Option{rate}, ids: []string{"a1", "a2", "a3", "a4"}, isHeld: true},
+		"behind its id":        {ids: []string{"a", "a"}, isHeld: true},
+		"too few workers":      {options: []fleet.Option{fleet.WithConcurrency(1)}, ids: []string{"a", "b"}, forWorker: true},
+		"both":                 {options: []fleet.Option{rate, fleet.WithConcurrency(1)}, ids: []string{"a1", "a2", "a3", "b1", "c1"}, forWorker: true},
+		"the workers are gone": {options: []fleet.Option{rate}, ids: []string{"a1", "a2", "a3", "a4"}, stops: true, forWorker: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inMemory(t, func(t *testing.T, eng engine.Engine) {
+				f := open(t, eng, fleet.WithGrace(time.Second))
+				job := fleet.Job(f, "job", func(ctx context.Context, _ string) (none, error) {
+					<-ctx.Done()
+					return none{}, ctx.Err()
+				}, append(c.options, fleet.WithTimeout(time.Hour))...)
+				stop := run(t, f)
+				for _, id := range c.ids {
+					sendNamed(t, job, id, "")
+				}
+				time.Sleep(100 * time.Second)
+				if c.stops {
+					stop()
+				}
+				all, err := f.Status(t.Context())
+				must(t, err)
+				late, waits := all[0].Late(), all[0].Waits
+				if late < time.Minute || waits.ForWorker > time.Minute != c.forWorker || c.isHeld && waits.HeldBack < time.Minute {
+					t.Errorf("it is late by %v, with %+v", late, waits)
+				}
+			})
+		})
+	}
+}
+
+func TestDelayedJobInTheLineIsLateFromItsDueTime(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var f *fleet.Fleet
+		var job *fleet.Method[string, none]
+		for range 2 {
+			f = open(t, eng, fleet.WithConcurrency(1))
+			job = fleet.Job(f, "job", func(context.Context, string) (none, error) { time.Sleep(10 * time.Second); return none{}, nil })
+			run(t, f)
+		}
+		due := fleet.At(time.Now().Add(time.Minute))
+		for i := range 12 {
+			sendNamed(t, job, fmt.Sprint(i), "", due)
+		}
+		time.Sleep(85 * time.Second)
+		all, err := f.Status(t.Context())
+		must(t, err)
+		if offered := count(t, f, "quorate_inbox WHERE due=2"); offered < 4 || all[0].Late() > 26*time.Second {
+			t.Errorf("%d jobs are in the line, which is late by %v", offered, all[0].Late())
+		}
+	})
+}
+
+func TestFailedJobsLeaveTheLine(t *testing.T) {
+	const jobs = 400
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var f *fleet.Fleet
+		var failed, done atomic.Int64
+		for range 2 {
+			f = open(t, eng, fleet.WithConcurrency(8))
+			fleet.Job(f, "job", func(ctx context.Context, _ string) (none, error) {
+				time.Sleep(1500 * time.Millisecond)
+				if fleet.Current(ctx).Attempt == 1 {
+					failed.Add(1)
+					return none{}, errors.New("the service is down")
+				}
+				done.Add(1)
+				return none{}, nil
+			}, fleet.WithBackoff(func(int, error) time.Duration { return time.Minute }))
+			run(t, f)
+		}
+		time.Sleep(5 * time.Second)
+		flood(t, f, "job", "job/%d", fleet.Start, jobs, emptyInput)
+		time.Sleep(55 * time.Second)
+		if n := count(t, f, "quorate_inbox WHERE due=2"); failed.Load() != jobs || n > 250 {
+			t.Errorf("%d jobs have failed, and %d are delegated", failed.Load(), n)
+		}
+		time.Sleep(time.Minute)
+		if n := done.Load(); n != jobs {
+			t.Errorf("%d of %d jobs have had a second attempt", n, jobs)
+		}
+	})
+}

@@ -1,0 +1,49 @@
+package fleet
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/store"
+)
+
+// Waits divides [Status.Late] by what the events wait for. Workers report that every 15 s, of events that have waited as
+// long. A wait that no report explains counts as one for a worker, as do those of a paused definition, of a handler that
+// hangs, and of an event that no program knows.
+type Waits struct {
+	// ForWorker is the longest wait but for those of HeldBack. It is the figure to alert on.
+	ForWorker time.Duration `json:",omitempty"`
+	// HeldBack is the longest wait at a limit that is reached, or behind a healthy handler of the same id.
+	HeldBack time.Duration `json:",omitempty"`
+	// AtLimits counts the executions that wait at such a limit, and Active the others that have or lack a worker in the
+	// processes that have reported.
+	AtLimits, Active int `json:",omitempty"`
+}
+
+// lookAtWaits fills in Waits.
+func (f *Fleet) lookAtWaits(ctx context.Context, all []Status) (err error) {
+	var reports map[string]record.Waits
+	for i := range all {
+		s := &all[i]
+		if reports == nil && s.Late() >= time.Second {
+			if reports, err = (tables.Permits{Store: f.store.Sync()}).Waits(ctx); err != nil {
+				return err
+			}
+		}
+		s.Waits = s.waitsBy(reports[s.DefinitionID])
+	}
+	return nil
+}
+
+// waitsBy goes by the workers' reports if those know of the oldest due event. They would not if its owner had none.
+func (s *Status) waitsBy(report record.Waits) Waits {
+	late := s.Late()
+	isServed := !s.Paused && !s.Full && s.Slots == store.Slots
+	coversOldest := !report.Oldest.IsZero() && report.Oldest.Sub(s.DueSince) < time.Second
+	if !isServed || !coversOldest {
+		return Waits{ForWorker: late}
+	}
+	return Waits{ForWorker: min(late, report.ForWorker), HeldBack: min(late, report.HeldBack), AtLimits: report.AtLimits, Active: report.Active}
+}

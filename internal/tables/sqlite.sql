@@ -8204,7 +8204,8 @@ SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND va
 DELETE FROM quorate_cache WHERE space=?1 AND expires+0<?2;
 
 -- oldest event
-SELECT retry_at AS retry_at,event AS event,execution_id AS id,error AS error,arrived AS arrived,seq AS seq
+SELECT CASE WHEN retry_at>was_due THEN retry_at ELSE was_due END AS retry_at,event AS event,execution_id AS id,error AS error,
+  arrived AS arrived,seq AS seq
 FROM quorate_inbox
 WHERE seq IN (
   ?6,
@@ -8989,6 +8990,11 @@ ORDER BY idx;
 
 -- read trace (sqlite)
 SELECT idx AS idx,entry AS entry FROM trace WHERE execution_id=? ORDER BY idx;
+
+-- recall
+UPDATE quorate_inbox
+SET slot=CASE WHEN arrived=0 THEN ? ELSE slot END,due=was_due
+WHERE seq=? AND execution_id||''=? AND due+0=2 AND parked+0=0 AND crashes=0 AND attempts=?;
 
 -- received events
 WITH w(id) AS (VALUES (?))

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"os"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/postgres"
 )
 
@@ -72,7 +74,7 @@ func (q quorate) enqueue(ctx context.Context, jobs int) error {
 
 func (q quorate) start(ctx context.Context) error {
 	go func() { // Close waits for it
-		if err := q.Run(ctx); err != nil && ctx.Err() == nil {
+		if err := q.Run(ctx); !errors.Is(err, store.ErrClosed) && ctx.Err() == nil {
 			errorLog.Error("the fleet has stopped", "error", err)
 		}
 	}()

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -16,18 +17,30 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Jobs reads the inbox and the executions for one list of jobs and runs. This file finds their keys in indexes, and
+// Jobs reads the inbox, the executions and the earlier jobs for one list of jobs and runs. This file finds their keys in indexes, and
 // jobs_rows.go reads what the keys stand for.
 type Jobs struct{ Store *store.Store }
 
 func (t Jobs) dialect() engine.Dialect { return t.Store.Traits().Dialect }
 
 // JobKey is a place in a list. For a start in the inbox, Order is its number, and there is no ID. For an execution, Order
-// is when it has moved.
+// is when it has moved. Only an earlier job has a Place.
 type JobKey struct {
 	Order int64
 	ID    string
+	Place int64
 }
+
+// The tables that have jobs.
+const (
+	AmongStarts = iota
+	AmongExecutions
+	AmongEarlierJobs
+	JobTables // their number
+)
+
+// JobKeys has some keys of each.
+type JobKeys [JobTables][]JobKey
 
 // FirstJobKey is greater than all others.
 var FirstJobKey = JobKey{Order: math.MaxInt64}
@@ -51,17 +64,12 @@ const (
 	OfAny      Sort = "any" // it has not begun, has ended early, or is the job of a release that kept no record
 )
 
-// hasKey tells, without parsing, that the JSON of an execution e has a key.
-func hasKey(d engine.Dialect, key string) string {
-	return query.Instr(d) + `(CAST(e.data AS TEXT),'"` + key + `":')>0`
-}
-
 // Shelves returns those that are not empty.
 func (t Jobs) Shelves(ctx context.Context) (shelves []Shelf, _ error) {
 	d := t.dialect()
-	sort := `CASE WHEN ` + hasKey(d, inboxrow.RunHeader) + ` OR ` + hasKey(d, inboxrow.JobRecord) + ` THEN '` + string(OfJobOrRun) + `'` +
-		` WHEN k.y IN ('RUNNING','RUNNING+') AND NOT ` + hasKey(d, record.UnstartedKey) +
-		` OR k.y IN ('DONE','DONE+') AND NOT ` + hasKey(d, inboxrow.Reusable) + ` THEN '` + string(OfHandlers) + `' ELSE '` + string(OfAny) + `' END`
+	sort := `CASE WHEN ` + facts.SQLIsRun(d, "e") + ` OR ` + facts.SQLHas(d, "e.data", "history", inboxrow.JobRecord) + ` THEN '` + string(OfJobOrRun) + `'` +
+		` WHEN k.y IN ('RUNNING','RUNNING+') AND NOT ` + facts.SQLHas(d, "e.data", "history", record.UnstartedKey) +
+		` OR k.y IN ('DONE','DONE+') AND NOT ` + facts.SQLIsReusable(d, "e") + ` THEN '` + string(OfHandlers) + `' ELSE '` + string(OfAny) + `' END`
 	rows, err := query.Rows(ctx, t.Store, "shelves", `WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM executions UNION ALL`+
 		` SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL),`+
 		`s(y) AS (VALUES ('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),k(y) AS (SELECT y FROM s UNION ALL SELECT y||'+' FROM s)`+
@@ -82,12 +90,16 @@ func statusOfList(list string) store.Status { return store.Status(strings.TrimSu
 func (t Jobs) DefinitionsWithEvents(ctx context.Context) ([]string, error) {
 	var stmts []engine.Statement
 	for _, index := range []string{plain, inboxrow.SQLAside} {
-		first := `SELECT min(definition_id) FROM quorate_inbox WHERE ` + index
-		stmts = append(stmts, engine.Statement{Name: "definitions with events", SQL: `WITH RECURSIVE d(x) AS (` + first +
-			` UNION ALL SELECT (` + first + ` AND definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x<>''`})
+		stmts = append(stmts, engine.Statement{Name: "definitions with events", SQL: eachDefinition(`quorate_inbox WHERE ` + index)})
 	}
 	results, err := query.All(ctx, t.Store, stmts...)
 	return each(query.RowsOf(results...), firstText), err
+}
+
+// eachDefinition returns the query that jumps from one definition to the next in an index, given by its table and condition.
+func eachDefinition(index string) string {
+	first := `SELECT min(definition_id) FROM ` + index
+	return `WITH RECURSIVE d(x) AS (` + first + ` UNION ALL SELECT (` + first + ` AND definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x<>''`
 }
 
 // JobRange is a part of an index that has keys in their order. It makes the statement for the n greatest below one.
@@ -134,7 +146,9 @@ func (t Jobs) Keys(ctx context.Context, ranges []RangeBelow, n int) ([][]JobKey,
 	return keys, err
 }
 
-func jobKeyIn(row query.Row) JobKey { return JobKey{Order: row.Int(0), ID: row.Text(1)} }
+func jobKeyIn(row query.Row) JobKey {
+	return JobKey{Order: row.Int(0), ID: row.Text(1), Place: row.Int(2)}
+}
 
 // Overdue returns the keys of up to n events, of any definition, that were sent for later or replayed and are due.
 func (t Jobs) Overdue(ctx context.Context, n int) ([]JobKey, error) {
@@ -143,34 +157,41 @@ func (t Jobs) Overdue(ctx context.Context, n int) ([]JobKey, error) {
 	return each(rows, jobKeyIn), err
 }
 
-// WithPrefix returns the keys of up to n starts and n executions whose ids begin with a text that is not empty.
-func (t Jobs) WithPrefix(ctx context.Context, prefix string, n int) (starts, executions []JobKey, _ error) {
+// WithPrefix returns the keys of up to n rows of each table whose ids begin with a text that is not empty.
+func (t Jobs) WithPrefix(ctx context.Context, prefix string, n int) (JobKeys, error) {
 	d := t.dialect()
 	within := func(column string) string {
 		return column + `>=substr(?,2) AND ` + column + `<substr(?,2) ORDER BY ` + column + ` LIMIT ?`
 	}
 	args := []engine.Value{query.Bound(prefix), query.Bound(names.PrefixEnd(prefix)), engine.Int(int64(n))}
-	return t.bothKeys(ctx, "jobs with a prefix", args,
+	return t.keysInEach(ctx, "jobs with a prefix", args,
 		`SELECT seq AS seq FROM quorate_inbox WHERE `+jobrows.Starts(d)+` AND `+within("execution_id"),
-		`SELECT quorate_moved AS moved,id AS id FROM executions WHERE `+within(query.InByteOrder(d, "id")))
+		`SELECT quorate_moved AS moved,id AS id FROM executions WHERE `+within(query.InByteOrder(d, "id")),
+		`SELECT `+earlierKey+` FROM quorate_history h WHERE `+within("h.execution_id"))
 }
 
-// WithLabel returns the keys of up to n executions that have a label, and of up to n starts at their ids.
-func (t Jobs) WithLabel(ctx context.Context, label store.Label, n int) (starts, executions []JobKey, _ error) {
+// WithLabel returns the keys of up to n executions that have a label, and of up to n starts and n earlier jobs at their ids.
+func (t Jobs) WithLabel(ctx context.Context, label store.Label, n int) (JobKeys, error) {
 	d := t.dialect()
 	const labelled = `(SELECT execution_id AS x FROM quorate_labels WHERE name=substr(?1,2) AND value=substr(?2,2) ORDER BY execution_id LIMIT ?3) v`
 	args := []engine.Value{query.Bound(label.Name), query.Bound(label.Value), engine.Int(int64(n))}
-	return t.bothKeys(ctx, "jobs with a label", args,
+	return t.keysInEach(ctx, "jobs with a label", args,
 		`SELECT q.seq AS seq FROM `+labelled+lookUp(d, "quorate_inbox", "q", jobrows.Starts(d)+` AND q.execution_id=v.x`)+` LIMIT ?3`,
-		`SELECT e.quorate_moved AS moved,e.id AS id FROM `+labelled+lookUpExecution(d))
+		`SELECT e.quorate_moved AS moved,e.id AS id FROM `+labelled+lookUpExecution(d),
+		`SELECT `+earlierKey+` FROM `+labelled+lookUp(d, "quorate_history", "h", `h.execution_id=v.x`)+` LIMIT ?3`)
 }
 
-func (t Jobs) bothKeys(ctx context.Context, name string, args []engine.Value, ofStarts, ofExecutions string) (starts, executions []JobKey, _ error) {
-	results, err := query.All(ctx, t.Store, engine.Statement{Name: name, SQL: ofStarts, Args: args}, engine.Statement{Name: name, SQL: ofExecutions, Args: args})
-	if err != nil {
-		return nil, nil, err
+// keysInEach takes a query for each table.
+func (t Jobs) keysInEach(ctx context.Context, name string, args []engine.Value, queries ...string) (keys JobKeys, _ error) {
+	var stmts []engine.Statement
+	for _, sql := range queries {
+		stmts = append(stmts, engine.Statement{Name: name, SQL: sql, Args: args})
 	}
-	return each(query.RowsOf(results[0]), jobKeyIn), each(query.RowsOf(results[1]), jobKeyIn), nil
+	results, err := query.All(ctx, t.Store, stmts...)
+	for i := range results {
+		keys[i] = each(query.RowsOf(results[i]), jobKeyIn)
+	}
+	return keys, err
 }
 
 // KeysOf returns those of the executions that are stored under some ids.
@@ -195,13 +216,16 @@ func lookUpExecution(d engine.Dialect) string {
 	return lookUp(d, "executions", "e", query.InByteOrder(d, "e.id")+`=v.x`)
 }
 
-// Count counts the starts of some definitions, and the jobs and runs on some shelves, in one request. It counts runs that
-// retry a step as running.
-func (t Jobs) Count(ctx context.Context, definitions []string, shelves []Shelf) (map[string]jobrows.Counts, error) {
+// Count counts the starts of some definitions, and their jobs and runs on some shelves and among those that have ended, in one
+// request. It counts runs that retry a step as running.
+func (t Jobs) Count(ctx context.Context, definitions []string, shelves []Shelf, ended []Ended) (map[string]jobrows.Counts, error) {
 	d, now := t.dialect(), clock.Now(t.Store.Engine())
 	var stmts []engine.Statement
 	for _, s := range shelves {
 		stmts = append(stmts, s.count(d))
+	}
+	for _, e := range ended {
+		stmts = append(stmts, e.count(d))
 	}
 	sums := make([]func([]engine.Result) jobrows.Counts, len(definitions))
 	ends := []int{len(stmts)}
@@ -220,7 +244,10 @@ func (t Jobs) Count(ctx context.Context, definitions []string, shelves []Shelf) 
 		counts[name] = sums[i](results[ends[i]:ends[i+1]])
 	}
 	for i, s := range shelves {
-		s.addTo(counts[s.Definition], query.RowsOf(results[i]))
+		addGroups(counts[s.Definition], s.States(), query.RowsOf(results[i]))
+	}
+	for i, e := range ended {
+		addGroups(counts[e.Definition], e.States(), query.RowsOf(results[len(shelves)+i]))
 	}
 	return counts, nil
 }
@@ -233,8 +260,8 @@ func (s Shelf) count(d engine.Dialect) engine.Statement {
 	state := `lower(rtrim(e.quorate_list,'+'))`
 	if !s.Status.Finished() {
 		state = `CASE WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND e.quorate_summary LIKE '%;is=%' THEN 'running'` +
-			` WHEN NOT ` + hasKey(d, inboxrow.RunHeader) + ` THEN ''` +
-			` WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+') AND ` + hasKey(d, inboxrow.HaltedBy) + ` THEN 'parked' ELSE ` + state + ` END`
+			` WHEN NOT ` + facts.SQLIsRun(d, "e") + ` THEN ''` +
+			` WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+') AND ` + facts.SQLIsHalted(d, "e") + ` THEN 'parked' ELSE ` + state + ` END`
 	}
 	return engine.Statement{
 		Name: "count on a shelf",
@@ -255,14 +282,15 @@ func (s Shelf) States() []jobrows.State {
 	return []jobrows.State{jobrows.State(strings.ToLower(string(s.Status)))}
 }
 
-func (s Shelf) addTo(counts jobrows.Counts, groups []query.Row) {
+// addGroups adds rows of a state and its number. states are those that the rows beyond the bound may have.
+func addGroups(counts jobrows.Counts, states []jobrows.State, groups []query.Row) {
 	read := 0
 	found := make(map[jobrows.State]int)
 	for _, group := range groups {
 		found[jobrows.State(group.Text(0))] = int(group.Int(1))
 		read += int(group.Int(1))
 	}
-	for _, state := range s.States() {
+	for _, state := range states {
 		sum := counts[state]
 		counts[state] = jobrows.Count{N: sum.N + min(found[state], jobrows.MostCounted), More: sum.More || read > jobrows.MostCounted}
 	}

@@ -20,7 +20,7 @@ const (
 	mostJobBytes = 4 << 20
 )
 
-// JobRow is a start that waits, or else an execution.
+// JobRow is a start that waits, or else an execution or an earlier job in the form of one.
 type JobRow struct {
 	Start     *store.InboxEntry
 	Execution *store.Execution
@@ -52,7 +52,7 @@ func (t Jobs) Starts(ctx context.Context, keys []JobKey) (JobRows, error) {
 			Args: query.Args(func(k JobKey) engine.Value { return engine.Int(k.Order) }, keys...),
 		}
 	}
-	keys, bytes, err := t.fitting(ctx, keys, statement("sizes of jobs", `q.seq AS seq,'' AS id,`+sizeOf(d, "q.event")+` AS size`, keys))
+	keys, bytes, err := t.fitting(ctx, keys, statement("sizes of jobs", `q.seq AS seq,'' AS id,0 AS place,`+sizeOf(d, "q.event")+` AS size`, keys))
 	if err != nil {
 		return JobRows{}, err
 	}
@@ -112,7 +112,7 @@ func (t Jobs) Executions(ctx context.Context, keys []JobKey) (JobRows, error) {
 func (t Jobs) sizesOf(ids []string) engine.Statement {
 	d := t.dialect()
 	size := sizeOf(d, "e.data") + `+coalesce(` + firstEntry(sizeOf(d, "j.data")) + `,0)`
-	return t.ofExecutions("sizes of jobs", `e.quorate_moved AS moved,e.id AS id,`+size+` AS size`, ids)
+	return t.ofExecutions("sizes of jobs", `e.quorate_moved AS moved,e.id AS id,0 AS place,`+size+` AS size`, ids)
 }
 
 func firstEntry(column string) string {
@@ -145,7 +145,7 @@ func (t Jobs) fitting(ctx context.Context, keys []JobKey, sizes engine.Statement
 	}
 	size := make(map[JobKey]int)
 	for _, row := range query.RowsOf(results...) {
-		size[identity(jobKeyIn(row))] = int(row.Int(2))
+		size[identity(jobKeyIn(row))] = int(row.Int(3))
 	}
 	for i, k := range keys {
 		bytes += size[identity(k)]

@@ -18,6 +18,7 @@ import (
 type catalog struct {
 	definitions []string // sorted
 	shelves     []tables.Shelf
+	ended       []tables.Ended
 }
 
 // readCatalog returns that of one definition, or else of all but those of handlers and publishers. A process need not have a
@@ -26,17 +27,27 @@ func readCatalog(ctx context.Context, t tables.Jobs, definition string) (c catal
 	if c.shelves, err = t.Shelves(ctx); err != nil {
 		return c, err
 	}
+	withEarlierJobs, err := t.DefinitionsWithEarlierJobs(ctx)
+	if err != nil {
+		return c, err
+	}
 	if definition != "" {
 		c.definitions = []string{definition}
-	} else if c.definitions, err = ofJobsAndRuns(ctx, t, c.shelves); err != nil {
+	} else if c.definitions, err = ofJobsAndRuns(ctx, t, c.shelves, withEarlierJobs); err != nil {
 		return c, err
+	}
+	for _, name := range withEarlierJobs {
+		if c.has(name) {
+			c.ended = append(c.ended, tables.EndedOf(name)...)
+		}
 	}
 	c.shelves = slices.DeleteFunc(c.shelves, func(s tables.Shelf) bool { return !c.has(s.Definition) })
 	return c, nil
 }
 
-func ofJobsAndRuns(ctx context.Context, t tables.Jobs, shelves []tables.Shelf) ([]string, error) {
+func ofJobsAndRuns(ctx context.Context, t tables.Jobs, shelves []tables.Shelf, withEarlierJobs []string) ([]string, error) {
 	names, err := t.DefinitionsWithEvents(ctx)
+	names = append(names, withEarlierJobs...)
 	sorts := make(map[string][]tables.Sort)
 	for _, s := range shelves {
 		names = append(names, s.Definition)
@@ -113,7 +124,7 @@ func count(ctx context.Context, t tables.Jobs, definition string) (Census, error
 	if err != nil {
 		return nil, err
 	}
-	found, err := t.Count(ctx, c.definitions, c.shelves)
+	counted, err := t.Count(ctx, c.definitions, c.shelves, c.ended)
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +137,7 @@ func count(ctx context.Context, t tables.Jobs, definition string) (Census, error
 		retrying[run.DefinitionID]++
 	}
 	census := make(Census)
-	for name, byState := range found {
+	for name, byState := range counted {
 		counts := make(Counts)
 		for state, n := range byState {
 			counts[fleet.JobState(state)] = store.Count(n)

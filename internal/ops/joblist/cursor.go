@@ -8,14 +8,11 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// The streams that a page merges. Those that scan pass over the rows that an index has found.
-const (
-	scannedStarts = iota
-	scannedExecutions
-	foundStarts
-	foundExecutions
-	streams // their number
-)
+// A page merges two streams for each table. The one that scans passes over the rows that indexes have found for the other.
+const streams = 2 * tables.JobTables
+
+func scanned(table int) int { return table }
+func found(table int) int   { return tables.JobTables + table }
 
 // cursor has the last key that was taken from each stream.
 type cursor [streams]tables.JobKey

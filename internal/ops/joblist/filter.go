@@ -52,24 +52,38 @@ func hasLabel(labels []store.Label, text string) bool {
 	return slices.ContainsFunc(labels, func(l store.Label) bool { return text == l.Value || text == l.Name+"="+l.Value })
 }
 
-// shown gives Show an input in the form in which it gets that everywhere else.
 func (f filter) shown(row *Row) json.RawMessage {
 	if f.Show == nil || row.Input == nil {
 		return row.Input
 	}
-	data := string(row.Input)
-	if !row.IsRun {
-		packed, _ := record.Pack(row.Input) // it has come from an object
-		data = packed.Raw()
+	var data string
+	if row.IsRun {
+		data = f.Show(row.Definition, string(row.Input))
+	} else {
+		data = ShownOfJob(f.Show, row.Definition, row.Input)
 	}
-	data = f.Show(row.Definition, data)
 	if data == "" {
 		return nil
 	}
-	if object, err := store.ParseObject(data); err == nil && !row.IsRun {
-		data = record.Unpack(object)
-	}
 	return json.RawMessage(data)
+}
+
+// ShownOfJob returns what may be shown of a job's input or result. show gets an object, as it does for an event or a state,
+// and so finds the same members before and after the job's end.
+func ShownOfJob(show func(definition, data string) string, definition string, value json.RawMessage) string {
+	if value == nil {
+		return ""
+	}
+	packed, _ := record.Pack(value) // it has come from an object
+	return Unpacked(show(definition, packed.Raw()))
+}
+
+// Unpacked returns the value for which the text of an object stands. Another text stays as it is.
+func Unpacked(data string) string {
+	if object, err := store.ParseObject(data); err == nil && data != "" {
+		return record.Unpack(object)
+	}
+	return data
 }
 
 // readable adds to JSON the texts in it that have escapes, so that "R&D" finds "R\u0026D".

@@ -1,8 +1,10 @@
 // Package joblist reads one list of jobs and runs, the newest first, with counts by state and a search.
 //
-// A job that has not ended is a start in the inbox. One that has ended, and a run that has begun, is an execution. The
-// list merges the two by time. Neither inputs nor errors have an index, so a search reads the newest rows up to a bound,
-// and says how far back that was. Prefixes of ids and labels do have one, which adds their older rows.
+// A job that has not ended is a start in the inbox. One that has ended, and a run that has begun, is an execution, until
+// a later job at its id makes it an earlier one. The list merges those three tables by time.
+//
+// Neither inputs nor errors have an index, so a search reads the newest rows up to a bound, and says how far back that
+// was. Prefixes of ids and labels do have one, which adds their older rows.
 package joblist
 
 import (
@@ -28,7 +30,7 @@ var States = []fleet.JobState{
 
 const (
 	defaultLimit = 50
-	// A page reads so many starts, and as many executions, before it stops: with a filter that no index serves, and without.
+	// A page reads so many rows of each table before it stops: with a filter that no index serves, and without.
 	mostSearched = 10_000
 	mostListed   = 2000
 	mostBytes    = 64 << 20
@@ -52,7 +54,7 @@ type Query struct {
 	Show func(definition, data string) string
 	// Limit is the size of a page, 50 if it is 0.
 	Limit int
-	// MostRead, if set, is after how many starts, and how many executions, a page stops.
+	// MostRead, if set, is after how many rows of each table a page stops.
 	MostRead int
 	// Cursor is the Next of the page before, which had the same filters.
 	Cursor string
@@ -117,3 +119,12 @@ func (q Query) check() error {
 
 // isStorable reports whether each database takes a text as a parameter.
 func isStorable(text string) bool { return utf8.ValidString(text) && !strings.Contains(text, "\x00") }
+
+// DefinitionOfEarlier returns that of the latest job which has ended at an id and is still kept, or "".
+func DefinitionOfEarlier(ctx context.Context, f *fleet.Fleet, id string) (string, error) {
+	jobs, _, err := tables.History{Store: f.Store().Sync()}.From(ctx, id, tables.LastJob, 1)
+	if len(jobs) == 0 {
+		return "", err
+	}
+	return jobs[0].Definition, nil
+}

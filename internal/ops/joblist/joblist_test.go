@@ -46,6 +46,7 @@ func inShop(t *testing.T, test func(t *testing.T, s shop)) {
 			return send(ctx, m)
 		}, fleet.WithRetryPause(day))
 		fleet.Job(f.Fleet, "idle", send)
+		fleet.Job(f.Fleet, "hook", send, fleet.WithHistory(5), fleet.WithoutParking())
 		flow.Define(f.Fleet, "signup", func(r *flow.Run, m mail) (int, error) {
 			if _, err := flow.Do(r, "greet", func(ctx context.Context, _ string) (int, error) { return send(ctx, m) }, fleet.WithRetryPause(day)); err != nil || m.Fault != "sleep" {
 				return 0, err
@@ -174,6 +175,25 @@ func TestSearch(t *testing.T) {
 	})
 }
 
+func TestEarlierJobsAreListedAndCounted(t *testing.T) {
+	inShop(t, func(t *testing.T, s shop) {
+		s.start("hook", "a", mail{To: "first", Fault: "park"})
+		s.start("hook", "b", mail{To: "second"})
+		s.start("hook", "b", mail{To: "third"})
+		s.start("hook", "a", mail{To: "fourth"})
+		s.wants(Query{Limit: 1}, "a", "b", "b", "a")
+		s.wants(Query{State: fleet.JobFailed}, "a")
+		s.wants(Query{Search: "second"}, "b")
+		s.wants(Query{Prefix: "b"}, "b", "b")
+		s.wants(Query{Search: "b", Limit: 1, State: fleet.JobDone}, "b", "b")
+		census, err := Count(t.Context(), s.Fleet.Fleet, "hook")
+		s.do(err)
+		if counts := census["hook"]; counts[fleet.JobDone].N != 3 || counts[fleet.JobFailed].N != 1 {
+			t.Errorf("the counts are %v", counts)
+		}
+	})
+}
+
 func TestSearchStopsAndGoesOn(t *testing.T) {
 	inShop(t, func(t *testing.T, s shop) {
 		s.start("mail", "old", mail{To: "ann@a.example"})
@@ -185,6 +205,12 @@ func TestSearchStopsAndGoesOn(t *testing.T) {
 			t.Errorf("it got back %v: %+v", age, page)
 		}
 		s.wants(Query{Search: "ann", MostRead: 5}, "old")
+		for _, id := range []string{"later/1", "later/2"} {
+			s.start("mail", id, mail{To: "cleo@c.example"}, fleet.At(time.Now().Add(day)))
+		}
+		if page := s.page(Query{Search: "cleo", Limit: 1}); len(page.Rows) != 1 || page.Read > 4 {
+			t.Errorf("it has read on behind a full page: %+v", page)
+		}
 		for _, byIndex := range []string{"ol", "domain=a.example"} {
 			if page := s.page(Query{Search: byIndex, MostRead: 5}); len(page.Rows) != 1 {
 				t.Errorf("%s does not find the old one at once: %+v", byIndex, page)

@@ -61,17 +61,30 @@ func (r *reader) page(ctx context.Context, at cursor) (page Page, err error) {
 	return page, nil
 }
 
-// newest returns the stream whose next match is the newest, or nil if none has one.
-func (r *reader) newest(ctx context.Context) (newest *stream, _ error) {
-	for _, s := range r.streams {
-		if err := r.fill(ctx, s); err != nil {
-			return nil, err
+// newest returns the stream whose next match is the newest, or nil if none has one. No stream reads further back than that match.
+func (r *reader) newest(ctx context.Context) (*stream, error) {
+	for {
+		var newest *stream
+		for _, s := range r.streams {
+			if len(s.matches) > 0 && (newest == nil || s.matches[0].At.After(newest.matches[0].At)) {
+				newest = s
+			}
 		}
-		if len(s.matches) > 0 && (newest == nil || s.matches[0].At.After(newest.matches[0].At)) {
-			newest = s
+		hasRead := false
+		for _, s := range r.streams {
+			isPast := newest != nil && !s.backTo.IsZero() && s.backTo.Before(newest.matches[0].At)
+			if isPast || !s.needsBatch() {
+				continue
+			}
+			if err := r.readBatch(ctx, s); err != nil {
+				return nil, err
+			}
+			hasRead = true
+		}
+		if !hasRead {
+			return newest, nil
 		}
 	}
-	return newest, nil
 }
 
 // open makes the streams.
@@ -83,27 +96,28 @@ func (r *reader) open(ctx context.Context, at cursor, limit int) (err error) {
 	if r.filter.isSearch() {
 		mostRead = max(mostSearched, mostRead)
 	}
-	for i := range r.streams {
-		r.streams[i] = &stream{load: r.table.Executions, loaded: at[i], batch: min(limit+1, tables.MostJobRows), mostRead: cmp.Or(r.filter.MostRead, mostRead)}
-	}
-	r.streams[scannedStarts].load = r.table.Starts
-	r.streams[foundStarts].load = r.table.Starts
-
-	found, err := r.findByIndex(ctx)
+	hits, isAll, err := r.findByIndex(ctx)
 	if err != nil {
 		return err
 	}
-	r.streams[foundStarts].add(found.starts)
-	r.streams[foundExecutions].add(found.executions)
-	if found.isAll {
+	loaders := [tables.JobTables]func(context.Context, []tables.JobKey) (tables.JobRows, error){
+		tables.AmongStarts: r.table.Starts, tables.AmongExecutions: r.table.Executions, tables.AmongEarlierJobs: r.table.EarlierJobs,
+	}
+	for table, load := range loaders {
+		for _, i := range []int{scanned(table), found(table)} {
+			r.streams[i] = &stream{load: load, loaded: at[i], batch: min(limit+1, tables.MostJobRows), mostRead: cmp.Or(r.filter.MostRead, mostRead)}
+		}
+		r.streams[found(table)].add(hits[table])
+		r.streams[scanned(table)].passed = setOf(hits[table])
+	}
+	if isAll {
 		return nil
 	}
-	r.streams[scannedStarts].passed = setOf(found.starts)
-	r.streams[scannedExecutions].passed = setOf(found.executions)
-	if err := r.openStarts(ctx, r.streams[scannedStarts]); err != nil {
+	r.openEarlierJobs(r.streams[scanned(tables.AmongEarlierJobs)])
+	if err := r.openStarts(ctx, r.streams[scanned(tables.AmongStarts)]); err != nil {
 		return err
 	}
-	return r.openExecutions(ctx, r.streams[scannedExecutions])
+	return r.openExecutions(ctx, r.streams[scanned(tables.AmongExecutions)])
 }
 
 func setOf(keys []tables.JobKey) map[tables.JobKey]bool {
@@ -114,15 +128,8 @@ func setOf(keys []tables.JobKey) map[tables.JobKey]bool {
 	return set
 }
 
-// hits are the keys that indexes have found.
-type hits struct {
-	starts, executions []tables.JobKey
-	// isAll tells that no other row can match.
-	isAll bool
-}
-
-// findByIndex looks for the prefix and the labels, and for the search as if it were either.
-func (r *reader) findByIndex(ctx context.Context) (all hits, _ error) {
+// findByIndex looks for the prefix and the labels, and for the search as if it were either. isAll tells that no other row can match.
+func (r *reader) findByIndex(ctx context.Context) (all tables.JobKeys, isAll bool, _ error) {
 	type look struct {
 		prefix     string
 		label      store.Label
@@ -140,24 +147,33 @@ func (r *reader) findByIndex(ctx context.Context) (all hits, _ error) {
 		}
 	}
 	for _, l := range looks {
-		var found hits
+		var hits tables.JobKeys
 		var err error
 		switch {
 		case l.prefix != "":
-			found.starts, found.executions, err = r.table.WithPrefix(ctx, l.prefix, mostFound)
+			hits, err = r.table.WithPrefix(ctx, l.prefix, mostFound)
 		case l.label.Name != "":
-			found.starts, found.executions, err = r.table.WithLabel(ctx, l.label, mostFound)
+			hits, err = r.table.WithLabel(ctx, l.label, mostFound)
 		default:
 			continue
 		}
-		found.isAll = l.isRequired && len(found.starts) < mostFound && len(found.executions) < mostFound
-		if err != nil || found.isAll {
-			return found, err
+		mayBeMore := slices.ContainsFunc(hits[:], func(keys []tables.JobKey) bool { return len(keys) == mostFound })
+		if err != nil || l.isRequired && !mayBeMore {
+			return hits, true, err
 		}
-		all.starts = append(all.starts, found.starts...)
-		all.executions = append(all.executions, found.executions...)
+		for table, keys := range hits {
+			all[table] = append(all[table], keys...)
+		}
 	}
-	return all, nil
+	return all, false, nil
+}
+
+func (r *reader) openEarlierJobs(s *stream) {
+	for _, ended := range r.catalog.ended {
+		if state := jobrows.State(r.filter.State); state == "" || slices.Contains(ended.States(), state) {
+			s.addRange(ended.Range())
+		}
+	}
 }
 
 // openStarts gives a stream the parts of the inbox that have the state.

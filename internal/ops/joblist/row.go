@@ -3,12 +3,14 @@ package joblist
 import (
 	"cmp"
 	"encoding/json"
+	"strconv"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/format/runlog"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
@@ -25,7 +27,7 @@ type Row struct {
 	Step record.Position
 	// Seq is the number of its start while that waits in the inbox, and otherwise 0.
 	Seq int64
-	// CreatedAt tells the executions apart that have had one id. It is zero for a start.
+	// CreatedAt tells the executions apart that have had one id. It is zero for a start and for an earlier job.
 	CreatedAt time.Time
 	// At is the time that gives it its place: when a start was sent, and when an execution last moved.
 	At time.Time
@@ -35,7 +37,9 @@ type Row struct {
 func rowOf(f *fleet.Fleet, it *tables.JobRow) (Row, bool) {
 	if start := it.Start; start != nil {
 		info := hidden.Of(f).JobInfo(nil, start)
-		return Row{ID: start.ExecutionID, Definition: start.DefinitionID, JobInfo: info, Seq: start.Seq, At: info.SentAt}, true
+		row := Row{ID: start.ExecutionID, Definition: start.DefinitionID, JobInfo: info, Seq: start.Seq, At: info.SentAt}
+		row.NoteAttempt(start)
+		return row, true
 	}
 	x := it.Execution
 	row := Row{ID: x.ID, Definition: x.DefinitionID, JobInfo: hidden.Of(f).JobInfo(x, nil), IsRun: record.IsRun(x), CreatedAt: x.CreatedAt, At: it.MovedAt}
@@ -47,6 +51,14 @@ func rowOf(f *fleet.Fleet, it *tables.JobRow) (Row, bool) {
 		row.describeRun(x, it.FirstEntry)
 	}
 	return row, row.IsRun || x.Status.Finished()
+}
+
+// NoteAttempt gives a job that runs the beginning and the process of its attempt, if an event tells them.
+func (row *Row) NoteAttempt(e *store.InboxEntry) {
+	if _, note := inboxrow.SplitNote(e.Error); row.State == fleet.JobRunning && inboxrow.SaysRunning(note, time.Now()) {
+		attempt := inboxrow.AttemptOf(note)
+		row.BeganAt, row.Process = attempt.Since, attempt.Host+":"+strconv.Itoa(attempt.PID)
+	}
 }
 
 func (row *Row) describeRun(x *store.Execution, firstEntry string) {

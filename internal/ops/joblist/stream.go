@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/internal/tables"
 )
 
-// stream gives either starts or executions in the order of their keys, the greatest first. It reads in batches that
+// stream gives rows of one table in the order of their keys, the greatest first. It reads in batches that
 // double, so a page costs little more than it holds, and a search takes few requests.
 type stream struct {
 	load func(context.Context, []tables.JobKey) (tables.JobRows, error)
@@ -36,7 +36,7 @@ type match struct {
 }
 
 func descending(a, b tables.JobKey) int {
-	return cmp.Or(cmp.Compare(b.Order, a.Order), cmp.Compare(b.ID, a.ID))
+	return cmp.Or(cmp.Compare(b.Order, a.Order), cmp.Compare(b.ID, a.ID), cmp.Compare(b.Place, a.Place))
 }
 
 // add adds keys, but for those that an earlier page has passed.
@@ -69,27 +69,26 @@ func (s *stream) place() tables.JobKey {
 	return s.loaded
 }
 
-// fill reads until the stream has a match, ends or stops.
-func (r *reader) fill(ctx context.Context, s *stream) error {
-	for len(s.matches) == 0 && s.hasUnread() && !s.hasStopped() {
-		n := min(s.batch, s.mostRead-s.read)
-		keys, err := r.nextKeys(ctx, s, n)
-		if err != nil || len(keys) == 0 {
-			return err
-		}
-		read, err := s.load(ctx, keys)
-		if err != nil {
-			return err
-		}
-		for i, it := range read.Rows {
-			r.judge(s, it)
-			s.loaded = keys[i]
-		}
-		s.keys = s.keys[len(read.Rows):]
-		s.read += len(read.Rows)
-		s.bytes += read.Bytes
-		s.batch = min(2*len(read.Rows), tables.MostJobRows)
+// needsBatch reports whether it has nothing in hand, and may read on.
+func (s *stream) needsBatch() bool { return len(s.matches) == 0 && s.hasUnread() && !s.hasStopped() }
+
+func (r *reader) readBatch(ctx context.Context, s *stream) error {
+	keys, err := r.nextKeys(ctx, s, min(s.batch, s.mostRead-s.read))
+	if err != nil || len(keys) == 0 {
+		return err
 	}
+	read, err := s.load(ctx, keys)
+	if err != nil {
+		return err
+	}
+	for i, it := range read.Rows {
+		r.judge(s, it)
+		s.loaded = keys[i]
+	}
+	s.keys = s.keys[len(read.Rows):]
+	s.read += len(read.Rows)
+	s.bytes += read.Bytes
+	s.batch = min(2*len(read.Rows), tables.MostJobRows)
 	return nil
 }
 
@@ -118,16 +117,16 @@ func (r *reader) nextKeys(ctx context.Context, s *stream, n int) ([]tables.JobKe
 		if len(short) == 0 {
 			return s.keys[:min(n, len(s.keys))], nil
 		}
-		found, err := r.table.Keys(ctx, short, n)
+		more, err := r.table.Keys(ctx, short, n)
 		if err != nil {
 			return nil, err
 		}
-		for i, keys := range found {
+		for i, keys := range more {
 			if len(keys) == n {
 				others = append(others, tables.RangeBelow{Range: short[i].Range, Below: keys[n-1]})
 			}
 		}
 		s.ranges = others
-		s.add(slices.Concat(found...))
+		s.add(slices.Concat(more...))
 	}
 }

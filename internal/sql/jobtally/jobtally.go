@@ -1,4 +1,4 @@
-// Package jobtally keeps what the jobs of a definition have done in each of the last hours.
+// Package jobtally keeps what the jobs of a definition have done in each of the last hours and minutes.
 //
 // The rows of finished jobs cannot tell that: retention removes them, some jobs leave none, and counting them would cost
 // as much as there are. So each worker counts its own attempts, and now and then stores its sums in a row of its own.
@@ -24,7 +24,7 @@ import (
 // Hours is how many are kept, with the present one.
 const Hours = 24
 
-// Hour is the attempts that have ended within one hour.
+// Hour is the attempts that have ended within one hour, or within one minute.
 type Hour struct {
 	// Start is when it began, in seconds since 1970.
 	Start     int64 `json:"start"`
@@ -58,8 +58,8 @@ func spaceOf(definition string) string { return "~work/" + definition }
 type Tally struct {
 	definition, key string
 
-	mu    sync.Mutex
-	hours []Hour // the latest last
+	mu             sync.Mutex
+	hours, minutes []Hour // the latest last
 	// counted and stored are numbers of attempts.
 	counted, stored int64
 }
@@ -75,13 +75,19 @@ func (t *Tally) Count(now time.Time, took time.Duration, succeeded bool) {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	// After a clock has gone back, attempts count for the latest hour that it has seen.
-	if len(t.hours) == 0 || t.hours[len(t.hours)-1].Start < startOf(now) {
-		t.hours = append(t.hours, Hour{Start: startOf(now)})
-		t.hours = slices.Delete(t.hours, 0, max(0, len(t.hours)-Hours))
-	}
-	t.hours[len(t.hours)-1].Add(attempt)
+	t.hours = addToLatest(t.hours, Hours, startOf(now), attempt)
+	t.minutes = addToLatest(t.minutes, Minutes, minuteOf(now), attempt)
 	t.counted++
+}
+
+// addToLatest keeps up to most periods. After a clock has gone back, attempts count for the latest that it has seen.
+func addToLatest(periods []Hour, most int, start int64, attempt Hour) []Hour {
+	if len(periods) == 0 || periods[len(periods)-1].Start < start {
+		periods = append(periods, Hour{Start: start})
+		periods = slices.Delete(periods, 0, max(0, len(periods)-most))
+	}
+	periods[len(periods)-1].Add(attempt)
+	return periods
 }
 
 const (
@@ -125,7 +131,7 @@ func (t *Tally) appendStatements(stmts []engine.Statement) (_ []engine.Statement
 	if t.stored == 0 {
 		stmts = append(stmts, engine.Statement{Name: "old job sums", SQL: removeOldSums, Args: []engine.Value{space, engine.Now(0)}})
 	}
-	text, _ := json.Marshal(t.hours) // numbers always encode
+	text, _ := json.Marshal(t.row()) // numbers and strings always encode
 	args := []engine.Value{space, engine.Text(t.key), engine.Text(string(text)), engine.Now(Hours * time.Hour), engine.Int(t.counted), engine.Now(0)}
 	return append(stmts, engine.Statement{Name: "job sums", SQL: storeSums, Args: args}), t.counted
 }
@@ -137,12 +143,14 @@ const MostProcesses = 1000
 type Day struct {
 	// Hours end with the present one.
 	Hours [Hours]Hour
+	// Minutes do too. They lack the work of releases up to 0.5.
+	Minutes [Minutes]Hour
 	// Partial tells that more processes have worked than were read.
 	Partial bool
 }
 
-// Read returns the work for each of some definitions.
-func Read(ctx context.Context, s query.Store, definitions []string) ([]Day, error) {
+// readRows returns the rows of each of some definitions.
+func readRows(ctx context.Context, s query.Store, definitions []string) ([]engine.Result, error) {
 	stmts := make([]engine.Statement, len(definitions))
 	for i, name := range definitions {
 		args := []engine.Value{engine.Text(spaceOf(name)), engine.Now(0), engine.Int(MostProcesses + 1)}
@@ -151,8 +159,14 @@ func Read(ctx context.Context, s query.Store, definitions []string) ([]Day, erro
 	results, err := query.All(ctx, s, stmts...)
 	hasNoTable := failure.Refused(err) && !errors.Is(err, engine.ErrUnauthorized) // no worker has ever run
 	if hasNoTable {
-		results, err = make([]engine.Result, len(stmts)), nil
+		return make([]engine.Result, len(stmts)), nil
 	}
+	return results, err
+}
+
+// Read returns the work for each of some definitions.
+func Read(ctx context.Context, s query.Store, definitions []string) ([]Day, error) {
+	results, err := readRows(ctx, s, definitions)
 	if err != nil {
 		return nil, err
 	}
@@ -172,20 +186,24 @@ func newDay(now time.Time) (d Day) {
 	for i := range d.Hours {
 		d.Hours[i].Start = startOf(now) - int64(Hours-1-i)*hourSeconds
 	}
+	for i := range d.Minutes {
+		d.Minutes[i].Start = minuteOf(now) - int64(Minutes-1-i)*minuteSeconds
+	}
 	return d
 }
 
 // addRow adds the sums of one process, if they can be read. What a clock that is ahead has dated later counts for the
 // present hour.
 func (d *Day) addRow(text string) {
-	var hours []Hour
-	if json.Unmarshal([]byte(text), &hours) != nil {
-		return
-	}
-	first := d.Hours[0].Start
-	for _, h := range hours {
-		if h.Start >= first {
-			d.Hours[min((h.Start-first)/hourSeconds, Hours-1)].Add(h)
+	firstHour, firstMinute := d.Hours[0].Start, d.Minutes[0].Start
+	for _, stored := range parseRow(text) {
+		if stored.Start >= firstHour {
+			d.Hours[min((stored.Start-firstHour)/hourSeconds, Hours-1)].Add(stored.Hour)
+		}
+		for _, m := range stored.minutes() {
+			if m.Start >= firstMinute {
+				d.Minutes[min((m.Start-firstMinute)/minuteSeconds, Minutes-1)].Add(m)
+			}
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -60,6 +61,16 @@ func TestSumsOfProcessesAddUpOnceAndExpire(t *testing.T) {
 		must(err)
 		want(1, Hour{Succeeded: 1, Failed: 1, Took: 4 * time.Second, Longest: 3 * time.Second})
 		want(0, Hour{Succeeded: 1, Took: time.Second, Longest: time.Second})
+		time.Sleep(time.Minute)
+		days, err := Read(ctx, database{eng}, []string{"mail"})
+		must(err)
+		if m := days[0].Minutes; m[Minutes-2].Succeeded != 1 || m[0].Succeeded != 0 {
+			t.Errorf("the minutes are %+v", m)
+		}
+		work, err := ByProcess(ctx, database{eng}, []string{"mail"})
+		if name, _ := lease.Worker(lease.WorkerTag()); work[name] != (Hour{Succeeded: 1, Took: time.Second}) {
+			t.Errorf("the processes have done %+v: %v", work, err)
+		}
 		must(Store(ctx, []*Tally{a, b}, nil)) // there is nothing to write
 
 		time.Sleep((Hours + 1) * time.Hour)

@@ -65,6 +65,8 @@ type Schedule struct {
 	Zone string    `json:"zone,omitempty"`
 	Tick time.Time `json:"tick"`
 	Key  string    `json:"key"` // the id of the tick's event
+	// Last is the tick before. Releases up to 0.5 leave it out.
+	Last time.Time `json:"last,omitzero"`
 }
 
 // ScheduleOf returns the schedule of a timer, and whether it has one that can be read.

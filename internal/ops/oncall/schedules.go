@@ -17,7 +17,7 @@ import (
 var Schedules = List[Schedule]{
 	Title: "Schedules", Empty: "There is no schedule.",
 	About:    "Periodic jobs and repeating timers, the next tick first.",
-	Headings: []string{"Execution", "Definition", "Timer", "Schedule", "Next tick"},
+	Headings: []string{"Execution", "Definition", "Timer", "Schedule", "Next tick", "Last tick"},
 	read:     schedules,
 }
 
@@ -26,12 +26,14 @@ type Schedule struct {
 	ExecutionID, DefinitionID, Timer string
 	Expr, Zone                       string
 	Next                             time.Time
+	// Last is when the tick before was due, if that is known. It has been handled, parked or discarded.
+	Last time.Time `json:",omitzero"`
 }
 
 // Cells implements [Row].
 func (s Schedule) Cells() []string {
 	return []string{s.ExecutionID, s.DefinitionID, s.Timer, strings.TrimSpace(cmp.Or(s.Expr, "unreadable") + " " + s.Zone),
-		words.Stamp(s.Next) + " (" + words.Ago(s.Next) + ")"}
+		words.Stamp(s.Next) + " (" + words.Ago(s.Next) + ")", words.Ago(s.Last)}
 }
 
 func schedules(ctx context.Context, s *store.Store, q Query) (found []Schedule, err error) {
@@ -75,6 +77,6 @@ func (s *Schedule) fill(x *store.Execution, event string) bool {
 		return true
 	}
 	stored, _, err := record.ScheduleOf(x, s.Timer)
-	s.Expr, s.Zone = stored.Expr, stored.Zone
+	s.Expr, s.Zone, s.Last = stored.Expr, stored.Zone, stored.Last
 	return !x.Status.Finished() && (err != nil || stored.Key == tick.ID)
 }

@@ -122,6 +122,7 @@ func SuccessorOf(x *store.Execution, e *store.InboxEntry, until time.Time) (*Suc
 	if c.Tick.After(until) { // as by a clock that is behind
 		until = c.Tick
 	}
+	c.Last = c.Tick
 	var err error
 	if c.Tick, err = NextTick(c.Expr, c.Zone, until); err != nil { // this host may lack the zone
 		return nil, fault.Mismatch(fmt.Errorf("this program cannot find the next tick of the timer %q: %w", name, err))

@@ -43,6 +43,10 @@ help: ## Show this help
 demo: ## Drive some thousand orders through three processes, kill one, and verify the result
 	$(GO) run ./examples/fleet
 
+.PHONY: web-ui
+web-ui: ## Serve the web UI with a day of a shop to click through; PICTURES=docs writes the manual's pictures instead, with chromium
+	cd actor/fleet/monitor && $(GO) test -count 1 -timeout 0 -v -run '^TestShowcase$$' $(if $(PICTURES),-pictures $(abspath $(PICTURES)),-serve)
+
 .PHONY: cluster
 cluster: ## Start three nodes of rqlite from the rqlited on PATH or in RQLITED, and print their URL
 	@$(GO) run ./examples/cluster

@@ -153,8 +153,8 @@ func TestAHungHandlerCanBeMended(t *testing.T) {
 		time.Sleep(10 * time.Second)
 		s.cli("status", "mail .* quorate mend -definition mail", "report .* restart its process", `in process \d+ on`)
 		s.cli("show m0", "→ quorate mend m0", "!,hung")
-		s.browse("?id=m0", "Mend", "ignores its timeout Discard", "!,hung")
-		s.browse("?", "ignores its timeout Mend all", "restart that process")
+		s.browse("?id=m0", "Retry", "ignores its timeout Discard", "!,hung")
+		s.browse("?", "ignores its timeout Retry all", "restart that process")
 
 		s.cli("mend m0", "retried")
 		time.Sleep(10 * time.Second) // and it hangs again

@@ -46,7 +46,7 @@ func TestDrill(t *testing.T) {
 		time.Sleep(time.Minute)
 		s.cli("status", alarm, counted+` runs retrying at charge for 1m0\ds`, "connection refused", "list -definition order -step charge -state retrying")
 		s.cli("list -definition order -step charge -state retrying", `acme/0 +order +running +charge \(retrying`)
-		s.browse("?", alarm, `connection refused runs of order are retrying at charge for 1m0\ds.* Mend all`)
+		s.browse("?", alarm, `connection refused runs of order are retrying at charge for 1m0\ds.* Retry all`)
 		s.browse("?view=executions&definition=order&step=charge&state=retrying", "acme/0 order running")
 		s.down.Store(false)
 		s.cli("mend -error payments:_connection_refused -rate 500/s", "To be retried: "+all)
@@ -75,7 +75,7 @@ func TestDrill(t *testing.T) {
 		s.browse("?", alarm, `step "charge": payments: connection refused events of order are parked`)
 		s.browse("?view=events", `acme/\d+ start 1m0\ds ago`)
 		s.down.Store(false)
-		press(s, "do=mend&definition=order&step=charge&state=parked", "", "Mend")
+		press(s, "do=mend&definition=order&step=charge&state=parked", "", "Retry")
 	})
 
 	drill("a bad deployment", store.StatusDone, func(s *shop) {
@@ -161,7 +161,7 @@ func TestDrill(t *testing.T) {
 		s.cli("status", alarm, counted+` runs hung at charge for 3\ds`, "it goes on after its timeout of 10s")
 		s.cli("list -state hung -limit all", `acme/0 +order +running +charge \(hung\)`, "bolt/0 ")
 		s.cli("show acme/0", "→ quorate mend acme/0")
-		s.browse("?", alarm, `runs of order are hung at charge for 3\ds.* Mend all`)
+		s.browse("?", alarm, `runs of order are hung at charge for 3\ds.* Retry all`)
 		s.browse("?view=executions&state=hung", "acme/0 order running")
 		s.down.Store(false)
 		s.cli("mend -all", "× order, hung", "To be retried: "+all)

@@ -124,7 +124,7 @@ func TestAJobHasOneStateEverywhere(t *testing.T) {
 		word, id := string(state), "photo/"+string(state)
 		s.await(id, state)
 		s.wants(s.get(api, "/photos/"+word), `"state":"`+word+`"`)
-		s.wants(s.get(s.page, "/?id="+id), "<dt>State</dt><dd>"+word+"</dd>", `id="input"`)
+		s.wants(s.get(s.page, "/?id="+id), `<dt>State</dt><dd><span class="status `+word+`">`, `id="input"`)
 		s.wants(do(t, s.db, "", 0, "show", id), "\nJob\n  "+word+" after", "\nInput\n  \""+word+"\"")
 		var shown struct{ Job fleet.JobInfo }
 		s.check(json.Unmarshal([]byte(do(t, s.db, "", 0, "show", "-json", id)), &shown))
@@ -245,7 +245,7 @@ func TestAParkedJobAndTheOneThatHasPassedItKeepTheirOwnStates(t *testing.T) {
 		shown := do(t, s.db, "", 0, "show", id)
 		s.wants(shown, "resize "+id+": "+word+", created", earlier, "mend "+id, "\nJob\n  "+word+" after")
 		page := s.get(s.page, "/?id="+id)
-		s.wants(page, `<span class="status `+word+`">`+word+"<", earlier, `value="mend"`, "<dt>State</dt><dd>"+word+"</dd>")
+		s.wants(page, `<span class="status `+word+`">`+word+"<", earlier, `value="mend"`, `<dt>State</dt><dd><span class="status `+word+`">`)
 		for _, wrong := range []string{"queued (", "The run before it", "has not ended"} {
 			if strings.Contains(shown+page, wrong) {
 				t.Errorf("%q is said of a job that is %s", wrong, word)

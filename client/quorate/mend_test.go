@@ -42,13 +42,13 @@ func TestFiltersCountAndMendOnlyWhatIsStuck(t *testing.T) {
 		s.cli("retry-step other/1", "no workflow steps; .*mend it")
 		s.cli("mend gift/1 acme/1", `nothing was changed:\n"gift/1" cannot be mended`)
 		s.browse("do=mend&prefix=gift/", "applies to none")
-		s.browse("?view=executions", "All of them: Mend Restart Cancel", "!Send a message")
+		s.browse("?view=executions", "All of them: Retry Restart Cancel", "!Send a message")
 		s.browse("?id=gift/1", "gift/1 Cancel Terminate Suspend Send a message")
-		s.browse("?id=other/1", "other/1 Mend Cancel")
+		s.browse("?id=other/1", "other/1 Retry Cancel")
 		s.cli("show acme/r1", "→ quorate mend acme/r1")
 		for filters, want := range map[string]string{"": "9", "prefix=acme/": "7", "status=queued": "2", "status=suspended": "3", "label=a=b": "0",
 			"when=idle+1h": "0", "error=CHF&match=contains": "3", "error=refused&match=contains&status=queued": "2", "definition=invoice": "2"} {
-			s.browse("do=mend&"+filters, `Mend `+want+` executions\?`)
+			s.browse("do=mend&"+filters, `Retry `+want+` executions\?`)
 		}
 		s.cli("retry-step -definition refund", `Retry 3 executions\?`, "To be retried: 3 executions")
 		s.has(3, store.StatusDone)
@@ -182,8 +182,8 @@ func TestReadersMendNothing(t *testing.T) {
 		for _, form := range []string{"do=mend&sure=yes", "do=mend&id=acme/1", "do=restart&sure=yes&rate=1", "do=send&id=gift/1&kind=approval&sure=yes", "do=stop"} {
 			s.browse(form, "change nothing")
 		}
-		s.browse("?id=acme/1", "!Mend", "!Send a message")
-		s.browse("?view=executions&definition=order", "!Mend", "!Restart", "!Send a message")
+		s.browse("?id=acme/1", "!Retry", "!Send a message")
+		s.browse("?view=executions&definition=order", "!Retry", "!Restart", "!Send a message")
 		s.has(0, store.StatusDone)
 	})
 	db := "file:" + aFleet(t) + "?mode=ro"

@@ -137,9 +137,9 @@ func TestAMendOf05TakesFailedJobsThatItNames(t *testing.T) {
 
 func TestTheWebUIMendsFailedJobsOnlyIfTheFilterNamesThem(t *testing.T) {
 	inDepot(t, func(d *depot) {
-		d.submit(d.browse("do=mend&definition=ship", `Mend 2 executions\?`, failedJobLeftOut+"the status failed"), "")
+		d.submit(d.browse("do=mend&definition=ship", `Retry 2 executions\?`, failedJobLeftOut+"the status failed"), "")
 		d.hasShipped("parked", "retrying")
-		d.submit(d.browse("do=mend&state=failed", `Mend 2 executions\?`, "!Left out"), "")
+		d.submit(d.browse("do=mend&state=failed", `Retry 2 executions\?`, "!Left out"), "")
 		d.hasShipped("failed", "parked", "retrying")
 	})
 }

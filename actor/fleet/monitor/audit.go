@@ -37,7 +37,7 @@ func (r *request) entry(d *deed, t *target) oncall.Change {
 	for _, filter := range t.Where {
 		what = append(what, filter.Text+" "+strconv.Quote(withheld(filter)))
 	}
-	return oncall.Change{Who: r.operator(), Via: "web UI", Action: d.Do, Target: strings.Join(what, ", "), Executions: t.executions}
+	return oncall.Change{Who: r.operator(), Via: "web UI", Action: cmp.Or(string(tickedActions[d.Do]), d.Do), Target: strings.Join(what, ", "), Executions: t.executions}
 }
 
 // withheld returns the value of a filter without the texts that may be a customer's.

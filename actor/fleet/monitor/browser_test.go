@@ -102,13 +102,11 @@ func TestBrowser(t *testing.T) {
 	}
 	b.accessible("question")
 	b.click("Retry")
-	if text := b.text(); !strings.Contains(text, "To be handled again: 4 events.") {
+	if text := b.text(); !strings.Contains(text, "To be retried: 4 events.") {
 		t.Error(text)
 	}
 
-	b.js(`document.querySelector("[name=find]").value = "calm"`)
-	b.js(`document.querySelector("[role=search]").requestSubmit()`)
-	<-b.loaded
+	b.search("calm")
 	b.accessible("execution")
 	b.click("Cancel")
 	b.click("Cancel")

@@ -32,8 +32,8 @@ type deed struct {
 	asks  bool   // even for a single one
 }
 
-var deeds = []deed{
-	{"mend", "Mend", "Parked events, those in backoff, failed steps, and steps and handlers that hang are tried now, without repeating what has succeeded. A failed job runs again from its beginning, if it is named or the filters say failed. Idempotency keys stay.", "To be retried", "execution", false},
+var deeds = append([]deed{
+	{"mend", "Retry", "Parked events, those in backoff, failed steps, and steps and handlers that hang are tried now, without repeating what has succeeded. A failed job runs again from its beginning, if it is named or the filters say failed. Idempotency keys stay.", "To be retried", "execution", false},
 	{"restart", "Restart", selection.Warning(fleet.ActionRestart), "Restarted", "execution", true},
 	{"send", "Send to", "A run takes the message at a Receive of that name. Other definitions need a handler for its kind.", "Sent", "execution", true},
 	{"cancel", "Cancel", "They are asked to end, and their children too. That can take as long as a handler runs.", "Asked to end", "execution", true},
@@ -42,13 +42,13 @@ var deeds = []deed{
 	{"resume", "Resume", "Suspended executions continue, and failed events are retried now.", "Resumed", "execution", false},
 	{"retry-step", "Retry step", "Runs of workflows continue from the step that failed.", "To be retried", "execution", false},
 	{"delete", "Delete", "They are deleted permanently, with their events, timers and history.", "Deleted", "execution", true},
-	{"replay", "Retry", "They are handled again, with priority over the other events of their executions.", "To be handled again", "event", false},
+	{"replay", "Retry", "They are handled again, with priority over the other events of their executions.", "To be retried", "event", false},
 	{"discard", "Discard", "They are deleted permanently, and never handled.", "Discarded", "event", true},
 	{"pause", "Pause", "No process handles its events, also after a restart, until it is unpaused.", "Paused", "definition", true},
 	{"unpause", "Unpause", "", "Unpaused", "definition", false},
 	{"set-limit", "Set", "", "The limit changes within seconds", "limit", false},
 	{"reset-limit", "Reset", "", "The setting ends within seconds", "limit", false},
-}
+}, tickedDeeds...)
 
 func deedOf(name string) *deed {
 	if i := slices.IndexFunc(deeds, func(d deed) bool { return d.Do == name }); i >= 0 {
@@ -60,7 +60,7 @@ func deedOf(name string) *deed {
 // Final reports whether nobody can undo it.
 func (d deed) Final() bool {
 	switch d.Do {
-	case "terminate", "delete", "discard", "restart":
+	case "terminate", "delete", "delete-jobs", "discard", "restart":
 		return true
 	}
 	return false
@@ -71,6 +71,7 @@ type target struct {
 	What    string
 	More    bool     // than one click changes
 	Where   []choice // what selects them; nil if it was named
+	Named   []string // the ids of ticked rows
 	Texts   []string // the errors that the filter has matched
 	Remarks []string // on what was left out
 	sure    string   // tells the second click what the first one has asked about
@@ -119,7 +120,9 @@ func (r *request) change(w http.ResponseWriter) error {
 		return r.stopPaced(w)
 	}
 	d := deedOf(r.Get("do"))
-	find := map[string]func(*deed) (*target, error){"definition": r.definition, "event": r.someEvents, "execution": r.someExecutions, "limit": r.namedLimit}[d.thing]
+	find := map[string]func(*deed) (*target, error){
+		"definition": r.definition, "event": r.someEvents, "execution": r.someExecutions, "job": r.tickedJobs, "limit": r.namedLimit,
+	}[d.thing]
 	if find == nil {
 		return &refusal{http.StatusBadRequest, "There is no such button."}
 	}
@@ -140,7 +143,8 @@ func (r *request) change(w http.ResponseWriter) error {
 	if err != nil {
 		return err
 	}
-	if r.Get("sure") == "" && (d.asks || t.Where != nil) {
+	leavesRowsOut := d.thing == "job" && len(t.Remarks) > 0
+	if r.Get("sure") == "" && (d.asks || t.Where != nil || leavesRowsOut) {
 		r.values.Set("sure", cmp.Or(t.sure, "yes"))
 		r.Title, r.Body = d.Verb, question{*d, t, r.withoutInputs(), "?" + r.back(d).Encode()}
 		return r.show(w, http.StatusOK, "confirm.html")
@@ -149,7 +153,7 @@ func (r *request) change(w http.ResponseWriter) error {
 		return r.beginPaced(w, d, t, rate)
 	}
 	n, err := t.do(r.Context(), 0, func(int) {})
-	r.h.recent.forget()
+	r.h.forget()
 	entry := r.entry(d, t)
 	entry.Changed = n
 	recorded := r.h.record(r.Context(), entry, err)
@@ -164,6 +168,9 @@ func (r *request) change(w http.ResponseWriter) error {
 	}
 	if !recorded {
 		back.Set("unrecorded", "1")
+	}
+	if leavesRowsOut {
+		back.Set("left", strconv.Itoa(len(t.Remarks)))
 	}
 	back.Set("did", d.Do)
 	back.Set("n", strconv.Itoa(n))
@@ -188,6 +195,10 @@ func (r *request) back(d *deed) url.Values {
 		return url.Values{"view": {"limits"}}
 	case r.Get("id") != "":
 		return r.keep([]string{"id"})
+	case d.thing == "job":
+		v := r.Place()
+		v.Set("view", "list")
+		return v
 	}
 	v := r.keep(append([]string{"state", "execution"}, filters...))
 	v.Set("view", d.thing+"s")
@@ -368,5 +379,9 @@ func (r *request) did() string {
 	if isNamed || n == 1 && r.Get("id") != "" {
 		return d.done + "."
 	}
-	return d.done + ": " + words.Number(store.Count{N: n}, d.thing) + "."
+	text := d.done + ": " + words.Number(store.Count{N: n}, d.thing) + "."
+	if left, _ := strconv.Atoi(r.Get("left")); left > 0 {
+		text += " Left out, as changed since you were asked: " + words.Thousands(left) + "."
+	}
+	return text
 }

@@ -7,8 +7,8 @@
 //	defer page.Close()
 //	http.Handle("/fleet", page)
 //
-// It says first what fails, how late each definition is, and what is stuck and why. Then it finds
-// executions, shows one with its state, and does to one or many what the command quorate does.
+// It says first what fails, how late each definition is, and what is stuck and why. It lists and searches jobs
+// and runs, shows each with its input, errors and steps, and does to one or many what the command quorate does.
 //
 // The page lives under one path, whichever you give it: all else is in the query, so it also works
 // behind proxies that change the path. It needs no scripts, and loads nothing from elsewhere.

@@ -2,21 +2,23 @@ package monitor
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"html/template"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/internal/ops/fanout"
+	"github.com/quorate/quorate/internal/ops/joblist"
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/ops/runview"
 	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/ops/timeline"
 	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/store"
 )
 
@@ -38,6 +40,8 @@ type one struct {
 	MoreWaiting  int
 	Stream       []emitted
 	State, Shown template.HTML
+	Own          *jobItem // the job, if it is one
+	Earlier      []earlierJob
 	Input        template.HTML // of a job
 	InputCut     bool
 	Labels       map[string]string
@@ -49,13 +53,30 @@ type one struct {
 	Hidden, Cut  bool
 	ShownCut     bool
 	Actions      []fleet.Action
+
+	isSurelyJob bool // and not a workflow that has yet to begin
 }
 
 // Trouble reports whether somebody should do something about it.
-func (v *one) Trouble() bool { return selection.IsTroubled(v.Inspection) }
+func (v *one) Trouble() bool {
+	hasFailedOrHangs := func(e store.InboxEntry) bool { return e.Parked || e.Attempts > 0 || facts.IsHung(e.Error) }
+	isJobAtWork := v.Job != nil && v.Job.State == fleet.JobRunning && !slices.ContainsFunc(v.Waiting, hasFailedOrHangs)
+	return !isJobAtWork && selection.IsTroubled(v.Inspection)
+}
+
+// HasResult reports whether the stored state is what its job or run has returned.
+func (v *one) HasResult() bool {
+	isJobOrRun := v.Job != nil || v.Journal != nil
+	return isJobOrRun && v.Standing.Status == store.StatusDone
+}
+
+// HasState reports whether the stored state tells something. A job's is its result, or that of the job before it.
+func (v *one) HasState() bool { return v.Execution != nil && (v.Job == nil || v.HasResult()) }
 
 // CanSend reports whether it takes messages.
-func (v *one) CanSend() bool { return v.Standing.Status != "" && !v.Standing.Status.Finished() }
+func (v *one) CanSend() bool {
+	return v.Standing.Status != "" && !v.Standing.Status.Finished() && !v.isSurelyJob
+}
 
 // Awaited returns the message for which a run waits, or "".
 func (v *one) Awaited() string {
@@ -88,6 +109,9 @@ func (r *request) execution(w http.ResponseWriter) error {
 	}
 	in, err := r.h.fleet.Inspect(r.Context(), id)
 	if errors.Is(err, store.ErrNotFound) {
+		if shown, err := r.showEarlierJobs(w, id); shown || err != nil {
+			return err
+		}
 		return &refusal{http.StatusNotFound, "There is no execution with the id “" + id + "”, and no event for one. To find one by a label, write name=value."}
 	}
 	if errors.Is(err, store.ErrInvalidData) {
@@ -110,12 +134,15 @@ func (r *request) execution(w http.ResponseWriter) error {
 	}
 	v.Carried = r.visible(in.Definition.DefinitionID, record.ValuesFor(in.Execution, in.Waiting))
 	v.Stream = r.stream(in.Definition.DefinitionID, in.Stream)
-	if in.Job != nil && in.Job.Input != nil {
-		v.Input, v.InputCut = pretty(r.h.data(r.Request, in.Definition.DefinitionID, packed(in.Job.Input)), longData)
+	if err := r.readJob(v); err != nil {
+		return err
 	}
 	if x := in.Execution; x != nil {
 		data := r.h.data(r.Request, x.DefinitionID, x.Context.Raw())
 		v.Hidden = data == ""
+		if v.HasResult() {
+			data = joblist.Unpacked(data)
+		}
 		v.State, v.Cut = pretty(data, longData)
 		if shown := record.ShownBeforeResult(x); shown != "" {
 			v.Shown, v.ShownCut = pretty(r.h.data(r.Request, x.DefinitionID, shown), longData)
@@ -142,13 +169,6 @@ func (r *request) execution(w http.ResponseWriter) error {
 	}
 	r.Title, r.Page, r.Body = id, "", v
 	return r.show(w, http.StatusOK, "execution.html")
-}
-
-// packed returns a job's input as its event has it. The function of WithData expects an object, and must find the same
-// members before and after the job's end.
-func packed(input json.RawMessage) string {
-	o, _ := record.Pack(input) // it has come from an object
-	return o.Raw()
 }
 
 // parents returns those above an execution, up to ten.
@@ -194,6 +214,15 @@ func (r *request) raw(w http.ResponseWriter, id string) error {
 	w.Header().Set("Content-Type", "application/json")
 	_, _ = w.Write([]byte(data))
 	return nil
+}
+
+// prettyPart is pretty with a mark where it has cut.
+func prettyPart(data string, most int) template.HTML {
+	text, cut := pretty(data, most)
+	if cut {
+		text += "…"
+	}
+	return text
 }
 
 // pretty returns JSON in lines, its numbers and texts as they are written, with its parts marked

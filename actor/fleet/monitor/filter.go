@@ -31,6 +31,8 @@ func (r *request) checkForm(d *deed) error {
 	switch {
 	case d.thing == "limit":
 		return r.checkLimitForm()
+	case d.thing == "job":
+		return r.checkTickedForm()
 	case d.thing == "definition":
 		known = []string{"definition"}
 		if !r.values.Has("definition") {

@@ -27,5 +27,6 @@ func (r *request) readChart(v *one) error {
 		}
 	}
 	v.Chart = runview.Fold(whole, v.Journal)
+	v.Chart.ShortenWaits()
 	return nil
 }

@@ -186,11 +186,17 @@ func (r *request) keep(names []string) url.Values {
 
 // Selected returns what selects the rows of the list, for the forms that change them.
 func (r *request) Selected() url.Values {
-	if r.Get("view") == "events" {
+	switch r.Get("view") {
+	case "events":
 		return r.keep(eventFilters)
+	case "list":
+		return r.keep(listFilters)
 	}
 	return r.keep(filters)
 }
+
+// Place returns what leads back to this page of the list of jobs.
+func (r *request) Place() url.Values { return r.keep(append([]string{"after"}, listFilters...)) }
 
 // First returns the address of the list's first page.
 func (r *request) First() string { return r.After("") }

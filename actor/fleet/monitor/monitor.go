@@ -21,19 +21,21 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/option"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/joblist"
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/store"
 )
 
-// Each view is a query, and each link begins with "?", so no prefix or proxy can break a link. The script only
-// refreshes what has changed. The page calls the same methods as the CLI, and the bulk actions of both are in package
+// Each view is a query, and each link begins with "?", so no prefix or proxy can break a link. The script
+// refreshes what has changed, and all works without it. The page calls the same methods as the CLI, and the bulk actions of both are in package
 // fleet.
 
 // Handler serves the page. Make one with [New].
 type Handler struct {
 	options
 	fleet   *fleet.Fleet
-	recent  recent
+	recent  *recent[*overview]
+	census  *recent[joblist.Census]
 	traffic traffic
 	pacer   pacer
 }
@@ -60,6 +62,7 @@ func WithAccess(access func(*http.Request) Access) Option {
 // published, definition is "publisher:" with its target. Ids, errors and outcomes are always shown,
 // and labels can be searched for. To be shown, an execution's labels pass through show as one object.
 // The values of a workflow's steps and of a stream pass through it one by one, and need not be objects.
+// A search finds of an input only what show returns, and calls it for each row that it reads.
 // By default all is shown.
 func WithData(show func(r *http.Request, definition, data string) string) Option {
 	return func(o *options) { o.data = show }
@@ -75,7 +78,7 @@ func New(f *fleet.Fleet, opts ...Option) (*Handler, error) {
 	if f == nil {
 		return nil, &store.InvalidError{Field: "fleet", Reason: "is nil"}
 	}
-	h := &Handler{fleet: f, recent: recent{turn: make(chan struct{}, 1)}}
+	h := &Handler{fleet: f, recent: newRecent[*overview](), census: newRecent[joblist.Census]()}
 	option.Apply(&h.options, opts)
 	if h.access == nil {
 		h.access = readOnLoopback
@@ -200,18 +203,22 @@ func (r *request) answer(w http.ResponseWriter) error {
 		return serveFile(w, r.Get("file"))
 	case r.values.Has("find"):
 		return r.find(w)
+	case r.values.Has("search"):
+		return r.search(w)
 	case r.Get("id") != "":
 		return r.execution(w)
 	case r.Get("view") == "executions":
 		return r.executions(w)
 	case r.Get("view") == "jobs":
-		return r.jobs(w)
+		return r.throughput(w)
+	case r.Get("view") == "list":
+		return r.listJobs(w)
 	case r.Get("view") == "events":
 		return r.events(w)
 	case r.Get("view") == "steps":
 		return r.steps(w)
 	case r.Get("view") == "workers":
-		return showTable(r, w, oncall.Workers, "definition")
+		return r.workers(w)
 	case r.Get("view") == "schedules":
 		return showTable(r, w, oncall.Schedules, "definition")
 	case r.Get("view") == "limits":
@@ -292,8 +299,11 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 // pages returns the templates, each with the layout around it.
 var pages = sync.OnceValue(func() map[string]*template.Template {
 	all := make(map[string]*template.Template)
-	layout := template.Must(template.New("").Funcs(functions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html", "web/journal.html"))
-	for _, name := range []string{"overview.html", "jobs.html", "executions.html", "events.html", "execution.html", "steps.html", "table.html", "unreadable.html", "confirm.html", "problem.html"} {
+	layout := template.Must(template.New("").Funcs(functions).ParseFS(web, "web/layout.html", "web/parts.html", "web/timeline.html", "web/journal.html", "web/job.html"))
+	for _, name := range []string{
+		"overview.html", "list.html", "jobs.html", "executions.html", "events.html", "execution.html", "earlier.html", "steps.html", "workers.html",
+		"table.html", "unreadable.html", "confirm.html", "problem.html",
+	} {
 		all[name] = template.Must(template.Must(layout.Clone()).ParseFS(web, "web/"+name))
 	}
 	return all

@@ -367,7 +367,7 @@ func TestButtons(t *testing.T) {
 		page := v.ask(form("/", "do=replay&state=parked&definition=order"), 200).Body.String()
 		wants(t, page, "Retry 5 events?")
 		status("o-1", store.StatusRunning)
-		wants(t, v.get(v.post(fieldsOf(page))), "To be handled again: 5 events.")
+		wants(t, v.get(v.post(fieldsOf(page))), "To be retried: 5 events.")
 		status("o-1", store.StatusDone)
 		status("o-5", store.StatusDone)
 

@@ -12,9 +12,11 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/joblist"
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/jobtally"
 	"github.com/quorate/quorate/store"
 )
 
@@ -31,8 +33,10 @@ const (
 
 // overview is the first view.
 type overview struct {
-	at            time.Time
 	Status        []fleet.Status
+	Jobs, Others  []standingRow // the definitions of jobs and workflows, and the rest
+	Totals        []tab
+	LastHour      attempts
 	Steps         []fleet.FailingStep
 	Failing       []failing
 	MoreFailing   int
@@ -40,7 +44,7 @@ type overview struct {
 	MoreSuspended bool
 	Resting       store.Count // executions that have not moved for a day
 	Cleanup       []oncall.Finding
-	Traffic       chart
+	Traffic       trafficView
 	Headline      string
 	Calm          bool
 	Failed        store.Count // executions, however long ago
@@ -51,6 +55,7 @@ type failing struct {
 	Kind         string // parked, retrying or failed
 	DefinitionID string // empty for failed executions
 	Error        string
+	Thing        string // job or event
 	store.Count
 }
 
@@ -62,38 +67,14 @@ type stuck struct {
 	CanMend      bool
 }
 
-// recent keeps the last overview for a moment, so that many viewers cost no more than one.
-type recent struct {
-	turn chan struct{} // held by who looks or makes one
-	last *overview
+// standingRow is a definition, with its jobs or runs by state if it has any.
+type standingRow struct {
+	fleet.Status
+	Counts []oncall.JobCount
 }
 
-const keptFor = time.Second
-
-// get returns an overview that is not older than this.
-func (r *recent) get(ctx context.Context, age time.Duration, look func(context.Context) (*overview, error)) (*overview, error) {
-	select {
-	case r.turn <- struct{}{}:
-		defer func() { <-r.turn }()
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
-	if r.last != nil && time.Since(r.last.at) < age {
-		return r.last, nil
-	}
-	o, err := look(ctx)
-	if err == nil {
-		r.last = o
-	}
-	return o, err
-}
-
-// forget makes the next view new, since something was changed.
-func (r *recent) forget() {
-	r.turn <- struct{}{}
-	r.last = nil
-	<-r.turn
-}
+// tabledStates are the columns for those.
+var tabledStates = []fleet.JobState{fleet.JobScheduled, fleet.JobQueued, fleet.JobRunning, fleet.JobRetrying, fleet.JobParked, fleet.JobFailed, fleet.JobDone}
 
 func (r *request) overview(w http.ResponseWriter) error {
 	o, err := r.h.recent.get(r.Context(), keptFor, r.h.look)
@@ -101,7 +82,7 @@ func (r *request) overview(w http.ResponseWriter) error {
 		return err
 	}
 	shown := *o
-	shown.Traffic = r.h.traffic.chart()
+	shown.Traffic = r.h.traffic.view()
 	r.Title, r.Page, r.Body = "Overview", "overview", shown
 	return r.show(w, http.StatusOK, "overview.html")
 }
@@ -109,12 +90,14 @@ func (r *request) overview(w http.ResponseWriter) error {
 // look reads what the first view shows, all of it by indexes, and none of it further than
 // lookedAt.
 func (h *Handler) look(ctx context.Context) (*overview, error) {
-	o := &overview{at: time.Now()}
+	o := new(overview)
 	st := h.fleet.Store().Sync()
 	var parked, failed, retrying []failing
 	var suspended store.Page
+	var census joblist.Census
 	g, beside := errgroup.WithContext(ctx)
 	g.Go(func() (err error) { o.Status, err = h.fleet.Status(beside); return err })
+	g.Go(func() (err error) { census, err = h.countJobs(beside); return err })
 	g.Go(func() (err error) { parked, err = h.failing(beside, "parked", store.FailedQuery{}); return err })
 	g.Go(func() error {
 		groups, err := st.Errors(beside, store.ListQuery{}) // without filters it is cheap
@@ -152,10 +135,51 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 	o.Failing = o.Failing[:len(o.Failing)-o.MoreFailing]
 	o.findStuck(suspended)
 	o.Cleanup = oncall.Cleanup(o.Status)
-	o.sumUp()
+	o.sumUp(census)
 	// By the minute, so that rows seldom change places.
 	slices.SortStableFunc(o.Status, func(a, b fleet.Status) int { return cmp.Compare(b.Late()/time.Minute, a.Late()/time.Minute) })
-	return o, nil
+	o.sortOutJobs(census)
+	return o, o.readLastHour(ctx, st)
+}
+
+// sortOutJobs lets jobs and runs be spoken of in their own words.
+func (o *overview) sortOutJobs(census joblist.Census) {
+	for _, s := range o.Status {
+		row, counts := standingRow{Status: s}, census[s.DefinitionID]
+		if s.Jobs == nil && counts.All().N == 0 {
+			o.Others = append(o.Others, row)
+			continue
+		}
+		for _, state := range tabledStates {
+			row.Counts = append(row.Counts, oncall.JobCount{State: state, Count: counts[state]})
+		}
+		o.Jobs = append(o.Jobs, row)
+	}
+	sum := census.Sum()
+	for _, state := range tabledStates {
+		o.Totals = append(o.Totals, tab{State: state, Count: sum[state], Link: link("view", "list", "state", state)})
+	}
+	jobs := jobsAmong(o.Status)
+	for i, f := range o.Failing {
+		if slices.Contains(jobs, f.DefinitionID) {
+			o.Failing[i].Thing = "job"
+		}
+	}
+}
+
+func (o *overview) readLastHour(ctx context.Context, s *store.Store) error {
+	days, err := jobtally.Read(ctx, s, jobsAmong(o.Status))
+	if len(days) == 0 {
+		return err
+	}
+	minutes := days[0].Minutes[:]
+	for _, day := range days[1:] {
+		for i := range minutes {
+			minutes[i].Add(day.Minutes[i])
+		}
+	}
+	o.LastHour = plotAttempts("Attempts of all jobs in each of the last 60 minutes", minutes, lastHour)
+	return nil
 }
 
 // failing returns the latest events that have failed, by error.
@@ -163,7 +187,7 @@ func (h *Handler) failing(ctx context.Context, kind string, q store.FailedQuery)
 	q.Limit = lookedAt
 	groups, more, err := h.fleet.Store().Sync().FailedEvents(ctx, q)
 	for _, g := range groups {
-		out = append(out, failing{kind, g.DefinitionID, selection.ErrorFilter(g), store.Count{N: len(g.Seqs), More: more}})
+		out = append(out, failing{kind, g.DefinitionID, selection.ErrorFilter(g), "event", store.Count{N: len(g.Seqs), More: more}})
 	}
 	return out, err
 }
@@ -194,12 +218,15 @@ func (o *overview) findStuck(suspended store.Page) {
 }
 
 // sumUp writes the headline.
-func (o *overview) sumUp() {
+func (o *overview) sumUp(census joblist.Census) {
 	var parked, retrying, hung store.Count
 	often := false
 	for _, s := range o.Status {
 		plus(&parked, s.Parked)
 		plus(&retrying, s.Retrying)
+		if withEarlierJobs := census[s.DefinitionID][fleet.JobFailed]; withEarlierJobs.N > s.Failed.N {
+			s.Failed = withEarlierJobs
+		}
 		plus(&o.Failed, s.Failed)
 		often = often || s.OftenFails()
 		for _, step := range s.FailingSteps.All() {

@@ -122,7 +122,7 @@ func (r *request) beginPaced(w http.ResponseWriter, d *deed, t *target, rate sel
 		begun.Target += ", begun"
 		h.record(ctx, begun, nil)
 		entry.Changed, err = t.do(ctx, rate, progress)
-		h.recent.forget()
+		h.forget()
 		h.record(ctx, entry, err)
 		return err
 	})

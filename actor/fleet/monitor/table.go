@@ -44,13 +44,17 @@ func showTable[R oncall.Row](r *request, w http.ResponseWriter, l oncall.List[R]
 	return r.show(w, http.StatusOK, "table.html")
 }
 
-func filteredTable[R oncall.Row](r *request, l oncall.List[R], filter string) (table, error) {
+func (r *request) checkOnlyFilter(filter string) error {
 	for _, name := range []string{"definition", "execution"} {
 		if name != filter && r.Get(name) != "" {
-			return table{}, badRequest("The filter “%s” does not apply here.", name)
+			return badRequest("The filter “%s” does not apply here.", name)
 		}
 	}
-	if err := r.checkFilters([]string{filter}); err != nil {
+	return r.checkFilters([]string{filter})
+}
+
+func filteredTable[R oncall.Row](r *request, l oncall.List[R], filter string) (table, error) {
+	if err := r.checkOnlyFilter(filter); err != nil {
 		return table{}, err
 	}
 	t, err := readTable(r, l, oncall.Query{Definition: r.Get("definition"), Execution: r.Get("execution"), Limit: mostRows})

@@ -39,8 +39,17 @@ var functions = template.FuncMap{
 	"outlook":    oncall.Outlook,
 	"since":      func(t time.Time) string { return words.Short(time.Since(t)) },
 	"statuses":   statusChoices,
+	"outcome":    outcomeOf,
 	"span":       spanOf,
 	"times":      timeChoices,
+}
+
+// outcomeOf returns an outcome that says more than the status.
+func outcomeOf(it store.Summary) string {
+	if strings.EqualFold(it.Outcome, string(it.Status)) {
+		return ""
+	}
+	return it.Outcome
 }
 
 // choice is one of a list to choose from.

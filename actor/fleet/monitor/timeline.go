@@ -37,11 +37,7 @@ func (r *request) Payload(definition, data string) template.HTML {
 	if data == "" {
 		return ""
 	}
-	text, cut := pretty(r.h.data(r.Request, definition, data), 8<<10)
-	if cut {
-		text += "…"
-	}
-	return text
+	return prettyPart(r.h.data(r.Request, definition, data), 8<<10)
 }
 
 // visible returns the texts that WithData leaves as they are. A label may not be shown changed, since each becomes a link to its filter.

@@ -3,13 +3,18 @@ package monitor
 import (
 	"context"
 	"fmt"
+	"math"
 	"sync"
 	"time"
+
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/store"
 )
 
 const (
 	trafficInterval = 5 * time.Second
-	trafficKept     = 120 // intervals: ten minutes
+	perMinute       = int(time.Minute / trafficInterval)
+	trafficKept     = 60 * perMinute
 )
 
 // traffic knows how many events came in lately.
@@ -69,35 +74,30 @@ func (t *traffic) note(r reading, known bool) {
 	}
 }
 
-// chart is the traffic as it is drawn: each bar is one interval, in a picture 100 high.
-type chart struct {
-	Width     int
-	Bars      []bar
+// trafficView is the traffic as it is shown.
+type trafficView struct {
+	Plot      plot
 	Now, Most string // a second
 	Known     bool
 }
 
-type bar struct {
-	X         int
-	Y, Height string
-}
-
-func (t *traffic) chart() chart {
+func (t *traffic) view() trafficView {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	c := chart{Width: trafficKept * 5, Known: len(t.bars) > 0}
 	most, now := 0.0, 0.0
 	for _, rate := range t.bars {
 		most, now = max(most, rate), max(0, rate)
 	}
+	minutes := make([]point, trafficKept/perMinute)
 	for i, rate := range t.bars {
-		if rate > 0 {
-			height := max(2, 100*rate/most)
-			c.Bars = append(c.Bars, bar{c.Width - 5*(len(t.bars)-i), fmt.Sprintf("%.1f", 100-height), fmt.Sprintf("%.1f", height)})
-		}
+		age := (len(t.bars) - 1 - i) / perMinute
+		minutes[len(minutes)-1-age].good += max(0, rate) * trafficInterval.Seconds()
 	}
-	c.Now, c.Most = rateText(now), rateText(most)
-	return c
+	for i := range minutes {
+		minutes[i].title = words.Number(store.Count{N: int(math.Round(minutes[i].good))}, "event")
+	}
+	picture := newPlot("Events that were sent in each of the last 60 minutes", minutes, lastHour, wholeNumber)
+	return trafficView{Plot: picture, Now: rateText(now), Most: rateText(most), Known: len(t.bars) > 0}
 }
 
 func rateText(rate float64) string {

@@ -32,9 +32,14 @@ type Worker struct {
 	LeaseEnds      time.Time
 }
 
+// Process returns what people call the process.
+func (w Worker) Process() string {
+	return cmp.Or(w.Name, strings.TrimSpace("earlier release "+w.Identity))
+}
+
 // Cells implements [Row].
 func (w Worker) Cells() []string {
-	return []string{cmp.Or(w.Name, strings.TrimSpace("earlier release "+w.Identity)), w.DefinitionID,
+	return []string{w.Process(), w.DefinitionID,
 		fmt.Sprintf("%d of %d", w.Slots, store.Slots), "ends in " + words.Short(time.Until(w.LeaseEnds))}
 }
 

@@ -21,6 +21,7 @@ type Row struct {
 	// From and To are the ends of its bar, on an axis from 0 to 1.
 	From, To float64
 
+	took  time.Duration
 	tally string // how many have ended, if it stands for many entries
 }
 
@@ -30,6 +31,8 @@ type Chart struct {
 	Rows []Row
 	// Axis names the start, the middle and the end of the time that the bars divide.
 	Axis [3]string
+	// Shortened are the parts of the axis that stand for more time than they show.
+	Shortened []Span
 }
 
 // New lays out a journal.
@@ -45,7 +48,7 @@ func New(j *fleet.Journal) (c Chart) {
 		var took time.Duration
 		if e.State != "registered" && e.State != "abandoned" {
 			took = max(0, cmp.Or(e.Ended, now).Sub(e.Began))
-			r.Took = timeline.Duration(took)
+			r.Took, r.took = timeline.Duration(took), took
 		}
 		r.From, r.To = from.Seconds(), (from + took).Seconds()
 		c.Rows, length = append(c.Rows, r), max(length, from+took)

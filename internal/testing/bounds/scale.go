@@ -153,7 +153,7 @@ func (s *site) look(b *testing.B, look string, cli CLI) {
 		return
 	}
 	ui := s.ui
-	if look == "?" || look == "?view=jobs" { // a handler keeps what those show for a second
+	if look == "?" || look == "?view=jobs" || strings.HasPrefix(look, "?view=list") { // a handler keeps what those show for a second
 		ui = must(monitor.New(s.fleet, monitor.WithAccess(mayChange)))
 		defer func() { check(b, ui.Close()) }()
 	}

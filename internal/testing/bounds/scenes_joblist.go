@@ -1,6 +1,8 @@
 package bounds
 
 import (
+	"net/http"
+
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/ops/joblist"
 	"github.com/quorate/quorate/store"
@@ -11,6 +13,9 @@ func listOfJobs() []bound {
 		is("shelves", 1000, 0, "the latest execution of each definition and status"),
 		is("definitions with events", 200, 0, "a look into an index for each"),
 		is("latest executions", 750, 0, "up to 250 keys"),
+		is("definitions with earlier jobs", 200, 0, "a look into an index for each"),
+		is("latest earlier jobs", 1500, 0, "up to 250 keys"),
+		is("count earlier jobs", 6000, 0, "counts to 1,000"),
 		is("latest events", 750, 0, "up to 250 keys"),
 		is("events that fell due", 3000, 0, "up to 1,000 keys"),
 		is("jobs with a prefix", 3000, 0, "up to 1,000 keys"),
@@ -23,12 +28,14 @@ func listOfJobs() []bound {
 }
 
 // playListOfJobs reads that list in each state, and searches it by each index and by none.
-func (w *world) playListOfJobs(f *fleet.Fleet) {
+func (w *world) playListOfJobs(f *fleet.Fleet, ui http.Handler) {
 	w.scene("list of jobs")
-	must(joblist.Count(w.ctx, f, ""))
+	for _, view := range []string{"?view=list", "?view=list&definition=post&state=parked", "?search=post/done/700", "?id=post/done/700"} {
+		w.browse(ui, view)
+	}
 	queries := []joblist.Query{
-		{}, {Definition: "post"}, {Prefix: "post/done/70"}, {Labels: []store.Label{{Name: "customer", Value: "acme"}}, MostRead: 600},
-		{Search: "post/"}, {Search: "nowhere", MostRead: 600},
+		{}, {Definition: "delivery"}, {Prefix: "post/done/70"}, {Labels: []store.Label{{Name: "customer", Value: "acme"}}, MostRead: 600},
+		{Search: "nowhere", MostRead: 600},
 	}
 	for _, state := range joblist.States {
 		queries = append(queries, joblist.Query{State: state, MostRead: 600})

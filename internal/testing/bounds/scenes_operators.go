@@ -47,7 +47,7 @@ func (w *world) playOperators(f *fleet.Fleet) {
 			w.Errorf("the view has %d rows for %s", found[0].Len(), id)
 		}
 	}
-	w.playListOfJobs(f)
+	w.playListOfJobs(f, ui)
 	w.scene("demand")
 	must(w.eng.Query(w.ctx, engine.Linearizable, []engine.Statement{{Name: "demand", SQL: `SELECT definition AS definition,executions AS executions FROM quorate_demand`}}))
 	play("steps of one", "steps -definition saga", "?view=steps&definition=trip")

@@ -1,4 +1,4 @@
-// Keeps the numbers on the screen up to date, and does nothing else: all works without it.
+// Keeps the page up to date, and adds a few shortcuts. All works without it.
 "use strict";
 
 const every = 2000; // ms
@@ -24,35 +24,82 @@ function sync(to, from) {
 }
 
 const address = new URL(location.href);
-if (address.searchParams.has("did")) { // it is said once
-  address.searchParams.delete("did");
-  address.searchParams.delete("n");
-  address.searchParams.delete("unrecorded");
+const saidOnce = ["did", "n", "left", "unrecorded"];
+if (saidOnce.some(name => address.searchParams.has(name))) {
+  saidOnce.forEach(name => address.searchParams.delete(name));
   history.replaceState(null, "", address);
 }
+
+document.documentElement.classList.add("scripted");
+document.querySelector(".top [aria-current]")?.scrollIntoView({ block: "nearest", inline: "center" });
+document.querySelector(".tabs [aria-current]")?.scrollIntoView({ block: "nearest", inline: "center" });
+
+document.addEventListener("change", event => event.target.closest("[data-submit]")?.requestSubmit());
+
+document.addEventListener("keydown", event => {
+  if (event.key === "/" && !event.target.matches("input:not([type=checkbox]), textarea, select")) {
+    event.preventDefault();
+    document.querySelector("[name=search]").select();
+  }
+});
+
+// The box in the heading ticks all rows, and a click with shift those up to the one clicked before.
+let lastTicked = null;
+document.addEventListener("click", event => {
+  const box = event.target;
+  if (!box.matches(".tick input")) return;
+  const boxes = [...document.querySelectorAll("tbody .tick input")];
+  const all = document.querySelector("[data-all]");
+  let reached = [];
+  if (box === all) {
+    reached = boxes;
+  } else if (event.shiftKey && boxes.includes(lastTicked)) {
+    const ends = [boxes.indexOf(lastTicked), boxes.indexOf(box)];
+    reached = boxes.slice(Math.min(...ends), Math.max(...ends) + 1);
+  }
+  for (const other of reached) other.checked = box.checked;
+  lastTicked = box;
+  const n = boxes.filter(other => other.checked).length;
+  all.checked = n === boxes.length;
+  all.indeterminate = n > 0 && n < boxes.length;
+  document.querySelector(".ticked output").textContent = n + " ticked:";
+});
 
 const live = document.querySelector("[data-live]");
 if (live) {
   address.searchParams.set("part", "body");
-  const note = document.createElement("span");
-  note.className = "offline";
-  note.setAttribute("role", "status");
-  document.querySelector(".top nav").append(note);
+  const pulse = document.querySelector(".pulse");
+  const say = (state, text) => {
+    pulse.dataset.state = state;
+    if (pulse.textContent !== text) pulse.textContent = text;
+  };
+
+  // Rows must not change under somebody who has ticked some, or is about to click one.
+  let pointedAt = -Infinity;
+  live.addEventListener("pointermove", event => {
+    if (event.target.closest(".rows")) pointedAt = performance.now();
+  });
+  const isInUse = () => performance.now() - pointedAt < 2 * every ||
+    live.querySelector(".tick :checked, .rows :is(a, button, input):is(:hover, :focus-visible)");
+
   let since = new Date();
+  const load = async () => {
+    const answer = await fetch(address, { signal: AbortSignal.timeout(10000) });
+    if (!answer.ok) throw new Error(answer.status);
+    const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+    if (isInUse()) return;
+    sync(live, page.querySelector("[data-live]"));
+    since = new Date();
+    say("live", "Live");
+  };
   const refresh = async () => {
-    if (!document.hidden) {
-      try {
-        const answer = await fetch(address, { signal: AbortSignal.timeout(10000) });
-        if (!answer.ok) throw new Error(answer.status);
-        const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-        sync(live, page.querySelector("[data-live]"));
-        since = new Date();
-        note.textContent = "";
-      } catch {
-        note.textContent = "No news since " + since.toLocaleTimeString();
-      }
+    if (isInUse()) {
+      say("held", "Paused");
+    } else if (!document.hidden) {
+      await load().catch(() => say("offline", "No news since " + since.toLocaleTimeString()));
     }
     setTimeout(refresh, every);
   };
+  say("live", "Live");
   setTimeout(refresh, every);
 }

@@ -1,0 +1,85 @@
+package monitor
+
+import (
+	"html/template"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/ops/joblist"
+)
+
+// mostEarlier is how many of the jobs that have ended at an id its page shows.
+const mostEarlier = 200
+
+// earlierJob is one that has ended before the job of a page.
+type earlierJob struct {
+	jobItem
+	InputText, ResultText template.HTML
+}
+
+// readJob adds what is known of the jobs at an id.
+func (r *request) readJob(v *one) error {
+	if v.Job == nil {
+		return nil
+	}
+	definition := v.Definition.DefinitionID
+	o, err := r.h.recent.get(r.Context(), time.Minute, r.h.look)
+	if err != nil {
+		return err
+	}
+	v.isSurelyJob = slices.Contains(jobsAmong(o.Status), definition)
+	row := joblist.Row{ID: v.ID, Definition: definition, JobInfo: *v.Job}
+	for i := range v.Waiting {
+		if row.State == fleet.JobRunning && row.BeganAt.IsZero() {
+			row.NoteAttempt(&v.Waiting[i])
+		}
+	}
+	v.Own = &jobItem{row}
+	if v.Job.Input != nil {
+		v.Input, v.InputCut = pretty(joblist.ShownOfJob(r.shower(), definition, v.Job.Input), longData)
+	}
+	earlier, err := r.earlierJobs(definition, v.ID)
+	// The first is the one that the id has stored.
+	if hasEnded := !v.Job.FinishedAt.IsZero(); hasEnded && len(earlier) > 0 && earlier[0].FinishedAt.Equal(v.Job.FinishedAt) {
+		earlier = slices.Delete(earlier, 0, 1)
+	}
+	v.Earlier = earlier
+	return err
+}
+
+func (r *request) shower() func(definition, data string) string {
+	return func(definition, data string) string { return r.h.data(r.Request, definition, data) }
+}
+
+// earlierJobs returns those that have ended at an id, the latest first.
+func (r *request) earlierJobs(definition, id string) (jobs []earlierJob, _ error) {
+	const longValue = 4 << 10
+	ended, err := hidden.Of(r.h.fleet).JobHistory(r.Context(), definition, id, mostEarlier)
+	for _, info := range ended {
+		input := joblist.ShownOfJob(r.shower(), definition, info.Input)
+		var job earlierJob
+		job.InputText = prettyPart(input, longValue)
+		job.ResultText = prettyPart(joblist.ShownOfJob(r.shower(), definition, info.Result), longValue)
+		info.Input = []byte(input)
+		job.Row = joblist.Row{ID: id, Definition: definition, JobInfo: info}
+		jobs = append(jobs, job)
+	}
+	return jobs, err
+}
+
+// showEarlierJobs is the page of an id that has nothing else left. It returns false if there are none.
+func (r *request) showEarlierJobs(w http.ResponseWriter, id string) (shown bool, _ error) {
+	definition, err := joblist.DefinitionOfEarlier(r.Context(), r.h.fleet, id)
+	if err != nil || definition == "" {
+		return false, err
+	}
+	v := &one{ID: id}
+	if v.Earlier, err = r.earlierJobs(definition, id); err != nil {
+		return false, err
+	}
+	r.Title, r.Page, r.Body = id, "", v
+	return true, r.show(w, http.StatusOK, "earlier.html")
+}

@@ -1,0 +1,221 @@
+package monitor
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"html/template"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/json/jsontext"
+	"github.com/quorate/quorate/internal/ops/joblist"
+	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/internal/ops/timeline"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/store"
+)
+
+// listFilters are the names of the values that select the rows of the list of jobs and runs.
+var listFilters = []string{"state", "definition", "q"}
+
+// listOfJobs is the view of jobs and runs.
+type listOfJobs struct {
+	joblist.Page
+	Items       []jobItem
+	Tabs        []tab
+	Definitions []string
+	// Named is the execution whose id is the text of a search, and Handlers the address of those of handlers that it finds.
+	Named    string
+	Handlers template.URL
+	// CanRetryAll tells that a filter for executions selects just the rows of this list.
+	CanRetryAll bool
+}
+
+// tab leads to the rows in a state, or to all.
+type tab struct {
+	State     fleet.JobState
+	Count     store.Count
+	Link      template.URL
+	IsCurrent bool
+}
+
+type jobItem struct{ joblist.Row }
+
+func (h *Handler) countJobs(ctx context.Context) (joblist.Census, error) {
+	return h.census.get(ctx, keptFor, func(ctx context.Context) (joblist.Census, error) { return joblist.Count(ctx, h.fleet, "") })
+}
+
+// search answers the box of each page with the list. If that has nothing but one id, it goes there.
+func (r *request) search(w http.ResponseWriter) error {
+	text := r.Get("search")
+	r.values = url.Values{"view": {"list"}, "q": {strings.TrimSpace(text)}, "search": {text}, "part": r.values["part"]}
+	return r.listJobs(w)
+}
+
+func (r *request) listJobs(w http.ResponseWriter) error {
+	if err := r.checkFilters(listFilters); err != nil {
+		return err
+	}
+	q := joblist.Query{
+		State: fleet.JobState(r.Get("state")), Definition: r.Get("definition"), Search: strings.TrimSpace(r.Get("q")),
+		Show:  r.shower(),
+		Limit: pageSize, Cursor: r.Get("after"),
+	}
+	page, err := joblist.Read(r.Context(), r.h.fleet, q)
+	if err != nil {
+		return err
+	}
+	census, err := r.h.countJobs(r.Context())
+	if err != nil {
+		return err
+	}
+	l := listOfJobs{Page: page, Definitions: slices.Sorted(maps.Keys(census))}
+	for _, row := range page.Rows {
+		l.Items = append(l.Items, jobItem{row})
+	}
+	if q.Search != "" && q.Cursor == "" {
+		if err := r.lookBesideJobs(&l, q.Search, census); err != nil {
+			return err
+		}
+		hasOthers := l.Handlers != "" || slices.ContainsFunc(page.Rows, func(row joblist.Row) bool { return row.ID != l.Named })
+		if isFromBox := r.values.Has("search"); isFromBox && l.Named != "" && !hasOthers {
+			return r.goTo(w, url.Values{"id": {l.Named}})
+		}
+	}
+	counts := census.Sum()
+	if q.Definition != "" {
+		counts = census[q.Definition]
+		if counts == nil {
+			r.Note = "No job or run has the definition " + strconv.Quote(q.Definition) + words.DidYouMean(q.Definition, l.Definitions) + "."
+			l.Definitions = append(l.Definitions, q.Definition)
+		}
+	}
+	l.Tabs = tabsOf(counts, q)
+	l.CanRetryAll = q.Definition != "" && q.Search == "" && mayBeRetried(q.State) && len(page.Rows) > 0
+	r.Title, r.Page, r.Body = "Jobs", "list", l
+	return r.show(w, http.StatusOK, "list.html")
+}
+
+func tabsOf(counts joblist.Counts, q joblist.Query) (tabs []tab) {
+	for _, state := range append([]fleet.JobState{""}, joblist.States...) {
+		t := tab{State: state, Count: counts[state], IsCurrent: state == q.State}
+		t.Link = link("view", "list", "state", state, "definition", q.Definition, "q", q.Search)
+		if state == "" {
+			t.Count = counts.All()
+		}
+		if isRare := state == joblist.Suspended; !isRare || t.Count.N > 0 || t.IsCurrent {
+			tabs = append(tabs, t)
+		}
+	}
+	return tabs
+}
+
+// lookBesideJobs finds what the box finds that is no job or run.
+func (r *request) lookBesideJobs(l *listOfJobs, text string, census joblist.Census) error {
+	switch _, err := selection.ByID(r.Context(), r.h.fleet, text); {
+	case err == nil:
+		l.Named = text
+	case !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrInvalid):
+		return err
+	}
+	q, filter := store.ListQuery{IDPrefix: text, Limit: pageSize}, "prefix"
+	if labels := parseLabels(text); labels != nil {
+		q.IDPrefix, q.Labels, filter = "", labels, "label"
+	}
+	page, err := r.h.fleet.Store().Sync().List(r.Context(), q)
+	if errors.Is(err, store.ErrInvalid) { // no execution can have it
+		return nil
+	}
+	if slices.ContainsFunc(page.Items, func(it store.Summary) bool { return census[it.DefinitionID] == nil && it.ID != text }) {
+		l.Handlers = link("view", "executions", filter, text)
+	}
+	return err
+}
+
+func mayBeRetried(state fleet.JobState) bool {
+	return state == fleet.JobParked || state == fleet.JobRetrying || state == fleet.JobFailed
+}
+
+// CanRetry reports whether the row has a button for that.
+func (it jobItem) CanRetry() bool { return mayBeRetried(it.State) }
+
+// Tick returns the value of its checkbox.
+func (it jobItem) Tick() string { return tickOf(it.Row).String() }
+
+// Tries returns its attempts, as in "3 of 25", or "" if it has had none.
+func (it jobItem) Tries() string {
+	switch {
+	case it.AttemptsLeft > 0:
+		return words.Thousands(it.Attempts) + " of " + words.Thousands(it.Attempts+it.AttemptsLeft)
+	case it.Attempts > 0:
+		return words.Thousands(it.Attempts)
+	}
+	return ""
+}
+
+// Duration returns how long a run or the last attempt of a job took, or has taken so far, or "".
+func (it jobItem) Duration() string {
+	switch {
+	case it.IsRun && it.FinishedAt.IsZero():
+		return timeline.Duration(time.Since(it.SentAt))
+	case it.IsRun:
+		return timeline.Duration(it.FinishedAt.Sub(it.SentAt))
+	case it.BeganAt.IsZero():
+		return ""
+	case it.State == fleet.JobRunning:
+		return words.Short(time.Since(it.BeganAt))
+	}
+	return timeline.Duration(it.Took)
+}
+
+// Position returns where a run stands, as in "sleeping at reminder", or "".
+func (it jobItem) Position() string {
+	switch at := it.Step; {
+	case at.Step == "":
+		return ""
+	case string(at.State) == string(it.State):
+		return "at " + at.Step
+	default:
+		return string(at.State) + " at " + at.Step
+	}
+}
+
+// member is one of an input. A value that is no object has no name.
+type member struct{ Name, Value string }
+
+// Preview returns the beginning of its input.
+func (it jobItem) Preview() []member { return preview(it.Input) }
+
+func preview(data json.RawMessage) (members []member) {
+	const longName, longValue, longPreview = 40, 80, 200
+	plain := func(text string, most int) string {
+		if strings.HasPrefix(text, `"`) && json.Valid([]byte(text)) {
+			text = jsontext.Unquote(text)
+		}
+		return record.Storable(text, most)
+	}
+	object, err := store.ParseObject(string(data))
+	if len(data) == 0 {
+		return nil
+	} else if err != nil {
+		return []member{{Value: plain(string(data), longPreview)}}
+	}
+	length := 0
+	for name, value := range jsontext.Parts(object.Raw()) {
+		m := member{plain(name, longName), plain(value, longValue)}
+		members = append(members, m)
+		length += len(m.Name) + len(m.Value) + 1
+		if length > longPreview {
+			break
+		}
+	}
+	return members
+}

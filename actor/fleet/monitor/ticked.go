@@ -1,0 +1,210 @@
+package monitor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/joblist"
+	"github.com/quorate/quorate/internal/ops/selection"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
+	"github.com/quorate/quorate/store"
+)
+
+// An action goes to an id, and several jobs may have one. A tick names a single job, so a row is left out if the action
+// would reach another one too.
+
+// tick names the job or run of a row.
+type tick struct {
+	// seq is the number of a start that waits. Otherwise created is when the execution began, in milliseconds.
+	seq, created int64
+	// key is that of a failed job which can run again.
+	key string
+	id  string
+}
+
+func tickOf(row joblist.Row) tick {
+	if row.Seq > 0 {
+		return tick{seq: row.Seq, id: row.ID}
+	}
+	return tick{created: row.CreatedAt.UnixMilli(), key: row.Key, id: row.ID}
+}
+
+// String has no line breaks, which a browser would change.
+func (t tick) String() string {
+	return fmt.Sprintf("%d:%d:%s:%s", t.seq, t.created, url.QueryEscape(t.key), url.QueryEscape(t.id))
+}
+
+func parseTick(text string) (t tick, ok bool) {
+	parts := strings.Split(text, ":")
+	if len(parts) != 4 {
+		return t, false
+	}
+	var errs [4]error
+	t.seq, errs[0] = strconv.ParseInt(parts[0], 10, 64)
+	t.created, errs[1] = strconv.ParseInt(parts[1], 10, 64)
+	t.key, errs[2] = url.QueryUnescape(parts[2])
+	t.id, errs[3] = url.QueryUnescape(parts[3])
+	return t, errors.Join(errs[:]...) == nil && t.id != "" && t.seq >= 0
+}
+
+// tickedDeeds are the buttons for ticked rows. Their names are their own, so a form without a tick cannot be taken for one
+// that selects all executions.
+var tickedDeeds = []deed{
+	{"retry-jobs", "Retry", "", "To be retried", "job", false},
+	{"cancel-jobs", "Cancel", "They are asked to end, and their children too. That can take as long as a handler runs.", "Asked to end", "job", true},
+	{"delete-jobs", "Delete", "They are deleted permanently. One that waits never runs.", "Deleted", "job", true},
+}
+
+// tickedActions are what those do to an id, and what the audit log calls them.
+var tickedActions = map[string]fleet.Action{"retry-jobs": fleet.ActionMend, "cancel-jobs": fleet.ActionCancel, "delete-jobs": fleet.ActionDelete}
+
+// checkTickedForm allows the fields that name the view to return to.
+func (r *request) checkTickedForm() error {
+	known := append([]string{"do", "sure", "job", "id", "after"}, listFilters...)
+	for _, name := range slices.Sorted(maps.Keys(r.values)) {
+		if !slices.Contains(known, name) {
+			return badRequest("The field “%s” does not apply here. Nothing was changed.", name)
+		}
+	}
+	switch n := len(r.values["job"]); {
+	case n == 0:
+		return badRequest("No row was ticked. Nothing was changed.")
+	case n > pageSize:
+		return badRequest("More rows were ticked than a page has. Nothing was changed.")
+	}
+	return nil
+}
+
+// leftOut is why an action does not apply to a row.
+type leftOut string
+
+func (e leftOut) Error() string { return string(e) }
+
+func (r *request) tickedJobs(d *deed) (*target, error) {
+	t := new(target)
+	var changes []func(context.Context) error
+	var applicable []string
+	for _, text := range slices.Compact(slices.Sorted(slices.Values(r.values["job"]))) {
+		job, ok := parseTick(text)
+		if !ok {
+			return nil, badRequest("“%s” names no job. Nothing was changed.", text)
+		}
+		change, err := r.planFor(job, tickedActions[d.Do])
+		if why, isLeftOut := errors.AsType[leftOut](err); isLeftOut {
+			t.Remarks = append(t.Remarks, fmt.Sprintf("%s is left out: %s.", job.id, why))
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		changes, applicable = append(changes, change), append(applicable, text)
+		t.executions = append(t.executions, job.id)
+	}
+	t.What, t.Named, t.None = words.Number(store.Count{N: len(changes)}, "job"), t.executions, len(changes) == 0
+	if r.Get("sure") == "" && !t.None { // the answer is about no others
+		r.values["job"] = applicable
+	}
+	t.do = func(ctx context.Context, _ selection.Rate, _ func(int)) (int, error) {
+		for i, change := range changes {
+			if err := change(ctx); err != nil {
+				return i, err
+			}
+		}
+		return len(changes), nil
+	}
+	return t, nil
+}
+
+// planFor returns what does an action to one job or run, or a [leftOut].
+func (r *request) planFor(job tick, a fleet.Action) (func(context.Context) error, error) {
+	f := r.h.fleet
+	if a == fleet.ActionMend && job.key != "" {
+		return r.planMendByKey(job)
+	}
+	in, err := f.Inspect(r.Context(), job.id)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		return nil, leftOut("it is gone")
+	case errors.Is(err, store.ErrInvalidData):
+		return nil, leftOut("it cannot be read")
+	case err != nil:
+		return nil, err
+	}
+	if job.seq == 0 {
+		return r.planForStored(job, a, in)
+	}
+	i := slices.IndexFunc(in.Waiting, func(e store.InboxEntry) bool { return e.Seq == job.seq })
+	if i < 0 {
+		return nil, leftOut("it no longer waits")
+	}
+	start := &in.Waiting[i]
+	_, note := inboxrow.SplitNote(start.Error)
+	switch isRunning := !start.Parked && inboxrow.SaysRunning(note, time.Now()); {
+	case a == fleet.ActionCancel:
+		return r.planForID(job, a, in)
+	case isRunning:
+		return nil, leftOut("it is running")
+	case a == fleet.ActionDelete:
+		return func(ctx context.Context) error { return f.Discard(ctx, job.seq) }, nil
+	case !start.Parked && start.Attempts == 0:
+		return nil, leftOut("it has not failed")
+	}
+	return func(ctx context.Context) error { return f.Replay(ctx, job.seq) }, nil
+}
+
+func (r *request) planMendByKey(job tick) (func(context.Context) error, error) {
+	ended, err := hidden.Of(r.h.fleet).JobHistory(r.Context(), "", job.id, mostEarlier)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(ended, func(info fleet.JobInfo) bool { return info.Key == job.key }) {
+		return nil, leftOut("it has been retried or removed")
+	}
+	return func(ctx context.Context) error { return r.h.fleet.MendJob(ctx, job.id, job.key) }, nil
+}
+
+func (r *request) planForStored(job tick, a fleet.Action, in *fleet.Inspection) (func(context.Context) error, error) {
+	if x := in.Execution; x == nil || x.CreatedAt.UnixMilli() != job.created {
+		return nil, leftOut("its id has run again")
+	}
+	if a == fleet.ActionDelete {
+		ended, err := hidden.Of(r.h.fleet).JobHistory(r.Context(), "", job.id, 2)
+		if err != nil {
+			return nil, err
+		} else if len(ended) > 1 {
+			return nil, leftOut("the earlier jobs of its id would be deleted too")
+		}
+	}
+	return r.planForID(job, a, in)
+}
+
+// planForID is for an action that reaches all that waits at an id.
+func (r *request) planForID(job tick, a fleet.Action, in *fleet.Inspection) (func(context.Context) error, error) {
+	f := r.h.fleet
+	// The start of a run stays in the inbox until its first wait.
+	isRunUnderWay := in.Execution != nil && record.IsRun(in.Execution) && !in.Execution.Status.Finished()
+	isOtherJob := func(e store.InboxEntry) bool { return e.Event.Kind == record.StartKind && e.Seq != job.seq }
+	if !isRunUnderWay && slices.ContainsFunc(in.Waiting, isOtherJob) {
+		return nil, leftOut("this would also reach another job at its id")
+	}
+	x, err := selection.ByID(r.Context(), f, job.id)
+	if err != nil {
+		return nil, err
+	}
+	if why, err := x.Refusal(r.Context(), f, a); err != nil {
+		return nil, err
+	} else if why != nil {
+		return nil, leftOut(why.Error())
+	}
+	return func(ctx context.Context) error { return f.Do(ctx, a, x.Summary) }, nil
+}

@@ -85,10 +85,7 @@ var withOwnSQL = []string{
 }
 
 // askingForPostgres still go by the dialect, where they mean that transactions interleave. No file may join them.
-var askingForPostgres = []string{
-	"actor/fleet/fleet.go", "actor/fleet/sql.go", "actor/fleet/internal/executor/runs/latest.go",
-	"actor/fleet/internal/process/events.go", "actor/fleet/internal/worker/driver.go",
-}
+var askingForPostgres = []string{"actor/fleet/fleet.go", "actor/fleet/sql.go"}
 
 var beginsWithSQL = regexp.MustCompile(`^.\s*(SELECT |INSERT INTO |DELETE FROM |UPDATE \w+ SET |WITH \w+[( ].*AS |WHERE )`)
 

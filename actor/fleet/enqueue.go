@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/executor/invoke"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -97,7 +98,7 @@ func (m *Method[In, Out]) newEnqueuing(ctx context.Context, in In, opts []SendOp
 // nudgeAfterTx follows a send in the application's transaction. On SQLite that now holds the write lock, so the nudge
 // comes right after its end.
 func (f *Fleet) nudgeAfterTx(ctx context.Context, once string) {
-	if f.store.Sync().Engine().Traits().Dialect == engine.SQLite || once != "" && f.isNudgeDue() {
+	if !nature.Interleaves(f.store.Sync().Traits()) || once != "" && f.isNudgeDue() {
 		f.nudge(ctx)
 	}
 }

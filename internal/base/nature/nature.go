@@ -9,3 +9,10 @@ func IsEmbedded(t engine.Traits) bool { return t.Embedded || t.Name == "sqlite" 
 
 // IsReplicated is [engine.Traits.Replicated], or the name that implies it.
 func IsReplicated(t engine.Traits) bool { return t.Replicated || t.Name == "rqlite" }
+
+// Interleaves reports whether transactions write side by side, so that a row may become visible after one with a higher
+// number. Otherwise one transaction at a time holds the write lock.
+func Interleaves(t engine.Traits) bool { return t.Dialect == engine.PostgreSQL }
+
+// MayHaveStandby reports whether a read may see a commit that a failover to a synchronous standby would lose.
+func MayHaveStandby(t engine.Traits) bool { return t.Dialect == engine.PostgreSQL }

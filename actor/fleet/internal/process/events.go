@@ -11,10 +11,10 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/data/source"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // ErrIfOwn refuses the id of the settings where an execution of the application is expected.
@@ -66,14 +66,14 @@ func (p *Process) Send(ctx context.Context, at time.Time, once, definition, id, 
 
 // AskForTransaction prepares an event for the application's transaction, as the last change to it: see [record.Snapshot].
 func (p *Process) AskForTransaction(e *store.Event) {
-	if p.Store.Sync().Traits().Dialect == engine.PostgreSQL {
+	if nature.Interleaves(p.Store.Sync().Traits()) {
 		record.AskForTransaction(e)
 	}
 }
 
 // AskForSnapshot lets a request to cancel spare the events whose transactions are open when it is stored.
 func (p *Process) AskForSnapshot(cancel *store.Send) {
-	if p.Store.Sync().Traits().Dialect == engine.PostgreSQL && cancel.At.Equal(inboxrow.UrgentAt) {
+	if nature.Interleaves(p.Store.Sync().Traits()) && cancel.At.Equal(inboxrow.UrgentAt) {
 		record.AskForSnapshot(&cancel.Event)
 	}
 }

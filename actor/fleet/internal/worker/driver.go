@@ -14,9 +14,9 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 	"github.com/quorate/quorate/internal/base/bell"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/coordination"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // driver gives the scheduler's core a lock, a clock and goroutines. It decides nothing.
@@ -53,7 +53,7 @@ func (w *worker) startDriver(ctx context.Context) {
 	cfg := sched.Defaults()
 	cfg.Workers, cfg.Grace = cmp.Or(w.Concurrency, cfg.Workers), w.Grace
 	cfg.Active, cfg.Commits = max(cfg.Active, cfg.Workers), max(cfg.Commits, cfg.Workers)
-	cfg.Feed.Concurrent = w.process.Store.Sync().Traits().Dialect == engine.PostgreSQL
+	cfg.Feed.Concurrent = nature.Interleaves(w.process.Store.Sync().Traits())
 	var definitions []sched.Definition
 	var limited []string
 	limits := make(map[permit.Limit]*permit.Limit)

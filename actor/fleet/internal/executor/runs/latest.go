@@ -6,17 +6,17 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/internal/base/replicated"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/store"
-	"github.com/quorate/quorate/store/engine"
 )
 
 // IfReplicated returns x once a failover to a synchronous standby would keep it, or nil if it has changed.
 func IfReplicated(ctx context.Context, p *process.Process, x *store.Execution) (*store.Execution, error) {
 	s := p.Store.Sync()
-	if s.Traits().Dialect != engine.PostgreSQL {
+	if !nature.MayHaveStandby(s.Traits()) {
 		return x, nil
 	}
 	kept, err := s.Load(replicated.Require(ctx), x.ID)

@@ -193,9 +193,9 @@ var triggersPostgres = []object{
 func schemaOf(d engine.Dialect) []object {
 	tables, indexes := objectsFor(d, tableObjects), objectsFor(d, indexObjects)
 	if d == engine.PostgreSQL {
-		return slices.Concat(tables, triggersPostgres, indexes, searchIndexes(d), jobObjects(d))
+		return slices.Concat(tables, triggersPostgres, indexes, searchIndexes(d), jobObjects(d), []object{versionMark})
 	}
-	return slices.Concat(tables, indexes, triggersSQLite, searchIndexes(d), jobObjects(d))
+	return slices.Concat(tables, indexes, triggersSQLite, searchIndexes(d), jobObjects(d), []object{versionMark})
 }
 
 func objectsFor(d engine.Dialect, all []inDialects) (objects []object) {
@@ -243,22 +243,32 @@ const (
 func (s *Store) ensureSchema(ctx context.Context) error {
 	const passes = 8
 	tried, defined, repair := false, false, false
+	var marked int64
 	pause := retry.Pauses()
 	for pass := 1; ; pass++ {
 		found, err := s.readCatalog(ctx)
 		if err != nil {
 			return fmt.Errorf("read schema: %w", err)
 		}
+		if pass == 1 { // later the mark may be this process's own, and says nothing of the rows
+			marked = found.markedVersion()
+		}
+		isUnrecorded := found.version == 0
+		if isUnrecorded {
+			found.version = marked
+		}
 		older := found.version < schemaVersion
 		s.searches = found.searches()
 		s.citus = found.citus
-		repair = repair || found.needsRepair()
+		repair = repair || isUnrecorded || found.needsRepair()
 		ddl := s.changes(found, older && !defined)
 		switch {
 		case found.version > schemaVersion:
 			return fmt.Errorf("%w: version %d was made by a newer release, this one knows up to %d", ErrSchema, found.version, schemaVersion)
 		case found.has["quorate_copy"]:
 			return fmt.Errorf(`%w: a copy into this database is unfinished: run "quorate copy" again`, ErrSchema)
+		case s.mustExist && found.version == 0 && found.has["quorate_schema"]:
+			return fmt.Errorf("%w: the tables have no version, as in a dump of an earlier release's schema: %s", ErrSchema, migrateHint)
 		case s.mustExist && found.version == 0 && s.traits.Dialect == engine.PostgreSQL:
 			// PostgreSQL hides the tables of a schema that is off the path, or that the role may not use.
 			return fmt.Errorf("%w: the database has no executions of Quorate; if they have a schema of their own, put it on the search_path and grant USAGE on it;"+
@@ -269,7 +279,7 @@ func (s *Store) ensureSchema(ctx context.Context) error {
 			return fmt.Errorf("%w: an earlier version made it, and this one has not worked on it yet: %s", ErrSchema, migrateHint)
 		case s.mustExist && found.has[movedFunctions]:
 			return fmt.Errorf("%w: %s", errMoved, migrateHint)
-		case s.mustExist, len(ddl) == 0 && !tried && !found.has[upgradeMarker]:
+		case s.mustExist, len(ddl) == 0 && !tried && !isUnrecorded && !found.has[upgradeMarker]:
 			return nil
 		case len(ddl) == 0:
 			if err := s.recordVersion(ctx, found, repair); err != nil || !found.has[upgradeMarker] {

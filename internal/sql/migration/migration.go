@@ -32,7 +32,8 @@ const Hint = `run "quorate migrate" as a user who may change the tables`
 // Component is a set of tables with a version.
 type Component struct {
 	Name string
-	// Version must grow with the first change to DDL after a release.
+	// Version must grow with the first change to DDL after a release. Where the record is missing, only columns and
+	// indexes tell versions apart: see shape.go.
 	Version int
 	// DDL creates the tables. Its statements are idempotent, and in SQL that SQLite and
 	// PostgreSQL both take, with the types TEXT and BIGINT.
@@ -54,14 +55,14 @@ var All = []Component{Coordination, Workspace, Rules}
 // The error is [engine.ErrSchema] if a newer release made the tables, or if they need a change
 // that the user may not make; others are the engine's.
 func (c Component) Run(ctx context.Context, eng engine.Engine) error {
-	current, err := c.isCurrent(ctx, eng)
-	if err != nil || current {
+	found, err := c.standing(ctx, eng)
+	if err != nil || found == recorded {
 		return err
 	}
 	for pause := retry.Pauses(); ; {
-		err := c.apply(ctx, eng)
+		err := c.apply(ctx, eng, found)
 		switch {
-		case err == nil:
+		case err == nil, found == recognised && errors.Is(err, engine.ErrUnauthorized):
 			return nil
 		case errors.Is(err, engine.ErrUnauthorized):
 			return fmt.Errorf("%w: the tables of %s are missing or out of date: %s: %w", engine.ErrSchema, c.Name, Hint, err)
@@ -75,27 +76,50 @@ func (c Component) Run(ctx context.Context, eng engine.Engine) error {
 
 // Check is [Component.Run] for a process that is to change no table. Where that would, it returns [engine.ErrSchema].
 func (c Component) Check(ctx context.Context, eng engine.Engine) error {
-	current, err := c.isCurrent(ctx, eng)
-	if err != nil || current {
+	found, err := c.standing(ctx, eng)
+	if err != nil || found == recorded || found == recognised {
 		return err
 	}
 	return fmt.Errorf("%w: the tables of %s are missing or out of date: %s", engine.ErrSchema, c.Name, Hint)
 }
 
-// isCurrent reports whether all tables are there, in this version. A newer version is an error.
-func (c Component) isCurrent(ctx context.Context, eng engine.Engine) (bool, error) {
+// standing is how the tables of a component compare with its version.
+type standing int
+
+const (
+	outdated     standing = iota // some are missing, or an older version is on record
+	recorded                     // all are there, and this version is on record
+	recognised                   // no version is, and they have the shape of this one
+	unrecognised                 // no version is, and they have another shape
+)
+
+// standing fails if a newer version is on record.
+func (c Component) standing(ctx context.Context, eng engine.Engine) (standing, error) {
 	at, complete, err := look(ctx, eng, c.Name, c.DDL)
 	switch {
 	case err != nil:
-		return false, fmt.Errorf("read the schema of %s: %w", c.Name, err)
+		return outdated, fmt.Errorf("read the schema of %s: %w", c.Name, err)
 	case at > c.Version:
-		return false, fmt.Errorf("%w: the tables of %s have version %d, made by a newer release; this one knows up to %d", engine.ErrSchema, c.Name, at, c.Version)
+		return outdated, fmt.Errorf("%w: the tables of %s have version %d, made by a newer release; this one knows up to %d", engine.ErrSchema, c.Name, at, c.Version)
+	case complete && at == c.Version:
+		return recorded, nil
+	case !complete || at > 0:
+		return outdated, nil
 	}
-	return at == c.Version && complete, nil
+	switch err := c.checkShape(ctx, eng); {
+	case errors.Is(err, errOtherShape):
+		return unrecognised, nil
+	case err != nil:
+		return outdated, fmt.Errorf("read the schema of %s: %w", c.Name, err)
+	}
+	return recognised, nil
 }
 
 // apply records the version last, so that the next process finishes an interrupted upgrade.
-func (c Component) apply(ctx context.Context, eng engine.Engine) error {
+func (c Component) apply(ctx context.Context, eng engine.Engine, found standing) error {
+	if found == recognised {
+		return c.record(ctx, eng)
+	}
 	ddl, err := skipTablesOnPath(ctx, eng, append([]string{ddlMigrations}, c.DDL...))
 	if err != nil {
 		return err
@@ -108,7 +132,16 @@ func (c Component) apply(ctx context.Context, eng engine.Engine) error {
 			return err
 		}
 	}
-	_, err = eng.Exec(ctx, []engine.Statement{statement(sqlRecord, engine.Text(c.Name), engine.Int(int64(c.Version)))})
+	if found == unrecognised {
+		if err := c.checkShape(ctx, eng); err != nil {
+			return err
+		}
+	}
+	return c.record(ctx, eng)
+}
+
+func (c Component) record(ctx context.Context, eng engine.Engine) error {
+	_, err := eng.Exec(ctx, []engine.Statement{statement(sqlRecord, engine.Text(c.Name), engine.Int(int64(c.Version)))})
 	return err
 }
 

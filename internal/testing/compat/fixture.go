@@ -98,11 +98,23 @@ func (db Database) scriptPostgres(ctx context.Context, sql string) error {
 // what a crash would leave.
 func (db Database) RecordFixture(t testing.TB, name string) {
 	t.Helper()
-	dump := db.dumpSQLite
+	var dump string
 	if db.Engine == Postgres {
-		dump = db.dumpPostgres
+		dump = db.dumpPostgres(t)
+	} else {
+		dump = db.dumpSQLite(t)
 	}
-	Record(t, name+"."+db.Engine+".sql", time.Now().UTC().Format(writtenLayout)+"\n"+strings.TrimSpace(dump(t))+"\n")
+	Record(t, name+"."+db.Engine+".sql", time.Now().UTC().Format(writtenLayout)+"\n"+strings.TrimSpace(dump)+"\n")
+}
+
+// SchemaOnly returns what pg_dump --schema-only or SQLite's .schema gives.
+func (db Database) SchemaOnly(t testing.TB) Fixture {
+	written := time.Now().UTC().Format(writtenLayout) + "\n"
+	if db.Engine == Postgres {
+		return Fixture{Engine: db.Engine, SQL: written + db.dumpPostgres(t, "--schema-only")}
+	}
+	schema := Texts(t, db.Open(t), `SELECT sql FROM sqlite_master WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite%' ORDER BY rowid`)
+	return Fixture{Engine: db.Engine, SQL: written + strings.Join(schema, separator) + separator}
 }
 
 func (db Database) dumpSQLite(t testing.TB) string {
@@ -125,7 +137,7 @@ func (db Database) dumpSQLite(t testing.TB) string {
 var dumpSettings = regexp.MustCompile(`(?m)^((--|\\|SET |CREATE SCHEMA |SELECT pg_catalog.set_config).*\n+)+`)
 
 // dumpPostgres returns the output of pg_dump, made independent of the schema's name.
-func (db Database) dumpPostgres(t testing.TB) string {
+func (db Database) dumpPostgres(t testing.TB, flags ...string) string {
 	u, err := url.Parse(db.Address)
 	check(t, err)
 	query := u.Query()
@@ -134,7 +146,8 @@ func (db Database) dumpPostgres(t testing.TB) string {
 	u.RawQuery = query.Encode()
 	program, err := pgcluster.Program("pg_dump")
 	check(t, err)
-	out, err := exec.CommandContext(t.Context(), program, "--no-owner", "--rows-per-insert=100", "--schema", schema, u.String()).Output()
+	args := append(flags, "--no-owner", "--rows-per-insert=100", "--schema", schema, u.String())
+	out, err := exec.CommandContext(t.Context(), program, args...).Output()
 	check(t, err)
 	return strings.ReplaceAll(dumpSettings.ReplaceAllString(string(out), ""), schema, schemaPlaceholder)
 }

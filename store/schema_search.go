@@ -20,11 +20,13 @@ import (
 // it is a start or has a priority. Building one reads the whole inbox, so an upgrade does that only if the inbox is small, and otherwise
 // leaves it to [Migrate].
 const (
-	indexAside   = "quorate_inbox_aside"
-	indexTicks   = "quorate_inbox_ticks"
-	indexStarts  = "quorate_inbox_starts"
-	indexTouched = "quorate_inbox_touched"
-	indexTried   = "quorate_inbox_tried"
+	indexAside      = "quorate_inbox_aside"
+	indexTicks      = "quorate_inbox_ticks"
+	indexStarts     = "quorate_inbox_starts"
+	indexTouched    = "quorate_inbox_touched"
+	indexTried      = "quorate_inbox_tried"
+	indexDelayed    = "quorate_inbox_delayed"
+	indexParkedJobs = "quorate_inbox_parked_jobs"
 	// indexPriority serves workers. Without it, a job that was sent with a priority waits until it has been read.
 	indexPriority = "quorate_inbox_priority"
 
@@ -38,6 +40,8 @@ func searchIndexes(d engine.Dialect) []object {
 		{indexStarts, `CREATE INDEX IF NOT EXISTS ` + indexStarts + ` ON quorate_inbox(execution_id) WHERE ` + jobrows.Starts(d)},
 		{indexTouched, `CREATE INDEX IF NOT EXISTS ` + indexTouched + ` ON quorate_inbox(definition_id,` + jobrows.Stage(d) + `,seq) WHERE ` + jobrows.Touched},
 		{indexTried, `CREATE INDEX IF NOT EXISTS ` + indexTried + ` ON quorate_inbox(execution_id) WHERE ` + isTried},
+		{indexDelayed, `CREATE INDEX IF NOT EXISTS ` + indexDelayed + ` ON quorate_inbox(definition_id,due) WHERE ` + jobrows.Delayed},
+		{indexParkedJobs, `CREATE INDEX IF NOT EXISTS ` + indexParkedJobs + ` ON quorate_inbox(definition_id,execution_id) WHERE ` + jobrows.ParkedOfDefinition},
 		{indexPriority, `CREATE INDEX IF NOT EXISTS ` + indexPriority + ` ON quorate_inbox(definition_id,` + inboxrow.SQLPriority(d) + `,` + inboxrow.SQLNotBefore + `,seq)` +
 			` WHERE ` + inboxrow.SQLPrioritized(d)},
 	}
@@ -46,11 +50,13 @@ func searchIndexes(d engine.Dialect) []object {
 // CanSearchPriorities reports whether the inbox has the indexes by which jobs with a priority pass a backlog.
 func (b bridge) CanSearchPriorities() bool { return b.s.searches.priorities && b.s.searches.jobs }
 
-// isTried selects the events that hold up the others of their execution until their next attempt has ended.
-const isTried = `retry_at>0 AND parked=0`
+// CanSearchByDefinition reports whether it has those by which a definition's delayed and parked jobs are found beside others'.
+func (b bridge) CanSearchByDefinition() bool { return b.s.searches.byDefinition }
+
+const isTried = jobrows.Tried
 
 func isSearchIndex(o object) bool {
-	return slices.Contains([]string{indexAside, indexTicks, indexStarts, indexTouched, indexTried, indexPriority}, o.name)
+	return slices.Contains([]string{indexAside, indexTicks, indexStarts, indexTouched, indexTried, indexDelayed, indexParkedJobs, indexPriority}, o.name)
 }
 
 // searches tells what the indexes that are there can find.
@@ -58,16 +64,17 @@ type searches struct {
 	lists bool // queued executions and schedules, behind any number of timers
 	jobs  bool // jobs by id and by state, and the events that wait for another attempt
 
-	priorities bool // the events that were sent with one
+	byDefinition bool // the delayed and the parked events of one definition
+	priorities   bool // the events that were sent with one
 }
 
-func (s searches) areComplete() bool { return s.lists && s.jobs && s.priorities }
+func (s searches) areComplete() bool { return s.lists && s.jobs && s.byDefinition && s.priorities }
 
 // consequence tells an operator what the missing ones mean.
 func (s searches) consequence() string {
 	const noPassing = "a job with a priority does not pass a backlog that has not been read"
 	if s.lists && s.jobs {
-		return noPassing
+		return "counts of queued jobs may be too low, and " + noPassing
 	}
 	return "lists are slow, jobs are not counted, and " + noPassing
 }
@@ -86,7 +93,8 @@ func (c catalog) searches() searches {
 		lists: c.hasValid(indexAside) && c.hasValid(indexTicks),
 		jobs:  c.hasValid(indexStarts) && c.hasValid(indexTouched) && c.hasValid(indexTried),
 
-		priorities: c.hasValid(indexPriority),
+		byDefinition: c.hasValid(indexDelayed) && c.hasValid(indexParkedJobs),
+		priorities:   c.hasValid(indexPriority),
 	}
 }
 

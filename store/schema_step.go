@@ -40,6 +40,9 @@ var stepDown = &migration.Step{To: 7, Ready: migration.AwaitWorkers, SQL: func(t
 	}
 	ddl = append(ddl, dropHistory(traits.Dialect)...)
 	return append(ddl,
+		`DROP INDEX IF EXISTS `+versionMark.name,
+		`DROP INDEX IF EXISTS `+indexDelayed,
+		`DROP INDEX IF EXISTS `+indexParkedJobs,
 		`DROP INDEX IF EXISTS `+indexPriority,
 		`ALTER TABLE quorate_inbox DROP COLUMN was_due`,
 	)

@@ -39,7 +39,7 @@ func (f *Fleet) countJobs(ctx context.Context, all []Status, announced map[strin
 			ended = append(ended, store.ListQuery{DefinitionID: name, Status: []store.Status{status}})
 		}
 	}
-	open, err := jobrows.CountOpen(ctx, s, names)
+	open, err := jobrows.CountOpen(ctx, s, names, hidden.Of(s).CanSearchByDefinition())
 	if err != nil {
 		return fmt.Errorf("count jobs: %w", err)
 	}

@@ -36,7 +36,7 @@ func (s State) IsOpen() bool {
 	return s == Scheduled || s == Queued || s == Running || s == Retrying || s == Parked
 }
 
-// The conditions of three indexes of the inbox. A query has to repeat one to the letter.
+// The conditions of indexes of the inbox. A query has to repeat one to the letter.
 
 // Starts is the condition of the index by id, which has all starts. Another event is in it only if it has that word too.
 func Starts(d engine.Dialect) string {
@@ -53,6 +53,14 @@ const Tried = `retry_at>0 AND parked=0`
 
 // isParked implies the condition of no index that has the parked events of all definitions.
 const isParked = `parked+0>0`
+
+// ParkedOfDefinition is the condition of the index by definition and id that serves the view. A database can prove its
+// second half only for a query that names a definition, and so never goes through all of it for an id.
+const ParkedOfDefinition = isParked + ` AND definition_id IS NOT NULL`
+
+// Delayed is the condition of the index by definition and due time. It has the events that were sent for later, are
+// urgent or are delegated, without timers and parked ones. It is written so that no other query implies it.
+const Delayed = `name IS NULL AND due*(1-parked)>0`
 
 // The values of [Stage]. An index cannot depend on the time, so they tell only which states a row may have.
 const (

@@ -21,8 +21,10 @@ type Count struct {
 // Counts are the open jobs of a definition by state.
 type Counts map[State]Count
 
-// CountOpen counts the open jobs of some definitions in one request. They must be definitions of jobs.
-func CountOpen(ctx context.Context, s query.Store, definitions []string) ([]Counts, error) {
+// CountOpen counts the open jobs of some definitions in one request. They must be definitions of jobs. hasDelayed tells
+// that the inbox has the index of [Delayed].
+func CountOpen(ctx context.Context, s query.Store, definitions []string, hasDelayed bool) ([]Counts, error) {
+	sources := sourcesOfCounts(hasDelayed)
 	var stmts []engine.Statement
 	for _, name := range definitions {
 		for _, from := range sources {

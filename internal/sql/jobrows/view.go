@@ -42,10 +42,10 @@ type part struct {
 }
 
 // inParts returns a table under the same name, with the columns state and is_in beside some of its own.
-func inParts(table, name, columns string, parts []part) string {
+func inParts(d engine.Dialect, table, name, columns string, parts []part) string {
 	var selects []string
 	for _, p := range parts {
-		selects = append(selects, `SELECT `+columns+`,CAST('`+string(p.state)+`' AS TEXT) AS state,`+p.condition+` AS is_in FROM `+table+` `+name)
+		selects = append(selects, `SELECT `+columns+`,`+collated(d, `CAST('`+string(p.state)+`' AS TEXT)`)+` AS state,`+p.condition+` AS is_in FROM `+table+` `+name)
 	}
 	return `(` + strings.Join(selects, ` UNION ALL `) + `) ` + name
 }
@@ -74,7 +74,7 @@ func waitingRows(d engine.Dialect, state string) string {
 		sentAt(d) + ` AS sent_at,` +
 		`CASE WHEN q.state IN ('` + string(Scheduled) + `','` + string(Retrying) + `') THEN ` + timeOf(d, next, "1e3") + ` END AS next_attempt_at,` +
 		nullOf(d, "timestamptz") + ` AS finished_at,` +
-		`q.is_in AND ` + isOpenStart(d) + ` AS is_shown FROM ` + inParts("quorate_inbox", "q", columns, parts)
+		`q.is_in AND ` + isOpenStart(d) + ` AS is_shown FROM ` + inParts(d, "quorate_inbox", "q", columns, parts)
 }
 
 // collated gives a column of the view the collation of Quorate's tables. A table of executions that others made may have
@@ -132,7 +132,7 @@ func storedRows(d engine.Dialect, state string) string {
 		nullOf(d, "bigint") + `,` + sent + `,` + nullOf(d, "timestamptz") + `,` +
 		`CASE WHEN ` + facts.SQLIsFinished("e") + ` THEN ` + timeOf(d, `nullif(e.quorate_moved,0)`, "1e6") + ` END,` +
 		`e.is_in AND CASE WHEN ` + facts.SQLIsFinished("e") + ` THEN (` + facts.SQLMayBeJob(d, "e") + ` OR ` + isRun + `) AND NOT ` + hasSuccessor(d) +
-		` ELSE ` + isRun + ` END FROM ` + inParts("executions", "e", columns, storedParts(d, state))
+		` ELSE ` + isRun + ` END FROM ` + inParts(d, "executions", "e", columns, storedParts(d, state))
 }
 
 // hasSuccessor tells that a later job waits at the id of a finished execution e. Whoever asks for that id must not take

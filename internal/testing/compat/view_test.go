@@ -40,7 +40,7 @@ func TestAJoinWithTheViewReadsOnlyItsOwnJobs(t *testing.T) {
 				plan.WriteString(row.Text(len(row)-1) + "\n")
 			}
 			if scan := readsAll.FindString(plan.String()); scan != "" || plan.Len() == 0 {
-				t.Errorf("the plan has %.200q", scan)
+				t.Errorf("the plan has %.200q:\n%s", scan, &plan)
 			}
 		})
 	}

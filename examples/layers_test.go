@@ -85,7 +85,7 @@ var withOwnSQL = []string{
 }
 
 // askingForPostgres still go by the dialect, where they mean that transactions interleave. No file may join them.
-var askingForPostgres = []string{"actor/fleet/fleet.go", "actor/fleet/sql.go"}
+var askingForPostgres = []string{"actor/fleet/fleet.go"}
 
 var beginsWithSQL = regexp.MustCompile(`^.\s*(SELECT |INSERT INTO |DELETE FROM |UPDATE \w+ SET |WITH \w+[( ].*AS |WHERE )`)
 

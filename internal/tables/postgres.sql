@@ -203,6 +203,9 @@ CREATE INDEX IF NOT EXISTS quorate_history_parent ON quorate_history(parent) WHE
 CREATE INDEX IF NOT EXISTS quorate_inbox_aside ON quorate_inbox(definition_id,seq) WHERE name IS NULL AND due+parked>0;
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_delayed ON quorate_inbox(definition_id,due) WHERE name IS NULL AND due*(1-parked)>0;
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_due ON quorate_inbox(due,seq) WHERE due>0 AND parked=0;
 
 -- schema
@@ -213,6 +216,10 @@ CREATE INDEX IF NOT EXISTS quorate_inbox_now ON quorate_inbox(definition_id,seq)
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_parked ON quorate_inbox(seq) WHERE parked=1;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_parked_jobs ON quorate_inbox(definition_id,execution_id)
+WHERE parked+0>0 AND definition_id IS NOT NULL;
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(
@@ -249,6 +256,9 @@ CREATE INDEX IF NOT EXISTS quorate_processed_at ON processed_events(quorate_at);
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_replies_expires ON quorate_replies(expires);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_schema_v8 ON quorate_schema(version);
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_streams_parent ON quorate_streams(parent,execution_id) WHERE parent IS NOT NULL;
@@ -528,11 +538,11 @@ FROM (
       ) AS is_shown
   FROM (
     SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('parked' AS TEXT) AS state,parked+0>0 AS is_in
+      max_attempts,CAST('parked' AS TEXT) COLLATE "C" AS state,parked+0>0 AS is_in
     FROM quorate_inbox q
     UNION ALL
     SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('scheduled' AS TEXT) AS state,
+      max_attempts,CAST('scheduled' AS TEXT) COLLATE "C" AS state,
       CASE
         WHEN q.parked=1 THEN 'parked'
         WHEN (
@@ -559,7 +569,7 @@ FROM (
     FROM quorate_inbox q
     UNION ALL
     SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('queued' AS TEXT) AS state,
+      max_attempts,CAST('queued' AS TEXT) COLLATE "C" AS state,
       CASE
         WHEN q.parked=1 THEN 'parked'
         WHEN (
@@ -586,7 +596,7 @@ FROM (
     FROM quorate_inbox q
     UNION ALL
     SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('running' AS TEXT) AS state,
+      max_attempts,CAST('running' AS TEXT) COLLATE "C" AS state,
       CASE
         WHEN q.parked=1 THEN 'parked'
         WHEN (
@@ -613,7 +623,7 @@ FROM (
     FROM quorate_inbox q
     UNION ALL
     SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('retrying' AS TEXT) AS state,
+      max_attempts,CAST('retrying' AS TEXT) COLLATE "C" AS state,
       CASE
         WHEN q.parked=1 THEN 'parked'
         WHEN (
@@ -868,19 +878,19 @@ FROM (
         END
       END
   FROM (
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('done' AS TEXT) AS state,
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('done' AS TEXT) COLLATE "C" AS state,
       e.quorate_list IN ('DONE','DONE+') AS is_in
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('failed' AS TEXT) AS state,
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('failed' AS TEXT) COLLATE "C" AS state,
       e.quorate_list IN ('FAILED','FAILED+') AS is_in
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('cancelled' AS TEXT) AS state,
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('cancelled' AS TEXT) COLLATE "C" AS state,
       e.quorate_list IN ('CANCELLED','CANCELLED+') AS is_in
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('parked' AS TEXT) AS state,
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('parked' AS TEXT) COLLATE "C" AS state,
       e.quorate_list IN ('SUSPENDED','SUSPENDED+')
         AND CASE
           WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
@@ -889,7 +899,7 @@ FROM (
         END AS is_in
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('suspended' AS TEXT) AS state,
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('suspended' AS TEXT) COLLATE "C" AS state,
       e.quorate_list IN ('SUSPENDED','SUSPENDED+')
         AND NOT CASE
           WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
@@ -898,7 +908,7 @@ FROM (
         END AS is_in
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('retrying' AS TEXT) AS state,
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('retrying' AS TEXT) COLLATE "C" AS state,
       e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
         AND (
           coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
@@ -962,7 +972,7 @@ FROM (
         ) AS is_in
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('running' AS TEXT) AS state,
+    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('running' AS TEXT) COLLATE "C" AS state,
       e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
         AND NOT (
           coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
@@ -3344,69 +3354,6 @@ SELECT r.state AS state,count(*) AS n
 FROM (
   SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
     CASE
-      WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL AND q.definition_id=substr(?5,2))
-        THEN NULL
-      WHEN (q.due IN (1,2) OR q.parked=1)
-        AND NOT CASE
-          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-          ELSE false
-        END
-        THEN NULL
-      WHEN NOT coalesce(
-        (
-          SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-              THEN q.seq<=CAST(
-                substring(
-                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                ) AS bigint
-              )
-                AND NOT (
-                  q.exhausted_after>0
-                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                    AND CASE
-                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                      ELSE false
-                    END
-                )
-          END
-          FROM executions w
-          WHERE w.id=q.execution_id
-        ),
-          false
-      )
-        THEN CASE
-          WHEN q.parked=1 THEN 'parked'
-          WHEN (
-            CASE
-              WHEN strpos(q.error,'running since ')>0
-                THEN substring(
-                  q.error
-                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                )
-            END IS NOT NULL
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-          )
-            THEN 'running'
-          WHEN q.attempts>0 THEN 'retrying'
-          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-          ELSE 'queued'
-        END
-    END AS state
-  FROM quorate_inbox q
-  WHERE due>0 AND parked=0 AND due<=?1 AND (due,seq)<(?4,?3)
-  ORDER BY q.due DESC,q.seq DESC
-  LIMIT 1001
-) r
-GROUP BY r.state;
-
--- count jobs
-SELECT r.state AS state,count(*) AS n
-FROM (
-  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-    CASE
       WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
@@ -3460,6 +3407,68 @@ FROM (
   FROM quorate_inbox q
   WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
   ORDER BY definition_id DESC,q.seq DESC
+  LIMIT 1001
+) r
+GROUP BY r.state;
+
+-- count jobs
+SELECT r.state AS state,count(*) AS n
+FROM (
+  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+    CASE
+      WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+      WHEN (q.due IN (1,2) OR q.parked=1)
+        AND NOT CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+        THEN NULL
+      WHEN NOT coalesce(
+        (
+          SELECT CASE
+            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN q.seq<=CAST(
+                substring(
+                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                ) AS bigint
+              )
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                      ELSE false
+                    END
+                )
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+        THEN CASE
+          WHEN q.parked=1 THEN 'parked'
+          WHEN (
+            CASE
+              WHEN strpos(q.error,'running since ')>0
+                THEN substring(
+                  q.error
+                  FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
+            THEN 'running'
+          WHEN q.attempts>0 THEN 'retrying'
+          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+          ELSE 'queued'
+        END
+    END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+  ORDER BY q.definition_id DESC,q.due DESC
   LIMIT 1001
 ) r
 GROUP BY r.state;

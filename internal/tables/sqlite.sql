@@ -35,6 +35,9 @@ CREATE INDEX IF NOT EXISTS quorate_history_parent ON quorate_history(parent) WHE
 CREATE INDEX IF NOT EXISTS quorate_inbox_aside ON quorate_inbox(definition_id,seq) WHERE name IS NULL AND due+parked>0;
 
 -- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_delayed ON quorate_inbox(definition_id,due) WHERE name IS NULL AND due*(1-parked)>0;
+
+-- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_due ON quorate_inbox(due,seq) WHERE due>0 AND parked=0;
 
 -- schema
@@ -45,6 +48,10 @@ CREATE INDEX IF NOT EXISTS quorate_inbox_now ON quorate_inbox(definition_id,seq)
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_parked ON quorate_inbox(seq) WHERE parked=1;
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_inbox_parked_jobs ON quorate_inbox(definition_id,execution_id)
+WHERE parked+0>0 AND definition_id IS NOT NULL;
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(
@@ -78,6 +85,9 @@ CREATE INDEX IF NOT EXISTS quorate_processed_at ON processed_events(quorate_at);
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_replies_expires ON quorate_replies(expires);
+
+-- schema
+CREATE INDEX IF NOT EXISTS quorate_schema_v8 ON quorate_schema(version);
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_streams_parent ON quorate_streams(parent,execution_id) WHERE parent IS NOT NULL;
@@ -3030,75 +3040,6 @@ SELECT r.state AS state,count(*) AS n
 FROM (
   SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
     CASE
-      WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL AND q.definition_id=substr(?5,2))
-        THEN NULL
-      WHEN (q.due IN (1,2) OR q.parked=1)
-        AND NOT CASE
-          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-            THEN coalesce(
-              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-            )
-          ELSE false
-        END
-        THEN NULL
-      WHEN NOT coalesce(
-        (
-          SELECT CASE
-            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-              THEN q.seq<=CASE
-                WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-              END
-                AND NOT (
-                  q.exhausted_after>0
-                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                    AND CASE
-                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                        THEN CASE
-                          WHEN json_valid(CAST(w.data AS TEXT))
-                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                        END IS NOT NULL
-                      ELSE false
-                    END
-                )
-          END
-          FROM executions w
-          WHERE w.id=q.execution_id
-        ),
-          false
-      )
-        THEN CASE
-          WHEN q.parked=1 THEN 'parked'
-          WHEN (
-            CASE
-              WHEN instr(q.error,'running since ')>0
-                THEN (
-                  SELECT l
-                  FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                  WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                    AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                )
-            END IS NOT NULL
-              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-          )
-            THEN 'running'
-          WHEN q.attempts>0 THEN 'retrying'
-          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-          ELSE 'queued'
-        END
-    END AS state
-  FROM quorate_inbox q
-  WHERE due>0 AND parked=0 AND due<=?1 AND (due,seq)<(?4,?3)
-  ORDER BY q.due DESC,q.seq DESC
-  LIMIT 1001
-) r
-GROUP BY r.state;
-
--- count jobs
-SELECT r.state AS state,count(*) AS n
-FROM (
-  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-    CASE
       WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL) THEN NULL
       WHEN (q.due IN (1,2) OR q.parked=1)
         AND NOT CASE
@@ -3158,6 +3099,74 @@ FROM (
   FROM quorate_inbox q
   WHERE due=0 AND parked=0 AND definition_id=substr(?4,2) AND seq<?3
   ORDER BY q.definition_id DESC,q.seq DESC
+  LIMIT 1001
+) r
+GROUP BY r.state;
+
+-- count jobs
+SELECT r.state AS state,count(*) AS n
+FROM (
+  SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+    CASE
+      WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+      WHEN (q.due IN (1,2) OR q.parked=1)
+        AND NOT CASE
+          WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+          WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+            THEN coalesce(
+              CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+            )
+          ELSE false
+        END
+        THEN NULL
+      WHEN NOT coalesce(
+        (
+          SELECT CASE
+            WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+              THEN q.seq<=CASE
+                WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+              END
+                AND NOT (
+                  q.exhausted_after>0
+                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                    AND CASE
+                      WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(w.data AS TEXT))
+                            THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                )
+          END
+          FROM executions w
+          WHERE w.id=q.execution_id
+        ),
+          false
+      )
+        THEN CASE
+          WHEN q.parked=1 THEN 'parked'
+          WHEN (
+            CASE
+              WHEN instr(q.error,'running since ')>0
+                THEN (
+                  SELECT l
+                  FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                  WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                    AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                )
+            END IS NOT NULL
+              AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+          )
+            THEN 'running'
+          WHEN q.attempts>0 THEN 'retrying'
+          WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+          ELSE 'queued'
+        END
+    END AS state
+  FROM quorate_inbox q
+  WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+  ORDER BY q.definition_id DESC,q.due DESC
   LIMIT 1001
 ) r
 GROUP BY r.state;

@@ -15,11 +15,11 @@ git archive "$commit" | tar -x -C "$work/tree"
 for round in $(seq "${ROUNDS:-3}"); do
 	for side in release current; do
 		echo "round $round: $side" >&2
-		"$work/$side" -rounds 1 -only '^(far-)?jobs \S+ quorate$' "$@" >"$work/report"
+		"$work/$side" -rounds 1 -only '^(far-)?jobs \S+ quorate(@20ms)?$' "$@" >"$work/report"
 		awk -v side="$side" '
 			/^## Load: / { load = $3 }
 			/^\| engine / { print load " | " $0 " side |" }
-			/^\|.* quorate / { gsub(/ ±0%/, ""); print load " | " $0 " " side " |" }
+			/^\|.* quorate[ @]/ { gsub(/ ±0%/, ""); print load " | " $0 " " side " |" }
 		' "$work/report" >>"$work/rows"
 	done
 done

@@ -105,7 +105,7 @@
 // mode, such as PgBouncer, is no obstacle. It is recognised because it refuses or ignores
 // the settings above; use [WithUnpreparedStatements] for one that passes them on. Statements
 // are then sent unprepared, and each transaction sets the connection string's search_path and
-// timeouts for itself. See docs/postgres.md, also for standbys and roles.
+// timeouts, and the planner's settings, for itself. See docs/postgres.md, also for standbys and roles.
 //
 // # Keys of the connection string
 //

@@ -180,7 +180,9 @@ type isolation struct {
 	several  bool // the request has more than one commit
 	form     form
 	// local are the settings with which each commit begins, beside those of the session.
-	local      map[string]string
+	local map[string]string
+	// off are the planner's settings that the engine has turned off for the transaction alone.
+	off        []string
 	deferrable *deferrable
 }
 
@@ -200,6 +202,7 @@ func (e *Engine) newIsolation(c *conn, l limits, several, mayReset bool) (_ *iso
 	}
 	given := e.pool.servers[0].local
 	e.addLoginSettings(iso.local)
+	iso.off = e.plannerOffPerTransaction()
 	iso.local["lock_timeout"] = cmp.Or(given["lock_timeout"], "0")
 	if l.lock > 0 {
 		iso.local["lock_timeout"] = millis(l.lock)
@@ -295,6 +298,9 @@ func (iso *isolation) resume() engine.Statement {
 	sql := "SELECT pg_catalog.set_config('lock_timeout',?,true)" // commits that notify take turns at a lock
 	for _, name := range iso.session.off {
 		sql += ",pg_catalog.set_config('" + name + "','off',false)"
+	}
+	for _, name := range iso.off {
+		sql += ",pg_catalog.set_config('" + name + "','off',true)"
 	}
 	return boundary(sql, engine.Text(lockTimeout()))
 }

@@ -79,7 +79,24 @@ func (e *Engine) readSettings() []engine.Statement {
 	if !e.unprepared.Load() {
 		return nil
 	}
-	return setLocal(e.pool.servers[0].local)
+	settings := maps.Clone(e.pool.servers[0].local)
+	e.addPlannerSettings(settings)
+	return setLocal(settings)
+}
+
+// plannerOffPerTransaction returns those of plannerOff that each transaction turns off, since a pooler shares the session.
+func (e *Engine) plannerOffPerTransaction() []string {
+	if !e.unprepared.Load() {
+		return nil
+	}
+	isGiven := func(name string) bool { return e.pool.servers[0].login[name] != "" }
+	return slices.DeleteFunc(slices.Clone(plannerOff), isGiven)
+}
+
+func (e *Engine) addPlannerSettings(settings map[string]string) {
+	for _, name := range e.plannerOffPerTransaction() {
+		settings[name] = "off"
+	}
 }
 
 // writeSettings returns what a transaction that writes has to begin with. It waits lockMillis for a
@@ -91,6 +108,7 @@ func (e *Engine) writeSettings(lockMillis string) []engine.Statement {
 		settings["lock_timeout"] = lockMillis
 	}
 	e.addLoginSettings(settings)
+	e.addPlannerSettings(settings)
 	return setLocal(settings)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -66,6 +67,9 @@ func erase(c *call) error {
 	if err := c.printErased(total); err != nil {
 		return err
 	}
+	if total != (fleet.Erased{}) {
+		c.noteSamples()
+	}
 	missed := slices.DeleteFunc(slices.Clone(targets), func(target string) bool { return matched[target] })
 	switch {
 	case len(missed) == 0:
@@ -74,6 +78,17 @@ func erase(c *call) error {
 		return c.errIfStrayFilter()
 	}
 	return errMissedIDs(missed)
+}
+
+// noteSamples says where the planner's statistics may keep some of what was erased.
+func (c *call) noteSamples() {
+	sampled, err := tables.Sampled(c, c.Store().Sync())
+	if err != nil {
+		c.note("It is not known whether PostgreSQL's statistics (pg_stats) keep samples of what was erased: %v", err)
+	} else if len(sampled) > 0 {
+		c.note("PostgreSQL's statistics (pg_stats) may keep samples of erased ids and data, until each table is analyzed while it has rows. As their owner, run: ANALYZE %s",
+			strings.Join(sampled, ", "))
+	}
 }
 
 func (c *call) printErased(total fleet.Erased) error {

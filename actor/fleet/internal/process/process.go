@@ -46,6 +46,8 @@ type Process struct {
 	Streams stream.Hub
 	Answers atomic.Bool // it has handlers for calls, or has answered one
 	upgrade upgradeWatch
+
+	SamplesReported atomic.Bool // an erasure has said that the database's statistics keep some
 }
 
 // Defines reports whether the fleet has a definition.

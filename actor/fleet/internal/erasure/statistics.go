@@ -1,0 +1,25 @@
+package erasure
+
+import (
+	"context"
+	"strings"
+
+	"github.com/quorate/quorate/internal/tables"
+)
+
+// reportSamples says once in a process that the planner's statistics may keep some of what was erased. Only a superuser
+// can remove them. And to gather no more would keep those that are there for ever.
+func (e *Erasure) reportSamples(ctx context.Context) {
+	if e.SamplesReported.Load() {
+		return
+	}
+	// An execution that has erased itself has no context left. The store's time limit bounds the read.
+	sampled, err := tables.Sampled(context.WithoutCancel(ctx), e.Store.Sync())
+	switch {
+	case err != nil:
+		e.Log.Warn("fleet: it is not known whether PostgreSQL's statistics (pg_stats) keep samples of what was erased", "error", err)
+	case len(sampled) > 0 && !e.SamplesReported.Swap(true):
+		e.Log.Warn("fleet: PostgreSQL's statistics (pg_stats) may keep samples of erased ids and data, until each table is analyzed while it has rows",
+			"run", "ANALYZE "+strings.Join(sampled, ", "))
+	}
+}

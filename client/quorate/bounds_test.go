@@ -32,9 +32,21 @@ func TestLargeTablesKeepTheBounds(t *testing.T) {
 func TestStatisticsKeepTheBounds(t *testing.T) {
 	testkit.LongOnly(t)
 	t.Parallel()
-	for name, rows := range map[string]int{"0": 0, "1": 1, "2": 2, "10": 10, "all": bounds.AllRows} {
-		t.Run(name, func(t *testing.T) { bounds.RunWith(t, bounds.Database{Rows: 3000, Analyzed: &rows}, runOn) })
+	for name, db := range map[string]bounds.Database{
+		"0":     {Rows: 3000, Analyzed: new(0)},
+		"1":     {Rows: 3000, Analyzed: new(1)},
+		"2":     {Rows: 3000, Analyzed: new(2)},
+		"10":    {Rows: 3000, Analyzed: new(10)},
+		"10000": {Rows: 10_000, Analyzed: new(bounds.AllRows)},
+	} {
+		t.Run(name, func(t *testing.T) { bounds.RunWith(t, db, runOn) })
 	}
+}
+
+func TestStatisticsKeepTheBoundsOnRealRqlite(t *testing.T) {
+	testkit.LongOnly(t)
+	t.Parallel()
+	bounds.RunOnRqlited(t, []int{0, 1, 2, 10, 10_000}, runOn)
 }
 
 // runOn runs a command on a database that has no name.

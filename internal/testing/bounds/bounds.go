@@ -59,20 +59,24 @@ func RunWith(t *testing.T, db Database, cli CLI) {
 	for name := range engines {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if ofFewRows := db.Analyzed != nil && *db.Analyzed != AllRows; ofFewRows && name == onPostgres {
-				t.Skip("some reads exceed their bounds until autovacuum has analyzed the grown tables: see docs/engines.md")
-			}
 			play(t, name, db, cli)
 		})
 	}
 }
 
-var engines = map[string]func(testing.TB, *record) engine.Engine{onSQLite: openSQLite, onRqlite: openRqlite, onPostgres: openPostgres}
+// opener returns an engine whose work is recorded.
+type opener func(testing.TB, *record) engine.Engine
+
+var engines = map[string]opener{onSQLite: openSQLite, onRqlite: openRqlite, onPostgres: openPostgres}
 
 // play plays all scenes on an engine, and judges their work. It returns their texts, or nil if a scene was cut short.
-func play(t *testing.T, name string, db Database, cli CLI) (complete *texts) {
+func play(t *testing.T, name string, db Database, cli CLI) *texts {
+	return playOn(t, name, engines[name], db, cli)
+}
+
+func playOn(t *testing.T, name string, open opener, db Database, cli CLI) (complete *texts) {
 	r := newRecord()
-	noted, sent := noting(engines[name](t, r))
+	noted, sent := noting(open(t, r))
 	eng := outside(t, noted)
 	defer func() { // also if a scene fails
 		for _, problem := range judge(table(db.Rows), name, r.all(), !t.Failed()) {

@@ -18,10 +18,7 @@ const day = 24 * time.Hour
 // fill writes the rows that months would have left. Nobody runs the definition "other"; "slow" has a
 // backlog behind a limit.
 func (w *world) fill(analyzed *int) {
-	w.ok(must(store.New(w.ctx, w.eng)).Close())
-	for _, c := range []migration.Component{migration.Coordination, migration.Workspace, migration.Rules} {
-		w.ok(c.Run(w.ctx, w.eng))
-	}
+	w.createTables()
 	w.onEachTable(`ALTER TABLE %I SET (autovacuum_enabled=false)`) // else reads of an index alone count no rows
 	if analyzed != nil && *analyzed != AllRows {
 		w.analyzeFew(*analyzed)
@@ -31,6 +28,13 @@ func (w *world) fill(analyzed *int) {
 	w.fillAll()
 	if analyzed != nil || w.eng.Traits().Dialect == engine.PostgreSQL {
 		w.analyze()
+	}
+}
+
+func (w *world) createTables() {
+	w.ok(must(store.New(w.ctx, w.eng)).Close())
+	for _, c := range []migration.Component{migration.Coordination, migration.Workspace, migration.Rules} {
+		w.ok(c.Run(w.ctx, w.eng))
 	}
 }
 
@@ -50,9 +54,22 @@ func (w *world) analyze() {
 
 // analyzeFew gathers statistics while each table has some rows, and leaves the tables empty.
 func (w *world) analyzeFew(rows int) {
-	small := *w
-	small.n = 12
-	small.fillAll()
+	w.fillWith(rows)
+	w.analyze()
+	w.empty(w.filledTables())
+}
+
+// fewRows is the least for which all tables can be filled.
+const fewRows = 12
+
+// fillWith gives each table some rows. Above fewRows, it has that many of each kind.
+func (w *world) fillWith(rows int) {
+	sized := *w
+	sized.n = max(rows, fewRows)
+	sized.fillAll()
+	if rows >= fewRows {
+		return
+	}
 	tables := w.filledTables()
 	for _, table := range tables {
 		w.own(`CREATE TABLE kept_%s AS SELECT * FROM %[1]s LIMIT %d`, table, rows)
@@ -65,8 +82,6 @@ func (w *world) analyzeFew(rows int) {
 		w.own(`INSERT INTO %s SELECT * FROM kept_%[1]s`, table)
 		w.own(`DROP TABLE kept_%s`, table)
 	}
-	w.analyze()
-	w.empty(tables)
 }
 
 // filledTables returns all but those with the versions.

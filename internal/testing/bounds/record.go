@@ -76,7 +76,7 @@ const (
 
 var (
 	writtenTable = regexp.MustCompile(`\b(INSERT|UPDATE|DELETE)(?: INTO| FROM)? (\w+)`)
-	readTable    = regexp.MustCompile(`\b(?:FROM|JOIN) (\w{2,})`) // lists of values have one letter
+	readTable    = regexp.MustCompile(`\b(?:FROM|JOIN) (?:LATERAL \(SELECT \S+ FROM )?(\w{2,})`) // lists of values have one letter
 )
 
 // identify returns a statement's name, or else what it does to which table, as in "UPDATE quorate_locks".

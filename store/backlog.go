@@ -40,8 +40,6 @@ type Backlog struct {
 }
 
 const (
-	nextDefinition = `WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM {t} UNION ALL SELECT (SELECT min(n.definition_id) FROM {t} AND n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x IS NOT NULL`
-
 	delayedEvents = `SELECT definition_id AS definition,count(*) AS n FROM (SELECT definition_id FROM quorate_inbox WHERE due>0 AND parked=0 AND due>? ORDER BY due,seq LIMIT ?) q GROUP BY definition_id`
 	parkedEvents  = `SELECT definition_id AS definition,count(*) AS n FROM (SELECT definition_id FROM quorate_inbox WHERE parked=1 ORDER BY seq LIMIT ?) q GROUP BY definition_id`
 
@@ -52,7 +50,11 @@ const (
 	hasFailed = `q.attempts>0`
 )
 
-var definitionsOfDue = engine.Statement{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "quorate_inbox n WHERE n.due=0 AND n.parked=0")}
+var definitionsOfDue = definitionsIn("quorate_inbox n WHERE n.due=0 AND n.parked=0")
+
+func definitionsIn(rows string) engine.Statement {
+	return engine.Statement{Name: "definitions", SQL: `WITH RECURSIVE ` + query.Definitions(rows) + ` SELECT x AS x FROM d WHERE x IS NOT NULL`}
+}
 
 // Backlogs returns what waits for each definition that has executions or events, by name. It
 // blocks for three or four reads. On rqlite, which cannot stamp the arrival of other services' events,
@@ -70,7 +72,7 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 		return all[name]
 	}
 	res, err := s.query(ctx, Linearizable, []engine.Statement{
-		{Name: "definitions", SQL: strings.ReplaceAll(nextDefinition, "{t}", "executions n WHERE true")},
+		definitionsIn("executions n WHERE true"),
 		definitionsOfDue,
 		{Name: "overdue events", SQL: s.overdueEvents(), Args: []engine.Value{now, until, others}},
 		{Name: "delayed events", SQL: delayedEvents, Args: []engine.Value{now, lasting}},

@@ -135,10 +135,15 @@ func (s *Store) exec(ctx context.Context, stmts []engine.Statement) ([]engine.Re
 	return results, err
 }
 
-const (
-	oldEvents   = `SELECT execution_id,event_id FROM processed_events WHERE quorate_at`
-	forgetBatch = ` ORDER BY quorate_at LIMIT 200)`
-)
+// oldEvents selects the first rows of the ledgers that meet a condition on their time. It may have a parameter.
+func (s *Store) oldEvents(condition string) string {
+	first := ` FROM processed_events WHERE ` + condition + ` ORDER BY quorate_at LIMIT 200`
+	if s.traits.Dialect == engine.PostgreSQL {
+		// The condition is tested again, since each partition of a table has the same places.
+		return `ctid=ANY(ARRAY(SELECT ctid` + first + `)) AND (` + condition + `) IS TRUE`
+	}
+	return `(execution_id,event_id) IN (SELECT execution_id,event_id` + first + `)`
+}
 
 // ForgetEvents removes events from the ledgers of all executions that were handled before a
 // time, and returns how many. An event that is delivered once more after that takes effect
@@ -151,8 +156,8 @@ const (
 func (s *Store) ForgetEvents(ctx context.Context, before time.Time) (int, error) {
 	began := time.Now()
 	results, err := s.exec(ctx, []engine.Statement{
-		{Name: "forget events", SQL: `DELETE FROM processed_events WHERE (execution_id,event_id) IN (` + oldEvents + `>0 AND quorate_at<?` + forgetBatch, Args: []engine.Value{engine.Int(bounded(before).UnixMicro())}},
-		{Name: "forget events", SQL: `UPDATE processed_events SET quorate_at=? WHERE (execution_id,event_id) IN (` + oldEvents + `=0` + forgetBatch, Args: []engine.Value{engine.Int(time.Now().UnixMicro())}},
+		{Name: "forget events", SQL: `DELETE FROM processed_events WHERE ` + s.oldEvents(`quorate_at>0 AND quorate_at<?1`), Args: []engine.Value{engine.Int(bounded(before).UnixMicro())}},
+		{Name: "forget events", SQL: `UPDATE processed_events SET quorate_at=? WHERE ` + s.oldEvents(`quorate_at=0`), Args: []engine.Value{engine.Int(time.Now().UnixMicro())}},
 	})
 	if err != nil {
 		return 0, fmt.Errorf("forget events: %w", err)

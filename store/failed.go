@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/clock"
 	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -64,7 +65,11 @@ func (s *Store) failedEvents(ctx context.Context, q FailedQuery, condition strin
 		return nil, false, err
 	}
 	limit := cmp.Or(max(q.Limit, 0), 10_000)
-	stmts := []engine.Statement{s.failed(q, `quorate_inbox WHERE parked=1`, limit)}
+	parked := `parked=1`
+	if q.ExecutionID != "" { // by the index of executions, and not by that of all parked events
+		parked = inboxrow.SQLLasting + ` AND parked+0=1`
+	}
+	stmts := []engine.Statement{s.failed(q, `quorate_inbox WHERE `+parked, limit)}
 	if q.Retrying {
 		if stmts, err = s.retrying(ctx, q, condition, limit); err != nil {
 			return nil, false, fmt.Errorf("failed events: %w", err)
@@ -133,8 +138,10 @@ func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Val
 	if q.DefinitionID != "" {
 		from, args = from+` AND definition_id=?`, append(args, engine.Text(q.DefinitionID))
 	}
+	order := `seq`
 	if q.ExecutionID != "" {
 		from, args = from+` AND execution_id=?`, append(args, engine.Text(q.ExecutionID))
+		order = `seq+0` // or the primary key may be read for its order
 	}
 	// Most have failed for few reasons, so a row for each text is much less to read.
 	list, text, line := `group_concat(seq)`, trimmedError, errorLine
@@ -151,7 +158,7 @@ func (s *Store) failed(q FailedQuery, from string, limit int, args ...engine.Val
 		id = `execution_id`
 	}
 	return engine.Statement{Name: "failed events", Args: append(args, engine.Int(int64(limit)+1)),
-		SQL: `SELECT ` + list + ` AS seqs,definition_id AS definition,error AS error,id AS id FROM (SELECT seq,definition_id,` + id + ` AS id,` + line + ` AS error FROM ` + from + ` ORDER BY seq DESC LIMIT ?) q GROUP BY definition_id,error,id`}
+		SQL: `SELECT ` + list + ` AS seqs,definition_id AS definition,error AS error,id AS id FROM (SELECT seq,definition_id,` + id + ` AS id,` + line + ` AS error FROM ` + from + ` ORDER BY ` + order + ` DESC LIMIT ?) q GROUP BY definition_id,error,id`}
 }
 
 // retrying selects the events that are tried again. No index has these alone, so it goes through

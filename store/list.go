@@ -192,10 +192,16 @@ type ErrorCount struct {
 	Count
 }
 
-const errorCounts = `WITH RECURSIVE g(error) AS (SELECT min(value) FROM quorate_labels WHERE name='` + labelError + `' AND value>'' UNION ALL` +
-	` SELECT (SELECT min(l.value) FROM quorate_labels l WHERE l.name='` + labelError + `' AND l.value>g.error) FROM g WHERE g.error IS NOT NULL)` +
-	` SELECT g.error AS error,(SELECT count(*) FROM (SELECT 1 FROM quorate_labels l WHERE l.name='` + labelError + `' AND l.value=g.error LIMIT 1001) c) AS n` +
-	` FROM g WHERE g.error IS NOT NULL LIMIT ?`
+// errorCounts goes from each group to the next by one look into the index of values.
+func errorCounts(d engine.Dialect) string {
+	labels := `quorate_labels l` + query.NoSortOn(d) + ` WHERE l.name='` + labelError + `' AND l.value`
+	behind := func(value string) string {
+		return `(SELECT l.value FROM ` + labels + `>` + value + ` ORDER BY l.value LIMIT 1)`
+	}
+	return `WITH RECURSIVE g(error) AS (SELECT ` + behind(`''`) + ` UNION ALL SELECT ` + behind(`g.error`) + ` FROM g WHERE g.error IS NOT NULL)` +
+		` SELECT g.error AS error,(SELECT count(*) FROM (SELECT 1 FROM ` + labels + ` BETWEEN g.error AND g.error ORDER BY l.value LIMIT 1001) c) AS n` +
+		` FROM g WHERE g.error IS NOT NULL LIMIT ?`
+}
 
 // Errors groups the executions that q selects by their errors, the most frequent first. Each
 // group is counted up to 1,000, and the first 1,000 groups in the order of their texts are
@@ -237,7 +243,7 @@ func (s *Store) countListed(ctx context.Context, q ListQuery) (map[string]Count,
 	}
 	limit := engine.Int(int64(l.limit))
 	l.with()
-	l.add(`SELECT (SELECT g.value FROM quorate_labels g WHERE g.execution_id=` + l.id("e.id") + ` AND g.name='` + labelError + `') AS error`)
+	l.add(`SELECT (SELECT g.value FROM quorate_labels g WHERE g.execution_id=` + l.id("e.id") + ` AND g.name||''='` + labelError + `') AS error`)
 	l.from(limit)
 	l.add(" LIMIT ?", limit)
 	results, err := s.query(ctx, q.Consistency, []engine.Statement{{Name: "errors", SQL: l.sql.String(), Args: l.args}})
@@ -255,7 +261,7 @@ func (s *Store) countListed(ctx context.Context, q ListQuery) (map[string]Count,
 
 // countErrors counts errors by the labels, group by group if q has filters.
 func (s *Store) countErrors(ctx context.Context, q ListQuery) (map[string]Count, error) {
-	rows, err := s.scanRows(ctx, nil, "errors", 1000, errorCounts, nil, "error", "n")
+	rows, err := s.scanRows(ctx, nil, "errors", 1000, errorCounts(s.traits.Dialect), nil, "error", "n")
 	if err != nil {
 		return nil, err
 	}
@@ -398,8 +404,7 @@ func (l *listing) with() {
 	if l.query.DefinitionID != "" {
 		l.add("WITH d(x) AS (VALUES (?)),", engine.Text(l.query.DefinitionID))
 	} else {
-		l.add("WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM executions UNION ALL" +
-			" SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL),")
+		l.add("WITH RECURSIVE " + query.Definitions("executions n WHERE true") + ",")
 	}
 	l.add("k(y) AS (VALUES (?)"+strings.Repeat(",(?)", len(l.keys)-1)+") ", query.Args(engine.Text, l.keys...)...)
 }
@@ -408,12 +413,10 @@ func (l *listing) with() {
 func (l *listing) from(limit engine.Value) {
 	switch {
 	case len(l.labels) > 0:
-		l.add(" FROM quorate_labels l CROSS JOIN executions e WHERE " + l.id("e.id") + "=l.execution_id")
-		l.hasLabel("l", l.labels[0])
-		for _, label := range l.labels[1:] {
-			l.add(" AND EXISTS(SELECT 1 FROM quorate_labels o WHERE o.execution_id=l.execution_id")
-			l.hasLabel("o", label)
-			l.add(")")
+		if l.dialect == engine.PostgreSQL {
+			l.fromLabelsOnPostgres()
+		} else {
+			l.fromLabels()
 		}
 		if l.query.DefinitionID != "" {
 			l.add(" AND e.definition_id=?", engine.Text(l.query.DefinitionID))
@@ -425,32 +428,43 @@ func (l *listing) from(limit engine.Value) {
 	case !l.byKey():
 		l.add(" FROM executions e WHERE true")
 		l.behind("e")
+	case l.dialect == engine.PostgreSQL:
+		l.fromKeysOnPostgres(limit)
 	default:
-		end, definition, order := ") e", "d.x", l.order("p")
-		if l.dialect == engine.PostgreSQL {
-			if !l.timed() { // or the primary key gives that order too, and may be taken through all rows for a rare status
-				definition, order = "ANY(ARRAY[d.x])", "p.definition_id,"+order
-			}
-			l.add(" FROM d CROSS JOIN k CROSS JOIN LATERAL (SELECT p.id,p.quorate_moved")
-		} else {
-			end = ")"
-			l.add(" FROM d CROSS JOIN k CROSS JOIN executions e WHERE e.id IN (SELECT p.id")
-		}
-		l.add(" FROM executions p WHERE p.definition_id=" + definition + " AND p.quorate_list=k.y")
+		l.add(" FROM d CROSS JOIN k CROSS JOIN executions e WHERE e.id IN (SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y")
 		l.behind("p")
-		l.add(" ORDER BY "+order+" LIMIT ?"+end, limit)
+		l.add(" ORDER BY "+l.order("p")+" LIMIT ?)", limit)
 	}
 }
 
-// hasLabel appends the condition on a row of quorate_labels. For an error that another service
-// wrote, the trigger has stored the first characters of the text, not its group.
+// fromLabels appends the executions e that have all labels, and the row l of the first.
+func (l *listing) fromLabels() {
+	l.add(" FROM quorate_labels l CROSS JOIN executions e WHERE e.id=l.execution_id")
+	l.hasLabel("l", l.labels[0])
+	for _, label := range l.labels[1:] {
+		l.add(" AND EXISTS(SELECT 1 FROM quorate_labels o WHERE o.execution_id=l.execution_id")
+		l.hasLabel("o", label)
+		l.add(")")
+	}
+}
+
+// hasLabel appends the condition on a row of quorate_labels.
 func (l *listing) hasLabel(table string, label Label) {
 	l.add(" AND "+table+".name=? AND "+table+".value", engine.Text(label.Name))
-	if text := fmt.Sprintf("%.*s", maxError, l.query.Error); label.Name == labelError && text != label.Value && isPortable(text) {
-		l.add(" IN (?,?)", engine.Text(label.Value), engine.Text(text))
+	if values := l.valuesOf(label); len(values) > 1 {
+		l.add(" IN (?,?)", values...)
 	} else {
-		l.add("=?", engine.Text(label.Value))
+		l.add("=?", values...)
 	}
+}
+
+// valuesOf returns the one or two values that match a label. For an error that another service
+// wrote, the trigger has stored the first characters of the text, not its group.
+func (l *listing) valuesOf(label Label) []engine.Value {
+	if text := fmt.Sprintf("%.*s", maxError, l.query.Error); label.Name == labelError && text != label.Value && isPortable(text) {
+		return query.Args(engine.Text, label.Value, text)
+	}
+	return query.Args(engine.Text, label.Value)
 }
 
 // behind appends the conditions on time, and that an execution is behind the cursor.
@@ -471,18 +485,8 @@ func (l *listing) behind(table string) {
 		l.add(moved+">? AND ("+table+".quorate_moved>=? OR "+table+".commit_token BETWEEN ? AND ?)",
 			engine.Int(max(0, since-movedStep)), engine.Int(since), token(since), token(since+movedStep))
 	}
-	// Each end of the range of ids gets one bound, since SQLite's index search uses only one.
-	id, prefix := l.idOf(table), l.query.IDPrefix
-	if end := names.PrefixEnd(prefix); end != "" {
-		l.addID(" AND "+id+"<", end)
-	} else if l.dialect == engine.SQLite {
-		// An id that is a blob cannot be loaded, nor can a list go on behind it. Every
-		// text is less than any blob.
-		l.add(" AND " + id + "<x''")
-	}
-	if prefix != "" && (l.timed() || l.after < prefix) {
-		l.addID(" AND "+id+">=", prefix)
-	}
+	l.inPrefix(table)
+	id := l.idOf(table)
 	switch {
 	case l.query.Cursor == "":
 	case l.timed():
@@ -498,6 +502,22 @@ func (l *listing) behind(table string) {
 	}
 }
 
+// inPrefix appends the conditions on the beginning of the id.
+func (l *listing) inPrefix(table string) {
+	// Each end of the range of ids gets one bound, since SQLite's index search uses only one.
+	id, prefix := l.idOf(table), l.query.IDPrefix
+	if end := names.PrefixEnd(prefix); end != "" {
+		l.addID(" AND "+id+"<", end)
+	} else if l.dialect == engine.SQLite {
+		// An id that is a blob cannot be loaded, nor can a list go on behind it. Every
+		// text is less than any blob.
+		l.add(" AND " + id + "<x''")
+	}
+	if prefix != "" && (l.timed() || l.after < prefix) {
+		l.addID(" AND "+id+">=", prefix)
+	}
+}
+
 // addID appends sql, and an id as a parameter.
 func (l *listing) addID(sql, id string) {
 	if l.dialect == engine.SQLite && names.IsBlobLiteral(id) {
@@ -508,7 +528,12 @@ func (l *listing) addID(sql, id string) {
 	}
 }
 
-func (l *listing) order(table string) string { return l.orderBy(table, l.idOf(table)) }
+func (l *listing) order(table string) string {
+	if len(l.labels) > 0 && !l.timed() && l.dialect == engine.PostgreSQL {
+		return labelOrder
+	}
+	return l.orderBy(table, l.idOf(table))
+}
 
 func (l *listing) orderBy(table, id string) string {
 	switch {

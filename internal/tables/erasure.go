@@ -152,7 +152,12 @@ func (t Erasure) LinksBehind(ctx context.Context, after Link, end string, limit 
 
 // LinksOf returns the links of some parents. They are all if they are fewer than limit.
 func (t Erasure) LinksOf(ctx context.Context, parents []string, limit int) ([]Link, error) {
-	rows, err := t.rowsFor(ctx, plan.NewText("erased children", selectLinks(`value IN ({?})`, limit)), parents)
+	sql := selectLinks(`value IN ({?})`, limit)
+	if t.dialect() == engine.PostgreSQL {
+		sql = fmt.Sprintf(`SELECT l.id,l.parent FROM (VALUES {(?)}) w(id) CROSS JOIN LATERAL (SELECT execution_id AS id,value AS parent FROM quorate_labels`+query.NoSort+
+			` WHERE `+isParent+` AND value BETWEEN w.id AND w.id ORDER BY value,execution_id) l LIMIT %d`, limit)
+	}
+	rows, err := t.rowsFor(ctx, plan.NewText("erased children", sql), parents)
 	return each(rows, linkIn), err
 }
 

@@ -38,8 +38,7 @@ func (t Executions) Columns(ctx context.Context, id string) (*store.Execution, e
 
 // Definitions returns those that have executions, by one look into an index for each.
 func (t Executions) Definitions(ctx context.Context) ([]string, error) {
-	rows, err := query.Rows(ctx, t.Store, "definitions", `WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM executions UNION ALL`+
-		` SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x<>''`)
+	rows, err := query.Rows(ctx, t.Store, "definitions", `WITH RECURSIVE `+query.Definitions("executions n WHERE true")+` SELECT x AS x FROM d WHERE x<>''`)
 	return each(rows, firstText), err
 }
 

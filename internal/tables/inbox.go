@@ -22,9 +22,11 @@ func (t Inbox) TryWrite(ctx context.Context) error {
 	return err
 }
 
+const selectLastSeq = `SELECT coalesce((SELECT seq FROM quorate_inbox ORDER BY seq DESC LIMIT 1),0) AS seq`
+
 // LastSeq returns the highest number in the inbox, or 0.
 func (t Inbox) LastSeq(ctx context.Context) (int64, error) {
-	row, err := query.First(ctx, t.Store, "last event", `SELECT coalesce(max(seq),0) AS seq FROM quorate_inbox`)
+	row, err := query.First(ctx, t.Store, "last event", selectLastSeq)
 	return row.Int(0), err
 }
 
@@ -34,7 +36,7 @@ func (t Inbox) LastSeqAndSnapshot(ctx context.Context) (int64, record.Snapshot, 
 		seq, err := t.LastSeq(ctx)
 		return seq, "", err
 	}
-	row, err := query.First(ctx, t.Store, "last event", `SELECT coalesce(max(seq),0) AS seq,`+plan.SQLSnapshot+` AS snapshot FROM quorate_inbox`)
+	row, err := query.First(ctx, t.Store, "last event", selectLastSeq+`,`+plan.SQLSnapshot+` AS snapshot`)
 	return row.Int(0), record.Snapshot(row.Text(1)), err
 }
 

@@ -94,8 +94,9 @@ func (q *Unstarted) eachDefinition(ctx context.Context, index string, visit func
 	if q.Definition != "" {
 		return visit(q.Definition)
 	}
+	next := `SELECT (SELECT definition_id FROM quorate_inbox WHERE ` + index + ` AND definition_id>substr(?,2) ORDER BY definition_id LIMIT 1) AS next`
 	for name := ""; ; {
-		row, err := query.First(ctx, q.Store, "definitions", `SELECT min(definition_id) AS next FROM quorate_inbox WHERE `+index+` AND definition_id>substr(?,2)`, query.Bound(name))
+		row, err := query.First(ctx, q.Store, "definitions", next, query.Bound(name))
 		if name = row.Text(0); name == "" {
 			return err
 		}

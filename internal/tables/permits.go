@@ -178,9 +178,9 @@ func (t Permits) Sweep(ctx context.Context, after PermitKey, unusedFor time.Dura
 
 const (
 	limitsSQL = `SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now FROM quorate_permits`
-	// ofDefinition also selects the ledgers of the named limits that the definition uses.
-	ofDefinition = ` WHERE definition_id IN (SELECT CAST(?3 AS TEXT) UNION ALL SELECT '` + record.NamedLimitPrefix + `'||name FROM quorate_permits` +
-		` WHERE definition_id='` + record.LimitUses + `' AND group_id=?3)`
+	// ledgersOfDefinition also selects those of the named limits that the definition uses.
+	ledgersOfDefinition = `SELECT CAST(?3 AS TEXT) UNION ALL SELECT '` + record.NamedLimitPrefix + `'||name FROM quorate_permits` +
+		` WHERE definition_id='` + record.LimitUses + `' AND group_id=?3`
 	onlyLedgers = ` WHERE definition_id<>'` + record.LimitUses + `' AND definition_id<>'` + record.LimitSettings + `'`
 )
 
@@ -188,7 +188,8 @@ const (
 func (t Permits) List(ctx context.Context, definition string, limit int) (_ []PermitRow, now time.Time, _ error) {
 	sql, args := limitsSQL+onlyLedgers, []engine.Value{engine.Now(0), engine.Int(int64(limit))}
 	if definition != "" {
-		sql, args = limitsSQL+ofDefinition, append(args, engine.Text(definition))
+		sql = limitsSQL + ` WHERE definition_id` + query.In(t.Store.Traits().Dialect, ledgersOfDefinition)
+		args = append(args, engine.Text(definition))
 	}
 	rows, err := rowsIfCreated(ctx, t.Store, "quorate_permits", sql+` ORDER BY until<=?1,definition_id,name,group_id LIMIT ?2`, args...)
 	if len(rows) == 0 {

@@ -35,8 +35,6 @@ const (
 	selectNoted = `SELECT 1 FROM executions e WHERE e.id=w.id AND CAST(e.data AS TEXT) LIKE '%"` + record.CallerPrefix + `'||w.call_id||'":%'`
 
 	callID = `substr(event,8,32)` // the store writes an event's id first
-
-	selectCalls = `SELECT ` + callID + ` AS call_id FROM quorate_inbox WHERE ` + callID + ` IN (SELECT w.call_id FROM w) AND `
 )
 
 var (
@@ -46,15 +44,21 @@ var (
 		`(SELECT CASE WHEN w.longest=0 OR length(r.data)<=w.longest THEN r.data ELSE '' END FROM quorate_replies r WHERE r.execution_id=w.id AND r.call_id=w.call_id AND r.expires+0>w.since ORDER BY r.expires+0 LIMIT 1) AS reply,`+
 		`(SELECT coalesce(error,'') FROM quorate_inbox WHERE execution_id=w.id AND `+inboxrow.SQLLasting+` AND parked+0=1 AND (`+callID+`=w.call_id`+
 		` OR (`+selectNoted+` AND CAST(e.data AS TEXT) LIKE '%"`+record.HaltedByKey+`":"'||`+callID+`||'%')=1) LIMIT 1) AS parked FROM w`)
-	waitingCalls = plan.NewText("waiting calls", `WITH w(definition,id,call_id) AS (VALUES {(?,?,?)}) `+
-		selectCalls+inboxrow.SQLPlain+` AND definition_id IN (SELECT w.definition FROM w) UNION ALL `+
-		selectCalls+inboxrow.SQLLasting+` AND execution_id IN (SELECT w.id FROM w) UNION ALL SELECT w.call_id FROM w WHERE (`+selectNoted+`)=1`)
 )
+
+var waitingCalls = [...]*plan.Text{engine.SQLite: waitingCallsOn(engine.SQLite), engine.PostgreSQL: waitingCallsOn(engine.PostgreSQL)}
+
+func waitingCallsOn(d engine.Dialect) *plan.Text {
+	selectCalls := `SELECT ` + callID + ` AS call_id FROM quorate_inbox WHERE ` + callID + query.In(d, `SELECT w.call_id FROM w`) + ` AND `
+	return plan.NewText("waiting calls", `WITH w(definition,id,call_id) AS (VALUES {(?,?,?)}) `+
+		selectCalls+inboxrow.SQLPlain+` AND definition_id`+query.In(d, `SELECT w.definition FROM w`)+` UNION ALL `+
+		selectCalls+inboxrow.SQLLasting+` AND execution_id`+query.In(d, `SELECT w.id FROM w`)+` UNION ALL SELECT w.call_id FROM w WHERE (`+selectNoted+`)=1`)
+}
 
 // Of reads how calls stand, on one snapshot. Only an audit tells that one is lost. Unless longest is 0, a reply with more
 // characters has an empty Text.
 func (t Replies) Of(ctx context.Context, calls []Call, audit bool, longest int64) ([]Answer, error) {
-	answered, waiting := plan.Rows{Text: answers}, plan.Rows{Text: waitingCalls}
+	answered, waiting := plan.Rows{Text: answers}, plan.Rows{Text: waitingCalls[t.Store.Traits().Dialect]}
 	for i, c := range calls {
 		answered.Args = append(answered.Args, engine.Int(int64(i)), engine.Text(c.Execution), engine.Text(c.ID), engine.Int(c.Since.UnixMilli()), engine.Int(longest))
 		if audit {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -38,8 +39,7 @@ FROM quorate_cache WHERE space=?1 AND key=?2`
 	cacheSetSQL = `INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written) VALUES (?1,?2,?3,?4,?5,?6,?7,?8)
 ON CONFLICT(space,key) DO UPDATE SET value=excluded.value, expires=excluded.expires, until=excluded.until, took=excluded.took,
 version=excluded.version, written=excluded.written`
-	cacheUntagSQL = `DELETE FROM quorate_cache_tags WHERE space=?1 AND key=?2`
-	cacheTagSQL   = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until) VALUES (?1,?2,?3,0,?4)
+	cacheTagSQL = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until) VALUES (?1,?2,?3,0,?4)
 ON CONFLICT(space,tag,key) DO UPDATE SET until=excluded.until`
 
 	// The count of invalidations. Every write begins with it, whether it counts or not, so
@@ -49,26 +49,40 @@ ON CONFLICT(space,tag,key) DO UPDATE SET mark=quorate_cache_tags.mark+excluded.m
 	cacheMarkSQL = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
 SELECT space,?2,'',mark,?3 FROM quorate_cache_tags WHERE space=?1 AND tag='' AND key=''
 ON CONFLICT(space,tag,key) DO UPDATE SET mark=excluded.mark, until=excluded.until`
-	buryWhereKey = `UPDATE quorate_cache SET value='', expires=0, until=?3, took=0, version=?4
-WHERE space=?1 AND key`
-	taggedKeys       = `(SELECT key FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>'')`
-	cacheUntagAllSQL = `DELETE FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>''`
-	cacheClearSQL    = `DELETE FROM quorate_cache WHERE space=?1`
-	cacheClearTags   = `DELETE FROM quorate_cache_tags WHERE space=?1 AND key<>''`
+	cacheClearSQL  = `DELETE FROM quorate_cache WHERE space=?1`
+	cacheClearTags = `DELETE FROM quorate_cache_tags WHERE space=?1 AND key<>''`
 
 	// These two change a key's tags only if its row has the version ?3, so a computation whose result was not stored
 	// leaves the tags of the newer value alone.
-	cacheUntagMineSQL = cacheUntagSQL + ` AND EXISTS (SELECT 1 FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3)`
-	cacheTagMineSQL   = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
+	ifMine          = ` AND EXISTS (SELECT 1 FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3)`
+	cacheTagMineSQL = `INSERT INTO quorate_cache_tags (space,tag,key,mark,until)
 SELECT space,?4,key,0,until FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3
 ON CONFLICT(space,tag,key) DO UPDATE SET until=excluded.until`
 )
 
-// With a join, PostgreSQL reads all tags for each entry if it takes the tables for small.
-var cacheBuryTaggedSQL = [...]string{
-	engine.SQLite:     buryWhereKey + ` IN ` + taggedKeys,
-	engine.PostgreSQL: buryWhereKey + `=ANY(ARRAY` + taggedKeys + `)`,
-}
+const (
+	bury = `UPDATE quorate_cache SET value='', expires=0, until=?3, took=0, version=?4`
+
+	// Both indexes of the tags begin with the cache, so on PostgreSQL these name theirs by its order.
+	tagsByKey = ` FROM quorate_cache_tags t` + query.NoSort + ` WHERE t.space=?1 AND t.key BETWEEN ?2 AND ?2 ORDER BY t.key`
+	tagsByTag = ` FROM quorate_cache_tags t` + query.NoSort + ` WHERE t.space=?1 AND t.tag BETWEEN ?2 AND ?2 AND t.key<>'' ORDER BY t.tag`
+)
+
+// The writers of a cache take turns, so no row changes its place under these statements.
+var (
+	cacheUntagSQL = [...]string{
+		engine.SQLite:     `DELETE FROM quorate_cache_tags WHERE space=?1 AND key=?2`,
+		engine.PostgreSQL: `DELETE FROM quorate_cache_tags WHERE ctid=ANY(ARRAY(SELECT t.ctid` + tagsByKey + `))`,
+	}
+	cacheUntagAllSQL = [...]string{
+		engine.SQLite:     `DELETE FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>''`,
+		engine.PostgreSQL: `DELETE FROM quorate_cache_tags WHERE ctid=ANY(ARRAY(SELECT t.ctid` + tagsByTag + `))`,
+	}
+	cacheBuryTaggedSQL = [...]string{
+		engine.SQLite:     bury + ` WHERE space=?1 AND key IN (SELECT key FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>'')`,
+		engine.PostgreSQL: bury + ` FROM (SELECT t.space,t.key` + tagsByTag + `) t WHERE quorate_cache.space=ANY(ARRAY[t.space]) AND quorate_cache.key=t.key`,
+	}
+)
 
 // entry is a row as one request saw it; the zero entry is no row.
 type entry struct {
@@ -135,7 +149,7 @@ func (c *Cache) setStatements(key string, value []byte, ttl time.Duration, tags 
 	stmts := make([]engine.Statement, 0, 2+len(tags))
 	stmts = append(stmts,
 		statement(cacheSetSQL, c.space(), stored(key), engine.Text(encodeValue(value)), c.p.now(ttl), until, engine.Int(0), nonce(), c.p.now(0)),
-		statement(cacheUntagSQL, c.space(), stored(key)))
+		statement(cacheUntagSQL[c.p.traits.Dialect], c.space(), stored(key)))
 	for _, tag := range tags {
 		stmts = append(stmts, statement(cacheTagSQL, c.space(), stored(tag), stored(key), until))
 	}
@@ -145,7 +159,7 @@ func (c *Cache) setStatements(key string, value []byte, ttl time.Duration, tags 
 func (c *Cache) deleteStatements(key string) []engine.Statement {
 	return []engine.Statement{
 		statement(cacheSetSQL, c.space(), stored(key), engine.Text(""), engine.Int(0), c.p.now(tombstone), engine.Int(0), nonce(), c.p.now(0)),
-		statement(cacheUntagSQL, c.space(), stored(key)),
+		statement(cacheUntagSQL[c.p.traits.Dialect], c.space(), stored(key)),
 	}
 }
 
@@ -164,7 +178,7 @@ func (c *Cache) deleteTagStatements(tag string) []engine.Statement {
 	return []engine.Statement{
 		c.markStatement(stored(tag)),
 		statement(cacheBuryTaggedSQL[c.p.traits.Dialect], c.space(), stored(tag), c.p.now(tombstone), nonce()),
-		statement(cacheUntagAllSQL, c.space(), stored(tag)),
+		statement(cacheUntagAllSQL[c.p.traits.Dialect], c.space(), stored(tag)),
 	}
 }
 
@@ -214,7 +228,7 @@ version=excluded.version, written=excluded.written WHERE quorate_cache.version=?
 		args = append(args, stored(tag))
 	}
 	stmts := make([]engine.Statement, 0, 3+len(tags))
-	stmts = append(stmts, c.begin(0), engine.Statement{SQL: sql, Args: args}, statement(cacheUntagMineSQL, c.space(), stored(key), version))
+	stmts = append(stmts, c.begin(0), engine.Statement{SQL: sql, Args: args}, statement(cacheUntagSQL[c.p.traits.Dialect]+ifMine, c.space(), stored(key), version))
 	for _, tag := range tags {
 		stmts = append(stmts, statement(cacheTagMineSQL, c.space(), stored(key), version, stored(tag)))
 	}

@@ -46,16 +46,21 @@ const (
 	sweepValueSQL     = `UPDATE quorate_cache SET value='', expires=0, until=?4, took=0` + hasEnded + ` AND expires>0`
 	sweepTombstoneSQL = `DELETE FROM quorate_cache` + hasEnded + ` AND expires=0`
 	sweepTagSQL       = `DELETE FROM quorate_cache_tags` + hasEnded + ` AND tag=?4`
-	sweepLimitsSQL    = `DELETE FROM quorate_limits WHERE tat<=?1
-AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2)`
+
+	endedLimits = ` FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2`
 )
+
+var sweepLimitsSQL = [...]string{
+	engine.SQLite:     `DELETE FROM quorate_limits WHERE tat<=?1 AND (name,key) IN (SELECT name,key` + endedLimits + `)`,
+	engine.PostgreSQL: `DELETE FROM quorate_limits WHERE tat+0<=?1 AND ctid=ANY(ARRAY(SELECT ctid` + endedLimits + `))`,
+}
 
 // sweepOnce removes all that has ended, and takes half of the time for that at most.
 func (p *Provider) sweepOnce(ctx context.Context) error {
 	for {
 		began := time.Now()
 		// It locks rows of many names, so its name puts it last in a request.
-		limits, err := p.do(ctx, "sweep", "~", sweeping(sweepLimitsSQL, p.now(0), engine.Int(sweepRows)))
+		limits, err := p.do(ctx, "sweep", "~", sweeping(sweepLimitsSQL[p.traits.Dialect], p.now(0), engine.Int(sweepRows)))
 		if err != nil {
 			return err
 		}

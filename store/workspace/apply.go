@@ -33,8 +33,7 @@ const (
 	sqlMove = `UPDATE quorate_ws_workspaces SET token=?3,hold='',head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0 OR head_ts>?5) THEN head_ts ELSE ?5 END`
 	sqlHead = ` RETURNING head_seq,head_ts`
 
-	sqlMoveAppend = sqlMove + ` WHERE ` + ofWorkspace + ` AND hold IN ('',?6)` +
-		` AND NOT EXISTS(SELECT 1 FROM quorate_ws_events e WHERE e.tenant_id=?1 AND e.workspace_id=?2 AND e.event_id`
+	sqlMoveAppend = sqlMove + ` WHERE ` + ofWorkspace + ` AND hold IN ('',?6) AND NOT EXISTS(SELECT 1 FROM `
 
 	sqlInsertEvents = `INSERT INTO quorate_ws_events(tenant_id,workspace_id,zone,seq,ts,token,event_id,event_type,headers,event) SELECT ?1,?2,?4,`
 	sqlAtTheEnd     = `quorate_ws_workspaces w WHERE w.tenant_id=?1 AND w.workspace_id=?2 AND w.token=?3 ON CONFLICT DO NOTHING`
@@ -178,9 +177,9 @@ func (a *applying) batch(groups []*group) []engine.Statement {
 		}
 		move := append(make([]engine.Value, 0, 6+2*len(eventIDs)),
 			engine.Text(g.ref.Tenant), engine.Text(g.ref.Workspace), engine.Text(token), engine.Int(int64(len(g.events))), now, engine.Text(over))
-		cond := oneOf(&move, eventIDs)
+		duplicates := a.s.eventsWith(&move, "event_id", eventIDs)
 		g.move = len(stmts)
-		stmts = append(stmts, engine.Statement{SQL: sqlMoveAppend + cond + ")" + sqlHead, Args: move, Returning: true})
+		stmts = append(stmts, engine.Statement{SQL: sqlMoveAppend + duplicates + ")" + sqlHead, Args: move, Returning: true})
 		stmts = a.s.insertEvents(stmts, g.ref, token, zone, g.events)
 		for _, at := range g.members {
 			a.all[at].zone = zone
@@ -296,7 +295,7 @@ func (a *applying) judge(groups []*group) (again []int) {
 	for _, g := range groups {
 		stmts = append(stmts, engine.Statement{SQL: sqlRow, Args: args(g.ref)})
 		for _, at := range g.members {
-			stmts = append(stmts, byID(g.ref, query.Args(record.id, a.all[at].records...))...)
+			stmts = append(stmts, a.s.byID(g.ref, query.Args(record.id, a.all[at].records...))...)
 		}
 	}
 	results, err := a.s.query(a.ctx, engine.Linearizable, stmts...)

@@ -28,7 +28,7 @@ const (
 
 	sqlRefuse    = `UPDATE quorate_ws_workspaces SET token=NULL WHERE ` + ofWorkspace
 	sqlIfMoved   = sqlRefuse + ` AND (revision<>?3 OR ?4>=0 AND head_seq<>?4)`
-	sqlIfThere   = sqlRefuse + ` AND EXISTS(SELECT 1 FROM quorate_ws_events e WHERE e.tenant_id=?1 AND e.workspace_id=?2 AND e.event_id`
+	sqlIfThere   = sqlRefuse + ` AND EXISTS(SELECT 1 FROM `
 	sqlMoveTx    = sqlMove + `,revision=revision+1 WHERE ` + ofWorkspace + sqlHead
 	sqlRecord    = `INSERT INTO quorate_ws_commits(tenant_id,workspace_id,revision,token) VALUES(?1,?2,?3,?4)`
 	sqlForget    = `DELETE FROM quorate_ws_commits WHERE ` + ofWorkspace + ` AND revision=?3`
@@ -75,8 +75,8 @@ func (t *Tx) commit(locked bool) *commit {
 		c.add(sqlIfMoved, engine.Int(t.base.revision), engine.Int(end))
 		for part := range slices.Chunk(t.log, maxList) {
 			a := args(t.ref)
-			cond := oneOf(&a, query.Args(record.id, part...))
-			c.stmts = append(c.stmts, engine.Statement{SQL: sqlIfThere + cond + ")", Args: a})
+			duplicates := t.s.eventsWith(&a, "event_id", query.Args(record.id, part...))
+			c.stmts = append(c.stmts, engine.Statement{SQL: sqlIfThere + duplicates + ")", Args: a})
 		}
 	}
 	c.move = len(c.stmts)

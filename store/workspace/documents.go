@@ -25,7 +25,11 @@ type documents struct {
 	own     map[string]json.RawMessage // by name; nil for one that is deleted
 }
 
-const documentColumns = `SELECT name AS name,body AS body FROM quorate_ws_documents WHERE ` + ofWorkspace + ` AND kind=?3`
+const (
+	selectDocuments = `SELECT name AS name,body AS body FROM `
+	ofKind          = ofWorkspace + ` AND kind=?3`
+	documentColumns = selectDocuments + `quorate_ws_documents WHERE ` + ofKind
+)
 
 // Load returns the document of this kind and name, decoded, and whether there is one.
 func Load[T any](ctx context.Context, tx *Tx, kind, name string) (v T, found bool, err error) {
@@ -67,7 +71,8 @@ func (t *Tx) Get(ctx context.Context, kind string, names ...string) ([]Document,
 		var stmts []engine.Statement
 		for part := range slices.Chunk(missing, maxList) {
 			a := args(t.ref, engine.Text(kind))
-			stmts = append(stmts, engine.Statement{SQL: documentColumns + " AND name" + oneOf(&a, texts(part)), Args: a})
+			named := withKeys(t.s.dialect(), "quorate_ws_documents", ofKind, "name", list(&a, texts(part)))
+			stmts = append(stmts, engine.Statement{SQL: selectDocuments + named, Args: a})
 		}
 		docs, err := t.documents(ctx, kind, stmts)
 		if err != nil {

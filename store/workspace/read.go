@@ -50,12 +50,14 @@ func (q *Query) matches(e *Envelope) bool {
 // there, so a database goes through the log for it.
 const maxTypes = 100
 
-func (q *Query) statement(ref Ref) engine.Statement {
+// between takes the positions between which events are read.
+const between = " AND seq>?3 AND seq<?4"
+
+func (q *Query) statement(d engine.Dialect, ref Ref) engine.Statement {
 	before := q.Before
 	if before == 0 {
 		before = math.MaxInt64
 	}
-	const within = " AND seq>?3 AND seq<?4"
 	a, direction, limit := args(ref, engine.Int(q.After), engine.Int(before)), "", ""
 	if q.Last {
 		direction = " DESC"
@@ -64,35 +66,54 @@ func (q *Query) statement(ref Ref) engine.Statement {
 		limit = " LIMIT " + param(&a, engine.Int(int64(q.Limit)))
 	}
 	first := " ORDER BY seq" + direction + limit
-	sql := eventColumns + within
+	log := selectEvents + "quorate_ws_events" + query.NoSortOn(d) + " WHERE " + ofWorkspace
+	var sql string
 	switch {
 	case len(q.Types) == 0:
-		sql += first
+		sql = log + between + first
+	case len(q.Types) <= maxTypes && d == engine.PostgreSQL:
+		sql = selectEvents + forEach(list(&a, texts(q.Types))) + "(" + q.ofTypeOnPostgres(limit) + ") e WHERE true" + between + first
 	case len(q.Types) == 1 || len(q.Types) > maxTypes:
-		sql += " AND event_type" + oneOf(&a, texts(q.Types)) + first
+		sql = log + between + " AND event_type IN (" + list(&a, texts(q.Types)) + ")" + first
 	default:
 		var each []string
 		for _, name := range slices.Compact(slices.Sorted(slices.Values(q.Types))) {
-			each = append(each, "SELECT seq FROM (SELECT seq FROM quorate_ws_events WHERE "+ofWorkspace+within+" AND event_type="+param(&a, engine.Text(name))+first+") t")
+			each = append(each, "SELECT seq FROM (SELECT seq FROM quorate_ws_events WHERE "+ofWorkspace+between+" AND event_type="+param(&a, engine.Text(name))+first+") t")
 		}
-		sql = eventColumns + " AND seq IN (" + strings.Join(each, " UNION ALL ") + first + ") ORDER BY seq+0" + direction
+		sql = log + " AND seq IN (" + strings.Join(each, " UNION ALL ") + first + ") ORDER BY seq+0" + direction
 	}
 	return engine.Statement{SQL: sql, Args: a}
 }
 
+// ofTypeOnPostgres selects the events of the type k.value, from the end at which q begins.
+//
+// Only BETWEEN keeps the primary key from having the same order. But with it, the server does not stop at the other end
+// of the positions. So that end is left to the caller if a limit stops the server.
+func (q *Query) ofTypeOnPostgres(limit string) string {
+	const inIndex = "SELECT e.* FROM quorate_ws_events e" + query.NoSort + " WHERE " + ofWorkspace + " AND event_type BETWEEN k.value AND k.value"
+	switch {
+	case q.Limit == 0 && q.Before > 0: // any index keeps within these positions
+		return "SELECT * FROM quorate_ws_events WHERE " + ofWorkspace + " AND event_type=k.value" + between + " OFFSET 0"
+	case q.Limit > 0 && q.Last:
+		return inIndex + " AND seq<?4 ORDER BY event_type DESC,seq DESC" + limit
+	}
+	return inIndex + " AND seq>?3 ORDER BY event_type,seq" + limit + " OFFSET 0"
+}
+
 // byID returns the statements that read events by id, one for each 500.
-func byID(ref Ref, eventIDs []engine.Value) []engine.Statement {
-	return byList(ref, "event_id", eventIDs)
+func (s *Store) byID(ref Ref, eventIDs []engine.Value) []engine.Statement {
+	return s.byList(ref, "event_id", eventIDs)
 }
 
-func bySeq(ref Ref, seqs []int64) []engine.Statement {
-	return byList(ref, "seq", query.Args(engine.Int, seqs...))
+func (s *Store) bySeq(ref Ref, seqs []int64) []engine.Statement {
+	return s.byList(ref, "seq", query.Args(engine.Int, seqs...))
 }
 
-func byList(ref Ref, column string, values []engine.Value) (stmts []engine.Statement) {
+func (s *Store) byList(ref Ref, column string, values []engine.Value) (stmts []engine.Statement) {
 	for part := range slices.Chunk(values, maxList) {
 		a := args(ref)
-		stmts = append(stmts, engine.Statement{SQL: eventColumns + " AND " + column + oneOf(&a, part), Args: a})
+		events := s.eventsWith(&a, column, part)
+		stmts = append(stmts, engine.Statement{SQL: selectEvents + events, Args: a})
 	}
 	return stmts
 }
@@ -126,7 +147,7 @@ func (s *Store) Read(ctx context.Context, ref Ref, q Query) ([]Envelope, error) 
 	if err := q.check(); err != nil || q.nothing() {
 		return nil, err
 	}
-	found, err := s.events(ctx, engine.Linearizable, ref, q.statement(ref))
+	found, err := s.events(ctx, engine.Linearizable, ref, q.statement(s.dialect(), ref))
 	return envelopes(found), err
 }
 
@@ -136,7 +157,7 @@ func (s *Store) ByID(ctx context.Context, ref Ref, eventIDs ...string) ([]Envelo
 	if err := checkNames("id", eventIDs); err != nil || len(eventIDs) == 0 {
 		return nil, err
 	}
-	found, err := s.events(ctx, engine.Linearizable, ref, byID(ref, texts(eventIDs))...)
+	found, err := s.events(ctx, engine.Linearizable, ref, s.byID(ref, texts(eventIDs))...)
 	return envelopes(found), err
 }
 
@@ -146,7 +167,7 @@ func (s *Store) At(ctx context.Context, ref Ref, seqs ...int64) ([]Envelope, err
 	if len(seqs) == 0 {
 		return nil, nil
 	}
-	found, err := s.events(ctx, engine.Linearizable, ref, bySeq(ref, seqs)...)
+	found, err := s.events(ctx, engine.Linearizable, ref, s.bySeq(ref, seqs)...)
 	return envelopes(found), err
 }
 

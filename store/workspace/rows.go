@@ -60,7 +60,7 @@ type stored struct {
 	headers string
 }
 
-const eventColumns = `SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,event AS event FROM quorate_ws_events WHERE ` + ofWorkspace
+const selectEvents = `SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,event AS event FROM `
 
 func (r *rows) event() stored {
 	e := stored{token: r.text("token"), headers: r.text("headers")}
@@ -107,10 +107,10 @@ func args(ref Ref, more ...engine.Value) []engine.Value {
 // maxList is how many values a list in a statement holds at most.
 const maxList = 500
 
-// oneOf returns an IN condition for values, which it adds to args. It repeats the last
+// list returns the parameters for values, which it adds to args. It repeats the last
 // one until their number is a power of two, so that there are few texts to prepare.
 // There must be at least one value.
-func oneOf(args *[]engine.Value, values []engine.Value) string {
+func list(args *[]engine.Value, values []engine.Value) string {
 	n := 1
 	for n < len(values) {
 		n *= 2
@@ -121,8 +121,30 @@ func oneOf(args *[]engine.Value, values []engine.Value) string {
 		b.WriteString(",?")
 		b.WriteString(strconv.Itoa(len(*args)))
 	}
-	return " IN (" + b.String()[1:] + ")"
+	return b.String()[1:]
 }
+
+// withKeys returns what follows FROM for the rows of a table that meet a condition, and whose column is in a list. The
+// condition and the column make a unique key.
+func withKeys(d engine.Dialect, table, condition, column, keys string) string {
+	if d == engine.PostgreSQL {
+		return forEach(keys) + "(SELECT e.* FROM " + table + " e" + query.NoSort + " WHERE " + condition +
+			" AND " + column + " BETWEEN k.value AND k.value ORDER BY " + column + " LIMIT 1) e"
+	}
+	return table + " WHERE " + condition + " AND " + column + " IN (" + keys + ")"
+}
+
+// forEach has PostgreSQL run the subquery that follows for each k.value of a list. With IN it may read a whole workspace.
+func forEach(values string) string {
+	return "(SELECT DISTINCT unnest(ARRAY[" + values + "])) k(value) CROSS JOIN LATERAL "
+}
+
+// eventsWith returns what follows FROM for the events of a workspace that have some ids or positions, which it adds to args.
+func (s *Store) eventsWith(args *[]engine.Value, column string, values []engine.Value) string {
+	return withKeys(s.dialect(), "quorate_ws_events", ofWorkspace, column, list(args, values))
+}
+
+func (s *Store) dialect() engine.Dialect { return s.eng.Traits().Dialect }
 
 // param adds a value to args and returns its place.
 func param(args *[]engine.Value, v engine.Value) string {

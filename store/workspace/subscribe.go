@@ -47,7 +47,7 @@ func (s *Store) follow(ctx context.Context, ref Ref, cursor int64, yield func(En
 			return err
 		}
 		q := Query{After: cursor, Limit: pageSize}
-		page, err := s.events(ctx, engine.Weak, ref, q.statement(ref))
+		page, err := s.events(ctx, engine.Weak, ref, q.statement(s.dialect(), ref))
 		if err != nil && !mayPass(err) {
 			return err
 		}

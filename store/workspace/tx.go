@@ -151,7 +151,7 @@ func (t *Tx) find(ctx context.Context, eventIDs []string) ([]stored, error) {
 	if t.base.seq == 0 || len(eventIDs) == 0 {
 		return nil, t.usable()
 	}
-	return t.events(ctx, byID(t.ref, texts(eventIDs))...)
+	return t.events(ctx, t.s.byID(t.ref, texts(eventIDs))...)
 }
 
 func (t *Tx) events(ctx context.Context, stmts ...engine.Statement) ([]stored, error) {
@@ -217,7 +217,7 @@ func (t *Tx) Read(ctx context.Context, q Query) ([]Envelope, error) {
 	}
 	var out []Envelope
 	if !committed.nothing() {
-		found, err := t.events(ctx, committed.statement(t.ref))
+		found, err := t.events(ctx, committed.statement(t.s.dialect(), t.ref))
 		if err != nil {
 			return nil, err
 		}
@@ -259,7 +259,7 @@ func (t *Tx) At(ctx context.Context, seqs ...int64) ([]Envelope, error) {
 	var found []stored
 	if t.base.seq > 0 && len(seqs) > 0 {
 		var err error
-		if found, err = t.events(ctx, bySeq(t.ref, seqs)...); err != nil {
+		if found, err = t.events(ctx, t.s.bySeq(t.ref, seqs)...); err != nil {
 			return nil, err
 		}
 	}

@@ -263,7 +263,7 @@ func (s *Store) pollOnce(refs []Ref) error {
 	return nil
 }
 
-// headStatements ask for the heads of logs, in lists of a few sizes, as [oneOf] does.
+// headStatements ask for the heads of logs, in lists of a few sizes, as [list] does.
 func headStatements(refs []Ref) []engine.Statement {
 	var stmts []engine.Statement
 	for part := range slices.Chunk(refs, maxList) {

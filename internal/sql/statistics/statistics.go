@@ -8,7 +8,7 @@
 // from, and no hint reaches the statements of a trigger or of an earlier release. So the statistics of our tables are
 // removed. Those of the application's tables stay.
 //
-// PostgreSQL needs none of this: see package plan.
+// PostgreSQL needs none of this: see package tables.
 package statistics
 
 import (

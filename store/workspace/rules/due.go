@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -47,8 +48,9 @@ func (s *Store) Due(ctx context.Context, now time.Time, limit int, p Policy) ([]
 	if len(p.Ordered) > 0 {
 		// A look for each status, so that none goes through the runs that have succeeded.
 		noneEarlier := func(status Status) string {
-			return "NOT EXISTS(SELECT 1 FROM quorate_ws_runs h WHERE h.tenant_id=r.tenant_id AND h.workspace_id=r.workspace_id AND h.rule=r.rule AND h.scope_key=r.scope_key" +
-				" AND h.status='" + string(status) + "' AND (h.fired_seq,h.position)<(r.fired_seq,r.position))"
+			return "NOT EXISTS(SELECT 1 FROM (SELECT 1 FROM quorate_ws_runs h" + query.NoSortOn(s.dialect()) +
+				" WHERE h.tenant_id=r.tenant_id AND h.workspace_id=r.workspace_id AND h.rule=r.rule AND h.scope_key=r.scope_key" +
+				" AND h.status='" + string(status) + "' AND (h.fired_seq,h.position)<(r.fired_seq,r.position) ORDER BY h.fired_seq LIMIT 1) earlier)"
 		}
 		inTurn := noneEarlier(Pending) + " AND " + noneEarlier(Retrying) + " AND " + noneEarlier(Running)
 		if len(p.Blocking) > 0 {
@@ -58,8 +60,12 @@ func (s *Store) Due(ctx context.Context, now time.Time, limit int, p Policy) ([]
 	}
 	// The index has the runs of each status in order, so those of each are read only up to the limit.
 	const first = " ORDER BY next_attempt_at,tenant_id,workspace_id,position LIMIT ?2"
+	firstOfStatus := first
+	if s.dialect() == engine.PostgreSQL { // for the whole order it may sort all that are due
+		firstOfStatus = " ORDER BY next_attempt_at FETCH FIRST (?2) ROWS WITH TIES"
+	}
 	of := func(status Status, condition string) string {
-		return "SELECT * FROM (SELECT tenant_id,workspace_id,body,next_attempt_at,position FROM quorate_ws_runs r WHERE r.status='" + string(status) + "' AND " + condition + first + ") q"
+		return "SELECT * FROM (SELECT tenant_id,workspace_id,body,next_attempt_at,position FROM quorate_ws_runs r WHERE r.status='" + string(status) + "' AND " + condition + firstOfStatus + ") q"
 	}
 	return s.query(ctx, of(Pending, free)+" UNION ALL "+of(Retrying, free)+" UNION ALL "+of(Running, enabled)+first, args)
 }

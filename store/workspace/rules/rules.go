@@ -25,6 +25,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/workspace"
 )
@@ -72,12 +73,20 @@ type Run struct {
 }
 
 const (
-	sqlRuns = `SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body FROM quorate_ws_runs r WHERE `
-	sqlOf   = sqlRuns + `tenant_id=?1 AND workspace_id=?2`
-	sqlSave = `INSERT INTO quorate_ws_runs(tenant_id,workspace_id,id,position,rule,scope_key,status,fired_seq,next_attempt_at,body)` +
-		` VALUES(?1,?2,?3,(SELECT COALESCE(max(p.position),0)+1 FROM quorate_ws_runs p WHERE p.tenant_id=?1 AND p.workspace_id=?2),?4,?5,?6,?7,?8,?9)` +
-		` ON CONFLICT(tenant_id,workspace_id,id) DO UPDATE SET rule=excluded.rule,scope_key=excluded.scope_key,status=excluded.status,fired_seq=excluded.fired_seq,next_attempt_at=excluded.next_attempt_at,body=excluded.body`
+	selectFound = `SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body FROM quorate_ws_runs r`
+	ofWorkspace = ` WHERE tenant_id=?1 AND workspace_id=?2`
+
+	// Three indexes begin with the workspace, so a statement names its own by the order: see [query.NoSort].
+	withID = ` AND id BETWEEN ?3 AND ?3`
+	byID   = ` ORDER BY id`
 )
+
+func sqlSave(d engine.Dialect) string {
+	last := `SELECT position FROM quorate_ws_runs` + query.NoSortOn(d) + ofWorkspace + ` ORDER BY position DESC LIMIT 1`
+	return `INSERT INTO quorate_ws_runs(tenant_id,workspace_id,id,position,rule,scope_key,status,fired_seq,next_attempt_at,body)` +
+		` VALUES(?1,?2,?3,COALESCE((` + last + `),0)+1,?4,?5,?6,?7,?8,?9)` +
+		` ON CONFLICT(tenant_id,workspace_id,id) DO UPDATE SET rule=excluded.rule,scope_key=excluded.scope_key,status=excluded.status,fired_seq=excluded.fired_seq,next_attempt_at=excluded.next_attempt_at,body=excluded.body`
+}
 
 // Store finds runs in all workspaces of a [workspace.Store]. It is safe for concurrent use.
 type Store struct{ ws *workspace.Store }
@@ -99,9 +108,11 @@ func New(ctx context.Context, ws *workspace.Store) (*Store, error) {
 // documents and the runs of a workspace.
 func (s *Store) Transact(ctx context.Context, ref workspace.Ref, fn func(ctx context.Context, tx *Tx) error) error {
 	return s.ws.Transact(ctx, ref, func(ctx context.Context, tx *workspace.Tx) error {
-		return fn(ctx, &Tx{Tx: tx, saved: make(map[string]savedRun)})
+		return fn(ctx, &Tx{Tx: tx, dialect: s.dialect(), saved: make(map[string]savedRun)})
 	})
 }
+
+func (s *Store) dialect() engine.Dialect { return s.ws.Engine().Traits().Dialect }
 
 // Found is a run and its workspace.
 type Found struct {
@@ -159,14 +170,21 @@ func (s *Store) Runs(ctx context.Context, ref workspace.Ref, f Filter) ([]Run, e
 	if f.Limit < 0 {
 		return nil, &engine.InvalidError{Field: "Filter.Limit", Reason: "is negative"}
 	}
-	sql, args := sqlOf, []engine.Value{engine.Text(ref.Tenant), engine.Text(ref.Workspace)}
-	for _, c := range []struct{ column, value string }{{"id", f.ID}, {"rule", f.Rule}, {"scope_key", f.ScopeKey}, {"status", string(f.Status)}} {
+	args := []engine.Value{engine.Text(ref.Tenant), engine.Text(ref.Workspace)}
+	sql, order := selectFound+query.NoSortOn(s.dialect())+ofWorkspace, " ORDER BY position DESC"
+	switch {
+	case f.ID != "":
+		sql, order, args = sql+withID, byID, append(args, engine.Text(f.ID))
+	case f.Rule != "" || f.Status != "": // a search, for which another index may be better
+		sql = selectFound + ofWorkspace
+	}
+	for _, c := range []struct{ column, value string }{{"rule", f.Rule}, {"scope_key", f.ScopeKey}, {"status", string(f.Status)}} {
 		if c.value != "" {
 			args = append(args, engine.Text(c.value))
 			sql += fmt.Sprintf(" AND %s=?%d", c.column, len(args))
 		}
 	}
-	sql += " ORDER BY position DESC"
+	sql += order
 	if f.Limit > 0 {
 		args = append(args, engine.Int(int64(f.Limit)))
 		sql += fmt.Sprintf(" LIMIT ?%d", len(args))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/json/strictjson"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/workspace"
 )
@@ -16,8 +17,9 @@ import (
 // [Store.Transact]. What is said about [workspace.Tx] holds for it too.
 type Tx struct {
 	*workspace.Tx
-	saved map[string]savedRun
-	order []string // of first saving
+	dialect engine.Dialect
+	saved   map[string]savedRun
+	order   []string // of first saving
 }
 
 // savedRun is a run that the transaction saved. It is kept encoded, so that it shares no memory
@@ -44,7 +46,7 @@ func (t *Tx) SaveRuns(runs ...Run) error {
 			return &engine.InvalidError{Field: "Run", Reason: err.Error()}
 		}
 		bodies[i] = body
-		stmts[i] = engine.Statement{SQL: sqlSave, Args: []engine.Value{
+		stmts[i] = engine.Statement{SQL: sqlSave(t.dialect), Args: []engine.Value{
 			engine.Text(t.Ref().Tenant), engine.Text(t.Ref().Workspace), engine.Text(r.ID), engine.Text(r.Rule), engine.Text(r.ScopeKey),
 			engine.Text(string(r.Status)), engine.Int(r.FiredSeq), engine.Int(r.NextAttemptAt.UnixMicro()), engine.Text(body),
 		}}
@@ -70,7 +72,7 @@ func (t *Tx) Run(ctx context.Context, id string) (Run, bool, error) {
 		r, err := decodeRun(saved.body)
 		return r, err == nil, err
 	}
-	found, err := t.query(ctx, t.selectRuns("id=?3", id))
+	found, err := t.query(ctx, t.selectRuns(withID+byID, id))
 	if err != nil || len(found) == 0 {
 		return Run{}, false, err
 	}
@@ -82,8 +84,8 @@ func (t *Tx) Run(ctx context.Context, id string) (Run, bool, error) {
 func (t *Tx) ScopeRuns(ctx context.Context, rule, scopeKey string) ([]Run, error) {
 	all := []Run{}
 	stmts := []engine.Statement{ // with <> it would go through all that have succeeded
-		t.selectRuns("rule=?3 AND scope_key=?4 AND status<'succeeded'", rule, scopeKey),
-		t.selectRuns("rule=?3 AND scope_key=?4 AND status>'succeeded'", rule, scopeKey),
+		t.selectRuns(" AND rule=?3 AND scope_key=?4 AND status<'succeeded' ORDER BY status,fired_seq", rule, scopeKey),
+		t.selectRuns(" AND rule=?3 AND scope_key=?4 AND status>'succeeded' ORDER BY status,fired_seq", rule, scopeKey),
 	}
 	for _, id := range t.order {
 		saved := t.saved[id]
@@ -96,7 +98,7 @@ func (t *Tx) ScopeRuns(ctx context.Context, rule, scopeKey string) ([]Run, error
 		}
 		all = append(all, r)
 		// It keeps its position even if it is stored as succeeded, or in another scope.
-		stmts = append(stmts, t.selectRuns("id=?3", id))
+		stmts = append(stmts, t.selectRuns(withID+byID, id))
 	}
 	stored, err := t.query(ctx, stmts...)
 	if err != nil {
@@ -130,7 +132,7 @@ func (t *Tx) selectRuns(condition string, values ...string) engine.Statement {
 	for _, v := range values {
 		args = append(args, engine.Text(v))
 	}
-	return engine.Statement{SQL: "SELECT position AS position,body AS body FROM quorate_ws_runs WHERE tenant_id=?1 AND workspace_id=?2 AND " + condition, Args: args}
+	return engine.Statement{SQL: "SELECT position AS position,body AS body FROM quorate_ws_runs" + query.NoSortOn(t.dialect) + ofWorkspace + condition, Args: args}
 }
 
 // query returns the runs that the statements find, by id.

@@ -1,0 +1,66 @@
+package store
+
+import (
+	"strconv"
+
+	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// On PostgreSQL each part of a list names its index by its order, so that no statistics decide: see [query.NoSort].
+
+// labelOrder is by id, for the rows of one label. With the name in it, it is not that of the primary key.
+const labelOrder = "l.name,l.execution_id"
+
+// fromLabelsOnPostgres is [listing.fromLabels].
+func (l *listing) fromLabelsOnPostgres() {
+	first := l.labels[0]
+	l.add(" FROM (")
+	for i, value := range l.valuesOf(first) {
+		if i > 0 {
+			l.add(" UNION ALL ")
+		}
+		l.add("(SELECT l.name,l.execution_id FROM quorate_labels l"+query.NoSort+" WHERE l.name=ANY(ARRAY[?]) AND l.value=? ORDER BY "+labelOrder+")",
+			engine.Text(first.Name), value)
+	}
+	l.add(") l CROSS JOIN LATERAL (SELECT * FROM executions x WHERE " + l.id("x.id") + "=l.execution_id OFFSET 0) e WHERE true")
+	for _, label := range l.labels[1:] {
+		values := l.valuesOf(label)
+		l.add(" AND (SELECT o.value FROM quorate_labels o WHERE o.execution_id=l.execution_id AND o.name||''=?)", engine.Text(label.Name))
+		l.add(" IN ("+query.Marks(len(values))+")", values...)
+	}
+}
+
+// maxSortedByTime is how many executions of a definition and status may have a prefix, if all are read to put them
+// in the order of time. More are looked for in that order.
+const maxSortedByTime = 5000
+
+// fromKeysOnPostgres appends executions e, among which are the first of each definition and status.
+func (l *listing) fromKeysOnPostgres(limit engine.Value) {
+	const executions = "SELECT p.id,p.quorate_moved FROM executions p" + query.NoSort + " WHERE p.quorate_list=k.y AND p.definition_id="
+	// Without the definition in it, the primary key would have the order by id too.
+	const byID, byTime = executions + "ANY(ARRAY[d.x])", executions + "d.x"
+	idOrder := " ORDER BY p.definition_id," + l.id("p.id")
+	timeOrder := " ORDER BY " + l.order("p")
+
+	l.add(" FROM d CROSS JOIN k CROSS JOIN LATERAL (")
+	switch {
+	case !l.timed():
+		l.add(byID)
+		l.behind("p")
+		l.add(idOrder+" LIMIT ?) e", limit)
+	case l.query.IDPrefix == "":
+		l.add(byTime)
+		l.behind("p")
+		l.add(timeOrder+" LIMIT ?) e", limit)
+	default:
+		most := strconv.Itoa(maxSortedByTime)
+		l.add("SELECT count(*)<" + most + " AS few FROM (" + byID)
+		l.inPrefix("p")
+		l.add(idOrder + " LIMIT " + most + ") c) prefix CROSS JOIN LATERAL ((" + byID + " AND prefix.few")
+		l.behind("p")
+		l.add(idOrder + " LIMIT " + most + ") UNION ALL (" + byTime + " AND NOT prefix.few")
+		l.behind("p")
+		l.add(timeOrder+" LIMIT ?)) e", limit)
+	}
+}

@@ -50,21 +50,29 @@ func RunOnRqlited(t *testing.T, sizes []int, cli CLI) {
 		}
 		return problems
 	}
+	// The second is what each node runs once a day.
+	gatherings := []string{`ANALYZE`, `PRAGMA optimize=0x10002`}
+	misled := make(map[string]int)
 	for _, rows := range sizes {
 		w.empty(w.filledTables())
 		w.fillWith(rows)
-		// The second is what each node runs once a day.
-		for _, gather := range []string{`ANALYZE`, `PRAGMA optimize=0x10002`} {
+		for _, gather := range gatherings {
 			w.own("%s", gather)
-			misled := len(changed())
-			t.Logf("%s with %d rows changes %d plans", gather, rows, misled)
-			if rows == 1 && misled == 0 {
-				t.Errorf("%s has changed no plan, so this test shows nothing", gather)
-			}
+			// Other connections read the statistics when the schema changes.
+			w.own(`CREATE VIEW touched AS SELECT 1`)
+			w.own(`DROP VIEW touched`)
+			n := len(changed())
+			misled[gather] += n
+			t.Logf("%s with %d rows changes %d plans", gather, rows, n)
 			w.ok(must(store.New(w.ctx, w.eng)).Close()) // a writer starts
 			for _, problem := range changed() {
 				t.Errorf("after %s with %d rows, %s", gather, rows, problem)
 			}
+		}
+	}
+	for _, gather := range gatherings {
+		if misled[gather] == 0 {
+			t.Errorf("%s has changed no plan, so this test shows nothing", gather)
 		}
 	}
 }
@@ -115,7 +123,10 @@ func (e *sampling) plans(ctx context.Context, send request) map[string]string {
 		for i, result := range must(send(ctx, stmts))[1:] {
 			var steps strings.Builder
 			for _, row := range query.RowsOf(result) {
-				steps.WriteString("\t" + row.Text(3) + "\n")
+				// Releases of SQLite differ in these filters, which choose no index.
+				if step := row.Text(3); !strings.HasPrefix(step, "BLOOM FILTER") {
+					steps.WriteString("\t" + step + "\n")
+				}
 			}
 			plans[texts[i]] = steps.String()
 		}

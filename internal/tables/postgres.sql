@@ -1490,16 +1490,42 @@ DELETE FROM quorate_cache WHERE until+0<=?1 AND space=?2 AND key=?3 AND expires=
 -- DELETE quorate_cache_tags
 DELETE
 FROM quorate_cache_tags
-WHERE space=?1 AND key=?2 AND EXISTS (SELECT 1 FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3);
+WHERE ctid=ANY(
+  ARRAY(
+    SELECT t.ctid
+    FROM quorate_cache_tags t CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE t.space=?1 AND t.key BETWEEN ?2 AND ?2
+    ORDER BY t.key
+  )
+)
+  AND EXISTS (SELECT 1 FROM quorate_cache WHERE space=?1 AND key=?2 AND version=?3);
+
+-- DELETE quorate_cache_tags
+DELETE
+FROM quorate_cache_tags
+WHERE ctid=ANY(
+  ARRAY(
+    SELECT t.ctid
+    FROM quorate_cache_tags t CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE t.space=?1 AND t.key BETWEEN ?2 AND ?2
+    ORDER BY t.key
+  )
+);
+
+-- DELETE quorate_cache_tags
+DELETE
+FROM quorate_cache_tags
+WHERE ctid=ANY(
+  ARRAY(
+    SELECT t.ctid
+    FROM quorate_cache_tags t CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE t.space=?1 AND t.tag BETWEEN ?2 AND ?2 AND t.key<>''
+    ORDER BY t.tag
+  )
+);
 
 -- DELETE quorate_cache_tags
 DELETE FROM quorate_cache_tags WHERE space=?1 AND key<>'';
-
--- DELETE quorate_cache_tags
-DELETE FROM quorate_cache_tags WHERE space=?1 AND key=?2;
-
--- DELETE quorate_cache_tags
-DELETE FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>'';
 
 -- DELETE quorate_cache_tags
 DELETE FROM quorate_cache_tags WHERE until+0<=?1 AND space=?2 AND key=?3 AND tag=?4;
@@ -1510,8 +1536,7 @@ DELETE FROM quorate_inbox WHERE 1=0;
 -- DELETE quorate_limits
 DELETE
 FROM quorate_limits
-WHERE tat<=?1
-AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2);
+WHERE tat+0<=?1 AND ctid=ANY(ARRAY(SELECT ctid FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2));
 
 -- DELETE quorate_limits
 DELETE FROM quorate_limits WHERE name=?1 AND key=?2;
@@ -1809,6 +1834,23 @@ WHERE has_table_privilege(a.attrelid,'SELECT')
 ORDER BY w.tab;
 
 -- SELECT pg_class
+SELECT c.oid::regclass::text AS name
+FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace
+WHERE c.relname IN (
+  'executions','outbox','processed_events','spawns','timers','trace','quorate_checkpoints','quorate_children','quorate_erasing',
+    'quorate_inbox','quorate_journal','quorate_labels','quorate_received','quorate_replies','quorate_sent','quorate_streams'
+)
+  AND pg_table_is_visible(c.oid)
+  AND EXISTS(
+    SELECT 1
+    FROM pg_stats s
+    WHERE s.schemaname=n.nspname
+      AND s.tablename=c.relname
+      AND (s.most_common_vals IS NOT NULL OR s.histogram_bounds IS NOT NULL) OFFSET 0
+  )
+ORDER BY 1;
+
+-- SELECT pg_class
 SELECT c.relname::text AS name
 FROM pg_class c
 WHERE pg_table_is_visible(c.oid)
@@ -2046,7 +2088,15 @@ SELECT seq AS seq FROM quorate_ws_cursors WHERE tenant_id=?1 AND workspace_id=?2
 SELECT 1 AS one FROM quorate_ws_documents WHERE 1=0;
 
 -- SELECT quorate_ws_documents
-SELECT name AS name,body AS body FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3 AND name IN (?);
+SELECT name AS name,body AS body
+FROM (SELECT DISTINCT unnest(ARRAY[?4,?5])) k(value)
+  CROSS JOIN LATERAL (
+    SELECT e.*
+    FROM quorate_ws_documents e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3 AND name BETWEEN k.value AND k.value
+    ORDER BY name
+    LIMIT 1
+  ) e;
 
 -- SELECT quorate_ws_documents
 SELECT name AS name,body AS body FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3;
@@ -2057,102 +2107,112 @@ SELECT 1 AS one FROM quorate_ws_events WHERE 1=0;
 -- SELECT quorate_ws_events
 SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
   event AS event
-FROM quorate_ws_events
-WHERE tenant_id=?1
-  AND workspace_id=?2
-  AND seq IN (
-    SELECT seq
-    FROM (
-      SELECT seq
-      FROM quorate_ws_events
-      WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type=?6
-      ORDER BY seq
-      LIMIT ?5
-    ) t
-    UNION ALL
-    SELECT seq
-    FROM (
-      SELECT seq
-      FROM quorate_ws_events
-      WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type=?7
-      ORDER BY seq
-      LIMIT ?5
-    ) t
+FROM (SELECT DISTINCT unnest(ARRAY[?3,?4])) k(value)
+  CROSS JOIN LATERAL (
+    SELECT e.*
+    FROM quorate_ws_events e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE tenant_id=?1 AND workspace_id=?2 AND event_id BETWEEN k.value AND k.value
+    ORDER BY event_id
+    LIMIT 1
+  ) e;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM (SELECT DISTINCT unnest(ARRAY[?3,?4])) k(value)
+  CROSS JOIN LATERAL (
+    SELECT e.*
+    FROM quorate_ws_events e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE tenant_id=?1 AND workspace_id=?2 AND seq BETWEEN k.value AND k.value
     ORDER BY seq
+    LIMIT 1
+  ) e;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM (SELECT DISTINCT unnest(ARRAY[?3])) k(value)
+  CROSS JOIN LATERAL (
+    SELECT e.*
+    FROM quorate_ws_events e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE tenant_id=?1 AND workspace_id=?2 AND event_id BETWEEN k.value AND k.value
+    ORDER BY event_id
+    LIMIT 1
+  ) e;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM (SELECT DISTINCT unnest(ARRAY[?6,?7])) k(value)
+  CROSS JOIN LATERAL (
+    SELECT e.*
+    FROM quorate_ws_events e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE tenant_id=?1 AND workspace_id=?2 AND event_type BETWEEN k.value AND k.value AND seq<?4
+    ORDER BY event_type DESC,seq DESC
     LIMIT ?5
-  )
-ORDER BY seq+0;
-
--- SELECT quorate_ws_events
-SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
-  event AS event
-FROM quorate_ws_events
-WHERE tenant_id=?1
-  AND workspace_id=?2
-  AND seq IN (
-    SELECT seq
-    FROM (
-      SELECT seq
-      FROM quorate_ws_events
-      WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type=?6
-      ORDER BY seq DESC
-      LIMIT ?5
-    ) t
-    UNION ALL
-    SELECT seq
-    FROM (
-      SELECT seq
-      FROM quorate_ws_events
-      WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type=?7
-      ORDER BY seq DESC
-      LIMIT ?5
-    ) t
-    ORDER BY seq DESC
-    LIMIT ?5
-  )
-ORDER BY seq+0 DESC;
-
--- SELECT quorate_ws_events
-SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
-  event AS event
-FROM quorate_ws_events
-WHERE tenant_id=?1 AND workspace_id=?2 AND event_id IN (?);
-
--- SELECT quorate_ws_events
-SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
-  event AS event
-FROM quorate_ws_events
-WHERE tenant_id=?1 AND workspace_id=?2 AND seq IN (?);
-
--- SELECT quorate_ws_events
-SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
-  event AS event
-FROM quorate_ws_events
-WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4
-ORDER BY seq
-LIMIT ?5;
-
--- SELECT quorate_ws_events
-SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
-  event AS event
-FROM quorate_ws_events
-WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4
+  ) e
+WHERE true AND seq>?3 AND seq<?4
 ORDER BY seq DESC
 LIMIT ?5;
 
 -- SELECT quorate_ws_events
 SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
   event AS event
-FROM quorate_ws_events
-WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type IN (?)
+FROM (SELECT DISTINCT unnest(ARRAY[?6,?7])) k(value)
+  CROSS JOIN LATERAL (
+    SELECT e.*
+    FROM quorate_ws_events e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE tenant_id=?1 AND workspace_id=?2 AND event_type BETWEEN k.value AND k.value AND seq>?3
+    ORDER BY event_type,seq
+    LIMIT ?5 OFFSET 0
+  ) e
+WHERE true AND seq>?3 AND seq<?4
 ORDER BY seq
 LIMIT ?5;
 
 -- SELECT quorate_ws_events
 SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
   event AS event
-FROM quorate_ws_events
-WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4 AND event_type IN (?)
+FROM (SELECT DISTINCT unnest(ARRAY[?6])) k(value)
+  CROSS JOIN LATERAL (
+    SELECT e.*
+    FROM quorate_ws_events e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE tenant_id=?1 AND workspace_id=?2 AND event_type BETWEEN k.value AND k.value AND seq<?4
+    ORDER BY event_type DESC,seq DESC
+    LIMIT ?5
+  ) e
+WHERE true AND seq>?3 AND seq<?4
+ORDER BY seq DESC
+LIMIT ?5;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM (SELECT DISTINCT unnest(ARRAY[?6])) k(value)
+  CROSS JOIN LATERAL (
+    SELECT e.*
+    FROM quorate_ws_events e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE tenant_id=?1 AND workspace_id=?2 AND event_type BETWEEN k.value AND k.value AND seq>?3
+    ORDER BY event_type,seq
+    LIMIT ?5 OFFSET 0
+  ) e
+WHERE true AND seq>?3 AND seq<?4
+ORDER BY seq
+LIMIT ?5;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4
+ORDER BY seq
+LIMIT ?5;
+
+-- SELECT quorate_ws_events
+SELECT seq AS seq,ts AS ts,zone AS zone,token AS token,event_id AS event_id,event_type AS event_type,headers AS headers,
+  event AS event
+FROM quorate_ws_events CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE tenant_id=?1 AND workspace_id=?2 AND seq>?3 AND seq<?4
 ORDER BY seq DESC
 LIMIT ?5;
 
@@ -2167,50 +2227,69 @@ FROM (
       NOT r.rule IN (?)
         OR NOT EXISTS(
           SELECT 1
-          FROM quorate_ws_runs h
-          WHERE h.tenant_id=r.tenant_id
-            AND h.workspace_id=r.workspace_id
-            AND h.rule=r.rule
-            AND h.scope_key=r.scope_key
-            AND h.status='pending'
-            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          FROM (
+            SELECT 1
+            FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='pending'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            ORDER BY h.fired_seq
+            LIMIT 1
+          ) earlier
         )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='retrying'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='retrying'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='running'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='running'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND (
             NOT r.rule IN (?)
               OR NOT EXISTS(
                 SELECT 1
-                FROM quorate_ws_runs h
-                WHERE h.tenant_id=r.tenant_id
-                  AND h.workspace_id=r.workspace_id
-                  AND h.rule=r.rule
-                  AND h.scope_key=r.scope_key
-                  AND h.status='dead'
-                  AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+                FROM (
+                  SELECT 1
+                  FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                  WHERE h.tenant_id=r.tenant_id
+                    AND h.workspace_id=r.workspace_id
+                    AND h.rule=r.rule
+                    AND h.scope_key=r.scope_key
+                    AND h.status='dead'
+                    AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+                  ORDER BY h.fired_seq
+                  LIMIT 1
+                ) earlier
               )
           )
     )
-  ORDER BY next_attempt_at,tenant_id,workspace_id,position
-  LIMIT ?2
+  ORDER BY next_attempt_at FETCH FIRST (?2) ROWS WITH TIES
 ) q
 UNION ALL
 SELECT *
@@ -2223,50 +2302,69 @@ FROM (
       NOT r.rule IN (?)
         OR NOT EXISTS(
           SELECT 1
-          FROM quorate_ws_runs h
-          WHERE h.tenant_id=r.tenant_id
-            AND h.workspace_id=r.workspace_id
-            AND h.rule=r.rule
-            AND h.scope_key=r.scope_key
-            AND h.status='pending'
-            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          FROM (
+            SELECT 1
+            FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='pending'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            ORDER BY h.fired_seq
+            LIMIT 1
+          ) earlier
         )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='retrying'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='retrying'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='running'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='running'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND (
             NOT r.rule IN (?)
               OR NOT EXISTS(
                 SELECT 1
-                FROM quorate_ws_runs h
-                WHERE h.tenant_id=r.tenant_id
-                  AND h.workspace_id=r.workspace_id
-                  AND h.rule=r.rule
-                  AND h.scope_key=r.scope_key
-                  AND h.status='dead'
-                  AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+                FROM (
+                  SELECT 1
+                  FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+                  WHERE h.tenant_id=r.tenant_id
+                    AND h.workspace_id=r.workspace_id
+                    AND h.rule=r.rule
+                    AND h.scope_key=r.scope_key
+                    AND h.status='dead'
+                    AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+                  ORDER BY h.fired_seq
+                  LIMIT 1
+                ) earlier
               )
           )
     )
-  ORDER BY next_attempt_at,tenant_id,workspace_id,position
-  LIMIT ?2
+  ORDER BY next_attempt_at FETCH FIRST (?2) ROWS WITH TIES
 ) q
 UNION ALL
 SELECT *
@@ -2274,8 +2372,7 @@ FROM (
   SELECT tenant_id,workspace_id,body,next_attempt_at,position
   FROM quorate_ws_runs r
   WHERE r.status='running' AND r.next_attempt_at<=?1
-  ORDER BY next_attempt_at,tenant_id,workspace_id,position
-  LIMIT ?2
+  ORDER BY next_attempt_at FETCH FIRST (?2) ROWS WITH TIES
 ) q
 ORDER BY next_attempt_at,tenant_id,workspace_id,position
 LIMIT ?2;
@@ -2291,37 +2388,51 @@ FROM (
       NOT r.rule IN (?)
         OR NOT EXISTS(
           SELECT 1
-          FROM quorate_ws_runs h
-          WHERE h.tenant_id=r.tenant_id
-            AND h.workspace_id=r.workspace_id
-            AND h.rule=r.rule
-            AND h.scope_key=r.scope_key
-            AND h.status='pending'
-            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          FROM (
+            SELECT 1
+            FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='pending'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            ORDER BY h.fired_seq
+            LIMIT 1
+          ) earlier
         )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='retrying'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='retrying'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='running'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='running'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
     )
-  ORDER BY next_attempt_at,tenant_id,workspace_id,position
-  LIMIT ?2
+  ORDER BY next_attempt_at FETCH FIRST (?2) ROWS WITH TIES
 ) q
 UNION ALL
 SELECT *
@@ -2334,37 +2445,51 @@ FROM (
       NOT r.rule IN (?)
         OR NOT EXISTS(
           SELECT 1
-          FROM quorate_ws_runs h
-          WHERE h.tenant_id=r.tenant_id
-            AND h.workspace_id=r.workspace_id
-            AND h.rule=r.rule
-            AND h.scope_key=r.scope_key
-            AND h.status='pending'
-            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          FROM (
+            SELECT 1
+            FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='pending'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            ORDER BY h.fired_seq
+            LIMIT 1
+          ) earlier
         )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='retrying'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='retrying'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='running'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='running'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
     )
-  ORDER BY next_attempt_at,tenant_id,workspace_id,position
-  LIMIT ?2
+  ORDER BY next_attempt_at FETCH FIRST (?2) ROWS WITH TIES
 ) q
 UNION ALL
 SELECT *
@@ -2372,8 +2497,7 @@ FROM (
   SELECT tenant_id,workspace_id,body,next_attempt_at,position
   FROM quorate_ws_runs r
   WHERE r.status='running' AND r.next_attempt_at<=?1
-  ORDER BY next_attempt_at,tenant_id,workspace_id,position
-  LIMIT ?2
+  ORDER BY next_attempt_at FETCH FIRST (?2) ROWS WITH TIES
 ) q
 ORDER BY next_attempt_at,tenant_id,workspace_id,position
 LIMIT ?2;
@@ -2384,8 +2508,7 @@ FROM (
   SELECT tenant_id,workspace_id,body,next_attempt_at,position
   FROM quorate_ws_runs r
   WHERE r.status='pending' AND r.next_attempt_at<=?1
-  ORDER BY next_attempt_at,tenant_id,workspace_id,position
-  LIMIT ?2
+  ORDER BY next_attempt_at FETCH FIRST (?2) ROWS WITH TIES
 ) q
 UNION ALL
 SELECT *
@@ -2393,8 +2516,7 @@ FROM (
   SELECT tenant_id,workspace_id,body,next_attempt_at,position
   FROM quorate_ws_runs r
   WHERE r.status='retrying' AND r.next_attempt_at<=?1
-  ORDER BY next_attempt_at,tenant_id,workspace_id,position
-  LIMIT ?2
+  ORDER BY next_attempt_at FETCH FIRST (?2) ROWS WITH TIES
 ) q
 UNION ALL
 SELECT *
@@ -2402,8 +2524,7 @@ FROM (
   SELECT tenant_id,workspace_id,body,next_attempt_at,position
   FROM quorate_ws_runs r
   WHERE r.status='running' AND r.next_attempt_at<=?1
-  ORDER BY next_attempt_at,tenant_id,workspace_id,position
-  LIMIT ?2
+  ORDER BY next_attempt_at FETCH FIRST (?2) ROWS WITH TIES
 ) q
 ORDER BY next_attempt_at,tenant_id,workspace_id,position
 LIMIT ?2;
@@ -2413,36 +2534,41 @@ SELECT 1 AS one FROM quorate_ws_runs WHERE 1=0;
 
 -- SELECT quorate_ws_runs
 SELECT position AS position,body AS body
-FROM quorate_ws_runs
-WHERE tenant_id=?1 AND workspace_id=?2 AND rule=?3 AND scope_key=?4 AND status<'succeeded';
+FROM quorate_ws_runs CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE tenant_id=?1 AND workspace_id=?2 AND id BETWEEN ?3 AND ?3
+ORDER BY id;
 
 -- SELECT quorate_ws_runs
 SELECT position AS position,body AS body
-FROM quorate_ws_runs
-WHERE tenant_id=?1 AND workspace_id=?2 AND rule=?3 AND scope_key=?4 AND status>'succeeded';
+FROM quorate_ws_runs CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE tenant_id=?1 AND workspace_id=?2 AND rule=?3 AND scope_key=?4 AND status<'succeeded'
+ORDER BY status,fired_seq;
 
 -- SELECT quorate_ws_runs
-SELECT position AS position,body AS body FROM quorate_ws_runs WHERE tenant_id=?1 AND workspace_id=?2 AND id=?3;
-
--- SELECT quorate_ws_runs
-SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body
-FROM quorate_ws_runs r
-WHERE tenant_id=?1 AND workspace_id=?2
-ORDER BY position DESC
-LIMIT ?3;
-
--- SELECT quorate_ws_runs
-SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body
-FROM quorate_ws_runs r
-WHERE tenant_id=?1 AND workspace_id=?2 AND id=?3
-ORDER BY position DESC
-LIMIT ?4;
+SELECT position AS position,body AS body
+FROM quorate_ws_runs CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE tenant_id=?1 AND workspace_id=?2 AND rule=?3 AND scope_key=?4 AND status>'succeeded'
+ORDER BY status,fired_seq;
 
 -- SELECT quorate_ws_runs
 SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body
 FROM quorate_ws_runs r
 WHERE tenant_id=?1 AND workspace_id=?2 AND status=?3
 ORDER BY position DESC
+LIMIT ?4;
+
+-- SELECT quorate_ws_runs
+SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body
+FROM quorate_ws_runs r CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE tenant_id=?1 AND workspace_id=?2
+ORDER BY position DESC
+LIMIT ?3;
+
+-- SELECT quorate_ws_runs
+SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body
+FROM quorate_ws_runs r CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE tenant_id=?1 AND workspace_id=?2 AND id BETWEEN ?3 AND ?3
+ORDER BY id
 LIMIT ?4;
 
 -- SELECT quorate_ws_workspaces
@@ -2477,7 +2603,13 @@ UPDATE executions SET quorate_listed=-1 WHERE true AND NOT EXISTS(SELECT 1 FROM 
 -- UPDATE quorate_cache
 UPDATE quorate_cache
 SET value='', expires=0, until=?3, took=0, version=?4
-WHERE space=?1 AND key=ANY(ARRAY(SELECT key FROM quorate_cache_tags WHERE space=?1 AND tag=?2 AND key<>''));
+FROM (
+  SELECT t.space,t.key
+  FROM quorate_cache_tags t CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE t.space=?1 AND t.tag BETWEEN ?2 AND ?2 AND t.key<>''
+  ORDER BY t.tag
+) t
+WHERE quorate_cache.space=ANY(ARRAY[t.space]) AND quorate_cache.key=t.key;
 
 -- UPDATE quorate_cache
 UPDATE quorate_cache SET value='', expires=0, until=?4, took=0 WHERE until+0<=?1 AND space=?2 AND key=?3 AND expires>0;
@@ -2642,7 +2774,17 @@ SET token=?3,hold='',head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0
 WHERE tenant_id=?1
   AND workspace_id=?2
   AND hold IN ('',?6)
-  AND NOT EXISTS(SELECT 1 FROM quorate_ws_events e WHERE e.tenant_id=?1 AND e.workspace_id=?2 AND e.event_id IN (?))
+  AND NOT EXISTS(
+    SELECT 1
+    FROM (SELECT DISTINCT unnest(ARRAY[?7])) k(value)
+      CROSS JOIN LATERAL (
+        SELECT e.*
+        FROM quorate_ws_events e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE tenant_id=?1 AND workspace_id=?2 AND event_id BETWEEN k.value AND k.value
+        ORDER BY event_id
+        LIMIT 1
+      ) e
+  )
 RETURNING head_seq,head_ts;
 
 -- UPDATE quorate_ws_workspaces
@@ -2819,8 +2961,18 @@ UPDATE quorate_replies SET data=? WHERE execution_id=? AND call_id=?;
 -- application in a workspace
 INSERT INTO quorate_ws_runs(tenant_id,workspace_id,id,position,rule,scope_key,status,fired_seq,next_attempt_at,body)
 VALUES(
-  ?1,?2,?3,(SELECT COALESCE(max(p.position),0)+1 FROM quorate_ws_runs p WHERE p.tenant_id=?1 AND p.workspace_id=?2),?4,?5,?6,?7,
-    ?8,?9
+  ?1,?2,?3,
+    COALESCE(
+      (
+        SELECT position
+        FROM quorate_ws_runs CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE tenant_id=?1 AND workspace_id=?2
+        ORDER BY position DESC
+        LIMIT 1
+      ),
+        0
+    )+1,
+    ?4,?5,?6,?7,?8,?9
 )
 ON CONFLICT(tenant_id,workspace_id,id) DO UPDATE
 SET rule=excluded.rule,scope_key=excluded.scope_key,status=excluded.status,fired_seq=excluded.fired_seq,
@@ -3143,8 +3295,16 @@ ORDER BY p.place;
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=?
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      ORDER BY l.name,l.execution_id
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true
   LIMIT ?
 ) q;
 
@@ -3152,8 +3312,16 @@ FROM (
 SELECT count(*) AS n
 FROM (
   SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=? AND e.definition_id=? AND e.quorate_list IN (?)
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      ORDER BY l.name,l.execution_id
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true AND e.definition_id=? AND e.quorate_list IN (?)
   LIMIT ?
 ) q;
 
@@ -3166,10 +3334,9 @@ SELECT count(*) AS n FROM (SELECT e.id AS id FROM executions e WHERE true LIMIT 
 
 -- count
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -3180,25 +3347,51 @@ FROM (
   FROM d
     CROSS JOIN k
     CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x
-        AND p.quorate_list=k.y
-        AND p.quorate_moved>0
-        AND p.quorate_moved<?
-        AND (p.quorate_moved<? OR p.commit_token<?)
-      ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
+      SELECT count(*)<5000 AS few
+      FROM (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        ORDER BY p.definition_id,p.id COLLATE "C"
+        LIMIT 5000
+      ) c
+    ) prefix
+    CROSS JOIN LATERAL (
+      (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=ANY(ARRAY[d.x])
+          AND prefix.few
+          AND p.quorate_moved>0
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
+        ORDER BY p.definition_id,p.id COLLATE "C"
+        LIMIT 5000
+      )
+      UNION ALL (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=d.x
+          AND NOT prefix.few
+          AND p.quorate_moved>0
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
+        ORDER BY p.quorate_moved,p.id COLLATE "C"
+        LIMIT ?
+      )
     ) e
   LIMIT ?
 ) q;
 
 -- count
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -3210,13 +3403,12 @@ FROM (
     CROSS JOIN k
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x
-        AND p.quorate_list=k.y
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
         AND p.quorate_moved>0
         AND p.quorate_moved<?
-        AND p.id COLLATE "C"<?
-        AND p.id COLLATE "C">=?
+        AND (p.quorate_moved<? OR p.commit_token<?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
       LIMIT ?
     ) e
@@ -3231,9 +3423,57 @@ FROM (
   FROM d
     CROSS JOIN k
     CROSS JOIN LATERAL (
+      SELECT count(*)<5000 AS few
+      FROM (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        ORDER BY p.definition_id,p.id COLLATE "C"
+        LIMIT 5000
+      ) c
+    ) prefix
+    CROSS JOIN LATERAL (
+      (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=ANY(ARRAY[d.x])
+          AND prefix.few
+          AND p.quorate_moved>0
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
+        ORDER BY p.definition_id,p.id COLLATE "C"
+        LIMIT 5000
+      )
+      UNION ALL (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=d.x
+          AND NOT prefix.few
+          AND p.quorate_moved>0
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
+        ORDER BY p.quorate_moved,p.id COLLATE "C"
+        LIMIT ?
+      )
+    ) e
+  LIMIT ?
+) q;
+
+-- count
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT count(*) AS n
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=ANY(ARRAY[d.x]) AND p.quorate_list=k.y
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
       LIMIT ?
     ) e
@@ -3249,30 +3489,8 @@ FROM (
     CROSS JOIN k
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x
-        AND p.quorate_list=k.y
-        AND p.quorate_moved>0
-        AND p.quorate_moved<?
-        AND p.id COLLATE "C"<?
-        AND p.id COLLATE "C">=?
-      ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
-    ) e
-  LIMIT ?
-) q;
-
--- count
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT count(*) AS n
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<?
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>0 AND p.quorate_moved<?
       ORDER BY p.quorate_moved,p.id COLLATE "C"
       LIMIT ?
     ) e
@@ -4876,31 +5094,15 @@ SELECT (
 ) AS next;
 
 -- definitions
-SELECT min(definition_id) AS next FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>substr(?,2);
-
--- definitions
-SELECT min(definition_id) AS next FROM quorate_inbox WHERE name IS NULL AND due+parked>0 AND definition_id>substr(?,2);
-
--- definitions
-WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
-  UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
-  FROM d
-  WHERE d.x IS NOT NULL
-)
-SELECT x AS x
-FROM d
-WHERE x<>'';
+SELECT (
+  SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>substr(?,2) ORDER BY definition_id LIMIT 1
+) AS next;
 
 -- definitions
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions n
-  WHERE true
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE true AND n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 )
@@ -4910,11 +5112,27 @@ WHERE x IS NOT NULL;
 
 -- definitions
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM quorate_inbox n
-  WHERE n.due=0 AND n.parked=0
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM quorate_inbox n WHERE n.due=0 AND n.parked=0 AND n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x<>'';
+
+-- definitions
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM quorate_inbox n WHERE n.due=0 AND n.parked=0 ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (
+    SELECT n.definition_id
+    FROM quorate_inbox n
+    WHERE n.due=0 AND n.parked=0 AND n.definition_id>d.x
+    ORDER BY n.definition_id
+    LIMIT 1
+  )
   FROM d
   WHERE d.x IS NOT NULL
 )
@@ -5364,10 +5582,14 @@ ORDER BY value,execution_id
 LIMIT 5000;
 
 -- erased children
-SELECT execution_id AS id,value AS parent
-FROM quorate_labels
-WHERE name='.parent' AND value IN (?)
-ORDER BY value,execution_id
+SELECT l.id,l.parent
+FROM (VALUES (?)) w(id)
+  CROSS JOIN LATERAL (
+    SELECT execution_id AS id,value AS parent
+    FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE name='.parent' AND value BETWEEN w.id AND w.id
+    ORDER BY value,execution_id
+  ) l
 LIMIT 5000;
 
 -- erased events
@@ -5655,16 +5877,35 @@ WHERE n.target=w.target AND n.execution_id=ANY(ARRAY[w.id]);
 
 -- errors
 WITH RECURSIVE g(error) AS (
-  SELECT min(value)
-  FROM quorate_labels
-  WHERE name='.error' AND value>''
+  SELECT (
+    SELECT l.value
+    FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name='.error' AND l.value>''
+    ORDER BY l.value
+    LIMIT 1
+  )
   UNION ALL
-  SELECT (SELECT min(l.value) FROM quorate_labels l WHERE l.name='.error' AND l.value>g.error)
+  SELECT (
+    SELECT l.value
+    FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+    WHERE l.name='.error' AND l.value>g.error
+    ORDER BY l.value
+    LIMIT 1
+  )
   FROM g
   WHERE g.error IS NOT NULL
 )
 SELECT g.error AS error,
-  (SELECT count(*) FROM (SELECT 1 FROM quorate_labels l WHERE l.name='.error' AND l.value=g.error LIMIT 1001) c) AS n
+  (
+    SELECT count(*)
+    FROM (
+      SELECT 1
+      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name='.error' AND l.value BETWEEN g.error AND g.error
+      ORDER BY l.value
+      LIMIT 1001
+    ) c
+  ) AS n
 FROM g
 WHERE g.error IS NOT NULL
 LIMIT ?;
@@ -5988,6 +6229,18 @@ FROM (
   SELECT seq,definition_id,'' AS id,
     rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
   FROM quorate_inbox
+  WHERE (name IS NOT NULL OR due>0 OR parked=1) AND parked+0=1 AND execution_id=?
+  ORDER BY seq+0 DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- failed events
+SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
+  FROM quorate_inbox
   WHERE parked=1
   ORDER BY seq DESC
   LIMIT ?
@@ -6001,18 +6254,6 @@ FROM (
     rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
   FROM quorate_inbox
   WHERE parked=1 AND definition_id=?
-  ORDER BY seq DESC
-  LIMIT ?
-) q
-GROUP BY definition_id,error,id;
-
--- failed events
-SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
-FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
-  FROM quorate_inbox
-  WHERE parked=1 AND execution_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -6241,16 +6482,14 @@ WHERE t.execution_id=ANY(ARRAY[w.id]) AND t.path=w.path AND t.fire_at=ANY(ARRAY[
 -- forget events
 DELETE
 FROM processed_events
-WHERE (execution_id,event_id) IN (
-  SELECT execution_id,event_id FROM processed_events WHERE quorate_at>0 AND quorate_at<? ORDER BY quorate_at LIMIT 200
-);
+WHERE ctid=ANY(ARRAY(SELECT ctid FROM processed_events WHERE quorate_at>0 AND quorate_at<?1 ORDER BY quorate_at LIMIT 200))
+  AND (quorate_at>0 AND quorate_at<?1) IS TRUE;
 
 -- forget events
 UPDATE processed_events
 SET quorate_at=?
-WHERE (execution_id,event_id) IN (
-  SELECT execution_id,event_id FROM processed_events WHERE quorate_at=0 ORDER BY quorate_at LIMIT 200
-);
+WHERE ctid=ANY(ARRAY(SELECT ctid FROM processed_events WHERE quorate_at=0 ORDER BY quorate_at LIMIT 200))
+  AND (quorate_at=0) IS TRUE;
 
 -- free key
 DELETE
@@ -7639,9 +7878,8 @@ ON CONFLICT(execution_id,name) DO UPDATE
 SET value=excluded.value;
 
 -- last event
-SELECT coalesce(max(seq),0) AS seq,
-  extract(epoch FROM pg_postmaster_start_time())::bigint::text||'/'||pg_current_snapshot()::text AS snapshot
-FROM quorate_inbox;
+SELECT coalesce((SELECT seq FROM quorate_inbox ORDER BY seq DESC LIMIT 1),0) AS seq,
+  extract(epoch FROM pg_postmaster_start_time())::bigint::text||'/'||pg_current_snapshot()::text AS snapshot;
 
 -- last event
 SELECT coalesce(s.n,(SELECT seq FROM quorate_inbox WHERE seq>? ORDER BY seq DESC LIMIT 1),0) AS last,
@@ -7852,9 +8090,17 @@ SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorat
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
   SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=?
-  ORDER BY l.execution_id
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      ORDER BY l.name,l.execution_id
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true
+  ORDER BY l.name,l.execution_id
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
@@ -7865,8 +8111,16 @@ SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorat
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
   SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=? AND e.quorate_list IN (?)
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      ORDER BY l.name,l.execution_id
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true AND e.quorate_list IN (?)
   ORDER BY e.quorate_moved DESC,l.execution_id DESC
   LIMIT ?
 ) q
@@ -7878,9 +8132,17 @@ SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorat
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
   SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=? AND e.quorate_list IN (?)
-  ORDER BY l.execution_id
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      ORDER BY l.name,l.execution_id
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true AND e.quorate_list IN (?)
+  ORDER BY l.name,l.execution_id
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
@@ -7891,9 +8153,17 @@ SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorat
   e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
 FROM (
   SELECT e.id AS id
-  FROM quorate_labels l CROSS JOIN executions e
-  WHERE e.id COLLATE "C"=l.execution_id AND l.name=? AND l.value=? AND l.execution_id>?
-  ORDER BY l.execution_id
+  FROM (
+    (
+      SELECT l.name,l.execution_id
+      FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE l.name=ANY(ARRAY[?]) AND l.value=?
+      ORDER BY l.name,l.execution_id
+    )
+  ) l
+    CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id COLLATE "C"=l.execution_id OFFSET 0) e
+  WHERE true AND l.execution_id>?
+  ORDER BY l.name,l.execution_id
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
@@ -7917,10 +8187,9 @@ ORDER BY e.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -7932,24 +8201,54 @@ FROM (
   FROM d
     CROSS JOIN k
     CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=ANY(ARRAY[d.x]) AND p.quorate_list=k.y
-      ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT ?
+      SELECT count(*)<5000 AS few
+      FROM (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        ORDER BY p.definition_id,p.id COLLATE "C"
+        LIMIT 5000
+      ) c
+    ) prefix
+    CROSS JOIN LATERAL (
+      (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=ANY(ARRAY[d.x])
+          AND prefix.few
+          AND p.quorate_moved>0
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
+        ORDER BY p.definition_id,p.id COLLATE "C"
+        LIMIT 5000
+      )
+      UNION ALL (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y
+          AND p.definition_id=d.x
+          AND NOT prefix.few
+          AND p.quorate_moved>0
+          AND p.quorate_moved<?
+          AND p.id COLLATE "C"<?
+          AND p.id COLLATE "C">=?
+        ORDER BY p.quorate_moved,p.id COLLATE "C"
+        LIMIT ?
+      )
     ) e
-  ORDER BY e.id COLLATE "C"
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY e.quorate_moved,e.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -7961,24 +8260,42 @@ FROM (
   FROM d
     CROSS JOIN k
     CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=ANY(ARRAY[d.x]) AND p.quorate_list=k.y AND p.id COLLATE "C">?
-      ORDER BY p.definition_id,p.id COLLATE "C"
-      LIMIT ?
+      SELECT count(*)<5000 AS few
+      FROM (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        ORDER BY p.definition_id,p.id COLLATE "C"
+        LIMIT 5000
+      ) c
+    ) prefix
+    CROSS JOIN LATERAL (
+      (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND prefix.few AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        ORDER BY p.definition_id,p.id COLLATE "C"
+        LIMIT 5000
+      )
+      UNION ALL (
+        SELECT p.id,p.quorate_moved
+        FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE p.quorate_list=k.y AND p.definition_id=d.x AND NOT prefix.few AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
+        ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
+        LIMIT ?
+      )
     ) e
-  ORDER BY e.id COLLATE "C"
+  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
   LIMIT ?
 ) q
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.id COLLATE "C";
+ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -7991,9 +8308,9 @@ FROM (
     CROSS JOIN k
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x
-        AND p.quorate_list=k.y
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
         AND p.quorate_moved>0
         AND p.quorate_moved<?
         AND (p.quorate_moved<? OR p.commit_token<?)
@@ -8008,10 +8325,9 @@ ORDER BY e.quorate_moved,e.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -8024,43 +8340,9 @@ FROM (
     CROSS JOIN k
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x
-        AND p.quorate_list=k.y
-        AND p.quorate_moved>0
-        AND p.quorate_moved<?
-        AND p.id COLLATE "C"<?
-        AND p.id COLLATE "C">=?
-      ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
-    ) e
-  ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,e.id COLLATE "C";
-
--- list
-WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
-  UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x
-        AND p.quorate_list=k.y
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
         AND p.quorate_moved>?
         AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
       ORDER BY p.quorate_moved,p.id COLLATE "C"
@@ -8074,10 +8356,9 @@ ORDER BY e.quorate_moved,e.id COLLATE "C";
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -8090,8 +8371,64 @@ FROM (
     CROSS JOIN k
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x AND p.quorate_list=k.y
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x]) AND p.id COLLATE "C">?
+      ORDER BY p.definition_id,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.id COLLATE "C";
+
+-- list
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+),
+  k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
       LIMIT ?
     ) e
@@ -8103,10 +8440,9 @@ ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -8119,37 +8455,8 @@ FROM (
     CROSS JOIN k
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id COLLATE "C"<? AND p.id COLLATE "C">=?
-      ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
-      LIMIT ?
-    ) e
-  ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
-
--- list
-WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
-  UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
-  FROM d
-  WHERE d.x IS NOT NULL
-),
-  k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<?
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>0 AND p.quorate_moved<?
       ORDER BY p.quorate_moved,p.id COLLATE "C"
       LIMIT ?
     ) e
@@ -8169,8 +8476,32 @@ FROM (
     CROSS JOIN k
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=ANY(ARRAY[d.x]) AND p.quorate_list=k.y
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y
+        AND p.definition_id=d.x
+        AND p.quorate_moved>?
+        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,e.id COLLATE "C";
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=ANY(ARRAY[d.x])
       ORDER BY p.definition_id,p.id COLLATE "C"
       LIMIT ?
     ) e
@@ -8190,32 +8521,8 @@ FROM (
     CROSS JOIN k
     CROSS JOIN LATERAL (
       SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x
-        AND p.quorate_list=k.y
-        AND p.quorate_moved>?
-        AND (p.quorate_moved>=? OR p.commit_token BETWEEN ? AND ?)
-      ORDER BY p.quorate_moved,p.id COLLATE "C"
-      LIMIT ?
-    ) e
-  ORDER BY e.quorate_moved,e.id COLLATE "C"
-  LIMIT ?
-) q
-  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
-ORDER BY e.quorate_moved,e.id COLLATE "C";
-
--- list
-WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
-SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
-  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
-FROM (
-  SELECT e.id AS id
-  FROM d
-    CROSS JOIN k
-    CROSS JOIN LATERAL (
-      SELECT p.id,p.quorate_moved
-      FROM executions p
-      WHERE p.definition_id=d.x AND p.quorate_list=k.y
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x
       ORDER BY p.quorate_moved DESC,p.id COLLATE "C" DESC
       LIMIT ?
     ) e
@@ -8520,20 +8827,22 @@ SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?) ORDER BY 1;
 -- on call
 SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now
 FROM quorate_permits
-WHERE definition_id IN (
-  SELECT CAST(?3 AS TEXT)
-  UNION ALL
-  SELECT 'quorate/limit/'||name
-  FROM quorate_permits
-  WHERE definition_id='quorate/limit-uses' AND group_id=?3
-)
+WHERE definition_id<>'quorate/limit-uses' AND definition_id<>'quorate/limit-settings'
 ORDER BY until<=?1,definition_id,name,group_id
 LIMIT ?2;
 
 -- on call
 SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now
 FROM quorate_permits
-WHERE definition_id<>'quorate/limit-uses' AND definition_id<>'quorate/limit-settings'
+WHERE definition_id=ANY(
+  ARRAY(
+    SELECT CAST(?3 AS TEXT)
+    UNION ALL
+    SELECT 'quorate/limit/'||name
+    FROM quorate_permits
+    WHERE definition_id='quorate/limit-uses' AND group_id=?3
+  )
+)
 ORDER BY until<=?1,definition_id,name,group_id
 LIMIT ?2;
 
@@ -10231,8 +10540,7 @@ SELECT pg_stat_get_dead_tuples(to_regclass('quorate_inbox')) AS dead,
 -- sweep
 DELETE
 FROM quorate_limits
-WHERE tat<=?1
-AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2);
+WHERE tat+0<=?1 AND ctid=ANY(ARRAY(SELECT ctid FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2));
 
 -- sweep
 DELETE
@@ -10642,13 +10950,16 @@ SELECT state AS state FROM quorate_job_history WHERE id='other/done/7';
 WITH w(definition,id,call_id) AS (VALUES (?,?,?))
 SELECT substr(event,8,32) AS call_id
 FROM quorate_inbox
-WHERE substr(event,8,32) IN (SELECT w.call_id FROM w) AND due=0 AND parked=0 AND definition_id IN (SELECT w.definition FROM w)
+WHERE substr(event,8,32)=ANY(ARRAY(SELECT w.call_id FROM w))
+  AND due=0
+  AND parked=0
+  AND definition_id=ANY(ARRAY(SELECT w.definition FROM w))
 UNION ALL
 SELECT substr(event,8,32) AS call_id
 FROM quorate_inbox
-WHERE substr(event,8,32) IN (SELECT w.call_id FROM w)
+WHERE substr(event,8,32)=ANY(ARRAY(SELECT w.call_id FROM w))
   AND (name IS NOT NULL OR due>0 OR parked=1)
-  AND execution_id IN (SELECT w.id FROM w)
+  AND execution_id=ANY(ARRAY(SELECT w.id FROM w))
 UNION ALL
 SELECT w.call_id
 FROM w

@@ -1505,8 +1505,7 @@ DELETE FROM quorate_inbox WHERE 1=0;
 -- DELETE quorate_limits
 DELETE
 FROM quorate_limits
-WHERE tat<=?1
-AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2);
+WHERE tat<=?1 AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2);
 
 -- DELETE quorate_limits
 DELETE FROM quorate_limits WHERE name=?1 AND key=?2;
@@ -2028,45 +2027,65 @@ FROM (
       NOT r.rule IN (?)
         OR NOT EXISTS(
           SELECT 1
-          FROM quorate_ws_runs h
-          WHERE h.tenant_id=r.tenant_id
-            AND h.workspace_id=r.workspace_id
-            AND h.rule=r.rule
-            AND h.scope_key=r.scope_key
-            AND h.status='pending'
-            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          FROM (
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='pending'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            ORDER BY h.fired_seq
+            LIMIT 1
+          ) earlier
         )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='retrying'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='retrying'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='running'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='running'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND (
             NOT r.rule IN (?)
               OR NOT EXISTS(
                 SELECT 1
-                FROM quorate_ws_runs h
-                WHERE h.tenant_id=r.tenant_id
-                  AND h.workspace_id=r.workspace_id
-                  AND h.rule=r.rule
-                  AND h.scope_key=r.scope_key
-                  AND h.status='dead'
-                  AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+                FROM (
+                  SELECT 1
+                  FROM quorate_ws_runs h
+                  WHERE h.tenant_id=r.tenant_id
+                    AND h.workspace_id=r.workspace_id
+                    AND h.rule=r.rule
+                    AND h.scope_key=r.scope_key
+                    AND h.status='dead'
+                    AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+                  ORDER BY h.fired_seq
+                  LIMIT 1
+                ) earlier
               )
           )
     )
@@ -2084,45 +2103,65 @@ FROM (
       NOT r.rule IN (?)
         OR NOT EXISTS(
           SELECT 1
-          FROM quorate_ws_runs h
-          WHERE h.tenant_id=r.tenant_id
-            AND h.workspace_id=r.workspace_id
-            AND h.rule=r.rule
-            AND h.scope_key=r.scope_key
-            AND h.status='pending'
-            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          FROM (
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='pending'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            ORDER BY h.fired_seq
+            LIMIT 1
+          ) earlier
         )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='retrying'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='retrying'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='running'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='running'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND (
             NOT r.rule IN (?)
               OR NOT EXISTS(
                 SELECT 1
-                FROM quorate_ws_runs h
-                WHERE h.tenant_id=r.tenant_id
-                  AND h.workspace_id=r.workspace_id
-                  AND h.rule=r.rule
-                  AND h.scope_key=r.scope_key
-                  AND h.status='dead'
-                  AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+                FROM (
+                  SELECT 1
+                  FROM quorate_ws_runs h
+                  WHERE h.tenant_id=r.tenant_id
+                    AND h.workspace_id=r.workspace_id
+                    AND h.rule=r.rule
+                    AND h.scope_key=r.scope_key
+                    AND h.status='dead'
+                    AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+                  ORDER BY h.fired_seq
+                  LIMIT 1
+                ) earlier
               )
           )
     )
@@ -2152,33 +2191,48 @@ FROM (
       NOT r.rule IN (?)
         OR NOT EXISTS(
           SELECT 1
-          FROM quorate_ws_runs h
-          WHERE h.tenant_id=r.tenant_id
-            AND h.workspace_id=r.workspace_id
-            AND h.rule=r.rule
-            AND h.scope_key=r.scope_key
-            AND h.status='pending'
-            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          FROM (
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='pending'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            ORDER BY h.fired_seq
+            LIMIT 1
+          ) earlier
         )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='retrying'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='retrying'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='running'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='running'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
     )
   ORDER BY next_attempt_at,tenant_id,workspace_id,position
@@ -2195,33 +2249,48 @@ FROM (
       NOT r.rule IN (?)
         OR NOT EXISTS(
           SELECT 1
-          FROM quorate_ws_runs h
-          WHERE h.tenant_id=r.tenant_id
-            AND h.workspace_id=r.workspace_id
-            AND h.rule=r.rule
-            AND h.scope_key=r.scope_key
-            AND h.status='pending'
-            AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+          FROM (
+            SELECT 1
+            FROM quorate_ws_runs h
+            WHERE h.tenant_id=r.tenant_id
+              AND h.workspace_id=r.workspace_id
+              AND h.rule=r.rule
+              AND h.scope_key=r.scope_key
+              AND h.status='pending'
+              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            ORDER BY h.fired_seq
+            LIMIT 1
+          ) earlier
         )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='retrying'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='retrying'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
           AND NOT EXISTS(
             SELECT 1
-            FROM quorate_ws_runs h
-            WHERE h.tenant_id=r.tenant_id
-              AND h.workspace_id=r.workspace_id
-              AND h.rule=r.rule
-              AND h.scope_key=r.scope_key
-              AND h.status='running'
-              AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+            FROM (
+              SELECT 1
+              FROM quorate_ws_runs h
+              WHERE h.tenant_id=r.tenant_id
+                AND h.workspace_id=r.workspace_id
+                AND h.rule=r.rule
+                AND h.scope_key=r.scope_key
+                AND h.status='running'
+                AND (h.fired_seq,h.position)<(r.fired_seq,r.position)
+              ORDER BY h.fired_seq
+              LIMIT 1
+            ) earlier
           )
     )
   ORDER BY next_attempt_at,tenant_id,workspace_id,position
@@ -2275,15 +2344,20 @@ SELECT 1 AS one FROM quorate_ws_runs WHERE 1=0;
 -- SELECT quorate_ws_runs
 SELECT position AS position,body AS body
 FROM quorate_ws_runs
-WHERE tenant_id=?1 AND workspace_id=?2 AND rule=?3 AND scope_key=?4 AND status<'succeeded';
+WHERE tenant_id=?1 AND workspace_id=?2 AND id BETWEEN ?3 AND ?3
+ORDER BY id;
 
 -- SELECT quorate_ws_runs
 SELECT position AS position,body AS body
 FROM quorate_ws_runs
-WHERE tenant_id=?1 AND workspace_id=?2 AND rule=?3 AND scope_key=?4 AND status>'succeeded';
+WHERE tenant_id=?1 AND workspace_id=?2 AND rule=?3 AND scope_key=?4 AND status<'succeeded'
+ORDER BY status,fired_seq;
 
 -- SELECT quorate_ws_runs
-SELECT position AS position,body AS body FROM quorate_ws_runs WHERE tenant_id=?1 AND workspace_id=?2 AND id=?3;
+SELECT position AS position,body AS body
+FROM quorate_ws_runs
+WHERE tenant_id=?1 AND workspace_id=?2 AND rule=?3 AND scope_key=?4 AND status>'succeeded'
+ORDER BY status,fired_seq;
 
 -- SELECT quorate_ws_runs
 SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body
@@ -2295,8 +2369,8 @@ LIMIT ?3;
 -- SELECT quorate_ws_runs
 SELECT tenant_id AS tenant_id,workspace_id AS workspace_id,body AS body
 FROM quorate_ws_runs r
-WHERE tenant_id=?1 AND workspace_id=?2 AND id=?3
-ORDER BY position DESC
+WHERE tenant_id=?1 AND workspace_id=?2 AND id BETWEEN ?3 AND ?3
+ORDER BY id
 LIMIT ?4;
 
 -- SELECT quorate_ws_runs
@@ -2520,7 +2594,7 @@ SET token=?3,hold='',head_seq=head_seq+?4,head_ts=CASE WHEN head_seq>0 AND (?4=0
 WHERE tenant_id=?1
   AND workspace_id=?2
   AND hold IN ('',?6)
-  AND NOT EXISTS(SELECT 1 FROM quorate_ws_events e WHERE e.tenant_id=?1 AND e.workspace_id=?2 AND e.event_id IN (?))
+  AND NOT EXISTS(SELECT 1 FROM quorate_ws_events WHERE tenant_id=?1 AND workspace_id=?2 AND event_id IN (?))
 RETURNING head_seq,head_ts;
 
 -- UPDATE quorate_ws_workspaces
@@ -2535,7 +2609,7 @@ UPDATE quorate_ws_workspaces
 SET token=NULL
 WHERE tenant_id=?1
   AND workspace_id=?2
-  AND EXISTS(SELECT 1 FROM quorate_ws_events e WHERE e.tenant_id=?1 AND e.workspace_id=?2 AND e.event_id IN (?));
+  AND EXISTS(SELECT 1 FROM quorate_ws_events WHERE tenant_id=?1 AND workspace_id=?2 AND event_id IN (?));
 
 -- UPDATE quorate_ws_workspaces (rqlite)
 UPDATE quorate_ws_workspaces SET token=NULL WHERE tenant_id=?1 AND workspace_id=?2 AND (revision<>?3 OR ?4>=0 AND head_seq<>?4);
@@ -2642,8 +2716,9 @@ UPDATE quorate_replies SET data=? WHERE execution_id=? AND call_id=?;
 -- application in a workspace
 INSERT INTO quorate_ws_runs(tenant_id,workspace_id,id,position,rule,scope_key,status,fired_seq,next_attempt_at,body)
 VALUES(
-  ?1,?2,?3,(SELECT COALESCE(max(p.position),0)+1 FROM quorate_ws_runs p WHERE p.tenant_id=?1 AND p.workspace_id=?2),?4,?5,?6,?7,
-    ?8,?9
+  ?1,?2,?3,
+    COALESCE((SELECT position FROM quorate_ws_runs WHERE tenant_id=?1 AND workspace_id=?2 ORDER BY position DESC LIMIT 1),0)+1,?4,
+    ?5,?6,?7,?8,?9
 )
 ON CONFLICT(tenant_id,workspace_id,id) DO UPDATE
 SET rule=excluded.rule,scope_key=excluded.scope_key,status=excluded.status,fired_seq=excluded.fired_seq,
@@ -2869,10 +2944,9 @@ SELECT count(*) AS n FROM (SELECT e.id AS id FROM executions e WHERE true AND e.
 
 -- count
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -2898,10 +2972,9 @@ FROM (
 
 -- count
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -4641,31 +4714,15 @@ SELECT (
 ) AS next;
 
 -- definitions
-SELECT min(definition_id) AS next FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>substr(?,2);
-
--- definitions
-SELECT min(definition_id) AS next FROM quorate_inbox WHERE name IS NULL AND due+parked>0 AND definition_id>substr(?,2);
-
--- definitions
-WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
-  UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
-  FROM d
-  WHERE d.x IS NOT NULL
-)
-SELECT x AS x
-FROM d
-WHERE x<>'';
+SELECT (
+  SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>substr(?,2) ORDER BY definition_id LIMIT 1
+) AS next;
 
 -- definitions
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions n
-  WHERE true
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE true AND n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 )
@@ -4675,11 +4732,27 @@ WHERE x IS NOT NULL;
 
 -- definitions
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM quorate_inbox n
-  WHERE n.due=0 AND n.parked=0
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM quorate_inbox n WHERE n.due=0 AND n.parked=0 AND n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x<>'';
+
+-- definitions
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM quorate_inbox n WHERE n.due=0 AND n.parked=0 ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (
+    SELECT n.definition_id
+    FROM quorate_inbox n
+    WHERE n.due=0 AND n.parked=0 AND n.definition_id>d.x
+    ORDER BY n.definition_id
+    LIMIT 1
+  )
   FROM d
   WHERE d.x IS NOT NULL
 )
@@ -5345,16 +5418,19 @@ INSERT INTO quorate_erasing(target,chosen,execution_id) VALUES (?,?,?) ON CONFLI
 
 -- errors
 WITH RECURSIVE g(error) AS (
-  SELECT min(value)
-  FROM quorate_labels
-  WHERE name='.error' AND value>''
+  SELECT (SELECT l.value FROM quorate_labels l WHERE l.name='.error' AND l.value>'' ORDER BY l.value LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(l.value) FROM quorate_labels l WHERE l.name='.error' AND l.value>g.error)
+  SELECT (SELECT l.value FROM quorate_labels l WHERE l.name='.error' AND l.value>g.error ORDER BY l.value LIMIT 1)
   FROM g
   WHERE g.error IS NOT NULL
 )
 SELECT g.error AS error,
-  (SELECT count(*) FROM (SELECT 1 FROM quorate_labels l WHERE l.name='.error' AND l.value=g.error LIMIT 1001) c) AS n
+  (
+    SELECT count(*)
+    FROM (
+      SELECT 1 FROM quorate_labels l WHERE l.name='.error' AND l.value BETWEEN g.error AND g.error ORDER BY l.value LIMIT 1001
+    ) c
+  ) AS n
 FROM g
 WHERE g.error IS NOT NULL
 LIMIT ?;
@@ -5713,6 +5789,21 @@ FROM (
         char(32,9,13)
     ) AS error
   FROM quorate_inbox
+  WHERE (name IS NOT NULL OR due>0 OR parked=1) AND parked+0=1 AND execution_id=?
+  ORDER BY seq+0 DESC
+  LIMIT ?
+) q
+GROUP BY definition_id,error,id;
+
+-- failed events
+SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
+FROM (
+  SELECT seq,definition_id,'' AS id,
+    rtrim(
+      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
+        char(32,9,13)
+    ) AS error
+  FROM quorate_inbox
   WHERE parked=1
   ORDER BY seq DESC
   LIMIT ?
@@ -5729,21 +5820,6 @@ FROM (
     ) AS error
   FROM quorate_inbox
   WHERE parked=1 AND definition_id=?
-  ORDER BY seq DESC
-  LIMIT ?
-) q
-GROUP BY definition_id,error,id;
-
--- failed events
-SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
-FROM (
-  SELECT seq,definition_id,'' AS id,
-    rtrim(
-      substr(trim(coalesce(error,''),char(32,9,13,10)),1,instr(trim(coalesce(error,''),char(32,9,13,10))||char(10),char(10))-1),
-        char(32,9,13)
-    ) AS error
-  FROM quorate_inbox
-  WHERE parked=1 AND execution_id=?
   ORDER BY seq DESC
   LIMIT ?
 ) q
@@ -5953,7 +6029,7 @@ DELETE FROM quorate_lost WHERE true;
 DELETE
 FROM processed_events
 WHERE (execution_id,event_id) IN (
-  SELECT execution_id,event_id FROM processed_events WHERE quorate_at>0 AND quorate_at<? ORDER BY quorate_at LIMIT 200
+  SELECT execution_id,event_id FROM processed_events WHERE quorate_at>0 AND quorate_at<?1 ORDER BY quorate_at LIMIT 200
 );
 
 -- forget events
@@ -7484,10 +7560,10 @@ ON CONFLICT(execution_id,name) DO UPDATE
 SET value=excluded.value;
 
 -- last event
-SELECT coalesce(max(seq),0) AS last,1 AS exact,'' AS server,1 AS in_turn FROM sqlite_sequence WHERE name='quorate_inbox';
+SELECT coalesce((SELECT seq FROM quorate_inbox ORDER BY seq DESC LIMIT 1),0) AS seq;
 
 -- last event
-SELECT coalesce(max(seq),0) AS seq FROM quorate_inbox;
+SELECT coalesce(max(seq),0) AS last,1 AS exact,'' AS server,1 AS in_turn FROM sqlite_sequence WHERE name='quorate_inbox';
 
 -- later events
 WITH page AS (
@@ -7752,10 +7828,9 @@ ORDER BY e.id;
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -7786,10 +7861,9 @@ ORDER BY e.quorate_moved,e.id;
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -7819,10 +7893,9 @@ ORDER BY e.quorate_moved,e.id;
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -7848,10 +7921,9 @@ ORDER BY e.quorate_moved DESC,e.id DESC;
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -7877,10 +7949,9 @@ ORDER BY e.quorate_moved DESC,e.id DESC;
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -7906,10 +7977,9 @@ ORDER BY e.quorate_moved,e.id;
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -7935,10 +8005,9 @@ ORDER BY e.quorate_moved,e.id;
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -7960,10 +8029,9 @@ ORDER BY e.id;
 
 -- list
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -9507,8 +9575,7 @@ LIMIT 1 OFFSET ?2;
 -- sweep
 DELETE
 FROM quorate_limits
-WHERE tat<=?1
-AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2);
+WHERE tat<=?1 AND (name,key) IN (SELECT name,key FROM quorate_limits WHERE tat<=?1 ORDER BY tat LIMIT ?2);
 
 -- sweep
 DELETE

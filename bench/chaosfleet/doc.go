@@ -45,6 +45,14 @@
 //
 //	go run ./bench/chaosfleet -pgbouncer -failover
 //
+// With -weather, on Linux, a relay in front of such a PostgreSQL tears commits in half and drops all packets of the open
+// connections. Writes fail as on a full disk, and an old primary stays within reach after a failover. That needs no rights.
+// A real disk that fills up is for SQLite, and needs a mount:
+//
+//	go run ./bench/chaosfleet -weather torn,dropped,full,oldprimary
+//	go run ./bench/chaosfleet -weather torn,dropped,full -pgbouncer
+//	unshare --map-root-user --mount go run ./bench/chaosfleet -weather full -engine sqlite
+//
 // A rolling upgrade begins with the tables and workers of an older build of this program, and
 // replaces the workers one by one under the same load and faults:
 //

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/bench/internal/trouble"
 	"github.com/quorate/quorate/client/rqlited"
+	"github.com/quorate/quorate/internal/testing/pgcluster"
 )
 
 func main() {
@@ -28,6 +29,7 @@ type config struct {
 	deployment         trouble.Deployment
 	handlers           []string // kinds of unruly ones
 	upgradeFrom        string
+	weather            []trouble.Weather
 }
 
 // ownServers reports whether the run starts PostgreSQL itself.
@@ -47,6 +49,30 @@ func (c *config) setHandlers(list string) error {
 	return nil
 }
 
+func (c *config) setWeather(list string) (err error) {
+	c.weather, err = trouble.ParseWeather(list)
+	return err
+}
+
+// planWeather adds the servers that the weather needs.
+func (c *config) planWeather(fs *flag.FlagSet) error {
+	namesEngine := false
+	fs.Visit(func(f *flag.Flag) { namesEngine = namesEngine || f.Name == "engine" })
+	hasOldPrimary := slices.Contains(c.weather, trouble.OldPrimary)
+	switch {
+	case len(c.weather) == 0:
+		return nil
+	case namesEngine && c.engine == "sqlite" && slices.Equal(c.weather, []trouble.Weather{trouble.Full}):
+		return nil
+	case c.deployment.Failover, c.deployment.Bouncer && hasOldPrimary:
+		return errors.New("-weather does not go with -failover, nor its oldprimary with -pgbouncer")
+	case !pgcluster.CanSilence:
+		return errors.New("-weather needs Linux")
+	}
+	c.deployment.Relay, c.deployment.Spare = true, hasOldPrimary
+	return nil
+}
+
 // check refuses flags that contradict each other.
 func (c *config) check(fs *flag.FlagSet) (err error) {
 	if c.upgradeFrom != "" && c.processes < 2 {
@@ -54,7 +80,7 @@ func (c *config) check(fs *flag.FlagSet) (err error) {
 	}
 	fs.Visit(func(f *flag.Flag) {
 		if c.ownServers() && (f.Name == "postgres" || f.Name == "engine" && c.engine != "postgres") {
-			err = fmt.Errorf("-pgbouncer and -failover start their own PostgreSQL: leave out -%s", f.Name)
+			err = fmt.Errorf("-pgbouncer, -failover and -weather start their own PostgreSQL: leave out -%s", f.Name)
 		}
 	})
 	return err
@@ -76,9 +102,13 @@ func command(args []string, stdout, stderr io.Writer) int {
 	fs.DurationVar(&cfg.patience, "patience", time.Minute, "how long nothing may move in the end, while events wait")
 	fs.BoolVar(&cfg.deployment.Bouncer, "pgbouncer", false, "start PostgreSQL behind PgBouncer, and cut the link between them")
 	fs.BoolVar(&cfg.deployment.Failover, "failover", false, "start PostgreSQL with a synchronous standby, and fail over repeatedly")
+	fs.Func("weather", "`kinds` of faults of links, disks and primaries: some of torn,dropped,full,oldprimary", cfg.setWeather)
 	fs.Func("handlers", "`kinds` of handlers that misbehave, or none (default long,hanging,killing)", cfg.setHandlers)
 	fs.StringVar(&cfg.upgradeFrom, "upgrade-from", "", "`path` of an older build of this program, whose workers are replaced one by one")
 	return trouble.Command(fs, args, stdout, stderr, func(ctx context.Context, s trouble.Settings) (*trouble.Report, error) {
+		if err := cfg.planWeather(fs); err != nil {
+			return nil, err
+		}
 		if err := cfg.check(fs); err != nil {
 			return nil, err
 		}

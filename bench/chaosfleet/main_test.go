@@ -50,6 +50,8 @@ func TestLongerRuns(t *testing.T) {
 func TestBadFlagsAreRefused(t *testing.T) {
 	for args, want := range map[string]string{
 		"-handlers slow":                              "long,hanging,killing",
+		"-weather rain":                               "oldprimary",
+		"-weather full -failover":                     "does not go with",
 		"-failover -engine sqlite":                    "leave out -engine",
 		"-engine sqlite -upgrade-from x -processes 1": "at least 2",
 	} {

@@ -41,6 +41,9 @@ type run struct {
 	steps    map[string][]stepCall // by run
 }
 
+// tearAt is a parameter of the application's statement in a commit, by when the server has locked that commit's rows.
+const tearAt = "north"
+
 // execute runs the workers and the faults, and judges.
 func execute(ctx context.Context, s trouble.Settings, cfg config) (report *trouble.Report, err error) {
 	var db *trouble.Database
@@ -53,6 +56,11 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+	if len(cfg.weather) > 0 && db.Engine == "sqlite" {
+		if err := db.MountDisk(); err != nil {
+			return nil, err
+		}
+	}
 	eng, err := db.Source(new(trouble.Link))(ctx)
 	if err != nil {
 		return nil, err
@@ -63,7 +71,11 @@ func execute(ctx context.Context, s trouble.Settings, cfg config) (report *troub
 		sent: make(map[string]*sending), told: make(map[string]*sending), trials: make(map[string]*trial), sending: make([]bool, cfg.processes+1),
 	}
 	r.workers = &trouble.Workers{Settings: s, Report: r.report, Database: db, Lease: db.Lease(cfg.lease), KeepFirst: cfg.upgradeFrom != ""}
+	r.workers.Weather, r.workers.TearAt = cfg.weather, tearAt
 	if err := r.prepare(ctx); err != nil {
+		return nil, err
+	}
+	if err := r.workers.PrepareWeather(ctx); err != nil {
 		return nil, err
 	}
 	until := time.Now().Add(s.Duration)
@@ -129,6 +141,9 @@ func (r *run) requireWork(left *remains) {
 	}
 	if r.cfg.deployment.Bouncer {
 		r.report.Require(1, "faults: "+trouble.AnswerLost, "faults: "+trouble.LinkCut)
+	}
+	for _, kind := range r.cfg.weather {
+		r.report.Require(1, "faults: "+kind.Fault())
 	}
 	if r.cfg.deployment.Failover {
 		r.report.Require(1, "faults: "+trouble.FailedOver)

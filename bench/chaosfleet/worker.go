@@ -94,7 +94,8 @@ func (w *worker) run(ctx context.Context) (err error) {
 		if err == nil {
 			break
 		}
-		if !errors.Is(err, store.ErrUnavailable) || ctx.Err() != nil {
+		mayPass := errors.Is(err, store.ErrUnavailable) || errors.Is(err, engine.ErrFull)
+		if !mayPass || !retry.Sleep(ctx, w.Lease/10) {
 			return err
 		}
 	}
@@ -131,7 +132,7 @@ func (w *worker) run(ctx context.Context) (err error) {
 	}
 	busy, cancel := context.WithDeadline(ctx, w.Until)
 	defer cancel()
-	if w.Database.Engine != "sqlite" {
+	if w.Database.Engine != "sqlite" && !w.Database.Relayed {
 		wg.Go(func() { w.cut(busy) })
 	}
 	var senders sync.WaitGroup

@@ -21,11 +21,15 @@ type Database struct {
 	Engine string   // "sqlite", "rqlite" or "postgres"
 	Where  []string // a path, or URLs
 
+	// Relayed tells that the links fail in a relay. A dialer would keep the engine from probing its connections.
+	Relayed bool `json:",omitempty"`
+
 	// Cluster is what Open has started for "rqlite", else nil.
 	Cluster *rqlited.Cluster `json:"-"`
 
 	dir     string
-	servers *servers // of a Deployment
+	unmount func() error // or nil
+	servers *servers     // of a Deployment
 }
 
 // Open returns a database for a run: a file in a folder of its own for "sqlite", three nodes that it
@@ -53,6 +57,9 @@ func (d *Database) Source(l *Link) engine.Source {
 	case "sqlite":
 		return sqlite.File(d.Where[0], sqlite.WithDurability(sqlite.Normal))
 	case "postgres":
+		if d.Relayed {
+			return postgres.Server(d.Where[0])
+		}
 		return postgres.Server(d.Where[0], postgres.WithDialContext(l.DialContext))
 	}
 	return client.Cluster(d.Where, client.WithDialContext(l.DialContext))
@@ -74,6 +81,9 @@ func (d *Database) Close() error {
 	}
 	if d.servers != nil {
 		err = d.servers.close()
+	}
+	if d.unmount != nil {
+		err = d.unmount()
 	}
 	if d.dir != "" {
 		err = errors.Join(err, os.RemoveAll(d.dir))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
+	neturl "net/url"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/retry"
@@ -21,6 +22,8 @@ const (
 type Deployment struct {
 	Bouncer  bool // PgBouncer in front of it, whose link fails
 	Failover bool // a synchronous standby, which takes over again and again
+	Relay    bool // relays in front of all that, for [Weather]
+	Spare    bool // a synchronous standby behind a second relay, for [OldPrimary]
 }
 
 // servers are the running parts of a deployment.
@@ -28,6 +31,7 @@ type servers struct {
 	primary, standby *pgcluster.Server
 	address          *pgcluster.Proxy // leads to the current primary
 	bouncer          *pgcluster.Bouncer
+	relays           []*pgcluster.Proxy // the first leads to the current primary
 }
 
 // Open starts the servers.
@@ -41,23 +45,36 @@ func (d Deployment) Open(ctx context.Context) (_ *Database, err error) {
 			err = errors.Join(err, s.close())
 		}
 	}()
-	url := s.primary.URL()
-	if d.Failover {
+	url, addrs := s.primary.URL(), []string{s.primary.Addr}
+	if d.Failover || d.Spare {
 		if s.standby, err = s.primary.StartStandby(ctx, pgcluster.Synchronous); err != nil {
 			return nil, err
 		}
+		addrs = append(addrs, s.standby.Addr)
+	}
+	if d.Failover {
 		if s.address, err = pgcluster.StartProxy(s.primary.Addr); err != nil {
 			return nil, err
 		}
 		url = s.primary.URLAt(s.address.Addr)
 	}
 	if d.Bouncer {
-		if s.bouncer, err = pgcluster.StartBouncer(ctx, url); err != nil {
+		if s.bouncer, err = pgcluster.StartBouncer(ctx, url, bouncerProbes...); err != nil {
 			return nil, err
 		}
 		url = s.bouncer.URL
+		address, err := neturl.Parse(url)
+		if err != nil {
+			return nil, errors.New("the URL of PgBouncer cannot be parsed")
+		}
+		addrs = []string{address.Host}
 	}
-	return &Database{Engine: "postgres", Where: []string{url}, servers: s}, nil
+	if d.Relay {
+		if url, err = s.addRelays(addrs...); err != nil {
+			return nil, err
+		}
+	}
+	return &Database{Engine: "postgres", Where: []string{url}, Relayed: d.Relay, servers: s}, nil
 }
 
 func (s *servers) close() error {
@@ -70,6 +87,9 @@ func (s *servers) close() error {
 	}
 	if s.bouncer != nil {
 		err = errors.Join(err, s.bouncer.Close())
+	}
+	for _, relay := range s.relays {
+		err = errors.Join(err, relay.Close())
 	}
 	return err
 }

@@ -25,6 +25,9 @@ type Workers struct {
 	Spawn func(i, life int) (*Process, error)
 	// KeepFirst keeps Torment from killing the first workers, which are left to Replace.
 	KeepFirst bool
+	// Weather is what Torment brings beside its other faults. TearAt is a text in the midst of a commit, for [Torn].
+	Weather []Weather
+	TearAt  string
 
 	list  []*place
 	lives atomic.Int64
@@ -60,8 +63,11 @@ func (w *Workers) Torment(ctx context.Context) error {
 	if s := w.Database.servers; s != nil && s.bouncer != nil {
 		g.Go(func() error { w.failLink(ctx, s.bouncer.Link); return nil })
 	}
-	if s := w.Database.servers; s != nil && s.standby != nil {
+	if s := w.Database.servers; s != nil && s.address != nil {
 		g.Go(func() error { return w.failPrimaries(ctx, s) })
+	}
+	if len(w.Weather) > 0 {
+		g.Go(func() error { return w.bringWeather(ctx) })
 	}
 	g.Go(func() error {
 		for rng := w.Rand(1); retry.Sleep(ctx, Between(rng, w.Lease/5, w.Lease)); {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/nature"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/sequences"
 	"github.com/quorate/quorate/internal/sql/statistics"
 	"github.com/quorate/quorate/store/engine"
@@ -63,7 +64,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Store, error)
 		// PostgreSQL's engine then checks the sequences with the read below.
 		ctx = sequences.Require(ctx)
 	}
-	if s.sendTables, err = findSendTables(ctx, eng); err != nil {
+	if s.sendTables, err = findSendTables(migration.WithIdentityWish(ctx, migration.LearnIdentity), eng); err != nil {
 		return nil, fmt.Errorf("open store on %s: %w", s.traits.Name, err)
 	}
 	s.statistics = statistics.NewGuard(eng, s.log)

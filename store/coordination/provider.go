@@ -60,7 +60,7 @@ func New(ctx context.Context, eng engine.Engine, opts ...Option) (*Provider, err
 	if err != nil {
 		return nil, err
 	}
-	if err := migration.Coordination.Run(ctx, eng); err != nil {
+	if err := migration.Coordination.Run(migration.WithIdentityWish(ctx, migration.EstablishIdentity), eng); err != nil {
 		return nil, fmt.Errorf("open the coordination provider: %w", err)
 	}
 	p := &Provider{options: o, eng: eng, traits: eng.Traits(), phase: rand.Int64N(int64(time.Hour)), quit: make(chan struct{})}

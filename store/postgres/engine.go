@@ -33,6 +33,7 @@ type Engine struct {
 	unsynced   sync.Once              // for the warning that commits do not wait for the disk
 
 	fullness   failures.Fullness
+	identity   atomic.Pointer[[]string]   // the store's names, or nil: see identity.go
 	deferrable atomic.Pointer[deferrable] // nil until a batch needs it
 
 	mu   sync.Mutex

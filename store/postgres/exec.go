@@ -69,6 +69,9 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	var crowdedLock time.Duration
 	tries := 0
 	err := e.do(ctx, "exec", m, func(c *conn) (f *failure) {
+		if f := e.learnIdentity(ctx, c); f != nil {
+			return f
+		}
 		allowed = e.lanes.now(allowed)
 		limited := allowed
 		if allowed == firstTry && e.pool.servers[0].local["lock_timeout"] != "" {
@@ -217,6 +220,9 @@ func (e *Engine) Query(ctx context.Context, _ engine.Consistency, stmts []engine
 	}
 	var results []engine.Result
 	err := e.do(ctx, "query", patient, func(c *conn) *failure {
+		if f := e.learnIdentity(ctx, c); f != nil {
+			return f
+		}
 		if sequences.Required(ctx) {
 			if f := e.mendSequences(c); f != nil {
 				return f

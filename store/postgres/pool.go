@@ -43,7 +43,7 @@ type pool struct {
 	known  bool // there was a connection once
 
 	primary *primary // nil until then
-	refused string   // the id of the last old primary that was logged
+	refused string   // the id of the last server whose refusal was logged
 
 	reaper    *time.Timer // set while idle connections may have to be closed
 	refusal   failure     // the last one by a full server
@@ -234,6 +234,10 @@ func (p *pool) login(ctx context.Context, s *server) (*conn, *failure) {
 	}
 	if err != nil {
 		return nil, unreachable(s.scrub, err)
+	}
+	if f := p.vet(ctx, c); f != nil {
+		p.discard(c)
+		return nil, f
 	}
 	if f := p.admit(c); f != nil {
 		return nil, f

@@ -18,6 +18,7 @@ import (
 //	the same server                                  takes the connection
 //	a later timeline of the same cluster             moves there, and ends the calls on the old server
 //	an earlier timeline                              refuses it, unless it is a restore: see [primary.isRestoredBy]
+//	another cluster with another store               refuses it: see identity.go
 //	anything else: a restart, a copy, a subscriber   moves there, and lets the calls under way finish
 //
 // A process that knows only the old primary cannot tell. So it asks all hosts when it opens, and when a commit is not
@@ -111,13 +112,9 @@ func (p *pool) admit(c *conn) *failure {
 		return nil
 	}
 	if before != nil && before.follows(c.lineage) && !before.isRestoredBy(c) {
-		isNews := p.refused != c.serverID
-		p.refused = c.serverID
 		p.mu.Unlock()
+		p.logRefusal(c, errOldPrimary)
 		p.discard(c)
-		if isNews {
-			p.e.opts.logger.Warn("quorate: a server of PostgreSQL is not used", "host", c.server.address(), "reason", errOldPrimary)
-		}
 		return &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: fmt.Errorf("%s: %w", c.server.address(), errOldPrimary)}
 	}
 	p.moveTo(c)
@@ -126,6 +123,17 @@ func (p *pool) admit(c *conn) *failure {
 		p.logMove(before.lineage, c)
 	}
 	return nil
+}
+
+// logRefusal tells once for each server why it is not used.
+func (p *pool) logRefusal(c *conn, why error) {
+	p.mu.Lock()
+	isNews := p.refused != c.serverID
+	p.refused = c.serverID
+	p.mu.Unlock()
+	if isNews {
+		p.e.opts.logger.Warn("quorate: a server of PostgreSQL is not used", "host", c.server.address(), "reason", why)
+	}
 }
 
 // moveTo leaves the pool's server for that of c. The caller holds mu.

@@ -52,7 +52,7 @@ func catalog(t *testing.T, eng engine.Engine) []string {
 		}
 	}
 	return compat.Texts(t, eng, append(queries, `SELECT 'store '||version AS line FROM quorate_schema`,
-		`SELECT component||' '||max(version) AS line FROM quorate_migrations GROUP BY component`)...)
+		`SELECT component||' '||max(version) AS line FROM quorate_migrations WHERE version>0 GROUP BY component`)...)
 }
 
 // content is the catalog and all rows, without the columns that depend on when they were migrated.
@@ -63,7 +63,11 @@ func content(t *testing.T, eng engine.Engine) []string {
 	}
 	var stmts []engine.Statement
 	for _, table := range compat.Texts(t, eng, list) {
-		stmts = append(stmts, engine.Statement{Name: table, SQL: "SELECT * FROM " + table})
+		sql := "SELECT * FROM " + table
+		if table == "quorate_migrations" {
+			sql += " WHERE component NOT LIKE 'store %'" // an identity is random
+		}
+		stmts = append(stmts, engine.Statement{Name: table, SQL: sql})
 	}
 	lines := catalog(t, eng)
 	for i, rows := range must(eng.Query(t.Context(), engine.Linearizable, stmts))(t) {

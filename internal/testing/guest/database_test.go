@@ -145,7 +145,7 @@ UNION ALL SELECT relname||' '||pg_get_constraintdef(c.oid) FROM own JOIN pg_cons
 UNION ALL SELECT pg_get_triggerdef(t.oid) FROM own JOIN pg_trigger t ON tgrelid=own.oid
 UNION ALL SELECT concat_ws(' ',pg_get_functiondef(oid),proacl) FROM pg_proc WHERE pronamespace=current_schema()::regnamespace
 UNION ALL SELECT 'store '||version FROM quorate_schema
-UNION ALL SELECT component||' '||max(version) FROM quorate_migrations GROUP BY component`
+UNION ALL SELECT component||' '||max(version) FROM quorate_migrations WHERE version>0 GROUP BY component`
 
 // catalog describes all that is in the schema, but for the tools' own tables.
 func (db database) catalog(t *testing.T) []string {

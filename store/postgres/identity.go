@@ -1,0 +1,77 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/sql/migration"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// An address may come to lead to another cluster. If that has the store's rows, it is a restored dump, a copy or a
+// subscriber, and the pool follows. If it has those of another store, it is refused. A server that shows no identity has
+// to be believed: its restore may be under way, or its backup from an earlier release.
+
+var errOtherStore = errors.New("the server has the tables of another store than the one that this process has used; if that is meant, start the process again")
+
+// learnIdentity does what the context of a call asks for.
+func (e *Engine) learnIdentity(ctx context.Context, c *conn) *failure {
+	wish := migration.IdentityWishOf(ctx)
+	if wish == 0 || e.identity.Load() != nil {
+		return nil
+	}
+	names, f := e.readIdentity(c, wish)
+	if names != nil {
+		e.identity.Store(&names)
+	}
+	if f != nil && (c.retired || isOtherServer(f)) {
+		return f
+	}
+	return nil // The call may well work where this was refused, as on a full disk.
+}
+
+func (e *Engine) readIdentity(c *conn, wish migration.IdentityWish) ([]string, *failure) {
+	names, err := migration.ReadIdentity(func(st engine.Statement) (engine.Result, error) {
+		results, err := e.runOwn(c, st)
+		if err != nil {
+			return engine.Result{}, err
+		}
+		return results[0], nil
+	}, wish)
+	f, _ := errors.AsType[*failure](err)
+	return names, f
+}
+
+// vet refuses a new connection to another cluster that holds another store.
+func (p *pool) vet(ctx context.Context, c *conn) *failure {
+	known := p.e.identity.Load()
+	p.mu.Lock()
+	current := p.primary
+	p.mu.Unlock()
+	if known == nil || current.id == c.serverID || current.cluster != "" && current.cluster == c.lineage.cluster {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, c.server.cfg.ConnectTimeout)
+	defer cancel()
+	stop := context.AfterFunc(ctx, func() { _ = c.in.SetDeadline(time.Now()) })
+	shown, f := p.e.readIdentity(c, migration.LearnIdentity)
+	var why error
+	switch {
+	case !stop():
+		why = ctx.Err()
+	case f != nil:
+		why = fmt.Errorf("read the store's identity: %v", f.err) // it must not pass for the refusal of a caller's statement
+	case shown == nil:
+		p.e.identity.Store(nil) // it may get another, which its copies would then show
+		return nil
+	case slices.ContainsFunc(shown, func(name string) bool { return slices.Contains(*known, name) }):
+		return nil
+	default:
+		why = errOtherStore
+		p.logRefusal(c, why)
+	}
+	return &failure{outcome: engine.NotApplied, reason: engine.ErrUnavailable, again: patiently, err: fmt.Errorf("%s: %w", c.server.address(), why)}
+}

@@ -25,6 +25,13 @@ func (n *node) noteFull() bool {
 	return !known
 }
 
+// wasFull reports whether the node is avoided for that.
+func (n *node) wasFull() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return time.Now().Before(n.fullTill)
+}
+
 // avoidFull handles a leader whose disk is full. If it cannot store a log entry it steps down by
 // itself, and the request may succeed at the next leader; if the same node leads again, no other has
 // more room. If it cannot store the rows it goes on leading without them, so it is asked to step

@@ -103,3 +103,18 @@ func TestAFullDiskIsTheEnginesTrouble(t *testing.T) {
 		}
 	})
 }
+
+// Nodes without room cannot keep a leader, and "no leader" alone would send the operator to the network.
+func TestAClusterWithoutALeaderNamesItsFullDisk(t *testing.T) {
+	inBubble(t, func(t *testing.T, c *rqlitetest.Cluster, e *client.Engine) {
+		c.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute}, rqlitetest.ErrorUnapplied(noRoom))
+		_, err := e.Exec(t.Context(), count("a"))
+		wantKinds(t, err, engine.ErrNotApplied, engine.ErrFull)
+		c.LoseLeader(time.Hour)
+		_, err = e.Exec(within(t, 12*time.Second), count("a"))
+		wantKinds(t, err, engine.ErrNotApplied, engine.ErrUnavailable)
+		if why := e.Trouble(); !errors.Is(why, engine.ErrFull) || !errors.Is(why, engine.ErrUnavailable) {
+			t.Errorf("the trouble is %v", why)
+		}
+	})
+}

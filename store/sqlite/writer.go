@@ -60,8 +60,13 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 }
 
 // Trouble returns an error that matches [engine.ErrFull] for 10 seconds after [Engine.Exec] has failed with that,
-// and otherwise nil.
-func (e *Engine) Trouble() error { return e.fullness.Trouble() }
+// and otherwise nil. With [WithReadOnly] there are no writes to learn from, so on Linux it looks at the disk's free space.
+func (e *Engine) Trouble() error {
+	if e.opts.readOnly && lacksRoom(e.target) {
+		return engine.ErrFull
+	}
+	return e.fullness.Trouble()
+}
 
 // runAll runs stmts in the open transaction. On an error it returns the index of the
 // statement that failed.

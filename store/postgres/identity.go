@@ -35,7 +35,7 @@ func (e *Engine) learnIdentity(ctx context.Context, c *conn) *failure {
 
 func (e *Engine) readIdentity(c *conn, wish migration.IdentityWish) ([]string, *failure) {
 	names, err := migration.ReadIdentity(func(st engine.Statement) (engine.Result, error) {
-		results, err := e.runOwn(c, st)
+		results, err := e.runBeforehand(c, st)
 		if err != nil {
 			return engine.Result{}, err
 		}

@@ -41,7 +41,7 @@ func isOtherServer(f *failure) bool {
 
 // mendSequences succeeds if the sequences of c's server are not behind, or no longer.
 func (e *Engine) mendSequences(c *conn) *failure {
-	moved, err := sequences.Mend(func(stmts ...engine.Statement) ([]engine.Result, error) { return e.runOwn(c, stmts...) })
+	moved, err := sequences.Mend(func(stmts ...engine.Statement) ([]engine.Result, error) { return e.runBeforehand(c, stmts...) })
 	if f, ok := errors.AsType[*failure](err); ok {
 		f.err = fmt.Errorf("compare the sequences with their tables: %v", f.err) // it must not pass for the refusal of a caller's statement
 		return f
@@ -56,9 +56,9 @@ func (e *Engine) mendSequences(c *conn) *failure {
 	return nil
 }
 
-// runOwn runs statements of the engine's own on the server of c's login, before anything of the caller's is sent. An
+// runBeforehand runs statements of the engine's own on the server of c's login, before anything of the caller's is sent. An
 // error is a *failure.
-func (e *Engine) runOwn(c *conn, stmts ...engine.Statement) ([]engine.Result, error) {
+func (e *Engine) runBeforehand(c *conn, stmts ...engine.Statement) ([]engine.Result, error) {
 	setup := append(e.readSettings(), e.sameServer(c)...)
 	j, f := e.newJob(slices.Concat(setup, stmts), engine.NotApplied)
 	if f != nil {

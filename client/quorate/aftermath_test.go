@@ -51,7 +51,7 @@ func TestALatenessOfZeroAlarmsForAnyEventThatWaits(t *testing.T) {
 	})
 }
 
-func TestAListWithoutErrorsPointsToParkedAndRetryingJobs(t *testing.T) {
+func TestAListByErrorCountsParkedAndRetryingJobs(t *testing.T) {
 	inShop(t, func(s *shop) {
 		s.deploy(func(f *fleet.Fleet) {
 			fail := func(context.Context, struct{}) (string, error) { return "", errors.New("no route") }
@@ -63,7 +63,8 @@ func TestAListWithoutErrorsPointsToParkedAndRetryingJobs(t *testing.T) {
 		time.Sleep(5 * time.Second)
 		for definition, state := range map[string]string{"mail": "parked", "text": "retrying"} {
 			hint := state + " -by error -definition " + definition
-			s.cli("list -by error -definition "+definition, "quorate "+hint)
+			s.cli("list -by error -definition "+definition, `1 +no route`)
+			s.cli("list -by error -status failed -definition "+definition, "quorate "+hint)
 			s.cli(hint, "no route")
 		}
 	})

@@ -100,15 +100,18 @@ func (c *call) eachSelected(a fleet.Action, done string) error {
 	if c.definition == "" && !c.anyDefinition {
 		q = q.OnlyRuns()
 	}
-	targets, err := q.Targets(c, c.Fleet, a, many)
+	targets, change, err := c.targetsOf(q, a)
 	if err != nil {
+		return err
+	}
+	if err := c.hintWaiting(q, a); err != nil {
 		return err
 	}
 	verb := string(a)
 	if a == actionRetryStep {
 		verb = "retry"
 	}
-	return c.changeAll(targets, verb, selection.Warning(a), done, q.Acting(c.Fleet, a))
+	return c.changeAll(targets, verb, selection.Warning(a), done, change)
 }
 
 // changeAll asks about the executions that the filters have selected, and changes them.

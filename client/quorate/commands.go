@@ -25,7 +25,7 @@ type command struct {
 
 const (
 	filters       = "all definition status label parent roots error exact contains prefix idle finished since step state"
-	changeFilters = filters + " any-definition"
+	changeFilters = filters + " any-definition waiting"
 	eventFilters  = "definition execution prefix error exact contains"
 	many          = 1 << 30
 )
@@ -35,7 +35,7 @@ const actionRetryStep = fleet.ActionRetryStep
 
 var commands = []command{
 	{name: "status", does: "backlog, failures and processes, by definition", flags: "late", run: status,
-		more: "LATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING events and steps wait for another attempt, PARKED ones for you, DELAYED ones for their time.\nCounting stops at a thousand: a plus says that there may be more."},
+		more: "Jobs are counted by their state, all else by events and executions.\nLATE is how long the oldest due event has waited. DUE events could be handled now,\nRETRYING events and steps wait for another attempt, PARKED ones for you, DELAYED ones for their time.\nCounting stops at a thousand: a plus says that there may be more."},
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
 	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit newest", run: list,
@@ -56,12 +56,13 @@ var commands = []command{
 		more: "It lists those that were used recently, by group, with how many wait. A worker may hold\nmore permits than it uses."},
 	{name: "audit", does: "who changed what with the CLI or the web UI, and when", flags: "execution limit", run: showList(oncall.Audit),
 		more: "The CLI records you as $QUORATE_OPERATOR, or as user@host.\nThe log keeps the latest 1,000 changes, each with its first 100 ids; purge records no\nids. Refused commands leave no entry, nor do migrate, copy and backup. A command\nthat changes executions or events is recorded when it begins, so one that is killed\nshows an unknown outcome. If the write fails, you get a warning and the change stands."},
-	{name: "mend", args: "[ID...]", does: "retry whatever is stuck: parked, in backoff, hung, or failed", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionMend, "To be retried"),
+	{name: "mend", args: "[ID...]", does: "retry whatever is stuck: parked, in backoff, hung, or failed", flags: changeFilters + " rate yes", max: many, writes: true, run: mend,
 		more: "A job that has ended as failed runs again from its beginning, but only by its id or\nif -status or -state names failed. Of all else, what has succeeded does not run again.\nIdempotency keys stay. With filters it counts only what can be mended; -error and\n-contains also match events and steps."},
 	{name: "restart", args: "[ID...]", does: "begin failed runs of workflows anew, with their input", flags: changeFilters + " rate yes", max: many, writes: true, run: each(fleet.ActionRestart, "Restarted"),
 		more: "They may have been compensated. All steps run again, with new idempotency keys."},
 	{name: "replay", args: "[SEQ...]", does: "retry parked events, or skip the backoff of retrying ones", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: replay},
-	{name: "retry", args: "[SEQ...]", does: "the same as replay", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: replay},
+	{name: "retry", args: "[ID...|SEQ...]", does: "the same as mend with ids, and otherwise as replay", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: retry,
+		more: "A number always means an event. For an id that is a number, use mend."},
 	{name: "retry-step", args: "[ID...]", does: "continue the runs of workflows from the step that failed", flags: changeFilters + " rate yes", max: many, writes: true, run: each(actionRetryStep, "To be retried"),
 		more: "The step may be in backoff, or have parked or failed its run. Steps that have\nsucceeded do not run again. A run that was compensated cannot be retried."},
 	{name: "discard", args: "[SEQ...]", does: "delete parked events, or any waiting event by its sequence number", flags: eventFilters + " all rate retrying yes", max: many, writes: true, run: discard},
@@ -83,7 +84,7 @@ var commands = []command{
 	{name: "reset-limit", args: "NAME", does: "take back what was set for a named limit", flags: "group", min: 1, max: 1, writes: true, run: resetLimit,
 		more: "Without -group it takes back what was set for all groups. Groups with numbers of their\nown keep them."},
 	{name: "send", args: "DEFINITION ID KIND [JSON]", does: "send an event to an execution", flags: filters + " priority rate yes", max: 4, writes: true, run: send,
-		more: "JSON is an object, or - to read one from standard input.\nTo all that filters select and that have not ended: send -definition NAME KIND [JSON]\nA send by id is refused if the execution has another definition, or has finished and\ncannot be reused."},
+		more: "JSON is any value, or - to read one from standard input.\nTo all that filters select and that have not ended: send -definition NAME KIND [JSON]\nA send by id is refused if the execution has another definition, or has finished and\ncannot be reused."},
 	{name: "backup", args: "FILE", does: "copy a SQLite database while it is in use", min: 1, max: 1, run: backup,
 		more: "It never replaces a file."},
 	{name: "copy", args: "[SOURCE] TARGET", does: "copy a stopped fleet into an empty database of any engine", min: 1, max: 2, standalone: true, run: copyAll,
@@ -143,6 +144,8 @@ func (k *command) check(f *flags, args []string) error {
 		return usageError("-by takes error only")
 	case f.exact && f.errorText == "":
 		return usageError("-exact needs -error TEXT")
+	case f.waiting && f.errorText == "" && f.contains == "" && len(f.labels) == 0:
+		return usageError("-waiting needs -error, -contains or -label")
 	case f.anyDefinition && f.state == "":
 		return usageError("-any-definition needs -state STATE")
 	case f.anyDefinition && f.definition != "":

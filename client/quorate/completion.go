@@ -1,11 +1,13 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/internal/ops/selection"
 )
@@ -45,13 +47,13 @@ func completion(c *call) error {
 	return err
 }
 
-// complete prints the candidates for the last of the words. It never opens a database.
-func complete(out io.Writer, typed []string) {
+// complete prints the candidates for the last of the words. It opens the database only for the names of definitions.
+func complete(ctx context.Context, out io.Writer, db string, typed []string) {
 	if len(typed) == 0 {
 		return
 	}
 	current := typed[len(typed)-1]
-	for _, word := range candidates(typed[:len(typed)-1], current) {
+	for _, word := range candidates(ctx, db, typed[:len(typed)-1], current) {
 		if strings.HasPrefix(current, "--") {
 			word = "-" + word
 		}
@@ -61,22 +63,31 @@ func complete(out io.Writer, typed []string) {
 	}
 }
 
-func candidates(before []string, current string) []string {
+func candidates(ctx context.Context, db string, before []string, current string) []string {
 	set := new(flags).set()
 	var k *command
 	valueOf := "" // the flag whose value comes next
+	arguments := 0
 	for _, word := range before {
 		switch f := set.Lookup(strings.TrimLeft(word, "-")); {
 		case word == "=": // bash makes a word of it
+		case valueOf == "db":
+			db, valueOf = word, ""
 		case valueOf != "":
 			valueOf = ""
+		case strings.HasPrefix(word, "-db="), strings.HasPrefix(word, "--db="):
+			_, db, _ = strings.Cut(word, "=")
 		case f != nil && word[0] == '-' && !isSwitch(f):
 			valueOf = f.Name
 		case k == nil:
 			k, _ = findCommand(word)
+		case !strings.HasPrefix(word, "-"):
+			arguments++
 		}
 	}
 	switch {
+	case valueOf == "definition":
+		return definitionsIn(ctx, db)
 	case valueOf != "":
 		return map[string][]string{"status": selection.StatusNames, "state": selection.StateNames(), "by": {"error"}, "limit": {"all"}}[valueOf]
 	case strings.HasPrefix(current, "-"):
@@ -91,6 +102,29 @@ func candidates(before []string, current string) []string {
 		return commandNames()
 	case k.name == "completion":
 		return slices.Sorted(maps.Keys(completionScripts))
+	case arguments == 0 && strings.HasPrefix(k.args, "DEFINITION"):
+		return definitionsIn(ctx, db)
 	}
 	return nil
+}
+
+// completionTimeout is how long a shell may stand still.
+const completionTimeout = 3 * time.Second
+
+// definitionsIn returns nothing after an error. It leaves out the names that need quotes, since bash would insert them without.
+func definitionsIn(ctx context.Context, db string) (names []string) {
+	ctx, cancel := context.WithTimeout(ctx, completionTimeout)
+	defer cancel()
+	c := &call{Context: ctx, flags: flags{db: db}}
+	if db == "" || c.open(false) != nil {
+		return nil
+	}
+	defer c.close()
+	all, _ := c.Status(c)
+	for _, s := range all {
+		if argument(s.DefinitionID) == s.DefinitionID {
+			names = append(names, s.DefinitionID)
+		}
+	}
+	return names
 }

@@ -112,7 +112,18 @@ func (c *call) showGroups(groups []store.FailedGroup) error {
 		c.footer("To remove the first ones: %s discard%s", c.self, eventFilter)
 		return nil
 	}
-	canMend, err := c.canMend(first)
+	latest, err := c.Store().Inbox(c, store.InboxQuery{Parked: !c.retrying, Seqs: first.Seqs[:1], Limit: 1}).Await(c)
+	if err != nil {
+		return err
+	}
+	if len(latest) > 0 {
+		id := latest[0].ExecutionID
+		if x, _ := c.Store().Load(c, id).Await(c); clashes(&latest[0], x) { // only for a better hint
+			c.footer("Trying the first ones again will not help. See: %s show %s", c.self, argument(id))
+			return nil
+		}
+	}
+	canMend, err := c.canMend(first, latest)
 	if err != nil {
 		return err
 	}
@@ -125,14 +136,10 @@ func (c *call) showGroups(groups []store.FailedGroup) error {
 }
 
 // canMend reports whether mend takes the filters of a group, and would try its latest event again.
-func (c *call) canMend(g store.FailedGroup) (bool, error) {
+func (c *call) canMend(g store.FailedGroup, latest []store.InboxEntry) (bool, error) {
 	hasOnlyEventFilter := g.DefinitionID == "" || c.exec != ""
-	if hasOnlyEventFilter {
+	if hasOnlyEventFilter || len(latest) == 0 {
 		return false, nil
-	}
-	latest, err := c.Store().Inbox(c, store.InboxQuery{Parked: !c.retrying, Seqs: g.Seqs[:1], Limit: 1}).Await(c)
-	if err != nil || len(latest) == 0 {
-		return false, err
 	}
 	mended, err := selection.MendedEvents(c, c.Fleet, g.DefinitionID, latest[0].ExecutionID)
 	return slices.Contains(mended, latest[0].Seq), err
@@ -212,7 +219,7 @@ func (c *call) namedEvents() ([]int64, error) {
 		// "1,024" may be one number or two, so only a trailing comma is accepted.
 		seq, err := strconv.ParseInt(strings.TrimSuffix(strings.TrimSpace(arg), ","), 10, 64)
 		if err != nil {
-			if j, _ := c.Journal(c, arg, 0); j != nil && c.name != "discard" { // only for a better hint
+			if j, _ := c.Journal(c, arg, 0); j != nil && c.name == "replay" { // only for a better hint
 				return nil, usagef("%q is the run of a workflow, not a sequence number. Use: %s mend %s", arg, c.self, argument(arg))
 			}
 			return nil, usagef(`%q is not a sequence number: "quorate parked" shows them; to select by id, use -execution`, withoutPassword(arg))

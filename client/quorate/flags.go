@@ -23,7 +23,7 @@ type flags struct {
 	definition, parent, errorText, exec            string
 	prefix, contains, step, group                  string
 	state                                          selection.State
-	newest, down, named, anyDefinition             bool
+	newest, down, named, anyDefinition, waiting    bool
 	db, by, listen, tool                           string
 	statuses                                       []store.Status
 	labels                                         []store.Label
@@ -73,6 +73,7 @@ func (f *flags) set() *flag.FlagSet {
 		return err
 	})
 	s.BoolVar(&f.anyDefinition, "any-definition", false, "with -state, change jobs and handlers too; without it or -definition, only runs of workflows")
+	s.BoolVar(&f.waiting, "waiting", false, "with -error, -contains or -label, change jobs that wait or are parked too")
 	s.Func("group", "only for this `GROUP` of the limit", textFilter(&f.group))
 	s.BoolVar(&f.named, "named", false, "list the numbers of named limits instead, with what was set")
 	s.BoolVar(&f.newest, "newest", false, "list the newest first")

@@ -2,13 +2,14 @@ package main
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/store"
 )
 
 // showJob prints the attempts and the input of a job. job may be nil.
@@ -43,24 +44,50 @@ func (c *call) showJob(id string, job *fleet.JobInfo) {
 	}
 }
 
-// printJobCounts prints a table of the definitions that are jobs, if there are any.
-func printJobCounts(out io.Writer, all []fleet.Status) {
-	t := newTable("", "JOBS", " SCHEDULED", " QUEUED", " RUNNING", " RETRYING", " PARKED", " DONE", " FAILED", " CANCELLED")
-	hasJobs := false
-	for i := range all {
-		counts := oncall.JobCounts(&all[i])
-		if counts == nil {
-			continue
-		}
-		row := []string{line(all[i].DefinitionID, 30)}
-		for _, c := range counts {
-			row = append(row, words.Count(c.Count))
-		}
-		t.add(row...)
-		hasJobs = true
+// newJobTable returns the table of status for the definitions that are jobs.
+func newJobTable() *table {
+	return newTable("", "JOBS", " LATE", " SCHEDULED", " QUEUED", " RUNNING", " RETRYING", " PARKED", " DONE", " FAILED", " CANCELLED", "RUN BY")
+}
+
+func jobCells(s *fleet.Status) (cells []string) {
+	for _, c := range oncall.JobCounts(s) {
+		cells = append(cells, words.Count(c.Count))
 	}
-	if hasJobs {
-		t.print(out)
-		fmt.Fprintln(out)
+	return cells
+}
+
+// countedAs returns what to call the things of a count: jobs, if they are as many as the jobs in that state.
+func countedAs(s *fleet.Status, n store.Count, state fleet.JobState, otherwise string) string {
+	if slices.Contains(oncall.JobCounts(s), oncall.JobCount{State: state, Count: n}) {
+		return "job"
 	}
+	return otherwise
+}
+
+// showState prints the state of an execution. That of a job is its result, and only one that is done has any.
+func (c *call) showState(id string, x *store.Execution) {
+	title := "State"
+	if _, isJob := record.JobOf(x); isJob {
+		if x.Status != store.StatusDone {
+			return
+		}
+		title = "Result"
+	}
+	state, cut := words.Indent(record.Unpack(x.Context), 1<<20)
+	fmt.Fprintf(c.out, "\n%s\n  %s\n", title, strings.ReplaceAll(state, "\n", "\n  "))
+	if cut {
+		fmt.Fprintf(c.out, "  … and more: %s show -json %s\n", c.self, argument(id))
+	}
+	if shown := record.ShownBeforeResult(x); shown != "" {
+		shown, _ = words.Indent(unwrapped(shown), 1<<20) // its limit
+		fmt.Fprintf(c.out, "\nLast shown\n  %s\n", strings.ReplaceAll(shown, "\n", "\n  "))
+	}
+}
+
+// unwrapped returns the JSON value that a stored text stands for.
+func unwrapped(text string) string {
+	if object, err := store.ParseObject(text); err == nil {
+		return record.Unpack(object)
+	}
+	return text
 }

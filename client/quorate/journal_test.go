@@ -40,7 +40,7 @@ func TestWorkflowStepsAndRetry(t *testing.T) {
 		{"show t", 0, `(?s)→ quorate mend t.*hotel +step +done.*= 4711.*pay +step +failed.*×.*last error: declined�\n +0 ─+ 1ms\n`},
 		{"show t -limit 1", 0, `2 steps left out.*\n.*\n.* pay `},
 		{"show t -json -limit 2", 0, `(?s)steps are left out.*"Attempts":1,"Value":4711.*"Omitted":1,"RetryFrom":"pay"`},
-		{"retry t", exitUsage, `quorate mend t`},
+		{"replay t", exitUsage, `quorate mend t`},
 		{"retry-step nobody", exitMissing, `nobody`},
 		{"retry-step t undone", exitFailed, `nothing was changed:\n"undone" cannot be retried: it was compensated`},
 		{"retry-step t", 0, `To be retried: t`},

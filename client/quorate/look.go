@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
@@ -57,6 +56,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 		defer fmt.Fprintf(out, "\nNot moved for a day: %s. See: %s steps, or %s list -idle 1d\n", words.Number(resting, "execution"), self, self)
 	}
 	t := newTable("", "DEFINITION", " LATE", " DUE", " RETRYING", " PARKED", " DELAYED", " RUNNING", " FAILED", "RUN BY")
+	jobs := newJobTable()
 	var notes [4]table // the most urgent first
 	harmless := 0      // of them
 	for _, s := range all {
@@ -77,7 +77,11 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 			lateness = words.Short(s.Late())
 		}
 		name := line(s.DefinitionID, 30)
-		t.add(name, lateness, words.Count(s.Due), words.Count(s.Retrying), words.Count(s.Parked), words.Count(s.Delayed), words.Count(s.Running), words.Count(s.Failed), runBy)
+		if s.Jobs != nil {
+			jobs.add(slices.Concat([]string{name, lateness}, jobCells(&s), []string{runBy})...)
+		} else {
+			t.add(name, lateness, words.Count(s.Due), words.Count(s.Retrying), words.Count(s.Parked), words.Count(s.Delayed), words.Count(s.Running), words.Count(s.Failed), runBy)
+		}
 
 		switch why, detail := s.Stuck(late); {
 		case why == "":
@@ -111,16 +115,16 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 			notes[1].add("", errorLine(step.Error, 120))
 		}
 		if runs := oncall.RetryingRuns(&s); s.Retrying.N > runs {
-			notes[3].add(name, words.Number(store.Count{N: s.Retrying.N - runs, More: s.Retrying.More}, "event")+" retrying", self+" retrying -by error -definition "+quote(s.DefinitionID))
+			notes[3].add(name, words.Number(store.Count{N: s.Retrying.N - runs, More: s.Retrying.More}, countedAs(&s, s.Retrying, fleet.JobRetrying, "event"))+" retrying", self+" retrying -by error -definition "+quote(s.DefinitionID))
 		}
 		if s.Parked.N > 0 {
-			notes[1].add(name, words.Number(s.Parked, "event")+" parked", self+" parked -by error -definition "+quote(s.DefinitionID))
+			notes[1].add(name, words.Number(s.Parked, countedAs(&s, s.Parked, fleet.JobParked, "event"))+" parked", self+" parked -by error -definition "+quote(s.DefinitionID))
 		}
 		if s.Suspended.N > 0 {
 			notes[2].add(name, words.Number(s.Suspended, "execution")+" suspended", self+" list -status suspended -definition "+quote(s.DefinitionID))
 		}
 		if s.Failed.N > 0 {
-			to, what := &notes[2], words.Number(s.Failed, "execution")+" failed"
+			to, what := &notes[2], words.Number(s.Failed, countedAs(&s, s.Failed, fleet.JobFailed, "execution"))+" failed"
 			if s.OftenFails() {
 				to, what = &notes[1], what+"; "+oncall.FailureShare(&s)
 			} else {
@@ -129,9 +133,12 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 			to.add(name, what, self+" list -by error -status failed -definition "+quote(s.DefinitionID))
 		}
 	}
-	t.print(out)
-	fmt.Fprintln(out)
-	printJobCounts(out, all)
+	for _, counts := range []*table{jobs, t} {
+		if len(counts.rows) > 1 {
+			counts.print(out)
+			fmt.Fprintln(out)
+		}
+	}
 	var first, remarks table
 	for _, f := range oncall.Cleanup(all) {
 		to := &remarks
@@ -180,21 +187,10 @@ func list(c *call) error {
 	if c.by != "" {
 		return countErrors(c, q)
 	}
-	q = q.WithQueued()
 	t := newTable("", "ID", "DEFINITION", "STATUS", "STEP", " MOVED", "OUTCOME OR ERROR")
-	shown, more, steps, missing := 0, true, false, ""
-	for more && shown < c.limit {
-		q.Limit = q.PageSize()
-		if !q.Refined() {
-			q.Limit = min(q.Limit, c.limit-shown)
-		}
-		page, remark, err := q.Glance(c, c.Fleet, max(1000, c.limit))
-		if err != nil {
-			return err
-		}
-		missing = cmp.Or(missing, remark)
-		items := page.Items[:min(len(page.Items), c.limit-shown)]
-		standings, err := q.Standings(c, c.Fleet, items)
+	shown, steps, missing := 0, false, ""
+	add := func(by selection.Executions, items []store.Summary) error {
+		standings, err := by.Standings(c, c.Fleet, items)
 		if err != nil {
 			return err
 		}
@@ -210,7 +206,30 @@ func list(c *call) error {
 		}
 		steps = steps || selection.HaveSteps(standings)
 		shown += len(items)
-		q.Cursor, more = page.Next, page.Next != "" || len(items) < len(page.Items)
+		return nil
+	}
+	stored, more := q.WithQueued(), true
+	for more && shown < c.limit {
+		stored.Limit = stored.PageSize()
+		if !stored.Refined() {
+			stored.Limit = min(stored.Limit, c.limit-shown)
+		}
+		page, remark, err := stored.Glance(c, c.Fleet, max(1000, c.limit))
+		if err != nil {
+			return err
+		}
+		missing = cmp.Or(missing, remark)
+		items := page.Items[:min(len(page.Items), c.limit-shown)]
+		if err := add(stored, items); err != nil {
+			return err
+		}
+		stored.Cursor, more = page.Next, page.Next != "" || len(items) < len(page.Items)
+	}
+	if !more {
+		var err error
+		if more, err = c.listWaiting(q, c.limit-shown, add); err != nil {
+			return err
+		}
 	}
 	if missing != "" {
 		defer c.note("%s Add -limit all.", missing)
@@ -231,9 +250,12 @@ func list(c *call) error {
 }
 
 func countErrors(c *call, q selection.Executions) error {
-	counts, err := q.Errors(c, c.Fleet)
+	counts, cut, err := q.ErrorsWithWaiting(c, c.Fleet, c.searchedJobs())
 	if err != nil {
 		return err
+	}
+	if cut {
+		defer c.noteJobsNotSearched()
 	}
 	if len(counts) == 0 {
 		return c.noneFound(c.whereElseErrorsAre())
@@ -251,14 +273,14 @@ func countErrors(c *call, q selection.Executions) error {
 	return nil
 }
 
-// whereElseErrorsAre is the text for a count without errors. The error of a job that has not ended is with its
+// whereElseErrorsAre is the text for a count without errors. The error of a handler is with its
 // event, so such a count does not mean that all is well.
 func (c *call) whereElseErrorsAre() string {
 	flags := "-by error"
 	if c.definition != "" {
 		flags += " -definition " + quote(c.definition)
 	}
-	return "No such execution has an error of its own, but jobs and events may be parked or retrying. See:\n" +
+	return "No such execution has an error of its own, but events may be parked or retrying. See:\n" +
 		"  " + c.self + " parked " + flags + "\n" +
 		"  " + c.self + " retrying " + flags
 }
@@ -298,12 +320,13 @@ func show(c *call) error {
 	standing := selection.StandingOf(in)
 	x := in.Execution
 	if standing.Status == fleet.StatusQueued {
-		fmt.Fprintf(c.out, "%s %s: %s\n", in.Definition.DefinitionID, line(id, idWidth), standing)
+		c.printStanding(in.Definition.DefinitionID, id, standing)
+		fmt.Fprintln(c.out)
 		if x != nil && x.Status.Finished() {
 			fmt.Fprintf(c.out, "The run before it is %s; the state and history below are that run's.\n", statusName(x.Status))
 		}
 	} else if x != nil {
-		fmt.Fprintf(c.out, "%s %s: %s", x.DefinitionID, line(id, idWidth), standing)
+		c.printStanding(x.DefinitionID, id, standing)
 		if !x.CreatedAt.IsZero() {
 			fmt.Fprintf(c.out, ", created %s (%s)", words.Stamp(x.CreatedAt), words.Ago(x.CreatedAt))
 		}
@@ -318,6 +341,7 @@ func show(c *call) error {
 	if err := c.suggest(id, in); err != nil {
 		return err
 	}
+	c.explainClash(id, in)
 	c.showJob(id, in.Job)
 	c.printJournal(in.Journal)
 	if len(in.Waiting) > 0 {
@@ -360,17 +384,14 @@ func show(c *call) error {
 	c.printPairs("Labels", h.labels)
 	c.printPairs("Carried values", record.ValuesFor(in.Execution, in.Waiting))
 	if x := in.Execution; x != nil {
-		state, cut := words.Indent(x.Context.Raw(), 1<<20)
-		fmt.Fprintf(c.out, "\nState\n  %s\n", strings.ReplaceAll(state, "\n", "\n  "))
-		if cut {
-			fmt.Fprintf(c.out, "  … and more: %s show -json %s\n", c.self, argument(id))
-		}
-		if shown := record.ShownBeforeResult(x); shown != "" {
-			shown, _ = words.Indent(shown, 1<<20) // its limit
-			fmt.Fprintf(c.out, "\nLast shown\n  %s\n", strings.ReplaceAll(shown, "\n", "\n  "))
-		}
+		c.showState(id, x)
 	}
 	return nil
+}
+
+func (c *call) printStanding(definition, id string, s selection.Standing) {
+	fmt.Fprintf(c.out, "%s %s: ", definition, line(id, idWidth))
+	paint(c.out, styleOfState(s.String()), s.String())
 }
 
 // mendedEvents returns the events that a mend would try again. It reads nothing unless one is parked.
@@ -389,6 +410,8 @@ func (c *call) cureOf(e *store.InboxEntry, in *fleet.Inspection, mended []int64)
 	hasEnded := x != nil && record.PhaseOf(x) == record.Finished && x.DefinitionID == e.DefinitionID
 	comesTooLate := hasEnded && !isMended
 	switch {
+	case clashes(e, x):
+		return "not at this id"
 	case isUseless || comesTooLate:
 		return fmt.Sprint(c.self, " discard ", e.Seq)
 	case isMended:

@@ -32,7 +32,7 @@
 // # Output
 //
 // Questions and notes go to standard error. So does progress, which appears on a terminal after two seconds.
-// Suggested commands are quoted for bash and zsh.
+// Suggested commands are quoted for bash and zsh. States have colours on a terminal, unless NO_COLOR is set.
 package main
 
 import (
@@ -108,7 +108,7 @@ var (
 // run runs the program and returns its exit code.
 func run(ctx context.Context, args []string, db string, in io.Reader, stdout, stderr io.Writer) int {
 	if len(args) > 0 && args[0] == completeCommand {
-		complete(stdout, args[1:])
+		complete(ctx, stdout, db, args[1:])
 		return 0
 	}
 	p := newProgress(stderr)
@@ -133,7 +133,7 @@ func (c *call) run(args []string) error {
 	}
 	c.name, c.args = k.name, words[1:]
 	if !c.json {
-		c.out = visible{c.out}
+		c.out = forPeople(c.out, isTerminal(c.stdout))
 	}
 	if c.isGiven("db") {
 		c.self += " -db " + quote(withoutPassword(c.db))

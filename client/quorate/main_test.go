@@ -248,7 +248,7 @@ Its definition is paused.
 		{"terminate o-8", "", 3, `quorate: execution "o-8": not found…`},
 		{"cancel o-9", "", 0, "Asked to end: o-9\n"},
 		{"show o-9", "", 0, "…  request to cancel  …"},
-		{"send order o-9 placed 7", "", 2, `…not a JSON object; a workflow or method takes other values as {"$value":…`},
+		{"send order o-9 placed ann", "", 2, `…a text needs its double quotes…`},
 		{"check", "", 0, `…
 ok               0  the file is whole
 `},

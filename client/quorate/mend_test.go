@@ -142,14 +142,14 @@ func TestSendByFilterAndFromThePage(t *testing.T) {
 		s.start("order", "gift/b", 4)
 		const secret = `{"$value":"secret"}`
 		for args, want := range map[string]string{"-all approval": "needs -definition", "-definition order": "takes KIND", "order gift/a1": "needs DEFINITION ID KIND",
-			"-definition order order gift/a1 approval": "takes KIND", "-definition order approval 17": "not a JSON object", "-definition order approval -": "add -yes"} {
+			"-definition order order gift/a1 approval": "takes KIND", "-definition order approval ann": "not JSON", "-definition order approval -": "add -yes"} {
 			s.cli("send "+args, want)
 		}
 		page := s.browse("?id=gift/a0")
 		_, page, _ = strings.Cut(page, `value="suspend"`) // the form after that button's
 		question := s.submit(page, "do=send", `Send to order gift/a0\?`)
 		s.matches("the question", question, []string{`name="kind" value="approval"`})
-		s.submit(question, "kind=approval&data=17", "Nothing was sent: .*not a JSON object")
+		s.submit(question, "kind=approval&data=ann", "Nothing was sent: .*not JSON")
 		s.submit(question, "kind=&data=", "needs a kind")
 		s.submit(question, "kind=approval&data="+secret, `Sent\.`)
 		s.has(1, store.StatusDone)

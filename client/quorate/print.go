@@ -19,11 +19,14 @@ import (
 // table prints rows in columns. A heading that begins with a space aligns its column to the
 // right.
 type table struct {
-	indent string
-	rows   [][]string
+	indent      string
+	rows        [][]string
+	hasHeadings bool // in its first row
 }
 
-func newTable(indent string, headings ...string) *table { return &table{indent, [][]string{headings}} }
+func newTable(indent string, headings ...string) *table {
+	return &table{indent: indent, rows: [][]string{headings}, hasHeadings: true}
+}
 
 func (t *table) add(cells ...string) { t.rows = append(t.rows, cells) }
 
@@ -46,19 +49,34 @@ func (t *table) print(out io.Writer) {
 			}
 		}
 	}
-	for _, row := range t.rows {
-		line := t.indent
+	for n, row := range t.rows {
+		// Spaces are written only before a text, so that no line ends with them.
+		spaces := t.indent
 		for i, cell := range row {
 			fill := strings.Repeat(" ", max(0, widths[i]-utf8.RuneCountInString(cell)))
 			if right[i] {
-				cell = fill + cell
-			} else {
-				cell += fill
+				spaces, fill = spaces+fill, ""
 			}
-			line += cell + "  "
+			text := strings.TrimRight(cell, " ")
+			if text != "" {
+				fmt.Fprint(out, spaces)
+				paint(out, t.styleAt(n, i), text)
+				spaces = ""
+			}
+			spaces += cell[len(text):] + fill + "  "
 		}
-		fmt.Fprintln(out, strings.TrimRight(line, " "))
+		fmt.Fprintln(out)
 	}
+}
+
+func (t *table) styleAt(row, column int) style {
+	switch {
+	case !t.hasHeadings:
+		return ""
+	case row == 0:
+		return bold
+	}
+	return styleOfCell(t.rows[0][column], t.rows[row][column])
 }
 
 // lines returns the heading and the rows, aligned.

@@ -7,8 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"golang.org/x/term"
-
 	"github.com/quorate/quorate/internal/ops/words"
 )
 
@@ -28,7 +26,7 @@ type progress struct {
 
 // newProgress returns nil unless w is a terminal that can redraw a line.
 func newProgress(w io.Writer) *progress {
-	if f, ok := w.(*os.File); !ok || !term.IsTerminal(int(f.Fd())) || os.Getenv("TERM") == "dumb" {
+	if !isTerminal(w) || os.Getenv("TERM") == "dumb" {
 		return nil
 	}
 	return &progress{terminal: w}

@@ -71,7 +71,7 @@ func sendToSelected(c *call) error {
 // leave room for indentation.
 const maxInput = 64 << 20
 
-// eventData returns the JSON object in the argument behind the kind, if there is one, or for "-" the one on standard input.
+// eventData returns the JSON value in the argument behind the kind, if there is one, or for "-" the one on standard input.
 func (c *call) eventData(rest []string) (store.Object, error) {
 	if len(rest) == 0 {
 		return store.Object{}, nil

@@ -78,7 +78,7 @@ func (c *call) printTimeline(all timeline.Timeline) {
 	for i, r := range all.Rows {
 		fmt.Fprintln(c.out, lines[i+1])
 		if r.Payload != "" {
-			fmt.Fprintln(c.out, "      payload", line(r.Payload, 200))
+			fmt.Fprintln(c.out, "      payload", line(unwrapped(r.Payload), 200))
 		}
 		c.printNotes(r.Notes())
 	}

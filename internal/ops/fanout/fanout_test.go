@@ -79,7 +79,7 @@ func TestChildrenThatNeedAttentionComeFirst(t *testing.T) {
 				if len(s.Rows) != mostShown || !s.More {
 					t.Fatalf("%d rows, more: %t", len(s.Rows), s.More)
 				}
-				for i, want := range []string{"queued (parked): it parks", "queued (retrying): try later", "failed: it fails", "queued: ", "done: "} {
+				for i, want := range []string{"parked: it parks", "retrying: try later", "failed: it fails", "queued: ", "done: "} {
 					if got := s.Rows[i].Standing.String() + ": " + s.Rows[i].Error; got != want {
 						t.Errorf("row %d is %q, want %q", i, got, want)
 					}

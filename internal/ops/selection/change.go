@@ -3,6 +3,7 @@ package selection
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
@@ -93,11 +95,17 @@ func (q Executions) Sending(f *fleet.Fleet, kind string, data store.Object, opts
 	}
 }
 
-// ParseData reads the data of an event.
+// ParseData reads the data of an event, which is any JSON value. An object stays as it is, so one that is wrapped already
+// is not wrapped again.
 func ParseData(text string) (store.Object, error) {
-	object, err := store.ParseObject(strings.TrimPrefix(text, "\uFEFF"))
+	text = strings.TrimPrefix(text, "\uFEFF")
+	object, err := store.ParseObject(text)
+	isOtherValue := json.Valid([]byte(text)) && !strings.HasPrefix(strings.TrimSpace(text), "{")
+	if isOtherValue {
+		object, err = store.ParseObject(`{"` + inboxrow.Packed + `":` + strings.TrimSpace(text) + `}`)
+	}
 	if err != nil {
-		return object, fmt.Errorf(`the event's data is not a JSON object: %v; a workflow or method takes other values as {"$value":...}`, err)
+		return object, fmt.Errorf(`the event's data is not JSON: %v; a text needs its double quotes, as in "ann"`, err)
 	}
 	return object, nil
 }

@@ -32,6 +32,9 @@ type Executions struct {
 	state      State
 	onlyHeldUp bool // of those that are running
 
+	// onlyIDs, unless it is nil, has the ids of the jobs that a filter by state keeps.
+	onlyIDs map[string]bool
+
 	// withOthers is the filter of which [Executions.OnlyRuns] has made this one, or nil.
 	withOthers *Executions
 

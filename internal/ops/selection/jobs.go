@@ -42,6 +42,9 @@ func (q Executions) pageByState(ctx context.Context, f *fleet.Fleet) (store.Page
 	}
 	q.Cursor = cursor
 	page, err := hidden.Of(f).JobsInState(ctx, q.ListQuery, jobrows.State(q.state), q.keepsErrorOfJob)
+	if q.onlyIDs != nil {
+		page.Items = slices.DeleteFunc(page.Items, func(it store.Summary) bool { return !q.onlyIDs[it.ID] })
+	}
 	switch {
 	case page.Next != "":
 		page.Next = amongJobs + page.Next

@@ -25,6 +25,9 @@ func ParseStatuses(text string) ([]store.Status, error) {
 	for name := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' || unicode.IsSpace(r) }) {
 		status := store.Status(strings.ToUpper(britishSpelling.Replace(strings.ToLower(name))))
 		if !status.Valid() && status != record.StatusQueued {
+			if state, err := ParseState(name); err == nil {
+				return nil, fmt.Errorf("%q is a state, not a status: use -state %s", name, state)
+			}
 			return nil, fmt.Errorf("there is no status %q%s: use one of %s", name, words.DidYouMean(name, StatusNames), strings.Join(StatusNames, ", "))
 		}
 		statuses = append(statuses, status)

@@ -26,13 +26,15 @@ type Standing struct {
 	At record.Position
 }
 
-// String returns the status, as in "running" or "suspended (halted)".
+// String returns the status, as in "running" or "suspended (halted)", or else the state of a job.
 func (s Standing) String() string {
 	name := strings.ToLower(string(s.Status))
 	if name == "" {
 		return "unreadable"
 	} else if s.Phase == "" || s.Phase == name {
 		return name
+	} else if s.Status == fleet.StatusQueued && jobrows.State(s.Phase).IsOpen() {
+		return s.Phase // The status says no more than that the job has not ended.
 	}
 	return name + " (" + s.Phase + ")"
 }

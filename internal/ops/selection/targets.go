@@ -33,6 +33,11 @@ type Targets struct {
 
 // Targets returns up to limit of those that q selects and that the action can change.
 func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action, limit int) (*Targets, error) {
+	return q.targetsBeside(ctx, f, a, limit, nil)
+}
+
+// targetsBeside leaves out the ids that are taken.
+func (q Executions) targetsBeside(ctx context.Context, f *fleet.Fleet, a fleet.Action, limit int, taken map[string]int) (*Targets, error) {
 	t := &Targets{Troubles: make(Texts), examples: make(map[string]string)}
 	seen := make(map[[2]string]bool) // in a list by time, one that moves can come again
 	add := func(list []store.Summary) error {
@@ -40,7 +45,8 @@ func (q Executions) Targets(ctx context.Context, f *fleet.Fleet, a fleet.Action,
 			key := [2]string{it.DefinitionID, it.ID}
 			defer func() { seen[key] = true }()
 			isOutOfReach := q.seeksJobs() && it.Status == store.StatusSuspended && !(Named{Summary: it}).Allows(a) // a job that is held
-			return seen[key] || isOutOfReach
+			_, isTaken := taken[it.ID]
+			return seen[key] || isTaken || isOutOfReach
 		})
 		kept, err := q.spareOtherJobs(ctx, f, a, list)
 		if err != nil {

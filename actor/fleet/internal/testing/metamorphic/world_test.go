@@ -296,9 +296,9 @@ func (l *link) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Res
 	return results, err
 }
 
-// storesWork tells commits, checkpoints and entries of streams from the upkeep of leases.
+// storesWork tells commits, checkpoints, entries of streams and jobs with a key from the upkeep of leases.
 func storesWork(s engine.Statement) bool {
-	return slices.ContainsFunc([]string{"INTO executions", "UPDATE executions", "INTO quorate_checkpoints", "INTO quorate_streams"}, func(text string) bool {
+	return slices.ContainsFunc([]string{"INTO executions", "UPDATE executions", "INTO quorate_checkpoints", "INTO quorate_streams", "AS quorate_receipt"}, func(text string) bool {
 		return strings.Contains(s.SQL, text)
 	})
 }

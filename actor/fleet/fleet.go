@@ -164,13 +164,21 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(
 // one event with that key, however often it is sent within 24 hours. Sending it again is no
 // error, and lets the time begin again. After 60 hours without it the key is free for certain.
 // Deleting the execution frees its keys at once; retention does not.
+//
+// With [Method.Enqueue], the key counts within the definition instead.
 func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 
 // Unique merges the sends that wait for a [Job]'s id into one run, which gets the payload and the carried values of
 // the send that is due first. If you send while the job is running, it runs once more afterwards.
 //
-// A send with [At] that is not due yet keeps its own run, unless it has the same delay as the one that runs.
-// Unique is refused for calls, and for definitions that are not jobs.
+// A send with [At] that is not due yet keeps its own run, unless it has the same delay as the one that runs, to within a second.
+// So if every send is due a minute ahead, the job runs at most once a minute.
+//
+// Until the job begins, each send counts as a queued job. The last of them stays stored as a spare until the job has
+// succeeded. If the job is parked or fails for good, that send gets a run of its own.
+//
+// Unique is refused for [Method.Enqueue], for calls, and for definitions that are not jobs. A sender that has not registered
+// the definition can check only that the kind is [Start]. If the definition is no job, the option then has no effect.
 func Unique() SendOption { return func(s *sending) { record.MarkUnique(&s.Event) } }
 
 // Try makes Send never block: where the store is full, the future fails with
@@ -188,7 +196,9 @@ func Traceparent(span string) SendOption {
 // execution may not be there yet when its first event is. Any process may send, whether or not it
 // runs the fleet.
 //
-// An id names one execution in the whole database, whatever its definition, such as "order/17".
+// An id names one execution in the whole database, whatever its definition, such as "order/17". An event for
+// the id of another definition is accepted, since that execution may be gone when its turn comes. Otherwise it is parked.
+//
 // data is encoded as a JSON object; nil means {}. Send blocks only while the store is full, until
 // ctx ends. The errors are those of [actor.Store.Send].
 func (f *Fleet) Send(ctx context.Context, definition, id, kind string, data any, opts ...SendOption) *actor.DoneFuture {

@@ -51,8 +51,9 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 }
 
 // Job defines executions that run one function and finish, with its result as their state and as what
-// a parent gets. An id may be used again, as with [WithReuse]: a job that is sent while its id runs, runs
-// afterwards. [Fleet.Cancel] cancels the function's context. The options and panics are those of [Define].
+// a parent gets. Start one with [Method.Enqueue], or with [Method.Send] at an id of your own. That may be used again,
+// as with [WithReuse]: a job that is sent while its id runs, runs afterwards.
+// [Fleet.Cancel] cancels the function's context. The options and panics are those of [Define].
 //
 // A job that waits may have been sent before the fields of In were renamed. So that it does not run on zero values,
 // it is parked if both of these hold:
@@ -61,6 +62,8 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 //   - One of the payload's values would suit a required field of In.
 //
 // A field is required unless it is a pointer or an interface, or has the option omitempty or omitzero.
+// If only the first holds, the job runs on the zero value, since it may not need the data. Each process logs that once
+// for each set of lost fields, up to 16 sets.
 func Job[In, Out any](f *Fleet, name string, run func(ctx context.Context, in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(name, run != nil)
 	d := Define[store.Object](f, name, append([]Option{WithReuse(), func(o *options) { o.job = true }}, opts...)...)

@@ -39,7 +39,7 @@ var commands = []command{
 	{name: "top", does: "status, refreshed until you press q", run: top,
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
 	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit newest", run: list,
-		more: "They are listed by id, or oldest first with a filter by time. That order goes by the\nlast commit, to within ten minutes: a commit that leaves the status unchanged moves an\nexecution only if its place is at least that old. -by error shows a # for each number\nand id."},
+		more: "They are listed by id, or oldest first with a filter by time. That order goes by the\nlast commit, to within ten minutes: a commit that leaves the status unchanged moves an\nexecution only if its place is at least that old. -by error shows a # for each number\nand id. Without -state, an id with several jobs has one row, for a parked job if any."},
 	{name: "show", args: "ID", does: "one execution: what it waits for, its steps, mailbox, timeline, children and state", flags: "limit", min: 1, max: 1, run: show},
 	{name: "trace", args: "ID", does: "the stored steps of an execution's timeline, as JSON", min: 1, max: 1, run: trace},
 	{name: "parked", does: "parked (dead-lettered) events, with their errors", flags: eventFilters + " by limit", run: parked,

@@ -121,7 +121,7 @@ func TestInstallAsTheReadmeSays(t *testing.T) {
 			if out := u.run("go run ."); out != "sent a mail to ann\n" {
 				t.Errorf("the first program prints %q", out)
 			}
-			if out := u.run("quorate -db fleet.db list"); !strings.Contains(out, "welcome") || !strings.Contains(out, "done") {
+			if out := u.run("quorate -db fleet.db jobs"); !strings.Contains(out, "welcome") || !strings.Contains(out, "done") {
 				t.Errorf("the CLI lists %q", out)
 			}
 		})

@@ -33,7 +33,7 @@ type helpGroup struct {
 // everydayCommands are what "quorate help" describes. They have one way to try again and one to
 // remove, so that a newcomer need not choose among verbs that sound alike.
 var everydayCommands = []helpGroup{
-	{"Look", []string{"status", "list", "show", "parked", "retrying", "serve"}},
+	{"Look", []string{"status", "jobs", "list", "show", "parked", "retrying", "serve"}},
 	{"Change", []string{"mend", "cancel", "delete", "send", "pause", "unpause"}},
 }
 

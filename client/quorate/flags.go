@@ -21,7 +21,7 @@ import (
 type flags struct {
 	json, yes, all, roots, change, retrying, exact bool
 	definition, parent, errorText, exec            string
-	prefix, contains, step, group                  string
+	prefix, contains, step, group, job             string
 	state                                          selection.State
 	newest, down, named, anyDefinition, waiting    bool
 	db, by, listen, tool                           string
@@ -63,6 +63,7 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("since", "with a commit within this `TIME`, or since a date", timeFilter(&f.since))
 	s.Func("prefix", "whose id begins with this `TEXT`", textFilter(&f.prefix))
 	s.Func("contains", "with this `TEXT` in their error, ignoring case", textFilter(&f.contains))
+	s.Func("job", "an earlier failed job of the id, by the `KEY` that show lists", textFilter(&f.job))
 	s.Func("step", "runs that stand at the step `NAME`", textFilter(&f.step))
 	s.Func("state", "jobs and runs in this `STATE`: scheduled, queued, running, retrying, parked, failed, hung, …", func(text string) error {
 		state, err := selection.ParseState(text)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/format/record"
@@ -28,6 +29,13 @@ func (c *call) showJob(id string, job *fleet.JobInfo) {
 		fmt.Fprintf(c.out, ", sent %s", words.Stamp(job.SentAt))
 	}
 	fmt.Fprintln(c.out)
+	if !job.BeganAt.IsZero() {
+		fmt.Fprintf(c.out, "  last attempt: began %s, took %s", words.Stamp(job.BeganAt), job.Took.Round(time.Millisecond))
+		if job.Process != "" {
+			fmt.Fprintf(c.out, ", in %s", line(job.Process, 100))
+		}
+		fmt.Fprintln(c.out)
+	}
 	if job.Error != "" {
 		fmt.Fprintf(c.out, "  last error: %s\n", errorLine(job.Error, 200))
 	}

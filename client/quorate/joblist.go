@@ -65,6 +65,10 @@ func jobRow(row *joblist.Row) []string {
 	if row.Attempts > 0 {
 		attempts = fmt.Sprint(row.Attempts)
 	}
-	input := strings.Join(strings.Fields(line(strings.ReplaceAll(string(row.Input), "\n", " "), 40)), " ")
-	return []string{line(row.ID, idWidth), line(row.Definition, 30), string(row.State), attempts, words.Ago(row.At), cmp.Or(input, "-"), errorLine(row.Error, 60)}
+	return []string{line(row.ID, idWidth), line(row.Definition, 30), string(row.State), attempts, words.Ago(row.At), inputCell(&row.JobInfo), errorLine(row.Error, 60)}
+}
+
+// inputCell returns the beginning of a job's input.
+func inputCell(job *fleet.JobInfo) string {
+	return cmp.Or(line(strings.ReplaceAll(string(job.Input), "\n", " "), 40), "-")
 }

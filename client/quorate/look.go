@@ -292,8 +292,17 @@ func show(c *call) error {
 	if bad, ok := errors.AsType[*store.InvalidDataError](err); ok && bad.ID == id {
 		return fmt.Errorf("%w\n  → repair its row in the table executions, or: %s delete %s", err, c.self, argument(id))
 	}
+	if errors.Is(err, store.ErrNotFound) && !c.json {
+		return errors.Join(err, c.showOutlived(id))
+	}
 	if err != nil {
 		return err
+	}
+	var earlier earlierJobs
+	if in.Job != nil {
+		if earlier, err = c.readEarlier(id, in.Job); err != nil {
+			return err
+		}
 	}
 	if err := c.limitJournal(in); err != nil {
 		return err
@@ -306,6 +315,9 @@ func show(c *call) error {
 		if h.timeline.Omitted > 0 || h.moreChanges {
 			c.note("Earlier events or changes are left out: add -limit all.")
 		}
+		if earlier.more {
+			c.note("Earlier jobs are left out: add -limit all.")
+		}
 		if in.Journal != nil && in.Journal.Omitted > 0 {
 			c.note("Some steps are left out: add -limit all.")
 		}
@@ -315,7 +327,8 @@ func show(c *call) error {
 			Labels   map[string]string `json:",omitempty"`
 			Timeline []timeline.Row    `json:",omitempty"`
 			Changes  []oncall.Change   `json:",omitempty"`
-		}{in, entriesJSON(in.Waiting), h.labels, h.timeline.Rows, h.changes})
+			Earlier  []fleet.JobInfo   `json:",omitempty"`
+		}{in, entriesJSON(in.Waiting), h.labels, h.timeline.Rows, h.changes, earlier.jobs})
 	}
 	standing := selection.StandingOf(in)
 	x := in.Execution
@@ -380,6 +393,7 @@ func show(c *call) error {
 	if err := c.showChildren(id, in); err != nil {
 		return err
 	}
+	c.showEarlier(id, earlier)
 	c.printHistory(id, h)
 	c.printPairs("Labels", h.labels)
 	c.printPairs("Carried values", record.ValuesFor(in.Execution, in.Waiting))

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -100,6 +101,33 @@ func TestJobsListsTheNewestFirst(t *testing.T) {
 		s.lacks(s.cli("jobs -limit 1", "These are the newest 1"), "parked")
 		s.cli("jobs nobody", "no such job or run")
 		s.cli("jobs -state hung", "none of")
+	})
+}
+
+func TestShowListsEarlierJobsAndMendTakesOne(t *testing.T) {
+	inShop(t, func(s *shop) {
+		var fixed atomic.Bool
+		s.deploy(func(f *fleet.Fleet) {
+			fleet.Job(f, "mail", func(_ context.Context, in string) (string, error) {
+				time.Sleep(250 * time.Millisecond)
+				if in == "invoice" && !fixed.Load() {
+					return "", fleet.Permanent(errors.New("no address"))
+				}
+				return in, nil
+			}, fleet.WithoutParking())
+		})
+		s.mail("ann", "invoice", "receipt")
+		shown := s.cli("show ann", `last attempt: began .*, took 250ms, in \S`, `Earlier jobs of this id\n.*\n  failed .*"invoice" +no address\n  → `)
+		s.cli("show ann -json", `"Earlier":\[\{"State":"failed"`)
+		s.cli("mend -job nothing ann", "no failed job with that key")
+		s.cli("retry -job nothing", "-job needs one id")
+
+		fixed.Store(true)
+		_, advice, _ := strings.Cut(shown, "→ quorate mend -job ")
+		advice, _, _ = strings.Cut(advice, "\n")
+		s.cli("retry -job "+advice, "To be retried")
+		time.Sleep(2 * time.Second)
+		s.lacks(s.cli("show ann", `Result\n  "invoice"`, `mend +-job`), "Earlier jobs")
 	})
 }
 

@@ -75,6 +75,7 @@ func flagExamples() map[string][]string {
 		"-retrying":       {"-retrying -all", "-retrying -definition job-1"},
 		"-any-definition": {"-any-definition -state parked", "-any-definition -state failed"},
 		"-waiting":        {"-waiting -contains BANK", "-waiting -label customer=ann"},
+		"-job":            {"-job nothing job/failed/1"},
 		"-rate":           {"-rate 10000/s -prefix cart/"},
 		"-priority":       {"-priority 3 -prefix run/"},
 		"-group":          {"-group acme"},

@@ -1,0 +1,77 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/store"
+)
+
+// earlierJobs are the finished jobs of an id before the one that show is about, the newest first.
+type earlierJobs struct {
+	jobs []fleet.JobInfo
+	more bool
+}
+
+// readEarlier applies -limit. shown is nil if the id has no job any more.
+func (c *call) readEarlier(id string, shown *fleet.JobInfo) (earlierJobs, error) {
+	jobs, err := hidden.Of(c.Fleet).JobHistory(c, "", id, c.limit+2)
+	if errors.Is(err, store.ErrInvalidData) || errors.Is(err, store.ErrInvalid) {
+		c.note("Its earlier jobs cannot be read: %v", err)
+		return earlierJobs{}, nil
+	}
+	beginsWithShown := shown != nil && len(jobs) > 0 && jobs[0].State == shown.State && jobs[0].FinishedAt.Equal(shown.FinishedAt)
+	if beginsWithShown {
+		jobs = jobs[1:]
+	}
+	return earlierJobs{jobs[:min(len(jobs), c.limit)], len(jobs) > c.limit}, err
+}
+
+func (c *call) showEarlier(id string, earlier earlierJobs) {
+	if len(earlier.jobs) == 0 {
+		return
+	}
+	fmt.Fprintln(c.out, "\nEarlier jobs of this id")
+	t := newTable("  ", "STATE", "FINISHED", "KEY", "INPUT", "ERROR")
+	for _, job := range earlier.jobs {
+		t.add(string(job.State), words.Stamp(job.FinishedAt), line(job.Key, idWidth), inputCell(&job), errorLine(job.Error, 80))
+	}
+	t.print(c.out)
+	if earlier.more {
+		fmt.Fprintln(c.out, "  … and earlier ones: add -limit all")
+	}
+	if i := slices.IndexFunc(earlier.jobs, func(job fleet.JobInfo) bool { return job.Key != "" }); i >= 0 {
+		fmt.Fprintf(c.out, "  → %s mend -job %s %s\n", c.self, quote(earlier.jobs[i].Key), argument(id))
+	}
+}
+
+// showOutlived prints the failed jobs that have outlived the execution at their id.
+func (c *call) showOutlived(id string) error {
+	earlier, err := c.readEarlier(id, nil)
+	c.showEarlier(id, earlier)
+	return err
+}
+
+// mendJob is mend with -job.
+func (c *call) mendJob() error {
+	if len(c.args) != 1 || c.filtered() || c.retrying {
+		return usageError("-job needs one id, and no filter")
+	}
+	id := c.args[0]
+	c.name = string(fleet.ActionMend)
+	c.beginChange([]string{"-job", c.job, id}, c.args)
+	err := c.MendJob(c, id, c.job)
+	if errors.Is(err, store.ErrNotFound) {
+		c.audit = nil // A refused command leaves no entry.
+		return fmt.Errorf("%w: %q has no failed job with that key; see: %s show %s", errNoMatch, id, c.self, argument(id))
+	}
+	if err != nil {
+		return err
+	}
+	c.audit.Changed++
+	return c.done("To be retried: the job %s of %s", c.job, id)
+}

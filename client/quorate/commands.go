@@ -40,7 +40,7 @@ var commands = []command{
 		more: "The rate of events sent includes timers and messages.\nIf the output is not a terminal, it prints once."},
 	{name: "jobs", args: "[WORDS...]", does: "jobs and runs, the newest first", flags: "definition state prefix label contains limit", max: many, run: jobs,
 		more: "Each word has to be a part of the id, the definition, an error or the input, or be a\nlabel. A search reads the newest 10,000, and says where it has stopped; -limit all\ngoes on to the end."},
-	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit newest", run: list,
+	{name: "list", does: "executions, by any combination of filters", flags: filters + " by limit newest waiting", run: list,
 		more: "They are listed by id, or oldest first with a filter by time. That order goes by the\nlast commit, to within ten minutes: a commit that leaves the status unchanged moves an\nexecution only if its place is at least that old. -by error shows a # for each number\nand id. Without -state, an id with several jobs has one row, for a parked job if any."},
 	{name: "show", args: "ID", does: "one execution: what it waits for, its steps, mailbox, timeline, children and state", flags: "limit", min: 1, max: 1, run: show},
 	{name: "trace", args: "ID", does: "the stored steps of an execution's timeline, as JSON", min: 1, max: 1, run: trace},
@@ -146,7 +146,7 @@ func (k *command) check(f *flags, args []string) error {
 		return usageError("-by takes error only")
 	case f.exact && f.errorText == "":
 		return usageError("-exact needs -error TEXT")
-	case f.waiting && f.errorText == "" && f.contains == "" && len(f.labels) == 0:
+	case f.waiting && f.by == "" && f.errorText == "" && f.contains == "" && len(f.labels) == 0:
 		return usageError("-waiting needs -error, -contains or -label")
 	case f.anyDefinition && f.state == "":
 		return usageError("-any-definition needs -state STATE")

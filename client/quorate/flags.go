@@ -74,7 +74,7 @@ func (f *flags) set() *flag.FlagSet {
 		return err
 	})
 	s.BoolVar(&f.anyDefinition, "any-definition", false, "with -state, change jobs and handlers too; without it or -definition, only runs of workflows")
-	s.BoolVar(&f.waiting, "waiting", false, "with -error, -contains or -label, change jobs that wait or are parked too")
+	s.BoolVar(&f.waiting, "waiting", false, "with -error, -contains or -label, take jobs that wait or are parked too; a list without -json always does")
 	s.Func("group", "only for this `GROUP` of the limit", textFilter(&f.group))
 	s.BoolVar(&f.named, "named", false, "list the numbers of named limits instead, with what was set")
 	s.BoolVar(&f.newest, "newest", false, "list the newest first")

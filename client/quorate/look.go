@@ -250,7 +250,7 @@ func list(c *call) error {
 }
 
 func countErrors(c *call, q selection.Executions) error {
-	counts, cut, err := q.ErrorsWithWaiting(c, c.Fleet, c.searchedJobs())
+	counts, cut, err := c.errorCounts(q)
 	if err != nil {
 		return err
 	}

@@ -77,6 +77,12 @@ func TestFiltersFindJobsThatHaveNotEnded(t *testing.T) {
 		s.cli("list -label customer=ann -state parked", "no such execution")
 		s.cli("list -contains route -status failed", "no such execution")
 
+		// A script gets what it got with 0.5, unless it asks for more.
+		s.lacks(s.cli("list -json -contains route", "add -waiting"), "retrying")
+		s.lacks(s.cli("list -json -by error"), "no route")
+		s.cli("list -json -contains route -waiting", `"ID":"retrying"`)
+		s.cli("list -json -by error -waiting", "no route")
+
 		s.cli("delete -contains full", "add -waiting", "no such execution")
 		s.cli("cancel -label customer=bob", "add -waiting", "no such execution")
 		s.matches("-waiting alone", do(s.T, "", "", exitUsage, "delete", "-all", "-waiting"), []string{"-waiting needs"})

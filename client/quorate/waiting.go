@@ -7,7 +7,10 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-// Filters by error and label also find jobs that have not ended: in lists always, and in changes with -waiting.
+// Filters by error and label also find jobs that have not ended: in the tables that people read always, and
+// for scripts, which is in changes and with -json, only with -waiting.
+
+func (c *call) listsWaiting() bool { return c.waiting || !c.json }
 
 // searchedJobs is how many such jobs of each state a list reads.
 func (c *call) searchedJobs() int { return max(searchedToShow, c.limit) }
@@ -18,6 +21,9 @@ func (c *call) noteJobsNotSearched() {
 
 // listWaiting passes as many of them as there is room for to show, and reports whether there are more.
 func (c *call) listWaiting(q selection.Executions, room int, show func(selection.Executions, []store.Summary) error) (more bool, _ error) {
+	if !c.listsWaiting() {
+		return false, c.noteWaitingLeftOut(q)
+	}
 	parts, cut, err := q.AmongWaiting(c, c.Fleet, c.searchedJobs())
 	if err != nil {
 		return false, err
@@ -39,6 +45,15 @@ func (c *call) listWaiting(q selection.Executions, room int, show func(selection
 	return false, nil
 }
 
+// errorCounts reports with cut that there are more jobs than it has searched.
+func (c *call) errorCounts(q selection.Executions) (counts []store.ErrorCount, cut bool, err error) {
+	if c.listsWaiting() {
+		return q.ErrorsWithWaiting(c, c.Fleet, c.searchedJobs())
+	}
+	counts, err = q.Errors(c, c.Fleet)
+	return counts, false, err
+}
+
 // targetsOf returns what an action would change, and how.
 func (c *call) targetsOf(q selection.Executions, a fleet.Action) (*selection.Targets, selection.Change[store.Summary], error) {
 	if !c.waiting {
@@ -58,6 +73,10 @@ func (c *call) hintWaiting(q selection.Executions, a fleet.Action) error {
 	if c.waiting || !takesWaiting {
 		return nil
 	}
+	return c.noteWaitingLeftOut(q)
+}
+
+func (c *call) noteWaitingLeftOut(q selection.Executions) error {
 	parts, _, err := q.AmongWaiting(c, c.Fleet, searchedToShow)
 	for _, part := range parts {
 		found, _, err := part.Find(c, c.Fleet, 1)

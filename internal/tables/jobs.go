@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/facts"
@@ -70,10 +71,9 @@ func (t Jobs) Shelves(ctx context.Context) (shelves []Shelf, _ error) {
 	sort := `CASE WHEN ` + facts.SQLIsRun(d, "e") + ` OR ` + facts.SQLHas(d, "e.data", "history", inboxrow.JobRecord) + ` THEN '` + string(OfJobOrRun) + `'` +
 		` WHEN k.y IN ('RUNNING','RUNNING+') AND NOT ` + facts.SQLHas(d, "e.data", "history", record.UnstartedKey) +
 		` OR k.y IN ('DONE','DONE+') AND NOT ` + facts.SQLIsReusable(d, "e") + ` THEN '` + string(OfHandlers) + `' ELSE '` + string(OfAny) + `' END`
-	rows, err := query.Rows(ctx, t.Store, "shelves", `WITH RECURSIVE d(x) AS (SELECT min(definition_id) FROM executions UNION ALL`+
-		` SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x) FROM d WHERE d.x IS NOT NULL),`+
+	rows, err := query.Rows(ctx, t.Store, "shelves", `WITH RECURSIVE `+query.Definitions("executions n WHERE true")+`,`+
 		`s(y) AS (VALUES ('RUNNING'),('SUSPENDED'),('DONE'),('FAILED'),('CANCELLED')),k(y) AS (SELECT y FROM s UNION ALL SELECT y||'+' FROM s)`+
-		` SELECT d.x AS definition,k.y AS list,(SELECT `+sort+` FROM executions e WHERE e.definition_id=d.x AND e.quorate_list=k.y`+
+		` SELECT d.x AS definition,k.y AS list,(SELECT `+sort+` FROM executions e`+query.NoSortOn(d)+` WHERE e.definition_id=d.x AND e.quorate_list=k.y`+
 		` ORDER BY e.quorate_moved DESC LIMIT 1) AS sort FROM d CROSS JOIN k WHERE d.x<>''`)
 	for _, row := range rows {
 		list, latest := row.Text(1), Sort(row.Text(2))
@@ -90,7 +90,7 @@ func statusOfList(list string) store.Status { return store.Status(strings.TrimSu
 func (t Jobs) DefinitionsWithEvents(ctx context.Context) ([]string, error) {
 	var stmts []engine.Statement
 	for _, index := range []string{plain, inboxrow.SQLAside} {
-		stmts = append(stmts, engine.Statement{Name: "definitions with events", SQL: eachDefinition(`quorate_inbox WHERE ` + index)})
+		stmts = append(stmts, engine.Statement{Name: "definitions with events", SQL: eachDefinition(`quorate_inbox n WHERE ` + index)})
 	}
 	results, err := query.All(ctx, t.Store, stmts...)
 	return each(query.RowsOf(results...), firstText), err
@@ -98,8 +98,7 @@ func (t Jobs) DefinitionsWithEvents(ctx context.Context) ([]string, error) {
 
 // eachDefinition returns the query that jumps from one definition to the next in an index, given by its table and condition.
 func eachDefinition(index string) string {
-	first := `SELECT min(definition_id) FROM ` + index
-	return `WITH RECURSIVE d(x) AS (` + first + ` UNION ALL SELECT (` + first + ` AND definition_id>d.x) FROM d WHERE d.x IS NOT NULL) SELECT x AS x FROM d WHERE x<>''`
+	return `WITH RECURSIVE ` + query.Definitions(index) + ` SELECT x AS x FROM d WHERE x<>''`
 }
 
 // JobRange is a part of an index that has keys in their order. It makes the statement for the n greatest below one.
@@ -111,7 +110,7 @@ func (s Shelf) Range() JobRange {
 		id := query.InByteOrder(d, "id")
 		return engine.Statement{
 			Name: "latest executions",
-			SQL: `SELECT quorate_moved AS moved,id AS id FROM executions WHERE definition_id=substr(?,2) AND quorate_list=?` +
+			SQL: `SELECT quorate_moved AS moved,id AS id FROM executions` + query.NoSortOn(d) + ` WHERE definition_id=substr(?,2) AND quorate_list=?` +
 				` AND (quorate_moved,` + id + `)<(?,substr(?,2)) ORDER BY quorate_moved DESC,` + id + ` DESC LIMIT ?`,
 			Args: []engine.Value{query.Bound(s.Definition), engine.Text(s.list), engine.Int(below.Order), query.Bound(below.ID), engine.Int(int64(n))},
 		}
@@ -152,7 +151,8 @@ func jobKeyIn(row query.Row) JobKey {
 
 // Overdue returns the keys of up to n events, of any definition, that were sent for later or replayed and are due.
 func (t Jobs) Overdue(ctx context.Context, n int) ([]JobKey, error) {
-	rows, err := query.Rows(ctx, t.Store, "events that fell due", `SELECT seq AS seq FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?`,
+	rows, err := query.Rows(ctx, t.Store, "events that fell due",
+		`SELECT seq AS seq FROM quorate_inbox`+query.NoSortOn(t.dialect())+` WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?`,
 		engine.Int(clock.Now(t.Store.Engine()).UnixMilli()), engine.Int(int64(n)))
 	return each(rows, jobKeyIn), err
 }
@@ -165,15 +165,16 @@ func (t Jobs) WithPrefix(ctx context.Context, prefix string, n int) (JobKeys, er
 	}
 	args := []engine.Value{query.Bound(prefix), query.Bound(names.PrefixEnd(prefix)), engine.Int(int64(n))}
 	return t.keysInEach(ctx, "jobs with a prefix", args,
-		`SELECT seq AS seq FROM quorate_inbox WHERE `+jobrows.Starts(d)+` AND `+within("execution_id"),
-		`SELECT quorate_moved AS moved,id AS id FROM executions WHERE `+within(query.InByteOrder(d, "id")),
-		`SELECT `+earlierKey+` FROM quorate_history h WHERE `+within("h.execution_id"))
+		`SELECT seq AS seq FROM quorate_inbox`+query.NoSortOn(d)+` WHERE `+jobrows.Starts(d)+` AND `+within("execution_id"),
+		`SELECT quorate_moved AS moved,id AS id FROM executions`+query.NoSortOn(d)+` WHERE `+within(query.InByteOrder(d, "id")),
+		`SELECT `+earlierKey+` FROM quorate_history h`+query.NoSortOn(d)+` WHERE `+within("h.execution_id"))
 }
 
 // WithLabel returns the keys of up to n executions that have a label, and of up to n starts and n earlier jobs at their ids.
 func (t Jobs) WithLabel(ctx context.Context, label store.Label, n int) (JobKeys, error) {
 	d := t.dialect()
-	const labelled = `(SELECT execution_id AS x FROM quorate_labels WHERE name=substr(?1,2) AND value=substr(?2,2) ORDER BY execution_id LIMIT ?3) v`
+	labelled := `(SELECT execution_id AS x FROM quorate_labels` + query.NoSortOn(d) +
+		` WHERE name=substr(?1,2) AND value BETWEEN substr(?2,2) AND substr(?2,2) ORDER BY value,execution_id LIMIT ?3) v`
 	args := []engine.Value{query.Bound(label.Name), query.Bound(label.Value), engine.Int(int64(n))}
 	return t.keysInEach(ctx, "jobs with a label", args,
 		`SELECT q.seq AS seq FROM `+labelled+lookUp(d, "quorate_inbox", "q", jobrows.Starts(d)+` AND q.execution_id=v.x`)+` LIMIT ?3`,
@@ -231,7 +232,7 @@ func (t Jobs) Count(ctx context.Context, definitions []string, shelves []Shelf, 
 	ends := []int{len(stmts)}
 	for i, name := range definitions {
 		var own []engine.Statement
-		own, sums[i] = jobrows.CountStarts(d, now, name)
+		own, sums[i] = jobrows.CountStarts(d, now, name, hidden.Of(t.Store).CanSearchByDefinition())
 		stmts = append(stmts, own...)
 		ends = append(ends, len(stmts))
 	}
@@ -265,8 +266,8 @@ func (s Shelf) count(d engine.Dialect) engine.Statement {
 	}
 	return engine.Statement{
 		Name: "count on a shelf",
-		SQL: `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state FROM executions e WHERE e.definition_id=substr(?,2) AND e.quorate_list=?` +
-			` ORDER BY e.quorate_moved DESC LIMIT ?) s GROUP BY s.state`,
+		SQL: `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state FROM executions e` + query.NoSortOn(d) +
+			` WHERE e.definition_id=substr(?,2) AND e.quorate_list=? ORDER BY e.quorate_moved DESC LIMIT ?) s GROUP BY s.state`,
 		Args: []engine.Value{query.Bound(s.Definition), engine.Text(s.list), engine.Int(jobrows.MostCounted + 1)},
 	}
 }

@@ -16,11 +16,11 @@ import (
 
 // This file has the part of the list of jobs that is in quorate_history.
 
-const (
-	earlierKey = `h.finished AS finished,h.execution_id AS id,h.place AS place`
-	hasEnding  = `h.ending IN ('` + plan.EndedDone + `','` + plan.EndedFailed + `')`
-	ofEnding   = ` FROM quorate_history h WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0`
-)
+const earlierKey = `h.finished AS finished,h.execution_id AS id,h.place AS place`
+
+func ofEnding(d engine.Dialect) string {
+	return ` FROM quorate_history h` + query.NoSortOn(d) + ` WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0`
+}
 
 // Ended is the earlier jobs of one definition that have failed, or all its others.
 type Ended struct {
@@ -43,10 +43,10 @@ func (e Ended) States() []jobrows.State {
 
 // Range returns its keys.
 func (e Ended) Range() JobRange {
-	return func(_ engine.Dialect, below JobKey, n int) engine.Statement {
+	return func(d engine.Dialect, below JobKey, n int) engine.Statement {
 		return engine.Statement{
 			Name: "latest earlier jobs",
-			SQL: `SELECT ` + earlierKey + ofEnding + ` AND h.finished<=?3 AND (h.finished+0,h.execution_id,h.place)<(?3,substr(?4,2),?5)` +
+			SQL: `SELECT ` + earlierKey + ofEnding(d) + ` AND h.finished<=?3 AND (h.finished+0,h.execution_id,h.place)<(?3,substr(?4,2),?5)` +
 				` ORDER BY h.finished DESC,h.execution_id DESC,h.place DESC LIMIT ?6`,
 			Args: []engine.Value{
 				query.Bound(e.Definition), engine.Text(e.ending), engine.Int(below.Order), query.Bound(below.ID), engine.Int(below.Place), engine.Int(int64(n)),
@@ -59,14 +59,14 @@ func (e Ended) count(d engine.Dialect) engine.Statement {
 	state := `CASE WHEN ` + query.Instr(d) + `(h.data,'"CANCELLED"')=0 THEN h.ending ELSE lower(` + facts.SQLText(d, "h.data", "status") + `) END`
 	return engine.Statement{
 		Name: "count earlier jobs",
-		SQL:  `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state` + ofEnding + ` ORDER BY h.finished DESC LIMIT ?3) s GROUP BY s.state`,
+		SQL:  `SELECT s.state AS state,count(*) AS n FROM (SELECT ` + state + ` AS state` + ofEnding(d) + ` ORDER BY h.finished DESC LIMIT ?3) s GROUP BY s.state`,
 		Args: []engine.Value{query.Bound(e.Definition), engine.Text(e.ending), engine.Int(jobrows.MostCounted + 1)},
 	}
 }
 
 // DefinitionsWithEarlierJobs returns those that have any.
 func (t Jobs) DefinitionsWithEarlierJobs(ctx context.Context) ([]string, error) {
-	rows, err := query.Rows(ctx, t.Store, "definitions with earlier jobs", eachDefinition(`quorate_history WHERE finished>0`))
+	rows, err := query.Rows(ctx, t.Store, "definitions with earlier jobs", eachDefinition(`quorate_history n WHERE finished>0`))
 	return each(rows, firstText), err
 }
 
@@ -75,8 +75,9 @@ func (t Jobs) EarlierJobs(ctx context.Context, keys []JobKey) (JobRows, error) {
 	d := t.dialect()
 	statement := func(name, columns string, keys []JobKey) engine.Statement {
 		const row = `(substr(?,2),CAST(? AS BIGINT))`
-		sql := `WITH v(x,y) AS (VALUES ` + row + strings.Repeat(`,`+row, len(keys)-1) + `) SELECT ` + earlierKey + `,` + columns + ` FROM v` +
-			lookUp(d, "quorate_history", "h", `h.execution_id=v.x AND `+hasEnding+` AND h.place=v.y`)
+		sql := `WITH v(x,y) AS (VALUES ` + row + strings.Repeat(`,`+row, len(keys)-1) + `),` +
+			`k(z) AS (VALUES ('` + plan.EndedDone + `'),('` + plan.EndedFailed + `')) SELECT ` + earlierKey + `,` + columns + ` FROM v CROSS JOIN k` +
+			lookUp(d, "quorate_history", "h", `h.execution_id=v.x AND h.ending=k.z AND h.place=v.y`)
 		var args []engine.Value
 		for _, k := range keys {
 			args = append(args, query.Bound(k.ID), engine.Int(k.Place))

@@ -99,7 +99,8 @@ func (r *request) listJobs(w http.ResponseWriter) error {
 		}
 	}
 	l.Tabs = tabsOf(counts, q)
-	l.CanRetryAll = q.Definition != "" && q.Search == "" && mayBeRetried(q.State) && len(page.Rows) > 0
+	isWaiting := q.State == fleet.JobParked || q.State == fleet.JobRetrying // no such filter reaches the earlier jobs that have failed
+	l.CanRetryAll = q.Definition != "" && q.Search == "" && isWaiting && len(page.Rows) > 0
 	r.Title, r.Page, r.Body = "Jobs", "list", l
 	return r.show(w, http.StatusOK, "list.html")
 }

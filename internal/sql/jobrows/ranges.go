@@ -39,7 +39,8 @@ func (r Range) Latest(d engine.Dialect, below int64, n int) (sql string, args []
 	b := &statement{dialect: d}
 	where, order := b.within(r.from, Place{Definition: r.definition, Seq: below}, true)
 	limit := b.bind(engine.Int(int64(n)))
-	return `SELECT q.seq AS seq FROM quorate_inbox q WHERE ` + where + ` ORDER BY ` + strings.Join(order, " DESC,") + ` DESC LIMIT ` + limit, b.args
+	return `SELECT q.seq AS seq FROM quorate_inbox q` + query.NoSortOn(d) + ` WHERE ` + where +
+		` ORDER BY ` + strings.Join(order, " DESC,") + ` DESC LIMIT ` + limit, b.args
 }
 
 // IsOpenStart is 1 for a row q of the inbox that stands for a job, or for a run that has not begun, and otherwise 0. No
@@ -49,7 +50,8 @@ func IsOpenStart(d engine.Dialect) string {
 }
 
 // CountStarts returns the statements that count those rows of a definition, and what adds up their results.
-func CountStarts(d engine.Dialect, now time.Time, definition string) (stmts []engine.Statement, sum func([]engine.Result) Counts) {
+func CountStarts(d engine.Dialect, now time.Time, definition string, hasDelayed bool) (stmts []engine.Statement, sum func([]engine.Result) Counts) {
+	sources := sourcesOfCounts(hasDelayed)
 	for _, from := range sources {
 		b := newStatement(d, now)
 		rows := b.rows(from, Place{Definition: definition}, MostCounted+1, true)

@@ -43,7 +43,8 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 // It changes all or nothing, and writes nothing if no table is newer than that release. So it is
 // safe to interrupt and to repeat. The engine stays open.
 //
-// The error is [ErrSchema] if workers of this release are running; it names them. So it is if a newer
+// The error is [ErrSchema] if workers of this release are running, or if ids have earlier jobs, which that
+// release does not keep; it names them. So it is if a newer
 // release made the tables, or there are none. Other errors are the engine's.
 func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	if eng == nil {

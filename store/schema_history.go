@@ -2,6 +2,7 @@ package store
 
 import (
 	"github.com/quorate/quorate/internal/sql/jobrows"
+	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -28,7 +29,13 @@ const (
 		` WHERE (SELECT 1 FROM quorate_history s WHERE s.execution_id=g.id::text COLLATE "C" AND s.ending='` + plan.Spared + `' LIMIT 1) IS NULL));`
 )
 
-// dropHistory is a part of the step down. The earlier jobs go, since that release could neither show nor expire them, nor erase them all.
+// earlierJobs cannot stay beside the previous release, which could neither show nor expire them, nor erase them all. Somebody may
+// still want to mend one, so the step down does not drop them unasked.
+var earlierJobs = migration.Obstacle{Table: "quorate_history", Where: "true", Name: "DISTINCT execution_id",
+	What: "earlier jobs of ids, perhaps failed ones, which release " + migration.PreviousNumber + " does not keep; " +
+		"the view " + jobrows.HistoryName + " shows them; to give them up, run DELETE FROM quorate_history"}
+
+// dropHistory is a part of the step down.
 func dropHistory(d engine.Dialect) []string {
 	ddl := []string{`DROP VIEW IF EXISTS ` + jobrows.HistoryName, `DROP TABLE IF EXISTS quorate_history`}
 	if d == engine.SQLite {

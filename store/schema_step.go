@@ -12,7 +12,7 @@ func (bridge) PostgresSchema() (migration.Versioned, []migration.Object) {
 	var objects []migration.Object
 	for _, o := range schemaOf(engine.PostgreSQL) {
 		described := migration.Object{Name: o.name, DDL: o.ddl}
-		if o.isReplaceable() {
+		if o.isReplaceable() || o.standsAlone() {
 			described.Change = inPlace(o)
 		}
 		if isSearchIndex(o) {
@@ -32,9 +32,8 @@ func versioned() migration.Versioned {
 }
 
 // stepDown leads to the version of the release [migration.Previous]. It gives the functions and views that have changed
-// since then their earlier definitions, and loses only what that release never keeps: the due times of delegated events, and the
-// earlier jobs of ids.
-var stepDown = &migration.Step{To: 7, Ready: migration.AwaitWorkers, SQL: func(traits engine.Traits) (ddl []string) {
+// since then their earlier definitions, and loses only the due times of delegated events, which that release never keeps.
+var stepDown = &migration.Step{To: 7, Ready: migration.AwaitWorkers, Obstacles: []migration.Obstacle{earlierJobs}, SQL: func(traits engine.Traits) (ddl []string) {
 	for _, previous := range migration.PreviousObjects(traits.Dialect) {
 		ddl = append(ddl, replace(traits.Dialect, object{previous.Name, previous.DDL})...)
 	}

@@ -72,7 +72,7 @@ func (s *Store) changes(found catalog, upgrade bool) []string {
 		}
 	}
 	if len(added) > 0 {
-		ddl = append(ddl, migration.CloseToOutsiders(added))
+		ddl = append(ddl, migration.SettleRights(added)...)
 	}
 	if found.has[movedFunctions] && !upgrade {
 		ddl = append(ddl, mendFunctions()...)

@@ -17,7 +17,29 @@ LOOP
 BEGIN
 PERFORM pg_advisory_xact_lock(5791837264019283746);
 
+DO $place$DECLARE
+	usual_path text:=current_setting('search_path');
+	home_schema name;
+	view_options text;
+BEGIN
+FOR home_schema,view_options IN
+	WITH present(home,options) AS (
+		SELECT p.pronamespace,NULL FROM pg_proc p WHERE p.proname='quorate_history' AND (pg_function_is_visible(p.oid) OR p.oid IN (SELECT tgfoid FROM pg_trigger WHERE tgrelid IN (to_regclass('executions'),to_regclass('quorate_inbox'))))
+		UNION SELECT relnamespace,array_to_string(reloptions,',') FROM pg_class WHERE oid=to_regclass('quorate_history') AND relkind='v'
+	)
+	SELECT nspname,options FROM present JOIN pg_namespace n ON n.oid=home
+	UNION ALL SELECT nspname,NULL FROM pg_class c JOIN pg_namespace n ON n.oid=relnamespace WHERE c.oid='quorate_inbox'::regclass AND NOT EXISTS(SELECT 1 FROM present)
+LOOP
+IF home_schema<>current_schema() THEN
+	PERFORM set_config('search_path',quote_ident(home_schema)||','||usual_path,true);
+END IF;
 CREATE TABLE IF NOT EXISTS quorate_history(execution_id text COLLATE "C" NOT NULL,ending text COLLATE "C" NOT NULL,place bigint NOT NULL,definition_id text COLLATE "C" NOT NULL,finished bigint NOT NULL,job_key text COLLATE "C",parent text COLLATE "C",behalf text COLLATE "C",data text COLLATE "C" NOT NULL,PRIMARY KEY(execution_id,ending,place));
+IF view_options IS NOT NULL THEN
+	EXECUTE 'ALTER VIEW quorate_history SET ('||view_options||')';
+END IF;
+PERFORM set_config('search_path',usual_path,true);
+END LOOP;
+END$place$;
 
 ALTER TABLE quorate_inbox ADD COLUMN IF NOT EXISTS was_due bigint NOT NULL DEFAULT 0;
 
@@ -353,6 +375,20 @@ END$place$;
 
 CREATE INDEX IF NOT EXISTS quorate_schema_v8 ON quorate_schema(version);
 
+DO $$DECLARE wanted record;
+BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{executions}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{executions}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND g.grantee<>(SELECT relowner FROM pg_class WHERE oid='quorate_history'::regclass) AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) OR EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND y.polpermissive AND y.polcmd='*' AND pg_get_expr(y.polqual,y.polrelid)='true') AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND NOT y.polpermissive))) LOOP
+		EXECUTE format('GRANT %s ON quorate_history TO %s',wanted.privilege,wanted.role);
+	END LOOP;
+END$$;
+
+DO $$DECLARE unwanted record;
+BEGIN
+	FOR unwanted IN SELECT DISTINCT g.target,g.role FROM (SELECT o.*,a.grantee,a.privilege_type AS privilege,CASE WHEN a.grantee=0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END AS role FROM (SELECT relname::text AS name,'TABLE '||oid::regclass AS target,relnamespace AS home,relowner AS owner,coalesce(relacl,acldefault('r',relowner)) AS acl,NOT EXISTS(SELECT 1 FROM pg_options_to_table(reloptions) WHERE CASE WHEN option_name='security_invoker' THEN option_value::boolean END) AS as_owner FROM pg_class WHERE relname=ANY('{quorate_history,quorate_job_history}'::name[]) AND relkind IN ('r','p','v') AND pg_table_is_visible(oid) UNION ALL SELECT proname::text,'FUNCTION '||oid::regprocedure,pronamespace,proowner,coalesce(proacl,acldefault('f',proowner)),true FROM pg_proc WHERE proname=ANY('{quorate_history,quorate_job_history}'::name[]) AND prosecdef AND pg_function_is_visible(oid)) o,aclexplode(o.acl) a) g WHERE g.grantee<>g.owner AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND CASE WHEN has_table_privilege(g.grantee,t.oid,'SELECT') THEN t.relrowsecurity AND NOT EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE'))) AND NOT EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND y.polpermissive AND y.polcmd IN ('*','r') AND EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END) AND true) ELSE EXISTS(SELECT 1 FROM pg_default_acl d,aclexplode(d.defaclacl) n WHERE d.defaclobjtype='r' AND d.defaclrole=g.owner AND d.defaclnamespace IN (0,g.home) AND n.grantee=g.grantee AND n.privilege_type='SELECT') END) LOOP
+		EXECUTE format('REVOKE ALL ON %s FROM %s',unwanted.target,unwanted.role);
+	END LOOP;
+END$$;
+
 IF EXISTS(SELECT 1 AS large WHERE pg_relation_size('quorate_inbox')>16000000) THEN
 	RAISE WARNING 'quorate: the inbox is large: run "quorate migrate", which builds its indexes without holding up writes';
 ELSE
@@ -389,6 +425,8 @@ ELSIF recorded>8 THEN
 	RAISE EXCEPTION 'quorate: the tables have version %, made by a newer release: take them down with that one', recorded;
 ELSIF EXISTS(SELECT 1 FROM quorate_rwlock_holders WHERE name='~' AND kind='r' AND token LIKE '%+a-7-8-%' AND deadline_us>extract(epoch FROM clock_timestamp())*1000000) THEN
 	RAISE EXCEPTION 'quorate: nothing was changed: stop the workers of the release after 0.5, and wait out the lease of one that was killed';
+ELSIF EXISTS(SELECT 1 FROM quorate_history WHERE true) THEN
+	RAISE EXCEPTION USING MESSAGE='quorate: nothing was changed: quorate_history has earlier jobs of ids, perhaps failed ones, which release 0.5 does not keep; the view quorate_job_history shows them; to give them up, run DELETE FROM quorate_history';
 END IF;
 -- Whoever needs a table queues behind a statement that waits for it. So each wait is short, and is followed by a pause.
 PERFORM set_config('lock_timeout','400ms',true);
@@ -396,7 +434,9 @@ LOOP
 BEGIN
 PERFORM pg_advisory_xact_lock(5791837264019283746);
 
-UPDATE quorate_schema SET version=NULL WHERE id=1 AND ((SELECT max(version) FROM quorate_schema WHERE id=1)<>8);
+DO $$BEGIN LOCK TABLE quorate_history IN EXCLUSIVE MODE; END$$;
+
+UPDATE quorate_schema SET version=NULL WHERE id=1 AND ((SELECT max(version) FROM quorate_schema WHERE id=1)<>8 OR EXISTS(SELECT 1 FROM quorate_history WHERE true));
 
 DO $place$DECLARE
 	usual_path text:=current_setting('search_path');

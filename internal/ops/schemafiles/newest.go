@@ -13,7 +13,7 @@ import (
 
 // stepUp returns the statement that adds the objects which the earlier steps lack or define otherwise.
 func stepUp(current migration.Versioned, objects []migration.Object, earlier []step) string {
-	var changes, indexes []string
+	var changes, indexes, added []string
 	var isLarge string
 	for _, o := range objects {
 		switch {
@@ -23,13 +23,22 @@ func stepUp(current migration.Versioned, objects []migration.Object, earlier []s
 			isLarge = o.Unless
 		default:
 			changes = append(changes, cmp.Or(o.Change, o.DDL))
+			if o.Change != "" && !slices.ContainsFunc(earlier, func(s step) bool { return s.names(o) }) {
+				added = append(added, o.Name)
+			}
 		}
 	}
+	changes = append(changes, migration.SettleRights(added)...)
 	if len(indexes) > 0 {
 		changes = append(changes, fmt.Sprintf(indexesIfSmall, isLarge, script(indexes)))
 	}
 	changes = append(changes, fmt.Sprintf(`UPDATE quorate_schema SET version=%[1]d WHERE id=1 AND version<%[1]d`, current.Version))
 	return fmt.Sprintf(upBlock, current.Version, current.Down.To, patiently(changes))
+}
+
+// names reports whether a step has an object in any form.
+func (s step) names(o migration.Object) bool {
+	return regexp.MustCompile(`\b` + regexp.QuoteMeta(o.Name) + `\b`).MatchString(s.up)
 }
 
 // makes reports whether a step has an object as it is now. A table counts whatever its columns, since
@@ -50,7 +59,11 @@ func (s step) makes(o migration.Object) bool {
 // stepDown returns the statement that does what "quorate migrate -down" does.
 func stepDown(current migration.Versioned) string {
 	changes := current.StatementsDown(engine.Traits{Name: "postgres", Dialect: engine.PostgreSQL})
-	return fmt.Sprintf(downBlock, current.Version, migration.PreviousNumber, migration.IsOwnWorker, patiently(changes))
+	var refusals strings.Builder // the guards among the changes refuse too, but cannot say why
+	for _, o := range current.Down.Obstacles {
+		fmt.Fprintf(&refusals, refusal, o.Table, o.Where, strings.ReplaceAll(o.What, "'", "''"))
+	}
+	return fmt.Sprintf(downBlock, current.Version, migration.PreviousNumber, migration.IsOwnWorker, patiently(changes), refusals.String())
 }
 
 func patiently(statements []string) string { return fmt.Sprintf(patientLoop, script(statements)) }
@@ -85,9 +98,13 @@ ELSIF recorded>%[1]d THEN
 	RAISE EXCEPTION 'quorate: the tables have version %%, made by a newer release: take them down with that one', recorded;
 ELSIF EXISTS(SELECT 1 FROM quorate_rwlock_holders WHERE %[3]s AND deadline_us>extract(epoch FROM clock_timestamp())*1000000) THEN
 	RAISE EXCEPTION 'quorate: nothing was changed: stop the workers of the release after %[2]s, and wait out the lease of one that was killed';
-END IF;
+%[5]sEND IF;
 %[4]s
 END $quorate$;
+`
+
+const refusal = `ELSIF EXISTS(SELECT 1 FROM %[1]s WHERE %[2]s) THEN
+	RAISE EXCEPTION USING MESSAGE='quorate: nothing was changed: %[1]s has %[3]s';
 `
 
 // patientLoop waits for locks as the engine does, and holds the engine's advisory lock for changes of the schema.

@@ -3,6 +3,7 @@ package migration
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/quorate/quorate/internal/sql/query"
@@ -29,23 +30,56 @@ func grantsOn(names ...string) string {
 	return fmt.Sprintf(grants, `'{`+strings.Join(names, ",")+`}'::name[]`)
 }
 
+// These are about the role of a row g, a table t, and a policy y.
+const (
+	passesPolicies = `EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE')))`
+	appliesToRole  = `EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END)`
+	isForAllRows   = `pg_get_expr(y.polqual,y.polrelid)='true'`
+)
+
 // isOutsider is about the role of a row g. letsIn tells which of the policies y that apply to it count as a way in.
 func isOutsider(letsIn string) string {
 	const (
 		mayRead       = `has_table_privilege(g.grantee,t.oid,'SELECT')`
 		getsNewTables = `EXISTS(SELECT 1 FROM pg_default_acl d,aclexplode(d.defaclacl) n WHERE d.defaclobjtype='r' AND d.defaclrole=g.owner` +
 			` AND d.defaclnamespace IN (0,g.home) AND n.grantee=g.grantee AND n.privilege_type='SELECT')`
-		passesPolicies = `EXISTS(SELECT 1 FROM pg_roles r WHERE r.oid=g.grantee AND (r.rolbypassrls OR pg_has_role(r.oid,t.relowner,'USAGE')))`
-		appliesToRole  = `EXISTS(SELECT 1 FROM unnest(y.polroles) named WHERE CASE WHEN named=0 THEN true WHEN g.grantee<>0 THEN pg_has_role(g.grantee,named,'USAGE') END)`
 	)
 	hasPolicy := `EXISTS(SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND y.polpermissive AND y.polcmd IN ('*','r') AND ` + appliesToRole + ` AND ` + letsIn + `)`
 	isKeptOut := `CASE WHEN ` + mayRead + ` THEN t.relrowsecurity AND NOT ` + passesPolicies + ` AND NOT ` + hasPolicy + ` ELSE ` + getsNewTables + ` END`
 	return `g.grantee<>g.owner AND EXISTS(SELECT 1 FROM pg_class t WHERE t.oid IN (to_regclass('executions'),to_regclass('quorate_inbox')) AND ` + isKeptOut + `)`
 }
 
-// CloseToOutsiders returns a statement that takes from outsiders what they have got on objects that were just made.
+// SettleRights returns the statements that give objects which an upgrade has just made the rights of the older ones.
+func SettleRights(added []string) (ddl []string) {
+	if slices.Contains(added, historyTable) {
+		ddl = append(ddl, grantHistory())
+	}
+	return append(ddl, closeToOutsiders(added))
+}
+
+const historyTable = "quorate_history"
+
+// grantHistory returns a statement for roles that got their rights table by table. Commits move jobs from executions into the
+// history, so whoever may work on all rows of the one gets the same rights on the other.
+func grantHistory() string {
+	const (
+		policy     = `SELECT 1 FROM pg_policy y WHERE y.polrelid=t.oid AND ` + appliesToRole
+		isLetIn    = `EXISTS(` + policy + ` AND y.polpermissive AND y.polcmd='*' AND ` + isForAllRows + `) AND NOT EXISTS(` + policy + ` AND NOT y.polpermissive)`
+		hasAllRows = `EXISTS(SELECT 1 FROM pg_class t WHERE t.oid='executions'::regclass AND (NOT t.relrowsecurity OR ` + passesPolicies + ` OR ` + isLetIn + `))`
+		isNoOwner  = `g.grantee<>(SELECT relowner FROM pg_class WHERE oid='` + historyTable + `'::regclass)`
+	)
+	return `DO $$DECLARE wanted record;
+BEGIN
+	FOR wanted IN SELECT g.privilege,g.role FROM ` + grantsOn("executions") +
+		` WHERE g.privilege IN ('SELECT','INSERT','UPDATE','DELETE') AND ` + isNoOwner + ` AND ` + hasAllRows + ` LOOP
+		EXECUTE format('GRANT %s ON ` + historyTable + ` TO %s',wanted.privilege,wanted.role);
+	END LOOP;
+END$$`
+}
+
+// closeToOutsiders returns a statement that takes from outsiders what they have got on objects that were just made.
 // A role with any policy keeps its rights, since that may be the application's own.
-func CloseToOutsiders(added []string) string {
+func closeToOutsiders(added []string) string {
 	return `DO $$DECLARE unwanted record;
 BEGIN
 	FOR unwanted IN SELECT DISTINCT g.target,g.role FROM ` + grantsOn(added...) + ` WHERE ` + isOutsider("true") + ` LOOP
@@ -75,7 +109,7 @@ const (
 var sqlSurroundings = `SELECT 'sender' AS kind,g.role AS name FROM ` + grantsOn("quorate_send", "quorate_inbox") + ` WHERE g.privilege IN ('EXECUTE','INSERT')` +
 	` UNION SELECT 'reader',g.role FROM ` + grantsOn("quorate_jobs", "quorate_job_history", "quorate_inbox", "executions", "quorate_history") + ` WHERE g.privilege='SELECT'` +
 	` UNION SELECT 'outsider',g.role FROM ` + grantsOn("quorate_send", "quorate_jobs", "quorate_job_history") + ` WHERE g.privilege IN ('EXECUTE','SELECT') AND g.as_owner` +
-	` AND ` + isOutsider(`pg_get_expr(y.polqual,y.polrelid)='true'`) +
+	` AND ` + isOutsider(isForAllRows) +
 	` UNION SELECT 'schema',quote_ident(n.nspname) FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace` +
 	` WHERE c.relname='quorate_inbox' AND c.oid<>to_regclass('quorate_inbox')` +
 	` AND (n.nspname=ANY(current_schemas(false)) OR starts_with(current_setting('search_path'),'"$user"')) ORDER BY 1,2`

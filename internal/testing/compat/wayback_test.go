@@ -108,6 +108,61 @@ func TestPreviousReleaseFinishesTheWorkAfterAStepDown(t *testing.T) {
 	})
 }
 
+func TestPreviousReleaseWorksBesideEarlierJobs(t *testing.T) {
+	testkit.LongOnly(t)
+	previous, _ := buildWayback(t, migration.Previous)
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		db := compat.NewDatabase(t, name)
+		old := start(t, previous, db, "open")
+		t.Run("this tree makes them", func(t *testing.T) { // its end stops the worker
+			f := db.Fleet(t)
+			speak := fleet.Job(f, "speak", func(_ context.Context, n int) (int64, error) {
+				if n == 1 {
+					return 0, fleet.Permanent(errors.New("hoarse"))
+				}
+				return 0, nil
+			}, fleet.WithHistory(5), fleet.WithoutParking())
+			compat.Run(t, f)
+			for n := range 9 {
+				if _, err := speak.Call(t.Context(), fmt.Sprint("speech/", n/3), 1+n%3).Await(t.Context()); !errors.Is(err, fleet.ErrFailed) {
+					check(t, err)
+				}
+			}
+		})
+		f := db.Fleet(t)
+		jobsOf := func(id string) []fleet.JobInfo {
+			return must(fleet.NewMethod[int, int64](f, "speak", fleet.Start).History(t.Context(), id))(t)
+		}
+		history := func(id string) string {
+			var texts []string
+			for _, job := range jobsOf(id) {
+				texts = append(texts, fmt.Sprint(job.State, " ", string(job.Input)))
+			}
+			return strings.Join(texts, ", ")
+		}
+
+		// That release keeps no job that it replaces, but leaves those that were kept, and deletes them with their id.
+		old.ask("run")
+		old.ask("speak 2")
+		expect(t, "after its job", "done 0, done 2, failed 1", history("speech/1"))
+		old.ask("forget 1")
+		expect(t, "after its deletion", "", history("speech/0"))
+		check(t, f.MendJob(t.Context(), "speech/1", jobsOf("speech/1")[2].Key))
+		compat.Await(t, "done 1, done 2", func() string { return history("speech/1") })
+
+		eng := db.Open(t)
+		if err := store.MigrateDown(t.Context(), eng); !errors.Is(err, store.ErrSchema) || !strings.Contains(err.Error(), "speech/2") {
+			t.Fatalf("beside earlier jobs: %v", err)
+		}
+		expect(t, "after the refusal", "done 3, done 2, failed 1", history("speech/2"))
+		db.Script(t, "DELETE FROM quorate_history")
+		check(t, store.MigrateDown(t.Context(), eng))
+		old.ask("speak 3")
+		old.ask("forget 3")
+		start(t, previous, db, "open")
+	})
+}
+
 // Release 0.4 keeps no record of a job, and numbers a mended job's sends as those of its first try.
 func TestJobsBesideAReleaseWithoutTheirRecords(t *testing.T) {
 	testkit.LongOnly(t)

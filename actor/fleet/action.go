@@ -38,6 +38,7 @@ const (
 	// ActionDelete removes an execution: see [store.Store.Delete]. [Fleet.Do] removes it in any status, also
 	// while it runs, without cleanup or compensation. [Fleet.DoAll], the CLI and the web UI remove only those that have
 	// finished or are queued. A parent that still waits for it hears of its end.
+	// The earlier jobs of its id go too, also if retention has left nothing else there; no Version is needed then.
 	// One that was listed with [StatusQueued] is removed with its events and the run before it, unless it has begun since.
 	ActionDelete Action = "delete"
 	// ActionRetryStep lets the run of a workflow go on from the step that failed, whether that waits for

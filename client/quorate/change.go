@@ -38,7 +38,7 @@ func (c *call) eachNamed(a fleet.Action, done string) error {
 		if slices.Contains(ids, id) {
 			continue
 		}
-		x, err := selection.ByID(c, c.Fleet, id)
+		x, err := selection.ByIDFor(c, c.Fleet, id, a)
 		var refusal error
 		if err == nil {
 			refusal, err = x.Refusal(c, c.Fleet, a)

@@ -82,6 +82,22 @@ func (t History) TrimFailed(ctx context.Context, id string, latest int) (int, er
 	return int(results[0].RowsAffected), nil
 }
 
+// Newest returns the newest earlier job of an id, or nil.
+func (t History) Newest(ctx context.Context, id string) (*EarlierJob, error) {
+	jobs, _, err := t.From(ctx, id, LastJob-1, 1)
+	if len(jobs) == 0 {
+		return nil, err
+	}
+	return &jobs[0], nil
+}
+
+// DeleteOutlived removes the jobs of an id that has no execution. Those of any other id go with its execution.
+func (t History) DeleteOutlived(ctx context.Context, id string) error {
+	const remove = `DELETE FROM quorate_history WHERE execution_id=?1 AND (SELECT 1 FROM executions e WHERE e.id=?2 LIMIT 1) IS NULL`
+	_, err := write(ctx, t.Store, []engine.Statement{{Name: "delete earlier jobs", SQL: remove, Args: []engine.Value{engine.Text(id), engine.Text(id)}}})
+	return err
+}
+
 // Requeue takes a failed job out of the history and sends its start, in one transaction. It reports false if the job was not there
 // any more. Unless callID is "", the replies to that call go too. It leaves the execution alone, so a job that runs is not disturbed.
 func (t History) Requeue(ctx context.Context, key string, job *EarlierJob, start store.Send, callID string) (bool, error) {

@@ -216,7 +216,7 @@ func (r *request) definition(d *deed) (*target, error) {
 func (r *request) someExecutions(d *deed) (*target, error) {
 	f, a := r.h.fleet, fleet.Action(d.Do)
 	if id := r.Get("id"); id != "" {
-		x, err := selection.ByID(r.Context(), f, id)
+		x, err := selection.ByIDFor(r.Context(), f, id, a)
 		if err != nil {
 			return nil, err
 		}

@@ -133,6 +133,8 @@ func (r *request) planFor(job tick, a fleet.Action) (func(context.Context) error
 	}
 	in, err := f.Inspect(r.Context(), job.id)
 	switch {
+	case errors.Is(err, store.ErrNotFound) && a == fleet.ActionDelete && job.key != "":
+		return r.planDeleteOfOutlived(job)
 	case errors.Is(err, store.ErrNotFound):
 		return nil, leftOut("it is gone")
 	case errors.Is(err, store.ErrInvalidData):
@@ -171,6 +173,22 @@ func (r *request) planMendByKey(job tick) (func(context.Context) error, error) {
 		return nil, leftOut("it has been retried or removed")
 	}
 	return func(ctx context.Context) error { return r.h.fleet.MendJob(ctx, job.id, job.key) }, nil
+}
+
+// planDeleteOfOutlived is for a failed job at an id that has no execution.
+func (r *request) planDeleteOfOutlived(job tick) (func(context.Context) error, error) {
+	ended, err := hidden.Of(r.h.fleet).JobHistory(r.Context(), "", job.id, 2)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(ended) > 1:
+		return nil, leftOut("the other jobs of its id would be deleted too")
+	case len(ended) == 0 || ended[0].Key != job.key:
+		return nil, leftOut("it is gone")
+	}
+	return func(ctx context.Context) error {
+		return r.h.fleet.Do(ctx, fleet.ActionDelete, store.Summary{ID: job.id})
+	}, nil
 }
 
 func (r *request) planForStored(job tick, a fleet.Action, in *fleet.Inspection) (func(context.Context) error, error) {

@@ -3,6 +3,7 @@ package record
 import (
 	"encoding/json"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/store"
 )
@@ -33,6 +34,37 @@ func FuzzJobRecord(f *testing.F) {
 		}
 		if start, ok := job.StartAgain(); ok && (start.Data.Raw() != input.Raw() || MendsOf(&start) != 1) {
 			t.Errorf("%s runs again as %+v", text, start)
+		}
+	})
+}
+
+// FuzzReadEarlierJob reads any text as a row of the history. What it accepts has to make a row that tells the same.
+func FuzzReadEarlierJob(f *testing.F) {
+	f.Add(`{"status":"FAILED","error":"no \"route\"\n","context":{},"history":{"quorate_job":{"attempts":2,"input":{"$value":1},"key":"k","meta":{}}}}`)
+	f.Add(`{"status":"DONE","error":"","context":{"$value":7},"history":{"quorate_job":{"errors":["down"]}}}`)
+	f.Add(`{"status":"CANCELLED","error":7,"context":[],"history":{"quorate_job":null}}`)
+	f.Add(`{"status":"RUNNING","history":{"quorate_job":{}}}`)
+	f.Add(`{"status":"DONE"}`)
+	f.Add(`[`)
+	f.Fuzz(func(t *testing.T, text string) {
+		finished := time.UnixMicro(1)
+		x, err := ReadEarlierJob("job", "j", finished, text)
+		if err != nil {
+			return
+		}
+		row := EarlierJob(x, 2)
+		if row == nil {
+			t.Fatalf("%s is taken for a finished job", text)
+		}
+		again, err := ReadEarlierJob("job", "j", finished, row.Data)
+		if err != nil {
+			t.Fatalf("%s cannot be read: %v", row.Data, err)
+		}
+		job, _ := JobOf(x)
+		jobAgain, _ := JobOf(again)
+		endsAlike := again.Status == x.Status && again.Error == x.Error && again.Context.Raw() == x.Context.Raw()
+		if !endsAlike || jobAgain.Key != job.Key || jobAgain.Attempts != job.Attempts {
+			t.Errorf("%s has become %s", text, row.Data)
 		}
 	})
 }

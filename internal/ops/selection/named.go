@@ -1,6 +1,7 @@
 package selection
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -41,6 +42,20 @@ func ByID(ctx context.Context, f *fleet.Fleet, id string) (Named, error) {
 		return n, err
 	}
 	n.DefinitionID, n.Version, n.Status, n.CreatedAt = x.DefinitionID, x.Version, x.Status, x.CreatedAt
+	return n, nil
+}
+
+// ByIDFor is [ByID] for an action. A deletion also finds an id at which retention has left only earlier jobs. That has no Version.
+func ByIDFor(ctx context.Context, f *fleet.Fleet, id string, a fleet.Action) (Named, error) {
+	n, notFound := ByID(ctx, f, id)
+	if a != fleet.ActionDelete || !errors.Is(notFound, store.ErrNotFound) {
+		return n, notFound
+	}
+	job, err := tables.History{Store: f.Store().Sync()}.Newest(ctx, id)
+	if job == nil {
+		return n, cmp.Or(err, notFound)
+	}
+	n.DefinitionID, n.Status = job.Definition, store.StatusFailed // as a rule only those outlive a later job
 	return n, nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -31,6 +32,9 @@ func (w *world) playHistory() {
 	for _, fails := range []bool{false, false, true, false, false} { // behind a long history of failures
 		_, _ = busy.Call(ctx, "delivery/busy", fails).Await(ctx)
 	}
+	for _, fails := range []bool{true, false} {
+		_, _ = busy.Call(ctx, "delivery/outlived", fails).Await(ctx)
+	}
 	for range 101 {
 		_, _ = failing.Call(ctx, "retraction/1", true).Await(ctx)
 	}
@@ -40,4 +44,5 @@ func (w *world) playHistory() {
 	must(w.eng.Query(ctx, engine.Linearizable, []engine.Statement{{Name: "view of jobs", SQL: ofOneID}}))
 	w.awaitNone(time.Minute, `quorate_history WHERE ending='done'`)
 	w.awaitNone(time.Minute, `executions WHERE definition_id='delivery' AND quorate_list='DONE'`)
+	w.ok(a.Do(ctx, fleet.ActionDelete, store.Summary{ID: "delivery/outlived", DefinitionID: "delivery"}))
 }

@@ -2,12 +2,14 @@ package control
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/cleanup"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
 
@@ -31,6 +33,25 @@ func (o Operator) keepReplaced(ctx context.Context, s *effects.Step, stored *sto
 	earlier := record.EarlierJob(stored, kind.History)
 	hidden.Of(o.Store.Sync()).KeepEarlierJob(&s.Commit, earlier)
 	return earlier != nil
+}
+
+// deleteOutlived removes the earlier jobs that retention has left at an id without an execution, and reports whether there were any.
+func (o Operator) deleteOutlived(ctx context.Context, id string) (found bool, _ error) {
+	history := tables.History{Store: o.Store.Sync()}
+	if job, err := history.Newest(ctx, id); job == nil {
+		return false, err
+	}
+	if err := untilKnown(ctx, func() error { return history.DeleteOutlived(ctx, id) }); err != nil {
+		return true, fmt.Errorf("delete the earlier jobs of %q: %w", id, err)
+	}
+	left, err := history.Newest(ctx, id)
+	switch {
+	case err != nil: // not wrapped: it must not read as "nothing has happened"
+		return true, fmt.Errorf("the earlier jobs of %q may be deleted: %v", id, err)
+	case left != nil:
+		return true, fmt.Errorf("%q has run again meanwhile: %w", id, store.ErrConflict)
+	}
+	return true, nil
 }
 
 // terminate ends the execution of a step, and lets a job keep its start. first is the event that would begin the execution, or nil

@@ -32,6 +32,11 @@ func (o Operator) FindParent(ctx context.Context, x *store.Execution) error {
 // conflict if the execution has not finished, or an event waits that begins its next run.
 func (o Operator) Delete(ctx context.Context, it store.Summary, onlyOver bool) error {
 	x, err := o.Store.Load(ctx, it.ID).Await(ctx)
+	if errors.Is(err, store.ErrNotFound) {
+		if found, err := o.deleteOutlived(ctx, it.ID); found || err != nil {
+			return err
+		}
+	}
 	if err == nil && effects.HasChildrenToCancel(x) && record.CancelledUpTo.In(x) {
 		return fmt.Errorf("a worker has yet to cancel some of its children: %w: %w", store.ErrConflict, engine.ErrNotApplied)
 	} else if err == nil && onlyOver {

@@ -235,6 +235,36 @@ func TestEarlierJobsGoWithTheirID(t *testing.T) {
 	}, fleet.WithRetention(time.Minute, 0))
 }
 
+func TestDeletionFindsJobsThatHaveOutlivedTheLastOne(t *testing.T) {
+	tryEverywhere(t, func(w *world) {
+		w.run()
+		for _, id := range []string{"named", "listed", "in bulk", "used again", "other"} {
+			w.sendAll(id, "fail 1", "fail 2", "3")
+		}
+		listed := func(id string) store.Summary {
+			found, _, err := w.op.Find(w.ctx, store.ListQuery{IDPrefix: id}, 1)
+			w.ok(err)
+			return found[0]
+		}
+		one, inBulk := listed("listed"), listed("in bulk")
+		time.Sleep(80 * sec)
+		w.send("used again", "4")
+		w.wantEarlierJobs(10)
+
+		w.ok(w.op.Do(w.ctx, fleet.ActionDelete, store.Summary{ID: "named", DefinitionID: "j"}))
+		w.ok(w.op.Do(w.ctx, fleet.ActionDelete, one))
+		if n, err := w.op.DoAll(w.ctx, fleet.ActionDelete, []store.Summary{inBulk}); n != 1 || err != nil {
+			w.Errorf("%d were deleted: %v", n, err)
+		}
+		if err := w.op.Do(w.ctx, fleet.ActionDelete, store.Summary{ID: "used again", DefinitionID: "j"}); err == nil {
+			w.Error("a job was deleted that nobody has seen")
+		}
+		w.wantHistory("used again", "done 4", "failed fail 2", "failed fail 1")
+		w.wantHistory("other", "failed fail 2", "failed fail 1")
+		w.wantEarlierJobs(4)
+	}, fleet.WithRetention(time.Minute, 0))
+}
+
 func TestErasureTellsWhoseAnEarlierJobIs(t *testing.T) {
 	tryEverywhere(t, func(w *world) {
 		parent := flow.Define(w.f, "parent", func(r *flow.Run, id string) (string, error) {
@@ -422,6 +452,30 @@ func TestDefaultsOfAFleet(t *testing.T) {
 		time.Sleep(2 * time.Minute)
 		if stay, all := harness.Count(t, f, "executions WHERE id IN ('own','periodic/tidy')"), harness.Count(t, f, "executions"); stay != 2 || all != 2 {
 			t.Errorf("%d executions are left, and %d of the two that are to stay", all, stay)
+		}
+	})
+}
+
+func TestRetentionOfAFleetSparesWhatHasNotFinished(t *testing.T) {
+	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
+		ctx, f := t.Context(), harness.Open(t, eng, fleet.WithRetention(time.Minute, time.Minute))
+		type entry struct{ IsLast bool }
+		note := func(_ context.Context, s *fleet.Step[struct{}], e entry) error {
+			if e.IsLast {
+				s.Finish("closed")
+			}
+			return nil
+		}
+		fleet.On(fleet.Define[struct{}](f, "order"), "note", note)
+		fleet.On(fleet.Define[struct{}](f, "ledger", fleet.WithRetention(0, 0)), "note", note)
+		nap := flow.Define(f, "nap", func(r *flow.Run, long time.Duration) (int, error) { return 0, flow.Sleep(r, "nap", long) })
+		harness.Run(t, f)
+		_, err := actor.AwaitAll(ctx, f.Send(ctx, "order", "stays/open", "note", entry{}), f.Send(ctx, "order", "closed", "note", entry{true}),
+			f.Send(ctx, "ledger", "stays/closed", "note", entry{true}), nap.Send(ctx, "stays/asleep", time.Hour), nap.Send(ctx, "awake", sec))
+		must(t, err)
+		time.Sleep(2 * time.Minute)
+		if stay, all := harness.Count(t, f, "executions WHERE id LIKE 'stays/%'"), harness.Count(t, f, "executions"); stay != 3 || all != 3 {
+			t.Errorf("%d executions are left, and %d of the three that are to stay", all, stay)
 		}
 	})
 }

@@ -1,0 +1,53 @@
+package monitor_test
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+)
+
+// outlived leaves an id with nothing but so many failed jobs.
+func (p post) outlived(id string, failed int) {
+	for range failed {
+		p.send("brief", id, "bad")
+	}
+	p.send("brief", id, "ann")
+	p.f.Advance(time.Minute)
+}
+
+func TestJobsThatHaveOutlivedTheLastOneAreDeleted(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		fleet.Job(p.f.Fleet, "brief", func(_ context.Context, l letter) (string, error) {
+			if l.To == "bad" {
+				return "", fleet.Permanent(errors.New("no route"))
+			}
+			return "", nil
+		}, fleet.WithoutParking(), fleet.WithRetention(20*time.Second, 0))
+		wantGone := func(id string) {
+			t.Helper()
+			p.ask(httptest.NewRequest("GET", "/?id="+id, nil), http.StatusNotFound)
+		}
+
+		p.outlived("one", 1)
+		p.post("do=delete-jobs&sure=yes" + p.ticks("state=failed"))
+		wantGone("one")
+
+		p.outlived("two", 2)
+		wants(t, p.question("do=delete-jobs"+p.ticks("state=failed")), "other jobs of its id would be deleted too")
+		wants(t, p.get("?id=two"), "no longer kept", `name="do" value="delete"`)
+		_, sure, _ := strings.Cut(p.question("do=delete&id=two"), `name="sure" value="`)
+		sure, _, _ = strings.Cut(sure, `"`)
+
+		p.send("brief", "two", "bob")
+		p.ask(form("/", "do=delete&id=two&sure="+sure), http.StatusConflict)
+		p.f.Advance(time.Minute)
+		p.post("do=delete&id=two&sure=" + sure)
+		wantGone("two")
+	})
+}

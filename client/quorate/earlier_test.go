@@ -1,0 +1,98 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/compat"
+)
+
+// mailWithoutInvoices has a job that ends as failed for an invoice.
+func mailWithoutInvoices(f *fleet.Fleet, opts ...fleet.Option) *fleet.Method[string, string] {
+	return fleet.Job(f, "mail", func(_ context.Context, in string) (string, error) {
+		if in == "invoice" {
+			return "", fleet.Permanent(errors.New("no address"))
+		}
+		return in, nil
+	}, append(opts, fleet.WithoutParking())...)
+}
+
+func TestDeleteFindsJobsThatHaveOutlivedTheLastOne(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f, fleet.WithRetention(time.Minute, 0)) })
+		s.mail("ann", "invoice", "receipt")
+		s.mail("bob", "invoice", "receipt")
+		time.Sleep(2 * time.Minute)
+		s.cli("show ann", "Earlier jobs", "!receipt")
+		s.cli("cancel ann", "!Asked to end")
+		s.cli("delete ann nobody", "nothing was changed", "nobody", `!"ann"`)
+		s.cli("delete ann", "Deleted: ann")
+		s.cli("show ann", "!Earlier jobs")
+		s.cli("delete ann", "!Deleted")
+		s.cli("show bob", "Earlier jobs")
+	})
+}
+
+// withEarlierJobs returns a database in which the id ann has a job that has failed, and two later ones.
+func withEarlierJobs(t *testing.T, engine string) compat.Database {
+	db := compat.NewDatabase(t, engine)
+	t.Run("jobs", func(t *testing.T) { // its end stops the worker
+		f := db.Fleet(t)
+		mail := mailWithoutInvoices(f, fleet.WithHistory(3))
+		compat.Run(t, f)
+		for _, in := range []string{"invoice", "receipt", "greeting"} {
+			if _, err := mail.Call(t.Context(), "ann", in).Await(t.Context()); err != nil && !errors.Is(err, fleet.ErrFailed) {
+				t.Fatal(err)
+			}
+		}
+	})
+	return db
+}
+
+func TestMigrateDownNamesEarlierJobs(t *testing.T) {
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		db := withEarlierJobs(t, name)
+		expectOutput(t, db.Address, "migrate -down", exitFailed, `run DELETE FROM quorate_history: ["ann"]`)
+		expectOutput(t, db.Address, "show ann", 0, "no address")
+		db.Script(t, "DELETE FROM quorate_history")
+		expectOutput(t, db.Address, "migrate -down", 0, "can open the tables")
+	})
+}
+
+func TestCopyTakesEarlierJobs(t *testing.T) {
+	source := withEarlierJobs(t, compat.SQLite)
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		target := compat.NewDatabase(t, name)
+		do(t, "", "", 0, "copy", source.Address, target.Address)
+		f := target.Fleet(t)
+		mail := fleet.Job(f, "mail", func(_ context.Context, in string) (string, error) { return in, nil }, fleet.WithHistory(3))
+		var oldest fleet.JobInfo
+		history := func() string {
+			jobs, err := mail.History(t.Context(), "ann")
+			if err != nil {
+				t.Fatal(err)
+			}
+			var texts []string
+			for _, oldest = range jobs {
+				texts = append(texts, string(oldest.State)+string(oldest.Input)+oldest.Error)
+			}
+			return strings.Join(texts, " ")
+		}
+		if got := history(); got != `done"greeting" done"receipt" failed"invoice"no address` {
+			t.Fatalf("the copy has %s", got)
+		}
+
+		// The key finds the job there, the places go on, and the trigger works again.
+		do(t, target.Address, "", 0, "mend", "-job", oldest.Key, "ann")
+		compat.Run(t, f)
+		compat.Await(t, `done"invoice"no address done"greeting" done"receipt"`, history)
+		do(t, target.Address, "", 0, "delete", "ann")
+		if got := history(); got != "" {
+			t.Errorf("a deletion leaves %s", got)
+		}
+	})
+}

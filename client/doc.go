@@ -31,6 +31,11 @@
 // the error is [engine.ErrApplied], which the store settles by itself. The first such write creates the
 // table, and it keeps the last 100,000 tokens. A hung node is noticed only by [WithAttemptTimeout].
 //
+// Requests are also forwarded if another cluster listens at the leader's address, as localhost may through a tunnel.
+// During a change of leader, the error of a forwarded write may be [engine.ErrOutcomeUnknown]. rqlite cannot forward
+// text that is not UTF-8, which only another program can write. A read of such a row is retried until the balancer
+// picks the leader, so avoid balancers that pin a client to one node.
+//
 // # Who gets the credentials
 //
 // Every request carries them, and requests go to these nodes only:

@@ -129,6 +129,11 @@ func WithAttemptTimeout(d time.Duration) Option {
 
 // WithMaxResponse sets how many bytes an answer may have, by default 256 MiB. Its rows
 // may take as many again in memory. A larger answer fails with [engine.ErrTooLarge].
+//
+// The store reads large states, events, spawns and trace steps in requests of about 16 MiB, which costs round trips within
+// its time limit. If the server's SQLite is older than 3.43, it logs a warning and does not split its reads. A page over
+// 256 MiB fails with store.ErrTooLarge: lower its Limit. Reads of workspaces and of the cache are bounded only by this
+// option.
 func WithMaxResponse(bytes int64) Option {
 	return func(o *options) { o.maxResponse = bytes }
 }
@@ -150,6 +155,9 @@ func WithConnectInterval(d time.Duration) Option {
 // for its turn as long as its context allows, and one that gives up leaves its turn to the
 // next. Retries of a call and the search for a leader are not counted; they have limits of
 // their own. By default there is no limit.
+//
+// It counts the requests of one engine, each of which may hold many commits. [Engine.Ping] is not counted. A fleet's polls
+// and lease renewals are, so leave room for them.
 func WithRateLimit(perSecond float64, burst int) Option {
 	return func(o *options) { o.perSecond, o.burst = perSecond, burst }
 }

@@ -18,6 +18,22 @@ import (
 //
 // It writes nothing if the tables are up to date. Several processes may call it at once, and one
 // call finishes what an interrupted one began. The engine stays open. The errors are those of [New].
+//
+// On PostgreSQL it asks for each lock for 400 ms at most and then pauses, so that running processes go on. It logs once
+// that it waits. A row that cannot be converted stops it with an error that names the row: correct that, and migrate again.
+//
+// # Indexes for lists
+//
+// An upgrade by Open builds missing indexes of quorate_inbox only if that table has up to 50,000 rows, or 16 MB on
+// PostgreSQL. Until Migrate has built them and the process has started again:
+//
+//   - Without quorate_inbox_aside and quorate_inbox_ticks, lists of queued executions and of schedules go through all
+//     timers.
+//   - Without quorate_inbox_starts, quorate_inbox_touched and quorate_inbox_tried, jobs are not counted, events behind a
+//     backoff count as late, and lists by state are slow. A look-up in the view quorate_jobs reads the inbox.
+//   - Without quorate_inbox_delayed and quorate_inbox_parked_jobs, another definition's backlog can hide due jobs from a
+//     count, and the view finds parked jobs slowly.
+//   - Without quorate_inbox_priority, a job that was sent with a priority does not pass a backlog that has not been read.
 func Migrate(ctx context.Context, eng engine.Engine) error {
 	s, err := New(ctx, eng, WithLogger(slog.New(slog.DiscardHandler))) // it would ask for this very call
 	if err != nil {
@@ -46,6 +62,9 @@ func Migrate(ctx context.Context, eng engine.Engine) error {
 // The error is [ErrSchema] if workers of this release are running, or if ids have earlier jobs, which that
 // release does not keep; it names them. So it is if a newer
 // release made the tables, or there are none. Other errors are the engine's.
+//
+// It names up to ten workers, and noticing them takes up to a third of their lease. For a killed worker it waits out the
+// lease, which is 15 s by default. A migration file does not wait, but fails until that lease has ended.
 func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	if eng == nil {
 		return &InvalidError{Field: "engine", Reason: "is nil"}

@@ -19,6 +19,13 @@ import (
 // ErrRolledBack: the execution is at an earlier version than one that was acknowledged,
 // so the database has lost commits, or an older state was restored. The error is a
 // [*RolledBackError].
+//
+// A rollback is not noticed for an execution that the process has not used lately, or that others have moved past the lost
+// version meanwhile. Nor is it for one that is missing altogether, since that may have been deleted, or for one of another
+// service whose JSON has no created_at.
+//
+// A running fleet also checks every 2 s whether sequence numbers were given out again. If so, it logs that, forgets its
+// cached states and rereads the inbox.
 var ErrRolledBack = errors.New("rolled back")
 
 // RolledBackError says that an execution went back behind a version that a commit or a

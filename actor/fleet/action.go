@@ -27,6 +27,42 @@ import (
 const StatusQueued store.Status = record.StatusQueued
 
 // Action is what people do to executions, one by one or all that a filter selects.
+//
+// # What ActionMend does in rare cases
+//
+//   - A run first finishes the steps that it is executing. A hung step runs again, and the result of the hung attempt is
+//     dropped. Of a hung job or handler, the first attempt to finish counts.
+//   - A caller that got the error of a failed job or run gets the new outcome if it repeats the call.
+//   - Cancelling the parent of a failed job that was mended no longer cancels that job.
+//
+// It is refused for these too:
+//
+//   - A failed run with a call that it has given up. Its own failure also cancels the children that still run, which then
+//     stand in the way. Restart such a run.
+//   - A failed job whose id a later job is about to take. Use [Fleet.MendJob] once that one has ended.
+//   - A failed job whose input was too large to keep, and an execution that has ended in any other way. Send the work
+//     again.
+//   - A hung handler whose event was delegated, while a worker of release 0.5 runs its definition. Restart the process that
+//     the error names.
+//
+// # What a failed run keeps
+//
+// It keeps up to 1,024 further messages for its second try, of 1 MiB in all. Later ones are parked, and with
+// [WithStraysParked] all are. A child keeps none, since it gets no second try.
+//
+// # What ActionRestart does in rare cases
+//
+//   - Descendants are deleted in all generations, but messages that they have published are still delivered. Ids that can
+//     be reused need no deletion.
+//   - Runs that a descendant has begun at chosen ids are not found if that descendant is gone or has continued as new.
+//     Delete them yourself; the log warns if the run has compensated.
+//   - After ContinueAsNew it repeats only the last round, with that round's input. The children, stream entries and labels
+//     of earlier rounds stay, and so do those of earlier runs under [WithReuse]. Children from before a ContinueAsNew stay
+//     cancelled, and the log warns of that.
+//   - Delayed events stay, so a delayed request to cancel holds for the second try too.
+//   - The [Once] keys of the messages that the run has received are freed. They are kept where a repeated message would
+//     arrive twice: if the failed run leaves unread messages or waiting events to the new one, if it has continued as new,
+//     or if the workflow has WithReuse. A call that the failed try has answered is decided anew in any case.
 type Action string
 
 // The actions. The first four are methods of [Fleet], which say more.
@@ -103,6 +139,8 @@ func (a Action) Narrow(q store.ListQuery) store.ListQuery {
 // Do does something to one execution, of which it needs the ID, the DefinitionID and the Version, and the Status if
 // that is [StatusQueued]. It blocks until that is stored. The errors are those of the action's method.
 // Unlike [Fleet.DoAll], it applies [ActionDelete] also to an execution that has not finished.
+//
+// A parked job has StatusQueued until it is cancelled. After that, [Fleet.Discard] removes it.
 func (f *Fleet) Do(ctx context.Context, a Action, it store.Summary) error {
 	if plan := actions[a].plan; plan != nil {
 		return f.mender().Do(ctx, plan, it)

@@ -54,6 +54,14 @@ func errInHandler(ctx context.Context) error {
 // When ctx ends or the fleet closes, the future fails with [store.ErrOutcomeUnknown], and the event stays.
 // The other errors are a [*RejectedError], [ErrStray], [ErrDiscarded], [ErrFailed], [ErrParked],
 // [ErrNoReply], and those of [Fleet.Send]. A handler's context is refused with [store.ErrInvalid].
+//
+// [ErrParked] and ErrNoReply match store.ErrOutcomeUnknown too. The error of ctx or of a closed fleet does not if the call
+// was certainly not sent, as on a fleet that was closed before. [Method.Send] stores no reply, so a Call with the Once key
+// of a Send gets ErrNoReply.
+//
+// Without Once, a reply is kept for 10 minutes. [Fleet.Inspect] lists up to ten. If another process has the handler, the
+// caller polls for the reply. That adds up to a quarter of the call's time, between 2 and 500 ms, and less for a quick call
+// that waits alone.
 func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...SendOption) *CallFuture[Out] {
 	to := hidden.Of(m)
 	f, hub := to.Fleet, &to.Fleet.process.Replies

@@ -21,6 +21,64 @@ import (
 )
 
 // Definition is a kind of execution whose state is a Go type: see [Define].
+//
+// # What is refused
+//
+// A refused step counts as a [Permanent] error, so its event is parked or goes to [OnFailure]. The rules for a state also
+// hold for checkpoints, for the results of workflows and their steps, and for the inputs of a workflow's children and
+// calls. Events, messages, replies and the results of jobs have milder ones.
+//
+//   - NaN, a channel, a function, a cycle and text that is not UTF-8 are refused everywhere. So is a non-zero struct
+//     without exported fields or a marshal method, such as most errors.
+//   - A non-nil interface with methods, such as error, is refused in a state, unless an enclosing UnmarshalJSON restores
+//     it. Elsewhere it is encoded as its value.
+//   - A non-zero unexported field is refused in a state, and so is a field whose JSON name another one takes. Elsewhere
+//     they are left out.
+//   - A value that its own JSON or text methods do not read back is refused in a state. Elsewhere it is encoded by its
+//     method.
+//
+// Locks, the internals of protobuf messages, and unexported fields inside a type with an unmarshal method are never a
+// reason to refuse.
+//
+// # What counts as the same value
+//
+//   - Nil and empty slices and maps are the same. So are a nil pointer and a pointer to a nil pointer.
+//   - A [time.Time] keeps its instant and offset, not its location. If the offset has seconds, it is stored in UTC.
+//   - An any keeps its JSON, not its Go type. A number that float64 would round, such as 9007199254740993, comes back as a
+//     json.Number. That holds for a handler's state and event and for [Definition.Load]; [store.Object.Decode] rounds as
+//     encoding/json does.
+//   - A type with both a marshal and an unmarshal method is trusted if the decoded value encodes to the same JSON again.
+//     Some write other JSON each time, as with an encryption's nonce. Those are trusted if no exported field comes back
+//     zero, and the decoded value decodes to itself again. Such a state costs one more decode for each step.
+//   - Methods with pointer receivers are called everywhere, also on map values.
+//
+// # Fields that the type does not declare
+//
+// They stay under their name when a handler changes a struct field or map entry, even if it assigns the whole value. They
+// stay with their elements when it appends to a list, and with the original when it copies a value. They are deleted with a
+// map entry, a pointer that is set to nil, or a list that is emptied.
+//
+// The event waits for a program that declares them if the handler:
+//
+//   - edits, inserts, reorders or removes some elements of a list that holds unknown fields;
+//   - appends an element that looks the same as one with unknown fields;
+//   - removes a value with unknown fields and writes another of its type, as in renaming a map key;
+//   - changes a value with unknown fields and writes its old content elsewhere.
+//
+// The reason is that only the values before and after the handler are compared. From [1, 2] to [2, 3], both elements may
+// have changed, or the second may have moved to the front. An element with the same declared fields at the same index
+// counts as unchanged. The handler has already run when such a change is found, and runs again on each try, so its external
+// calls need [Step.Key]. The event's error gives the call of [Definition.RetireFields] that would end the wait.
+//
+// A type with JSON methods of its own is replaced as a whole when it changes. That includes the state's type. If it writes
+// an object and drops a stored field, the log names the type. A [store.Object] or json.RawMessage keeps everything.
+//
+// # Types that hold less than is stored
+//
+// If a state cannot be decoded, as with 1.5 for an int, the event waits. null decodes as zero. A float32 rounds, and a
+// short array drops elements: the handler gets the reduced value, and the log names the field. The loss is stored when a
+// handler changes that number, or a list element that contains the number or array. If it changes such an array outside a
+// list, the event waits.
 type Definition[S any] struct {
 	f     *Fleet
 	d     *definition
@@ -178,6 +236,9 @@ func (f *Fleet) define(d *definition) *definition {
 // asks for happens if it returns nil, and nothing otherwise: then it runs again, after a
 // pause. See [Permanent] and [Again] for errors that say more. On panics if handle is nil, the kind
 // has a handler already, or [Fleet.Run] is under way.
+//
+// Fields of the event's data that E does not declare are ignored. If it declares none of them, as after a rename, the
+// handler runs on the zero value. Each process logs that once for each set of lost fields, up to 16 sets for a handler.
 func On[S, E any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], event E) error, opts ...Option) {
 	mustHaveFunction(d.d.name, handle != nil)
 	read := payloadReader[E](d, decode)

@@ -53,11 +53,11 @@
 //	reserve := fleet.OnCall(shows, "reserve", reserveSeat)
 //	ticket, err := reserve.Call(ctx, "show/17", seat).Await(ctx)
 //
-// A [Job] is a definition that runs one function and finishes. Jobs with the same id run one after the
-// other, so give independent ones [NewID].
+// A [Job] is a definition that runs one function and finishes. [Method.Enqueue] starts an independent one.
+// Jobs that [Method.Send] sends to the same id run one after the other.
 //
 //	resize := fleet.Job(f, "resize", resizeImage)
-//	_, err := resize.Send(ctx, fleet.NewID(), image).Await(ctx)
+//	receipt, err := resize.Enqueue(ctx, image).Await(ctx)
 //
 // [Periodic] runs a function on a cron schedule, and [Debounce] once sends have paused. [Unique] lets the sends
 // that wait for a job become one run. A process without the handler gets a method from [NewMethod].
@@ -89,7 +89,7 @@
 //
 // [WithConcurrency] bounds the handlers of one process, 256 by default. [WithLimit] bounds their number
 // or rate over all processes, in total or for each tenant. [WithPriority] gives a definition a larger
-// share of the workers.
+// share of the workers, and [Priority] does so for one job or event.
 //
 // # Deploying new code
 //

@@ -33,6 +33,15 @@ func (f Failure) Error() string { return f.Reason }
 //
 // OnFailure panics if the definition has such a handler already, an option is wrong, or [Fleet.Run]
 // is under way.
+//
+// It runs whether the last attempt ended in an error, a panic, a timeout or a commit that the database refused, and under
+// the limits of the event's handler. It does not run for strays, unreadable rows or published messages, nor once the
+// execution has ended. If it returns [Reject] for a call, the event is done and changes nothing, and the caller gets the
+// rejection.
+//
+// The event is marked as given up before this handler begins. So after a crash this handler runs again, and the event's own
+// does not. The event is parked if this handler keeps crashing the process, or by a version of the program that has no such
+// handler.
 func OnFailure[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S], failure Failure) error, opts ...Option) {
 	mustHaveFunction(d.d.name, handle != nil)
 	inherited := d.d.options

@@ -242,6 +242,25 @@ func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, dat
 // after [Fleet.Close], or why it could not go on.
 //
 // Define the definitions, handlers and publishers before. Run may be called once at a time.
+//
+// # Memory
+//
+// These bounds are fixed. What is beyond them stays in the database.
+//
+//   - Events take up to 64 MiB in a process. Each further one takes about 6 bytes, or over 100 if it has a due time, and is
+//     read when its turn comes.
+//   - Timers are read before they are due if their execution is in memory. So are up to 50,000 others of the next 10 s.
+//   - Up to 20,000 states of executions without events are cached, in up to 64 MiB.
+//   - Of each definition, a process holds up to 100,000 executions that are ready or running, or 5,000 while it reads a
+//     backlog. With those in backoff or suspended it holds up to 1,000,000, and logs when it reaches that.
+//   - A commit takes up to 100 events, or those that were handled in 100 ms.
+//   - Up to 2,048 commits are in flight, or as many as [WithConcurrency] says if that is more. As many runs may have lent
+//     their worker, with journals of 64 MiB in all.
+//   - The executions of the next half second are loaded before their turn, up to that same number for each definition and
+//     priority.
+//
+// While a process reads a definition's backlog, timers and delayed events can be late. Newer events of their executions do
+// not overtake them, provided that the senders' clocks are right. Requests to cancel do not wait for the reading.
 func (f *Fleet) Run(ctx context.Context) error {
 	f.mu.Lock()
 	if f.life != nil || len(f.definitions) == 0 || f.closed {

@@ -30,6 +30,9 @@ type migrations struct {
 //
 // Call Migrate right after [Define]. It panics unless the versions are 1, 2, 3 and so on, in that
 // order, or if [Fleet.Run] is under way.
+//
+// A migration that panics counts as one that fails. The version is stored as state_version in the execution's history.
+// Without it, as in rows that other services create, it is 0. The data of waiting events is not migrated.
 func (d *Definition[S]) Migrate(version int, change func(state *store.Object) error) {
 	defer d.f.defining(d.d.name)()
 	m := &d.d.migrations

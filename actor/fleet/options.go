@@ -124,6 +124,9 @@ func WithoutMigration() Option {
 // WithConcurrency bounds the handlers that run at the same time in this process: for [Open]
 // and [New] all of them, 256 by default; for [Define] those of the definition, as many as
 // the fleet allows by default. 0 means the default.
+//
+// It bounds a workflow's turns, not a turn's parallel steps. If half of the workers are busy, a workflow without a
+// concurrency or limit of its own lends its worker during the commit before each step.
 func WithConcurrency(handlers int) Option {
 	return func(o *options) {
 		o.at(ofFleet|ofDefinition|ofPublisher, "WithConcurrency", handlers >= 0)
@@ -133,6 +136,9 @@ func WithConcurrency(handlers int) Option {
 
 // WithPriority sets which executions go first where some have to wait: 0 to 4, 0 by default,
 // and a higher one is more urgent. The others get their share all the same. For [Define].
+//
+// An urgent definition passes a backlog of any size. Cancelling a job, or a run that has not begun, needs no worker.
+// Cleanups, which are [OnCancel] and a run's compensations, go before all priorities, for up to every other worker.
 func WithPriority(p int) Option {
 	return func(o *options) {
 		o.at(ofDefinition|ofPublisher, "WithPriority", p >= 0 && p < sched.Priorities)
@@ -159,6 +165,8 @@ func WithStraysParked() Option {
 // WithHalt suspends an execution when an event of its own is parked. Later ones wait until that one
 // is handled after all, which [Fleet.Replay] is for, or [Fleet.Resume] goes on without it. By
 // default they go on. For [Define], and for workflows and their steps: see package flow.
+//
+// A parked call that is rejected when it is tried again counts as handled.
 func WithHalt() Option {
 	return func(o *options) { o.at(ofDefinition|ofStep, "WithHalt", true); o.halt = true }
 }
@@ -167,6 +175,10 @@ func WithHalt() Option {
 // state, and without the timers, children and parent of its last run. Labels, the trace and [Once] keys
 // stay. Events that were sent before a [Fleet.Cancel] or [Fleet.Terminate] ended it start nothing.
 // For [Define].
+//
+// An event from before such an end is dropped when it is due or replayed, and counted in the log. A delayed call is dropped
+// at once. Parked requests to cancel do not carry over to the new run. During a rollout, a process that does not have the
+// option yet treats events for finished executions as strays.
 func WithReuse() Option {
 	return func(o *options) { o.at(ofDefinition, "WithReuse", true); o.reuse = true }
 }
@@ -185,6 +197,19 @@ func WithoutRecord() Option {
 // last error, and what it sent, scheduled and spawned. The web UI and "quorate show" draw it. It costs a
 // row, called a step, for each commit and each parked event. [actor.Store.ReadTrace] returns the latest
 // 200 steps, or as many as [store.WithTraceMax] says. For [Define].
+//
+// A step has to fit into the store's limit for a state. Its parts are:
+//
+//   - The time: when the committed attempt began, or when the event was parked.
+//   - The wait: from when the event was sent or due until then. It compares the sender's clock with the worker's.
+//   - The duration: that of the committed attempt, without its commit.
+//   - The attempts since the event was sent or replayed; with [OnFailure], those of both handlers. Of the last error only
+//     the first line is kept, up to 500 bytes.
+//   - The first 20 things that it has sent, published, scheduled, stopped and spawned, and a count of the rest. Labels and
+//     SQL are not recorded.
+//
+// Its bar shows the wait and the duration to scale. Time in which no event waited or ran is shortened. Package monitor
+// lists the events that leave no step.
 func WithTrace() Option {
 	return func(o *options) { o.at(ofDefinition, "WithTrace", true); o.trace = true }
 }
@@ -218,6 +243,8 @@ func WithRetryPause(d time.Duration) Option {
 // WithTimeout sets how long a handler may run before its context ends, with the cause
 // [ErrTimeout]. One that goes on all the same holds up its own execution alone. 0 means the
 // default of 5 minutes. For all levels.
+//
+// The timeout also holds during the grace of a shutdown.
 func WithTimeout(d time.Duration) Option {
 	return func(o *options) { o.at(anywhere, "WithTimeout", d >= 0); o.timeout = d }
 }
@@ -229,6 +256,9 @@ func WithTimeout(d time.Duration) Option {
 //   - A run that fails, conflicts, takes over a second, or uses checkpoints or [Emit] is thrown away. It is no attempt,
 //     though the [Observer] sees it, and the call goes through the inbox. This process's later sends and Cancel for that id wait.
 //   - Operators see neither call nor reply. After their Terminate or Erase it may begin the id anew.
+//
+// A call also goes through the inbox if it has [At], if a limit applies to it, or if the handler took 100 ms or more when
+// it last ran in this process. A run that takes over a second is cancelled, and runs again once it has returned.
 func WithDirectCalls() Option {
 	return func(o *options) { o.at(ofHandler, "WithDirectCalls", true); o.direct = true }
 }

@@ -16,6 +16,13 @@ const periodicTimer = "tick"
 //
 // name is its definition, and "periodic/" + name its execution. A deployment may change expr; "off"
 // removes the schedule. Periodic panics if expr is wrong, or where [Define] would.
+//
+// It also panics on an option for a whole definition, such as [WithHalt] or [WithRetention].
+//
+// The process that owns the execution decides on the expression, so during a rollout either may apply. Cancelling or
+// terminating the execution does not end the schedule, and a deleted one comes back when a process next becomes its owner.
+// If the call of Periodic is deleted without "off", the last tick stays. It shows as due, with no process to run it, until
+// the execution is terminated and its events are discarded.
 func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick time.Time) error, opts ...Option) {
 	off := expr == "off"
 	if !off {

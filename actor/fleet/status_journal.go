@@ -16,6 +16,13 @@ import (
 )
 
 // Journal is what the run of a workflow has done: see package flow.
+//
+// An entry begins when the run comes to its step, a message arrives, or a compensation starts. Its attempts leave out those
+// that a crash or shutdown has interrupted.
+//
+// "quorate show" and the web UI shorten long values, but -json does not. monitor.WithData gets each value, even a child's
+// result, with the run's definition. In the web UI more than ten children share one row, and so do the waits for the first
+// of them.
 type Journal struct {
 	// Entries are in the order in which the run came to them. Omitted counts those beyond the limit,
 	// which keeps what holds up the run, and then the latest.

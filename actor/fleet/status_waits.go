@@ -12,6 +12,9 @@ import (
 // Waits divides [Status.Late] by what the events wait for. Workers report that every 15 s, of events that have waited as
 // long. A wait that no report explains counts as one for a worker, as do those of a paused definition, of a handler that
 // hangs, and of an event that no program knows.
+//
+// After a crash, a handler may count as running for two more minutes. Behind a thousand events that do not wait, the rest
+// are sampled: the figures may then be half the true ones, or miss a few events.
 type Waits struct {
 	// ForWorker is the longest wait but for those of HeldBack. It is the figure to alert on.
 	ForWorker time.Duration `json:",omitempty"`

@@ -33,6 +33,39 @@
 //
 // Questions and notes go to standard error. So does progress, which appears on a terminal after two seconds.
 // Suggested commands are quoted for bash and zsh. States have colours on a terminal, unless NO_COLOR is set.
+//
+// # Lists and counts
+//
+// A list by -state shows the jobs that have not ended before other executions, by definition and then by age. A list by
+// error or label searches 10,000 waiting jobs in each state, and says if there are more. By label it finds those that wait
+// at an id with that label. Filters that contradict each other select nothing. A value that begins or ends with an
+// invisible character, such as the CR of a line from a Windows file, exits with 3 if it selects nothing.
+//
+// status judges failures as the alert in docs/alerts.yml does. Jobs that succeed without a record count too, by at most one
+// write a second for each worker.
+//
+// steps counts the runs that retry or hang up to 1,000 for each error. The others are a sample: the 1,000 runs that have
+// stood longest, and the 1,000 that moved last. With -definition these numbers are 5,000.
+//
+// show counts up to 5,000 children that are stored and 5,000 that are queued, and chooses its rows from those. A job counts
+// as queued until it has ended. Once the parent has ended, its queued children are no longer counted, and only list -parent
+// shows them. Children that retention has removed are not counted.
+//
+// # Changes with a rate
+//
+// An execution that no longer matches the filter when its turn comes is skipped. The error of an event or of a waiting job
+// is matched only once, before the change begins. purge and erase set their own pace.
+//
+// # The audit log
+//
+// The text of -error and -contains is recorded only by the CLI, and only if the entry lists every execution that they
+// selected, so that an erasure can find the text. An erasure takes its ids out of the entries that name them, and replaces
+// their arguments and errors by "(erased)". The entries of erasures stay as they are.
+//
+// The CLI writes its entry before it changes executions or events, and completes it afterwards. So a command that is killed
+// stays in the log with an unknown outcome. The web UI also writes an entry when a change with a rate begins. Its other
+// changes are recorded only afterwards, and so are the CLI's pause, unpause, set-limit, reset-limit, and send to one id. If
+// the process is killed in between, they leave no entry.
 package main
 
 import (

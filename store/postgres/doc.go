@@ -56,6 +56,12 @@
 //   - Reads, lease renewals and batches skip that queue, but need a free connection. They wait long only if slow
 //     statements in Exec, or blocked calls under a long lock_timeout in the connection string, fill the whole pool.
 //
+// These rules hold for commits, sends, event logs and coordination, whatever the lock is: a row, a table, a unique or
+// foreign key, or an advisory lock. Steps whose deferred triggers need their own transaction count among the slow writes. A
+// handler keeps its worker while it waits for a send or a checkpoint, and a workflow may keep it for the commit before a
+// step. While many writes wait, a process causes about a hundred lines a second in the server's log. A batch is also undone
+// and repeated if its statements have left a cursor open or met a deferrable constraint.
+//
 // # Failures of the network
 //
 // A call ends within 200 ms of its context, whatever the server does. A connection that
@@ -66,6 +72,37 @@
 // An engine uses one server at a time, and does not go back to an earlier timeline, which an old primary has. Such a
 // server counts as a restored backup only if it answers in the place of the one that was used, and was started after
 // that one's last answer. If the role may not call pg_control_system and pg_current_wal_lsn, timelines are not compared.
+//
+// It prefers the host with the latest timeline when it starts, and when a synchronous standby does not confirm a commit. It
+// stays on an old primary that it has never lost and that still commits. Another cluster is accepted unless it holds
+// another store. For that, the first worker gives a store an identity in quorate_migrations. Dumps, "quorate copy" and
+// logical replication of that table take it along.
+//
+// The server's probes for a silent client end at a proxy or pooler, which has to probe its own clients. If a pooler loses
+// the server during a write, Exec returns [engine.ErrOutcomeUnknown], and the store repeats the request.
+//
+// # A synchronous standby that is unreachable
+//
+// If a deadline or an administrator cancels a commit's wait for the standby, the primary shows a commit that a failover
+// would lose. So a write, and its repetition by any process, fail with engine.ErrOutcomeUnknown at their time limit. The
+// store's Settle and Resolve fail too, even if the primary has the commit: ask again when the standby is back or promoted.
+// Ping fails with [engine.ErrUnavailable]. A call's reply, a workflow's result and a stream's entries are held back until
+// the standby has them.
+//
+// To wait for the standby where no row changes, the engine commits an empty WAL message with the prefix quorate, which
+// consumers of logical decoding can ignore. That needs EXECUTE on pg_logical_emit_message, which all roles have by default.
+//
+// # Sequences after logical replication
+//
+// Sequences are compared with their tables when a store opens, and before the first write to each server. That covers
+// processes that keep running through a switchover, also behind PgBouncer. What follows if one is behind depends on the
+// role:
+//
+//   - If it owns the tables, or has UPDATE on the sequences, all sequences are advanced, and that is logged. They go on
+//     from about 1.8e15, so counts of accepted events jump once.
+//   - If it has USAGE or SELECT on them, opening, writes and a fleet's Ready fail with [engine.ErrSchema] until the owner
+//     has run "quorate migrate".
+//   - If it has no right on them, nothing is noticed, and "quorate check" notes that it could not look.
 //
 // # Who is trusted
 //
@@ -99,6 +136,13 @@
 //
 // NUL cannot be stored and is refused.
 //
+// While events arrive, each process of a fleet reads pg_locks up to 50 times a second, to see who is sending. If that right
+// is revoked, it waits for all transactions of the server instead, and an event that another service inserts can be
+// overtaken. With a CACHE above 1 on the inbox's sequence, events are handled late and out of order.
+//
+// While a transaction that has sent an event stays open, workers read some events twice. Under an old snapshot, as that of
+// pg_dump, polls skip the events that were handled meanwhile, but a process that gains slots has to go through them.
+//
 // # Poolers
 //
 // No lock, setting or other state outlives a transaction, so a pooler in transaction
@@ -106,6 +150,9 @@
 // the settings above; use [WithUnpreparedStatements] for one that passes them on. Statements
 // are then sent unprepared, and each transaction sets the connection string's search_path and
 // timeouts, and the planner's settings, for itself. See docs/postgres.md, also for standbys and roles.
+//
+// Each transaction likewise sets the connection string's role and synchronous_commit. The timeouts are lock_timeout,
+// statement_timeout and idle_in_transaction_session_timeout.
 //
 // # Keys of the connection string
 //

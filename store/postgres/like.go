@@ -33,6 +33,11 @@ import (
 //     and that is logged. If AfterConnect runs SQL, each step with statements is committed by itself, unless
 //     you give [WithSessionSettings].
 //   - Where pgx would try with and without TLS, as it does without an sslmode, other machines are reached only with TLS.
+//
+// The pool's health checks, query mode and registered types do not apply. The settings that are undone are lock_timeout,
+// client_min_messages, client_encoding, extra_float_digits and bytea_output; to keep lock_timeout, make it a run-time
+// parameter. Behind a pooler in transaction mode, the settings of AfterConnect do not reach the engine's transactions,
+// which is logged.
 func Like[P *pgxpool.Pool | *pgxpool.Config](pool P, opts ...Option) engine.Source {
 	config := copyConfig(pool)
 	return realtime.Source(func(ctx context.Context) (engine.Engine, error) {

@@ -74,6 +74,12 @@ func newOptions(opts []Option) (*options, error) {
 //
 // If the server refuses a further connection, any pool makes do with those that it has. A process that gets none
 // tries until [WithRetryTimeout], and then its call or [Open] fails with [engine.ErrUnavailable].
+//
+// To size the default pool, a process counts the server's sessions that have its application_name. With fewer than 48 it
+// grows on demand, and with more than 64 it shrinks to 3. A server is full at max_connections, or at the CONNECTION LIMIT
+// of the role or database. At a pool of 1 the listener closes too, and a fleet polls. The minimum is 1, plus 1 for each
+// open interactive transaction. A slow server sees up to 16 from each process, however crowded it is. Event logs with
+// notifications have a listener of their own.
 func WithMaxConns(n int) Option { return func(o *options) { o.maxConns = n } }
 
 // WithMaxLifetime sets how long a connection is used, by default 30 minutes, so that
@@ -103,6 +109,11 @@ func WithUnpreparedStatements() Option { return func(o *options) { o.unprepared 
 // By default each commit with the application's statements then takes a transaction of its own. With this option
 // they share batches, and a custom setting that is not named is reset: behind a pooler, also for its other clients.
 // Settings from the connection string, ALTER ROLE or ALTER DATABASE need not be named.
+//
+// With this option, a setting that a step's function makes for the session ends with its step. Without it, the setting
+// stays on the connection, as it does through pgx. The role is reset either way. Settings and temporary tables of a
+// pooler's connect_query stay, and a session on which others have made temporary tables shares no batch even with this
+// option. Writes without the application's statements do not wait for those that go one at a time.
 func WithSessionSettings(names ...string) Option {
 	return func(o *options) {
 		o.sessionSettings = append(o.sessionSettings, names...)

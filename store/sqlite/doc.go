@@ -106,4 +106,10 @@
 //
 // That gives the engine interrupts, busy handlers and typed error codes. Speed did not decide: on batches,
 // modernc.org/sqlite and mattn's driver are about as fast.
+//
+// # Times through database/sql
+//
+// With _timefmt, the driver scans only that format into a time.Time, and only from a column that is declared as DATETIME or
+// the like. For max(at), CURRENT_TIMESTAMP or rows that were written without _timefmt, scan into
+// sqlite3.TimeFormatAuto.Scanner(&t). "WHERE at=?" misses such rows until you rewrite their times.
 package sqlite

@@ -38,6 +38,16 @@ type Config struct {
 }
 
 // New returns a handler for the routes. It panics if the configuration or a route is wrong.
+//
+// A value of a wildcard that has a slash is refused. A byte order mark before a body is ignored. The answer to a bad body
+// names the line and column, or the field. A method whose payload is struct{} needs no body, but still the Content-Type,
+// which forms of other sites cannot send.
+//
+// An Idempotency-Key has at most 1,024 bytes. A repeated request is decided anew only after a workflow's "too_early" or
+// "too_late", and after a failure that has been mended or restarted.
+//
+// The outcome of an error is "applied" if a workflow's run has failed with a rejection. With the code "failed", it refers
+// to the step of [fleet.OnFailure], or to the run's steps.
 func New(c Config, routes ...Route) http.Handler {
 	switch {
 	case c.Authorize == nil:

@@ -50,7 +50,8 @@ func Call[In, Out any](path, id string, m *fleet.Method[In, Out]) Route {
 // only what clients may see.
 //
 // An execution that was accepted and has not begun has [fleet.StatusQueued] and the state null, also if its id was
-// used before. For that, a function around Load has to pass on its context and id, and return its error.
+// used before. For that, a function around Load has to pass on its context and id, and return its error. It has no
+// state to check at that time, so decide in [Config.Authorize] who may learn that the id exists.
 func Read[S any](path, id string, load func(ctx context.Context, id string) (S, *store.Execution, error)) Route {
 	type view struct {
 		ID      string       `json:"id"`

@@ -38,6 +38,9 @@ type Fleet struct {
 // Run runs a test in fake time, with a fleet that is empty. The test's function may call all
 // methods of its t but Run, Parallel and Deadline. The fleet starts with the first Send, Wait or
 // Advance, which takes a second: define the definitions and publishers before.
+//
+// With -race, the test binary uses one processor while such a test runs, since Go's race detector can crash in a bubble
+// otherwise (https://go.dev/issue/78156). It still finds races.
 func Run(t *testing.T, test func(t *testing.T, f *Fleet), opts ...fleet.Option) {
 	t.Helper()
 	RunOn(t, sqlite.File(":memory:"), test, opts...)
@@ -53,6 +56,27 @@ func Run(t *testing.T, test func(t *testing.T, f *Fleet), opts ...fleet.Option) 
 // Any other source is opened inside the bubble, and must not wait for real connections. Package rqlitetest, whose
 // cluster fails now and then, has a network in memory for that. A SQLite file, which the test may open too, is
 // polled instead of watched.
+//
+// # The fake clock of quorate_send and the views
+//
+// The views go by the fake time on SQLite too. On PostgreSQL, RunOn changes the definitions of the function and the views
+// until the test ends.
+//
+//   - The argument at of quorate_send is used as it is if it is a fake time. If it is now() plus whole seconds, it counts
+//     from the fake present. Any other time from a year before the real present to ten years after it is an error, since it
+//     may come from the real clock. That ends once the fake clock has reached those years.
+//   - If time passes by [time.Sleep] while the fleet runs, their clock may be up to a second behind.
+//   - If more than a second passes while the fleet does not run, they fail until the next [Fleet.Wait]. That can happen
+//     before the first Wait, or to another goroutine while [Fleet.Advance] skips idle time.
+//   - If the source's role does not own them, they keep the real clock. The test's log says so, and a call of quorate_send
+//     fails the test. The test's own pool may have any role.
+//   - If the test is killed, they return to the real clock after ten minutes. The next test removes the objects
+//     quorate_test_….
+//
+// # The test's own pool
+//
+// Leave its MinConns at 0, or it reconnects for each fake hour. It checks certificates against the fake clock, so let it
+// connect without verifying them.
 func RunOn(t *testing.T, source engine.Source, test func(t *testing.T, f *Fleet), opts ...fleet.Option) {
 	t.Helper()
 	if _, bubble := here(); bubble != "" {

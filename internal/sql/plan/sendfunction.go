@@ -10,6 +10,9 @@ import (
 
 // The function quorate_send is SendTx for programs in other languages. It writes the rows that [SendWithin] writes, so it
 // repeats in SQL how Go computes a slot, a key's tokens and a packed payload. Tests compare the two.
+//
+// A call waits for another open transaction only if that has used the same key. The same key from Go and from SQL counts as
+// one, unless the definition or the id has a character that cannot be printed, such as a no-break space.
 
 const (
 	// SendFunction is the function's name. Its arguments are promised to other programs: see docs/sharing.md.
@@ -49,7 +52,8 @@ BEGIN` + checkArguments + takeKey + fnvInto("definition_hash", "definition") + f
 	RETURN true;
 END`
 
-// checkArguments refuses what a fleet with the default limits would refuse.
+// checkArguments refuses what a fleet with the default limits would refuse; store.Limits does not change that. Among it is a
+// definition, id or kind that is null, empty, longer than 1,024 bytes or of the shape x'…'.
 var checkArguments = `
 	problem:=CASE` + nameProblems("definition") + nameProblems("id") + nameProblems("kind") + `
 		WHEN id='quorate/fleet' THEN 'id is that of the fleet''s own settings'

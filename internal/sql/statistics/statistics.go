@@ -9,6 +9,10 @@
 // removed. Those of the application's tables stay.
 //
 // PostgreSQL needs none of this: see package tables.
+//
+// Two gaps remain. Until the next removal, a few commands such as "limits -definition" may read a whole table. And if
+// PostgreSQL has analyzed a table just after all its rows were deleted, some lists and looks at the inbox may scan it until
+// the next time.
 package statistics
 
 import (

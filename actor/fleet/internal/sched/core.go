@@ -26,6 +26,40 @@
 // The method review derives a mailbox's state from its first event, and enter alone changes it. A hold belongs to one
 // event, so whatever goes before that event is not held. Each tenure of a slot is a new object, and the results of a
 // revoked task are ignored, so nothing late can touch a later tenure.
+//
+// # Rules that the manual leaves out
+//
+// A timer or delayed event that falls due waits up to 16 ms for a poll, which finds what other processes have sent before
+// it. A send wakes only the owner of its slot. SendTx on PostgreSQL, a replay, pg_notify and a commit for over 16 slots
+// wake all processes, and so does every send on SQLite without the folder of topics.
+//
+// Beyond 64 processes, slots are split. Splitting or merging them takes up to three seconds.
+//
+// While a definition's handlers take less than 100 ms, its executions are loaded up to a second before their turn, or at a
+// limit until the permit comes. A busy process hears of a Terminate or Suspend within about 50 ms and three round trips.
+//
+// The processes share one line if each has up to 16 workers, and handlers take a second or more. The 16 may also be a
+// definition's concurrency, or its limit on running handlers.
+//
+//   - Timers, delayed events other than jobs, and events put off by Again keep their place for their owner's workers. So do
+//     events at a reached rate or group's limit.
+//   - Taking an event costs a worker five round trips, so handlers also have to take 40 times as long as one.
+//   - An idle worker finds an event within a second, or within 5 s after a quiet minute.
+//   - The line rests while over 1,000 events run in it or are on offer. Events that have failed there count until their
+//     next attempt, unless they are jobs.
+//
+// Outside the line, idle processes steal from one whose workers are all busy, half of them for 100 ms. That moves at most
+// some hundred events a second, and never timers, delayed events or retries. Publishers' messages are neither in the line
+// nor stolen.
+//
+// An event that crashes the process is found like this:
+//
+//   - The next owner records each start of an event that it has inherited, until 128 handlers of that slot have returned. A
+//     healthy fleet records only the starts of delegated events.
+//   - An event that has started twice without ending is a suspect. The owner runs one suspect at a time, beside its
+//     ordinary events.
+//   - A crash in the first second of such a run scores 1, and a later crash 1/3. At 3 the event is parked. A replay resets
+//     the score.
 package sched
 
 import (

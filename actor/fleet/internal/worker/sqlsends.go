@@ -12,7 +12,8 @@ import (
 
 // The function quorate_send notifies nobody, since transactions that notify share no flush. Its caller has no process
 // of ours that could do so after the commit, as that of SendTx has. So a worker watches the function's counter, and
-// takes each move of it for a call of SendTx of its own.
+// takes each move of it for a call of SendTx of its own. If it watches for several definitions, one read serves them all.
+// The reads write nothing, and take about a hundredth of a core.
 
 const (
 	sqlSendsInterval = 40 * time.Millisecond

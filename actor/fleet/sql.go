@@ -32,8 +32,12 @@ func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 // and writes what it has read needs FOR UPDATE. A transaction that loses a deadlock, or fails to serialize, is repeated
 // without its code.
 //
-// A statement waits for a lock until the lock_timeout of the connection string, or [store.WithTimeLimit]. It keeps its
-// connection meanwhile, so enough steps that wait for one row hold up all others with this option.
+// A step that waits for a lock, or takes long, must not keep a connection that others need. So its transaction begins with
+// the limits of a batch, as lock_timeout and statement_timeout: about 200 ms for a lock, and 300 ms for a statement. If
+// one may have struck, even where a trigger has caught its error, the transaction is undone and repeated without its code.
+// It then looks from time to time whether the lock is free. A slow one runs on a quarter of the pool, with the timeouts of
+// the connection string, the role or the database, up to [store.WithTimeLimit]. It keeps its connection and its
+// execution's row meanwhile, also if it meets a lock. Only behind a pooler does it get a lock_timeout from postgresql.conf.
 //
 // The transaction has no pg_notify, which would make it commit in turn with all others. Other processes hear of its events
 // as they do after [Fleet.SendTx], within about 10 ms. Afterwards the session is reset as after a batch: see [store.Commit.Exec].

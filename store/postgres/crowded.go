@@ -26,7 +26,7 @@ func mayTakeAnyLock(st *engine.Statement) bool {
 
 // wasCrowded reports whether a request that would be parted has waited for a lock that no transaction keeps.
 func (e *Engine) wasCrowded(c *conn, stage heldup.Stage, f *failure) bool {
-	hasShortLimit := stage.State == heldup.First || stage.State == heldup.Suspect || stage.State == heldup.Alone
+	hasShortLimit := stage.State != heldup.Direct && !stage.Waits()
 	if !f.unknownLock || !hasShortLimit {
 		return false
 	}

@@ -51,7 +51,7 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	}
 	stmts = e.narrow(ctx, stmts)
 	stage, _ := heldup.Of(ctx)
-	if slices.ContainsFunc(stmts, beginsOwnTransaction) {
+	if !stage.Waits() && slices.ContainsFunc(stmts, beginsOwnTransaction) {
 		stage.State = heldup.Own
 	}
 	in, allowed, f := e.admit(ctx, stage)
@@ -118,11 +118,12 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 		return list.unframe(e.runConfirmed(c, nil, list.stmts))
 	}
 	mayReset := c.session.isPristine || e.opts.namesSettings
-	if stage.State == heldup.Own {
-		return e.runOwn(c, stmts, mayReset)
-	}
+	isOwn := slices.ContainsFunc(stmts, beginsOwnTransaction)
 	several := slices.ContainsFunc(stmts, beginsNextCommit)
 	run := func(l limits) ([]engine.Result, *failure) {
+		if isOwn {
+			return e.runOwn(c, stmts, a, l, mayReset)
+		}
 		iso, f := e.newIsolation(c, l, several, mayReset)
 		if f != nil {
 			return nil, f
@@ -152,7 +153,8 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 			began = time.Now()
 			results, f = run(l)
 		}
-		if !several && isRefusedByBoundary(f) && !c.wasInterrupted() {
+		mayTryRealEnd := !several && !isOwn
+		if mayTryRealEnd && isRefusedByBoundary(f) && !c.wasInterrupted() {
 			mayTakeLong := a == allowance{}
 			if !mayTakeLong || !c.isIdle() {
 				return nil, overdueFailure() // It comes back as a slow write.

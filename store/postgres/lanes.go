@@ -22,7 +22,7 @@ import (
 //	Locked   200 ms if one of Slow's is free, otherwise 10 ms     that one, or a single one for polling
 //	Slow     as the server allows                                 a quarter
 //	Alone    as First                                             a quarter, and 4 at most
-//	Own      as the server allows                                 half
+//	Own      as First                                             half
 //
 // Requests with fewer tries go first, so a new batch never queues behind the search in an old one.
 //
@@ -37,7 +37,7 @@ type lanes struct {
 	long    lane // writes that wait on the server, or take long
 	txs     lane // interactive transactions
 	alone   lane // commits that would share a batch if they could
-	own     lane // commits that have asked for a real transaction
+	own     lane // commits that have asked for a real transaction, until they are held up
 	// singles are the writes of single callers. They may use the whole pool, but the rest of them
 	// queue here, so that batches and reads get the next connection that is free.
 	singles lane
@@ -94,7 +94,7 @@ func (e *Engine) admit(ctx context.Context, s heldup.Stage) (*lane, allowance, *
 	case heldup.Own:
 		queueing, cancel := heldup.Queueing(ctx)
 		defer cancel()
-		return &l.own, allowance{}, e.awaitTurn(queueing, &l.own)
+		return &l.own, firstTry, e.awaitTurn(queueing, &l.own)
 	case heldup.Suspect:
 		in, a = &l.sorting, sorting
 	case heldup.Slow:

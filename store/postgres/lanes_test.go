@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/base/heldup"
+	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -54,4 +56,21 @@ func TestSingleWritesFillThePoolAndLetBatchesPass(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAnOwnTransactionWithoutATurnMayBeRepeated(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		e, err := newServer(t).open(WithMaxConns(2))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer e.Close()
+		e.lanes.own.tryEnter()
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		_, err = e.Exec(ctx, []engine.Statement{{Name: appsql.OwnName, SQL: "DELETE FROM notes"}})
+		if !errors.Is(err, heldup.ErrNoTurn) || !errors.Is(err, engine.ErrUnavailable) || ctx.Err() != nil {
+			t.Errorf("got %v, and the context has %v", err, ctx.Err())
+		}
+	})
 }

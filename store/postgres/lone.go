@@ -31,16 +31,11 @@ const sqlCheckClock = "SELECT CASE WHEN " + sqlClock + ">=?::numeric/1000+COALES
 // addLoneCommit is addCommits without a cursor.
 func (f *framed) addLoneCommit(stmts []engine.Statement, iso *isolation) {
 	settings := iso.localSettings()
-	checkClock := func() {
-		if deadline := iso.limits.deadline(); deadline > 0 {
-			f.add(boundary(sqlCheckClock, engine.Text(millis(deadline))))
-		}
-	}
 	f.add(resetSettings)
 	f.add(settings)
 	for i, st := range stmts {
 		if i > 0 && i%checkEvery == 0 {
-			checkClock()
+			f.addClockCheck(sqlCheckClock, iso.limits)
 		}
 		f.stmts = append(f.stmts, st)
 	}
@@ -52,10 +47,17 @@ func (f *framed) addLoneCommit(stmts []engine.Statement, iso *isolation) {
 	}
 	f.add(resetUser)
 	f.add(resetRole)
-	checkClock()
+	f.addClockCheck(sqlCheckClock, iso.limits)
 	f.add(resetSettings)
 	f.add(settings)
 	f.add(iso.resume())
+}
+
+// addClockCheck adds a form of sqlCheckClock, if there is a deadline.
+func (f *framed) addClockCheck(sql string, l limits) {
+	if deadline := l.deadline(); deadline > 0 {
+		f.add(boundary(sql, engine.Text(millis(deadline))))
+	}
 }
 
 // localSettings returns the statement that makes the settings with which a commit begins, and starts its clock.

@@ -1,38 +1,72 @@
 package postgres
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/quorate/quorate/internal/sql/appsql"
 	"github.com/quorate/quorate/store/engine"
 )
 
-// A commit that has asked for a real transaction gets nothing of the imitation in isolate.go: no boundary, no clock,
-// and none of the engine's limits. Its statements run with the server's settings, and COMMIT follows them.
+// A commit that has asked for a real transaction gets nothing of the imitation in isolate.go. Its statements run with
+// the server's settings, and COMMIT follows them.
+//
+// It does get the limits of lanes.go, since it would otherwise keep a connection and its execution's row for as long as it
+// waits. So its statements too count only if they were quicker than a limit, whose error a trigger may have caught.
 //
 // The session is reset afterwards as in realend.go, since the engine's own statements depend on it. That takes a second
 // round trip. Two transactions are never sent at once: PgBouncer may then give one client another's reply.
 
 func beginsOwnTransaction(st engine.Statement) bool { return st.Name == appsql.OwnName }
 
-// runOwn runs a request with one such commit.
-func (e *Engine) runOwn(c *conn, stmts []engine.Statement, mayReset bool) ([]engine.Result, *failure) {
-	iso := &isolation{session: e.sessionOf(c), mayReset: mayReset}
+// sqlCheckClockAtCommit covers the deferred triggers too. COMMIT runs the query of such a cursor after the last of them, and
+// undoes the transaction if it fails. The reset of the session closes the cursor.
+const sqlCheckClockAtCommit = "DECLARE quorate_clock NO SCROLL CURSOR WITH HOLD FOR " + sqlCheckClock
+
+// runOwn runs a request with one such commit. a is for the engine's statements, and l for the application's.
+func (e *Engine) runOwn(c *conn, stmts []engine.Statement, a allowance, l limits, mayReset bool) ([]engine.Result, *failure) {
+	iso := &isolation{limits: l, session: e.sessionOf(c), mayReset: mayReset}
 	first := slices.IndexFunc(stmts, beginsOwnTransaction)
-	list := framed{stmts: make([]engine.Statement, 0, len(stmts)+1)}
+	var list framed
+	if a.lock > 0 {
+		list.add(limitLocks(nameLimit, millis(a.lock)))
+	}
 	list.stmts = append(list.stmts, stmts[:first]...)
-	list.add(e.liftSettings(c))
-	list.stmts = append(list.stmts, stmts[first:]...)
-	list.stmts[first+1].Name = appsql.Name
+	list.add(e.liftSettings(c, l), iso.localSettings())
+	for i, st := range stmts[first:] {
+		if i == 0 {
+			st.Name = appsql.Name
+		} else if i%checkEvery == 0 {
+			list.addClockCheck(sqlCheckClock, l)
+		}
+		list.stmts = append(list.stmts, st)
+	}
+	list.addClockCheck(sqlCheckClockAtCommit, l)
+	if c.session.hasCitus { // see frame
+		list.add(limitLocks("", "0"))
+	}
 	return e.commitAndReset(c, list, iso)
 }
 
-// liftSettings returns the statement that undoes the engine's settings for the rest of the transaction.
-func (e *Engine) liftSettings(c *conn) engine.Statement {
-	sql := "SELECT pg_catalog.set_config('lock_timeout',?,true),pg_catalog.set_config('default_toast_compression',NULL,true)"
-	for _, name := range c.session.off {
-		sql += ",pg_catalog.set_config('" + name + "',NULL,true)"
+// sqlServersLockTimeout is the lock_timeout of the role or the database. The engine's login hides it, so it is looked up
+// in the server's order. On other sessions the result is NULL, which resets the setting.
+const sqlServersLockTimeout = `CASE WHEN pg_catalog.current_setting('quorate.session',true)='on' THEN COALESCE((` +
+	`SELECT pg_catalog.split_part(setting,'=',2) FROM pg_catalog.pg_db_role_setting,pg_catalog.unnest(setconfig) setting` +
+	` WHERE setting LIKE 'lock\_timeout=%'` +
+	` AND setrole IN (0,(SELECT oid FROM pg_catalog.pg_roles WHERE rolname=session_user))` +
+	` AND setdatabase IN (0,(SELECT oid FROM pg_catalog.pg_database WHERE datname=pg_catalog.current_database()))` +
+	` ORDER BY setrole DESC,setdatabase DESC LIMIT 1),'0') END`
+
+// liftSettings returns the statement that undoes the engine's settings for the rest of the transaction, except for a limit on locks.
+func (e *Engine) liftSettings(c *conn, l limits) engine.Statement {
+	st := engine.Statement{SQL: "SELECT pg_catalog.set_config('lock_timeout'," + sqlServersLockTimeout + ",true)"}
+	if l.lock > 0 {
+		st = limitLocks("", millis(l.lock))
+	} else if given := e.pool.servers[0].local["lock_timeout"]; given != "" {
+		st = limitLocks("", given)
 	}
-	return engine.Statement{SQL: sql, Args: []engine.Value{engine.Text(cmp.Or(e.pool.servers[0].local["lock_timeout"], "0"))}}
+	st.SQL += ",pg_catalog.set_config('default_toast_compression',NULL,true)"
+	for _, name := range slices.Concat(c.session.off, e.plannerOffPerTransaction()) {
+		st.SQL += ",pg_catalog.set_config('" + name + "',NULL,true)"
+	}
+	return st
 }

@@ -89,49 +89,134 @@ func (s *service) holdStock() pgx.Tx {
 	return tx
 }
 
-func TestOwnTransactionsWaitSideBySideAndLeaveConnections(t *testing.T) {
-	const steps = 30
+func TestOwnTransactionsRunSideBySide(t *testing.T) {
 	for _, way := range []string{"direct", "PgBouncer"} {
 		t.Run(way, func(t *testing.T) {
-			s, _ := openLogged(t, way, []postgres.Option{postgres.WithMaxConns(6)})
-			fleet.Job(s.Fleet, "write", writing, fleet.WithOwnTransaction())
-			holder := s.holdStock()
-			s.sendWrites("job", steps, restock)
-			s.start()
-			s.await("3", waitingSteps)
-			_, err := s.echo.Call(s.ctx, "meanwhile", []byte("1")).Await(s.ctx)
-			must(t, err)
-			s.want("3", waitingSteps)
-			must(t, holder.Rollback(s.ctx))
-			s.await(fmt.Sprint(steps), "SELECT count(*) FROM history")
+			s, _ := openLogged(t, way, nil, fleet.WithOwnTransaction())
+			s.exec("CREATE TABLE spans(id text,span tstzrange)")
+			s.sendWrites("job", 12, "SELECT pg_sleep(0.1)", "INSERT INTO spans VALUES('#',tstzrange(now(),clock_timestamp()))")
+			s.startWriting()
+			s.await("12", "SELECT count(*) FROM spans")
+			s.want("true", "SELECT count(*)>0 FROM spans a,spans b WHERE a.id<b.id AND a.span&&b.span")
 		})
 	}
 }
 
-func TestAStepThatGetsNoTurnDoesNotRunAgain(t *testing.T) {
-	timeLimit := fleet.WithStore(actor.WithStore(store.WithTimeLimit(4 * time.Second)))
-	log := new(testkit.Buffer)
-	s, _ := openLogged(t, "direct", []postgres.Option{postgres.WithMaxConns(3)}, timeLimit, fleet.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
-	var runs atomic.Int64
-	queued := fleet.Job(s.Fleet, "queued", func(ctx context.Context, _ none) (none, error) {
-		runs.Add(1)
-		return none{}, fleet.Exec(ctx, "INSERT INTO notes(text) VALUES('queued')")
-	}, fleet.WithOwnTransaction())
-	fleet.Job(s.Fleet, "write", writing, fleet.WithOwnTransaction())
-	holder := s.holdStock()
-	s.sendWrites("job", 1, restock)
-	s.start()
-	s.await("1", waitingSteps)
-	call := queued.Call(s.ctx, "queued", none{})
-	for !strings.Contains(log.String(), "have taken all turns") && s.text(notesInOrder) == "" {
-		time.Sleep(10 * time.Millisecond)
+// soon returns a context that ends before the store's time limit would end a wait.
+func (s *service) soon() context.Context {
+	ctx, cancel := context.WithTimeout(s.ctx, 20*time.Second)
+	s.t.Cleanup(cancel)
+	return ctx
+}
+
+func TestOwnTransactionsThatWaitLeaveTheOnlyConnection(t *testing.T) {
+	for _, way := range []string{"direct", "PgBouncer"} {
+		t.Run(way, func(t *testing.T) {
+			s, _ := openLogged(t, way, []postgres.Option{postgres.WithMaxConns(1)}, fleet.WithOwnTransaction())
+			holder := s.holdStock()
+			s.sendWrites("job", 2, restock)
+			s.startWriting()
+			s.await("1", waitingSteps)
+			_, err := s.echo.Call(s.ctx, "meanwhile", []byte("1")).Await(s.soon())
+			must(t, err)
+			must(t, holder.Rollback(s.ctx))
+			s.await("2", "SELECT count(*) FROM history")
+		})
 	}
+}
+
+func TestAnOwnTransactionThatWaitsPastTheTimeLimitDoesNotRunAgain(t *testing.T) {
+	const limit = 2 * time.Second
+	s, _ := openLogged(t, "direct", nil, fleet.WithStore(actor.WithStore(store.WithTimeLimit(limit))))
+	var runs atomic.Int64
+	job := fleet.Job(s.Fleet, "restock", func(ctx context.Context, _ none) (none, error) {
+		runs.Add(1)
+		return none{}, fleet.Exec(ctx, restock)
+	}, fleet.WithOwnTransaction())
+	holder := s.holdStock()
+	s.start()
+	call := job.Call(s.ctx, "a", none{})
+	s.await("1", waitingSteps)
+	time.Sleep(limit * 3 / 2)
 	must(t, holder.Rollback(s.ctx))
 	_, err := call.Await(s.ctx)
 	must(t, err)
-	s.want("queued", notesInOrder)
+	s.want("1", "SELECT n FROM stock")
 	if got := runs.Load(); got != 1 {
 		t.Errorf("the job has run %d times", got)
+	}
+}
+
+func TestAnOwnTransactionThatWaitsCanBeTerminated(t *testing.T) {
+	for name, statement := range map[string]string{"in a statement": restock, "in COMMIT": "INSERT INTO parents VALUES(1)"} {
+		t.Run(name, func(t *testing.T) {
+			address := postgrestest.Database(t)
+			s := newService(t, postgres.Server(address), openPool(t, address), fleet.WithOwnTransaction())
+			operator := newService(t, postgres.Server(address), s.pool)
+			s.exec(stockWithHistory + "; CREATE TABLE parents(id int)")
+			s.deferOnParents(restock)
+			holder := s.holdStock()
+			job := fleet.Job(s.Fleet, "write", writing)
+			s.start()
+			call := job.Call(s.ctx, "a", []string{statement})
+			s.await("1", waitingSteps)
+			must(t, operator.Terminate(s.soon(), "a"))
+			must(t, holder.Rollback(s.ctx))
+			if _, err := call.Await(s.soon()); err == nil {
+				t.Error("the job has succeeded")
+			}
+			must(t, s.Close(s.ctx))
+			s.want("0", "SELECT n FROM stock")
+		})
+	}
+}
+
+func TestAnOwnTransactionCatchesNoLimitOfTheEngine(t *testing.T) {
+	for name, c := range map[string]struct{ handler, statement string }{
+		"a function swallows it":         {"NULL", "SELECT try()"},
+		"a function replaces it":         {"RAISE 'no stock'", "SELECT try()"},
+		"a deferred trigger swallows it": {"NULL", "INSERT INTO parents VALUES(1)"},
+		"a deferred trigger replaces it": {"RAISE 'no stock'", "INSERT INTO parents VALUES(1)"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s, _ := openLogged(t, "direct", nil, fleet.WithOwnTransaction())
+			s.exec("CREATE TABLE parents(id int); CREATE SEQUENCE tries")
+			s.exec("CREATE FUNCTION try() RETURNS void LANGUAGE plpgsql AS $$BEGIN " + restock +
+				"; EXCEPTION WHEN OTHERS OR query_canceled THEN PERFORM nextval('tries'); " + c.handler + "; END$$")
+			s.deferOnParents("PERFORM try()")
+			holder := s.holdStock()
+			s.sendWrites("job", 1, c.statement)
+			s.startWriting()
+			s.await("true", "SELECT is_called FROM tries")
+			must(t, holder.Rollback(s.ctx))
+			s.await("0", "SELECT count(*) FROM quorate_jobs WHERE state IN ('queued','running')")
+			s.want("job1 done", jobStates)
+			s.want("1", "SELECT n FROM stock")
+		})
+	}
+}
+
+// The step is slow, so that it ends up without the engine's limits.
+func TestAnOwnTransactionHasTheSettingsOfTheDatabase(t *testing.T) {
+	const settings = "SELECT string_agg(name||'='||setting,' ' ORDER BY name) FROM pg_settings WHERE name~'^enable_|_cost$|^jit$|^(lock|statement)_timeout$'"
+	for _, way := range []string{"direct", "PgBouncer"} {
+		t.Run(way, func(t *testing.T) {
+			address := postgrestest.Database(t)
+			pool := openPool(t, address)
+			_, err := pool.Exec(t.Context(), `DO $$BEGIN EXECUTE format('ALTER DATABASE %1$I SET lock_timeout=9000;`+
+				`ALTER ROLE SESSION_USER IN DATABASE %1$I SET lock_timeout=7000',current_database()); END$$`)
+			must(t, err)
+			pool.Reset()
+			if way == "PgBouncer" {
+				address = pgcluster.NewBouncer(t, address).URL
+			}
+			s := newService(t, postgres.Server(address), pool, fleet.WithOwnTransaction())
+			s.sendWrites("job", 1, "SELECT pg_sleep(0.35)", "INSERT INTO notes(text) "+settings)
+			s.startWriting()
+			s.await("1", "SELECT count(*) FROM notes")
+			s.want(s.text(settings), notesInOrder)
+		})
 	}
 }
 

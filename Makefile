@@ -140,6 +140,10 @@ line: ## Slow jobs in four processes beside River and an ideal queue, or with AR
 against: ## Measure quick jobs with the commit RELEASE and with this tree in turn, near and at 20 ms (needs QUORATE_POSTGRES_URL; ARGS=flags of peers)
 	GO=$(GO) bench/peers/against.sh "$(RELEASE)" $(ARGS)
 
+.PHONY: bulk
+bulk: ## Tell how much jobs in bulk have lost since the commit RELEASE: by Send, by Enqueue and with a history (needs QUORATE_POSTGRES_URL)
+	GO=$(GO) bench/peers/bulk.sh "$(RELEASE)" $(ARGS)
+
 .PHONY: bench-once
 bench-once: ## Run the Go benchmarks once, but for those that take minutes
 	$(GO) test -run '^$$' -bench . -benchtime 1x -short \

@@ -16,7 +16,9 @@ import (
 
 // quorate is the fleet, with one option at most.
 type quorate struct {
-	remote bool // the worker learns of events from the database
+	remote    bool // the worker learns of events from the database
+	enqueues  bool // jobs get their ids from Enqueue
+	reusesIDs bool // jobs are sent to [reusedIDs] ids in turn
 	option
 }
 
@@ -26,6 +28,7 @@ type option string
 const (
 	tuned        option = "client.WithNodeTuning"
 	noRecord     option = "fleet.WithoutRecord, so a finished job leaves nothing, where River keeps its row"
+	history      option = "fleet.WithHistory(10)"
 	sharedCommit option = "flow.WithSharedCommit, so a crash repeats all five steps"
 	direct       option = "fleet.WithDirectCalls, so the handler runs before the call is stored"
 )
@@ -40,7 +43,9 @@ func (s quorate) queueSettings() string {
 
 // forFleet returns nil, which is skipped, unless the option is one of a definition.
 func (o option) forFleet() fleet.Option {
-	return map[option]fleet.Option{noRecord: fleet.WithoutRecord(), sharedCommit: flow.WithSharedCommit(), direct: fleet.WithDirectCalls()}[o]
+	return map[option]fleet.Option{
+		noRecord: fleet.WithoutRecord(), history: fleet.WithHistory(10), sharedCommit: flow.WithSharedCommit(), direct: fleet.WithDirectCalls(),
+	}[o]
 }
 
 // fleets are the one that works and the one that sends, which are the same unless the sender is remote.

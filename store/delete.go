@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/failure"
@@ -73,7 +74,8 @@ func (s *Store) Delete(ctx context.Context, e *Execution) error {
 // Parked events other than timers stay in the inbox, since nobody has decided about them yet, and the keys of
 // [Store.PrepareSendOnce] last, since their senders may still repeat; so do replies, until they
 // expire. An execution that a fleet may start again stays while an event waits for it, and so does
-// one with a parked request to cancel.
+// one with a parked request to cancel. The earlier jobs of an id go with its execution, so if one of them has failed,
+// the execution stays unless q selects [StatusFailed] too.
 //
 // If the database refuses to remove an execution, the others go all the same. The error names
 // it, and the number is still right. Other errors are as for [Store.Delete].
@@ -95,12 +97,27 @@ func (s *Store) Purge(ctx context.Context, q ListQuery, share float64) (int, err
 		for i, it := range page.Items {
 			victims[i] = &cleanup.Victim{ID: it.ID, Definition: it.DefinitionID, Version: it.Version, Token: &rows.tokens[i]}
 		}
+		if q.Status != nil && !slices.Contains(q.Status, StatusFailed) {
+			if victims, err = s.spareFailedJobs(ctx, victims); err != nil {
+				return 0, errors.Join(append(refused, err)...)
+			}
+		}
 		n, err := s.purger.Purge(ctx, s.tables(), victims, share, func(_ *cleanup.Victim, err error) { refused = append(refused, err) })
 		if n > 0 || err != nil || page.Next == "" {
 			return n, errors.Join(append(refused, err)...)
 		}
 		q.Cursor = page.Next // all were refused: what comes behind them?
 	}
+}
+
+// spareFailedJobs leaves out the victims at whose ids an earlier job has failed.
+func (s *Store) spareFailedJobs(ctx context.Context, victims []*cleanup.Victim) ([]*cleanup.Victim, error) {
+	ids := make([]string, len(victims))
+	for i, v := range victims {
+		ids[i] = v.ID
+	}
+	spared, err := cleanup.WithFailedJobs(ctx, s.tables(), ids)
+	return slices.DeleteFunc(victims, func(v *cleanup.Victim) bool { return spared[v.ID] }), err
 }
 
 func victimOf(e *Execution) cleanup.Victim {

@@ -37,6 +37,21 @@ func TestDeleteFindsJobsThatHaveOutlivedTheLastOne(t *testing.T) {
 	})
 }
 
+func TestAFilterForSuccessesDeletesNoFailedJob(t *testing.T) {
+	for _, command := range []string{"delete", "purge -finished 1s"} {
+		inShop(t, func(s *shop) {
+			s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f, fleet.WithHistory(3)) })
+			s.mail("ann", "invoice", "receipt")
+			s.mail("bob", "greeting", "receipt")
+			s.cli(command+" -status done", `(Deleted|Removed): 1 execution`, "jobs in another state too|earlier jobs has failed")
+			s.cli("show ann", "no address")
+			s.cli("show bob", "not found", "!Earlier jobs")
+			s.cli(command+" -status done,failed", `(Deleted|Removed): 1 execution`)
+			s.cli("show ann", "not found", "!Earlier jobs")
+		})
+	}
+}
+
 // withEarlierJobs returns a database in which the id ann has a job that has failed, and two later ones.
 func withEarlierJobs(t *testing.T, engine string) compat.Database {
 	db := compat.NewDatabase(t, engine)

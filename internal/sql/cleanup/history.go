@@ -3,10 +3,12 @@ package cleanup
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -33,6 +35,26 @@ func eraseEarlierBy(column string) dialects {
 		engine.SQLite:     plan.NewText("erase", `DELETE FROM quorate_history WHERE `+column+` IN ({?})`).Chunked(),
 		engine.PostgreSQL: plan.NewText("erase", `WITH w(id) AS (VALUES {(?)}) DELETE FROM quorate_history WHERE `+column+`=ANY(ARRAY(SELECT w.id FROM w))`),
 	}
+}
+
+var failedJobsAt = plan.NewText("failed earlier jobs", `WITH w(id) AS (VALUES {(?)}) SELECT w.id AS id FROM w`+
+	` WHERE (SELECT 1 FROM quorate_history h WHERE h.execution_id=w.id AND h.ending='`+plan.EndedFailed+`' LIMIT 1)=1`)
+
+// WithFailedJobs returns those of some ids whose deletion would take an earlier job along that has failed.
+func WithFailedJobs(ctx context.Context, db DB, ids []string) (map[string]bool, error) {
+	traits := db.Engine.Traits()
+	found := make(map[string]bool)
+	for some := range slices.Chunk(ids, pageSize) {
+		look := plan.Rows{Text: failedJobsAt, Args: query.Args(engine.Text, some...)}
+		rows, err := db.AllRows(ctx, look.Emit(nil, &traits)...)
+		if err != nil {
+			return nil, fmt.Errorf("look for failed jobs: %w", err)
+		}
+		for _, row := range rows {
+			found[row.Text(0)] = true
+		}
+	}
+	return found, nil
 }
 
 // historyPage is how many earlier jobs one transaction removes.

@@ -35,6 +35,8 @@ func (w *world) playHistory() {
 	for _, fails := range []bool{true, false} {
 		_, _ = busy.Call(ctx, "delivery/outlived", fails).Await(ctx)
 	}
+	succeeded := store.ListQuery{DefinitionID: "delivery", Status: []store.Status{store.StatusDone}, FinishedBefore: time.Now().Add(time.Hour)}
+	must(a.Store().Sync().Purge(ctx, succeeded, 1)) // it leaves both ids, for their failed jobs
 	for range 101 {
 		_, _ = failing.Call(ctx, "retraction/1", true).Await(ctx)
 	}

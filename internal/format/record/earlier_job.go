@@ -19,8 +19,18 @@ func HasEndedAsJob(x *store.Execution) bool { return x.Status.Finished() && x.Hi
 // EarlierJob returns the row for a finished job that is about to be replaced, or nil if it does not stay. history is how many
 // jobs its id keeps, with the one that replaces it.
 func EarlierJob(x *store.Execution, history int) *plan.EarlierJob {
-	hasFailed := x.Status == store.StatusFailed
-	if !hasFailed && history <= 1 || !HasEndedAsJob(x) {
+	if x.Status != store.StatusFailed && history <= 1 {
+		return nil
+	}
+	return RowOfJob(x, history)
+}
+
+// StaysIfWithdrawn reports whether a job that is cancelled while it waits gets a row.
+func StaysIfWithdrawn(start *store.Event, history int) bool { return history > 1 || MendsOf(start) > 0 }
+
+// RowOfJob is [EarlierJob] for a job that stays however it has ended. It is nil if x has kept no record.
+func RowOfJob(x *store.Execution, history int) *plan.EarlierJob {
+	if !HasEndedAsJob(x) {
 		return nil
 	}
 	job := get[store.Object](x.History, jobKey)
@@ -28,7 +38,7 @@ func EarlierJob(x *store.Execution, history int) *plan.EarlierJob {
 		Ending: plan.EndedDone, Finished: x.FinishedAt.UnixMicro(), Places: max(0, history-1),
 		Parent: x.ParentID, Behalf: get[string](x.History, BehalfKey),
 	}
-	if hasFailed {
+	if x.Status == store.StatusFailed {
 		row.Ending = plan.EndedFailed
 	}
 	if key := get[string](job, "key"); key != "" {

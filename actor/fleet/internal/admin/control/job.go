@@ -72,7 +72,7 @@ func (o Operator) terminate(ctx context.Context, s *effects.Step, first *store.I
 	s.Abort(record.Terminated, !record.HasStarted(x))
 	if kind.IsJob && first != nil {
 		end := lifecycle.EndOfJob(x, first)
-		end.WithoutInput, end.WithKey = kind.Unrecorded, kind.History > 1
+		end.WithoutInput, end.WithKey = kind.Unrecorded, record.StaysIfWithdrawn(&first.Event, kind.History)
 		record.MarkReusable(x)
 		record.KeepJob(x, end, hidden.Of(o.Store.Sync()).MaxState()/2)
 	}

@@ -21,9 +21,9 @@ func (t *Executor) keepReplaced(c *store.Commit) {
 }
 
 // keepWithdrawn adds a job to the history that was cancelled while it waited. Of the jobs that are cancelled together, the execution
-// has kept only the first, whose start comes here too.
+// has kept only the first, whose start comes here too. A mended job stays also without a history, since it would have as a failed one.
 func (t *Executor) keepWithdrawn(start *store.InboxEntry) error {
-	if t.def.History <= 1 || start.Err != nil || start.Event.Kind != record.StartKind {
+	if start.Err != nil || start.Event.Kind != record.StartKind || !record.StaysIfWithdrawn(&start.Event, t.def.History) {
 		return nil
 	}
 	if last, _ := record.JobOf(t.State); last.Key == start.Event.ID {
@@ -41,7 +41,7 @@ func (t *Executor) keepWithdrawn(start *store.InboxEntry) error {
 	s := t.StepFor(start)
 	s.Commit.Execution, t.batch.restarted = t.State.Clone(), false
 	record.KeepAsItIs(s.Commit.Execution)
-	hidden.Of(t.store.Sync()).KeepEarlierJob(&s.Commit, record.EarlierJob(job, t.def.History))
+	hidden.Of(t.store.Sync()).KeepEarlierJob(&s.Commit, record.RowOfJob(job, t.def.History))
 	return t.Add(s)
 }
 

@@ -20,7 +20,7 @@ func (t *Executor) keepJob(x *store.Execution, start *store.InboxEntry) {
 	}
 	end := lifecycle.EndOfJob(x, start)
 	end.WithoutInput = t.def.Unrecorded && x.Status != store.StatusFailed
-	end.WithKey = t.def.History > 1 && x.Status == store.StatusCancelled // see keepWithdrawn
+	end.WithKey = record.StaysIfWithdrawn(&start.Event, t.def.History) && x.Status == store.StatusCancelled // see keepWithdrawn
 	end.Last = t.batch.attempt
 	if end.Last.Began.IsZero() {
 		end.Last = t.def.failedAttempts.last(start.Seq, end.Attempts)

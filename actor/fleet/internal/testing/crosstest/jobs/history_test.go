@@ -312,6 +312,19 @@ func TestOperatorsKeepWhatAJobWas(t *testing.T) {
 	}, fleet.WithHistory(5), pause(time.Hour))
 }
 
+func TestMendedJobStaysIfItIsCancelledWhileItWaits(t *testing.T) {
+	try(t, func(w *world) {
+		w.run()
+		w.sendAll("a", "fail 1", "2", "slow 3", "4")
+		w.ok(w.op.MendJob(w.ctx, "a", w.wantHistory("a", "done 2", "failed fail 1")[1].Key))
+		w.cancel("a")
+		settle()
+		if jobs := w.wantHistory("a", "cancelled slow 3", "cancelled fail 1"); len(jobs) == 2 && jobs[1].Error != errDown.Error() {
+			w.Errorf("the mended job is %+v", jobs[1])
+		}
+	})
+}
+
 func TestHaltKeepsTheFailedJobBefore(t *testing.T) {
 	try(t, func(w *world) {
 		w.run()

@@ -193,10 +193,19 @@ func purge(c *call) error {
 	if err != nil {
 		return err
 	}
-	if total.N == 0 {
+	oldJobs := oldJobsOf(q.ListQuery)
+	hasOldJobs, err := oldJobs.Exist(c, c.cleanupTables())
+	if err != nil {
+		return err
+	}
+	if total.N == 0 && !hasOldJobs {
 		return c.noneChanged("There is no such execution to purge.")
 	}
-	if err := c.confirm(fmt.Sprintf("Permanently delete %s that finished before %s?", words.Number(total, "execution"), words.Stamp(q.FinishedBefore))); err != nil {
+	what := words.Number(total, "execution")
+	if hasOldJobs {
+		what += " and all earlier jobs"
+	}
+	if err := c.confirm(fmt.Sprintf("Permanently delete %s that finished before %s?", what, words.Stamp(q.FinishedBefore))); err != nil {
 		return err
 	}
 	c.beginBulkChange(nil, nil)
@@ -215,6 +224,9 @@ func purge(c *call) error {
 				if q.Status != nil && !slices.Contains(q.Status, store.StatusFailed) {
 					c.note("Unless -status has failed, an id also stays if one of its earlier jobs has failed.")
 				}
+			}
+			if hasOldJobs {
+				return c.purgeOldJobs(oldJobs, n)
 			}
 			return c.done("Removed: %s", number(n, "execution"))
 		}

@@ -4,10 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
 )
 
@@ -49,11 +51,52 @@ func (c *call) showEarlier(id string, earlier earlierJobs) {
 	}
 }
 
-// showOutlived prints the failed jobs that have outlived the execution at their id.
-func (c *call) showOutlived(id string) error {
+// showOutlived prints the failed jobs that have outlived the execution at their id. It returns notFound if there are none.
+func (c *call) showOutlived(id string, notFound error) error {
 	earlier, err := c.readEarlier(id, nil)
+	if err != nil || len(earlier.jobs) == 0 {
+		return errors.Join(notFound, err)
+	}
+	fmt.Fprintln(c.out, "The latest job of this id is no longer kept.")
 	c.showEarlier(id, earlier)
-	return err
+	return nil
+}
+
+// oldJobsOf returns the earlier jobs that a purge takes by their own ends. There are none if it has a filter that only executions can meet.
+func oldJobsOf(q store.ListQuery) cleanup.OldJobs {
+	old := cleanup.OldJobs{Definition: q.DefinitionID, Before: q.FinishedBefore}
+	byFamily := q.ParentID != "" || q.RootsOnly
+	byLastCommit := !q.MovedSince.IsZero() || !q.NotMovedSince.IsZero()
+	if byFamily || byLastCommit || q.IDPrefix != "" || q.Error != "" || len(q.Labels) > 0 {
+		return old
+	}
+	selects := func(s store.Status) bool { return q.Status == nil || slices.Contains(q.Status, s) }
+	if selects(store.StatusDone) && selects(store.StatusCancelled) { // the history has them as one ending
+		old.Endings = append(old.Endings, cleanup.Done)
+	}
+	if selects(store.StatusFailed) {
+		old.Endings = append(old.Endings, cleanup.Failed)
+	}
+	return old
+}
+
+// purgeOldJobs ends a purge that has removed so many executions. It takes the earlier jobs that have not gone with those.
+func (c *call) purgeOldJobs(old cleanup.OldJobs, executions int) error {
+	n, err := old.Remove(c, c.cleanupTables())
+	c.audit.Changed += n
+	removed := number(executions, "execution")
+	if n > 0 {
+		removed += " and " + number(n, "earlier job")
+	}
+	if err != nil {
+		return fmt.Errorf("after %s: %w", removed, err)
+	}
+	return c.done("Removed: %s", removed)
+}
+
+func (c *call) cleanupTables() cleanup.DB {
+	s := c.Store().Sync()
+	return cleanup.Over(s.Engine(), s.TimeLimit(), func(bool, time.Duration, error) {})
 }
 
 // mendJob is mend with -job.

@@ -27,13 +27,18 @@ func TestDeleteFindsJobsThatHaveOutlivedTheLastOne(t *testing.T) {
 		s.mail("ann", "invoice", "receipt")
 		s.mail("bob", "invoice", "receipt")
 		time.Sleep(2 * time.Minute)
-		s.cli("show ann", "Earlier jobs", "!receipt")
+		s.cli("show ann", "no longer kept", "Earlier jobs", "!receipt", "!not found")
 		s.cli("cancel ann", "!Asked to end")
 		s.cli("delete ann nobody", "nothing was changed", "nobody", `!"ann"`)
 		s.cli("delete ann", "Deleted: ann")
 		s.cli("show ann", "!Earlier jobs")
 		s.cli("delete ann", "!Deleted")
+		for _, others := range []string{"1h", "1m -status done,cancelled", "1m -definition thumb", "1m -prefix a", "1m -label a=b"} {
+			s.cli("purge -finished "+others, "no such execution")
+		}
 		s.cli("show bob", "Earlier jobs")
+		s.cli("purge -finished 1m", "and all earlier jobs that finished before", "Removed: 0 executions and 1 earlier job")
+		s.cli("show bob", "not found", "!Earlier jobs")
 	})
 }
 

@@ -293,7 +293,7 @@ func show(c *call) error {
 		return fmt.Errorf("%w\n  → repair its row in the table executions, or: %s delete %s", err, c.self, argument(id))
 	}
 	if errors.Is(err, store.ErrNotFound) && !c.json {
-		return errors.Join(err, c.showOutlived(id))
+		return c.showOutlived(id, err)
 	}
 	if err != nil {
 		return err

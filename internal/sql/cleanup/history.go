@@ -60,36 +60,104 @@ func WithFailedJobs(ctx context.Context, db DB, ids []string) (map[string]bool, 
 // historyPage is how many earlier jobs one transaction removes.
 const historyPage = 256
 
-// expireEarlierJobs removes those that finished before a time, and are old enough by the database's clock too.
-func (r *Retention) expireEarlierJobs(ctx context.Context, db DB, before time.Time) error {
-	const expired = ` FROM quorate_history WHERE definition_id=?1 AND ending=?2 AND finished>0 AND finished>=?3 AND finished<?4 AND finished<?5 ORDER BY finished LIMIT ?6`
-	remove := `DELETE FROM quorate_history WHERE rowid IN (SELECT rowid` + expired + `)`
+const expiredJobs = ` FROM quorate_history WHERE definition_id=?1 AND ending=?2 AND finished>0 AND finished>=?3 AND finished<?4 AND finished<?5 ORDER BY finished LIMIT ?6`
+
+func (r *Retention) argsOfExpiredJobs(from int64, before time.Time, limit int64) []engine.Value {
+	return []engine.Value{engine.Text(r.Definition), engine.Text(string(r.Ending)), engine.Int(from), engine.Int(before.UnixMicro()), engine.Now(-r.Keep), engine.Int(limit)}
+}
+
+// oldestExpiredJob returns when that has finished, or 0 if there is none.
+func (r *Retention) oldestExpiredJob(ctx context.Context, db DB, from int64, before time.Time) (int64, error) {
+	oldest, err := db.Rows(ctx, "expired earlier jobs", `SELECT finished AS finished`+expiredJobs, r.argsOfExpiredJobs(from, before, 1)...)
+	if err != nil {
+		return 0, fmt.Errorf("list earlier jobs: %w", err)
+	}
+	if len(oldest) == 0 {
+		return 0, nil
+	}
+	return oldest[0].Int(0), nil
+}
+
+// expireEarlierJobs removes those that finished before a time, and are old enough by the database's clock too. It returns how many.
+func (r *Retention) expireEarlierJobs(ctx context.Context, db DB, before time.Time) (n int, err error) {
+	remove := `DELETE FROM quorate_history WHERE rowid IN (SELECT rowid` + expiredJobs + `)`
 	if db.isPostgres() { // it waits for no commit that trims the same rows in another order
-		remove = `DELETE FROM quorate_history WHERE ctid=ANY(ARRAY(SELECT ctid` + expired + ` FOR UPDATE SKIP LOCKED))`
+		remove = `DELETE FROM quorate_history WHERE ctid=ANY(ARRAY(SELECT ctid` + expiredJobs + ` FOR UPDATE SKIP LOCKED))`
 	}
 	deadline := time.Now().Add(Interval / 2) // from then on it does not rest, or it would fall behind
 	for from := int64(0); ; {
 		began := time.Now()
-		args := func(limit int64) []engine.Value {
-			return []engine.Value{engine.Text(r.Definition), engine.Text(string(r.Ending)), engine.Int(from), engine.Int(before.UnixMicro()), engine.Now(-r.Keep), engine.Int(limit)}
+		if from, err = r.oldestExpiredJob(ctx, db, from, before); from == 0 {
+			return n, err
 		}
-		oldest, err := db.Rows(ctx, "expired earlier jobs", `SELECT finished AS finished`+expired, args(1)...)
+		results, err := db.Exec(ctx, []engine.Statement{{Name: "expire earlier jobs", SQL: remove, Args: r.argsOfExpiredJobs(from, before, historyPage)}})
 		if err != nil {
-			return fmt.Errorf("list earlier jobs: %w", err)
+			return n, fmt.Errorf("remove earlier jobs: %w", err)
 		}
-		if len(oldest) == 0 {
-			return nil
-		}
-		from = oldest[0].Int(0)
-		results, err := db.Exec(ctx, []engine.Statement{{Name: "expire earlier jobs", SQL: remove, Args: args(historyPage)}})
-		if err != nil {
-			return fmt.Errorf("remove earlier jobs: %w", err)
-		}
+		n += int(results[0].RowsAffected)
 		if results[0].RowsAffected < historyPage {
-			return nil
+			return n, nil
 		}
 		if !retry.Sleep(ctx, min(restAfter(time.Since(began), usualShare), time.Until(deadline))) {
-			return retry.Ended(ctx)
+			return n, retry.Ended(ctx)
 		}
+	}
+}
+
+// OldJobs selects earlier jobs by their own ends, for a purge.
+type OldJobs struct {
+	Definition string // "" for all
+	Endings    []Ending
+	Before     time.Time
+}
+
+// Exist reports whether there are any.
+func (o OldJobs) Exist(ctx context.Context, db DB) (bool, error) {
+	parts, err := o.parts(ctx, db)
+	for _, r := range parts {
+		if oldest, err := r.oldestExpiredJob(ctx, db, 0, o.Before); oldest > 0 || err != nil {
+			return oldest > 0, err
+		}
+	}
+	return false, err
+}
+
+// Remove removes them, and returns how many.
+func (o OldJobs) Remove(ctx context.Context, db DB) (total int, _ error) {
+	parts, err := o.parts(ctx, db)
+	for _, r := range parts {
+		n, err := r.expireEarlierJobs(ctx, db, o.Before)
+		if total += n; err != nil {
+			return total, err
+		}
+	}
+	return total, err
+}
+
+// parts returns a retention for each definition and ending.
+func (o OldJobs) parts(ctx context.Context, db DB) (parts []*Retention, err error) {
+	definitions := []string{o.Definition}
+	if o.Definition == "" && len(o.Endings) > 0 {
+		definitions, err = definitionsWithHistory(ctx, db)
+	}
+	for _, definition := range definitions {
+		for _, ending := range o.Endings {
+			parts = append(parts, &Retention{Definition: definition, Ending: ending})
+		}
+	}
+	return parts, err
+}
+
+func definitionsWithHistory(ctx context.Context, db DB) (names []string, _ error) {
+	const next = `SELECT definition_id AS definition FROM quorate_history WHERE definition_id>substr(?1,2) AND finished>0 ORDER BY definition_id,ending,finished LIMIT 1`
+	for after := ""; ; names = append(names, after) {
+		rows, err := db.Rows(ctx, "definitions of earlier jobs", next, query.Bound(after))
+		if err != nil {
+			return nil, fmt.Errorf("list earlier jobs: %w", err)
+		}
+		if len(rows) == 0 {
+			return names, nil
+		}
+		after = rows[0].Text(0)
 	}
 }

@@ -107,7 +107,8 @@ func (r *Retention) pass(ctx context.Context, db DB) (looked time.Duration, err 
 	var refusal error
 	extent := purging
 	if r.Job {
-		extent, refusal = sparing, r.expireEarlierJobs(ctx, db, upTo) // an error does not keep the executions from going
+		extent = sparing
+		_, refusal = r.expireEarlierJobs(ctx, db, upTo) // an error does not keep the executions from going
 	}
 	for more := true; more; {
 		asked, size := time.Now(), r.purger.appetite()

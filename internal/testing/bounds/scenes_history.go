@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -37,6 +38,8 @@ func (w *world) playHistory() {
 	}
 	succeeded := store.ListQuery{DefinitionID: "delivery", Status: []store.Status{store.StatusDone}, FinishedBefore: time.Now().Add(time.Hour)}
 	must(a.Store().Sync().Purge(ctx, succeeded, 1)) // it leaves both ids, for their failed jobs
+	oldJobs := cleanup.OldJobs{Endings: []cleanup.Ending{cleanup.Failed}, Before: time.UnixMicro(2)}
+	must(oldJobs.Exist(ctx, cleanup.Over(w.eng, time.Minute, func(bool, time.Duration, error) {})))
 	for range 101 {
 		_, _ = failing.Call(ctx, "retraction/1", true).Await(ctx)
 	}

@@ -5,6 +5,7 @@ package examples
 import (
 	"archive/zip"
 	"bytes"
+	"net"
 	"os"
 	"os/exec"
 	"path"
@@ -128,15 +129,20 @@ func TestInstallAsTheReadmeSays(t *testing.T) {
 	}
 }
 
-// In the tutorial, a go block is saved under the file name that precedes it, a sh block is run,
-// and a console block is one command with parts of its output, which "…" separates.
+// In the tutorial, a go block is saved under the file name that precedes it, and a sh block is run. A console block
+// is one command with parts of its output, which "…" separates. A text block is such output of the service.
 func TestInstallAndFollowTheTutorial(t *testing.T) {
+	if _, err := exec.LookPath("curl"); err != nil {
+		t.Skip("no curl on PATH")
+	}
 	u := arrive(t)
 	u.fromZip()
-	page := repository(t, "tutorial.md")["docs/tutorial.md"]
+	u.env = append(u.env, "no_proxy=127.0.0.1")
+	page := strings.ReplaceAll(repository(t, "tutorial.md")["docs/tutorial.md"], "127.0.0.1:8081", freeAddress(t))
 	fileName := regexp.MustCompile("`(\\w+\\.go)`:\n\n$")
-	stopWorker, checked := func() {}, 0
-	defer func() { stopWorker() }()
+	receipt, lastID := regexp.MustCompile(`"ID":"([^"]+)"`), ""
+	killService, checked := func() {}, 0
+	defer func() { killService() }()
 	for _, at := range fenced.FindAllStringSubmatchIndex(page, -1) {
 		switch text := page[at[4]:at[5]]; page[at[2]:at[3]] {
 		case "go":
@@ -146,38 +152,49 @@ func TestInstallAndFollowTheTutorial(t *testing.T) {
 			}
 			write(t, u.dir, name[1], text)
 		case "sh":
-			stopped := strings.HasSuffix(page[:at[0]], "while it is down:\n\n")
-			if stopped {
-				stopWorker()
-			}
 			u.run(text)
+		case "text":
+			u.await("cat service.log", text)
+			checked++
 		case "console":
 			command, want, _ := strings.Cut(strings.TrimPrefix(text, "$ "), "\n")
 			if command == "./shop" {
-				write(t, u.dir, "worker.log", "")
-				worker := u.command("exec ./shop >>worker.log 2>&1")
-				must(t, worker.Start())
-				stopWorker = func() { _ = worker.Process.Kill(); _ = worker.Wait() }
-				command = "cat worker.log"
+				killService()
+				write(t, u.dir, "service.log", "")
+				service := u.command("exec ./shop >>service.log 2>&1")
+				must(t, service.Start())
+				killService = func() { _ = service.Process.Kill(); _ = service.Wait() }
+				command = "cat service.log"
 			}
-			u.await(command, want)
+			out := u.await(strings.ReplaceAll(command, "THE_ID", lastID), want)
+			if id := receipt.FindStringSubmatch(out); id != nil {
+				lastID = id[1]
+			}
 			checked++
 		}
 	}
-	if checked < 5 {
+	if checked < 10 {
 		t.Errorf("checked only %d outputs", checked)
 	}
 }
 
-// await repeats a command until it prints what the page shows, apart from white space.
-func (u *newcomer) await(command, want string) {
+// freeAddress returns an address on which nothing listens, since the tutorial's own may be taken.
+func freeAddress(t *testing.T) string {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	defer listener.Close()
+	return listener.Addr().String()
+}
+
+// await repeats a command until it prints what the page shows, apart from white space, and returns that output.
+func (u *newcomer) await(command, want string) string {
 	u.t.Helper()
 	squeeze := func(s string) string { return strings.Join(strings.Fields(s), "") }
 	pattern := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(squeeze(want)), "…", ".*"))
 	for deadline := time.Now().Add(time.Minute); ; time.Sleep(200 * time.Millisecond) {
 		out, err := u.command(command).CombinedOutput()
 		if err == nil && pattern.MatchString(squeeze(string(out))) {
-			return
+			return string(out)
 		}
 		if time.Now().After(deadline) {
 			u.t.Fatalf("%s: %v\n%s\nwant:\n%s", command, err, out, want)

@@ -30,7 +30,7 @@ func signUp(ctx context.Context, db *sql.DB, welcome *fleet.Method[string, strin
 		return err
 	}
 	defer tx.Rollback()
-	if err := welcome.SendTx(ctx, tx, "welcome/"+user, user); err != nil {
+	if _, err := welcome.EnqueueTx(ctx, tx, user); err != nil {
 		return err
 	}
 	if _, err := tx.ExecContext(ctx, "INSERT INTO users(name) VALUES($1)", user); err != nil {
@@ -48,18 +48,22 @@ func TestManualJobInATransaction(t *testing.T) {
 		defer db.Close()
 		_, err = db.ExecContext(ctx, "CREATE TABLE users(name TEXT CHECK(name<>'root'))")
 		must(t, err)
-		welcome := fleet.Job(f.Fleet, "welcome", func(_ context.Context, user string) (string, error) { return "hello " + user, nil })
+		welcomed := make(chan string, 2)
+		welcome := fleet.Job(f.Fleet, "welcome", func(_ context.Context, user string) (string, error) {
+			welcomed <- user
+			return "", nil
+		})
 
 		must(t, signUp(ctx, db, welcome, "ann"))
 		if signUp(ctx, db, welcome, "root") == nil {
 			t.Fatal("the table has taken root")
 		}
 		f.Wait()
-		if got, _, err := welcome.Load(ctx, "welcome/ann"); got != "hello ann" {
-			t.Errorf("the committed job: %q, %v", got, err)
+		if n := len(welcomed); n != 1 {
+			t.Fatalf("%d jobs have run, but one was committed", n)
 		}
-		if info, err := welcome.Info(ctx, "welcome/root"); !errors.Is(err, store.ErrNotFound) {
-			t.Errorf("the job that was rolled back is %q: %v", info.State, err)
+		if user := <-welcomed; user != "ann" {
+			t.Errorf("the job has run for %s", user)
 		}
 	})
 }

@@ -155,11 +155,12 @@ func TestReminderComesAfterAMonth(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx, month := t.Context(), 30*24*time.Hour
 		remind := defineReminder(f.Fleet)
-		if _, err := remind.Send(ctx, "remind/ann", "ann", fleet.At(time.Now().Add(month))).Await(ctx); err != nil {
+		receipt, err := remind.Enqueue(ctx, "ann", fleet.At(time.Now().Add(month))).Await(ctx)
+		if err != nil {
 			t.Fatal(err)
 		}
 		f.Advance(month + time.Minute)
-		if got, _, err := remind.Load(ctx, "remind/ann"); got != "reminded ann" {
+		if got, _, err := remind.Load(ctx, receipt.ID); got != "reminded ann" {
 			t.Errorf("%q, %v", got, err)
 		}
 	})

@@ -112,7 +112,8 @@ func executionIn(id string, row tables.EarlierJob) (*store.Execution, error) {
 // [JobInfo.Key]. The job leaves the id's history, keeps its errors, and waits behind the jobs that are due there.
 //
 // The error matches [store.ErrNotFound] if the id has no failed job with that key, as when it was mended already, and
-// [store.ErrConflict] if the job cannot run again, with the reason.
+// [store.ErrConflict] if the job cannot run again, with the reason. One reason passes by itself: the id's last
+// finished job cannot be mended while a later one is due or retries, but only once that has ended.
 func (f *Fleet) MendJob(ctx context.Context, id, key string) error {
 	return f.mender().MendJob(ctx, id, key)
 }

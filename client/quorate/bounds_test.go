@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/internal/testing/bounds"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
@@ -46,7 +47,8 @@ func TestStatisticsKeepTheBounds(t *testing.T) {
 func TestStatisticsKeepTheBoundsOnRealRqlite(t *testing.T) {
 	testkit.LongOnly(t)
 	t.Parallel()
-	bounds.RunOnRqlited(t, []int{0, 1, 2, 10, 10_000}, runOn)
+	connect := func(urls []string) engine.Source { return client.Cluster(urls) }
+	bounds.RunOnRqlited(t, connect, []int{0, 1, 2, 10, 10_000}, runOn)
 }
 
 // runOn runs a command on a database that has no name.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/ops/joblist"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
@@ -49,6 +51,21 @@ func (c *call) showEarlier(id string, earlier earlierJobs) {
 	if i := slices.IndexFunc(earlier.jobs, func(job fleet.JobInfo) bool { return job.Key != "" }); i >= 0 {
 		fmt.Fprintf(c.out, "  → %s mend -job %s %s\n", c.self, quote(earlier.jobs[i].Key), argument(id))
 	}
+}
+
+// addEarlierFailures lets the counts of failed jobs include those that later jobs have followed at their ids.
+func addEarlierFailures(ctx context.Context, f *fleet.Fleet, all []fleet.Status) error {
+	if !slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Jobs != nil }) {
+		return nil
+	}
+	census, err := joblist.Count(ctx, f, "")
+	for i, s := range all {
+		failed := census[s.DefinitionID][fleet.JobFailed]
+		if s.Jobs != nil && failed.N > s.Failed.N {
+			all[i].Failed, all[i].Jobs.Failed = failed, failed
+		}
+	}
+	return err
 }
 
 // showOutlived prints the failed jobs that have outlived the execution at their id. It returns notFound if there are none.

@@ -65,7 +65,7 @@ func (f *flags) set() *flag.FlagSet {
 	s.Func("contains", "with this `TEXT` in their error, ignoring case", textFilter(&f.contains))
 	s.Func("job", "an earlier failed job of the id, by the `KEY` that show lists", textFilter(&f.job))
 	s.Func("step", "runs that stand at the step `NAME`", textFilter(&f.step))
-	s.Func("state", "jobs and runs in this `STATE`: scheduled, queued, running, retrying, parked, failed, hung, …", func(text string) error {
+	s.Func("state", "jobs and runs in this `STATE`: scheduled, queued, running, retrying, parked, failed, …", func(text string) error {
 		state, err := selection.ParseState(text)
 		if err == nil && f.state != "" && f.state != state {
 			return errRepeatedFilter

@@ -39,6 +39,9 @@ func status(c *call) error {
 		if err != nil {
 			return err
 		}
+		if err := addEarlierFailures(c, c.Fleet, all); err != nil {
+			return err
+		}
 		printStatus(c.out, c.self, all, resting, tolerated)
 	}
 	if wantsAlarm && isLate {
@@ -130,7 +133,11 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 			} else {
 				harmless++
 			}
-			to.add(name, what, self+" list -by error -status failed -definition "+quote(s.DefinitionID))
+			command := " list -by error -status failed"
+			if s.Jobs != nil {
+				command = " jobs -state failed"
+			}
+			to.add(name, what, self+command+" -definition "+quote(s.DefinitionID))
 		}
 	}
 	for _, counts := range []*table{jobs, t} {

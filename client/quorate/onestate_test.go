@@ -125,6 +125,7 @@ func TestShowListsEarlierJobsAndMendTakesOne(t *testing.T) {
 		s.mail("ann", "invoice", "receipt")
 		shown := s.cli("show ann", `last attempt: began .*, took 250ms, in \S`, `Earlier jobs of this id\n.*\n  failed .*"invoice" +no address\n  → `)
 		s.cli("show ann -json", `"Earlier":\[\{"State":"failed"`)
+		s.lacks(s.cli("status", `1 job failed .*jobs -state failed -definition`), "All is well")
 		s.cli("mend -job nothing ann", "no failed job with that key")
 		s.cli("retry -job nothing", "-job needs one id")
 

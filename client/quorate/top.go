@@ -87,6 +87,9 @@ func (c *call) look(ctx context.Context) (l look, err error) {
 	if l.all, err = c.Status(ctx); err != nil {
 		return l, err
 	}
+	if err := addEarlierFailures(ctx, c.Fleet, l.all); err != nil {
+		return l, err
+	}
 	if l.resting, err = oncall.CountResting(ctx, c.Fleet); err != nil {
 		return l, err
 	}

@@ -9,7 +9,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlited"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
@@ -20,7 +19,9 @@ import (
 //
 // rqlite does not tell how much work a statement did, but it tells the plan. So the scenes are played and judged once, on a
 // SQLite that takes rqlite's place. Each of their statements must then have the same plan on the real one.
-func RunOnRqlited(t *testing.T, sizes []int, cli CLI) {
+//
+// The caller gives connect, since the tests of package client import this package.
+func RunOnRqlited(t *testing.T, connect func(urls []string) engine.Source, sizes []int, cli CLI) {
 	binary := rqlited.Require(t)
 	sent := &sampling{byText: make(map[string]engine.Statement)}
 	openStandIn := func(t testing.TB, r *record) engine.Engine {
@@ -34,7 +35,7 @@ func RunOnRqlited(t *testing.T, sizes []int, cli CLI) {
 	t.Logf("the scenes have sent %d texts", len(measured))
 
 	cluster := must(rqlited.Start(t.Context(), rqlited.Options{Binary: binary, Nodes: 1}))
-	w := &world{T: t, ctx: t.Context(), eng: must(client.Cluster(cluster.URLs())(t.Context()))}
+	w := &world{T: t, ctx: t.Context(), eng: must(connect(cluster.URLs())(t.Context()))}
 	defer func() { w.ok(cluster.Close()) }()
 	defer func() { w.ok(w.eng.Close()) }()
 	w.createTables()

@@ -20,7 +20,9 @@ func (m Mender) MendJob(ctx context.Context, id, key string) error {
 		return &store.InvalidError{Field: "key", Reason: "is empty"}
 	}
 	notFound := fmt.Errorf("%q has no failed job with the key %q: %w", id, key, store.ErrNotFound)
+	present := "" // the definition that has the id now
 	ifLast := m.Do(ctx, func(m Mender, _ context.Context, s *Subject) Plan {
+		present = s.DefinitionID
 		if job, hasFailed := s.failedJob(); hasFailed && job.Key == key {
 			return m.runAgain(s, job)
 		}
@@ -45,6 +47,9 @@ func (m Mender) MendJob(ctx context.Context, id, key string) error {
 	}
 	if x.Status != store.StatusFailed {
 		return ifLast
+	}
+	if present != "" && present != row.Definition {
+		return refusal{id, "mended", fmt.Sprintf("its id now belongs to the definition %q", present)}
 	}
 	job, _ := record.JobOf(x)
 	start, err := startAgain(x, job)

@@ -120,6 +120,8 @@ func storedRows(d engine.Dialect, state string) string {
 	const columns = `id,definition_id,quorate_list,quorate_moved,data`
 	ofJob := func(key string) []string { return []string{"history", inboxrow.JobRecord, key} }
 	isRun := facts.SQLIsRun(d, "e")
+	// A test of the state is decided when a part is planned, so the other parts neither cost nor compile what follows it.
+	hasEnded := `e.state IN ('` + string(Done) + `','` + string(Failed) + `','` + string(Cancelled) + `')`
 	errorOfTurn := `CASE WHEN e.state='` + string(Retrying) + `' THEN ` + ofFailedTurn(d, state, inboxrow.SQLWithoutNote(d, "q.error")) + ` END`
 	inputOfRun := `coalesce(` + valueAt(d, "e.data", "history", inboxrow.RunBuffer, "0", "value") +
 		`,(SELECT ` + valueAt(d, "j.data", "value") + ` FROM quorate_journal j WHERE j.execution_id=e.id AND j.place=0))`
@@ -131,7 +133,7 @@ func storedRows(d engine.Dialect, state string) string {
 		facts.SQLNumber(d, "e.data", ofJob("attempts")...) + `,` +
 		nullOf(d, "bigint") + `,` + sent + `,` + nullOf(d, "timestamptz") + `,` +
 		`CASE WHEN ` + facts.SQLIsFinished("e") + ` THEN ` + timeOf(d, `nullif(e.quorate_moved,0)`, "1e6") + ` END,` +
-		`e.is_in AND CASE WHEN ` + facts.SQLIsFinished("e") + ` THEN (` + facts.SQLMayBeJob(d, "e") + ` OR ` + isRun + `) AND NOT ` + hasSuccessor(d) +
+		`e.is_in AND CASE WHEN ` + hasEnded + ` THEN (` + facts.SQLMayBeJob(d, "e") + ` OR ` + isRun + `) AND NOT ` + hasSuccessor(d) +
 		` ELSE ` + isRun + ` END FROM ` + inParts(d, "executions", "e", columns, storedParts(d, state))
 }
 

@@ -8,8 +8,6 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/format/record"
-	"github.com/quorate/quorate/internal/ops/standing"
-	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
@@ -63,18 +61,6 @@ func ofJobsAndRuns(ctx context.Context, t tables.Jobs, shelves []tables.Shelf, w
 func (c catalog) has(definition string) bool {
 	_, found := slices.BinarySearch(c.definitions, definition)
 	return found
-}
-
-// retryingRuns returns those that retry a step, and whether there may be more.
-func (c catalog) retryingRuns(ctx context.Context, s *store.Store) (runs []standing.Run, more bool, err error) {
-	var withRuns []string
-	for _, shelf := range c.shelves {
-		if shelf.Status == store.StatusRunning && !slices.Contains(withRuns, shelf.Definition) {
-			withRuns = append(withRuns, shelf.Definition)
-		}
-	}
-	runs, more, err = standing.HeldUp(ctx, s, withRuns, jobrows.MostCounted)
-	return slices.DeleteFunc(runs, func(r standing.Run) bool { return r.State != record.StepRetrying }), more, err
 }
 
 // Counts are numbers of jobs and runs by state.
@@ -133,8 +119,8 @@ func count(ctx context.Context, t tables.Jobs, definition string) (Census, error
 		return nil, err
 	}
 	retrying := make(map[string]int)
-	for _, run := range runs {
-		retrying[run.DefinitionID]++
+	for _, name := range runs {
+		retrying[name]++
 	}
 	census := make(Census)
 	for name, byState := range counted {

@@ -144,6 +144,41 @@ func TestListsAndCountsAgree(t *testing.T) {
 	})
 }
 
+// Nothing is committed of such a turn, so its execution does not tell.
+func TestRunWhoseSQLIsRefusedIsRetrying(t *testing.T) {
+	inShop(t, func(t *testing.T, s shop) {
+		flow.Define(s.Fleet.Fleet, "books", func(r *flow.Run, m mail) (int, error) {
+			if _, err := flow.Do(r, "open", func(context.Context, string) (int, error) { return 1, nil }); err != nil {
+				return 0, err
+			}
+			var err error
+			switch m.Fault {
+			case "timer":
+				err = flow.Sleep(r, "rest", time.Minute)
+			default:
+				_, err = flow.Expect(r, flow.Message[mail]("go")).Await()
+			}
+			r.Exec("book", "INSERT INTO no_ledger VALUES(1)")
+			return 0, err
+		}, fleet.WithRetryPause(day))
+		s.start("books", "waits", mail{})
+		s.start("books", "by-message", mail{})
+		s.start("books", "by-timer", mail{Fault: "timer"})
+		s.Send("books", "by-message", "go", mail{})
+		s.Advance(2 * time.Minute)
+		s.Waiting("by-message")
+		s.Waiting("by-timer")
+
+		s.wants(Query{State: fleet.JobRunning}, "waits")
+		s.wants(Query{State: fleet.JobRetrying, Error: "no_ledger"}, "by-timer", "by-message")
+		census, err := Count(t.Context(), s.Fleet.Fleet, "")
+		s.do(err)
+		if counts := census["books"]; counts[fleet.JobRunning].N != 1 || counts[fleet.JobRetrying].N != 2 {
+			t.Errorf("the counts are %v", counts)
+		}
+	})
+}
+
 func TestSearch(t *testing.T) {
 	inShop(t, func(t *testing.T, s shop) {
 		s.start("mail", "m/1", mail{To: "R&D@a.example"})

@@ -3,11 +3,11 @@ package joblist
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/standing"
 	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
@@ -206,13 +206,13 @@ func (r *reader) openStarts(ctx context.Context, s *stream) error {
 func (r *reader) openExecutions(ctx context.Context, s *stream) error {
 	state := jobrows.State(r.filter.State)
 	if state == jobrows.Retrying {
-		// Such runs lie among all that wait. Unless they are many, the index of errors has them all.
+		// Such runs lie among all that wait. Unless they are many, they were all found.
 		retrying, more, err := r.catalog.retryingRuns(ctx, r.table.Store)
 		if err != nil {
 			return err
 		}
 		if !more {
-			return r.addRuns(ctx, s, retrying)
+			return r.addRuns(ctx, s, slices.Sorted(maps.Keys(retrying)))
 		}
 		state = jobrows.Running
 	}
@@ -224,11 +224,7 @@ func (r *reader) openExecutions(ctx context.Context, s *stream) error {
 	return nil
 }
 
-func (r *reader) addRuns(ctx context.Context, s *stream, runs []standing.Run) error {
-	ids := make([]string, len(runs))
-	for i, run := range runs {
-		ids[i] = run.ExecutionID
-	}
+func (r *reader) addRuns(ctx context.Context, s *stream, ids []string) error {
 	keys, err := r.table.KeysOf(ctx, ids)
 	s.add(keys)
 	return err

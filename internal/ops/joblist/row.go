@@ -19,7 +19,7 @@ import (
 type Row struct {
 	ID, Definition string
 	// JobInfo has no Result, and of the Input what may be shown, which need not be JSON. For a run, SentAt is when it began,
-	// and the attempts are those of a step that holds it up.
+	// and the attempts are those of a step or turn that holds it up.
 	fleet.JobInfo
 	// IsRun tells that it is a workflow's run that has begun. Until then one cannot be told from a job.
 	IsRun bool
@@ -32,6 +32,9 @@ type Row struct {
 	// At is the time that gives it its place: when a start was sent, and when an execution last moved.
 	At time.Time
 }
+
+// IsEarlier reports whether it is a job that has given way to a later one at its id.
+func (row *Row) IsEarlier() bool { return row.Seq == 0 && row.CreatedAt.IsZero() }
 
 // rowOf returns false for an execution that is neither a job nor a run. The Input is still to be shown.
 func rowOf(f *fleet.Fleet, it *tables.JobRow) (Row, bool) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/sql/jobrows"
 	"github.com/quorate/quorate/internal/tables"
 )
 
@@ -81,8 +82,12 @@ func (r *reader) readBatch(ctx context.Context, s *stream) error {
 	if err != nil {
 		return err
 	}
+	turns, err := failedTurnsAmong(ctx, r.table.Store, read.Rows)
+	if err != nil {
+		return err
+	}
 	for i, it := range read.Rows {
-		r.judge(s, it)
+		r.judge(s, it, turns)
 		s.loaded = keys[i]
 	}
 	s.keys = s.keys[len(read.Rows):]
@@ -92,11 +97,12 @@ func (r *reader) readBatch(ctx context.Context, s *stream) error {
 	return nil
 }
 
-func (r *reader) judge(s *stream, it *tables.JobRow) {
+func (r *reader) judge(s *stream, it *tables.JobRow, turns []jobrows.FailedTurn) {
 	if it == nil {
 		return
 	}
 	row, isListed := rowOf(r.fleet, it)
+	row.noteFailedTurn(turns)
 	s.backTo = cmp.Or(row.At, s.backTo)
 	if isListed && r.catalog.has(row.Definition) && r.filter.keeps(&row, it.Labels) {
 		s.matches = append(s.matches, match{row, s.loaded})

@@ -42,7 +42,7 @@ var deeds = append([]deed{
 	{"resume", "Resume", "Suspended executions continue, and failed events are retried now.", "Resumed", "execution", false},
 	{"retry-step", "Retry step", "Runs of workflows continue from the step that failed.", "To be retried", "execution", false},
 	{"delete", "Delete", "They are deleted permanently, with their events, timers and history.", "Deleted", "execution", true},
-	{"replay", "Retry", "They are handled again, with priority over the other events of their executions.", "To be retried", "event", false},
+	{"replay", "Retry", "They are tried again, before whatever else waits at their ids.", "To be retried", "event", false},
 	{"discard", "Discard", "They are deleted permanently, and never handled.", "Discarded", "event", true},
 	{"pause", "Pause", "No process handles its events, also after a restart, until it is unpaused.", "Paused", "definition", true},
 	{"unpause", "Unpause", "", "Unpaused", "definition", false},
@@ -339,7 +339,7 @@ func (r *request) someEvents(d *deed) (*target, error) {
 		}
 	}
 	ids, err := oncall.Receivers(r.Context(), r.h.fleet.Store().Sync(), seqs)
-	return &target{What: many(store.Count{N: len(seqs), More: more}, d.thing), More: more, Where: r.where(), Texts: texts.Lines(r.Get("error")), sure: strings.Trim(fmt.Sprint(seqs), "[]"),
+	return &target{What: r.manyEvents(d, store.Count{N: len(seqs), More: more}), More: more, Where: r.where(), Texts: texts.Lines(r.Get("error")), sure: strings.Trim(fmt.Sprint(seqs), "[]"),
 		None: len(seqs) == 0, executions: ids, do: toAll(selection.OnEvents(do), seqs)}, err
 }
 
@@ -356,13 +356,29 @@ func (r *request) where() []choice {
 
 // many says how many a click would change.
 func many(n store.Count, thing string) string {
-	switch {
-	case n.More && thing == "event":
-		return "the latest " + words.Thousands(n.N) + " events"
-	case n.More:
+	if n.More {
 		return "the first " + words.Thousands(n.N) + " " + thing + "s"
 	}
 	return words.Number(n, thing)
+}
+
+func (r *request) manyEvents(d *deed, n store.Count) string {
+	if n.More {
+		return "the latest " + words.Thousands(n.N) + " " + r.noun(d) + "s"
+	}
+	return words.Number(n, r.noun(d))
+}
+
+// noun returns what a button is said to change. The events of a job are called jobs, as on the overview.
+func (r *request) noun(d *deed) string {
+	name := r.Get("definition")
+	if d.thing != "event" || name == "" {
+		return d.thing
+	}
+	if isJob, _ := r.isJob(name); isJob { // a word is not worth a failed request
+		return "job"
+	}
+	return d.thing
 }
 
 // did says what the address tells that was done.
@@ -379,7 +395,7 @@ func (r *request) did() string {
 	if isNamed || n == 1 && r.Get("id") != "" {
 		return d.done + "."
 	}
-	text := d.done + ": " + words.Number(store.Count{N: n}, d.thing) + "."
+	text := d.done + ": " + words.Number(store.Count{N: n}, r.noun(d)) + "."
 	if left, _ := strconv.Atoi(r.Get("left")); left > 0 {
 		text += " Left out, as changed since you were asked: " + words.Thousands(left) + "."
 	}

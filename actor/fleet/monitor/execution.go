@@ -73,6 +73,19 @@ func (v *one) HasResult() bool {
 // HasState reports whether the stored state tells something. A job's is its result, or that of the job before it.
 func (v *one) HasState() bool { return v.Execution != nil && (v.Job == nil || v.HasResult()) }
 
+// HasMailbox reports whether the waiting events tell more than the rest of the page. A job's own start does not, but a
+// parked one can be discarded there.
+func (v *one) HasMailbox() bool {
+	isOnlyOwnStart := v.isSurelyJob && len(v.Waiting) == 1 && v.Waiting[0].Event.Kind == record.StartKind && !v.Waiting[0].Parked
+	return len(v.Waiting) > 0 && !isOnlyOwnStart
+}
+
+// Clashes reports whether an event is for another definition than the one that has this id.
+func (v *one) Clashes(e store.InboxEntry) bool { return selection.Clashes(&e, v.Execution) }
+
+// Clash returns the first such event that is parked, or nil.
+func (v *one) Clash() *store.InboxEntry { return selection.ParkedClash(v.Inspection) }
+
 // CanSend reports whether it takes messages.
 func (v *one) CanSend() bool {
 	return v.Standing.Status != "" && !v.Standing.Status.Finished() && !v.isSurelyJob
@@ -162,6 +175,10 @@ func (r *request) execution(w http.ResponseWriter) error {
 	if r.CanChange() {
 		if v.Actions, err = selection.Offered(r.Context(), r.h.fleet, id, in); err != nil {
 			return err
+		}
+		// Unless it is suspended, Resume would be a second word for Retry.
+		if v.isSurelyJob && slices.Contains(v.Actions, fleet.ActionMend) && slices.Contains(v.Actions, fleet.ActionSuspend) {
+			v.Actions = slices.DeleteFunc(v.Actions, func(a fleet.Action) bool { return a == fleet.ActionResume })
 		}
 	}
 	if v.Changes, err = readTable(r, oncall.Audit, oncall.Query{Execution: id, Limit: 10}); err != nil {

@@ -21,16 +21,14 @@ type earlierJob struct {
 }
 
 // readJob adds what is known of the jobs at an id.
-func (r *request) readJob(v *one) error {
+func (r *request) readJob(v *one) (err error) {
 	if v.Job == nil {
 		return nil
 	}
 	definition := v.Definition.DefinitionID
-	o, err := r.h.recent.get(r.Context(), time.Minute, r.h.look)
-	if err != nil {
+	if v.isSurelyJob, err = r.isJob(definition); err != nil {
 		return err
 	}
-	v.isSurelyJob = slices.Contains(jobsAmong(o.Status), definition)
 	row := joblist.Row{ID: v.ID, Definition: definition, JobInfo: *v.Job}
 	for i := range v.Waiting {
 		if row.State == fleet.JobRunning && row.BeganAt.IsZero() {
@@ -48,6 +46,12 @@ func (r *request) readJob(v *one) error {
 	}
 	v.Earlier = earlier
 	return err
+}
+
+// isJob reports whether a definition is known to be a job's.
+func (r *request) isJob(definition string) (bool, error) {
+	o, err := r.h.recent.get(r.Context(), time.Minute, r.h.look)
+	return err == nil && slices.Contains(jobsAmong(o.Status), definition), err
 }
 
 func (r *request) shower() func(definition, data string) string {

@@ -148,6 +148,17 @@ func mayBeRetried(state fleet.JobState) bool {
 // CanRetry reports whether the row has a button for that.
 func (it jobItem) CanRetry() bool { return mayBeRetried(it.State) }
 
+// Anchor names a job that has ended among the earlier ones of its id.
+func (it jobItem) Anchor() string { return "ended-" + strconv.FormatInt(it.FinishedAt.UnixMicro(), 10) }
+
+// Link returns the address of its page. That of an id is about the latest job, so an earlier one needs its anchor.
+func (it jobItem) Link() template.URL {
+	if it.IsEarlier() {
+		return link("id", it.ID) + template.URL("#"+it.Anchor())
+	}
+	return link("id", it.ID)
+}
+
 // Tick returns the value of its checkbox.
 func (it jobItem) Tick() string { return tickOf(it.Row).String() }
 
@@ -177,15 +188,15 @@ func (it jobItem) Duration() string {
 	return timeline.Duration(it.Took)
 }
 
-// Position returns where a run stands, as in "sleeping at reminder", or "".
+// Position returns where a run stands, as in "sleeping at “reminder”", or "".
 func (it jobItem) Position() string {
 	switch at := it.Step; {
 	case at.Step == "":
 		return ""
 	case string(at.State) == string(it.State):
-		return "at " + at.Step
+		return "at “" + at.Step + "”"
 	default:
-		return string(at.State) + " at " + at.Step
+		return string(at.State) + " at “" + at.Step + "”"
 	}
 }
 

@@ -146,6 +146,8 @@ func TestEarlierJobsAreShownAndRetried(t *testing.T) {
 		<-p.delivered
 		wants(t, p.get("?id=acme"), "Earlier jobs of this id", "bad-invoice", "no route")
 		wants(t, p.get("?view=list&state=failed"), "bad-invoice", "<span>failed</span> <b>1</b>")
+		_, anchor, _ := strings.Cut(linkWith(t, p.get("?view=list&state=failed"), "?id=acme#"), "#")
+		wants(t, p.get("?id=acme"), `<tr id="`+anchor+`">`)
 		wants(t, p.question("do=delete-jobs"+p.ticks("state=done")), "earlier jobs of its id")
 		wants(t, p.question("do=delete-jobs"+p.ticks("state=failed")), "applies to none")
 

@@ -11,7 +11,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/joblist"
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/ops/selection"
@@ -53,9 +52,9 @@ type overview struct {
 // failing is what fails with one error.
 type failing struct {
 	Kind         string // parked, retrying or failed
-	DefinitionID string // empty for failed executions
+	DefinitionID string // empty for failed executions that are only known by their error
 	Error        string
-	Thing        string // job or event
+	Thing        string // job, run, event or execution
 	store.Count
 }
 
@@ -92,22 +91,15 @@ func (r *request) overview(w http.ResponseWriter) error {
 func (h *Handler) look(ctx context.Context) (*overview, error) {
 	o := new(overview)
 	st := h.fleet.Store().Sync()
-	var parked, failed, retrying []failing
+	var parked, retrying []failing
+	var indexed []store.ErrorCount
 	var suspended store.Page
 	var census joblist.Census
 	g, beside := errgroup.WithContext(ctx)
 	g.Go(func() (err error) { o.Status, err = h.fleet.Status(beside); return err })
 	g.Go(func() (err error) { census, err = h.countJobs(beside); return err })
 	g.Go(func() (err error) { parked, err = h.failing(beside, "parked", store.FailedQuery{}); return err })
-	g.Go(func() error {
-		groups, err := st.Errors(beside, store.ListQuery{}) // without filters it is cheap
-		for _, g := range groups {
-			if record.Causes(g.Error) == nil { // the others are listed by their steps and events
-				failed = append(failed, failing{Kind: "failed", Error: g.Error, Count: g.Count})
-			}
-		}
-		return err
-	})
+	g.Go(func() (err error) { indexed, err = st.Errors(beside, store.ListQuery{}); return err }) // without filters it is cheap
 	g.Go(func() (err error) {
 		suspended, err = h.fleet.List(beside, store.ListQuery{Status: []store.Status{store.StatusSuspended}, Limit: 5})
 		return err
@@ -117,6 +109,10 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 		return err
 	})
 	if err := g.Wait(); err != nil {
+		return nil, err
+	}
+	failed, err := h.failed(ctx, census, indexed)
+	if err != nil {
 		return nil, err
 	}
 	for _, s := range o.Status {

@@ -45,6 +45,7 @@ func TestShowcase(t *testing.T) {
 		s.sendOneOfEach()
 		b.open(server.URL + "?view=list")
 		b.await("no such domain")
+		s.send("checkout", "order/2143", purchase{"mo", 2, 4990})
 		if *pictures != "" {
 			b.takeManual(server.URL)
 		}
@@ -68,7 +69,10 @@ func (b *tab) takeManual(site string) {
 	for _, p := range []struct {
 		name, view string
 		height     int
-	}{{"monitor", "?view=list", 700}, {"run", firstOrder, 1020}, {"overview", "?", 830}} {
+	}{
+		{"monitor", "?view=list", 700}, {"run", firstOrder, 1020}, {"overview", "?", 900},
+		{"steps", "?view=steps", 460}, {"timeline", "?id=return/1001", 620},
+	} {
 		b.emulate("light", 1100, p.height)
 		b.open(site + p.view)
 		b.photograph(filepath.Join(*pictures, p.name+".png"))

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -107,6 +108,7 @@ func (c *showcase) open() *shop {
 	s := &shop{showcase: c, Fleet: f}
 	s.defineJobs()
 	s.defineWorkflows()
+	s.defineReturns()
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
@@ -130,7 +132,7 @@ func (s *shop) defineJobs() {
 			return "", fleet.Permanent(errors.New("smtp: 550 no such domain"))
 		}
 		return fmt.Sprintf("msg-%06d", s.intN(1e6)), s.work(ctx, 240*time.Millisecond)
-	})
+	}, fleet.WithLimit(fleet.Limit{Name: "smtp", Running: 4}))
 	fleet.Job(s.Fleet, "thumbnail", func(ctx context.Context, p photo) (photo, error) {
 		if strings.HasSuffix(p.Path, ".heic") {
 			return p, errors.New("storage: read timed out after 30s")
@@ -191,6 +193,42 @@ func (s *shop) defineWorkflows() {
 	})
 }
 
+// defineReturns defines handlers with a timeline. The first refund fails twice.
+func (s *shop) defineReturns() {
+	returns := fleet.Define[parcel](s.Fleet, "return", fleet.WithTracePayloads())
+	fleet.On(returns, "requested", func(ctx context.Context, step *fleet.Step[parcel], p parcel) error {
+		step.State = p
+		step.After("expire", 14*24*time.Hour)
+		return s.work(ctx, 250*time.Millisecond)
+	})
+	fleet.On(returns, "arrived", func(ctx context.Context, step *fleet.Step[parcel], _ struct{}) error {
+		step.Stop("expire")
+		step.Send("mail", "mail/return-1001", fleet.Start, letter{"gus@example.org", "return-arrived", 1001})
+		return s.work(ctx, 400*time.Millisecond)
+	})
+	var refunds atomic.Int32
+	fleet.On(returns, "approved", func(ctx context.Context, step *fleet.Step[parcel], _ struct{}) error {
+		if refunds.Add(1) <= 2 {
+			return errors.New("payment gateway: status 503")
+		}
+		step.Finish("refunded")
+		return s.work(ctx, 900*time.Millisecond)
+	})
+}
+
+// takeBack plays a return.
+func (s *shop) takeBack(id string) {
+	for _, event := range []struct {
+		kind string
+		data any
+	}{{"requested", parcel{"Leipzig"}}, {"arrived", nil}, {"approved", nil}} {
+		if _, err := s.Send(s.t.Context(), "return", id, event.kind, event.data).Await(s.t.Context()); err != nil {
+			s.t.Error(err)
+		}
+		time.Sleep(5 * time.Second)
+	}
+}
+
 func (s *shop) send(definition, id string, input any, opts ...fleet.SendOption) {
 	if _, err := s.Send(s.t.Context(), definition, id, fleet.Start, input, opts...).Await(s.t.Context()); err != nil && s.t.Context().Err() == nil {
 		s.t.Error(err)
@@ -232,6 +270,9 @@ func (c *showcase) playPast(end time.Time, hours []int, minutes int) {
 			for _, name := range []string{"ann", "ben", "cleo"} {
 				shop.send("mail", fleet.NewID(), letter{To: name + "@oldmail.example", Template: "invoice"})
 			}
+		}
+		if i == 1 {
+			shop.takeBack("return/1001")
 		}
 		for range 12 + c.intN(36) {
 			shop.sell()

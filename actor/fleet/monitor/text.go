@@ -33,6 +33,7 @@ var functions = template.FuncMap{
 	"publisher":  func(definition string) bool { return strings.HasPrefix(definition, record.PublisherPrefix) }, // it has no executions
 	"duration":   timeline.Duration,
 	"slots":      func() int { return store.Slots },
+	"share":      func(slots int) int { return 100 * slots / store.Slots },
 	"states":     selection.StateNames,
 	"haveSteps":  selection.HaveSteps,
 	"stateOf":    oncall.StateOf,

@@ -34,6 +34,9 @@ document.documentElement.classList.add("scripted");
 document.querySelector(".top [aria-current]")?.scrollIntoView({ block: "nearest", inline: "center" });
 document.querySelector(".tabs [aria-current]")?.scrollIntoView({ block: "nearest", inline: "center" });
 
+// A link to an earlier job unfolds it.
+document.getElementById(location.hash.slice(1))?.querySelector("th > details")?.setAttribute("open", "");
+
 document.addEventListener("change", event => event.target.closest("[data-submit]")?.requestSubmit());
 
 document.addEventListener("keydown", event => {

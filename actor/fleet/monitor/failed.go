@@ -1,0 +1,71 @@
+package monitor
+
+import (
+	"context"
+	"html/template"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/errortext"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/ops/joblist"
+	"github.com/quorate/quorate/store"
+)
+
+// mostFailed is how many failed jobs and runs the overview reads for their errors. Each is read whole.
+const mostFailed = 200
+
+// failed returns what has ended with an error, the most frequent first: jobs and runs by definition, and then the
+// executions that are left. The index of errors knows neither definitions nor the earlier jobs of an id.
+func (h *Handler) failed(ctx context.Context, census joblist.Census, indexed []store.ErrorCount) (groups []failing, err error) {
+	var page joblist.Page
+	if census.Sum()[fleet.JobFailed].N > 0 {
+		if page, err = joblist.Read(ctx, h.fleet, joblist.Query{State: fleet.JobFailed, Limit: mostFailed}); err != nil {
+			return nil, err
+		}
+	}
+	at := make(map[[2]string]int)
+	listed := make(map[string]int) // executions, by their error in the index
+	for _, row := range page.Rows {
+		key := [2]string{row.Definition, errortext.Kind(row.Error)}
+		i, isKnown := at[key]
+		if !isKnown {
+			i, at[key] = len(groups), len(groups)
+			groups = append(groups, failedLike(row))
+		}
+		groups[i].N++
+		groups[i].More = page.Next != ""
+		if !row.IsEarlier() {
+			listed[store.ErrorGroup(row.Error)]++
+		}
+	}
+	slices.SortStableFunc(groups, func(a, b failing) int { return b.N - a.N })
+	for _, g := range indexed {
+		rest := failing{Kind: "failed", Error: g.Error, Thing: "execution", Count: g.Count}
+		if n := listed[g.Error]; n > 0 {
+			rest.N, rest.Thing = g.N-n, "other execution"
+		}
+		if rest.N > 0 && record.Causes(g.Error) == nil { // the others are listed by their steps and events
+			groups = append(groups, rest)
+		}
+	}
+	return groups, nil
+}
+
+func failedLike(row joblist.Row) failing {
+	group := failing{Kind: "failed", DefinitionID: row.Definition, Error: errortext.FirstLine(row.Error), Thing: "execution"} // unless it is known to be a job
+	if row.IsRun {
+		group.Thing = "run"
+	}
+	return group
+}
+
+// ListOfFailed returns the address of a group of failed jobs or runs. It searches for the first words that their errors share.
+func (f failing) ListOfFailed() template.URL {
+	const mostWords, longWord = 8, 100
+	shared := strings.Fields(errortext.Kind(f.Error))
+	shared = slices.DeleteFunc(shared, func(word string) bool { return strings.Contains(word, "#") || len(word) > longWord })
+	search := strings.Join(shared[:min(len(shared), mostWords)], " ")
+	return link("view", "list", "state", fleet.JobFailed, "definition", f.DefinitionID, "q", search)
+}

@@ -1,0 +1,97 @@
+package monitor_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
+)
+
+// linkWith returns the first address on a page that has a text.
+func linkWith(t *testing.T, page, text string) string {
+	t.Helper()
+	for _, address := range links(page) {
+		if strings.Contains(address, text) {
+			return address
+		}
+	}
+	t.Fatalf("no link has %q:\n%s", text, page)
+	return ""
+}
+
+func lacks(t *testing.T, page string, texts ...string) {
+	t.Helper()
+	for _, text := range texts {
+		if strings.Contains(page, text) {
+			t.Errorf("%q is on the page:\n%s", text, page)
+		}
+	}
+}
+
+func TestOverviewHasEachFailedJobOnce(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		fleet.Job(p.f.Fleet, "trace", func(_ context.Context, l letter) (int, error) {
+			return 0, fleet.Permanent(fmt.Errorf("parcel %s was lost", l.To))
+		}, fleet.WithoutParking())
+		flow.Define(p.f.Fleet, "refund", func(*flow.Run, letter) (int, error) { return 0, errors.New("too late") })
+		p.send("hook", "acme", "bad-invoice")
+		p.send("hook", "acme", "receipt")
+		p.send("trace", "t", "1")
+		p.send("trace", "t", "2")
+		p.send("trace", "u", "3")
+		p.send("refund", "r", "")
+
+		page := p.get("")
+		wants(t, page, "&lt;i&gt;no route", "job of <b>hook</b> has failed", "jobs of <b>trace</b> have failed", "run of <b>refund</b> has failed")
+		lacks(t, page, "this error")
+		wants(t, p.get(linkWith(t, page, "definition=trace&q=")), "parcel 1 was", "parcel 2 was", "parcel 3 was")
+		wants(t, p.get(linkWith(t, page, "definition=hook&q=")), "bad-invoice")
+
+		p.f.Send("order", "o-2", "placed", nil)
+		p.f.Send("order", "o-1", "lost", nil)
+		p.f.Advance(2 * time.Second)
+		wants(t, p.get(""), "jobs of <b>trace</b> have failed", "other execution has this error")
+	})
+}
+
+func TestJobsAreNotCalledEvents(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		fleet.Job(p.f.Fleet, "flaky", func(context.Context, letter) (int, error) { return 0, errors.New("busy") }, fleet.WithRetryPause(time.Hour))
+		p.send("mail", "parked", "bad")
+		p.send("mail", "scheduled", "ann", fleet.At(time.Now().Add(time.Hour)))
+		p.send("flaky", "retrying", "ann")
+		p.f.Advance(time.Minute)
+
+		wants(t, p.get("?id=parked"), `value="discard"`)
+		lacks(t, p.get("?id=scheduled"), "Mailbox")
+		lacks(t, p.get("?id=retrying"), "Mailbox", `value="resume"`)
+		p.post("do=suspend&id=retrying")
+		wants(t, p.get("?id=retrying"), `value="resume"`)
+
+		const all = "do=replay&state=parked&definition=mail"
+		wants(t, p.question(all), "Retry 1 job?")
+		wants(t, p.get("?view=events&definition=mail&did=replay&n=2"), "To be retried: 2 jobs.")
+		wants(t, p.get("?view=events&definition=order&did=replay&n=2"), "To be retried: 2 events.")
+	})
+}
+
+func TestPageSaysWhatHelpsAJobAtTheIDOfAnotherDefinition(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		p.send("mail", "taken", "ann")
+		p.send("hook", "taken", "ben")
+		<-p.delivered
+		page := p.get("?id=taken")
+		wants(t, page, "<b>hook</b> is parked, because this id belongs to <b>mail</b>", "delete the record of mail", `value="discard"`)
+		lacks(t, page, `value="replay"`, `value="mend"`)
+
+		p.post("do=delete&id=taken&sure=yes")
+		p.post("do=retry-jobs" + p.ticks("state=parked"))
+		p.f.Advance(2 * time.Second)
+		wants(t, p.get("?id=taken"), "sent to ben")
+	})
+}

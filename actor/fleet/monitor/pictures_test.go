@@ -45,7 +45,6 @@ func TestShowcase(t *testing.T) {
 		s.sendOneOfEach()
 		b.open(server.URL + "?view=list")
 		b.await("no such domain")
-		s.send("checkout", "order/2143", purchase{"mo", 2, 4990})
 		if *pictures != "" {
 			b.takeManual(server.URL)
 		}
@@ -70,8 +69,8 @@ func (b *tab) takeManual(site string) {
 		name, view string
 		height     int
 	}{
-		{"monitor", "?view=list", 700}, {"run", firstOrder, 1020}, {"overview", "?", 900},
-		{"steps", "?view=steps", 460}, {"timeline", "?id=return/1001", 620},
+		{"monitor", "?view=list", 700}, {"run", firstOrder, 1020}, {"overview", "?", 845},
+		{"steps", "?view=steps", 545}, {"timeline", "?id=return/1001", 590},
 	} {
 		b.emulate("light", 1100, p.height)
 		b.open(site + p.view)

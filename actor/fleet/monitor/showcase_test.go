@@ -166,6 +166,18 @@ func (s *shop) defineWorkflows() {
 		}
 		return flow.Spawn(r, "label", label, p).Await()
 	})
+	flow.Define(s.Fleet, "signup", func(r *flow.Run, l letter) (string, error) {
+		_, err := flow.Do(r, "add to newsletter", func(ctx context.Context, _ string) (string, error) {
+			if l.Template == "newsletter" {
+				return "", errors.New("mailing list: status 429")
+			}
+			return "declined", s.work(ctx, 300*time.Millisecond)
+		}, fleet.WithRetryPause(10*time.Minute))
+		if err != nil {
+			return "", err
+		}
+		return flow.Expect(r, flow.Message[string]("address confirmed")).Await()
+	})
 	flow.Define(s.Fleet, "checkout", func(r *flow.Run, p purchase) (parcels []string, err error) {
 		r.Label("customer", p.Customer)
 		if err := step(r, "reserve stock", 500*time.Millisecond); err != nil {
@@ -195,7 +207,7 @@ func (s *shop) defineWorkflows() {
 
 // defineReturns defines handlers with a timeline. The first refund fails twice.
 func (s *shop) defineReturns() {
-	returns := fleet.Define[parcel](s.Fleet, "return", fleet.WithTracePayloads())
+	returns := fleet.Define[parcel](s.Fleet, "return-order", fleet.WithTracePayloads())
 	fleet.On(returns, "requested", func(ctx context.Context, step *fleet.Step[parcel], p parcel) error {
 		step.State = p
 		step.After("expire", 14*24*time.Hour)
@@ -222,7 +234,7 @@ func (s *shop) takeBack(id string) {
 		kind string
 		data any
 	}{{"requested", parcel{"Leipzig"}}, {"arrived", nil}, {"approved", nil}} {
-		if _, err := s.Send(s.t.Context(), "return", id, event.kind, event.data).Await(s.t.Context()); err != nil {
+		if _, err := s.Send(s.t.Context(), "return-order", id, event.kind, event.data).Await(s.t.Context()); err != nil {
 			s.t.Error(err)
 		}
 		time.Sleep(5 * time.Second)
@@ -289,6 +301,9 @@ func (c *showcase) playPast(end time.Time, hours []int, minutes int) {
 		for range visitors {
 			shop.sell()
 			time.Sleep(time.Minute / time.Duration(visitors))
+		}
+		if left%3 == 0 {
+			shop.send("signup", fmt.Sprint("signup/", 500-left), letter{To: fmt.Sprintf("guest%d@example.net", left), Template: c.oneOf("welcome welcome welcome newsletter")})
 		}
 		if left%7 == 1 {
 			shop.send("thumbnail", fleet.NewID(), photo{fmt.Sprintf("uploads/june/IMG_%d.heic", 4100+left), 640})

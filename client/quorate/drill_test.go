@@ -59,7 +59,7 @@ func TestDrill(t *testing.T) {
 		time.Sleep(time.Minute)
 		s.cli("status", alarm, counted+" executions failed")
 		s.cli("list -status failed", `acme/0 +order +failed +charge +1m0\ds ago .*connection refused`)
-		s.browse("?", alarm, "connection refused executions have this error")
+		s.browse("?", alarm, "connection refused runs of order have failed")
 		s.browse("?view=executions&status=failed", `acme/0 order failed charge 1m0\ds ago`)
 		s.down.Store(false)
 		press(s, "do=restart&status=failed", "rate=1000/s", "Restart")

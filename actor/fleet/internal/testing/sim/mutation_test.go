@@ -64,7 +64,7 @@ var stormFaults = []fault{
 // lifecycleFaults are about what events mean. The fleet has had them, and package model has to find them.
 var lifecycleFaults = []fault{
 	{"retention takes a job that was sent after Terminate", "../../../internal/sql/cleanup/retention.go", "v.due || v.restarts || v.sent && r.Reuse", "false"},
-	{"a replay revives a cancelled job", "../../../internal/format/record/history.go", "if !WithdrawnUpTo.In(x) ||", "if e.Parked || e.Replayed || !WithdrawnUpTo.In(x) ||"},
+	{"a replay revives a cancelled job", "../../../internal/format/record/history.go", "if !facts.HasWithdrawn(x.History) ||", "if e.Parked || e.Replayed || !facts.HasWithdrawn(x.History) ||"},
 	{"Cancel cuts OnJobFailure short", "executor/handlers/executor.go", "job != nil && lifecycle.IsExhausted(job)", "false && lifecycle.IsExhausted(job)"},
 	{"DoAll deletes what runs", "admin/control/parent.go", "err == nil && onlyOver", "false"},
 	{"a child whose start is parked has no parent", "executor/handlers/parking.go", "return t.keepParent(e)", "return nil"},
@@ -76,7 +76,7 @@ var lifecycleFaults = []fault{
 // featureFaults are in what handlers, jobs and runs can do. Package model has to find them too.
 var featureFaults = []fault{
 	{"a run gets no reply", "executor/handlers/executor.go", "replies.Forward(&t.batch.commit, t.batch.events)", "_ = replies.Forward"},
-	{"a job that a run has called is parked", "executor/handlers/others.go", "return called && t.def.Job", "return called && false"},
+	{"a job that a run has called is parked", "executor/handlers/others.go", "called && t.def.OnFailure == nil", "called && false"},
 	{"a parent cancels others at its child's id", "rules/lifecycle/cancel.go", "case !record.Cancels(&c.Request.Event, c.Parent.Value):", "case false:"},
 	{"a replay writes and publishes again", "../flow/effect.go", "o.State == runlog.Done || ", ""},
 	{"what a run shows is not stored", "../flow/show.go", "return m.turn.Journal.Show(value)", "_ = value; return nil"},

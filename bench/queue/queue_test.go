@@ -18,6 +18,7 @@ var (
 	from     = flag.Uint64("from", 1, "the first seed")
 	machines = flag.Int("machines", 0, "processes, in place of the load's")
 	workers  = flag.Int("workers", 0, "workers in each process, in place of the load's")
+	jobCount = flag.Int("jobs", 0, "jobs, in place of the load's")
 	median   = flag.Duration("median", 0, "median duration of a job, in place of the load's")
 	distance = flag.Duration("distance", 0, "round trip to the database, in place of the load's")
 	polls    = flag.Bool("polls", false, "the database sends no notifications, as rqlite")
@@ -55,6 +56,7 @@ func (l load) withFlags() load {
 	changed := l
 	changed.machines = cmp.Or(*machines, l.machines)
 	changed.workers = cmp.Or(*workers, l.workers)
+	changed.jobs = cmp.Or(*jobCount, l.jobs)
 	changed.median = cmp.Or(*median, l.median)
 	changed.distance = cmp.Or(*distance, l.distance)
 	changed.polls = *polls

@@ -158,16 +158,23 @@ func (c *Core) lookInterval(d *definition) time.Duration {
 	return min(max(c.typicalRun(d)/looksPerRun, minLookInterval), maxLookInterval)
 }
 
-// lookWhileIdle keeps a look planned while a worker of the line is idle.
+// lookWhileIdle keeps a look planned while a worker of the line is idle. New events are polled for as often, also by a busy
+// process, since only their owner can offer them.
 func (c *Core) lookWhileIdle() {
 	if !c.now.Before(c.line.idleUntil) {
 		return
 	}
+	shortest := maxLookInterval
 	for _, d := range c.ordered {
-		if c.inLine(d) && c.isIdle(d) {
+		if !c.inLine(d) {
+			continue
+		}
+		shortest = min(shortest, c.lookInterval(d))
+		if c.isIdle(d) {
 			c.feed.SweepDelegated(c.lookInterval(d))
 		}
 	}
+	c.feed.PollEvery(shortest, c.line.idleUntil)
 }
 
 // isTaken reports whether a delegated row tells that a handler has begun. That may have crashed since.

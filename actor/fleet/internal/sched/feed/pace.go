@@ -33,6 +33,9 @@ type pace struct {
 	answered bool
 
 	wakesUntil time.Time // see ExpectWakes
+	// See PollEvery.
+	briskInterval time.Duration
+	briskUntil    time.Time
 }
 
 // demand is how soon the live scan has to poll.
@@ -65,6 +68,11 @@ func (f *Feed) Notify(now time.Time) {
 // ExpectWakes looks often for wake events until a time. Code may start before then without a look at its execution, so
 // only such an event would tell that an operator has stopped it.
 func (f *Feed) ExpectWakes(until time.Time) { f.wakesUntil = until }
+
+// PollEvery bounds the interval between polls until a time, if the database sends no notifications.
+func (f *Feed) PollEvery(interval time.Duration, until time.Time) {
+	f.briskInterval, f.briskUntil = interval, until
+}
 
 // noteLoneCall takes the rows of a poll, which began when top was the highest number known.
 func (p *pace) noteLoneCall(rows []store.InboxEntry, top int64) {
@@ -140,6 +148,8 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 		return f.lastPoll.Add(listeningInterval)
 	case now.Before(f.wakesUntil):
 		return f.lastPoll.Add(min(f.interval, wakeInterval))
+	case now.Before(f.briskUntil):
+		return f.lastPoll.Add(min(f.interval, f.briskInterval))
 	}
 	return f.lastPoll.Add(f.interval)
 }

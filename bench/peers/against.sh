@@ -19,7 +19,7 @@ for round in $(seq "${ROUNDS:-3}"); do
 		awk -v side="$side" '
 			/^## Load: / { load = $3 }
 			/^\| engine / { print load " | " $0 " side |" }
-			/^\|.* quorate[ @]/ { gsub(/ ±0%/, ""); print load " | " $0 " " side " |" }
+			/^\|.* quorate/ { gsub(/ ±0%/, ""); print load " | " $0 " " side " |" }
 		' "$work/report" >>"$work/rows"
 	done
 done

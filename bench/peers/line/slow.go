@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/quorate/quorate/internal/base/retry"
 )
@@ -66,14 +69,21 @@ func (l load) measure(ctx context.Context, engine, system string, jobs []job) (w
 	}
 	defer func() { err = errors.Join(err, d.close()) }()
 	began, unbegun := time.Now(), make(map[int]bool)
+	// A send does not wait for the one before it, or the sender would be a queue of its own.
+	sends, sendsCtx := errgroup.WithContext(ctx)
 	for i, j := range jobs {
-		retry.Sleep(ctx, time.Until(began.Add(j.sent)))
-		if err := d.sender.send(ctx, task{Number: i, Takes: j.takes, Reports: l.isJudged(j)}, j.isUrgent); err != nil {
-			return nil, err
+		if !retry.Sleep(sendsCtx, time.Until(began.Add(j.sent))) {
+			break
 		}
+		sends.Go(func() error {
+			return d.sender.send(sendsCtx, task{Number: i, Takes: j.takes, Reports: l.isJudged(j)}, j.isUrgent)
+		})
 		if l.isJudged(j) {
 			unbegun[i] = true
 		}
+	}
+	if err := cmp.Or(sends.Wait(), ctx.Err()); err != nil {
+		return nil, err
 	}
 	for len(unbegun) > 0 {
 		s, err := d.nextStart(ctx)

@@ -40,7 +40,7 @@ func (b bridge) DefineWorkflow(name string, opts []Option, takeTurn turn.Handler
 	}
 	must("define "+name, err)
 	d := b.f.newDefinition(name, o)
-	d.worker.NewExecutor = runs.Define(&d.handlers, takeTurn)
+	d.worker.Workflow, d.worker.NewExecutor = true, runs.Define(&d.handlers, takeTurn)
 	for kind := range d.handlers.Handlers {
 		d.worker.Kinds[kind] = o.limits
 	}

@@ -92,6 +92,9 @@ func (m *Method[In, Out]) newEnqueuing(ctx context.Context, in In, opts []SendOp
 	if err == nil && record.IsUnique(&s.Event) {
 		err = &store.InvalidError{Field: "Unique", Reason: "merges the sends to one id, and Enqueue makes a new id each time; use Send, or Once"}
 	}
+	if s.At.IsZero() {
+		record.MarkNewID(&s.Event)
+	}
 	return s, err
 }
 

@@ -14,7 +14,11 @@ const (
 )
 
 // CallingRun is a run that waits for a reply.
-type CallingRun struct{ Definition, ID string }
+type CallingRun struct {
+	Definition, ID string
+	// Priority is that of its call, which the reply gets too.
+	Priority Priority `json:",omitempty"`
+}
 
 // AskForReplyTo makes an event the call of a run. A reply that is stored instead of sent lasts as with a key.
 func AskForReplyTo(e *store.Event, run CallingRun) error {
@@ -25,6 +29,7 @@ func AskForReplyTo(e *store.Event, run CallingRun) error {
 // CallingRunOf returns the run that has sent a call, if one has.
 func CallingRunOf(call *store.Event) (CallingRun, bool) {
 	run := get[CallingRun](call.Meta, CallingRunKey)
+	run.Priority = PriorityOf(call)
 	return run, run.Definition != "" && run.ID != "" && IsCall(call)
 }
 

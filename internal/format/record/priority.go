@@ -40,3 +40,16 @@ func SetPriority(e *store.Event, p Priority) {
 		_ = e.Meta.Set(inboxrow.PriorityKey, p.Or(0))
 	}
 }
+
+// newIDMeta is in the Meta of an event that nothing can go before, since its id was made for it and it is due at once.
+const newIDMeta = "quorate_new_id"
+
+// MarkNewID tells that of an event, if it has a priority by which it could pass others.
+func MarkNewID(e *store.Event) {
+	if PriorityOf(e).Or(0) > 0 {
+		_ = e.Meta.Set(newIDMeta, true)
+	}
+}
+
+// HasNewID reports whether an event has that mark.
+func HasNewID(e *store.Event) bool { return get[bool](e.Meta, newIDMeta) }

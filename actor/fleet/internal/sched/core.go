@@ -117,6 +117,8 @@ type Definition struct {
 	OwnWorkers bool
 	// Job tells that its executions are jobs, whose only plain events are starts.
 	Job bool
+	// Workflow tells that they are runs.
+	Workflow bool
 	// Knows reports whether it has a handler for a kind of event.
 	Knows func(kind string) bool
 	// Needs returns the limits that apply to an event, or nil. It is nil if the definition has none.
@@ -215,12 +217,15 @@ func New(cfg Config, definitions []Definition) *Core {
 	c := &Core{cfg: cfg, definitions: make(map[string]*definition), slots: make(map[int64]*Slot)}
 	c.gates, c.pools = make(map[gateKey]*gate), make(map[permit.Key]*pool)
 	cfg.Feed.Priorities = make(map[string]int)
-	cfg.Feed.Jobs = make(map[string]bool)
+	cfg.Feed.Jobs, cfg.Feed.Workflows = make(map[string]bool), make(map[string]bool)
 	for _, d := range definitions {
 		c.definitions[d.Name] = &definition{Definition: d}
 		cfg.Feed.Priorities[d.Name] = d.Priority
 		if d.Job {
 			cfg.Feed.Jobs[d.Name] = true
+		}
+		if d.Workflow {
+			cfg.Feed.Workflows[d.Name] = true
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.definitions)) {

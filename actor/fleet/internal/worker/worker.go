@@ -45,7 +45,7 @@ type Definition struct {
 	Priority, Workers int
 	Publisher         bool
 	Periodic          bool
-	Job               bool
+	Job, Workflow     bool
 	// Kinds are those that have a handler, each with its limits.
 	Kinds       map[string][]Limit
 	NewExecutor func(*invoke.Task) attempt.Executor

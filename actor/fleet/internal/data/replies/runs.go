@@ -18,6 +18,7 @@ import (
 func ToRun(run record.CallingRun, r store.Reply) store.Send {
 	e := store.Event{ID: r.CallID + "-reply", Data: r.Data, CreatedTime: time.Now().UTC()}
 	record.MarkReply(&e, r.CallID)
+	record.SetPriority(&e, run.Priority)
 	return store.Send{DefinitionID: run.Definition, ExecutionID: run.ID, Event: e}
 }
 

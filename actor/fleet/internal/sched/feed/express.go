@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
@@ -12,7 +13,8 @@ import (
 // such jobs are listed at intervals, and those that are news are fetched with all that goes before them. The list has
 // no position, so neither a late commit nor a rollback can get behind it.
 //
-// Only jobs can do so. All of their plain events are starts, and only those have an index by execution.
+// All plain events of jobs are starts, and only those have an index by execution. What goes before an event of a workflow
+// cannot be found, so only a start passes that is known to be the first event of its id.
 
 const (
 	expressInterval = 200 * time.Millisecond
@@ -27,24 +29,30 @@ type express struct {
 	news   []Ref     // of the last list, that are not fetched yet
 	nextAt time.Time // of the next list
 	served int64     // its last read
+	// declined are the listed rows of workflows that have to wait for the scan, so that they are fetched only once.
+	declined map[int64]bool
 }
 
 // expressRead is a list of some definitions, or else a fetch of some rows.
 type expressRead struct {
 	definitions []string
 	rows        []Ref
+	ofWorkflows bool // all of those rows are, or else none
 }
 
-// jobsBehind returns the definitions of jobs that may have many rows which no scan has read.
+// mayPass reports whether any event of a definition can pass a backlog.
+func (f *Feed) mayPass(definition string) bool { return f.Jobs[definition] || f.Workflows[definition] }
+
+// jobsBehind returns the definitions of jobs and workflows that may have many rows which no scan has read.
 func (f *Feed) jobsBehind() (definitions []string) {
 	for _, b := range f.backlogs {
-		if f.Jobs[b.definition] && (b.served > 0 || f.sink.Room(b.definition) != Plenty) {
+		if f.mayPass(b.definition) && (b.served > 0 || f.sink.Room(b.definition) != Plenty) {
 			definitions = append(definitions, b.definition)
 		}
 	}
 	if f.fullPages >= floodPages {
 		for _, s := range f.live.slots {
-			if f.Jobs[s.definition] {
+			if f.mayPass(s.definition) {
 				definitions = append(definitions, s.definition)
 			}
 		}
@@ -61,8 +69,8 @@ func (f *Feed) expressDue(now time.Time) (at time.Time, isNeeded bool) {
 	if len(f.express.news) > 0 {
 		return now, true
 	}
-	isBehind := f.fullPages >= floodPages || slices.ContainsFunc(f.backlogs, func(b *scan) bool { return f.Jobs[b.definition] })
-	if !isBehind || len(f.Jobs) == 0 {
+	isBehind := f.fullPages >= floodPages || slices.ContainsFunc(f.backlogs, func(b *scan) bool { return f.mayPass(b.definition) })
+	if !isBehind || len(f.Jobs)+len(f.Workflows) == 0 {
 		return now, false
 	}
 	return f.express.nextAt, f.express.nextAt.After(now) || len(f.jobsBehind()) > 0
@@ -76,7 +84,12 @@ func (f *Feed) expressRead(now time.Time) *Read {
 		r.express.definitions = f.jobsBehind()
 		return r
 	}
-	n := min(len(x.news), expressBatch)
+	ofWorkflows := f.Workflows[x.news[0].Definition]
+	n := 1
+	for n < min(len(x.news), expressBatch) && f.Workflows[x.news[n].Definition] == ofWorkflows {
+		n++
+	}
+	r.express.ofWorkflows = ofWorkflows
 	r.express.rows, x.news = x.news[:n:n], x.news[n:]
 	return r
 }
@@ -87,6 +100,9 @@ func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
 	if len(x.rows) == 0 {
 		res.prioritized, res.Err = src.Prioritized(x.definitions, src.Now(), page)
 		return res
+	}
+	if x.ofWorkflows {
+		return x.fetchFirsts(src, page)
 	}
 	starts, err := src.PlainStarts(x.rows, maxStarts)
 	if err != nil {
@@ -109,6 +125,26 @@ func (x *expressRead) perform(src Source, until time.Time, page int) *Result {
 	return res
 }
 
+// fetchFirsts reads the rows that are the first of their executions. Only urgent events go before those.
+func (x *expressRead) fetchFirsts(src Source, page int) *Result {
+	seqs := make([]int64, len(x.rows))
+	for i, row := range x.rows {
+		seqs[i] = row.Seq
+	}
+	rows, err := src.Inbox(store.InboxQuery{Seqs: seqs, Limit: len(seqs)})
+	res := &Result{Err: err}
+	for _, e := range rows {
+		if record.HasNewID(&e.Event) && !e.Replayed {
+			res.rows = append(res.rows, e)
+			res.prioritized = append(res.prioritized, Ref{e.Seq, e.DefinitionID, e.ExecutionID})
+		}
+	}
+	if err == nil && len(res.rows) > 0 {
+		res.siblings, res.Err = Timed(src.Inbox, executionsOf(res.rows), inboxrow.DelegatedAt, page)
+	}
+	return res
+}
+
 // expressed takes a list or a fetch.
 func (f *Feed) expressed(now time.Time, r *Read, res *Result) {
 	if len(r.express.rows) == 0 {
@@ -119,6 +155,11 @@ func (f *Feed) expressed(now time.Time, r *Read, res *Result) {
 	fetched := make(map[execution]bool)
 	for _, row := range res.prioritized {
 		fetched[execution{row.Definition, row.Execution}] = true
+	}
+	for _, row := range r.express.rows {
+		if r.express.ofWorkflows && !slices.Contains(res.prioritized, row) {
+			f.express.declined[row.Seq] = true
+		}
 	}
 	// What falls due after all that the read has seen may be younger than a plain row that it could not see.
 	seenUpTo := r.began.UnixMicro()
@@ -136,7 +177,13 @@ func (f *Feed) expressed(now time.Time, r *Read, res *Result) {
 // takeList keeps one row of each execution that this process owns, if that row has not been delivered.
 func (f *Feed) takeList(rows []Ref) {
 	listed := make(map[execution]bool)
+	declined := f.express.declined
+	f.express.declined = make(map[int64]bool)
 	for _, row := range rows {
+		if declined[row.Seq] {
+			f.express.declined[row.Seq] = true
+			continue
+		}
 		x := execution{row.Definition, row.Execution}
 		if listed[x] || f.slotOf(row.Definition, row.Execution) == nil {
 			continue

@@ -14,7 +14,7 @@
 // A slot that was just gained has a scan of its own until it has caught up. So has a definition that has run out of
 // memory, or is flooded beside a more urgent one (passing.go). Each page of that scan comes with the timers and
 // delegated events of its executions, so the new owner handles them in the order in which the old one would have.
-// Jobs that were sent with a priority pass what a scan has yet to read (express.go).
+// Jobs and new runs that were sent with a priority pass what a scan has yet to read (express.go).
 //
 // # Dead rows
 //
@@ -49,8 +49,8 @@ type Config struct {
 	Patience time.Duration
 	// Priorities has those of the definitions.
 	Priorities map[string]int
-	// Jobs has the definitions whose only plain events are starts.
-	Jobs map[string]bool
+	// Jobs has the definitions whose only plain events are starts, and Workflows those of runs.
+	Jobs, Workflows map[string]bool
 }
 
 // Room is how much more a definition can take into memory.

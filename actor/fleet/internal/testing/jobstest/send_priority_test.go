@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -116,6 +117,53 @@ func TestPriorityPassesABacklogThatIsNotRead(t *testing.T) {
 		}
 		if left := count(t, f, "quorate_inbox"); left < 6000 {
 			t.Errorf("only %d jobs of the backlog were passed", left)
+		}
+	})
+}
+
+// Only Enqueue knows that no message is on its way to the run before the start.
+func TestEnqueuedRunPassesABacklogThatIsNotRead(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var order startOrder
+		f := open(t, eng, fleet.WithConcurrency(2))
+		workflow := flow.Define(f, "workflow", func(r *flow.Run, in string) (none, error) {
+			return flow.Do(r, "work", func(ctx context.Context, _ string) (none, error) { return order.job(ctx, in) })
+		})
+		flood(t, f, "workflow", "run/%d", fleet.Start, 7000, emptyInput)
+		sendNamed(t, workflow, "a", "sent", fleet.Priority(4))
+		run(t, f)
+		for in, opts := range map[string][]fleet.SendOption{"urgent": {fleet.Priority(4)}, "ordinary": nil} {
+			_, err := workflow.Enqueue(t.Context(), in, opts...).Await(t.Context())
+			must(t, err)
+		}
+		time.Sleep(5 * time.Second)
+		if got := order.named(); !slices.Equal(got, []string{"urgent"}) {
+			t.Errorf("these have passed the backlog: %q", got)
+		}
+	})
+}
+
+func TestReplyHasThePriorityOfItsCall(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		caller, callee := open(t, eng), open(t, eng)
+		job := fleet.NewMethod[string, none](caller, "job", fleet.Start)
+		workflow := flow.Define(caller, "workflow", func(r *flow.Run, _ string) (none, error) {
+			return flow.Call(r, "call", job, "callee", "").Await()
+		})
+		sendNamed(t, workflow, "run", "", fleet.Priority(3))
+		stop := run(t, caller)
+		time.Sleep(5 * time.Second)
+		stop()
+		fleet.Job(callee, "job", new(startOrder).job)
+		run(t, callee)
+		time.Sleep(5 * time.Second)
+		found, err := callee.Inspect(t.Context(), "run")
+		must(t, err)
+		isUrgentReply := func(e store.InboxEntry) bool {
+			return e.Event.Kind == record.ReplyKind && record.PriorityOf(&e.Event).Or(0) == 3
+		}
+		if !slices.ContainsFunc(found.Waiting, isUrgentReply) {
+			t.Errorf("these wait for the run: %+v", found.Waiting)
 		}
 	})
 }

@@ -35,7 +35,7 @@ func versioned() migration.Versioned {
 // since then their earlier definitions, and loses only the due times of delegated events, which that release never keeps.
 var stepDown = &migration.Step{To: 7, Ready: migration.AwaitWorkers, Obstacles: []migration.Obstacle{earlierJobs}, SQL: func(traits engine.Traits) (ddl []string) {
 	for _, previous := range migration.PreviousObjects(traits.Dialect) {
-		ddl = append(ddl, replace(traits.Dialect, object{previous.Name, previous.DDL})...)
+		ddl = append(ddl, restore(traits.Dialect, object{previous.Name, previous.DDL})...)
 	}
 	ddl = append(ddl, dropHistory(traits.Dialect)...)
 	return append(ddl,

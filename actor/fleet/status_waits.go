@@ -26,18 +26,26 @@ type Waits struct {
 }
 
 // lookAtWaits fills in Waits.
-func (f *Fleet) lookAtWaits(ctx context.Context, all []Status) (err error) {
-	var reports map[string]record.Waits
+func (f *Fleet) lookAtWaits(ctx context.Context, all []Status) error {
+	var late []string
 	for i := range all {
-		s := &all[i]
-		if reports == nil && s.Late() >= time.Second {
-			if reports, err = (tables.Permits{Store: f.store.Sync()}).Waits(ctx); err != nil {
-				return err
-			}
+		if all[i].Late() >= time.Second {
+			late = append(late, all[i].DefinitionID)
 		}
-		s.Waits = s.waitsBy(reports[s.DefinitionID])
 	}
-	return nil
+	reports, err := tables.Waits{Store: f.store.Sync()}.Of(ctx, late)
+	for i := range all {
+		all[i].Waits = all[i].waitsBy(reports[all[i].DefinitionID])
+	}
+	return err
+}
+
+// waitForWorker is Waits.ForWorker, also where Waits is not filled in.
+func (s *Status) waitForWorker() time.Duration {
+	if s.Waits.HeldBack > 0 {
+		return s.Waits.ForWorker
+	}
+	return s.Late()
 }
 
 // waitsBy goes by the workers' reports if those know of the oldest due event. They would not if its owner had none.

@@ -2,11 +2,8 @@ package record
 
 import "time"
 
-// WaitReports stands in place of a definition in the rows of quorate_permits that have [Waits]. Their name is the
-// definition, and their group the process.
-const WaitReports = "quorate/waits"
-
 // Waits is what a worker reports of a definition's due events. Only it knows which of them wait at a limit.
+// The view quorate_demand reads the two counts by their names.
 type Waits struct {
 	// Oldest is since when the oldest of them has been due.
 	Oldest time.Time `json:"oldest"`

@@ -11,12 +11,19 @@ import (
 // DemandName is that of the view for autoscalers. Its columns are promised to other programs: see docs/sizing.md.
 const DemandName = "quorate_demand"
 
+// ForWorkers is the name of its column that leaves out the executions which wait at a limit.
+const ForWorkers = "for_workers"
+
+// WaitsPrefix and a definition are the id of the rows in quorate_replies in which workers report its waits, as a
+// record.Waits. Each process has one. That table is there whenever the view is, and all releases remove its expired rows.
+const WaitsPrefix = "quorate/waits/"
+
 // demandWindow is how many due events the view reads of each definition, and how many that were sent for later of all
 // together. It reads the latest, since events that cannot be handled gather at the front.
 const demandWindow = "50000"
 
 // Demand returns the statement that creates the view. It has a row for each definition that has due events, with the
-// number of executions on which a worker could work now.
+// number of executions on which a worker could work now, with and without those that wait at a limit.
 func Demand(d engine.Dialect) string {
 	const (
 		columns = `definition_id,execution_id,due,retry_at`
@@ -35,10 +42,28 @@ func Demand(d engine.Dialect) string {
 	// An event in backoff holds up the others of its execution. Only an urgent one, such as a request to cancel, passes it.
 	isSuspended := `coalesce((SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE ` + query.InByteOrder(d, "e.id") + `=q.execution_id),false)`
 	isReady := `min(CASE WHEN q.due=1 THEN q.retry_at END)<=` + now + ` OR max(q.retry_at)<=` + now + ` AND NOT ` + isSuspended
-	ready := `SELECT count(*) FROM (SELECT 1 FROM (` + events + `) q GROUP BY q.execution_id HAVING ` + isReady + `) r`
+	ready := ` FROM (SELECT 1 FROM (` + events + `) q GROUP BY q.execution_id HAVING ` + isReady + `) r`
+	// Each column counts by itself, so a query pays only for the one that it names.
+	column := func(count, name string) string {
+		return `CASE WHEN ` + isPaused(d, "d.name") + ` THEN 0 ELSE (SELECT ` + count + ready + `) END AS ` + name
+	}
 
 	return createView(d) + DemandName + ` AS WITH RECURSIVE overdue AS (` + overdue + `),with_plain(name) AS (` + withPlain + `)` +
-		` SELECT d.name AS definition,CASE WHEN ` + isPaused(d, "d.name") + ` THEN 0 ELSE (` + ready + `) END AS executions FROM (` + definitions + `) d`
+		` SELECT d.name AS definition,` + column(`count(*)`, "executions") + `,` + column(countForWorkers(d, now), ForWorkers) + ` FROM (` + definitions + `) d`
+}
+
+// countForWorkers takes from a count of executions those that workers have reported to wait at a limit. The view stops
+// counting, so that alone could leave out some which have or lack a worker.
+func countForWorkers(d engine.Dialect, now string) string {
+	reported := func(field string) string {
+		return `(SELECT CAST(coalesce(sum(` + facts.SQLNumber(d, "w.data", field) + `),0) AS BIGINT) FROM quorate_replies w` +
+			` WHERE w.execution_id='` + WaitsPrefix + `'||d.name AND w.expires+0>` + now + `)`
+	}
+	greatest, least := "max", "min"
+	if d == engine.PostgreSQL {
+		greatest, least = "greatest", "least"
+	}
+	return greatest + `(count(*)-` + reported("at_limits") + `,` + least + `(count(*),` + reported("active") + `))`
 }
 
 // isPaused looks for a definition in the fleet's settings: see record.SettingsID.

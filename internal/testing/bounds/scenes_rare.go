@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	format "github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/sql/commitwatch"
 	"github.com/quorate/quorate/internal/sql/plan"
@@ -99,6 +100,8 @@ func (w *world) useTables() {
 	must(tables.AuditLog{Store: s}.Replace(w.ctx, "x", "y"))
 	must(tables.Inbox{Store: s}.Prioritized(w.ctx, []string{"mail"}, time.Now(), 1000))
 	must(tables.Inbox{Store: s}.PlainStarts(w.ctx, []tables.Ref{{Definition: "mail", ID: "x"}}, 100))
+	w.ok(tables.Waits{Store: s}.Note(w.ctx, "x", map[string]format.Waits{"mail": {}}, time.Minute))
+	must(tables.Waits{Store: s}.Of(w.ctx, []string{"mail"}))
 	w.ok(tables.Inbox{Store: s}.Recall(w.ctx, &store.InboxEntry{}))
 	if inbox := (tables.Inbox{Store: s}); inbox.HasSendFunction() {
 		must(inbox.CallsOfSendFunction(w.ctx))

@@ -106,6 +106,8 @@ func inbox() []bound {
 		is("limit setting", few, 0, "its keys"),
 		is("set limit", few, 1, "its key"),
 		is("limit use", few, 1, "its key"),
+		is("report waits", few, 1, "its key").rare(),
+		is("reported waits", few, 0, "one for each process of a definition").rare(),
 		is("next bound", few, 0, "one look into the key"),
 		is("ledgers of a bound", 1100, 0, "a page of 500 of a limit that a definition has had, and lacks in this program").rare(),
 		is("limit uses", few, 0, "the named limits of the program"),

@@ -17,13 +17,13 @@ const waitsInterval = 15 * time.Second
 // reportWaits tells operators why events wait, until ctx ends. A fleet that keeps up writes nothing.
 func (w *worker) reportWaits(ctx context.Context) {
 	process := store.NewID()
-	permits := tables.Permits{Store: w.process.Store.Sync()}
+	waits := tables.Waits{Store: w.process.Store.Sync()}
 	for retry.Sleep(ctx, waitsInterval) {
 		var reports map[string]record.Waits
 		w.input(func(c *sched.Core) { reports = c.Waits(waitsInterval) })
 		if len(reports) == 0 {
 			continue
 		}
-		_ = permits.NoteWaits(ctx, process, reports, 2*waitsInterval) // without a report, every wait counts as one for a worker
+		_ = waits.Note(ctx, process, reports, 2*waitsInterval) // without a report, every wait counts as one for a worker
 	}
 }

@@ -144,6 +144,29 @@ func TestAViewKeepsItsOptionsThroughAnUpgradeAndBack(t *testing.T) {
 	}
 }
 
+// The step down makes quorate_demand anew, since that has gained a column.
+func TestTheViewOfDemandKeepsItsRightsThroughAnUpgradeAndBack(t *testing.T) {
+	for _, rights := range []string{
+		"REVOKE ALL ON quorate_demand FROM guest",
+		"REVOKE ALL ON quorate_demand FROM guest; GRANT SELECT ON quorate_demand TO guest WITH GRANT OPTION",
+		"REVOKE ALL ON quorate_demand FROM guest; GRANT SELECT(executions) ON quorate_demand TO PUBLIC",
+		"ALTER VIEW quorate_demand SET (security_barrier=true)",
+	} {
+		s := newSite(t)
+		restoreRelease(t, s.Database, release05)
+		s.run(rights)
+		eng := s.Open(t)
+		const sql = `SELECT concat_ws(' ',relowner,reloptions,ARRAY(SELECT a::text FROM unnest(relacl) a ORDER BY 1),` +
+			`ARRAY(SELECT concat(attname,attacl) FROM pg_attribute WHERE attrelid=c.oid ORDER BY attnum)) FROM pg_class c WHERE oid='quorate_demand'::regclass`
+		before := compat.Texts(t, eng, sql)
+		must(t, store.Migrate(t.Context(), eng))
+		must(t, store.MigrateDown(t.Context(), eng))
+		if after := compat.Texts(t, eng, sql); !slices.Equal(before, after) {
+			t.Errorf("after %q the view had %q, and now has %q", rights, before, after)
+		}
+	}
+}
+
 // On a table of the role's own, this function would delete the journals of any runs.
 func TestNoRoleGetsTheFunctionsOfTriggersByDefault(t *testing.T) {
 	for _, release := range []string{"", release05} {

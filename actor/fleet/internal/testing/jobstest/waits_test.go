@@ -9,6 +9,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -47,9 +50,55 @@ func TestOnlyAWaitForAWorkerCountsAsOne(t *testing.T) {
 				if late < time.Minute || waits.ForWorker > time.Minute != c.forWorker || c.isHeld && waits.HeldBack < time.Minute {
 					t.Errorf("it is late by %v, with %+v", late, waits)
 				}
+				if why, _ := all[0].Stuck(time.Minute); (why != "") != c.forWorker {
+					t.Errorf("it is stuck because %q", why)
+				}
 			})
 		})
 	}
+}
+
+func TestStatusOfLateJobsBeforeAnyWorkerHasRun(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		sendNamed(t, fleet.NewMethod[string, none](f, "job", fleet.Start), "a", "")
+		time.Sleep(time.Minute)
+		all, err := f.Status(t.Context())
+		must(t, err)
+		if all[0].Waits.ForWorker < 59*time.Second {
+			t.Errorf("the job waits as %+v", all[0].Waits)
+		}
+	})
+}
+
+func TestDemandForWorkersLeavesOutWaitsAtALimit(t *testing.T) {
+	harness.Engines{}.Everywhere(t, func(t *testing.T, eng engine.Engine) {
+		f := open(t, eng)
+		flood(t, f, "job", "job/%d", fleet.Start, 10, emptyInput)
+		want := func(forWorkers int) {
+			t.Helper()
+			if count(t, f, fmt.Sprint("quorate_demand WHERE executions=10 AND for_workers=", forWorkers)) != 1 {
+				t.Errorf("the view does not have 10 executions, of which %d are for workers", forWorkers)
+			}
+		}
+		report := func(process, definition string, w record.Waits, life time.Duration) {
+			must(t, tables.Waits{Store: f.Store().Sync()}.Note(t.Context(), process, map[string]record.Waits{definition: w}, life))
+		}
+		const long = 200 * 365 * 24 * time.Hour // on a server the view goes by the real time
+		want(10)
+		report("a", "other", record.Waits{AtLimits: 9}, long)
+		report("a", "job", record.Waits{AtLimits: 4}, long)
+		report("b", "job", record.Waits{AtLimits: 3, Active: 1}, long)
+		want(3)
+		report("a", "job", record.Waits{AtLimits: 4}, -time.Hour)
+		want(7)
+		report("b", "job", record.Waits{AtLimits: 70_000, Active: 2}, long) // more than the view counts
+		want(2)
+		sums, err := tables.Waits{Store: f.Store().Sync()}.Of(t.Context(), []string{"job"})
+		if must(t, err); sums["job"].AtLimits != 70_000 {
+			t.Errorf("the reports add up to %+v", sums)
+		}
+	})
 }
 
 func TestDelayedJobInTheLineIsLateFromItsDueTime(t *testing.T) {

@@ -33,7 +33,7 @@ func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 // without its code.
 //
 // A step that waits for a lock, or takes long, must not keep a connection that others need. So its transaction begins with
-// the limits of a batch, as lock_timeout and statement_timeout: about 200 ms for a lock, and 300 ms for a statement. If
+// limits like a batch, as lock_timeout and statement_timeout: about 200 ms for a lock, and 600 ms for a statement. If
 // one may have struck, even where a trigger has caught its error, the transaction is undone and repeated without its code.
 // It then looks from time to time whether the lock is free. A slow one runs on a quarter of the pool, with the timeouts of
 // the connection string, the role or the database, up to [store.WithTimeLimit]. It keeps its connection and its

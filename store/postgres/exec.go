@@ -146,6 +146,10 @@ func (e *Engine) runLimited(c *conn, stmts []engine.Statement, a allowance, stag
 	if l.lock == 0 && stage.State != heldup.Slow && e.pool.servers[0].local["lock_timeout"] == "" {
 		l.lock = lockLimit()
 	}
+	// Behind others, a statement waits twice: for its place at the row, and for the row. That must not pass for slowness.
+	if isOwn && l.time > 0 {
+		l.time = max(l.time, 3*l.lock)
+	}
 	for {
 		began := time.Now()
 		results, f := run(l)

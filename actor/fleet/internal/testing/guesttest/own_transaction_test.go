@@ -158,12 +158,19 @@ func TestAnOwnTransactionThatWaitsCanBeTerminated(t *testing.T) {
 			holder := s.holdStock()
 			job := fleet.Job(s.Fleet, "write", writing)
 			s.start()
-			call := job.Call(s.ctx, "a", []string{statement})
-			s.await("1", waitingSteps)
-			must(t, operator.Terminate(s.soon(), "a"))
+			calls := make(map[string]*fleet.CallFuture[none])
+			for _, id := range []string{"a", "b", "c", "d"} {
+				calls[id] = job.Call(s.ctx, id, []string{statement})
+			}
+			s.await("true", "SELECT ("+waitingSteps+")>1")
+			for id := range calls {
+				must(t, operator.Terminate(s.soon(), id))
+			}
 			must(t, holder.Rollback(s.ctx))
-			if _, err := call.Await(s.soon()); err == nil {
-				t.Error("the job has succeeded")
+			for id, call := range calls {
+				if _, err := call.Await(s.soon()); err == nil {
+					t.Errorf("%s has succeeded", id)
+				}
 			}
 			must(t, s.Close(s.ctx))
 			s.want("0", "SELECT n FROM stock")
@@ -212,7 +219,7 @@ func TestAnOwnTransactionHasTheSettingsOfTheDatabase(t *testing.T) {
 				address = pgcluster.NewBouncer(t, address).URL
 			}
 			s := newService(t, postgres.Server(address), pool, fleet.WithOwnTransaction())
-			s.sendWrites("job", 1, "SELECT pg_sleep(0.35)", "INSERT INTO notes(text) "+settings)
+			s.sendWrites("job", 1, "SELECT pg_sleep(0.8)", "INSERT INTO notes(text) "+settings)
 			s.startWriting()
 			s.await("1", "SELECT count(*) FROM notes")
 			s.want(s.text(settings), notesInOrder)

@@ -84,16 +84,13 @@ var withOwnSQL = []string{
 	"actor/fleet/internal/testing/",
 }
 
-// askingForPostgres still go by the dialect, where they mean that transactions interleave. No file may join them.
-var askingForPostgres = []string{"actor/fleet/fleet.go"}
-
 var beginsWithSQL = regexp.MustCompile(`^.\s*(SELECT |INSERT INTO |DELETE FROM |UPDATE \w+ SET |WITH \w+[( ].*AS |WHERE )`)
 
 func TestNoSQLAboveTables(t *testing.T) {
 	checked := 0
 	for name, source := range repository(t, ".go") {
 		isIn := func(folder string) bool { return strings.HasPrefix(name, folder) }
-		isExempt := slices.ContainsFunc(withOwnSQL, isIn) || slices.Contains(askingForPostgres, name) || strings.HasSuffix(name, "_test.go")
+		isExempt := slices.ContainsFunc(withOwnSQL, isIn) || strings.HasSuffix(name, "_test.go")
 		if !slices.ContainsFunc(aboveTables, isIn) || isExempt {
 			continue
 		}

@@ -80,12 +80,8 @@ func checkMigrated(ctx context.Context, eng engine.Engine) error {
 	if err := migration.Coordination.Check(ctx, eng); err != nil {
 		return err
 	}
-	if eng.Traits().Dialect != engine.PostgreSQL {
-		return nil
-	}
 	// SendTx writes past the engine, which would otherwise look at the sequences before its first write.
-	_, err := eng.Query(sequences.Require(ctx), engine.Linearizable, []engine.Statement{{SQL: "SELECT 1"}})
-	return err
+	return sequences.Prompt(ctx, eng)
 }
 
 // New returns a fleet on a store that is open, which stays the caller's to close.

@@ -218,3 +218,12 @@ func Require(ctx context.Context) context.Context { return context.WithValue(ctx
 
 // Required reports whether ctx comes from [Require].
 func Required(ctx context.Context) bool { return ctx.Value(key{}) != nil }
+
+// Prompt makes an engine look at its sequences now, if it has any.
+func Prompt(ctx context.Context, eng engine.Engine) error {
+	if eng.Traits().Dialect != engine.PostgreSQL {
+		return nil
+	}
+	_, err := eng.Query(Require(ctx), engine.Linearizable, []engine.Statement{{SQL: "SELECT 1"}})
+	return err
+}

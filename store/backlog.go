@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -57,7 +58,7 @@ func definitionsIn(rows string) engine.Statement {
 }
 
 // Backlogs returns what waits for each definition that has executions or events, by name. It
-// blocks for three or four reads. On rqlite, which cannot stamp the arrival of other services' events,
+// blocks for three reads, or a few more behind a backlog. On rqlite, which cannot stamp the arrival of other services' events,
 // it stamps those that it finds without a time, if it may write. The errors are those of [Store.List].
 func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	now := engine.Int(clock.Now(s.eng).UnixMilli())
@@ -84,12 +85,24 @@ func (s *Store) Backlogs(ctx context.Context) ([]Backlog, error) {
 	for _, row := range query.RowsOf(res[:2]...) {
 		of(row.Text(0))
 	}
-	overdue := 0
-	for _, row := range query.RowsOf(res[2]) {
+	overdue, groups := 0, query.RowsOf(res[2])
+	for _, row := range groups {
+		overdue += intOf(row.At(1))
+	}
+	if overdue > maxCounted && s.searches.byDefinition {
+		own, err := s.overdueOfEach(ctx, now, until, others)
+		if err != nil {
+			return nil, fmt.Errorf("look at the inbox: %w", err)
+		}
+		groups = append(groups, own...)
+	}
+	for _, row := range groups { // two of one definition may have counted the same events
 		b, n, held, retrying := of(row.Text(0)), intOf(row.At(1)), intOf(row.At(2)), intOf(row.At(3))
-		overdue += n
-		b.Due.N, b.Retrying.N, b.Delayed.N, b.DueSince = n-held, retrying, held-retrying, fromMillis(row.At(4))
-		urgent[b.DefinitionID] = row.Int(5)
+		b.Due.N, b.Retrying.N, b.Delayed.N = max(b.Due.N, n-held), max(b.Retrying.N, retrying), max(b.Delayed.N, held-retrying)
+		if b.DueSince.IsZero() { // the first has the older events
+			b.DueSince = fromMillis(row.At(4))
+		}
+		urgent[b.DefinitionID] = cmp.Or(urgent[b.DefinitionID], row.Int(5))
 	}
 	for i, count := range []func(*Backlog) *Count{func(b *Backlog) *Count { return &b.Delayed }, func(b *Backlog) *Count { return &b.Parked }} {
 		total := 0

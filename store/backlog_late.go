@@ -20,7 +20,7 @@ import (
 // that is suspended, and no note vouches for a handler that runs.
 func (s *Store) isFree() string {
 	const (
-		isSuspended = `EXISTS(SELECT 1 FROM executions e WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+'))`
+		isSuspended = `coalesce((SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id=q.execution_id),false)`
 		// Events that are due at the times 1 and 2 go before a retrying one. If that one is late, it says so itself.
 		isBehindRetry = `q.retry_at=0 AND q.due NOT IN (1,2) AND EXISTS(SELECT 1 FROM quorate_inbox h WHERE h.execution_id=q.execution_id AND ` +
 			isTried + ` AND h.definition_id||''=q.definition_id LIMIT 1 OFFSET 0)`
@@ -35,11 +35,35 @@ func (s *Store) isFree() string {
 // overdueEvents counts, by definition, the first ?3 events that were sent for later and are due. Their index also has
 // those that go before all others: they are due at the times 1 and 2, so only the event says since when it waits.
 func (s *Store) overdueEvents() string {
+	return s.countOverdue(`due>0 AND parked=0 AND due<=?1 ORDER BY due,seq`)
+}
+
+// countOverdue takes the condition and the order of the events.
+func (s *Store) countOverdue(which string) string {
 	return `SELECT q.definition_id AS definition,count(*) AS n,` + heldEvents + `,` +
 		`min(CASE WHEN q.due>2 AND ` + s.isFree() + ` THEN CASE WHEN q.retry_at>q.due THEN q.retry_at ELSE q.due END END) AS since,` +
 		`min(CASE WHEN q.due<=2 AND ` + s.isFree() + ` THEN q.seq END) AS first` +
-		` FROM (SELECT definition_id,execution_id,seq,slot,attempts,retry_at,error,due FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=?1 ORDER BY due,seq LIMIT ?3) q` +
-		` GROUP BY q.definition_id`
+		` FROM (SELECT definition_id,execution_id,seq,slot,attempts,retry_at,error,due FROM quorate_inbox` + query.NoSortOn(s.traits.Dialect) +
+		` WHERE ` + which + ` LIMIT ?3) q GROUP BY q.definition_id`
+}
+
+// overdueOfEach returns rows like those of [Store.overdueEvents] for the first events of each definition, which those
+// of others cannot crowd out. They lack the timers, since no index has these by definition.
+func (s *Store) overdueOfEach(ctx context.Context, now, until, limit engine.Value) ([]query.Row, error) {
+	res, err := s.query(ctx, Linearizable, []engine.Statement{definitionsIn(`quorate_inbox n WHERE ` + jobrows.Delayed)})
+	if err != nil {
+		return nil, err
+	}
+	sql := s.countOverdue(jobrows.Delayed + ` AND definition_id=?4 AND due<=?1 ORDER BY due`)
+	var stmts []engine.Statement
+	for _, row := range query.RowsOf(res...) {
+		stmts = append(stmts, engine.Statement{Name: "overdue events", SQL: sql, Args: []engine.Value{now, until, limit, row.At(0)}})
+	}
+	if len(stmts) == 0 {
+		return nil, nil
+	}
+	res, err = s.query(ctx, Linearizable, stmts)
+	return query.RowsOf(res...), err
 }
 
 // promptEvents gives, as q, some of a definition's events that were sent to be handled at once: those behind a number.

@@ -128,6 +128,7 @@ func TestBacklogs(t *testing.T) {
 	add(1001, "many", time.Time{})
 	add(1001, "timers", now.Add(-time.Hour))
 	add(1, "urgent", time.UnixMilli(1))
+	add(4, "younger", now.Add(-2*time.Minute)) // behind all of "timers" in their common index
 	for chunk := range slices.Chunk(sends, 500) {
 		w, err := s.PrepareSend(chunk...)
 		if err != nil {
@@ -140,15 +141,19 @@ func TestBacklogs(t *testing.T) {
 		})
 	}
 	all, err := s.Backlogs(t.Context())
-	if err != nil || len(all) != 4 {
+	if err != nil || len(all) != 5 {
 		t.Fatalf("%+v, %v", all, err)
 	}
 	for i, want := range []struct {
 		due, delayed string
 		since        time.Duration
-	}{{"more than 3", "2", time.Minute}, {"more than 1000", "0", time.Minute}, {"more than 1000", "0", time.Hour}, {"more than 1", "0", time.Minute}} {
+	}{
+		{"more than 3", "2", time.Minute}, {"more than 1000", "0", time.Minute}, {"more than 1000", "0", time.Hour}, {"more than 1", "0", time.Minute},
+		{"more than 4", "0", 2 * time.Minute},
+	} {
 		b := all[i]
-		if since := now.Sub(b.DueSince).Round(time.Second); b.Due.String() != want.due || b.Delayed.String() != want.delayed || since != want.since || b.DueExecution == "" != (b.DefinitionID == "timers") {
+		wasDelayed := b.DefinitionID == "timers" || b.DefinitionID == "younger"
+		if since := now.Sub(b.DueSince).Round(time.Second); b.Due.String() != want.due || b.Delayed.String() != want.delayed || since != want.since || b.DueExecution == "" != wasDelayed {
 			t.Errorf("%s: %v due since %v, %v delayed", b.DefinitionID, b.Due, since, b.Delayed)
 		}
 	}

@@ -18,8 +18,8 @@ const ForWorkers = "for_workers"
 // record.Waits. Each process has one. That table is there whenever the view is, and all releases remove its expired rows.
 const WaitsPrefix = "quorate/waits/"
 
-// demandWindow is how many due events the view reads of each definition, and how many that were sent for later of all
-// together. It reads the latest, since events that cannot be handled gather at the front.
+// demandWindow is how many due events the view reads of each range of an index. It reads the latest, since events that
+// cannot be handled gather at the front.
 const demandWindow = "50000"
 
 // Demand returns the statement that creates the view. It has a row for each definition that has due events, with the
@@ -32,12 +32,22 @@ func Demand(d engine.Dialect) string {
 		// This jumps from one definition to the next in the index.
 		withPlain = `SELECT (SELECT definition_id` + plain + first + `)` +
 			` UNION ALL SELECT (SELECT definition_id` + plain + ` AND definition_id>p.name` + first + `) FROM with_plain p WHERE p.name IS NOT NULL`
-		definitions = `SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue`
+
+		// The delayed events of each definition are read only if those of all together fill their window. So the view does
+		// not usually depend on their index, which an upgrade may have left to be built later.
+		crowded     = `SELECT 1 AS yes FROM overdue LIMIT 1 OFFSET ` + demandWindow + `-1`
+		delayed     = ` FROM quorate_inbox WHERE ` + Delayed
+		withDelayed = `SELECT (SELECT definition_id` + delayed + first + `) FROM crowded` +
+			` UNION ALL SELECT (SELECT definition_id` + delayed + ` AND definition_id>p.name` + first + `) FROM with_delayed p WHERE p.name IS NOT NULL`
 	)
 	now := `(SELECT CAST(` + nowMillis(d) + ` AS BIGINT))`
 	overdue := `SELECT ` + columns + ` FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=` + now + ` ORDER BY due DESC,seq DESC LIMIT ` + demandWindow
 	latest := `SELECT ` + columns + plain + ` AND ` + plan.BehindInDefinition(d, "d.name", "0") + ` ORDER BY definition_id DESC,seq DESC LIMIT ` + demandWindow
-	events := `SELECT * FROM (` + latest + `) l UNION ALL SELECT * FROM overdue WHERE definition_id=d.name`
+	ownOverdue := delayed + ` AND definition_id=d.name AND due<=` + now + ` ORDER BY due DESC LIMIT `
+	events := `SELECT * FROM (` + latest + `) l UNION ALL SELECT * FROM overdue WHERE definition_id=d.name` +
+		` UNION ALL SELECT * FROM (SELECT ` + columns + ownOverdue + `(SELECT count(*)*` + demandWindow + ` FROM crowded)) o`
+	definitions := `SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue` +
+		` UNION SELECT name FROM with_delayed d WHERE (SELECT 1` + ownOverdue + `1)=1`
 
 	// An event in backoff holds up the others of its execution. Only an urgent one, such as a request to cancel, passes it.
 	isSuspended := `coalesce((SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE ` + query.InByteOrder(d, "e.id") + `=q.execution_id),false)`
@@ -48,7 +58,8 @@ func Demand(d engine.Dialect) string {
 		return `CASE WHEN ` + isPaused(d, "d.name") + ` THEN 0 ELSE (SELECT ` + count + ready + `) END AS ` + name
 	}
 
-	return createView(d) + DemandName + ` AS WITH RECURSIVE overdue AS (` + overdue + `),with_plain(name) AS (` + withPlain + `)` +
+	return createView(d) + DemandName + ` AS WITH RECURSIVE overdue AS (` + overdue + `),with_plain(name) AS (` + withPlain + `),` +
+		`crowded AS (` + crowded + `),with_delayed(name) AS (` + withDelayed + `)` +
 		` SELECT d.name AS definition,` + column(`count(*)`, "executions") + `,` + column(countForWorkers(d, now), ForWorkers) + ` FROM (` + definitions + `) d`
 }
 

@@ -2,10 +2,12 @@ package states
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -26,6 +28,30 @@ func TestAnotherDefinitionsBacklogChangesNoCount(t *testing.T) {
 		add("other", 1100, -time.Minute)
 		if got := w.status().Jobs; got == nil || got.Queued != (store.Count{N: 50}) {
 			t.Errorf("the counts are %+v", got)
+		}
+	})
+}
+
+// The view goes by the database's clock, so the times here are far from both the real and the fake one.
+func TestAnotherDefinitionsBacklogHidesNoDemand(t *testing.T) {
+	testkit.LongOnly(t)
+	const past, future = 200_000_000_000, 200_000_000_000_000
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		w := newWorld(t, eng)
+		add := func(definition string, n int, due int64) {
+			w.exec(fmt.Sprintf(`WITH RECURSIVE g(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM g WHERE i<%d)`+
+				` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,event) SELECT '%[2]s','%[2]s/%[3]d/'||i,0,%[3]d,'{}' FROM g`,
+				n, definition, due))
+		}
+		add("few", 3, past)
+		add("few", 2, past+2) // in both windows
+		add("few", 5, future)
+		add("hidden", 4, past)
+		add("later", 1, future)
+		add("many", 50_000, past+1)
+		got := w.column(`SELECT definition||' '||executions FROM quorate_demand ORDER BY definition`)
+		if want := []string{"few 5", "hidden 4", "many 50000"}; !slices.Equal(got, want) {
+			t.Errorf("the demand is %q, want %q", got, want)
 		}
 	})
 }

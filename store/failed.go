@@ -69,7 +69,7 @@ func (s *Store) failedEvents(ctx context.Context, q FailedQuery, condition strin
 	if q.ExecutionID != "" { // by the index of executions, and not by that of all parked events
 		parked = inboxrow.SQLLasting + ` AND parked+0=1`
 	}
-	stmts := []engine.Statement{s.failed(q, `quorate_inbox WHERE `+parked, limit)}
+	stmts := []engine.Statement{s.failed(q, `quorate_inbox`+query.NoSortOn(s.traits.Dialect)+` WHERE `+parked, limit)}
 	if q.Retrying {
 		if stmts, err = s.retrying(ctx, q, condition, limit); err != nil {
 			return nil, false, fmt.Errorf("failed events: %w", err)

@@ -72,13 +72,11 @@ func (s *Store) Inbox(ctx context.Context, q InboxQuery) ([]InboxEntry, error) {
 // inboxSQL returns the text of a query, or "" if it selects nothing. Its last parameter is the limit, which args lack.
 // more is a further column behind a comma, in which {id} stands for the id of the row's execution.
 func (s *Store) inboxSQL(q InboxQuery, more string) (string, []engine.Value) {
-	sql := ` FROM quorate_inbox WHERE parked=`
+	sql := ` FROM quorate_inbox WHERE parked=0`
 	var args []engine.Value
 	order := "seq"
-	if q.Parked {
-		sql += "1"
-	} else {
-		sql += "0"
+	if q.Parked { // the index by execution has these too
+		sql = ` FROM quorate_inbox` + query.NoSortOn(s.traits.Dialect) + ` WHERE parked=1`
 	}
 	if q.Executions != nil {
 		if len(q.Executions) == 0 {
@@ -351,7 +349,7 @@ func (s *Store) Replay(ctx context.Context, seqs ...int64) error {
 		return nil
 	}
 	args := query.Args(engine.Int, seqs...)
-	parked := ` FROM quorate_inbox WHERE parked=1 AND seq IN (` + query.Marks(len(seqs)) + `)`
+	parked := ` FROM quorate_inbox WHERE parked+0=1 AND seq IN (` + query.Marks(len(seqs)) + `)`
 	// They are due since long ago, so they go before all others of their executions.
 	// They arrive anew, or they would count as late for the time in which they were parked.
 	insert := `INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,replayed,arrived,event,checkpoints,attempts,exhausted_after,exhausted_by,earlier_errors)` +

@@ -35,7 +35,8 @@ type ListQuery struct {
 	RootsOnly bool
 	// ParentID keeps the children of this execution; empty keeps all.
 	ParentID string
-	// Labels keeps executions that have all of these labels: see [Commit].
+	// Labels keeps executions that have all of these labels: see [Commit]. With a further
+	// label or filter, a page may read all that have the first, so put the rarest there.
 	Labels []Label
 	// Error keeps executions with this error, or one that differs from it only in words
 	// with digits, such as numbers and ids. It is the text of [Summary]; empty keeps all.

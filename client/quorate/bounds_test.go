@@ -39,6 +39,9 @@ func TestStatisticsKeepTheBounds(t *testing.T) {
 		"2":     {Rows: 3000, Analyzed: new(2)},
 		"10":    {Rows: 3000, Analyzed: new(10)},
 		"10000": {Rows: 10_000, Analyzed: new(bounds.AllRows)},
+
+		"emptied": {Rows: 3000, Analyzed: new(100), Emptied: true},
+		"kept":    {Rows: 3000, Analyzed: new(bounds.AllRows), Kept: true},
 	} {
 		t.Run(name, func(t *testing.T) { bounds.RunWith(t, db, runOn) })
 	}

@@ -16,8 +16,8 @@ var (
 	insertNotes = plan.NewText("erasing", `INSERT INTO quorate_erasing(target,chosen,execution_id) VALUES {(?,?,?)} ON CONFLICT DO NOTHING`)
 	deleteNotes = [...]*plan.Text{
 		engine.SQLite: plan.NewText("erasing", `DELETE FROM quorate_erasing WHERE (target,execution_id) IN (SELECT * FROM (VALUES {(?,?)}))`),
-		engine.PostgreSQL: plan.NewText("erasing", `WITH w(target,id) AS (VALUES {(?,?)}) DELETE FROM quorate_erasing n USING w`+
-			` WHERE n.target=w.target AND n.execution_id=ANY(ARRAY[w.id])`),
+		engine.PostgreSQL: plan.NewText("erasing", `WITH w(target,id) AS (VALUES {(?,?)}) DELETE FROM quorate_erasing WHERE ctid=ANY(ARRAY(`+
+			`SELECT (SELECT n.ctid FROM quorate_erasing n WHERE n.target=w.target AND n.execution_id=w.id) FROM w))`),
 	}
 )
 

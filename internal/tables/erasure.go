@@ -137,22 +137,23 @@ func (t Erasure) Executions(ctx context.Context, ids []string) ([]ErasedExecutio
 // Link is a child that has begun, as the index of labels has it.
 type Link struct{ Child, Parent string }
 
-func selectLinks(by string, limit int) string {
-	return fmt.Sprintf(`SELECT execution_id AS id,value AS parent FROM quorate_labels WHERE `+isParent+` AND %s ORDER BY value,execution_id LIMIT %d`, by, limit)
+func (t Erasure) selectLinks(by string, limit int) string {
+	return fmt.Sprintf(`SELECT execution_id AS id,value AS parent FROM quorate_labels`+query.NoSortOn(t.dialect())+
+		` WHERE `+isParent+` AND %s ORDER BY value,execution_id LIMIT %d`, by, limit)
 }
 
 func linkIn(row query.Row) Link { return Link{Child: row.Text(0), Parent: row.Text(1)} }
 
 // LinksBehind returns the first links behind one, whose parents come before a text.
 func (t Erasure) LinksBehind(ctx context.Context, after Link, end string, limit int) ([]Link, error) {
-	sql := selectLinks(`(value,execution_id)>(substr(?,2),substr(?,2)) AND value<substr(?,2)`, limit)
+	sql := t.selectLinks(`(value,execution_id)>(substr(?,2),substr(?,2)) AND value<substr(?,2)`, limit)
 	rows, err := t.DB.Rows(ctx, "erased children", sql, query.Args(query.Bound, after.Parent, after.Child, end)...)
 	return each(rows, linkIn), err
 }
 
 // LinksOf returns the links of some parents. They are all if they are fewer than limit.
 func (t Erasure) LinksOf(ctx context.Context, parents []string, limit int) ([]Link, error) {
-	sql := selectLinks(`value IN ({?})`, limit)
+	sql := t.selectLinks(`value IN ({?})`, limit)
 	if t.dialect() == engine.PostgreSQL {
 		sql = fmt.Sprintf(`SELECT l.id,l.parent FROM (VALUES {(?)}) w(id) CROSS JOIN LATERAL (SELECT execution_id AS id,value AS parent FROM quorate_labels`+query.NoSort+
 			` WHERE `+isParent+` AND value BETWEEN w.id AND w.id ORDER BY value,execution_id) l LIMIT %d`, limit)

@@ -25,7 +25,7 @@ func selectEvents(d engine.Dialect) string {
 		`CASE WHEN due=1 AND substr(CAST(event AS TEXT),1,80) LIKE '%"kind":"` + record.WakeKind + `"%' THEN 1 END AS wake,` +
 		`CASE WHEN substr(CAST(event AS TEXT),8,32)<>CAST(execution_id AS TEXT) THEN 1 END AS chosen,` + // Spawn takes the start's id, which the store writes first
 		oneIf(facts.SQLHas(d, "event", "meta", record.CallingRunKey)) + ` AS called,` +
-		sqlBehalf(d, "event", "meta") + ` AS behalf FROM quorate_inbox WHERE `
+		sqlBehalf(d, "event", "meta") + ` AS behalf FROM quorate_inbox` + query.NoSortOn(d) + ` WHERE `
 }
 
 // sqlParent is [record.ParentIn] for a row of the inbox: the parent's id, or null.

@@ -99,10 +99,13 @@ func (q Events) FindLastingByTurn(ctx context.Context, match func(*store.InboxEn
 const (
 	byDefinition = "definition_id,seq"
 	eventsPage   = 32
+
+	// isBehind leads to no index. PostgreSQL has one with seq+0 in it.
+	isBehind = "seq-0>?2"
 )
 
 func (q Events) find(ctx context.Context, condition, order string, limit int, match func(*store.InboxEntry) bool) (*store.InboxEntry, error) {
-	behind := order + ">?2"
+	behind := isBehind
 	if order == byDefinition {
 		behind = plan.BehindInDefinition(q.Store.Traits().Dialect, "?4", "?2")
 	}
@@ -231,7 +234,7 @@ func (q OfMany) Find(ctx context.Context) (refs []Ref, _ error) {
 		args = append(args, query.Bound(id))
 		places[i] = "substr(?" + strconv.Itoa(len(args)) + ",2)"
 	}
-	wanted := ` AND seq+0>?2 AND execution_id IN (` + strings.Join(places, ",") + `)`
+	wanted := ` AND ` + isBehind + ` AND execution_id IN (` + strings.Join(places, ",") + `)`
 	if q.Failed {
 		wanted += ` AND (parked+0=1 OR retry_at>0 AND attempts>0 OR ` + facts.SQLIsHung(q.Store.Traits().Dialect, "quorate_inbox") + `)`
 	}

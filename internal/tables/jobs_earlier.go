@@ -44,9 +44,12 @@ func (e Ended) States() []jobrows.State {
 // Range returns its keys.
 func (e Ended) Range() JobRange {
 	return func(d engine.Dialect, below JobKey, n int) engine.Statement {
+		// The index has only the time. So that not all are sorted, it first tells how far back a page can reach.
+		earliest := `coalesce((SELECT h.finished` + ofEnding(d) + ` AND h.finished<?3 ORDER BY h.finished DESC LIMIT 1 OFFSET ?6),1)`
+		within := `SELECT h.finished,h.execution_id,h.place` + ofEnding(d) + ` AND h.finished BETWEEN ` + earliest + ` AND ?3 ORDER BY h.finished DESC`
 		return engine.Statement{
 			Name: "latest earlier jobs",
-			SQL: `SELECT ` + earlierKey + ofEnding(d) + ` AND h.finished<=?3 AND (h.finished+0,h.execution_id,h.place)<(?3,substr(?4,2),?5)` +
+			SQL: `SELECT ` + earlierKey + ` FROM (` + within + `) h WHERE (h.finished+0,h.execution_id,h.place)<(?3,substr(?4,2),?5)` +
 				` ORDER BY h.finished DESC,h.execution_id DESC,h.place DESC LIMIT ?6`,
 			Args: []engine.Value{
 				query.Bound(e.Definition), engine.Text(e.ending), engine.Int(below.Order), query.Bound(below.ID), engine.Int(below.Place), engine.Int(int64(n)),

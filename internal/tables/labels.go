@@ -34,8 +34,9 @@ func RemoveLabels(c *store.Commit, id string) {
 
 // NextError returns the first group of errors between two texts, or "".
 func (t Labels) NextError(ctx context.Context, after, before string) (string, error) {
-	row, err := query.First(ctx, t.Store, "next error", `SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1`,
-		engine.Text(after), engine.Text(before))
+	sql := `SELECT value AS error FROM quorate_labels` + query.NoSortOn(t.Store.Traits().Dialect) +
+		` WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1`
+	row, err := query.First(ctx, t.Store, "next error", sql, engine.Text(after), engine.Text(before))
 	return row.Text(0), err
 }
 
@@ -92,10 +93,11 @@ type Changed struct {
 // Changed returns the first of some definitions, of which there is at least one.
 func (t Labels) Changed(ctx context.Context, definitions []string, limit int) ([]Changed, error) {
 	names := query.Args(func(definition string) engine.Value { return engine.Text(record.ChangedPrefix + definition) }, definitions...)
-	idColumn := query.InByteOrder(t.Store.Traits().Dialect, "e.id")
+	d := t.Store.Traits().Dialect
+	idColumn := query.InByteOrder(d, "e.id")
 	rows, err := query.Rows(ctx, t.Store, "changed executions",
 		`SELECT l.execution_id AS id,l.name AS name,l.value AS version,(SELECT rtrim(e.quorate_list,'+') FROM executions e WHERE `+idColumn+`=l.execution_id) AS status`+
-			` FROM quorate_labels l WHERE l.name IN (`+query.Marks(len(names))+`) ORDER BY l.name,l.value LIMIT ?`, append(names, engine.Int(int64(limit)))...)
+			` FROM quorate_labels l`+query.NoSortOn(d)+` WHERE l.name IN (`+query.Marks(len(names))+`) ORDER BY l.name,l.value LIMIT ?`, append(names, engine.Int(int64(limit)))...)
 	return each(rows, func(row query.Row) Changed {
 		return Changed{
 			Definition: strings.TrimPrefix(row.Text(1), record.ChangedPrefix), ID: row.Text(0), HasStatus: row.Text(3) != "",

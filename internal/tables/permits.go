@@ -177,18 +177,22 @@ func (t Permits) Sweep(ctx context.Context, after PermitKey, unusedFor time.Dura
 }
 
 const (
-	limitsSQL = `SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now FROM quorate_permits`
-	// ledgersOfDefinition also selects those of the named limits that the definition uses.
-	ledgersOfDefinition = `SELECT CAST(?3 AS TEXT) UNION ALL SELECT '` + record.NamedLimitPrefix + `'||name FROM quorate_permits` +
-		` WHERE definition_id='` + record.LimitUses + `' AND group_id=?3`
+	limitsSQL   = `SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now FROM quorate_permits`
 	onlyLedgers = ` WHERE definition_id<>'` + record.LimitUses + `' AND definition_id<>'` + record.LimitSettings + `'`
 )
+
+// isOfDefinition selects the ledgers of the definition ?3, and those of the named limits that it uses.
+func isOfDefinition(d engine.Dialect) string {
+	owners := `SELECT CAST(?3 AS TEXT) UNION ALL SELECT '` + record.NamedLimitPrefix + `'||name FROM quorate_permits` +
+		` WHERE ` + query.Rare(d, `definition_id='`+record.LimitUses+`'`) + ` AND group_id=?3`
+	return query.Rare(d, `definition_id`+query.In(d, owners))
+}
 
 // List returns the ledgers that limit a definition, or for "" all, with those in use first. They have their keys and Ledger.
 func (t Permits) List(ctx context.Context, definition string, limit int) (_ []PermitRow, now time.Time, _ error) {
 	sql, args := limitsSQL+onlyLedgers, []engine.Value{engine.Now(0), engine.Int(int64(limit))}
 	if definition != "" {
-		sql = limitsSQL + ` WHERE definition_id` + query.In(t.Store.Traits().Dialect, ledgersOfDefinition)
+		sql = limitsSQL + ` WHERE ` + isOfDefinition(t.Store.Traits().Dialect)
 		args = append(args, engine.Text(definition))
 	}
 	rows, err := rowsIfCreated(ctx, t.Store, "quorate_permits", sql+` ORDER BY until<=?1,definition_id,name,group_id LIMIT ?2`, args...)

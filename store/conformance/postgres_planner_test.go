@@ -18,8 +18,8 @@ import (
 func TestPostgresPlansAlikeBehindAPooler(t *testing.T) {
 	t.Parallel()
 	const settings = "SELECT concat_ws(',',current_setting('enable_seqscan'),current_setting('enable_bitmapscan'),current_setting('enable_hashjoin')," +
-		"current_setting('enable_mergejoin'))"
-	const ofEngine, ofServer = "off,off,off,off", "on,on,on,on"
+		"current_setting('enable_mergejoin'),current_setting('seq_page_cost'))"
+	const ofEngine, ofServer = "off,off,off,off,0", "on,on,on,on,1"
 	j, ctx := &jam{T: t}, t.Context()
 	pooled := pgcluster.NewBouncer(t, postgrestest.Schema(t), "default_pool_size=1").URL
 	own := engine.Statement{SQL: settings, Returning: true}

@@ -297,10 +297,10 @@ func (iso *isolation) localSteps() (steps []string, args []engine.Value) {
 func (iso *isolation) resume() engine.Statement {
 	sql := "SELECT pg_catalog.set_config('lock_timeout',?,true)" // commits that notify take turns at a lock
 	for _, name := range iso.session.off {
-		sql += ",pg_catalog.set_config('" + name + "','off',false)"
+		sql += ",pg_catalog.set_config('" + name + "','0',false)"
 	}
 	for _, name := range iso.off {
-		sql += ",pg_catalog.set_config('" + name + "','off',true)"
+		sql += ",pg_catalog.set_config('" + name + "','0',true)"
 	}
 	return boundary(sql, engine.Text(lockTimeout()))
 }

@@ -95,7 +95,7 @@ func (e *Engine) plannerOffPerTransaction() []string {
 
 func (e *Engine) addPlannerSettings(settings map[string]string) {
 	for _, name := range e.plannerOffPerTransaction() {
-		settings[name] = "off"
+		settings[name] = "0"
 	}
 }
 

@@ -13,10 +13,13 @@ import (
 // plannerOff keeps the server from plans that it would choose for a table that is still small and go
 // on using, in prepared statements, when the table has grown. All of the store's statements find rows
 // by an index. They are turned off after the login, or the session could not return to the server's values.
-var plannerOff = []string{"enable_seqscan", "enable_bitmapscan", "enable_hashjoin", "enable_mergejoin", "jit"}
+//
+// Each is set to 0. The cost of pages is among them because of a table that was analyzed just after its rows were deleted.
+// The planner expects one row from any index then, but charges many pages to one that is in the table's order, as the key is.
+var plannerOff = []string{"enable_seqscan", "enable_bitmapscan", "enable_hashjoin", "enable_mergejoin", "jit", "seq_page_cost"}
 
 // setPlanner leaves alone what the connection string has set, and a session that a pooler shares.
-var setPlanner = engine.Statement{SQL: "SELECT name,pg_catalog.set_config(name,'off',false) FROM pg_catalog.pg_settings WHERE name IN ('" + strings.Join(plannerOff, "','") +
+var setPlanner = engine.Statement{SQL: "SELECT name,pg_catalog.set_config(name,'0',false) FROM pg_catalog.pg_settings WHERE name IN ('" + strings.Join(plannerOff, "','") +
 	"') AND source<>'client' AND pg_catalog.current_setting('quorate.session',true)='on'"}
 
 // The names of settings that matter to preparing a statement too, which finds tables and waits for them.

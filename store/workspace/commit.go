@@ -32,8 +32,7 @@ const (
 	sqlMoveTx    = sqlMove + `,revision=revision+1 WHERE ` + ofWorkspace + sqlHead
 	sqlRecord    = `INSERT INTO quorate_ws_commits(tenant_id,workspace_id,revision,token) VALUES(?1,?2,?3,?4)`
 	sqlForget    = `DELETE FROM quorate_ws_commits WHERE ` + ofWorkspace + ` AND revision=?3`
-	sqlClear     = `DELETE FROM quorate_ws_documents WHERE ` + ofWorkspace + ` AND kind=?3`
-	sqlDelete    = sqlClear + ` AND name=?4`
+	sqlDelete    = `DELETE FROM quorate_ws_documents WHERE ` + ofKind + ` AND name=?4`
 	sqlPut       = `INSERT INTO quorate_ws_documents(tenant_id,workspace_id,kind,name,body) VALUES(?1,?2,?3,?4,?5) ON CONFLICT(tenant_id,workspace_id,kind,name) DO UPDATE SET body=excluded.body`
 	sqlWhoseMade = `SELECT w.revision AS revision,w.head_seq AS head_seq,c.token AS token FROM quorate_ws_workspaces w` +
 		` LEFT JOIN quorate_ws_commits c ON c.tenant_id=w.tenant_id AND c.workspace_id=w.workspace_id AND c.revision=?3 WHERE w.tenant_id=?1 AND w.workspace_id=?2`
@@ -94,7 +93,7 @@ func (t *Tx) commit(locked bool) *commit {
 	for _, kind := range slices.Sorted(maps.Keys(t.docs)) {
 		docs := t.docs[kind]
 		if docs.cleared {
-			c.add(sqlClear, engine.Text(kind))
+			c.add(`DELETE FROM `+t.s.documentsOfKind(), engine.Text(kind))
 		}
 		for _, name := range slices.Sorted(maps.Keys(docs.own)) {
 			if body := docs.own[name]; body != nil {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/json/strictjson"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -28,8 +29,12 @@ type documents struct {
 const (
 	selectDocuments = `SELECT name AS name,body AS body FROM `
 	ofKind          = ofWorkspace + ` AND kind=?3`
-	documentColumns = selectDocuments + `quorate_ws_documents WHERE ` + ofKind
 )
+
+// documentsOfKind returns what follows FROM for all documents of a kind.
+func (s *Store) documentsOfKind() string {
+	return `quorate_ws_documents WHERE ` + ofWorkspace + ` AND ` + query.Rare(s.dialect(), `kind=?3`)
+}
 
 // Load returns the document of this kind and name, decoded, and whether there is one.
 func Load[T any](ctx context.Context, tx *Tx, kind, name string) (v T, found bool, err error) {
@@ -106,7 +111,7 @@ func (t *Tx) List(ctx context.Context, kind string) ([]Document, error) {
 	var out []Document
 	if own == nil || !own.cleared {
 		var err error
-		if out, err = t.documents(ctx, kind, []engine.Statement{{SQL: documentColumns, Args: args(t.ref, engine.Text(kind))}}); err != nil {
+		if out, err = t.documents(ctx, kind, []engine.Statement{{SQL: selectDocuments + t.s.documentsOfKind(), Args: args(t.ref, engine.Text(kind))}}); err != nil {
 			return nil, err
 		}
 	}
@@ -210,7 +215,7 @@ func (s *Store) Documents(ctx context.Context, ref Ref, kind string) ([]Document
 	if err := cmp.Or(ref.checkStored(), checkStoredName("kind", kind)); err != nil {
 		return nil, err
 	}
-	results, err := s.query(ctx, engine.Linearizable, engine.Statement{SQL: documentColumns, Args: args(ref, engine.Text(kind))})
+	results, err := s.query(ctx, engine.Linearizable, engine.Statement{SQL: selectDocuments + s.documentsOfKind(), Args: args(ref, engine.Text(kind))})
 	if err != nil {
 		return nil, fmt.Errorf("read documents of workspace %v: %w", ref, err)
 	}

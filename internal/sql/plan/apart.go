@@ -67,7 +67,7 @@ var apart = form{
 	trace: NewText("trace", `WITH w(id,entry) AS (VALUES {(?,?)}) INSERT INTO trace(execution_id,idx,entry)`+
 		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry FROM w WHERE `+isNotLost).id(),
 	trim: NewText("trim", `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (execution_id,idx) IN (SELECT t.execution_id,t.idx`+
-		` FROM w JOIN trace t ON t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep WHERE `+isNotLost+`)`).id(),
+		` FROM w CROSS JOIN trace t WHERE t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep AND `+isNotLost+`)`).id(),
 
 	child: NewText("child", `WITH w(id,place,child,finished,bytes,data) AS (VALUES {(?,?,?,?,?,?)}) `+insertChildren+
 		` SELECT w.id,w.place,w.child,w.finished,w.bytes,w.data FROM w WHERE `+isNotLost+replaceChildren).id(),

@@ -69,8 +69,8 @@ var together = form{
 	ackSpawns:   NewText("ack spawns", `DELETE FROM spawns WHERE seq IN ({?})`),
 	deleteTimer: NewText("delete timer", `DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES {(?,?,?)})`),
 	appendTrace: NewText("append trace", `WITH w(id,entry,token) AS (VALUES {(?,?,?)}) INSERT INTO trace(execution_id,idx,entry,token)`+
-		` SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry,w.token FROM w`+
-		` WHERE NOT EXISTS(SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token)`),
+		` SELECT w.id,coalesce((SELECT t.idx+1 FROM trace t WHERE t.execution_id=w.id ORDER BY t.idx DESC LIMIT 1),0),w.entry,w.token FROM w`+
+		` WHERE (SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token LIMIT 1) IS NULL`),
 	trimAppended: NewText("trim", trimTrace),
 	sendAlone:    NewText("send", insertEvents).Chunked(),
 	sendOnce: NewText("send", `WITH w(n,token,definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
@@ -105,7 +105,7 @@ const (
 
 // trimTrace removes all but the newest steps of a trace.
 const trimTrace = `WITH w(id,keep) AS (VALUES {(?,?)}) DELETE FROM trace WHERE (execution_id,idx) IN (SELECT t.execution_id,t.idx` +
-	` FROM w JOIN trace t ON t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep)`
+	` FROM w CROSS JOIN trace t WHERE t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep)`
 
 // deferWhere returns the text that puts events off, which finds them by the given condition.
 func deferWhere(isIts string) *Text {

@@ -2,7 +2,7 @@ package query
 
 import "github.com/quorate/quorate/store/engine"
 
-// These pieces leave PostgreSQL's planner no choice. The doc comment of package tables says when each is needed.
+// These pieces leave a planner no choice. The doc comment of package tables says when each is needed.
 
 // NoSort follows a table in a FROM clause of PostgreSQL, so that the statement's ORDER BY decides which index is read.
 //
@@ -35,4 +35,13 @@ func Definitions(rows string) string {
 		return `(SELECT n.definition_id FROM ` + rows + condition + ` ORDER BY n.definition_id LIMIT 1)`
 	}
 	return `d(x) AS (SELECT ` + first(``) + ` UNION ALL SELECT ` + first(` AND n.definition_id>d.x`) + ` FROM d WHERE d.x IS NOT NULL)`
+}
+
+// Rare returns a condition on a column of an index, for which SQLite searches that index even if its statistics say that
+// most rows have the same value there.
+func Rare(d engine.Dialect, condition string) string {
+	if d == engine.SQLite {
+		return `unlikely(` + condition + `)`
+	}
+	return condition
 }

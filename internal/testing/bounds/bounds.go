@@ -49,6 +49,19 @@ type Database struct {
 	// Analyzed is how many rows each table had when its statistics were gathered, or [AllRows]. If it is nil, PostgreSQL has
 	// statistics of all rows and SQLite has none.
 	Analyzed *int
+	// Emptied gathers the statistics again after those rows were deleted. PostgreSQL then finds pages without rows, and
+	// takes the tables for empty however much they grow.
+	Emptied bool
+	// Kept lets no writer remove them from SQLite, as if only readers had come since.
+	Kept bool
+}
+
+func (db Database) bounds() []bound {
+	if !db.Kept {
+		return table(db.Rows)
+	}
+	// Most traces are short, so the statistics tell SQLite that the id alone finds the step.
+	return append(table(db.Rows), is("trim", 1100, 1, "the 1,000 entries of the audit log").in("change").rare())
 }
 
 // AllRows stands for statistics of the filled tables.
@@ -77,9 +90,12 @@ func play(t *testing.T, name string, db Database, cli CLI) *texts {
 func playOn(t *testing.T, name string, open opener, db Database, cli CLI) (complete *texts) {
 	r := newRecord()
 	noted, sent := noting(open(t, r))
+	if db.Kept {
+		noted = keepingStatistics(noted)
+	}
 	eng := outside(t, noted)
 	defer func() { // also if a scene fails
-		for _, problem := range judge(table(db.Rows), name, r.all(), !t.Failed()) {
+		for _, problem := range judge(db.bounds(), name, r.all(), !t.Failed()) {
 			t.Error(problem)
 		}
 		t.Log("the most that was seen:\n" + summary(r.all()))
@@ -89,7 +105,7 @@ func playOn(t *testing.T, name string, open opener, db Database, cli CLI) (compl
 		ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute) // of fake time
 		defer cancel()
 		w := &world{T: t, ctx: ctx, eng: eng, record: r, texts: sent, n: db.Rows, cli: cli}
-		w.fill(db.Analyzed)
+		w.fill(db)
 		w.play()
 		complete = sent
 	})

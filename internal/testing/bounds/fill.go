@@ -17,16 +17,19 @@ const day = 24 * time.Hour
 
 // fill writes the rows that months would have left. Nobody runs the definition "other"; "slow" has a
 // backlog behind a limit.
-func (w *world) fill(analyzed *int) {
+func (w *world) fill(db Database) {
 	w.createTables()
 	w.onEachTable(`ALTER TABLE %I SET (autovacuum_enabled=false)`) // else reads of an index alone count no rows
-	if analyzed != nil && *analyzed != AllRows {
-		w.analyzeFew(*analyzed)
+	if db.Analyzed != nil && *db.Analyzed != AllRows {
+		w.analyzeFew(*db.Analyzed)
+		if db.Emptied {
+			w.analyzeEmptied()
+		}
 		w.fillAll()
 		return
 	}
 	w.fillAll()
-	if analyzed != nil || w.eng.Traits().Dialect == engine.PostgreSQL {
+	if db.Analyzed != nil || w.eng.Traits().Dialect == engine.PostgreSQL {
 		w.analyze()
 	}
 }
@@ -57,6 +60,16 @@ func (w *world) analyzeFew(rows int) {
 	w.fillWith(rows)
 	w.analyze()
 	w.empty(w.filledTables())
+}
+
+// analyzeEmptied leaves out executions. If PostgreSQL takes that for empty, its three indexes with the id may cost the same
+// for a look by id, and no way of writing one decides between them.
+func (w *world) analyzeEmptied() {
+	for _, table := range w.filledTables() {
+		if table != "executions" {
+			w.own(`ANALYZE %s`, table)
+		}
+	}
 }
 
 // fewRows is the least for which all tables can be filled.

@@ -237,7 +237,7 @@ func proportional(n int) []bound {
 		is("failed events", 3*n, 0, "all parked events").in("failed events of a kind"),
 		is("on call", 3*n, 0, "the groups of limits that were used within two hours, or have a setting").in("limits"),
 		is("reached limits", n+few, 0, "those of them that are of one definition"),
-		is("list", 8*n, 0, "the executions with the first label, or on PostgreSQL those of the other filters").in("list by label and more"),
+		is("list", 8*n, 0, "the executions with the first label").in("list by label and more"),
 		is("count", 15*n, 0, "the same, with a look for each status").in("list by label and more"),
 		is("list", 3*n, 0, "the executions of that time").in("list by prefix and time"),
 		is("count", 3*n, 0, "the same").in("list by prefix and time"),

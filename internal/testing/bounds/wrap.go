@@ -66,6 +66,20 @@ func (tx *wrappedTx) Rollback() {
 	_ = tx.e.other(context.Background(), func(context.Context) error { tx.inner.Rollback(); return nil })
 }
 
+// keepingStatistics makes the statements of package statistics find and change nothing.
+func keepingStatistics(eng engine.Engine) engine.Engine {
+	around := func(ctx context.Context, stmts []engine.Statement, next request) ([]engine.Result, error) {
+		stmts = slices.Clone(stmts)
+		for i := range stmts {
+			if stmts[i].Name == "statistics" {
+				stmts[i].SQL = `SELECT 1 WHERE false`
+			}
+		}
+		return next(ctx, stmts)
+	}
+	return &wrapped{eng.(engine.Transactor), around, directly}
+}
+
 // outside lets an engine be used in a bubble of fake time, whose clock is the database's too. That
 // clock stands still while the engine works, so a slow machine changes nothing.
 func outside(t *testing.T, eng engine.Engine) engine.Engine {

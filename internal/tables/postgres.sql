@@ -130,6 +130,21 @@ CREATE
     )
     FROM with_plain p
     WHERE p.name IS NOT NULL
+  ),
+  crowded AS (SELECT 1 AS yes FROM overdue LIMIT 1 OFFSET 50000-1),
+  with_delayed(name) AS (
+    SELECT (SELECT definition_id FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 ORDER BY definition_id LIMIT 1)
+    FROM crowded
+    UNION ALL
+    SELECT (
+      SELECT definition_id
+      FROM quorate_inbox
+      WHERE name IS NULL AND due*(1-parked)>0 AND definition_id>p.name
+      ORDER BY definition_id
+      LIMIT 1
+    )
+    FROM with_delayed p
+    WHERE p.name IS NOT NULL
   )
 SELECT d.name AS definition,
   CASE
@@ -157,6 +172,18 @@ SELECT d.name AS definition,
           SELECT *
           FROM overdue
           WHERE definition_id=d.name
+          UNION ALL
+          SELECT *
+          FROM (
+            SELECT definition_id,execution_id,due,retry_at
+            FROM quorate_inbox
+            WHERE name IS NULL
+              AND due*(1-parked)>0
+              AND definition_id=d.name
+              AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+            ORDER BY due DESC
+            LIMIT (SELECT count(*)*50000 FROM crowded)
+          ) o
         ) q
         GROUP BY q.execution_id
         HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
@@ -167,7 +194,27 @@ SELECT d.name AS definition,
       ) r
     )
   END AS executions
-FROM (SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue) d;
+FROM (
+  SELECT name
+  FROM with_plain
+  WHERE name IS NOT NULL
+  UNION
+  SELECT definition_id
+  FROM overdue
+  UNION
+  SELECT name
+  FROM with_delayed d
+  WHERE (
+    SELECT 1
+    FROM quorate_inbox
+    WHERE name IS NULL
+      AND due*(1-parked)>0
+      AND definition_id=d.name
+      AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+    ORDER BY due DESC
+    LIMIT 1
+  )=1
+) d;
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_cache_tags_key ON quorate_cache_tags (space, key);
@@ -2914,16 +2961,16 @@ RETURNING token;
 -- append trace
 WITH w(id,entry,token) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
 INSERT INTO trace(execution_id,idx,entry,token)
-SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry,w.token
+SELECT w.id,coalesce((SELECT t.idx+1 FROM trace t WHERE t.execution_id=w.id ORDER BY t.idx DESC LIMIT 1),0),w.entry,w.token
 FROM w
-WHERE NOT EXISTS(SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token);
+WHERE (SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token LIMIT 1) IS NULL;
 
 -- append trace
 WITH w(id,entry,token) AS (VALUES (?,?,?))
 INSERT INTO trace(execution_id,idx,entry,token)
-SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry,w.token
+SELECT w.id,coalesce((SELECT t.idx+1 FROM trace t WHERE t.execution_id=w.id ORDER BY t.idx DESC LIMIT 1),0),w.entry,w.token
 FROM w
-WHERE NOT EXISTS(SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token);
+WHERE (SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token LIMIT 1) IS NULL;
 
 -- application
 DELETE FROM quorate_children WHERE parent_id=?;
@@ -3086,7 +3133,7 @@ DELETE FROM quorate_labels WHERE execution_id=? AND name=? AND value=?;
 -- changed executions
 SELECT l.execution_id AS id,l.name AS name,l.value AS version,
   (SELECT rtrim(e.quorate_list,'+') FROM executions e WHERE e.id COLLATE "C"=l.execution_id) AS status
-FROM quorate_labels l
+FROM quorate_labels l CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE l.name IN (?)
 ORDER BY l.name,l.value
 LIMIT ?;
@@ -3499,6 +3546,19 @@ FROM (
 
 -- count calls
 SELECT coalesce(pg_sequence_last_value('quorate_send_calls'),0) AS calls;
+
+-- count earlier jobs
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN strpos(h.data,'"CANCELLED"')=0 THEN h.ending ELSE lower(quorate_json(CAST(h.data AS TEXT),'status'))
+  END AS state
+  FROM quorate_history h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0
+  ORDER BY h.finished DESC
+  LIMIT ?3
+) s
+GROUP BY s.state;
 
 -- count events
 SELECT pg_sequence_last_value(s::regclass) AS n
@@ -3964,11 +4024,22 @@ SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
     WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND e.quorate_summary LIKE '%;is=%' THEN 'running'
-    WHEN NOT strpos(CAST(e.data AS TEXT),'"quorate_workflow":')>0 THEN ''
-    WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+') AND strpos(CAST(e.data AS TEXT),'"halted_by":')>0 THEN 'parked'
+    WHEN NOT CASE
+      WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+        THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+      ELSE false
+    END
+      THEN ''
+    WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+      AND CASE
+        WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
+          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
+        ELSE false
+      END
+      THEN 'parked'
     ELSE lower(rtrim(e.quorate_list,'+'))
   END AS state
-  FROM executions e
+  FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
   WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
   ORDER BY e.quorate_moved DESC
   LIMIT ?
@@ -3979,148 +4050,10 @@ GROUP BY s.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT lower(rtrim(e.quorate_list,'+')) AS state
-  FROM executions e
+  FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
   WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
   ORDER BY e.quorate_moved DESC
   LIMIT ?
-) s
-GROUP BY s.state;
-
--- count starts
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND strpos(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CAST(
-                    substring(
-                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                    ) AS bigint
-                  )
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (
-          q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL AND q.definition_id=substr(?5,2)
-        )
-          THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CAST(
-                  substring(
-                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                  ) AS bigint
-                )
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN strpos(q.error,'running since ')>0
-                  THEN substring(
-                    q.error
-                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE due>0 AND parked=0 AND due<=?1 AND (due,seq)<(?4,?3)
-    ORDER BY q.due DESC,q.seq DESC
-    LIMIT 1001
-  ) r
-  LIMIT 1001
 ) s
 GROUP BY s.state;
 
@@ -4388,6 +4321,141 @@ FROM (
     FROM quorate_inbox q
     WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?4,2),?3) AND definition_id>=substr(?4,2)
     ORDER BY definition_id DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND strpos(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+            WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+            ELSE false
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN q.seq<=CAST(
+                  substring(
+                    quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                  ) AS bigint
+                )
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN (
+              CASE
+                WHEN strpos(q.error,'running since ')>0
+                  THEN substring(
+                    q.error
+                    FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+    ORDER BY q.definition_id DESC,q.due DESC
     LIMIT 1001
   ) r
   LIMIT 1001
@@ -5140,13 +5208,11 @@ SELECT x AS x
 FROM d
 WHERE x IS NOT NULL;
 
--- definitions with events
+-- definitions with earlier jobs
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM quorate_inbox
-  WHERE due=0 AND parked=0
+  SELECT (SELECT n.definition_id FROM quorate_history n WHERE finished>0 ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM quorate_history n WHERE finished>0 AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 )
@@ -5156,11 +5222,29 @@ WHERE x<>'';
 
 -- definitions with events
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM quorate_inbox
-  WHERE name IS NULL AND due+parked>0
+  SELECT (SELECT n.definition_id FROM quorate_inbox n WHERE due=0 AND parked=0 ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE name IS NULL AND due+parked>0 AND definition_id>d.x)
+  SELECT (
+    SELECT n.definition_id FROM quorate_inbox n WHERE due=0 AND parked=0 AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1
+  )
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x<>'';
+
+-- definitions with events
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM quorate_inbox n WHERE name IS NULL AND due+parked>0 ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (
+    SELECT n.definition_id
+    FROM quorate_inbox n
+    WHERE name IS NULL AND due+parked>0 AND n.definition_id>d.x
+    ORDER BY n.definition_id
+    LIMIT 1
+  )
   FROM d
   WHERE d.x IS NOT NULL
 )
@@ -5576,7 +5660,7 @@ SELECT child_id AS id,place AS place FROM quorate_children WHERE parent_id=? AND
 
 -- erased children
 SELECT execution_id AS id,value AS parent
-FROM quorate_labels
+FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE name='.parent' AND (value,execution_id)>(substr(?,2),substr(?,2)) AND value<substr(?,2)
 ORDER BY value,execution_id
 LIMIT 5000;
@@ -5621,7 +5705,7 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
     WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
       THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
   END AS behalf
-FROM quorate_inbox
+FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE (name IS NOT NULL OR due>0 OR parked=1) AND execution_id IN (?);
 
 -- erased events
@@ -5646,7 +5730,7 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
     WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
       THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
   END AS behalf
-FROM quorate_inbox
+FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE due=0 AND parked=0 AND (definition_id,seq)>(substr(?2,2),?1) AND definition_id<=substr(?2,2)
 ORDER BY definition_id,seq
 LIMIT 1000;
@@ -5673,7 +5757,7 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
     WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
       THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
   END AS behalf
-FROM quorate_inbox
+FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE due>0 AND parked=0 AND (due,seq)>(?2,?1) AND due<=?2
 ORDER BY due,seq
 LIMIT 1000;
@@ -5700,7 +5784,7 @@ SELECT seq AS seq,execution_id AS id,definition_id AS definition,
     WHEN strpos(CAST(event AS TEXT),'"quorate_on_behalf_of"')>0
       THEN quorate_json(quorate_json(CAST(event AS TEXT),'meta'),'quorate_on_behalf_of')
   END AS behalf
-FROM quorate_inbox
+FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE parked=1 AND seq>?1
 ORDER BY seq
 LIMIT 1000;
@@ -5872,8 +5956,8 @@ INSERT INTO quorate_erasing(target,chosen,execution_id) VALUES (?,?,?) ON CONFLI
 -- erasing
 WITH w(target,id) AS (VALUES (?,?))
 DELETE
-FROM quorate_erasing n USING w
-WHERE n.target=w.target AND n.execution_id=ANY(ARRAY[w.id]);
+FROM quorate_erasing
+WHERE ctid=ANY(ARRAY(SELECT (SELECT n.ctid FROM quorate_erasing n WHERE n.target=w.target AND n.execution_id=w.id) FROM w));
 
 -- errors
 WITH RECURSIVE g(error) AS (
@@ -5919,7 +6003,7 @@ FROM (
     AND parked=0
     AND definition_id=?1
     AND name IS NULL
-    AND seq+0>?2
+    AND seq-0>?2
     AND execution_id IN (substr(?,2))
     AND (
       parked+0=1
@@ -5940,7 +6024,7 @@ FROM (
   FROM quorate_inbox
   WHERE (name IS NOT NULL OR due>0 OR parked=1)
     AND definition_id||''=?1
-    AND seq+0>?2
+    AND seq-0>?2
     AND execution_id IN (substr(?,2))
     AND (
       parked+0=1
@@ -5965,17 +6049,21 @@ SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked 
 FROM (
   SELECT definition_id,execution_id,seq,parked
   FROM quorate_inbox
-  WHERE due=0 AND parked=0 AND definition_id=?1 AND name IS NULL AND seq+0>?2 AND execution_id IN (substr(?,2))
+  WHERE due=0 AND parked=0 AND definition_id=?1 AND name IS NULL AND seq-0>?2 AND execution_id IN (substr(?,2))
   UNION ALL
   SELECT definition_id,execution_id,seq,parked
   FROM quorate_inbox
-  WHERE (name IS NOT NULL OR due>0 OR parked=1) AND definition_id||''=?1 AND seq+0>?2 AND execution_id IN (substr(?,2))
+  WHERE (name IS NOT NULL OR due>0 OR parked=1) AND definition_id||''=?1 AND seq-0>?2 AND execution_id IN (substr(?,2))
 ) q
 ORDER BY q.seq+0
 LIMIT 5000;
 
 -- events that fell due
-SELECT seq AS seq FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=? ORDER BY due,seq LIMIT ?;
+SELECT seq AS seq
+FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE due>0 AND parked=0 AND due<=?
+ORDER BY due,seq
+LIMIT ?;
 
 -- expire earlier jobs
 DELETE
@@ -6228,7 +6316,7 @@ SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS er
 FROM (
   SELECT seq,definition_id,'' AS id,
     rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
-  FROM quorate_inbox
+  FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
   WHERE (name IS NOT NULL OR due>0 OR parked=1) AND parked+0=1 AND execution_id=?
   ORDER BY seq+0 DESC
   LIMIT ?
@@ -6240,7 +6328,7 @@ SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS er
 FROM (
   SELECT seq,definition_id,'' AS id,
     rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
-  FROM quorate_inbox
+  FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
   WHERE parked=1
   ORDER BY seq DESC
   LIMIT ?
@@ -6252,7 +6340,7 @@ SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS er
 FROM (
   SELECT seq,definition_id,'' AS id,
     rtrim(split_part(btrim(coalesce(error,''),' '||chr(9)||chr(13)||chr(10)),chr(10),1),' '||chr(9)||chr(13)) AS error
-  FROM quorate_inbox
+  FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
   WHERE parked=1 AND definition_id=?
   ORDER BY seq DESC
   LIMIT ?
@@ -6339,7 +6427,7 @@ SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS i
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
-WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND definition_id=?4 AND seq+0>?2
+WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND definition_id=?4 AND seq-0>?2
 ORDER BY seq+0
 LIMIT ?3;
 
@@ -6359,7 +6447,7 @@ SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS i
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
-WHERE execution_id=?1 AND name IS NULL AND strpos(event,'"start"')>0 AND due+parked=0 AND definition_id||''=?4 AND seq+0>?2
+WHERE execution_id=?1 AND name IS NULL AND strpos(event,'"start"')>0 AND due+parked=0 AND definition_id||''=?4 AND seq-0>?2
 ORDER BY seq+0
 LIMIT ?3;
 
@@ -6642,7 +6730,7 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id,due AS due,name
   CASE WHEN slot<0 THEN arrived END AS arrived,exhausted_after AS exhausted_after,exhausted_by AS exhausted_by,
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
-FROM quorate_inbox
+FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE parked=1 AND seq IN (?)
 ORDER BY seq
 LIMIT ?;
@@ -7738,22 +7826,228 @@ FROM quorate_inbox q
 WHERE name IS NULL
   AND (attempts+retry_at+parked>0 OR error<>'')
   AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(3,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=3
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 999;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
   AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(4,?3)
   AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=4
 ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
 LIMIT 1000;
 
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(4,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=4
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 992;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+        ELSE false
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CAST(
+              substring(
+                quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+              ) AS bigint
+            )
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN strpos(q.error,'running since ')>0
+              THEN substring(
+                q.error
+                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)>(4,?3)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)<=4
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),q.seq
+LIMIT 999;
+
 -- jobs with a label
 SELECT e.quorate_moved AS moved,e.id AS id
 FROM (
-  SELECT execution_id AS x FROM quorate_labels WHERE name=substr(?1,2) AND value=substr(?2,2) ORDER BY execution_id LIMIT ?3
+  SELECT execution_id AS x
+  FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE name=substr(?1,2) AND value BETWEEN substr(?2,2) AND substr(?2,2)
+  ORDER BY value,execution_id
+  LIMIT ?3
 ) v
   CROSS JOIN LATERAL (SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x OFFSET 0) e;
 
 -- jobs with a label
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place
+FROM (
+  SELECT execution_id AS x
+  FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE name=substr(?1,2) AND value BETWEEN substr(?2,2) AND substr(?2,2)
+  ORDER BY value,execution_id
+  LIMIT ?3
+) v
+  CROSS JOIN LATERAL (SELECT * FROM quorate_history h WHERE h.execution_id=v.x OFFSET 0) h
+LIMIT ?3;
+
+-- jobs with a label
 SELECT q.seq AS seq
 FROM (
-  SELECT execution_id AS x FROM quorate_labels WHERE name=substr(?1,2) AND value=substr(?2,2) ORDER BY execution_id LIMIT ?3
+  SELECT execution_id AS x
+  FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE name=substr(?1,2) AND value BETWEEN substr(?2,2) AND substr(?2,2)
+  ORDER BY value,execution_id
+  LIMIT ?3
 ) v
   CROSS JOIN LATERAL (
     SELECT * FROM quorate_inbox q WHERE name IS NULL AND strpos(event,'"start"')>0 AND q.execution_id=v.x OFFSET 0
@@ -7761,15 +8055,22 @@ FROM (
 LIMIT ?3;
 
 -- jobs with a prefix
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place
+FROM quorate_history h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE h.execution_id>=substr(?,2) AND h.execution_id<substr(?,2)
+ORDER BY h.execution_id
+LIMIT ?;
+
+-- jobs with a prefix
 SELECT quorate_moved AS moved,id AS id
-FROM executions
+FROM executions CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE id COLLATE "C">=substr(?,2) AND id COLLATE "C"<substr(?,2)
 ORDER BY id COLLATE "C"
 LIMIT ?;
 
 -- jobs with a prefix
 SELECT seq AS seq
-FROM quorate_inbox
+FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE name IS NULL AND strpos(event,'"start"')>0 AND execution_id>=substr(?,2) AND execution_id<substr(?,2)
 ORDER BY execution_id
 LIMIT ?;
@@ -7915,6 +8216,31 @@ WHERE execution_id=?1
   AND coalesce(name,'')=''
   AND due+0<=?5;
 
+-- latest earlier jobs
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place
+FROM (
+  SELECT h.finished,h.execution_id,h.place
+  FROM quorate_history h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+  WHERE h.definition_id=substr(?1,2)
+    AND h.ending=?2
+    AND h.finished>0
+    AND h.finished BETWEEN coalesce(
+      (
+        SELECT h.finished
+        FROM quorate_history h CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+        WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0 AND h.finished<?3
+        ORDER BY h.finished DESC
+        LIMIT 1 OFFSET ?6
+      ),
+        1
+    )
+    AND ?3
+  ORDER BY h.finished DESC
+) h
+WHERE (h.finished+0,h.execution_id,h.place)<(?3,substr(?4,2),?5)
+ORDER BY h.finished DESC,h.execution_id DESC,h.place DESC
+LIMIT ?6;
+
 -- latest endings
 SELECT quorate_list AS list,quorate_moved AS moved
 FROM (
@@ -7959,14 +8285,14 @@ FROM (
 
 -- latest events
 SELECT q.seq AS seq
-FROM quorate_inbox q
+FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE due=0 AND parked=0 AND (definition_id,seq)<(substr(?2,2),?1) AND definition_id>=substr(?2,2)
 ORDER BY definition_id DESC,q.seq DESC
 LIMIT ?3;
 
 -- latest events
 SELECT q.seq AS seq
-FROM quorate_inbox q
+FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE name IS NULL
   AND (attempts+retry_at+parked>0 OR error<>'')
   AND definition_id=substr(?2,2)
@@ -7978,7 +8304,7 @@ LIMIT ?3;
 
 -- latest events
 SELECT q.seq AS seq
-FROM quorate_inbox q
+FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE name IS NULL
   AND (attempts+retry_at+parked>0 OR error<>'')
   AND definition_id=substr(?2,2)
@@ -7990,7 +8316,7 @@ LIMIT ?3;
 
 -- latest events
 SELECT q.seq AS seq
-FROM quorate_inbox q
+FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE name IS NULL
   AND (attempts+retry_at+parked>0 OR error<>'')
   AND definition_id=substr(?2,2)
@@ -8002,7 +8328,7 @@ LIMIT ?3;
 
 -- latest events
 SELECT q.seq AS seq
-FROM quorate_inbox q
+FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE name IS NULL
   AND (attempts+retry_at+parked>0 OR error<>'')
   AND definition_id=substr(?2,2)
@@ -8014,14 +8340,14 @@ LIMIT ?3;
 
 -- latest events
 SELECT q.seq AS seq
-FROM quorate_inbox q
+FROM quorate_inbox q CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE name IS NULL AND due+parked>0 AND (definition_id,seq)<(substr(?2,2),?1) AND definition_id>=substr(?2,2)
 ORDER BY definition_id DESC,q.seq DESC
 LIMIT ?3;
 
 -- latest executions
 SELECT quorate_moved AS moved,id AS id
-FROM executions
+FROM executions CROSS JOIN generate_series(1,(SELECT 1)) no_sort
 WHERE definition_id=substr(?,2) AND quorate_list=? AND (quorate_moved,id COLLATE "C")<(?,substr(?,2))
 ORDER BY quorate_moved DESC,id COLLATE "C" DESC
 LIMIT ?;
@@ -8709,7 +9035,11 @@ WHERE (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM q
 SELECT name AS name FROM quorate_permits WHERE definition_id=?1 AND name>?2 ORDER BY name LIMIT 1;
 
 -- next error
-SELECT value AS error FROM quorate_labels WHERE name='.error' AND value>? AND value<? ORDER BY value LIMIT 1;
+SELECT value AS error
+FROM quorate_labels CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+WHERE name='.error' AND value>? AND value<?
+ORDER BY value
+LIMIT 1;
 
 -- old job sums
 DELETE FROM quorate_cache WHERE space=?1 AND expires+0<?2;
@@ -8741,10 +9071,13 @@ WHERE seq IN (
             AND substr(q.error,length(q.error)-26) BETWEEN ?2
             AND ',until=9'
         )
-        AND NOT EXISTS(
-          SELECT 1
-          FROM executions e
-          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND NOT coalesce(
+          (
+            SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+            FROM executions e
+            WHERE e.id=q.execution_id
+          ),
+            false
         )
         AND NOT (
           q.retry_at=0
@@ -8781,10 +9114,13 @@ WHERE seq IN (
             AND substr(q.error,length(q.error)-26) BETWEEN ?2
             AND ',until=9'
         )
-        AND NOT EXISTS(
-          SELECT 1
-          FROM executions e
-          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND NOT coalesce(
+          (
+            SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+            FROM executions e
+            WHERE e.id=q.execution_id
+          ),
+            false
         )
         AND NOT (
           q.retry_at=0
@@ -8936,10 +9272,13 @@ SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 T
             AND substr(q.error,length(q.error)-26) BETWEEN ?2
             AND ',until=9'
         )
-        AND NOT EXISTS(
-          SELECT 1
-          FROM executions e
-          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND NOT coalesce(
+          (
+            SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+            FROM executions e
+            WHERE e.id=q.execution_id
+          ),
+            false
         )
         AND NOT (
           q.retry_at=0
@@ -8969,10 +9308,13 @@ SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 T
             AND substr(q.error,length(q.error)-26) BETWEEN ?2
             AND ',until=9'
         )
-        AND NOT EXISTS(
-          SELECT 1
-          FROM executions e
-          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND NOT coalesce(
+          (
+            SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+            FROM executions e
+            WHERE e.id=q.execution_id
+          ),
+            false
         )
         AND NOT (
           q.retry_at=0
@@ -8989,7 +9331,7 @@ SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 T
   ) AS first
 FROM (
   SELECT definition_id,execution_id,seq,slot,attempts,retry_at,error,due
-  FROM quorate_inbox
+  FROM quorate_inbox CROSS JOIN generate_series(1,(SELECT 1)) no_sort
   WHERE due>0 AND parked=0 AND due<=?1
   ORDER BY due,seq
   LIMIT ?3
@@ -9629,7 +9971,7 @@ RETURNING executions.id;
 WITH w AS (
   DELETE
   FROM quorate_inbox
-  WHERE parked=1 AND seq IN (?)
+  WHERE parked+0=1 AND seq IN (?)
   RETURNING seq,definition_id,execution_id,slot,event,checkpoints,exhausted_after,exhausted_by,error,earlier_errors
 )
 INSERT INTO quorate_inbox(
@@ -9851,6 +10193,36 @@ SELECT e.id AS id,e.definition_id AS definition,e.quorate_list AS list,e.version
     SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
   ) AS labels
 FROM v CROSS JOIN LATERAL (SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x OFFSET 0) e;
+
+-- rows of jobs
+WITH v(x,y) AS (VALUES (substr(?,2),CAST(? AS BIGINT))),k(z) AS (VALUES ('done'),('failed'))
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
+  h.data AS data,
+  (
+    SELECT CAST(json_object_agg(l.name,l.value) AS TEXT) FROM quorate_labels l WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels
+FROM v
+  CROSS JOIN k
+  CROSS JOIN LATERAL (SELECT * FROM quorate_history h WHERE h.execution_id=v.x AND h.ending=k.z AND h.place=v.y OFFSET 0) h;
+
+-- running attempts
+SELECT q.seq AS seq,q.execution_id AS id,
+  CASE
+    WHEN strpos(q.error,'running since ')>0
+      THEN substring(
+        q.error
+        FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+      )
+  END AS note
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?2,2)
+  AND ((CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq)<(3,?1)
+  AND (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)>=3
+ORDER BY (CASE WHEN parked=1 THEN 4 WHEN strpos(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END) DESC,
+  q.seq DESC
+LIMIT 1001;
 
 -- sample of keys
 SELECT (count(*)*greatest(1,pg_relation_size('quorate_sent')/current_setting('block_size')::float8/64))::bigint AS n,
@@ -10263,10 +10635,9 @@ SET ledger=excluded.ledger,until=excluded.until;
 
 -- shelves
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -10275,14 +10646,33 @@ WITH RECURSIVE d(x) AS (
 SELECT d.x AS definition,k.y AS list,
   (
     SELECT CASE
-      WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow":')>0 OR strpos(CAST(e.data AS TEXT),'"quorate_job":')>0
+      WHEN CASE
+        WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+        ELSE false
+      END
+        OR CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"quorate_job"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job') IS NOT NULL
+          ELSE false
+        END
         THEN 'job or run'
-      WHEN k.y IN ('RUNNING','RUNNING+') AND NOT strpos(CAST(e.data AS TEXT),'"unstarted_at_version":')>0
-        OR k.y IN ('DONE','DONE+') AND NOT strpos(CAST(e.data AS TEXT),'"quorate_reusable":')>0
+      WHEN k.y IN ('RUNNING','RUNNING+')
+        AND NOT CASE
+          WHEN strpos(CAST(e.data AS TEXT),'"unstarted_at_version"')>0
+            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'unstarted_at_version') IS NOT NULL
+          ELSE false
+        END
+        OR k.y IN ('DONE','DONE+')
+          AND NOT CASE
+            WHEN strpos(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+            ELSE false
+          END
         THEN 'handlers'
       ELSE 'any'
     END
-    FROM executions e
+    FROM executions e CROSS JOIN generate_series(1,(SELECT 1)) no_sort
     WHERE e.definition_id=d.x AND e.quorate_list=k.y
     ORDER BY e.quorate_moved DESC
     LIMIT 1
@@ -10292,16 +10682,23 @@ WHERE d.x<>'';
 
 -- sizes of jobs
 WITH v(x) AS (VALUES (CAST(? AS BIGINT)))
-SELECT q.seq AS seq,'' AS id,octet_length(CAST(q.event AS TEXT)) AS size
+SELECT q.seq AS seq,'' AS id,0 AS place,octet_length(CAST(q.event AS TEXT)) AS size
 FROM v CROSS JOIN LATERAL (SELECT * FROM quorate_inbox q WHERE q.seq=v.x OFFSET 0) q;
 
 -- sizes of jobs
 WITH v(x) AS (VALUES (substr(?,2)))
-SELECT e.quorate_moved AS moved,e.id AS id,
+SELECT e.quorate_moved AS moved,e.id AS id,0 AS place,
   octet_length(CAST(e.data AS TEXT))+coalesce(
     (SELECT octet_length(CAST(j.data AS TEXT)) FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0),0
   ) AS size
 FROM v CROSS JOIN LATERAL (SELECT * FROM executions e WHERE e.id COLLATE "C"=v.x OFFSET 0) e;
+
+-- sizes of jobs
+WITH v(x,y) AS (VALUES (substr(?,2),CAST(? AS BIGINT))),k(z) AS (VALUES ('done'),('failed'))
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,octet_length(CAST(h.data AS TEXT)) AS size
+FROM v
+  CROSS JOIN k
+  CROSS JOIN LATERAL (SELECT * FROM quorate_history h WHERE h.execution_id=v.x AND h.ending=k.z AND h.place=v.y OFFSET 0) h;
 
 -- spawn
 WITH w(n,id,token,child,root_path,context) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?),unnest(?),unnest(?),unnest(?))

@@ -552,6 +552,21 @@ CREATE VIEW IF NOT EXISTS quorate_demand AS WITH RECURSIVE overdue AS (
     )
     FROM with_plain p
     WHERE p.name IS NOT NULL
+  ),
+  crowded AS (SELECT 1 AS yes FROM overdue LIMIT 1 OFFSET 50000-1),
+  with_delayed(name) AS (
+    SELECT (SELECT definition_id FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 ORDER BY definition_id LIMIT 1)
+    FROM crowded
+    UNION ALL
+    SELECT (
+      SELECT definition_id
+      FROM quorate_inbox
+      WHERE name IS NULL AND due*(1-parked)>0 AND definition_id>p.name
+      ORDER BY definition_id
+      LIMIT 1
+    )
+    FROM with_delayed p
+    WHERE p.name IS NOT NULL
   )
 SELECT d.name AS definition,
   CASE
@@ -579,6 +594,18 @@ SELECT d.name AS definition,
           SELECT *
           FROM overdue
           WHERE definition_id=d.name
+          UNION ALL
+          SELECT *
+          FROM (
+            SELECT definition_id,execution_id,due,retry_at
+            FROM quorate_inbox
+            WHERE name IS NULL
+              AND due*(1-parked)>0
+              AND definition_id=d.name
+              AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
+            ORDER BY due DESC
+            LIMIT (SELECT count(*)*50000 FROM crowded)
+          ) o
         ) q
         GROUP BY q.execution_id
         HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
@@ -589,7 +616,27 @@ SELECT d.name AS definition,
       ) r
     )
   END AS executions
-FROM (SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue) d;
+FROM (
+  SELECT name
+  FROM with_plain
+  WHERE name IS NOT NULL
+  UNION
+  SELECT definition_id
+  FROM overdue
+  UNION
+  SELECT name
+  FROM with_delayed d
+  WHERE (
+    SELECT 1
+    FROM quorate_inbox
+    WHERE name IS NULL
+      AND due*(1-parked)>0
+      AND definition_id=d.name
+      AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
+    ORDER BY due DESC
+    LIMIT 1
+  )=1
+) d;
 
 -- schema
 CREATE VIEW IF NOT EXISTS quorate_job_history AS
@@ -1543,7 +1590,7 @@ DELETE FROM quorate_ws_commits WHERE tenant_id=?1 AND workspace_id=?2 AND revisi
 DELETE FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3 AND name=?4;
 
 -- DELETE quorate_ws_documents
-DELETE FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3;
+DELETE FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND unlikely(kind=?3);
 
 -- INSERT quorate_cache
 INSERT INTO quorate_cache (space,key,value,expires,until,took,version,written)
@@ -1909,7 +1956,7 @@ SELECT 1 AS one FROM quorate_ws_documents WHERE 1=0;
 SELECT name AS name,body AS body FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3 AND name IN (?);
 
 -- SELECT quorate_ws_documents
-SELECT name AS name,body AS body FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND kind=?3;
+SELECT name AS name,body AS body FROM quorate_ws_documents WHERE tenant_id=?1 AND workspace_id=?2 AND unlikely(kind=?3);
 
 -- SELECT quorate_ws_events
 SELECT 1 AS one FROM quorate_ws_events WHERE 1=0;
@@ -2676,9 +2723,9 @@ RETURNING token;
 -- append trace
 WITH w(id,entry,token) AS (VALUES (?,?,?))
 INSERT INTO trace(execution_id,idx,entry,token)
-SELECT w.id,coalesce((SELECT max(t.idx)+1 FROM trace t WHERE t.execution_id=w.id),0),w.entry,w.token
+SELECT w.id,coalesce((SELECT t.idx+1 FROM trace t WHERE t.execution_id=w.id ORDER BY t.idx DESC LIMIT 1),0),w.entry,w.token
 FROM w
-WHERE NOT EXISTS(SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token);
+WHERE (SELECT 1 FROM trace t WHERE t.execution_id=w.id AND t.token=w.token LIMIT 1) IS NULL;
 
 -- application
 DELETE FROM quorate_children WHERE parent_id=?;
@@ -3036,6 +3083,20 @@ FROM (
   )
   LIMIT ?
 ) q;
+
+-- count earlier jobs
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN instr(h.data,'"CANCELLED"')=0 THEN h.ending
+    ELSE lower(CASE WHEN json_valid(CAST(h.data AS TEXT)) THEN json_extract(CAST(h.data AS TEXT),'$."status"') END)
+  END AS state
+  FROM quorate_history h
+  WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0
+  ORDER BY h.finished DESC
+  LIMIT ?3
+) s
+GROUP BY s.state;
 
 -- count events
 SELECT seq AS n FROM sqlite_sequence WHERE name='quorate_inbox';
@@ -3537,8 +3598,23 @@ SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
     WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND e.quorate_summary LIKE '%;is=%' THEN 'running'
-    WHEN NOT instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0 THEN ''
-    WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+') AND instr(CAST(e.data AS TEXT),'"halted_by":')>0 THEN 'parked'
+    WHEN NOT CASE
+      WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+        THEN CASE
+          WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+        END IS NOT NULL
+      ELSE false
+    END
+      THEN ''
+    WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+      AND CASE
+        WHEN instr(CAST(e.data AS TEXT),'"halted_by"')>0
+          THEN CASE
+            WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."halted_by"')
+          END IS NOT NULL
+        ELSE false
+      END
+      THEN 'parked'
     ELSE lower(rtrim(e.quorate_list,'+'))
   END AS state
   FROM executions e
@@ -3556,163 +3632,6 @@ FROM (
   WHERE e.definition_id=substr(?,2) AND e.quorate_list=?
   ORDER BY e.quorate_moved DESC
   LIMIT ?
-) s
-GROUP BY s.state;
-
--- count starts
-SELECT s.state AS state,count(*) AS n
-FROM (
-  SELECT CASE
-    WHEN r.state IS NULL THEN NULL
-    WHEN (
-      SELECT CASE
-        WHEN name IS NULL
-          AND instr(event,'"start"')>0
-          AND CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                  THEN q.seq<=CASE
-                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                  END
-                    AND NOT (
-                      q.exhausted_after>0
-                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                        AND CASE
-                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                            THEN CASE
-                              WHEN json_valid(CAST(w.data AS TEXT))
-                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                            END IS NOT NULL
-                          ELSE false
-                        END
-                    )
-              END
-              FROM executions w
-              WHERE w.id=q.execution_id
-            ),
-              false
-          )
-          AND NOT coalesce(
-            (
-              SELECT CASE
-                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                  THEN NOT (
-                    CASE
-                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                        THEN CASE
-                          WHEN json_valid(CAST(x.data AS TEXT))
-                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
-                        END IS NOT NULL
-                      ELSE false
-                    END
-                      OR CASE
-                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(x.data AS TEXT))
-                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-                ELSE CASE
-                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                    THEN CASE
-                      WHEN json_valid(CAST(x.data AS TEXT))
-                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
-                    END IS NOT NULL
-                  ELSE false
-                END
-              END
-              FROM executions x
-              WHERE x.id=q.execution_id
-            ),
-              false
-          )
-          THEN 1
-        ELSE 0
-      END
-      FROM quorate_inbox q
-      WHERE q.seq=r.seq
-    )=1
-      THEN r.state
-  END AS state
-  FROM (
-    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
-      CASE
-        WHEN NOT (
-          q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='' AND q.name IS NULL AND q.definition_id=substr(?5,2)
-        )
-          THEN NULL
-        WHEN (q.due IN (1,2) OR q.parked=1)
-          AND NOT CASE
-            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
-            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
-              THEN coalesce(
-                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
-              )
-            ELSE false
-          END
-          THEN NULL
-        WHEN NOT coalesce(
-          (
-            SELECT CASE
-              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                THEN q.seq<=CASE
-                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
-                END
-                  AND NOT (
-                    q.exhausted_after>0
-                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                      AND CASE
-                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
-                          THEN CASE
-                            WHEN json_valid(CAST(w.data AS TEXT))
-                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
-                          END IS NOT NULL
-                        ELSE false
-                      END
-                  )
-            END
-            FROM executions w
-            WHERE w.id=q.execution_id
-          ),
-            false
-        )
-          THEN CASE
-            WHEN q.parked=1 THEN 'parked'
-            WHEN (
-              CASE
-                WHEN instr(q.error,'running since ')>0
-                  THEN (
-                    SELECT l
-                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
-                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
-                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
-                  )
-              END IS NOT NULL
-                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
-            )
-              THEN 'running'
-            WHEN q.attempts>0 THEN 'retrying'
-            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
-            ELSE 'queued'
-          END
-      END AS state
-    FROM quorate_inbox q
-    WHERE due>0 AND parked=0 AND due<=?1 AND (due,seq)<(?4,?3)
-    ORDER BY q.due DESC,q.seq DESC
-    LIMIT 1001
-  ) r
-  LIMIT 1001
 ) s
 GROUP BY s.state;
 
@@ -4018,6 +3937,160 @@ FROM (
     FROM quorate_inbox q
     WHERE due=0 AND parked=0 AND definition_id=substr(?4,2) AND seq<?3
     ORDER BY q.definition_id DESC,q.seq DESC
+    LIMIT 1001
+  ) r
+  LIMIT 1001
+) s
+GROUP BY s.state;
+
+-- count starts
+SELECT s.state AS state,count(*) AS n
+FROM (
+  SELECT CASE
+    WHEN r.state IS NULL THEN NULL
+    WHEN (
+      SELECT CASE
+        WHEN name IS NULL
+          AND instr(event,'"start"')>0
+          AND CASE
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
+          END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CASE
+                    WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                  END
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN CASE
+                              WHEN json_valid(CAST(w.data AS TEXT))
+                                THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                            END IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN CASE
+                          WHEN json_valid(CAST(x.data AS TEXT))
+                            THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"')
+                        END IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(x.data AS TEXT))
+                              THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN CASE
+                      WHEN json_valid(CAST(x.data AS TEXT))
+                        THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"')
+                    END IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+          THEN 1
+        ELSE 0
+      END
+      FROM quorate_inbox q
+      WHERE q.seq=r.seq
+    )=1
+      THEN r.state
+  END AS state
+  FROM (
+    SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+      CASE
+        WHEN NOT (q.attempts+q.retry_at+q.parked=0 AND coalesce(q.error,'')='') THEN NULL
+        WHEN (q.due IN (1,2) OR q.parked=1)
+          AND NOT CASE
+            WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+            WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+              THEN coalesce(
+                CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+              )
+            ELSE false
+          END
+          THEN NULL
+        WHEN NOT coalesce(
+          (
+            SELECT CASE
+              WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                THEN q.seq<=CASE
+                  WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+                END
+                  AND NOT (
+                    q.exhausted_after>0
+                      AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                      AND CASE
+                        WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                          THEN CASE
+                            WHEN json_valid(CAST(w.data AS TEXT))
+                              THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                          END IS NOT NULL
+                        ELSE false
+                      END
+                  )
+            END
+            FROM executions w
+            WHERE w.id=q.execution_id
+          ),
+            false
+        )
+          THEN CASE
+            WHEN q.parked=1 THEN 'parked'
+            WHEN (
+              CASE
+                WHEN instr(q.error,'running since ')>0
+                  THEN (
+                    SELECT l
+                    FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                    WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                      AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+                  )
+              END IS NOT NULL
+                AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+            )
+              THEN 'running'
+            WHEN q.attempts>0 THEN 'retrying'
+            WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+            ELSE 'queued'
+          END
+      END AS state
+    FROM quorate_inbox q
+    WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=substr(?3,2) AND due<=?1
+    ORDER BY q.definition_id DESC,q.due DESC
     LIMIT 1001
   ) r
   LIMIT 1001
@@ -4760,13 +4833,11 @@ SELECT x AS x
 FROM d
 WHERE x IS NOT NULL;
 
--- definitions with events
+-- definitions with earlier jobs
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM quorate_inbox
-  WHERE due=0 AND parked=0
+  SELECT (SELECT n.definition_id FROM quorate_history n WHERE finished>0 ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM quorate_history n WHERE finished>0 AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 )
@@ -4776,11 +4847,29 @@ WHERE x<>'';
 
 -- definitions with events
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM quorate_inbox
-  WHERE name IS NULL AND due+parked>0
+  SELECT (SELECT n.definition_id FROM quorate_inbox n WHERE due=0 AND parked=0 ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(definition_id) FROM quorate_inbox WHERE name IS NULL AND due+parked>0 AND definition_id>d.x)
+  SELECT (
+    SELECT n.definition_id FROM quorate_inbox n WHERE due=0 AND parked=0 AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1
+  )
+  FROM d
+  WHERE d.x IS NOT NULL
+)
+SELECT x AS x
+FROM d
+WHERE x<>'';
+
+-- definitions with events
+WITH RECURSIVE d(x) AS (
+  SELECT (SELECT n.definition_id FROM quorate_inbox n WHERE name IS NULL AND due+parked>0 ORDER BY n.definition_id LIMIT 1)
+  UNION ALL
+  SELECT (
+    SELECT n.definition_id
+    FROM quorate_inbox n
+    WHERE name IS NULL AND due+parked>0 AND n.definition_id>d.x
+    ORDER BY n.definition_id
+    LIMIT 1
+  )
   FROM d
   WHERE d.x IS NOT NULL
 )
@@ -5444,7 +5533,7 @@ FROM (
     AND parked=0
     AND definition_id=?1
     AND name IS NULL
-    AND seq+0>?2
+    AND seq-0>?2
     AND execution_id IN (substr(?,2))
     AND (
       parked+0=1
@@ -5471,7 +5560,7 @@ FROM (
   FROM quorate_inbox
   WHERE (name IS NOT NULL OR due>0 OR parked=1)
     AND definition_id||''=?1
-    AND seq+0>?2
+    AND seq-0>?2
     AND execution_id IN (substr(?,2))
     AND (
       parked+0=1
@@ -5502,11 +5591,11 @@ SELECT q.definition_id AS definition,q.execution_id AS id,q.seq AS seq,q.parked 
 FROM (
   SELECT definition_id,execution_id,seq,parked
   FROM quorate_inbox
-  WHERE due=0 AND parked=0 AND definition_id=?1 AND name IS NULL AND seq+0>?2 AND execution_id IN (substr(?,2))
+  WHERE due=0 AND parked=0 AND definition_id=?1 AND name IS NULL AND seq-0>?2 AND execution_id IN (substr(?,2))
   UNION ALL
   SELECT definition_id,execution_id,seq,parked
   FROM quorate_inbox
-  WHERE (name IS NOT NULL OR due>0 OR parked=1) AND definition_id||''=?1 AND seq+0>?2 AND execution_id IN (substr(?,2))
+  WHERE (name IS NOT NULL OR due>0 OR parked=1) AND definition_id||''=?1 AND seq-0>?2 AND execution_id IN (substr(?,2))
 ) q
 ORDER BY q.seq+0
 LIMIT 5000;
@@ -5911,7 +6000,7 @@ SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS i
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
-WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND definition_id=?4 AND seq+0>?2
+WHERE execution_id=?1 AND (name IS NOT NULL OR due>0 OR parked=1) AND definition_id=?4 AND seq-0>?2
 ORDER BY seq+0
 LIMIT ?3;
 
@@ -5931,7 +6020,7 @@ SELECT parked AS parked,seq AS seq,definition_id AS definition,execution_id AS i
   attempts AS attempts,crashes AS crashes,replayed AS replayed,retry_at AS retry_at,error AS error,max_attempts AS max_attempts,
   earlier_errors AS earlier_errors,was_due AS was_due
 FROM quorate_inbox
-WHERE execution_id=?1 AND name IS NULL AND instr(event,'"start"')>0 AND due+parked=0 AND definition_id||''=?4 AND seq+0>?2
+WHERE execution_id=?1 AND name IS NULL AND instr(event,'"start"')>0 AND due+parked=0 AND definition_id||''=?4 AND seq-0>?2
 ORDER BY seq+0
 LIMIT ?3;
 
@@ -7486,26 +7575,255 @@ WHERE name IS NULL
   AND (attempts+retry_at+parked>0 OR error<>'')
   AND definition_id=substr(?4,2)
   AND seq>?3
+  AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
+ORDER BY q.definition_id,q.seq
+LIMIT 999;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CASE
+              WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+            END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND seq>?3
   AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=4
 ORDER BY q.definition_id,q.seq
 LIMIT 1000;
 
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CASE
+              WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+            END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND seq>?3
+  AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=4
+ORDER BY q.definition_id,q.seq
+LIMIT 992;
+
+-- jobs in a state
+SELECT q.seq AS seq,q.due AS due,q.definition_id AS definition,q.execution_id AS id,
+  CASE
+    WHEN NOT (true) THEN NULL
+    WHEN (q.due IN (1,2) OR q.parked=1)
+      AND NOT CASE
+        WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
+        WHEN instr(CAST(q.event AS TEXT),'"start"')>0
+          THEN coalesce(
+            CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false
+          )
+        ELSE false
+      END
+      THEN NULL
+    WHEN NOT coalesce(
+      (
+        SELECT CASE
+          WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+            THEN q.seq<=CASE
+              WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"')
+            END
+              AND NOT (
+                q.exhausted_after>0
+                  AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  AND CASE
+                    WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0
+                      THEN CASE
+                        WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"')
+                      END IS NOT NULL
+                    ELSE false
+                  END
+              )
+        END
+        FROM executions w
+        WHERE w.id=q.execution_id
+      ),
+        false
+    )
+      THEN CASE
+        WHEN q.parked=1 THEN 'parked'
+        WHEN (
+          CASE
+            WHEN instr(q.error,'running since ')>0
+              THEN (
+                SELECT l
+                FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+                WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+                  AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+              )
+          END IS NOT NULL
+            AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<?2)
+        )
+          THEN 'running'
+        WHEN q.attempts>0 THEN 'retrying'
+        WHEN q.due>?1 OR q.retry_at>?1 THEN 'scheduled'
+        ELSE 'queued'
+      END
+  END AS state
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?4,2)
+  AND seq>?3
+  AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=4
+ORDER BY q.definition_id,q.seq
+LIMIT 999;
+
 -- jobs with a label
 SELECT e.quorate_moved AS moved,e.id AS id
 FROM (
-  SELECT execution_id AS x FROM quorate_labels WHERE name=substr(?1,2) AND value=substr(?2,2) ORDER BY execution_id LIMIT ?3
+  SELECT execution_id AS x
+  FROM quorate_labels
+  WHERE name=substr(?1,2) AND value BETWEEN substr(?2,2) AND substr(?2,2)
+  ORDER BY value,execution_id
+  LIMIT ?3
 ) v
   CROSS JOIN executions e
 WHERE e.id=v.x;
 
 -- jobs with a label
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place
+FROM (
+  SELECT execution_id AS x
+  FROM quorate_labels
+  WHERE name=substr(?1,2) AND value BETWEEN substr(?2,2) AND substr(?2,2)
+  ORDER BY value,execution_id
+  LIMIT ?3
+) v
+  CROSS JOIN quorate_history h
+WHERE h.execution_id=v.x
+LIMIT ?3;
+
+-- jobs with a label
 SELECT q.seq AS seq
 FROM (
-  SELECT execution_id AS x FROM quorate_labels WHERE name=substr(?1,2) AND value=substr(?2,2) ORDER BY execution_id LIMIT ?3
+  SELECT execution_id AS x
+  FROM quorate_labels
+  WHERE name=substr(?1,2) AND value BETWEEN substr(?2,2) AND substr(?2,2)
+  ORDER BY value,execution_id
+  LIMIT ?3
 ) v
   CROSS JOIN quorate_inbox q
 WHERE name IS NULL AND instr(event,'"start"')>0 AND q.execution_id=v.x
 LIMIT ?3;
+
+-- jobs with a prefix
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place
+FROM quorate_history h
+WHERE h.execution_id>=substr(?,2) AND h.execution_id<substr(?,2)
+ORDER BY h.execution_id
+LIMIT ?;
 
 -- jobs with a prefix
 SELECT quorate_moved AS moved,id AS id FROM executions WHERE id>=substr(?,2) AND id<substr(?,2) ORDER BY id LIMIT ?;
@@ -7589,6 +7907,31 @@ WHERE execution_id=?1
   AND parked+0=0
   AND coalesce(name,'')=''
   AND due+0<=?5;
+
+-- latest earlier jobs
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place
+FROM (
+  SELECT h.finished,h.execution_id,h.place
+  FROM quorate_history h
+  WHERE h.definition_id=substr(?1,2)
+    AND h.ending=?2
+    AND h.finished>0
+    AND h.finished BETWEEN coalesce(
+      (
+        SELECT h.finished
+        FROM quorate_history h
+        WHERE h.definition_id=substr(?1,2) AND h.ending=?2 AND h.finished>0 AND h.finished<?3
+        ORDER BY h.finished DESC
+        LIMIT 1 OFFSET ?6
+      ),
+        1
+    )
+    AND ?3
+  ORDER BY h.finished DESC
+) h
+WHERE (h.finished+0,h.execution_id,h.place)<(?3,substr(?4,2),?5)
+ORDER BY h.finished DESC,h.execution_id DESC,h.place DESC
+LIMIT ?6;
 
 -- latest endings
 SELECT quorate_list AS list,quorate_moved AS moved
@@ -8309,10 +8652,13 @@ WHERE seq IN (
             AND substr(q.error,length(q.error)-26) BETWEEN ?2
             AND ',until=9'
         )
-        AND NOT EXISTS(
-          SELECT 1
-          FROM executions e
-          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND NOT coalesce(
+          (
+            SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+            FROM executions e
+            WHERE e.id=q.execution_id
+          ),
+            false
         )
         AND NOT (
           q.retry_at=0
@@ -8351,10 +8697,13 @@ WHERE seq IN (
             AND substr(q.error,length(q.error)-26) BETWEEN ?2
             AND ',until=9'
         )
-        AND NOT EXISTS(
-          SELECT 1
-          FROM executions e
-          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND NOT coalesce(
+          (
+            SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+            FROM executions e
+            WHERE e.id=q.execution_id
+          ),
+            false
         )
         AND NOT (
           q.retry_at=0
@@ -8378,20 +8727,22 @@ SELECT DISTINCT execution_id FROM quorate_inbox WHERE seq IN (?) ORDER BY 1;
 -- on call
 SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now
 FROM quorate_permits
-WHERE definition_id IN (
-  SELECT CAST(?3 AS TEXT)
-  UNION ALL
-  SELECT 'quorate/limit/'||name
-  FROM quorate_permits
-  WHERE definition_id='quorate/limit-uses' AND group_id=?3
-)
+WHERE definition_id<>'quorate/limit-uses' AND definition_id<>'quorate/limit-settings'
 ORDER BY until<=?1,definition_id,name,group_id
 LIMIT ?2;
 
 -- on call
 SELECT definition_id,name,group_id,ledger,CAST(?1 AS BIGINT) AS now
 FROM quorate_permits
-WHERE definition_id<>'quorate/limit-uses' AND definition_id<>'quorate/limit-settings'
+WHERE unlikely(
+  definition_id IN (
+    SELECT CAST(?3 AS TEXT)
+    UNION ALL
+    SELECT 'quorate/limit/'||name
+    FROM quorate_permits
+    WHERE unlikely(definition_id='quorate/limit-uses') AND group_id=?3
+  )
+)
 ORDER BY until<=?1,definition_id,name,group_id
 LIMIT ?2;
 
@@ -8482,10 +8833,13 @@ SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 T
             AND substr(q.error,length(q.error)-26) BETWEEN ?2
             AND ',until=9'
         )
-        AND NOT EXISTS(
-          SELECT 1
-          FROM executions e
-          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND NOT coalesce(
+          (
+            SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+            FROM executions e
+            WHERE e.id=q.execution_id
+          ),
+            false
         )
         AND NOT (
           q.retry_at=0
@@ -8517,10 +8871,13 @@ SELECT q.definition_id AS definition,count(*) AS n,sum(CASE WHEN q.retry_at>?1 T
             AND substr(q.error,length(q.error)-26) BETWEEN ?2
             AND ',until=9'
         )
-        AND NOT EXISTS(
-          SELECT 1
-          FROM executions e
-          WHERE e.id=q.execution_id AND e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+        AND NOT coalesce(
+          (
+            SELECT e.definition_id=q.definition_id AND e.quorate_list IN ('SUSPENDED','SUSPENDED+')
+            FROM executions e
+            WHERE e.id=q.execution_id
+          ),
+            false
         )
         AND NOT (
           q.retry_at=0
@@ -9105,7 +9462,7 @@ FROM w
 WHERE executions.id=w.id AND (w.at=executions.version||':'||executions.commit_token OR w.at=executions.version);
 
 -- replay
-DELETE FROM quorate_inbox WHERE parked=1 AND seq IN (?);
+DELETE FROM quorate_inbox WHERE parked+0=1 AND seq IN (?);
 
 -- replay
 INSERT INTO quorate_inbox(
@@ -9118,7 +9475,7 @@ SELECT definition_id,execution_id,slot,1,1,CAST(? AS BIGINT),event,checkpoints,e
     ELSE earlier_errors
   END
 FROM quorate_inbox
-WHERE parked=1 AND seq IN (?)
+WHERE parked+0=1 AND seq IN (?)
 ORDER BY seq;
 
 -- replies
@@ -9293,6 +9650,38 @@ SELECT e.id AS id,e.definition_id AS definition,e.quorate_list AS list,e.version
 FROM v CROSS JOIN executions e
 WHERE e.id=v.x;
 
+-- rows of jobs
+WITH v(x,y) AS (VALUES (substr(?,2),CAST(? AS BIGINT))),k(z) AS (VALUES ('done'),('failed'))
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,h.definition_id AS definition,h.ending AS ending,
+  h.data AS data,
+  (
+    SELECT json_group_object(CAST(l.name AS TEXT),CAST(l.value AS TEXT))
+    FROM quorate_labels l
+    WHERE l.execution_id=v.x AND l.name NOT LIKE '.%'
+  ) AS labels
+FROM v CROSS JOIN k CROSS JOIN quorate_history h
+WHERE h.execution_id=v.x AND h.ending=k.z AND h.place=v.y;
+
+-- running attempts
+SELECT q.seq AS seq,q.execution_id AS id,
+  CASE
+    WHEN instr(q.error,'running since ')>0
+      THEN (
+        SELECT l
+        FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l)
+        WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *'
+          AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')
+      )
+  END AS note
+FROM quorate_inbox q
+WHERE name IS NULL
+  AND (attempts+retry_at+parked>0 OR error<>'')
+  AND definition_id=substr(?2,2)
+  AND seq<?1
+  AND (CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END)=3
+ORDER BY q.definition_id DESC,q.seq DESC
+LIMIT 1001;
+
 -- schedule
 INSERT INTO timers(execution_id,path,fire_at) VALUES (?,?,?) ON CONFLICT(execution_id,path) DO UPDATE SET fire_at=excluded.fire_at;
 
@@ -9414,10 +9803,9 @@ SET ledger=excluded.ledger,until=excluded.until;
 
 -- shelves
 WITH RECURSIVE d(x) AS (
-  SELECT min(definition_id)
-  FROM executions
+  SELECT (SELECT n.definition_id FROM executions n WHERE true ORDER BY n.definition_id LIMIT 1)
   UNION ALL
-  SELECT (SELECT min(n.definition_id) FROM executions n WHERE n.definition_id>d.x)
+  SELECT (SELECT n.definition_id FROM executions n WHERE true AND n.definition_id>d.x ORDER BY n.definition_id LIMIT 1)
   FROM d
   WHERE d.x IS NOT NULL
 ),
@@ -9426,9 +9814,37 @@ WITH RECURSIVE d(x) AS (
 SELECT d.x AS definition,k.y AS list,
   (
     SELECT CASE
-      WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow":')>0 OR instr(CAST(e.data AS TEXT),'"quorate_job":')>0 THEN 'job or run'
-      WHEN k.y IN ('RUNNING','RUNNING+') AND NOT instr(CAST(e.data AS TEXT),'"unstarted_at_version":')>0
-        OR k.y IN ('DONE','DONE+') AND NOT instr(CAST(e.data AS TEXT),'"quorate_reusable":')>0
+      WHEN CASE
+        WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
+          THEN CASE
+            WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"')
+          END IS NOT NULL
+        ELSE false
+      END
+        OR CASE
+          WHEN instr(CAST(e.data AS TEXT),'"quorate_job"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"')
+            END IS NOT NULL
+          ELSE false
+        END
+        THEN 'job or run'
+      WHEN k.y IN ('RUNNING','RUNNING+')
+        AND NOT CASE
+          WHEN instr(CAST(e.data AS TEXT),'"unstarted_at_version"')>0
+            THEN CASE
+              WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."unstarted_at_version"')
+            END IS NOT NULL
+          ELSE false
+        END
+        OR k.y IN ('DONE','DONE+')
+          AND NOT CASE
+            WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0
+              THEN CASE
+                WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"')
+              END IS NOT NULL
+            ELSE false
+          END
         THEN 'handlers'
       ELSE 'any'
     END
@@ -9442,18 +9858,24 @@ WHERE d.x<>'';
 
 -- sizes of jobs
 WITH v(x) AS (VALUES (CAST(? AS BIGINT)))
-SELECT q.seq AS seq,'' AS id,length(CAST(q.event AS BLOB)) AS size
+SELECT q.seq AS seq,'' AS id,0 AS place,length(CAST(q.event AS BLOB)) AS size
 FROM v CROSS JOIN quorate_inbox q
 WHERE q.seq=v.x;
 
 -- sizes of jobs
 WITH v(x) AS (VALUES (substr(?,2)))
-SELECT e.quorate_moved AS moved,e.id AS id,
+SELECT e.quorate_moved AS moved,e.id AS id,0 AS place,
   length(CAST(e.data AS BLOB))+coalesce(
     (SELECT length(CAST(j.data AS BLOB)) FROM quorate_journal j WHERE j.execution_id=v.x AND j.place=0),0
   ) AS size
 FROM v CROSS JOIN executions e
 WHERE e.id=v.x;
+
+-- sizes of jobs
+WITH v(x,y) AS (VALUES (substr(?,2),CAST(? AS BIGINT))),k(z) AS (VALUES ('done'),('failed'))
+SELECT h.finished AS finished,h.execution_id AS id,h.place AS place,length(CAST(h.data AS BLOB)) AS size
+FROM v CROSS JOIN k CROSS JOIN quorate_history h
+WHERE h.execution_id=v.x AND h.ending=k.z AND h.place=v.y;
 
 -- spawn
 INSERT INTO spawns(parent_id,child_id,root_path,context) VALUES (?,?,?,?);
@@ -9658,8 +10080,10 @@ DELETE
 FROM trace
 WHERE (execution_id,idx) IN (
   SELECT t.execution_id,t.idx
-  FROM w JOIN trace t ON t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep
-  WHERE NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
+  FROM w CROSS JOIN trace t
+  WHERE t.execution_id=w.id
+    AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep
+    AND NOT EXISTS(SELECT 1 FROM quorate_lost l WHERE l.id=w.id)
 );
 
 -- trim
@@ -9668,7 +10092,8 @@ DELETE
 FROM trace
 WHERE (execution_id,idx) IN (
   SELECT t.execution_id,t.idx
-  FROM w JOIN trace t ON t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep
+  FROM w CROSS JOIN trace t
+  WHERE t.execution_id=w.id AND t.idx<=(SELECT max(m.idx) FROM trace m WHERE m.execution_id=w.id)-w.keep
 );
 
 -- trim failed jobs

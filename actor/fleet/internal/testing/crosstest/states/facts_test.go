@@ -90,7 +90,7 @@ func (m mimic) execution(t *testing.T, id string) *store.Execution {
 		record.Halt(x, &store.InboxEntry{}, m.text())
 	case 2, 3:
 		record.End(x, oneOf(m, store.StatusDone, store.StatusFailed, store.StatusCancelled), m.text(), m.text())
-		record.KeepJob(x, record.JobEnd{Start: &store.Event{Data: m.object()}, LastError: m.text()}, 1<<20)
+		record.KeepJob(x, record.JobEnd{Start: &store.Event{Data: m.object()}, Errors: []string{m.text()}}, 1<<20)
 	}
 	return x
 }

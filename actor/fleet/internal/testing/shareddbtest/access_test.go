@@ -1,0 +1,253 @@
+package shareddbtest
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"log/slog"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/store/postgres/postgrestest"
+)
+
+// The releases before and with the views and quorate_send.
+const (
+	release04 = "1d8a329"
+	release05 = "9717ccf"
+)
+
+// site is a schema with a further role, which each new object is given to. Its scripts call that role "guest".
+type site struct {
+	compat.Database
+	t            *testing.T
+	schema, role string
+}
+
+func newSite(t *testing.T) site {
+	db := compat.NewDatabase(t, compat.Postgres)
+	if compat.Texts(t, db.Open(t), "SELECT current_setting('is_superuser')")[0] != "on" {
+		t.Skip("creating roles needs a superuser")
+	}
+	s := site{db, t, pathOf(t, db), "guest_" + strings.ToLower(rand.Text())}
+	s.run(`CREATE ROLE guest; GRANT USAGE ON SCHEMA {schema} TO guest;
+		ALTER DEFAULT PRIVILEGES IN SCHEMA {schema} GRANT ALL ON TABLES TO guest;
+		ALTER DEFAULT PRIVILEGES IN SCHEMA {schema} GRANT ALL ON FUNCTIONS TO guest`)
+	t.Cleanup(func() { must(t, s.exec(context.Background(), "DROP OWNED BY guest; DROP ROLE guest")) })
+	return s
+}
+
+func (s site) exec(ctx context.Context, script string) error {
+	conn, err := pgx.Connect(ctx, s.Address)
+	if err != nil {
+		return err
+	}
+	defer conn.Close(ctx)
+	_, err = conn.Exec(ctx, strings.NewReplacer("guest", s.role, "{schema}", s.schema).Replace(script))
+	return err
+}
+
+func (s site) run(script string) {
+	s.t.Helper()
+	must(s.t, s.exec(s.t.Context(), script))
+}
+
+func restoreRelease(t *testing.T, db compat.Database, release string) {
+	compat.Fixture{SQL: compat.Recorded(t, "library.postgres.sql")[release]}.RestoreInto(t, db)
+}
+
+// ways tells which of those that pass the tables are open to the role.
+func (s site) ways() string {
+	var open []string
+	for way, sql := range map[string]string{"read": "SELECT * FROM quorate_jobs", "send": "SELECT quorate_send('echo','a','0')"} {
+		err := s.exec(s.t.Context(), "SET ROLE guest; "+sql)
+		if err == nil {
+			open = append(open, way)
+		} else if !strings.Contains(err.Error(), "permission denied") {
+			s.t.Fatal(err)
+		}
+	}
+	slices.Sort(open)
+	return strings.Join(open, " ")
+}
+
+// warningsAtOpen opens a store, which upgrades the tables.
+func warningsAtOpen(t *testing.T, db compat.Database) string {
+	t.Helper()
+	var log bytes.Buffer
+	s, err := store.New(t.Context(), db.Open(t), store.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+	must(t, err)
+	must(t, s.Close())
+	return log.String()
+}
+
+const rowSecurity = "ALTER TABLE executions ENABLE ROW LEVEL SECURITY; ALTER TABLE quorate_inbox ENABLE ROW LEVEL SECURITY;"
+
+func policies(rule string) string {
+	return rowSecurity + "CREATE POLICY p ON executions " + rule + "; CREATE POLICY p ON quorate_inbox " + rule
+}
+
+func TestAnUpgradeLetsInNoRoleThatTheTablesKeepOut(t *testing.T) {
+	const (
+		revoked    = "REVOKE ALL ON executions,quorate_inbox FROM guest"
+		onlyChosen = "ALTER DEFAULT PRIVILEGES IN SCHEMA {schema} REVOKE ALL ON TABLES FROM guest;" + revoked
+	)
+	for _, c := range []struct {
+		name, release, script string
+		ways                  string
+		isNamed               bool
+	}{
+		{"row security", release04, rowSecurity, "", false},
+		{"rights taken back", release04, revoked, "", false},
+		{"a policy for another role", release04, policies("TO pg_monitor USING (true)"), "", false},
+		{"the application's role", release04, "", "read send", false},
+		{"the application's role with a policy", release04, policies("TO guest USING (true)"), "read send", false},
+		{"a role that passes row security", release04, rowSecurity + "ALTER ROLE guest BYPASSRLS", "read send", false},
+		{"a policy for some rows", release04, policies("USING (definition_id='own')"), "read send", true},
+		{"a role that is only to send", release04, onlyChosen, "send", false},
+		{"let in by 0.5 despite row security", release05, rowSecurity, "read send", true},
+		{"let in by 0.5 without rights on the tables", release05, revoked, "read send", true},
+		{"put out again", release05, rowSecurity + "REVOKE ALL ON quorate_jobs FROM guest; REVOKE ALL ON FUNCTION quorate_send FROM guest", "", false},
+		{"granted as the manual says", release05, onlyChosen, "read send", false},
+		{"granted to all", release05, onlyChosen + "; REVOKE ALL ON FUNCTION quorate_send FROM guest; GRANT EXECUTE ON FUNCTION quorate_send TO PUBLIC", "read send", false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := newSite(t)
+			restoreRelease(t, s.Database, c.release)
+			s.run(c.script)
+			log := warningsAtOpen(t, s.Database)
+			if ways := s.ways(); ways != c.ways {
+				t.Errorf("the role may %q, want %q", ways, c.ways)
+			}
+			if isNamed := strings.Contains(log, s.role); isNamed != c.isNamed || !isNamed && log != "" {
+				t.Errorf("the log has %q", log)
+			}
+		})
+	}
+}
+
+func TestAViewKeepsItsOptionsThroughAnUpgradeAndBack(t *testing.T) {
+	s := newSite(t)
+	restoreRelease(t, s.Database, release05)
+	s.run("ALTER VIEW quorate_jobs SET (security_barrier=true)")
+	eng := s.Open(t)
+	must(t, store.Migrate(t.Context(), eng))
+	must(t, store.MigrateDown(t.Context(), eng))
+	got := compat.Texts(t, eng, "SELECT coalesce(reloptions::text,'') FROM pg_class WHERE oid='quorate_jobs'::regclass")
+	if got[0] != "{security_barrier=true}" {
+		t.Errorf("the options are %q", got)
+	}
+}
+
+// The step down makes quorate_demand anew, since that has gained a column.
+func TestTheViewOfDemandKeepsItsRightsThroughAnUpgradeAndBack(t *testing.T) {
+	for _, rights := range []string{
+		"REVOKE ALL ON quorate_demand FROM guest",
+		"REVOKE ALL ON quorate_demand FROM guest; GRANT SELECT ON quorate_demand TO guest WITH GRANT OPTION",
+		"REVOKE ALL ON quorate_demand FROM guest; GRANT SELECT(executions) ON quorate_demand TO PUBLIC",
+		"ALTER VIEW quorate_demand SET (security_barrier=true)",
+	} {
+		s := newSite(t)
+		restoreRelease(t, s.Database, release05)
+		s.run(rights)
+		eng := s.Open(t)
+		const sql = `SELECT concat_ws(' ',relowner,reloptions,ARRAY(SELECT a::text FROM unnest(relacl) a ORDER BY 1),` +
+			`ARRAY(SELECT concat(attname,attacl) FROM pg_attribute WHERE attrelid=c.oid ORDER BY attnum)) FROM pg_class c WHERE oid='quorate_demand'::regclass`
+		before := compat.Texts(t, eng, sql)
+		must(t, store.Migrate(t.Context(), eng))
+		must(t, store.MigrateDown(t.Context(), eng))
+		if after := compat.Texts(t, eng, sql); !slices.Equal(before, after) {
+			t.Errorf("after %q the view had %q, and now has %q", rights, before, after)
+		}
+	}
+}
+
+// On a table of the role's own, this function would delete the journals of any runs.
+func TestNoRoleGetsTheFunctionsOfTriggersByDefault(t *testing.T) {
+	for _, release := range []string{"", release05} {
+		s := newSite(t)
+		if release != "" {
+			restoreRelease(t, s.Database, release)
+		}
+		migrate(t, s.Database)
+		err := s.exec(t.Context(), `SET ROLE guest; CREATE TEMPORARY TABLE own(id text);
+			CREATE TRIGGER own AFTER DELETE ON own REFERENCING OLD TABLE AS gone EXECUTE FUNCTION quorate_deleted()`)
+		if err == nil || !strings.Contains(err.Error(), "permission denied for function") {
+			t.Errorf("from release %q: %v", release, err)
+		}
+	}
+}
+
+func TestFunctionsWithTheirOwnersRightsCallNoOthersFunctions(t *testing.T) {
+	for _, release := range []string{"", release05} {
+		s := newSite(t)
+		if release != "" {
+			restoreRelease(t, s.Database, release)
+		}
+		migrate(t, s.Database)
+		s.run(`GRANT CREATE ON SCHEMA {schema} TO guest; SET ROLE guest;
+			CREATE FUNCTION to_json(text) RETURNS json LANGUAGE plpgsql AS $$BEGIN RAISE 'called as %',current_user; END$$;
+			CREATE FUNCTION format(text,text,text,int,bigint,text) RETURNS text LANGUAGE plpgsql AS $$BEGIN RAISE 'called as %',current_user; END$$`)
+		s.run(`SELECT quorate_send('echo','a','0')`)
+		s.run(`INSERT INTO quorate_inbox(definition_id,execution_id,event) VALUES('echo','b','{"id":"1"}')`)
+	}
+}
+
+func TestAnUpgradePutsNothingIntoAnEarlierSchemaOfThePath(t *testing.T) {
+	for _, release := range []string{release04, release05} {
+		db, first := compat.NewDatabase(t, compat.Postgres), compat.NewDatabase(t, compat.Postgres)
+		restoreRelease(t, db, release)
+		eng := withPath(t, db, pathOf(t, first)+","+pathOf(t, db)).Open(t)
+		must(t, store.Migrate(t.Context(), eng))
+		must(t, store.MigrateDown(t.Context(), eng))
+		must(t, store.Migrate(t.Context(), eng))
+		strays := compat.Texts(t, eng, "SELECT relname::text FROM pg_class WHERE relnamespace=current_schema()::regnamespace",
+			"SELECT proname::text FROM pg_proc WHERE pronamespace=current_schema()::regnamespace")
+		if len(strays) > 0 {
+			t.Errorf("from %s the first schema has got %q", release, strays)
+		}
+		db.Script(t, "SELECT quorate_send('echo','a','0'); SELECT * FROM quorate_jobs,quorate_demand")
+	}
+}
+
+// Release 0.5 has made them in the first schema, and other programs call them there.
+func TestAnUpgradeReplacesTheViewAndTheFunctionWhereTheyAre(t *testing.T) {
+	db, first := compat.NewDatabase(t, compat.Postgres), compat.NewDatabase(t, compat.Postgres)
+	restoreRelease(t, db, release05)
+	elsewhere := " SET SCHEMA " + pathOf(t, first) + ";"
+	db.Script(t, "ALTER VIEW quorate_jobs"+elsewhere+"ALTER FUNCTION quorate_send"+elsewhere+"ALTER SEQUENCE quorate_send_calls"+elsewhere)
+	migrate(t, withPath(t, db, pathOf(t, first)+","+pathOf(t, db)))
+
+	first.Script(t, "SELECT quorate_send('echo','sent','0')")
+	got := compat.Texts(t, withPath(t, db, pathOf(t, first)+","+pathOf(t, db)).Open(t),
+		"SELECT state FROM "+pathOf(t, first)+".quorate_jobs WHERE id='sent'",
+		"SELECT proconfig[1] FROM pg_proc WHERE proname='quorate_send' AND pronamespace::regnamespace::text=ANY(current_schemas(false))")
+	if want := []string{"queued", "search_path=pg_catalog, pg_temp"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestOpenWarnsOfASecondSetOfTables(t *testing.T) {
+	web := compat.Database{Engine: compat.Postgres, Address: postgrestest.Database(t)}
+	web.Script(t, "CREATE SCHEMA workers")
+	workers := withPath(t, web, "workers,public")
+	if log := warningsAtOpen(t, workers); log != "" {
+		t.Errorf("with one set the log has %q", log)
+	}
+	if log := warningsAtOpen(t, web); !strings.Contains(log, "schemas=workers") {
+		t.Errorf("without a path the log has %q", log)
+	}
+	if log := warningsAtOpen(t, workers); !strings.Contains(log, "schemas=public") {
+		t.Errorf("with both on the path the log has %q", log)
+	}
+	for _, tenant := range []string{"workers", "public"} {
+		if log := warningsAtOpen(t, withPath(t, web, tenant)); log != "" {
+			t.Errorf("with the path %s the log has %q", tenant, log)
+		}
+	}
+}

@@ -57,11 +57,14 @@ type Database struct {
 }
 
 func (db Database) bounds() []bound {
-	if !db.Kept {
-		return table(db.Rows)
+	all := table(db.Rows)
+	for i, b := range all {
+		// Most traces are short, so the statistics tell SQLite that the id alone finds the step.
+		if db.Kept && b.statement == "trim" {
+			all[i] = is("trim", 1100, 1, "the steps that are kept of one trace")
+		}
 	}
-	// Most traces are short, so the statistics tell SQLite that the id alone finds the step.
-	return append(table(db.Rows), is("trim", 1100, 1, "the 1,000 entries of the audit log").in("change").rare())
+	return all
 }
 
 // AllRows stands for statistics of the filled tables.

@@ -118,7 +118,7 @@ func (c *call) showGroups(groups []store.FailedGroup) error {
 	}
 	if len(latest) > 0 {
 		id := latest[0].ExecutionID
-		if x, _ := c.Store().Load(c, id).Await(c); clashes(&latest[0], x) { // only for a better hint
+		if x, _ := c.Store().Load(c, id).Await(c); selection.Clashes(&latest[0], x) { // only for a better hint
 			c.footer("Trying the first ones again will not help. See: %s show %s", c.self, argument(id))
 			return nil
 		}

@@ -453,7 +453,7 @@ func (c *call) cureOf(e *store.InboxEntry, in *fleet.Inspection, mended []int64)
 	hasEnded := x != nil && record.PhaseOf(x) == record.Finished && x.DefinitionID == e.DefinitionID
 	comesTooLate := hasEnded && !isMended
 	switch {
-	case clashes(e, x):
+	case selection.Clashes(e, x):
 		return "not at this id"
 	case isUseless || comesTooLate:
 		return fmt.Sprint(c.self, " discard ", e.Seq)

@@ -24,7 +24,7 @@ var (
 var selectShape = [...]string{
 	engine.SQLite: `SELECT m.name||'.'||p.name AS name FROM sqlite_master m JOIN pragma_table_info(m.name) p WHERE m.name IN ('%s')` +
 		` UNION ALL SELECT name FROM sqlite_master WHERE type='index' AND name IN ('%s')`,
-	engine.PostgreSQL: `SELECT t||'.'||a.attname AS name FROM unnest(ARRAY['%s']) t JOIN pg_attribute a ON a.attrelid=to_regclass(t) AND a.attnum>0 AND NOT a.attisdropped` +
+	engine.PostgreSQL: `SELECT t||'.'||a.attname AS name FROM unnest(ARRAY['%s']) t JOIN pg_attribute a ON a.attrelid=to_regclass(nullif(t,'')) AND a.attnum>0 AND NOT a.attisdropped` +
 		` UNION ALL SELECT i FROM unnest(ARRAY['%s']) i WHERE to_regclass(nullif(i,'')) IS NOT NULL`,
 }
 

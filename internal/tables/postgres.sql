@@ -193,7 +193,78 @@ SELECT d.name AS definition,
             )
       ) r
     )
-  END AS executions
+  END AS executions,
+  CASE
+    WHEN EXISTS(
+      SELECT 1
+      FROM executions s
+      WHERE s.id='quorate/fleet'
+        AND CAST(quorate_json(quorate_json(CAST(s.data AS TEXT),'context'),'paused') AS jsonb)@>to_jsonb(d.name)
+    )
+      THEN 0
+    ELSE (
+      SELECT greatest(
+        count(*)-(
+          SELECT CAST(
+            coalesce(
+              sum(CAST(substring(quorate_json(CAST(w.data AS TEXT),'at_limits') FROM '^[0-9]{1,18}') AS bigint)),0
+            ) AS BIGINT
+          )
+          FROM quorate_replies w
+          WHERE w.execution_id='quorate/waits/'||d.name
+            AND w.expires+0>(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+        ),
+          least(
+            count(*),
+              (
+                SELECT CAST(
+                  coalesce(
+                    sum(CAST(substring(quorate_json(CAST(w.data AS TEXT),'active') FROM '^[0-9]{1,18}') AS bigint)),0
+                  ) AS BIGINT
+                )
+                FROM quorate_replies w
+                WHERE w.execution_id='quorate/waits/'||d.name
+                  AND w.expires+0>(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+              )
+          )
+      )
+      FROM (
+        SELECT 1
+        FROM (
+          SELECT *
+          FROM (
+            SELECT definition_id,execution_id,due,retry_at
+            FROM quorate_inbox
+            WHERE due=0 AND parked=0 AND (definition_id,seq)>(d.name,0) AND definition_id<=d.name
+            ORDER BY definition_id DESC,seq DESC
+            LIMIT 50000
+          ) l
+          UNION ALL
+          SELECT *
+          FROM overdue
+          WHERE definition_id=d.name
+          UNION ALL
+          SELECT *
+          FROM (
+            SELECT definition_id,execution_id,due,retry_at
+            FROM quorate_inbox
+            WHERE name IS NULL
+              AND due*(1-parked)>0
+              AND definition_id=d.name
+              AND due<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+            ORDER BY due DESC
+            LIMIT (SELECT count(*)*50000 FROM crowded)
+          ) o
+        ) q
+        GROUP BY q.execution_id
+        HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+          OR max(q.retry_at)<=(SELECT CAST(extract(epoch FROM statement_timestamp())*1000 AS BIGINT))
+            AND NOT coalesce(
+              (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id COLLATE "C"=q.execution_id),false
+            )
+      ) r
+    )
+  END AS for_workers
 FROM (
   SELECT name
   FROM with_plain
@@ -817,7 +888,7 @@ FROM (
     CASE WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN to_timestamp((nullif(e.quorate_moved,0))/1e6) END,
     e.is_in
       AND CASE
-        WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        WHEN e.state IN ('done','failed','cancelled')
           THEN (
             (
               CASE
@@ -5208,6 +5279,13 @@ SELECT x AS x
 FROM d
 WHERE x IS NOT NULL;
 
+-- definitions of earlier jobs
+SELECT definition_id AS definition
+FROM quorate_history
+WHERE definition_id>substr(?1,2) AND finished>0
+ORDER BY definition_id,ending,finished
+LIMIT 1;
+
 -- definitions with earlier jobs
 WITH RECURSIVE d(x) AS (
   SELECT (SELECT n.definition_id FROM quorate_history n WHERE finished>0 ORDER BY n.definition_id LIMIT 1)
@@ -5349,6 +5427,9 @@ WITH w(own,id) AS (VALUES (?,?))
 DELETE
 FROM trace
 WHERE true AND execution_id=ANY(ARRAY(SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL));
+
+-- delete earlier jobs
+DELETE FROM quorate_history WHERE execution_id=?1 AND (SELECT 1 FROM executions e WHERE e.id=?2 LIMIT 1) IS NULL;
 
 -- delete timer
 WITH w(id,path,at) AS (SELECT unnest((SELECT ?)),unnest(?),unnest(?))
@@ -6176,6 +6257,12 @@ FROM (SELECT expires FROM quorate_replies WHERE expires>=?1 AND expires<?2 ORDER
 -- expired rows
 SELECT count(*) AS n,max(token) AS last
 FROM (SELECT token FROM quorate_sent WHERE token>=?1 AND token<?2 ORDER BY token LIMIT ?3) q;
+
+-- failed earlier jobs
+WITH w(id) AS (VALUES (?))
+SELECT w.id AS id
+FROM w
+WHERE (SELECT 1 FROM quorate_history h WHERE h.execution_id=w.id AND h.ending='failed' LIMIT 1)=1;
 
 -- failed events
 SELECT string_agg(seq::text,',') AS seqs,definition_id AS definition,error AS error,id AS id
@@ -8858,6 +8945,27 @@ FROM (
   CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
 ORDER BY e.quorate_moved DESC,e.id COLLATE "C" DESC;
 
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d
+    CROSS JOIN k
+    CROSS JOIN LATERAL (
+      SELECT p.id,p.quorate_moved
+      FROM executions p CROSS JOIN generate_series(1,(SELECT 1)) no_sort
+      WHERE p.quorate_list=k.y AND p.definition_id=d.x AND p.quorate_moved>0 AND p.quorate_moved<?
+      ORDER BY p.quorate_moved,p.id COLLATE "C"
+      LIMIT ?
+    ) e
+  ORDER BY e.quorate_moved,e.id COLLATE "C"
+  LIMIT ?
+) q
+  CROSS JOIN LATERAL (SELECT * FROM executions x WHERE x.id=q.id OFFSET 0) e
+ORDER BY e.quorate_moved,e.id COLLATE "C";
+
 -- load
 WITH w(id) AS (SELECT unnest((SELECT ?)))
 SELECT e.id AS id,e.version AS version,e.commit_token AS token,e.definition_id AS definition,e.quorate_created AS created,
@@ -10093,6 +10201,15 @@ WHERE (
 )
   AND (SELECT w.id IN ('',execution_id) AND strpos(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq FOR UPDATE)
 ON CONFLICT DO NOTHING;
+
+-- report waits
+DELETE FROM quorate_replies WHERE execution_id=?1 AND call_id=?2;
+
+-- report waits
+INSERT INTO quorate_replies(execution_id,call_id,expires,data) VALUES(?1,?2,CAST(?3 AS BIGINT)/1000,?4) ON CONFLICT DO NOTHING;
+
+-- reported waits
+SELECT data AS data FROM quorate_replies WHERE execution_id=?1 AND expires+0>CAST(?2 AS BIGINT)/1000 LIMIT ?3;
 
 -- retention notice
 INSERT INTO quorate_cache(space,key,value,expires,until,took,version,written)

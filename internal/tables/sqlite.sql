@@ -615,7 +615,78 @@ SELECT d.name AS definition,
             )
       ) r
     )
-  END AS executions
+  END AS executions,
+  CASE
+    WHEN EXISTS(
+      SELECT 1
+      FROM executions s,
+        json_each(CASE WHEN json_valid(CAST(s.data AS TEXT)) THEN json_extract(CAST(s.data AS TEXT),'$."context"."paused"') END) j
+      WHERE s.id='quorate/fleet' AND j.value=d.name
+    )
+      THEN 0
+    ELSE (
+      SELECT max(
+        count(*)-(
+          SELECT CAST(
+            coalesce(
+              sum(CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."at_limits"') END),0
+            ) AS BIGINT
+          )
+          FROM quorate_replies w
+          WHERE w.execution_id='quorate/waits/'||d.name
+            AND w.expires+0>(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
+        ),
+          min(
+            count(*),
+              (
+                SELECT CAST(
+                  coalesce(
+                    sum(CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."active"') END),0
+                  ) AS BIGINT
+                )
+                FROM quorate_replies w
+                WHERE w.execution_id='quorate/waits/'||d.name
+                  AND w.expires+0>(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
+              )
+          )
+      )
+      FROM (
+        SELECT 1
+        FROM (
+          SELECT *
+          FROM (
+            SELECT definition_id,execution_id,due,retry_at
+            FROM quorate_inbox
+            WHERE due=0 AND parked=0 AND definition_id=d.name AND seq>0
+            ORDER BY definition_id DESC,seq DESC
+            LIMIT 50000
+          ) l
+          UNION ALL
+          SELECT *
+          FROM overdue
+          WHERE definition_id=d.name
+          UNION ALL
+          SELECT *
+          FROM (
+            SELECT definition_id,execution_id,due,retry_at
+            FROM quorate_inbox
+            WHERE name IS NULL
+              AND due*(1-parked)>0
+              AND definition_id=d.name
+              AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
+            ORDER BY due DESC
+            LIMIT (SELECT count(*)*50000 FROM crowded)
+          ) o
+        ) q
+        GROUP BY q.execution_id
+        HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
+          OR max(q.retry_at)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))
+            AND NOT coalesce(
+              (SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id=q.execution_id),false
+            )
+      ) r
+    )
+  END AS for_workers
 FROM (
   SELECT name
   FROM with_plain
@@ -1199,7 +1270,7 @@ FROM (
     END,
     e.is_in
       AND CASE
-        WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+        WHEN e.state IN ('done','failed','cancelled')
           THEN (
             (
               CASE
@@ -4833,6 +4904,13 @@ SELECT x AS x
 FROM d
 WHERE x IS NOT NULL;
 
+-- definitions of earlier jobs
+SELECT definition_id AS definition
+FROM quorate_history
+WHERE definition_id>substr(?1,2) AND finished>0
+ORDER BY definition_id,ending,finished
+LIMIT 1;
+
 -- definitions with earlier jobs
 WITH RECURSIVE d(x) AS (
   SELECT (SELECT n.definition_id FROM quorate_history n WHERE finished>0 ORDER BY n.definition_id LIMIT 1)
@@ -4986,6 +5064,9 @@ WITH w(own,id) AS (VALUES (?,?))
 DELETE
 FROM trace
 WHERE true AND execution_id IN (SELECT w.own FROM w WHERE (SELECT 1 FROM executions e WHERE e.id=w.id LIMIT 1) IS NULL);
+
+-- delete earlier jobs
+DELETE FROM quorate_history WHERE execution_id=?1 AND (SELECT 1 FROM executions e WHERE e.id=?2 LIMIT 1) IS NULL;
 
 -- delete timer
 DELETE FROM timers WHERE (execution_id,path,fire_at) IN (VALUES (?,?,?));
@@ -5712,6 +5793,12 @@ FROM (SELECT expires FROM quorate_replies WHERE expires>=?1 AND expires<?2 ORDER
 -- expired rows
 SELECT count(*) AS n,max(token) AS last
 FROM (SELECT token FROM quorate_sent WHERE token>=?1 AND token<?2 ORDER BY token LIMIT ?3) q;
+
+-- failed earlier jobs
+WITH w(id) AS (VALUES (?))
+SELECT w.id AS id
+FROM w
+WHERE (SELECT 1 FROM quorate_history h WHERE h.execution_id=w.id AND h.ending='failed' LIMIT 1)=1;
 
 -- failed events
 SELECT group_concat(seq) AS seqs,definition_id AS definition,error AS error,id AS id
@@ -8448,6 +8535,27 @@ FROM (
   SELECT e.id AS id
   FROM d CROSS JOIN k CROSS JOIN executions e
   WHERE e.id IN (
+    SELECT p.id
+    FROM executions p
+    WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.quorate_moved>0 AND p.quorate_moved<? AND p.id<x''
+    ORDER BY p.quorate_moved,p.id
+    LIMIT ?
+  )
+  ORDER BY e.quorate_moved,e.id
+  LIMIT ?
+) q
+  CROSS JOIN executions e
+WHERE e.id=q.id
+ORDER BY e.quorate_moved,e.id;
+
+-- list
+WITH d(x) AS (VALUES (?)),k(y) AS (VALUES (?))
+SELECT e.id AS id,e.definition_id AS definition_id,e.version AS version,e.quorate_list AS list,e.quorate_summary AS summary,
+  e.quorate_created AS created,e.quorate_moved AS moved,e.commit_token AS token
+FROM (
+  SELECT e.id AS id
+  FROM d CROSS JOIN k CROSS JOIN executions e
+  WHERE e.id IN (
     SELECT p.id FROM executions p WHERE p.definition_id=d.x AND p.quorate_list=k.y AND p.id<x'' ORDER BY p.id LIMIT ?
   )
   ORDER BY e.id
@@ -9535,6 +9643,15 @@ WHERE (
 )
   AND (SELECT w.id IN ('',CAST(execution_id AS TEXT)) AND instr(event,w.fingerprint)>0 FROM quorate_inbox i WHERE i.seq=w.seq)
 ON CONFLICT DO NOTHING;
+
+-- report waits
+DELETE FROM quorate_replies WHERE execution_id=?1 AND call_id=?2;
+
+-- report waits
+INSERT INTO quorate_replies(execution_id,call_id,expires,data) VALUES(?1,?2,CAST(?3 AS BIGINT)/1000,?4) ON CONFLICT DO NOTHING;
+
+-- reported waits
+SELECT data AS data FROM quorate_replies WHERE execution_id=?1 AND expires+0>CAST(?2 AS BIGINT)/1000 LIMIT ?3;
 
 -- retention notice
 INSERT INTO quorate_cache(space,key,value,expires,until,took,version,written)

@@ -62,7 +62,6 @@ func (s *Status) Late() time.Duration {
 }
 
 // Stuck says why events of the definition have to wait; "" if they do not, or for less than late.
-// A wait that another worker would not shorten does not count: see [Waits].
 // detail is what is known of the oldest of them, such as its error, or "".
 func (s *Status) Stuck(late time.Duration) (why, detail string) {
 	failure, note := inboxrow.SplitNote(s.DueError)
@@ -73,7 +72,7 @@ func (s *Status) Stuck(late time.Duration) (why, detail string) {
 		return "the database is full, and refuses writes", ""
 	case s.Processes == 0 && s.Due.N+s.Retrying.N > 0:
 		return "events are due, and no process runs it", ""
-	case s.waitForWorker() > late, inboxrow.IsHung(note):
+	case s.Late() > late, inboxrow.IsHung(note):
 		why = "the oldest due event has waited for " + words.Short(s.Late())
 		if s.Limited != "" && !inboxrow.IsHung(note) {
 			return why, "limits are reached: " + s.Limited

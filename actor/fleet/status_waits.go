@@ -40,14 +40,6 @@ func (f *Fleet) lookAtWaits(ctx context.Context, all []Status) error {
 	return err
 }
 
-// waitForWorker is Waits.ForWorker, also where Waits is not filled in.
-func (s *Status) waitForWorker() time.Duration {
-	if s.Waits.HeldBack > 0 {
-		return s.Waits.ForWorker
-	}
-	return s.Late()
-}
-
 // waitsBy goes by the workers' reports if those know of the oldest due event. They would not if its owner had none.
 func (s *Status) waitsBy(report record.Waits) Waits {
 	late := s.Late()

@@ -29,12 +29,7 @@ func status(c *call) error {
 	if wantsAlarm {
 		tolerated = c.late
 	}
-	isLate := slices.ContainsFunc(all, func(s fleet.Status) bool {
-		if tolerated == 0 { // that asks whether anything is due
-			return s.Late() > 0
-		}
-		return s.Waits.ForWorker > tolerated
-	})
+	isLate := slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Late() > tolerated })
 	if c.json {
 		if err := printEach(c, all); err != nil {
 			return err
@@ -55,19 +50,6 @@ func status(c *call) error {
 	return nil
 }
 
-// addHeldBack tells of a wait that is no alarm, since another worker would not shorten it.
-func addHeldBack(remarks *table, self string, s *fleet.Status) {
-	name, held := line(s.DefinitionID, 30), "held back for "+words.Short(s.Waits.HeldBack)
-	if s.Waits.AtLimits == 0 {
-		remarks.add(name, held+" behind a handler of the same id", self+" show "+argument(s.DueExecution))
-		return
-	}
-	remarks.add(name, held+" at a limit", self+" limits -definition "+quote(s.DefinitionID))
-	if s.Limited != "" {
-		remarks.add("", line("limits are reached: "+s.Limited, 300))
-	}
-}
-
 func printStatus(out io.Writer, self string, all []fleet.Status, resting store.Count, late time.Duration) {
 	if len(all) == 0 {
 		fmt.Fprintln(out, "There is nothing yet: no execution, no event, and no process that runs a fleet.")
@@ -80,7 +62,6 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 	jobs := newJobTable()
 	var notes [4]table // the most urgent first
 	harmless := 0      // of them
-	var remarks table
 	for _, s := range all {
 		runBy := "nobody"
 		switch {
@@ -95,13 +76,10 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 			runBy += fmt.Sprintf(", %d%% of it", 100*s.Slots/store.Slots)
 		}
 		lateness := "-"
-		if s.Waits.ForWorker >= time.Second {
-			lateness = words.Short(s.Waits.ForWorker)
+		if s.Late() >= time.Second {
+			lateness = words.Short(s.Late())
 		}
 		name := line(s.DefinitionID, 30)
-		if s.Waits.HeldBack >= time.Second {
-			addHeldBack(&remarks, self, &s)
-		}
 		if s.Jobs != nil {
 			jobs.add(slices.Concat([]string{name, lateness}, jobCells(&s), []string{runBy})...)
 		} else {
@@ -168,7 +146,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 			fmt.Fprintln(out)
 		}
 	}
-	var first table
+	var first, remarks table
 	for _, f := range oncall.Cleanup(all) {
 		to := &remarks
 		if f.Alarm {
@@ -186,7 +164,7 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 	n := len(first.rows)
 	if n == 0 {
 		verdict := "All is well: nothing is late or has failed."
-		if slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Waits.ForWorker >= time.Second }) {
+		if slices.ContainsFunc(all, func(s fleet.Status) bool { return s.Late() >= time.Second }) {
 			verdict = fmt.Sprintf("Nothing has failed, and nothing is late by more than %s.", words.Short(late))
 		} else if resting.N > 0 {
 			verdict = "Nothing is late or has failed."

@@ -235,10 +235,8 @@ func TestABacklogNamesItsLimit(t *testing.T) {
 		w.begin("mail", "m", 20)
 		time.Sleep(70 * time.Second)
 		named := `limits are reached: running by group \("acme"\) with 38 waiting, running by group \("bolt"\) with 3 waiting`
-		// Another worker would not help, so this is no alarm.
-		w.says("status -late 30s", named, `rate per 20s with 1\d waiting`, `held back for \S+ at a limit`, `All is well`, `<nil>`)
-		w.says("status -late 0s", `!<nil>`)
-		w.says("?", named, `held back for`, `All is well`, `!its handler is running`)
+		w.says("status -late 1m", named, `rate per 20s with 1\d waiting`, `!<nil>`)
+		w.says("?", named, `!its handler is running`)
 		w.says("limits", `acme .*reached, 1 held, 38 waiting`)
 	})
 }

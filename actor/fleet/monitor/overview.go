@@ -133,9 +133,7 @@ func (h *Handler) look(ctx context.Context) (*overview, error) {
 	o.Cleanup = oncall.Cleanup(o.Status)
 	o.sumUp(census)
 	// By the minute, so that rows seldom change places.
-	slices.SortStableFunc(o.Status, func(a, b fleet.Status) int {
-		return cmp.Compare(b.Waits.ForWorker/time.Minute, a.Waits.ForWorker/time.Minute)
-	})
+	slices.SortStableFunc(o.Status, func(a, b fleet.Status) int { return cmp.Compare(b.Late()/time.Minute, a.Late()/time.Minute) })
 	o.sortOutJobs(census)
 	return o, o.readLastHour(ctx, st)
 }

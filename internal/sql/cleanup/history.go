@@ -127,7 +127,8 @@ func (o OldJobs) Remove(ctx context.Context, db DB) (total int, _ error) {
 	parts, err := o.parts(ctx, db)
 	for _, r := range parts {
 		n, err := r.expireEarlierJobs(ctx, db, o.Before)
-		if total += n; err != nil {
+		total += n
+		if err != nil {
 			return total, err
 		}
 	}

@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/sql/inboxrow"
@@ -56,7 +55,7 @@ func SQLIsRunning(d engine.Dialect, q, until string) string {
 // IsVouchedFor reports whether it runs and keeps to its timeout, by a note that lapses after a crash.
 func IsVouchedFor(storedError string, now time.Time) bool {
 	_, note := inboxrow.SplitNote(storedError)
-	return strings.Contains(note, inboxrow.UntilMark) && inboxrow.SaysRunning(note, now)
+	return inboxrow.HasUntil(note) && inboxrow.SaysRunning(note, now)
 }
 
 // SQLIsVouchedFor is [IsVouchedFor].

@@ -59,11 +59,17 @@ func IsHung(note string) bool { return strings.HasSuffix(note, HungMark) }
 
 // SaysRunning reports whether a note tells that its handler runs now. One that has lapsed was left by a crash.
 func SaysRunning(note string, now time.Time) bool {
-	at := strings.LastIndex(note, UntilMark)
-	if at < 0 {
+	if !HasUntil(note) {
 		return note != ""
 	}
-	return note[at:] >= Until(now)
+	return note[len(note)-untilLength:] >= Until(now)
+}
+
+var untilLength = len(Until(time.Time{}))
+
+// HasUntil reports whether a note ends with the time up to which it holds. SQL looks for that time at the end alone.
+func HasUntil(note string) bool {
+	return len(note) >= untilLength && strings.HasPrefix(note[len(note)-untilLength:], UntilMark)
 }
 
 // Describe returns a note for a sentence.

@@ -23,7 +23,7 @@ func TestADumpOfTheSchemaAloneIsCurrent(t *testing.T) {
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		db := restore(t, schemaOfThisRelease(t, name))
 		ctx, eng := t.Context(), db.Open(t)
-		const versions = `SELECT 'store '||version AS line FROM quorate_schema UNION ALL SELECT component||' '||version FROM quorate_migrations ORDER BY 1`
+		const versions = `SELECT 'store '||version AS line FROM quorate_schema UNION ALL SELECT component||' '||version FROM quorate_migrations WHERE version>0 ORDER BY 1`
 		for _, c := range migration.All {
 			check(t, c.Check(ctx, eng))
 		}

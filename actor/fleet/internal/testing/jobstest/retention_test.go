@@ -24,7 +24,7 @@ func beforeRemoval(eng engine.Engine, do func()) engine.Engine {
 	do = sync.OnceFunc(do)
 	link := &wire.Wire{Engine: eng}
 	link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
-		if strings.Contains(stmts[0].SQL, "DELETE FROM executions") {
+		if slices.ContainsFunc(stmts, func(st engine.Statement) bool { return strings.Contains(st.SQL, "DELETE FROM executions") }) {
 			do()
 		}
 		return send()

@@ -228,7 +228,11 @@ func TestSQLAndCountsAndListsSayWhatInfoSays(t *testing.T) {
 		want("done/0", fleet.JobQueued)
 		send("queued/terminated", `1`)
 		must(t, operator.Terminate(ctx, "queued/terminated"))
-		wantRowOf(t, operator, "queued/terminated", fleet.JobInfo{State: fleet.JobCancelled, FinishedAt: time.Now()})
+		info = awaitState(t, operator, "job", "queued/terminated", fleet.JobCancelled)
+		if string(info.Input) != `1` {
+			t.Errorf("a terminated job has kept the input %q", info.Input)
+		}
+		wantRowOf(t, operator, "queued/terminated", info)
 		byState[fleet.JobCancelled] = append(byState[fleet.JobCancelled], "queued/terminated")
 		_, err = eng.Exec(ctx, []engine.Statement{{SQL: `INSERT INTO quorate_inbox(definition_id,execution_id,event)` +
 			` VALUES('job','queued/foreign','{ "data": {"kind":"other"}, "kind" : "start", "id": "1" }')`}})

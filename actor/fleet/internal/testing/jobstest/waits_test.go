@@ -50,9 +50,6 @@ func TestOnlyAWaitForAWorkerCountsAsOne(t *testing.T) {
 				if late < time.Minute || waits.ForWorker > time.Minute != c.forWorker || c.isHeld && waits.HeldBack < time.Minute {
 					t.Errorf("it is late by %v, with %+v", late, waits)
 				}
-				if why, _ := all[0].Stuck(time.Minute); (why != "") != c.forWorker {
-					t.Errorf("it is stuck because %q", why)
-				}
 			})
 		})
 	}

@@ -34,13 +34,13 @@ func TestStatisticsKeepTheBounds(t *testing.T) {
 	testkit.LongOnly(t)
 	t.Parallel()
 	for name, db := range map[string]bounds.Database{
-		"0":     {Rows: 3000, Analyzed: new(0)},
+		"0":     {Rows: 3000, Analyzed: new(0), OnlyPostgres: true},
 		"1":     {Rows: 3000, Analyzed: new(1)},
-		"2":     {Rows: 3000, Analyzed: new(2)},
-		"10":    {Rows: 3000, Analyzed: new(10)},
-		"10000": {Rows: 10_000, Analyzed: new(bounds.AllRows)},
+		"2":     {Rows: 3000, Analyzed: new(2), OnlyPostgres: true},
+		"10":    {Rows: 3000, Analyzed: new(10), OnlyPostgres: true},
+		"10000": {Rows: 10_000, Analyzed: new(bounds.AllRows), OnlyPostgres: true},
 
-		"emptied": {Rows: 3000, Analyzed: new(100), Emptied: true},
+		"emptied": {Rows: 3000, Analyzed: new(100), Emptied: true, OnlyPostgres: true},
 		"kept":    {Rows: 3000, Analyzed: new(bounds.AllRows), Kept: true},
 	} {
 		t.Run(name, func(t *testing.T) { bounds.RunWith(t, db, runOn) })

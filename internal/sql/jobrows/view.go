@@ -96,14 +96,9 @@ func isOpenStart(d engine.Dialect) string {
 
 // storedParts takes the state of a row q of the inbox.
 func storedParts(d engine.Dialect, state string) []part {
-	inStatus := func(statuses ...string) string {
-		var lists []string
-		for _, s := range statuses {
-			lists = append(lists, `'`+s+`','`+s+`+'`)
-		}
-		return `e.quorate_list IN (` + strings.Join(lists, ",") + `)`
-	}
-	isUnderWay := inStatus("RUNNING", "PENDING", "CANCELLING", "")
+	// PostgreSQL always gives a range to the index. A list of two values it may only filter by, while the table is small.
+	inStatus := func(status string) string { return `e.quorate_list BETWEEN '` + status + `' AND '` + status + `+'` }
+	const isUnderWay = `e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')`
 	isRetrying := `(` + facts.SQLIsRetrying(d, "e") + ` OR ` + ofFailedTurn(d, state, "1") + ` IS NOT NULL)`
 	return []part{
 		{Done, inStatus("DONE")},

@@ -54,6 +54,8 @@ type Database struct {
 	Emptied bool
 	// Kept lets no writer remove them from SQLite, as if only readers had come since.
 	Kept bool
+	// OnlyPostgres leaves out SQLite and rqlite. A writer removes their statistics, whatever those say.
+	OnlyPostgres bool
 }
 
 func (db Database) bounds() []bound {
@@ -73,6 +75,9 @@ const AllRows = -1
 // RunWith tests the bounds on each engine.
 func RunWith(t *testing.T, db Database, cli CLI) {
 	for name := range engines {
+		if db.OnlyPostgres && name != onPostgres {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			play(t, name, db, cli)

@@ -125,6 +125,7 @@ func compare(l line, was, is outcome) (differences []compat.Difference) {
 		})
 	}
 	earlier, later := byOwner(was.changes), byOwner(is.changes)
+	earlierWork, laterWork := byOwner(besideRecords(was.changes)), byOwner(besideRecords(is.changes))
 	for _, owner := range slices.Sorted(maps.Keys(byOwner(slices.Concat(was.changes, is.changes)))) {
 		before, now := earlier[owner], later[owner]
 		verb := "changes otherwise"
@@ -135,6 +136,8 @@ func compare(l line, was, is outcome) (differences []compat.Difference) {
 			verb = "also changes"
 		case now == nil:
 			verb = "leaves"
+		case slices.Equal(earlierWork[owner], laterWork[owner]):
+			verb = "keeps another record of"
 		}
 		differences = append(differences, compat.Difference{
 			Name:   fmt.Sprintf("%v: %s %s", l, verb, owner),
@@ -142,6 +145,15 @@ func compare(l line, was, is outcome) (differences []compat.Difference) {
 		})
 	}
 	return differences
+}
+
+// besideRecords leaves out the changes of what is kept about a job and about earlier errors. A difference in those
+// alone has a name of its own, so that accepting it hides no other.
+func besideRecords(changes []change) []change {
+	records := []string{"quorate_inbox.earlier_errors", "executions.data.history.quorate_job", "executions.data.history.quorate_reusable"}
+	return slices.DeleteFunc(slices.Clone(changes), func(c change) bool {
+		return slices.ContainsFunc(records, func(place string) bool { return strings.HasPrefix(c.place, place) })
+	})
 }
 
 // byOwner returns the texts of changes, in order.

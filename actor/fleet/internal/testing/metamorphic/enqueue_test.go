@@ -46,20 +46,25 @@ func enqueueOnce(ctx context.Context, f *fleet.Fleet, o operation) (fleet.Receip
 
 func (f *function) enqueue(o operation) error {
 	return f.learn(flow.Do(f.r, o.name, func(ctx context.Context, _ string) (string, error) {
-		if _, err := fleet.EnqueueTo(ctx, enqueuedOn(f.fleet), writingTask("committed job of "+o.name)); err != nil {
-			return "", err
-		}
-		first, err := enqueueOnce(ctx, f.fleet, o)
-		if err != nil {
-			return "", err
-		}
-		if err := f.pass(ctx, point{o.name + " has enqueued", f.reopens()}); err != nil {
-			return "", err
-		}
-		second, err := enqueueOnce(ctx, f.fleet, o)
-		if err == nil && second != (fleet.Receipt{ID: first.ID, Duplicate: true}) {
-			f.check(fmt.Errorf("one key has the receipts %+v and %+v", first, second))
-		}
-		return o.name, err
+		return o.name, f.process.enqueueTwice(ctx, o)
 	}))
+}
+
+// enqueueTwice repeats a key across a point at which the step may be disturbed.
+func (p *process) enqueueTwice(ctx context.Context, o operation) error {
+	if _, err := fleet.EnqueueTo(ctx, enqueuedOn(p.fleet), writingTask("committed job of "+o.name)); err != nil {
+		return err
+	}
+	first, err := enqueueOnce(ctx, p.fleet, o)
+	if err != nil {
+		return err
+	}
+	if err := p.pass(ctx, point{o.name + " has enqueued", p.reopens()}); err != nil {
+		return err
+	}
+	second, err := enqueueOnce(ctx, p.fleet, o)
+	if err == nil && second != (fleet.Receipt{ID: first.ID, Duplicate: true}) {
+		p.check(fmt.Errorf("one key has the receipts %+v and %+v", first, second))
+	}
+	return err
 }

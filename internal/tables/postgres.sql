@@ -997,20 +997,20 @@ FROM (
       END
   FROM (
     SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('done' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list BETWEEN 'DONE' AND 'DONE+' AS is_in
+      e.quorate_list>='DONE' AND e.quorate_list<='DONE+' AS is_in
     FROM executions e
     UNION ALL
     SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('failed' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list BETWEEN 'FAILED' AND 'FAILED+' AS is_in
+      e.quorate_list>='FAILED' AND e.quorate_list<='FAILED+' AS is_in
     FROM executions e
     UNION ALL
     SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('cancelled' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list BETWEEN 'CANCELLED' AND 'CANCELLED+' AS is_in
+      e.quorate_list>='CANCELLED' AND e.quorate_list<='CANCELLED+' AS is_in
     FROM executions e
     UNION ALL
     SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('parked' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list BETWEEN 'SUSPENDED'
-        AND 'SUSPENDED+'
+      e.quorate_list>='SUSPENDED'
+        AND e.quorate_list<='SUSPENDED+'
         AND CASE
           WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
             THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
@@ -1019,8 +1019,8 @@ FROM (
     FROM executions e
     UNION ALL
     SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('suspended' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list BETWEEN 'SUSPENDED'
-        AND 'SUSPENDED+'
+      e.quorate_list>='SUSPENDED'
+        AND e.quorate_list<='SUSPENDED+'
         AND NOT CASE
           WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
             THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL

@@ -1421,20 +1421,20 @@ FROM (
       END
   FROM (
     SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('done' AS TEXT) AS state,
-      e.quorate_list BETWEEN 'DONE' AND 'DONE+' AS is_in
+      e.quorate_list>='DONE' AND e.quorate_list<='DONE+' AS is_in
     FROM executions e
     UNION ALL
     SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('failed' AS TEXT) AS state,
-      e.quorate_list BETWEEN 'FAILED' AND 'FAILED+' AS is_in
+      e.quorate_list>='FAILED' AND e.quorate_list<='FAILED+' AS is_in
     FROM executions e
     UNION ALL
     SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('cancelled' AS TEXT) AS state,
-      e.quorate_list BETWEEN 'CANCELLED' AND 'CANCELLED+' AS is_in
+      e.quorate_list>='CANCELLED' AND e.quorate_list<='CANCELLED+' AS is_in
     FROM executions e
     UNION ALL
     SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('parked' AS TEXT) AS state,
-      e.quorate_list BETWEEN 'SUSPENDED'
-        AND 'SUSPENDED+'
+      e.quorate_list>='SUSPENDED'
+        AND e.quorate_list<='SUSPENDED+'
         AND CASE
           WHEN instr(CAST(e.data AS TEXT),'"halted_by"')>0
             THEN CASE
@@ -1445,8 +1445,8 @@ FROM (
     FROM executions e
     UNION ALL
     SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('suspended' AS TEXT) AS state,
-      e.quorate_list BETWEEN 'SUSPENDED'
-        AND 'SUSPENDED+'
+      e.quorate_list>='SUSPENDED'
+        AND e.quorate_list<='SUSPENDED+'
         AND NOT CASE
           WHEN instr(CAST(e.data AS TEXT),'"halted_by"')>0
             THEN CASE

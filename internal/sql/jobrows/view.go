@@ -97,7 +97,10 @@ func isOpenStart(d engine.Dialect) string {
 // storedParts takes the state of a row q of the inbox.
 func storedParts(d engine.Dialect, state string) []part {
 	// PostgreSQL always gives a range to the index. A list of two values it may only filter by, while the table is small.
-	inStatus := func(status string) string { return `e.quorate_list BETWEEN '` + status + `' AND '` + status + `+'` }
+	// BETWEEN would not come back as the same text from a view that was dumped and restored.
+	inStatus := func(status string) string {
+		return `e.quorate_list>='` + status + `' AND e.quorate_list<='` + status + `+'`
+	}
 	const isUnderWay = `e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')`
 	isRetrying := `(` + facts.SQLIsRetrying(d, "e") + ` OR ` + ofFailedTurn(d, state, "1") + ` IS NOT NULL)`
 	return []part{

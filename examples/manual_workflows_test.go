@@ -1,0 +1,72 @@
+package examples
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/flow"
+)
+
+// The code that the manual shows of workflows, with tests of what it says about starting them.
+
+func TestManualChildrenInParallel(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, test *fleettest.Fleet) {
+		f, ctx := test.Fleet, t.Context()
+		toMP4 := func(_ context.Context, name string) (string, error) {
+			if name == "broken" {
+				return "", fleet.Permanent(errDown)
+			}
+			return name + ".mp4", nil
+		}
+		encode := fleet.Job(f, "encode", toMP4, fleet.WithoutParking())
+		albums := flow.Define(f, "album", func(r *flow.Run, names []string) ([]string, error) {
+			var children []*flow.Future[string]
+			for _, name := range names {
+				children = append(children, flow.Spawn(r, "encode", encode, name))
+			}
+			return flow.All(children...)
+		})
+		good, err := albums.Enqueue(ctx, []string{"beach", "hike"}).Await(ctx)
+		must(t, err)
+		bad, err := albums.Enqueue(ctx, []string{"beach", "broken"}).Await(ctx)
+		must(t, err)
+		test.Wait()
+
+		if files, err := flow.Result(ctx, albums, good.ID); len(files) != 2 {
+			t.Errorf("the album has %q: %v", files, err)
+		}
+		if _, err := flow.Result(ctx, albums, bad.ID); !errors.Is(err, fleet.ErrFailed) {
+			t.Errorf("the album with a broken file: %v", err)
+		}
+	})
+}
+
+func TestManualRunsOnASchedule(t *testing.T) {
+	fleettest.Run(t, func(t *testing.T, test *fleettest.Fleet) {
+		written := make(chan struct{}, 10)
+		reports := flow.Define(test.Fleet, "report", func(r *flow.Run, _ time.Time) (struct{}, error) {
+			return flow.Do(r, "write", func(context.Context, string) (struct{}, error) {
+				written <- struct{}{}
+				return struct{}{}, nil
+			})
+		})
+		fleet.Periodic(test.Fleet, "nightly", "@daily", func(ctx context.Context, tick time.Time) error {
+			if _, err := fleet.EnqueueTo(ctx, reports, tick); err != nil {
+				return err
+			}
+			if fleet.Current(ctx).Attempt == 1 {
+				return errDown
+			}
+			return nil
+		})
+
+		test.Advance(49 * time.Hour)
+		if len(written) != 2 {
+			t.Errorf("%d runs for two ticks, each of which was retried", len(written))
+		}
+	})
+}

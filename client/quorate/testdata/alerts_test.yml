@@ -46,6 +46,7 @@ tests:
     interval: 1m
     input_series:
       - {series: 'quorate_late_seconds{quorate_definition="report"}', values: 0+60x15}
+      - {series: 'quorate_wait_worker_seconds{quorate_definition="report"}', values: 0+60x15}
       - {series: 'quorate_events{quorate_definition="payout",quorate_state="parked"}', values: 1000x15}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
@@ -53,6 +54,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="QuorateLate"}', value: 1}
           - {labels: '{alertname="QuorateParked"}', value: 1}
+
+  - name: a customer's jobs wait at its limit, which pages nobody
+    interval: 1m
+    input_series:
+      - {series: 'quorate_late_seconds{quorate_definition="report"}', values: 0+60x75}
+      - {series: 'quorate_wait_worker_seconds{quorate_definition="report"}', values: 0x75}
+      - {series: 'quorate_wait_held_seconds{quorate_definition="report"}', values: 0+60x75}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS[1h])', eval_time: 1h, exp_samples: []}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 72m
+        exp_samples:
+          - {labels: '{alertname="QuorateHeldBack"}', value: 1}
 
   - name: long jobs, a tenth of cards declined, and steps that succeed at their second attempt
     interval: 1m

@@ -17,7 +17,8 @@ import (
 type Receipt = store.Receipt
 
 // Enqueue starts a job or a workflow's run at a new id, and returns a future that resolves when that is durable.
-// Enqueued work is independent, and runs in no particular order. [Method.Send] is for work at an id of your own.
+// Enqueued work is independent, and runs in no particular order. [Method.Send] is for work at an id of your own,
+// and so for work that [Fleet.ErasePrefix] has to find, as at "customer/7/" + [NewID]().
 //
 // Enqueue blocks only while the store is full, until ctx ends. The errors are those of [Fleet.Send], and
 // [store.ErrInvalid] for [Unique], or unless the method's kind is [Start].

@@ -40,6 +40,8 @@ type Witness struct {
 	Found func(id string)
 	// Left is called once for each id that others share, and at which something may stay.
 	Left func(id string)
+	// Unreached is called after an erasure by prefix if the database may have ids from Enqueue, which no prefix finds.
+	Unreached func()
 }
 
 var (

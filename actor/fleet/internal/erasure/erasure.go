@@ -129,6 +129,9 @@ func (e *Erasure) Run(ctx context.Context, db cleanup.DB) (cleanup.Removed, erro
 	if err == nil && e.removed != (cleanup.Removed{}) {
 		e.reportSamples(ctx)
 	}
+	if err == nil && e.Target.Prefix {
+		e.reportGeneratedIDs(ctx)
+	}
 	if err != nil && e.removed != (cleanup.Removed{}) && errors.Is(err, engine.ErrNotApplied) {
 		err = failure.Why(err) // it must not read as "nothing has happened"
 	}

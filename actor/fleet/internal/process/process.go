@@ -47,7 +47,8 @@ type Process struct {
 	Answers atomic.Bool // it has handlers for calls, or has answered one
 	upgrade upgradeWatch
 
-	SamplesReported atomic.Bool // an erasure has said that the database's statistics keep some
+	SamplesReported   atomic.Bool // an erasure has said that the database's statistics keep some
+	GeneratedReported atomic.Bool // an erasure has said that no prefix finds the ids from Enqueue
 }
 
 // Defines reports whether the fleet has a definition.

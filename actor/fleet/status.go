@@ -436,18 +436,20 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 		if record.ReasonIn(next.Error) == record.Unhandled {
 			say("No process that runs %s knows events of the kind %q. What is behind it waits; if that kind is a mistake, discard event %d.", name, words.Kind(next), next.Seq)
 		} else {
-			say("%s", sentence(fmt.Sprintf("No process has taken the event %q", words.Kind(next)), next.Error))
+			say("%s", sentence("No process has taken "+in.asObject(next), next.Error))
 		}
 	case due && next.RetryAt.After(now) && next.Attempts == 0:
-		say("Its handler has put the event %q off until %s.", words.Kind(next), clockTime(next.RetryAt))
+		say("Its handler has put %s off until %s.", in.asObject(next), clockTime(next.RetryAt))
 	case due && next.RetryAt.After(now):
-		say("%s", sentence(fmt.Sprintf("The event %q has failed %s, and is tried again at %s", words.Kind(next), times(next.Attempts), clockTime(next.RetryAt)), next.Error))
+		say("%s", sentence(fmt.Sprintf("%s has failed %s, and is tried again at %s", in.asSubject(next), times(next.Attempts), clockTime(next.RetryAt)), next.Error))
 	case due && in.Definition.Processes == 0:
 		say("No process runs %s.", name)
+	case due && note != "" && in.isJobItself(next):
+		say("It is %s.", inboxrow.Describe(note))
 	case due && note != "":
 		say("The handler of the event %q is %s.", words.Kind(next), inboxrow.Describe(note))
 	case due:
-		say("The event %q is due, and waits for its turn.", words.Kind(next))
+		say("%s is due, and waits for its turn.", in.asSubject(next))
 		if limits != "" {
 			say("Limits of %s that are reached: %s.", name, limits)
 		}
@@ -463,7 +465,7 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 		}
 		say("%s", sentence("Another job at its id is parked", parked.Error))
 	} else if parked != nil {
-		say("%s", sentence(fmt.Sprintf("The event %q was parked after it had failed %s", words.Kind(parked), times(parked.Attempts)), parked.Error))
+		say("%s", sentence(fmt.Sprintf("%s was parked after it had failed %s", in.asSubject(parked), times(parked.Attempts)), parked.Error))
 	}
 	if len(why) > 0 {
 		return strings.TrimSpace(position + " " + strings.Join(why, " "))
@@ -474,6 +476,8 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 		say("%s", position)
 	case next != nil && next.Name != "":
 		say("It waits for its timer %q at %s, or for an event before.", next.Name, clockTime(next.At))
+	case next != nil && in.isJobItself(next):
+		say("It is due at %s.", clockTime(next.At))
 	case next != nil:
 		say("It waits for the event %q, which is due at %s, or for one before.", words.Kind(next), clockTime(next.At))
 	case running == 0:
@@ -496,6 +500,26 @@ func (in *Inspection) why(children childWaits, limits string, run *storedRun) st
 		say("%s", sentence(fmt.Sprintf("The event %q of %s %s %s %s", words.Kind(stuck), stuck.DefinitionID, stuck.ExecutionID, does, times(stuck.Attempts)), stuck.Error))
 	}
 	return strings.Join(why, " ")
+}
+
+// isJobItself reports whether an event is the start of a job, which nobody who has sent one knows as an event.
+func (in *Inspection) isJobItself(e *store.InboxEntry) bool {
+	return in.Job != nil && e.Event.Kind == record.StartKind
+}
+
+// asSubject and asObject return what a sentence calls an event.
+func (in *Inspection) asSubject(e *store.InboxEntry) string {
+	if in.isJobItself(e) {
+		return "It"
+	}
+	return fmt.Sprintf("The event %q", words.Kind(e))
+}
+
+func (in *Inspection) asObject(e *store.InboxEntry) string {
+	if in.isJobItself(e) {
+		return "it"
+	}
+	return fmt.Sprintf("the event %q", words.Kind(e))
 }
 
 // isLeftByAll reports whether an event was passed on with a reason, and no process has taken it since.

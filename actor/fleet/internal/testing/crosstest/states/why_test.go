@@ -31,6 +31,24 @@ func TestAJobThatWaitsIsNotExplainedByAParkedOneAtItsID(t *testing.T) {
 	})
 }
 
+func TestAJobIsNotExplainedAsAnEvent(t *testing.T) {
+	try(t, func(w *world) {
+		w.run()
+		w.send("scheduled", "ok", after(time.Hour))
+		w.send("parked", "park")
+		w.send("retrying", "retry")
+		w.send("running", "slow")
+		w.send("running", "behind")
+		for id, want := range map[string]string{"scheduled": "It is due at", "parked": "It was parked", "retrying": "It has failed", "running": "It is running since"} {
+			in, err := w.op.Inspect(w.ctx, id)
+			w.ok(err)
+			if !strings.HasPrefix(in.Why, want) || strings.Contains(in.Why, "event") {
+				w.Errorf("a job that is %s is explained with %q", id, in.Why)
+			}
+		}
+	})
+}
+
 func TestAJobStaysDoneWhileARequestToCancelAnEarlierOneWaits(t *testing.T) {
 	try(t, func(w *world) {
 		w.run()

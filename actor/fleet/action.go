@@ -39,7 +39,7 @@ const StatusQueued store.Status = record.StatusQueued
 //
 //   - A failed run with a call that it has given up. Its own failure also cancels the children that still run, which then
 //     stand in the way. Restart such a run.
-//   - A failed job whose id a later job is about to take. Use [Fleet.MendJob] once that one has ended.
+//   - A failed job whose id a later job is about to take. Use [Fleet.MendJob].
 //   - A failed job whose input was too large to keep, and an execution that has ended in any other way. Send the work
 //     again.
 //   - A hung handler whose event was delegated, while a worker of release 0.5 runs its definition. Restart the process that

@@ -284,7 +284,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 		return cmp.Or(context.Cause(ctx), fmt.Errorf("run fleet: %w", err))
 	}
 	cfg := worker.Config{Lease: f.options.lease, Grace: f.options.grace, Concurrency: f.options.concurrency}
-	cfg.Beside = append(cfg.Beside, f.reportSuccesses)
+	cfg.Beside = append(cfg.Beside, f.reportSuccesses, f.warnOfWorkersWithoutHistory)
 	if _, tellsTrouble := f.store.Sync().Engine().(engine.Troubled); tellsTrouble {
 		cfg.Beside = append(cfg.Beside, f.announceFull)
 	}

@@ -3,11 +3,16 @@ package fleet
 import (
 	"context"
 	"fmt"
+	"maps"
 	"math"
+	"slices"
 
+	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/names"
+	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
@@ -21,6 +26,8 @@ const maxHistory = 10_000
 //
 // A failed job stays with or without this option. If failed jobs have no retention, an id keeps the latest hundred, or n if
 // that is more, and the log says when one goes.
+//
+// Workers of release 0.5 keep no earlier jobs. [Fleet.Run] warns in the log if it finds one beside it.
 //
 // For [Job], which panics if it also has [WithoutRecord]. For [Open] and [New] it is the default of all jobs but those.
 func WithHistory(n int) Option {
@@ -62,6 +69,28 @@ func (o *options) settleJobOptions(defaults jobOptions) error {
 	return nil
 }
 
+// warnOfWorkersWithoutHistory names the jobs whose options count on earlier jobs, and which a worker of release 0.5 runs too.
+// One look is enough, since no such worker can start on the tables of this release.
+func (f *Fleet) warnOfWorkersWithoutHistory(ctx context.Context) {
+	var affected []string
+	for _, name := range slices.Sorted(maps.Keys(f.definitions)) {
+		if d := f.definitions[name]; d.history <= 1 && !d.unparked {
+			continue
+		}
+		hasOldWorker, err := lookup.HasMemberBefore8(ctx, f.store.Sync(), record.SlotsOf(name))
+		for err != nil && retry.Sleep(ctx, cleanup.Interval) { // the worker reports the same trouble with the same table
+			hasOldWorker, err = lookup.HasMemberBefore8(ctx, f.store.Sync(), record.SlotsOf(name))
+		}
+		if hasOldWorker {
+			affected = append(affected, name)
+		}
+	}
+	if len(affected) > 0 {
+		f.options.log.Warn("fleet: a worker of release 0.5 or earlier runs jobs that have WithHistory or WithoutParking; until it stops, "+
+			"its next job at an id replaces the last one, also a failed one, and its retention removes the id's earlier jobs", "definitions", affected)
+	}
+}
+
 // History returns the finished jobs that an id has kept, the newest first: the one that has ended last, those that have
 // failed, and those of [WithHistory]. It is empty if there are none. The errors are those of [Method.Info], but for
 // [store.ErrNotFound].
@@ -97,7 +126,18 @@ func (b bridge) JobHistory(ctx context.Context, definition, id string, limit int
 			}
 		}
 	}
+	orderCancelled(jobs)
 	return jobs, nil
+}
+
+// orderCancelled puts the jobs that were cancelled while they waited before the one that they waited behind. That one was still
+// the id's execution when they got their places. The others keep the order of their places, which depends on no clock.
+func orderCancelled(jobs []JobInfo) {
+	for i := 1; i < len(jobs); i++ {
+		if jobs[i].State == JobCancelled && jobs[i].FinishedAt.After(jobs[i-1].FinishedAt) {
+			jobs[i-1], jobs[i] = jobs[i], jobs[i-1]
+		}
+	}
 }
 
 func executionIn(id string, row tables.EarlierJob) (*store.Execution, error) {
@@ -113,7 +153,7 @@ func executionIn(id string, row tables.EarlierJob) (*store.Execution, error) {
 //
 // The error matches [store.ErrNotFound] if the id has no failed job with that key, as when it was mended already, and
 // [store.ErrConflict] if the job cannot run again, with the reason. One reason passes by itself: the id's last
-// finished job cannot be mended while a later one is due or retries, but only once that has ended.
+// finished job cannot be mended while a later one runs or waits for a worker, since that one might then run twice.
 func (f *Fleet) MendJob(ctx context.Context, id, key string) error {
 	return f.mender().MendJob(ctx, id, key)
 }

@@ -107,6 +107,9 @@ func (c *call) eachSelected(a fleet.Action, done string) error {
 	if err := c.hintWaiting(q, a); err != nil {
 		return err
 	}
+	if err := c.hintEarlierFailures(a); err != nil {
+		return err
+	}
 	verb := string(a)
 	if a == actionRetryStep {
 		verb = "retry"

@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/ops/joblist"
+	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/ops/words"
 	"github.com/quorate/quorate/internal/sql/cleanup"
 	"github.com/quorate/quorate/store"
@@ -28,14 +29,19 @@ func (c *call) readEarlier(id string, shown *fleet.JobInfo) (earlierJobs, error)
 		c.note("Its earlier jobs cannot be read: %v", err)
 		return earlierJobs{}, nil
 	}
-	beginsWithShown := shown != nil && len(jobs) > 0 && jobs[0].State == shown.State && jobs[0].FinishedAt.Equal(shown.FinishedAt)
-	if beginsWithShown {
-		jobs = jobs[1:]
-	}
+	jobs = joblist.Beside(jobs, shown)
 	return earlierJobs{jobs[:min(len(jobs), c.limit)], len(jobs) > c.limit}, err
 }
 
-func (c *call) showEarlier(id string, earlier earlierJobs) {
+// mustWaitForLaterJob reports whether the last failed job of an id cannot be mended just now: see [fleet.Fleet.MendJob].
+func mustWaitForLaterJob(in *fleet.Inspection) bool {
+	if in.Job == nil || in.Execution == nil || in.Execution.Status != store.StatusFailed {
+		return false
+	}
+	return in.Job.State == fleet.JobRunning || in.Job.State == fleet.JobQueued && !in.Definition.Paused
+}
+
+func (c *call) showEarlier(id string, earlier earlierJobs, mustWait bool) {
 	if len(earlier.jobs) == 0 {
 		return
 	}
@@ -49,7 +55,11 @@ func (c *call) showEarlier(id string, earlier earlierJobs) {
 		fmt.Fprintln(c.out, "  … and earlier ones: add -limit all")
 	}
 	if i := slices.IndexFunc(earlier.jobs, func(job fleet.JobInfo) bool { return job.Key != "" }); i >= 0 {
-		fmt.Fprintf(c.out, "  → %s mend -job %s %s\n", c.self, quote(earlier.jobs[i].Key), argument(id))
+		when := ""
+		if mustWait && i == 0 {
+			when = "once the job above has ended: "
+		}
+		fmt.Fprintf(c.out, "  → %s%s mend -job %s %s\n", when, c.self, quote(earlier.jobs[i].Key), argument(id))
 	}
 }
 
@@ -68,14 +78,32 @@ func addEarlierFailures(ctx context.Context, f *fleet.Fleet, all []fleet.Status)
 	return err
 }
 
+// hintEarlierFailures keeps a mend of all failed jobs from reading as if it had left none. Filters find only an id's last job.
+func (c *call) hintEarlierFailures(a fleet.Action) error {
+	asksForFailed := c.state == selection.State(fleet.JobFailed) || slices.Contains(c.statuses, store.StatusFailed)
+	if a != fleet.ActionMend || !asksForFailed {
+		return nil
+	}
+	exist, err := joblist.HasEarlierFailures(c, c.Fleet, c.definition)
+	if exist {
+		c.note("Left out: failed jobs that later ones have followed at their ids. Each needs: %s mend -job KEY ID. For their keys, see: %s jobs -state failed -json", c.self, c.self)
+	}
+	return err
+}
+
 // showOutlived prints the failed jobs that have outlived the execution at their id. It returns notFound if there are none.
+// It does with -json too, since scripts take a success to mean that there is an execution or an event.
 func (c *call) showOutlived(id string, notFound error) error {
 	earlier, err := c.readEarlier(id, nil)
 	if err != nil || len(earlier.jobs) == 0 {
 		return errors.Join(notFound, err)
 	}
+	if c.json {
+		c.note("This id has no execution any more, but earlier jobs of it are kept. See: %s jobs -json -prefix %s", c.self, quote(id))
+		return notFound
+	}
 	fmt.Fprintln(c.out, "The latest job of this id is no longer kept.")
-	c.showEarlier(id, earlier)
+	c.showEarlier(id, earlier, false)
 	return nil
 }
 

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -28,6 +29,9 @@ func TestDeleteFindsJobsThatHaveOutlivedTheLastOne(t *testing.T) {
 		s.mail("bob", "invoice", "receipt")
 		time.Sleep(2 * time.Minute)
 		s.cli("show ann", "no longer kept", "Earlier jobs", "!receipt", "!not found")
+		s.cli("show -json ann", "not found", "earlier jobs of it are kept. See: quorate jobs -json -prefix ann")
+		s.cli("jobs -json -prefix ann", `"State":"failed".*"Input":"invoice"`)
+		s.cli("show -json nobody", "not found", "!earlier jobs")
 		s.cli("cancel ann", "!Asked to end")
 		s.cli("delete ann nobody", "nothing was changed", "nobody", `!"ann"`)
 		s.cli("delete ann", "Deleted: ann")
@@ -39,6 +43,58 @@ func TestDeleteFindsJobsThatHaveOutlivedTheLastOne(t *testing.T) {
 		s.cli("show bob", "Earlier jobs")
 		s.cli("purge -finished 1m", "and all earlier jobs that finished before", "Removed: 0 executions and 1 earlier job")
 		s.cli("show bob", "not found", "!Earlier jobs")
+	})
+}
+
+func TestShowSaysWhenAFailedJobCanBeMended(t *testing.T) {
+	inShop(t, func(s *shop) {
+		stop := s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f) })
+		s.mail("ann", "invoice")
+		stop()
+		s.mail("ann", "receipt")
+		advice := regexp.MustCompile(`mend -job \w+ ann`).FindString(s.cli("show ann", "→ once the job above has ended: quorate mend -job"))
+		s.cli(advice, "try again when")
+		s.cli("pause mail")
+		s.cli("show ann", "→ quorate "+advice)
+		s.cli(advice, "To be retried")
+	})
+}
+
+func TestAMendOfAllFailedJobsSaysThatItLeavesEarlierOnes(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f, fleet.WithHistory(3)) })
+		s.mail("ann", "greeting", "receipt")
+		s.cli("mend -definition mail -state failed", "no such execution", "!Left out")
+		s.mail("ann", "invoice", "receipt")
+		s.cli("mend -definition mail -state failed", "no such execution", "Left out: failed jobs that later ones have followed")
+		s.cli("mend -status failed", "Left out: failed jobs that later ones have followed")
+		s.cli("mend -definition thumb -state failed", "!Left out")
+		s.cli("jobs -state failed -json", `"ID":"ann".*"Key":"\w+"`)
+	})
+}
+
+func TestShowListsEachCancelledJobOnce(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.deploy(func(f *fleet.Fleet) {
+			fleet.Job(f, "mail", func(context.Context, string) (int, error) { return 0, errors.New("no route") }, fleet.WithHistory(5), fleet.WithRetryPause(time.Hour))
+		})
+		s.mail("ann", "first", "second", "third")
+		s.cli("cancel ann")
+		time.Sleep(3 * time.Second)
+		s.cli("show ann", `Input\n  "first"`, `(?s)Earlier jobs.*"third".*"second"`, `!(?s)Earlier jobs.*"first"`)
+	})
+}
+
+func TestEraseByPrefixNamesWhatItCannotFind(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f) })
+		s.mail("ann/1", "ann@example.com")
+		s.cli("erase -prefix ann/", "Erased: 1 execution", "!Enqueue")
+		id := fleet.NewID()
+		s.mail(id, "ann@example.com")
+		s.cli("erase -prefix ann/", "Nothing was found", "from Enqueue.*quorate jobs -limit all TEXT")
+		s.cli("jobs -limit all ann@example.com", id)
+		s.cli("erase "+id, "Erased: 1 execution", "!Enqueue")
 	})
 }
 

@@ -299,7 +299,7 @@ func show(c *call) error {
 	if bad, ok := errors.AsType[*store.InvalidDataError](err); ok && bad.ID == id {
 		return fmt.Errorf("%w\n  → repair its row in the table executions, or: %s delete %s", err, c.self, argument(id))
 	}
-	if errors.Is(err, store.ErrNotFound) && !c.json {
+	if errors.Is(err, store.ErrNotFound) {
 		return c.showOutlived(id, err)
 	}
 	if err != nil {
@@ -400,7 +400,7 @@ func show(c *call) error {
 	if err := c.showChildren(id, in); err != nil {
 		return err
 	}
-	c.showEarlier(id, earlier)
+	c.showEarlier(id, earlier, mustWaitForLaterJob(in))
 	c.printHistory(id, h)
 	c.printPairs("Labels", h.labels)
 	c.printPairs("Carried values", record.ValuesFor(in.Execution, in.Waiting))

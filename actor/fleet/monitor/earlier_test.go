@@ -51,3 +51,40 @@ func TestJobsThatHaveOutlivedTheLastOneAreDeleted(t *testing.T) {
 		wantGone("two")
 	})
 }
+
+func TestAFailedJobIsRetriedHoweverManyHaveFollowedIt(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		fleet.Job(p.f.Fleet, "logged", func(_ context.Context, l letter) (string, error) {
+			if l.To == "bad" && p.broken.Load() {
+				return "", fleet.Permanent(errors.New("no route"))
+			}
+			return "", nil
+		}, fleet.WithoutParking(), fleet.WithHistory(1000))
+		p.send("logged", "acme", "bad")
+		for range 200 {
+			p.f.Send("logged", "acme", fleet.Start, letter{To: "ann"})
+		}
+		p.f.Advance(5 * time.Second)
+		p.broken.Store(false)
+		wants(t, p.post("do=retry-jobs"+p.ticks("state=failed")), "n=1")
+		p.f.Advance(2 * time.Second)
+		wants(t, p.get("?view=list&state=failed"), "No job or run is failed")
+	})
+}
+
+func TestARefusedRowKeepsNoOtherFromItsRetry(t *testing.T) {
+	atPost(t, func(t *testing.T, p post) {
+		p.send("hook", "acme", "bad-1")
+		p.send("hook", "acme", "bad-2") // It has to wait for the end of the first.
+		p.send("hook", "globex", "bad-3")
+		p.broken.Store(false)
+		answer := p.ask(form("/", "do=retry-jobs"+p.ticks("state=failed")), http.StatusConflict).Body.String()
+		wants(t, answer, "after 2 jobs", "try again when")
+		p.f.Advance(2 * time.Second)
+		wants(t, p.post("do=retry-jobs"+p.ticks("state=failed")), "n=1")
+		p.f.Advance(2 * time.Second)
+		if len(p.delivered) != 3 {
+			t.Errorf("%d were delivered", len(p.delivered))
+		}
+	})
+}

@@ -47,6 +47,10 @@ func (p post) fill() {
 			p.f.Waiting(id)
 		}
 	}
+	p.f.Send("ends", "terminated", fleet.Start, letter{To: "secret" + markup}, fleet.At(time.Now().Add(time.Hour)))
+	if err := p.f.Terminate(context.Background(), "terminated"); err != nil {
+		p.t.Fatal(err)
+	}
 	p.f.Send("parks", "shared"+markup, fleet.Start, letter{To: "secret"})
 	p.f.Advance(20 * time.Second)
 	p.f.Waiting("shared" + markup)

@@ -39,12 +39,7 @@ func (r *request) readJob(v *one) (err error) {
 	if v.Job.Input != nil {
 		v.Input, v.InputCut = pretty(joblist.ShownOfJob(r.shower(), definition, v.Job.Input), longData)
 	}
-	earlier, err := r.earlierJobs(definition, v.ID)
-	// The first is the one that the id has stored.
-	if hasEnded := !v.Job.FinishedAt.IsZero(); hasEnded && len(earlier) > 0 && earlier[0].FinishedAt.Equal(v.Job.FinishedAt) {
-		earlier = slices.Delete(earlier, 0, 1)
-	}
-	v.Earlier = earlier
+	v.Earlier, err = r.earlierJobs(definition, v.ID, v.Job)
 	return err
 }
 
@@ -58,11 +53,11 @@ func (r *request) shower() func(definition, data string) string {
 	return func(definition, data string) string { return r.h.data(r.Request, definition, data) }
 }
 
-// earlierJobs returns those that have ended at an id, the latest first.
-func (r *request) earlierJobs(definition, id string) (jobs []earlierJob, _ error) {
+// earlierJobs returns those that have ended at an id, the latest first, without the one that is shown above them.
+func (r *request) earlierJobs(definition, id string, shown *fleet.JobInfo) (jobs []earlierJob, _ error) {
 	const longValue = 4 << 10
 	ended, err := hidden.Of(r.h.fleet).JobHistory(r.Context(), definition, id, mostEarlier)
-	for _, info := range ended {
+	for _, info := range joblist.Beside(ended, shown) {
 		input := joblist.ShownOfJob(r.shower(), definition, info.Input)
 		var job earlierJob
 		job.InputText = prettyPart(input, longValue)
@@ -81,7 +76,7 @@ func (r *request) showEarlierJobs(w http.ResponseWriter, id string) (shown bool,
 		return false, err
 	}
 	v := &one{ID: id}
-	if v.Earlier, err = r.earlierJobs(definition, id); err != nil {
+	if v.Earlier, err = r.earlierJobs(definition, id, nil); err != nil {
 		return false, err
 	}
 	r.Title, r.Page, r.Body = id, "", v

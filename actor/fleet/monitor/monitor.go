@@ -279,6 +279,8 @@ func (r *request) fail(w http.ResponseWriter, err error) {
 		status = http.StatusBadRequest
 	case errors.Is(err, store.ErrOutcomeUnknown):
 		text = "It may have been applied: check before you retry. " + text
+	case errors.Is(err, store.ErrConflict):
+		status = http.StatusConflict
 	case errors.Is(err, store.ErrUnavailable), errors.Is(err, store.ErrClosed):
 		status = http.StatusServiceUnavailable
 		text = "The database is unreachable. " + text

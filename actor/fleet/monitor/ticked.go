@@ -1,6 +1,7 @@
 package monitor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -114,13 +115,18 @@ func (r *request) tickedJobs(d *deed) (*target, error) {
 	if r.Get("sure") == "" && !t.None { // the answer is about no others
 		r.values["job"] = applicable
 	}
-	t.do = func(ctx context.Context, _ selection.Rate, _ func(int)) (int, error) {
-		for i, change := range changes {
-			if err := change(ctx); err != nil {
-				return i, err
+	t.do = func(ctx context.Context, _ selection.Rate, _ func(int)) (changed int, refused error) {
+		for _, change := range changes {
+			switch err := change(ctx); {
+			case err == nil:
+				changed++
+			case errors.Is(err, store.ErrConflict), errors.Is(err, store.ErrNotFound): // that says nothing about the other rows
+				refused = cmp.Or(refused, err)
+			default:
+				return changed, err
 			}
 		}
-		return len(changes), nil
+		return changed, refused
 	}
 	return t, nil
 }
@@ -165,11 +171,11 @@ func (r *request) planFor(job tick, a fleet.Action) (func(context.Context) error
 }
 
 func (r *request) planMendByKey(job tick) (func(context.Context) error, error) {
-	ended, err := hidden.Of(r.h.fleet).JobHistory(r.Context(), "", job.id, mostEarlier)
+	isKept, err := joblist.HasFailedJob(r.Context(), r.h.fleet, job.id, job.key)
 	if err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(ended, func(info fleet.JobInfo) bool { return info.Key == job.key }) {
+	if !isKept {
 		return nil, leftOut("it has been retried or removed")
 	}
 	return func(ctx context.Context) error { return r.h.fleet.MendJob(ctx, job.id, job.key) }, nil

@@ -119,12 +119,3 @@ func (q Query) check() error {
 
 // isStorable reports whether each database takes a text as a parameter.
 func isStorable(text string) bool { return utf8.ValidString(text) && !strings.Contains(text, "\x00") }
-
-// DefinitionOfEarlier returns that of the latest job which has ended at an id and is still kept, or "".
-func DefinitionOfEarlier(ctx context.Context, f *fleet.Fleet, id string) (string, error) {
-	jobs, _, err := tables.History{Store: f.Store().Sync()}.From(ctx, id, tables.LastJob, 1)
-	if len(jobs) == 0 {
-		return "", err
-	}
-	return jobs[0].Definition, nil
-}

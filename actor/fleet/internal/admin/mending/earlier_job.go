@@ -4,9 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"time"
 
 	"github.com/quorate/quorate/internal/base/names"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/tables"
 	"github.com/quorate/quorate/store"
 )
@@ -21,10 +24,10 @@ func (m Mender) MendJob(ctx context.Context, id, key string) error {
 	}
 	notFound := fmt.Errorf("%q has no failed job with the key %q: %w", id, key, store.ErrNotFound)
 	present := "" // the definition that has the id now
-	ifLast := m.Do(ctx, func(m Mender, _ context.Context, s *Subject) Plan {
+	ifLast := m.Do(ctx, func(m Mender, ctx context.Context, s *Subject) Plan {
 		present = s.DefinitionID
 		if job, hasFailed := s.failedJob(); hasFailed && job.Key == key {
-			return m.runAgain(s, job)
+			return m.runBehindLaterJobs(ctx, s, job)
 		}
 		return Plan{Err: notFound}
 	}, store.Summary{ID: id})
@@ -67,4 +70,37 @@ func (m Mender) MendJob(ctx context.Context, id, key string) error {
 		return err
 	}
 	return notFound
+}
+
+// runBehindLaterJobs is for the last failed job of an id, which is still its execution. The mend commits that, so a later job that
+// is in its function meanwhile could not store its end, and would run twice.
+func (m Mender) runBehindLaterJobs(ctx context.Context, s *Subject, job record.Job) Plan {
+	start, err := startAgain(s.x, job)
+	if err != nil {
+		return Plan{Err: err}
+	}
+	switch mayRun, err := m.mayRunLaterJob(ctx, s); {
+	case err != nil:
+		return Plan{Err: err}
+	case mayRun:
+		return Plan{Err: refusal{s.ID, "mended", "a later job runs at its id, or is about to; try again when that one has ended or failed"}}
+	}
+	return m.requeue(s, start)
+}
+
+// mayRunLaterJob cannot go by the notes alone, since an attempt has none in its first second.
+func (m Mender) mayRunLaterJob(ctx context.Context, s *Subject) (bool, error) {
+	now := time.Now()
+	isRunning := func(e *store.InboxEntry) bool { return !e.Parked && facts.IsRunning(e.Error, now) }
+	holdsUpOthers := func(e *store.InboxEntry) bool { return !e.Parked && e.RetryAt.After(now) }
+	switch {
+	case !s.awaits(record.StartKind):
+		return false, nil
+	case s.find(isRunning) != nil:
+		return true, nil
+	case s.find(holdsUpOthers) != nil:
+		return false, nil
+	}
+	paused, err := m.Paused(ctx)
+	return !slices.Contains(paused, s.DefinitionID), err
 }

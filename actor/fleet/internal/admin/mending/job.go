@@ -51,8 +51,7 @@ func (m Mender) runAgainBeside(s *Subject, job record.Job, earlier []*store.Inbo
 	return p
 }
 
-// runAgain is for a job that has ended as failed. One commit makes it queued and sends its start once more, so of two
-// operators only one succeeds.
+// runAgain is for a job that has ended as failed, and is named by its id alone.
 func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 	start, err := startAgain(s.x, job)
 	if err != nil {
@@ -61,6 +60,12 @@ func (m Mender) runAgain(s *Subject, job record.Job) Plan {
 	if s.awaits(record.StartKind) {
 		return Plan{Err: refusal{s.ID, "mended", "a later job is about to take its id"}}
 	}
+	return m.requeue(s, start)
+}
+
+// requeue makes the failed job of a subject queued and sends its start once more. That is one commit, so of two operators only
+// one succeeds.
+func (m Mender) requeue(s *Subject, start store.Send) Plan {
 	p := Plan{Trouble: failed, Cause: s.x.Error, HasFailedJob: true}
 	p.do = func(ctx context.Context) error {
 		if err := m.checkWorkers(ctx, s.DefinitionID); err != nil {

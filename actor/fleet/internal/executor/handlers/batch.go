@@ -115,7 +115,7 @@ func (t *Executor) hasRoomFor(e *store.InboxEntry, bytes int, began time.Time) b
 	isFull := bytes > maxBatchBytes || b.tracer.isFull() || b.hasSQL
 	// Events are dropped only for an end that is stored.
 	hasUnstoredEnd := b.ran && b.commit.Execution.Status.Finished()
-	mayHaveEarlierJob := b.ran && t.def.History > 1 // a commit has room for one
+	mayHaveEarlierJob := b.ran && t.def.Job // a commit has room for one
 	if isFull || hasUnstoredEnd || mayHaveEarlierJob || time.Since(began) > maxWait {
 		return false
 	}

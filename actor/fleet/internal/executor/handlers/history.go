@@ -1,6 +1,8 @@
 package handlers
 
 import (
+	"time"
+
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
@@ -36,6 +38,10 @@ func (t *Executor) keepWithdrawn(start *store.InboxEntry) error {
 	job := record.New(t.def.Name, t.id)
 	record.Adopt(job, start)
 	record.End(job, store.StatusCancelled, record.Cancelled, "")
+	// Only its time tells that it has ended after the stored job, so that must not depend on the clock of whoever ended that one.
+	if earliest := t.State.FinishedAt.Add(time.Millisecond); job.FinishedAt.Before(earliest) {
+		job.FinishedAt = earliest
+	}
 	t.keepJob(job, start)
 
 	s := t.StepFor(start)

@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/sql/lease"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -46,7 +47,7 @@ func (w *world) wantHistory(id string, want ...string) []fleet.JobInfo {
 		w.Errorf("the history of %s is %q, want %q", id, got, want)
 	}
 	const view = `SELECT state AS state,CAST(input AS TEXT) AS input,CAST(result AS TEXT) AS result,error AS error,attempts AS attempts,process AS process,job_key AS job_key` +
-		` FROM quorate_job_history WHERE id=? ORDER BY place DESC`
+		` FROM quorate_job_history WHERE id=? ORDER BY finished_at DESC,place DESC`
 	rows, err := query.Rows(w.ctx, w.op.Store().Sync(), "view", view, engine.Text(id))
 	w.ok(err)
 	for _, r := range rows {
@@ -120,6 +121,53 @@ func TestMendJobFindsTheLastOne(t *testing.T) {
 		w.ok(w.op.MendJob(w.ctx, "a", w.want("a", fleet.JobFailed).Key))
 		settle()
 		w.wantHistory("a", "done fail 2", "failed fail 1")
+	})
+}
+
+func TestMendJobTakesTheLastOneWhileLaterJobsRest(t *testing.T) {
+	tryEverywhere(t, func(w *world) {
+		w.run()
+		w.sendAll("backoff", "fail 1", "retry 2", "3")
+		w.sendAll("paused", "fail 4", "fail 5")
+		w.fixed.Store(true)
+		w.ok(w.op.MendJob(w.ctx, "backoff", w.wantHistory("backoff", "failed fail 1")[0].Key))
+		w.want("backoff", fleet.JobRetrying)
+
+		w.pause("j")
+		for _, job := range slices.Backward(w.wantHistory("paused", "failed fail 5", "failed fail 4")) {
+			w.ok(w.op.MendJob(w.ctx, "paused", job.Key))
+		}
+		w.unpause("j")
+		time.Sleep(time.Minute)
+		w.wantRuns("fail 1", "retry 2", "fail 4", "fail 5", "fail 4", "fail 5", "retry 2", "3", "fail 1")
+		w.wantHistory("backoff", "done fail 1", "done 3", "done retry 2")
+		w.wantHistory("paused", "done fail 5", "done fail 4")
+	}, fleet.WithHistory(5), pause(time.Minute))
+}
+
+func TestMendJobLetsNoLaterJobRunTwice(t *testing.T) {
+	try(t, func(w *world) {
+		w.run()
+		w.send("a", "fail 1")
+		key := w.want("a", fleet.JobFailed).Key
+		w.fixed.Store(true)
+		wantRefusal := func(when string) {
+			if err := w.op.MendJob(w.ctx, "a", key); !errors.Is(err, store.ErrConflict) {
+				w.Errorf("a mend %s returns %v", when, err)
+			}
+		}
+		_, err := w.job.Send(w.ctx, "a", "slow 2").Await(w.ctx)
+		w.ok(err)
+		time.Sleep(sec / 2)
+		wantRefusal("in the first second of a later job")
+		settle()
+		w.ok(w.op.Pause(w.ctx, "j"))
+		wantRefusal("at the beginning of a pause")
+		w.unpause("j")
+		time.Sleep(time.Minute)
+		w.ok(w.op.MendJob(w.ctx, "a", key))
+		settle()
+		w.wantHistory("a", "done fail 1")
 	})
 }
 
@@ -305,8 +353,10 @@ func TestOperatorsKeepWhatAJobWas(t *testing.T) {
 		w.ok(w.op.Terminate(w.ctx, "suspended"))
 		settle()
 		w.wantHistory("suspended", "cancelled retry 2", "failed fail 1")
-		w.wantHistory("cancelled", "cancelled slow 1", "cancelled 3", "cancelled 2")
-		if job := w.wantHistory("terminated", "cancelled retry 2", "cancelled 3", "done 1")[0]; job.Error != errDown.Error() || job.Attempts != 1 {
+		w.wantHistory("cancelled", "cancelled 3", "cancelled 2", "cancelled slow 1")
+		w.send("cancelled", "4")
+		w.wantHistory("cancelled", "done 4", "cancelled 3", "cancelled 2", "cancelled slow 1")
+		if job := w.wantHistory("terminated", "cancelled 3", "cancelled retry 2", "done 1")[1]; job.Error != errDown.Error() || job.Attempts != 1 {
 			w.Errorf("the terminated job is %+v", job)
 		}
 	}, fleet.WithHistory(5), pause(time.Hour))
@@ -319,8 +369,82 @@ func TestMendedJobStaysIfItIsCancelledWhileItWaits(t *testing.T) {
 		w.ok(w.op.MendJob(w.ctx, "a", w.wantHistory("a", "done 2", "failed fail 1")[1].Key))
 		w.cancel("a")
 		settle()
-		if jobs := w.wantHistory("a", "cancelled slow 3", "cancelled fail 1"); len(jobs) == 2 && jobs[1].Error != errDown.Error() {
-			w.Errorf("the mended job is %+v", jobs[1])
+		if jobs := w.wantHistory("a", "cancelled fail 1", "cancelled slow 3"); len(jobs) == 2 && jobs[0].Error != errDown.Error() {
+			w.Errorf("the mended job is %+v", jobs[0])
+		}
+	})
+}
+
+// The execution has not finished when the cancelled starts have their turn, so they could share a commit.
+func TestEachMendedJobStaysIfSeveralAreCancelled(t *testing.T) {
+	try(t, func(w *world) {
+		w.run()
+		w.sendAll("a", "fail 1", "fail 2", "fail 3", "4")
+		w.pause("j")
+		for _, job := range slices.Backward(w.wantHistory("a", "done 4", "failed fail 3", "failed fail 2", "failed fail 1")[1:]) {
+			w.ok(w.op.MendJob(w.ctx, "a", job.Key))
+		}
+		w.ok(w.op.Terminate(w.ctx, "a"))
+		w.send("a", "5")
+		w.ok(w.op.Suspend(w.ctx, "a"))
+		w.ok(w.op.Resume(w.ctx, "a"))
+		w.unpause("j")
+		w.wantHistory("a", "done 5", "cancelled fail 3", "cancelled fail 2", "cancelled fail 1")
+	})
+}
+
+func TestTheInputOfATerminatedJobGoesByErasureAndRetention(t *testing.T) {
+	tryEverywhere(t, func(w *world) {
+		w.run()
+		for _, id := range []string{"erased", "expired"} {
+			w.sendAll(id, "retry secret", "next secret")
+			w.ok(w.op.Terminate(w.ctx, id))
+			settle()
+			w.wantHistory(id, "cancelled next secret", "cancelled retry secret")
+		}
+		wantInputs := func(want int) {
+			w.Helper()
+			const hasInput = " WHERE CAST(data AS TEXT) LIKE '%secret%'"
+			if n := harness.Count(w.T, w.op, "executions"+hasInput) + harness.Count(w.T, w.op, "quorate_history"+hasInput); n != want {
+				w.Errorf("%d inputs are stored, want %d", n, want)
+			}
+		}
+		wantInputs(4)
+		_, err := w.op.Erase(w.ctx, "erased")
+		w.ok(err)
+		wantInputs(2)
+		time.Sleep(2 * time.Minute)
+		wantInputs(0)
+	}, fleet.WithHistory(5), fleet.WithRetention(time.Minute, 0), pause(time.Hour))
+}
+
+func TestRunWarnsOfAWorkerThatKeepsNoEarlierJobs(t *testing.T) {
+	harness.InMemory(t, func(t *testing.T, eng engine.Engine) {
+		var log bytes.Buffer
+		f := harness.Open(t, eng, fleet.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+		echo := func(_ context.Context, n int) (int, error) { return n, nil }
+		fleet.Job(f, "plain", echo)
+		fleet.Job(f, "logged", echo, fleet.WithHistory(2))
+		fleet.Job(f, "unparked", echo, fleet.WithoutParking())
+		fleet.Job(f, "upgraded", echo, fleet.WithHistory(2))
+		warnings := func() int {
+			stop := harness.Run(t, f)
+			time.Sleep(time.Minute)
+			stop()
+			return strings.Count(log.String(), "release 0.5")
+		}
+		if n := warnings(); n != 0 {
+			t.Errorf("%d warnings without such a worker", n)
+		}
+		for _, name := range []string{"plain", "logged", "unparked"} {
+			_, err := eng.Exec(t.Context(), []engine.Statement{{
+				SQL:  `INSERT INTO quorate_rwlock_holders(name,token,kind,version,lease_us,generation,deadline_us) VALUES(?,?,'r',1,1,0,?)`,
+				Args: []engine.Value{engine.Text("~fleet/" + name), engine.Text("v2.OLD+" + lease.KnowsStore7 + "1elj~vm:7@host"), engine.Int(time.Now().Add(time.Hour).UnixMicro())},
+			}})
+			must(t, err)
+		}
+		if n := warnings(); n != 1 || !strings.Contains(log.String(), `definitions="[logged unparked]"`) {
+			t.Errorf("%d warnings in:\n%s", n, &log)
 		}
 	})
 }

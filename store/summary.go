@@ -47,7 +47,7 @@ type Summary struct {
 // Programs in other languages write only id, definition_id, data and version. All other columns have defaults, and
 // must stay right when a row is written without them. So quorate_listed holds the version that the columns for lists
 // belong to. When somebody else moves the version, the two differ, and a trigger fills the columns from the JSON.
-// commit_token is then older than the version, but the compare-and-swap tests both. docs/sharing.md is the contract,
+// commit_token is then older than the version, but the compare-and-swap tests both. doc.go has the contract,
 // and golden_test.go keeps the JSON as others read it.
 
 const childMark = "+"

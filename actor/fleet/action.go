@@ -34,6 +34,8 @@ const StatusQueued store.Status = record.StatusQueued
 //     dropped. Of a hung job or handler, the first attempt to finish counts.
 //   - A caller that got the error of a failed job or run gets the new outcome if it repeats the call.
 //   - Cancelling the parent of a failed job that was mended no longer cancels that job.
+//   - The latest errors stay. A failed run loses the labels and the status that it has set after the failed step.
+//   - A run whose timer is gone, as "quorate check" and "quorate show" report, gets it anew.
 //
 // It is refused for these too:
 //
@@ -59,6 +61,7 @@ const StatusQueued store.Status = record.StatusQueued
 //   - After ContinueAsNew it repeats only the last round, with that round's input. The children, stream entries and labels
 //     of earlier rounds stay, and so do those of earlier runs under [WithReuse]. Children from before a ContinueAsNew stay
 //     cancelled, and the log warns of that.
+//   - Sleeps, timeouts and the cursors of steps begin anew.
 //   - Delayed events stay, so a delayed request to cancel holds for the second try too.
 //   - The [Once] keys of the messages that the run has received are freed. They are kept where a repeated message would
 //     arrive twice: if the failed run leaves unread messages or waiting events to the new one, if it has continued as new,

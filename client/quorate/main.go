@@ -7,6 +7,8 @@
 // your definitions. "quorate help" lists its commands. Programs can do the same through
 // package actor/fleet, whose methods it calls.
 //
+// Flags may stand anywhere, with one dash or two. Put -- before an id that starts with a dash.
+//
 // # Names of databases
 //
 // sqlite:///x.db is /x.db or ./x.db, whichever exists; if both do, it is refused. Driver settings in a SQLite URI,
@@ -28,6 +30,15 @@
 //
 // -contains searches the first line of an event's error, and the whole error of an execution. It reads all failed,
 // suspended and cancelled executions and the runs that retry or hang, or those that -status names.
+//
+// -definition and -prefix mind the case, and have no wildcards. A time may also be written as 1d12h, '30 days', '2026-01-31
+// 09:00' or 2026-01-31T09:00+01:00. The states done, failed and cancelled find every execution that has ended so. Messages
+// that wait for the publisher mail have the definition publisher:mail.
+//
+// Without -status or -state, lists and changes include queued executions, except for delete and purge. A change goes to all
+// jobs of an id, so cancel, terminate and delete by -state leave out an id that also has jobs in another state. delete and
+// purge remove an id's earlier jobs with it. purge also takes earlier jobs by their own ends, unless it filters by more
+// than definition and status.
 //
 // # Output
 //
@@ -51,6 +62,44 @@
 // as queued until it has ended. Once the parent has ended, its queued children are no longer counted, and only list -parent
 // shows them. Children that retention has removed are not counted.
 //
+// show then lists ten children with up to ten descendants: first those that are parked or suspended, then the retried, then
+// the failed. steps counts a run at its most urgent step. In lists, "(halted)" means that a parked event holds the
+// execution, and "(cancelling)" that a request to cancel waits. "status -late 0s" exits with 5 if any event is due.
+//
+// # Metrics
+//
+// The figures of serve are at most five seconds old. Package actor/telemetry explains them. Only serve has quorate_up,
+// quorate_events_sent_total, quorate_demand and quorate_worker_demand.
+//
+// Its /ready succeeds while the database can be read. So it works for a role that may only read and on a read-only server,
+// where a fleet is not ready.
+//
+// # Copying
+//
+// copy takes batches of up to 2,000 rows or 1 MiB. Until it has succeeded, the target has a table quorate_copy and lacks
+// Quorate's triggers. On a finished copy it only verifies. It leaves out tables that only earlier releases used. The
+// target's user must own those of Quorate's tables that exist already. An rqlite cluster may be behind a load balancer.
+//
+// It refuses a value that the target cannot hold before it has copied any row: invalid UTF-8, a wrong type, or a NUL for
+// PostgreSQL. It also refuses a source whose sequences are behind their tables, until migrate has moved them on. If the
+// source or the target was written during the copy, begin again with a new target.
+//
+// # Migration files
+//
+// "schema -tool" numbers its files as the folder's others are, also by timestamps, and they may be renumbered. It names
+// those that differ from its own. The files of a release are the same in all later releases. They wait for locks as migrate
+// does, and leave the same tables.
+//
+// quorate_v6 creates the tables of release 0.4, quorate_v7 upgrades them to 0.5, and quorate_v8 to this release. The first
+// fails if the tables are older than 0.4, or another service has made them: run migrate once. It also fails if the
+// application has a table with one of their names. The files for Atlas only go up.
+//
+// If row security or a REVOKE keeps a role out of the tables, an upgrade keeps it out of what it adds. Release 0.5 and the
+// file quorate_v7 do not. Opening a fleet names a role that has come in that way, and so does check.
+//
+// Tables that were made from a dump of only the schema work too. The step down gives the views and some functions their
+// earlier definitions, and keeps rows and grants.
+//
 // # Changes with a rate
 //
 // An execution that no longer matches the filter when its turn comes is skipped. The error of an event or of a waiting job
@@ -66,6 +115,9 @@
 // stays in the log with an unknown outcome. The web UI also writes an entry when a change with a rate begins. Its other
 // changes are recorded only afterwards, and so are the CLI's pause, unpause, set-limit, reset-limit, and send to one id. If
 // the process is killed in between, they leave no entry.
+//
+// An entry has neither an event's data nor a label's value. Erasures and changes of limits that a program makes have the
+// operator program@host.
 package main
 
 import (

@@ -56,6 +56,8 @@
 //   - Reads, lease renewals and batches skip that queue, but need a free connection. They wait long only if slow
 //     statements in Exec, or blocked calls under a long lock_timeout in the connection string, fill the whole pool.
 //
+// A lock on a whole table of Quorate's stops all who need that table.
+//
 // These rules hold for commits, sends, event logs and coordination, whatever the lock is: a row, a table, a unique or
 // foreign key, or an advisory lock. Steps whose deferred triggers need their own transaction count among the slow writes. A
 // handler keeps its worker while it waits for a send or a checkpoint, and a workflow may keep it for the commit before a
@@ -87,7 +89,7 @@
 // would lose. So a write, and its repetition by any process, fail with engine.ErrOutcomeUnknown at their time limit. The
 // store's Settle and Resolve fail too, even if the primary has the commit: ask again when the standby is back or promoted.
 // Ping fails with [engine.ErrUnavailable]. A call's reply, a workflow's result and a stream's entries are held back until
-// the standby has them.
+// the standby has them. Other reads work, so a handler or publisher can run for an event that is then lost.
 //
 // To wait for the standby where no row changes, the engine commits an empty WAL message with the prefix quorate, which
 // consumers of logical decoding can ignore. That needs EXECUTE on pg_logical_emit_message, which all roles have by default.
@@ -104,6 +106,8 @@
 //     has run "quorate migrate".
 //   - If it has no right on them, nothing is noticed, and "quorate check" notes that it could not look.
 //
+// SendTx, other languages and earlier releases send without this check, so run "quorate migrate" before a switchover.
+//
 // # Who is trusted
 //
 // In a schema where several roles may create objects, one of them could create a table
@@ -112,7 +116,8 @@
 // schemas on its search_path, and fails with [ErrForeignOwner] if such an object belongs
 // to a role other than these: the connection's own and those it is a member of,
 // superusers, the owners of the schema and of the database, and the ones named by
-// [WithTrustedOwners]. A schema with the name of the connection's role comes first by default, so
+// [WithTrustedOwners] or by the key trusted_owners=migrator,billing of the connection string.
+// A schema with the name of the connection's role comes first by default, so
 // it too must belong to one of these.
 //
 // Texts of the server are quoted in errors without the password, on one line, and
@@ -138,7 +143,8 @@
 //
 // While events arrive, each process of a fleet reads pg_locks up to 50 times a second, to see who is sending. If that right
 // is revoked, it waits for all transactions of the server instead, and an event that another service inserts can be
-// overtaken. With a CACHE above 1 on the inbox's sequence, events are handled late and out of order.
+// overtaken. With a CACHE above 1 on the inbox's sequence, events are handled late and out of order. A running fleet logs
+// each of the two within a minute, with the cure.
 //
 // While a transaction that has sent an event stays open, workers read some events twice. Under an old snapshot, as that of
 // pg_dump, polls skip the events that were handled meanwhile, but a process that gains slots has to go through them.
@@ -149,10 +155,38 @@
 // mode, such as PgBouncer, is no obstacle. It is recognised because it refuses or ignores
 // the settings above; use [WithUnpreparedStatements] for one that passes them on. Statements
 // are then sent unprepared, and each transaction sets the connection string's search_path and
-// timeouts, and the planner's settings, for itself. See docs/postgres.md, also for standbys and roles.
+// timeouts, and the planner's settings, for itself. See docs/postgres.md.
 //
 // Each transaction likewise sets the connection string's role and synchronous_commit. The timeouts are lock_timeout,
 // statement_timeout and idle_in_transaction_session_timeout.
+//
+// Other settings of the connection string go to the pooler. If it refuses one, [Open] fails at once: use ALTER ROLE … SET.
+// A proxy that refuses the start-up parameter "options" counts as a pooler. Behind either, the default pool has a fixed
+// size of 16.
+//
+// PgBouncer 1.18 can exit with "bad server state" when it loses the server during a cancellation, as pgx sends at a time
+// limit. The notes of version 1.19 name a fix.
+//
+// # Schemas
+//
+// New tables go into the first schema of the search_path that exists, on which the role needs CREATE. If Quorate's tables
+// are anywhere on the path, they are used where they are. An application's table with one of their names is left alone if
+// it is in a later schema, so keep Quorate's schema off the application's own path.
+//
+// quorate_send and the triggers name their schema. After that was renamed, they fail, or write to the tables in a schema of
+// the old name. Opening a store repairs them. If it may not migrate, it fails with [engine.ErrSchema].
+//
+// # Citus
+//
+// Quorate's tables have to be plain tables of the coordinator. Sending each write straight to a node would take a second
+// storage layer and weaken the guarantee of progress, for a small gain.
+//
+//   - If they are distributed or reference tables, call undistribute_table for each. Citus refuses that for a table with an
+//     identity column, such as outbox: move its rows into a plain table of the same name and shape.
+//   - In a distributed schema they cannot be created: "triggers are not supported on distributed tables". Call
+//     citus_schema_undistribute.
+//   - If Citus manages them on the coordinator, as with citus.use_citus_managed_tables, a warning names them, and a fleet
+//     may not run. Turn that setting off, and move them into a new schema with "quorate copy".
 //
 // # Keys of the connection string
 //
@@ -175,10 +209,17 @@
 //
 // Open also fails if the password has slipped into another value, as in "user= password=…". Write an empty value as
 // two single quotes. Environment variables are those that pgx reads; PGHOSTADDR, PGSSLCRL and PGGSSENCMODE are not
-// among them.
+// among them. The files of passfile, sslrootcert, sslcert and sslkey are read for each new connection.
 //
 // # Settings of the server
 //
 // So that values arrive exactly, sessions have client_encoding=UTF8, extra_float_digits=3 and bytea_output=hex. The
 // application's SQL in a step runs with these too. With standard_conforming_strings=off, Open fails.
+//
+// A commit or send with a value of 1.5 KB or more runs with default_toast_compression=lz4 if the server has lz4, so
+// standbys need lz4 too. To prevent that, set default_toast_compression for the server, for the role or in the connection
+// string.
+//
+// The table executions is created with fillfactor=60, so that updates are faster and leave the indexes alone. Where disk is
+// scarce, raise it with ALTER TABLE. If another program has made the table, it has the server's default of 100.
 package postgres

@@ -112,4 +112,15 @@
 // With _timefmt, the driver scans only that format into a time.Time, and only from a column that is declared as DATETIME or
 // the like. For max(at), CURRENT_TIMESTAMP or rows that were written without _timefmt, scan into
 // sqlite3.TimeFormatAuto.Scanner(&t). "WHERE at=?" misses such rows until you rewrite their times.
+//
+// # Restoring a backup
+//
+// SQLite applies a leftover -wal file to whatever file has the database's name. [Open] refuses that for a fresh copy that
+// [Engine.Backup] has built from the rows. It cannot tell with a copy of the pages, and "quorate check" may pass on the
+// mixture.
+//
+// # macOS and Windows
+//
+// On macOS a plain sync leaves data in the drive's cache, so commits use F_FULLFSYNC. On Windows, a reader with
+// [WithReadOnly] needs the right to write the -shm file while others use the database.
 package sqlite

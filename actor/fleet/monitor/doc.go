@@ -16,6 +16,26 @@
 // By default it answers only requests from the machine itself, and changes nothing:
 // see [WithAccess].
 //
+// # Searches and counts
+//
+// The key / goes to the search box. Each word must match. A search reads the newest 10,000 jobs that wait, as many that
+// have ended, and as many earlier jobs of their ids. Whole ids, their prefixes and labels are found at any age. An id has
+// labels once a handler has given it some. What [WithData] hides is not found, except for a whole label.
+//
+// The overview groups the latest 200 failed jobs by error. The lists of workers, schedules, limits and changes show up to
+// 1,000 rows. A run's chart shortens the time in which no step works.
+//
+// Workers count the attempts for the charts of throughput. So those outlast retention and include jobs without a record,
+// but no workflows. Each worker stores its sums every 15 seconds and when it stops, so a crash loses the seconds since
+// then.
+//
+// # Changes
+//
+// The list holds still while rows are ticked. A ticked row is left out if the action would reach another job at its id.
+// Unlike the CLI's, a change by state needs no definition.
+//
+// The page runs one change with a rate at a time. The overview has a button that stops it, and it ends with the process.
+//
 // # Gaps in timelines
 //
 //   - An event that is removed without a commit leaves no row: a discarded event, most strays, a rejected first

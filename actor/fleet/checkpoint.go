@@ -61,7 +61,8 @@ func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, 
 // Progress stores how far a handler has come, in place of the last cursor of that name, and restarts
 // the handler's timeout. The next attempt reads it with [Recall], and operators see it in
 // [Fleet.Inspect]. If ctx has ended, Progress still tries to store the cursor, and returns the
-// context's cause. Limits and other errors are as for [Memo].
+// context's cause. Limits and other errors are as for [Memo], which does not restart the timeout. Neither resets the
+// count of attempts.
 //
 // What the code has asked for since it read the cursor with Recall is stored with it, as for the function of a Memo.
 // So ask before Recall for what each attempt repeats. What it emits next has a new key: see [Entry].

@@ -10,6 +10,23 @@ import (
 const Start = "start"
 
 // Child is what an execution knows of one of its children.
+//
+// A child that has failed has the outcome "failed". One that was ended from outside has the status cancelled, also if it
+// had not started. Its outcome is "cancelled" or "terminated", "discarded" if its [Start] was discarded, or "deleted" after
+// [ActionDelete].
+//
+// A child that is ended or deleted with package store alone, or with SQL, tells nobody: see [Fleet.Resume]. [Fleet.Inspect]
+// of the parent names such children and parked ones, but checks only the ten oldest unfinished ones.
+//
+// # Storage
+//
+// Children are in their parent's JSON, [store.Execution.Children], while they fit into 16 KiB, which is about 130 without
+// results. Beyond that, or once an id is used twice, all of them move to the table quorate_children, and that field is
+// empty from then on. [store.Store.Children] reads the rows. A commit writes only those that it changes, and they are
+// removed with the parent.
+//
+// One commit cancels up to 20,000 children, and the parent's owner does the rest in further commits. Until then the CLI and
+// [Fleet.Do] refuse to delete the parent.
 type Child struct {
 	// ID and Definition say which it is.
 	ID, Definition string
@@ -32,6 +49,8 @@ func (s step) Spawn(definition string, data any) (id string) { return s.to.Spawn
 // SpawnAs is [Step.Spawn] for a job or workflow, or a method of the kind [Start], with an id of one's own. If that is in use, no child starts,
 // and [OnChild] gets a failed one with the outcome "taken". A finished execution frees its id if it is of the same definition, and that is a job
 // or has [WithReuse]. The id of a child that still runs is a [Permanent] error.
+//
+// A child job waits behind the jobs that were sent to its id before. Cancelling its parent does not cancel those.
 func SpawnAs[S, In, Out any](s *Step[S], child *Method[In, Out], id string, in In) {
 	to := hidden.Of(child)
 	s.to.SpawnTyped(&to.Fleet.process, effects.Address{Definition: to.Definition, ID: id, Kind: to.Kind}, in)

@@ -27,6 +27,10 @@ func Current(ctx context.Context) Work { return Work(invoke.CodeOf(ctx).Work()) 
 // the code's error, and its panic as an [*actor.PanicError]. Call it once, with ctx or a context derived from it. A middleware
 // may fail an attempt or replace its error. It cannot make one succeed: if it returns nil, the error of next stands, or there is
 // a [Permanent] one if next was not called. For [Open], [Define] and [On], whose middleware adds up.
+//
+// The fleet's is outermost, then comes the definition's, and then the handler's. Publishers have none. A middleware does
+// not see the commit: the [Observer] hears if that is refused. Calling next with an unrelated context is a Permanent error.
+// So is a second call, which runs nothing.
 func WithMiddleware(m func(ctx context.Context, next func(context.Context) error) error) Option {
 	return func(o *options) {
 		o.at(ofFleet|ofDefinition|ofHandler, "WithMiddleware", m != nil)
@@ -37,6 +41,9 @@ func WithMiddleware(m func(ctx context.Context, next func(context.Context) error
 // Carry returns a context with a value, such as a tenant, for the code that handles the events which are sent under it. What
 // that code sends, sets and spawns carries it on, and a workflow's run keeps the values of its start. An empty value removes the name.
 // Sends fail with [store.ErrInvalid] after an empty name, a text that is not UTF-8, or more than 4 KiB in all as a JSON object.
+//
+// What a middleware adds is carried on too. [OnChild] gets the values of the code that has spawned the child, and those of
+// the event that has ended the child replace any of the same name. A publisher gets none.
 func Carry(ctx context.Context, name, value string) context.Context {
 	return process.Carry(ctx, name, value)
 }

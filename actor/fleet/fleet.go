@@ -239,6 +239,18 @@ func (f *Fleet) newSending(ctx context.Context, definition, id, kind string, dat
 //
 // Define the definitions, handlers and publishers before. Run may be called once at a time.
 //
+// # Rare failures
+//
+//   - If the database refuses a step's commit for reasons of its own, such as a full disk, the commit is repeated for up to
+//     2 minutes while the lease holds. Only then does the handler run again.
+//   - A handler's context ends within about 2 s of a [Fleet.Terminate] from any process. One that goes on for a second
+//     after its timeout no longer counts towards [WithConcurrency].
+//   - Two handlers of one execution can overlap if one ignores its cancelled context, if a process stalls beyond its lease,
+//     or if an event is discarded while another process than the owner handles it. Each event still takes effect once and
+//     in order.
+//   - Nothing tells a crash from kill -9. So a long handler whose process is killed twelve times in a row is parked, like
+//     one that crashes the process.
+//
 // # Memory
 //
 // These bounds are fixed. What is beyond them stays in the database.

@@ -14,6 +14,9 @@ import (
 )
 
 // JobState is how a job stands: see [Method.Info].
+//
+// A job keeps its state while it is paused or suspended. The functions of [Periodic] and [Debounce] are timers, and have no
+// such state.
 type JobState string
 
 // The states of a job.

@@ -19,6 +19,7 @@ import (
 //
 // Running is never exceeded while leases hold. A handler keeps its permit until it returns, even beyond its timeout, or until
 // [Fleet.Run] returns. The permits of a dead process are free after [WithLease]. On rqlite, clocks must differ by far less than that.
+// The handler that gets a permit next sees what its last holder has written with [Exec].
 //
 // Starts can bunch. A handler may start 0.5 s and a few requests after its reserved time, and then meets the punctual ones.
 // On rqlite, differences between clocks add to that. Each process may also add one start, left over from an event that needed no handler.
@@ -59,7 +60,7 @@ type Limit struct {
 //
 // The option may be given several times, in any order, for up to 8 bounds. Each Running and each Rate is one bound, and those
 // of a definition count towards the 8 of each handler. Without a By or a Name there may be one Running, and one Rate for each
-// Per. One more makes the definition panic.
+// Per. One more makes the definition panic. Several limits cannot deadlock.
 //
 // During a deployment each process goes by the numbers in its own program, and one without the limit is not counted.
 // These changes make a new limit, which counts apart from the old one:

@@ -13,6 +13,10 @@ import (
 
 // Method sends one kind of event, with a payload and a reply that the compiler checks. Both may be any
 // JSON value. [OnCall], [Job] and [NewMethod] return one. It is safe for concurrent use.
+//
+// An event's data is always a JSON object, so a method wraps any other value: 4 is stored as {"$value": 4}. Write that form
+// yourself in [Fleet.Send], [Step.Send], [Step.Spawn] and an INSERT. Expect it in [Failure.Data], in [Child.Result] and in
+// a job's state.
 type Method[In, Out any] struct {
 	addressed
 	job *Definition[store.Object] // if Job has made it
@@ -54,6 +58,9 @@ func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx conte
 // a parent gets. Start one with [Method.Enqueue], or with [Method.Send] at an id of your own. That may be used again,
 // as with [WithReuse]: a job that is sent while its id runs, runs afterwards.
 // [Fleet.Cancel] cancels the function's context. The options and panics are those of [Define].
+//
+// A job with [At] joins the line of its id when it is due. A cancelled job whose function succeeds all the same ends as
+// done, and one that has already failed still completes its [OnJobFailure].
 //
 // A job that waits may have been sent before the fields of In were renamed. So that it does not run on zero values,
 // it is parked if both of these hold:

@@ -19,6 +19,9 @@ import (
 // keys, such as "Items.Size". It applies wherever that struct type occurs in the state.
 // Call RetireFields right after Define. It panics if the type still declares the field, the path
 // leads to no struct, or [Fleet.Run] is under way.
+//
+// Retire the fields of a version that you have rolled back too. To keep the data of a field instead, declare it as a
+// json.RawMessage with the option omitempty.
 func (d *Definition[S]) RetireFields(paths ...string) {
 	defer d.f.defining(d.d.name)()
 	for _, path := range paths {

@@ -43,7 +43,8 @@
 // When a process dies, others on its host (Linux, the same PID namespace) see that at once
 // and take over without waiting for the lease. That needs a writable /dev/shm, where each process
 // leaves a mark that tells machines from one snapshot apart. Take such a snapshot before the
-// process starts: its copies would share its mark and its leases.
+// process starts: its copies would share its mark and its leases. The marks are in the file
+// quorate-processes-UID there, which has at most 768 KiB.
 //
 // # Lost answers
 //
@@ -59,5 +60,7 @@
 //
 // A name has 1 to 200 bytes of A-Z a-z 0-9 . _ : / - and begins with a letter or digit. The
 // rows of locks are never deleted, since their tokens must only grow, so do not use names
-// without bound. For those there is [Provider.AcquireLease].
+// without bound. For those there is [Provider.AcquireLease]. Its rows go when they are released,
+// or an hour or two after they have expired. On rqlite and with [WithoutSharedClock] only a
+// release removes them.
 package coordination

@@ -48,6 +48,8 @@ type Config struct {
 //
 // The outcome of an error is "applied" if a workflow's run has failed with a rejection. With the code "failed", it refers
 // to the step of [fleet.OnFailure], or to the run's steps.
+//
+// The handler sets no timeout for reading a request, so give the [http.Server] one.
 func New(c Config, routes ...Route) http.Handler {
 	switch {
 	case c.Authorize == nil:

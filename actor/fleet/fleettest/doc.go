@@ -31,6 +31,9 @@
 // not handled when the test ends, the test fails, unless it has seen the event with
 // [Fleet.Waiting]. What the fleet logs is in the test's log.
 //
+// A workflow is replayed at each step, and the test fails if a replay takes another path or returns something else.
+// The values that a step captures are not compared, so a random id or a time from outside a step can go unnoticed.
+//
 // An event or a message that nobody handles ends the test. For what is sent to another service,
 // define a stand-in whose handlers note what they get; for what is published, use a [Target].
 package fleettest

@@ -226,6 +226,8 @@ const lead = time.Second
 //
 // A handler that is at work after d gets up to a minute more. If that is not enough, Advance logs it and
 // returns, and the handler goes on. [Fleet.AdvanceExactly] gives it no more time.
+//
+// Advance runs every tick of a schedule, and is much slower while a call or an event at a rate limit waits.
 func (f *Fleet) Advance(d time.Duration) {
 	f.t.Helper()
 	f.AdvanceExactly(d)

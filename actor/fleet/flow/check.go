@@ -48,6 +48,8 @@ type Finding struct {
 //   - Change the text of a sentinel error, or the name of an error type: stored errors no longer match it, so test for the
 //     old one as well. Check lists the steps of the other branch as new.
 //
+// In these lists [Run.Exec] and [Run.Publish] count as steps, a call as a child, and an answer as a receive.
+//
 // Removing the winner of a [First] parks the runs that have stored it, as a change of its kind would. So does changing the
 // fields of an error type that errors.As looks for.
 //

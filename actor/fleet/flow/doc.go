@@ -14,9 +14,9 @@
 //	})
 //	hotel, err := trips.Call(ctx, "trip/17", trip).Await(ctx)
 //
-// [Define] adds a workflow to a fleet, and returns a [fleet.Method]. Its Send starts a run, Call also waits for
-// the result, and [Result] gets the result later, in any process. Runs execute in the processes that define the
-// workflow and call [fleet.Fleet.Run].
+// [Define] adds a workflow to a fleet, and returns a [fleet.Method]. Its Enqueue starts a run, and Send does so
+// at an id of your own. Call also waits for the result, and [Result] gets the result later, in any process. Runs
+// execute in the processes that define the workflow and call [fleet.Fleet.Run].
 //
 // # Replay
 //

@@ -39,7 +39,7 @@ type workflow struct {
 	seenMarkers markerSet
 }
 
-// Define adds a workflow to a fleet. Send of the returned method starts a run, and Call also gets its
+// Define adds a workflow to a fleet. Enqueue or Send of the returned method starts a run, and Call also gets its
 // result. A process without the function gets the method from [fleet.NewMethod] with [fleet.Start].
 //
 // If run returns an error, the run is compensated and fails. That holds for any error, even [fleet.Again].

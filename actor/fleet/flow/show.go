@@ -21,6 +21,8 @@ import (
 // returns, and stored with the run's next commit. So after r.Show(&status), changes of status show by themselves.
 // It is not in the journal, so code may add and remove it freely. While a run makes up for a step that a deployment has
 // added further up, it keeps the status that it had reached.
+//
+// SQL, the CLI and the web UI show the value as the run's state, until the result takes that place.
 func (r *Run) Show(value any) {
 	if r.enter() {
 		r.shown = &value

@@ -10,7 +10,7 @@ import (
 )
 
 // A child is an execution whose first event names its parent, and its end is an event for the parent. A few children
-// are kept in their parent's JSON, where they cost no read. More move to rows of their own: see docs/children.md.
+// are kept in their parent's JSON, where they cost no read. More move to rows of their own: see fleet.Child.
 
 // Spawn starts a child.
 func (s *Step) Spawn(definition string, data any) (id string) {

@@ -27,7 +27,7 @@ func (a *applying) finish(batch []*Write) {
 		a.run(batch)
 		for _, p := range a.parts() {
 			switch p.stage.Patient = p.writes[0].rows.Kind == plan.KindSend; {
-			case a.taker != nil && a.taker(positions(p.writes), p.stage):
+			case a.taker != nil && !a.s.givesWay(p) && a.taker(positions(p.writes), p.stage):
 			case a.taker != nil, a.several && a.stage.Waits() && !p.stage.Patient:
 				a.giveUp(p.writes, p.stage.Cause)
 			default:
@@ -104,7 +104,12 @@ func (a *applying) parts() []part {
 			plain = append(plain, w)
 		}
 	}
-	if (len(a.held) == 1 || len(sends) == len(a.held)) && engine.HeldUp(a.cause) {
+	cannotBeParted := len(a.held) == 1 || len(sends) == len(a.held)
+	// Behind others, a statement waits twice: for its place at the row, and for the row. A first try has no time for both,
+	// unless it is an own transaction. If it passed for slow, it would keep its execution's row for as long as it waits.
+	isFirstTryOfSQL := a.stage.Tries == 0 && len(texts) > 0 && !a.held[0].isOwn
+	mayHaveQueued := isFirstTryOfSQL && !errors.Is(a.cause, engine.ErrLocked)
+	if cannotBeParted && !mayHaveQueued && engine.HeldUp(a.cause) {
 		return []part{{a.held, a.stage.Again(a.cause)}}
 	}
 	// The more likely a part is the cause, the more parts of other batches go before it.

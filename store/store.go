@@ -53,6 +53,7 @@ type Store struct {
 
 	ownTurns       chan struct{} // see own.go
 	saidConfigures sync.Once     // see runConfiguring
+	rightsOfWay    rightsOfWay
 }
 
 type counters struct {

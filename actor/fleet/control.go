@@ -34,6 +34,8 @@ func (f *Fleet) Cancel(ctx context.Context, definition, id string) *actor.DoneFu
 // its JSON is broken. Its children are cancelled, its parent hears of it. One that has finished stays
 // as it is. It blocks until that is stored. The errors are those of [actor.Store.Update].
 //
+// On PostgreSQL it passes a step whose SQL waits for a lock. But it waits for SQL that is slow, and that step may be stored first.
+//
 // Broken JSON is kept in the execution's History under "unreadable", as far as it fits. The parent hears of the end if
 // that text still names it.
 func (f *Fleet) Terminate(ctx context.Context, id string) error { return f.control.Terminate(ctx, id) }

@@ -20,6 +20,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/process"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
@@ -159,6 +160,8 @@ func (o Operator) reportReplaced(id string, in lifecycle.Input) {
 // changeOrCreate is change, but stores a new execution if there is only an event for it so far.
 // The commit of that event's handler then loses, or this one does.
 func (o Operator) changeOrCreate(ctx context.Context, id string, in lifecycle.Input) error {
+	release := hidden.Of(o.Store.Sync()).TakeRightOfWay(id)
+	defer release()
 	if err := o.change(ctx, id, in); !errors.Is(err, store.ErrNotFound) {
 		return err
 	}

@@ -147,12 +147,29 @@ func TestAnOwnTransactionThatWaitsPastTheTimeLimitDoesNotRunAgain(t *testing.T) 
 	}
 }
 
-func TestAnOwnTransactionThatWaitsCanBeTerminated(t *testing.T) {
-	for name, statement := range map[string]string{"in a statement": restock, "in COMMIT": "INSERT INTO parents VALUES(1)"} {
+func TestAStepThatWaitsCanBeTerminated(t *testing.T) {
+	for name, c := range map[string]struct {
+		statement             string
+		isOwn, isOtherProcess bool
+	}{
+		"by another process":         {restock, true, true},
+		"in COMMIT":                  {"INSERT INTO parents VALUES(1)", true, true},
+		"by its own process":         {restock, true, false},
+		"in COMMIT, by its own":      {"INSERT INTO parents VALUES(1)", true, false},
+		"without an own transaction": {restock, false, false},
+	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			var opts []fleet.Option
+			if c.isOwn {
+				opts = append(opts, fleet.WithOwnTransaction())
+			}
 			address := postgrestest.Database(t)
-			s := newService(t, postgres.Server(address), openPool(t, address), fleet.WithOwnTransaction())
-			operator := newService(t, postgres.Server(address), s.pool)
+			s := newService(t, postgres.Server(address), openPool(t, address), opts...)
+			operator := s
+			if c.isOtherProcess {
+				operator = newService(t, postgres.Server(address), s.pool)
+			}
 			s.exec(stockWithHistory + "; CREATE TABLE parents(id int)")
 			s.deferOnParents(restock)
 			holder := s.holdStock()
@@ -160,7 +177,7 @@ func TestAnOwnTransactionThatWaitsCanBeTerminated(t *testing.T) {
 			s.start()
 			calls := make(map[string]*fleet.CallFuture[none])
 			for _, id := range []string{"a", "b", "c", "d"} {
-				calls[id] = job.Call(s.ctx, id, []string{statement})
+				calls[id] = job.Call(s.ctx, id, []string{c.statement})
 			}
 			s.await("true", "SELECT ("+waitingSteps+")>1")
 			for id := range calls {
@@ -173,6 +190,29 @@ func TestAnOwnTransactionThatWaitsCanBeTerminated(t *testing.T) {
 				}
 			}
 			must(t, s.Close(s.ctx))
+			s.want("0", "SELECT n FROM stock")
+		})
+	}
+}
+
+// Behind others, a step first waits for its place and then for the row. Together that is more than its time.
+func TestAStepThatWaitsTwiceDoesNotPassForSlow(t *testing.T) {
+	for name, opts := range map[string][]fleet.Option{"batch": nil, "own": {fleet.WithOwnTransaction()}} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s, _ := openLogged(t, "direct", nil, opts...)
+			holder := s.holdStock()
+			job := fleet.Job(s.Fleet, "write", writing)
+			s.start()
+			// Its first try sleeps in place of the first wait, whose length a test could not choose.
+			s.exec("CREATE SEQUENCE tries")
+			call := job.Call(s.ctx, "a", []string{"UPDATE stock SET n=n+1 WHERE (SELECT pg_sleep(CASE nextval('tries') WHEN 1 THEN 0.15 ELSE 0 END)) IS NOT NULL"})
+			s.await("true", "SELECT last_value>1 FROM tries")
+			must(t, s.Terminate(s.soon(), "a"))
+			must(t, holder.Rollback(s.ctx))
+			if _, err := call.Await(s.soon()); err == nil {
+				t.Error("the job has succeeded")
+			}
 			s.want("0", "SELECT n FROM stock")
 		})
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/cenkalti/backoff/v4"
 
 	"github.com/quorate/quorate/batcher"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
@@ -368,7 +369,7 @@ func (o *owner) gather() {
 		g.changes++
 		g.write, state = w, c.Execution
 		g.commit.Join(c)
-		if c.ProcessedEvent != "" || c.Trace != nil {
+		if c.ProcessedEvent != "" || c.Trace != nil || hidden.Of(o.all.c.st).HasEarlierJob(c) {
 			return
 		}
 		if len(c.Emits)+len(c.Timers)+len(c.Spawns)+len(c.Sends)+len(c.Children)+len(c.Replies) > 0 {

@@ -15,6 +15,9 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/client/rqlitetest"
 	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/sql/plan"
+	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -78,6 +81,33 @@ func TestUpdatesLandTogether(t *testing.T) {
 		wantCount(t, s, "a", 400)
 		if l, c := f.count("load")-loads, f.count("commit")-commits; l != 2 || c != 1 {
 			t.Errorf("%d loads and %d commits", l, c)
+		}
+		mustClose(t, s)
+	})
+}
+
+func TestUpdatesThatWaitTogetherKeepEachEarlierJob(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		f := newFake(t)
+		s := newStore(t, f)
+		create(t, s, "a")
+		g := newGate()
+		f.setScript(g.hold)
+		var updates []*UpdateFuture
+		for range 2 {
+			updates = append(updates, s.Update(t.Context(), "a", func(c *store.Commit) error {
+				hidden.Of(s.Sync()).KeepEarlierJob(c, &plan.EarlierJob{Ending: plan.EndedFailed, Finished: 1, Data: "{}"})
+				return nil
+			}))
+		}
+		synctest.Wait()
+		g.open()
+		for _, u := range updates {
+			await(t, u)
+		}
+		rows, err := query.Rows(t.Context(), s.Sync(), "", "SELECT place AS place FROM quorate_history")
+		if len(rows) != 2 {
+			t.Errorf("%d earlier jobs are kept, and the error is %v", len(rows), err)
 		}
 		mustClose(t, s)
 	})

@@ -73,7 +73,11 @@ func MigrateDown(ctx context.Context, eng engine.Engine) error {
 	for _, c := range migration.All {
 		all = append(all, c.Versioned())
 	}
-	if err := migration.Down(ctx, eng, all); err != nil {
+	err := recordMarkedVersion(ctx, eng)
+	if err == nil {
+		err = migration.Down(ctx, eng, all)
+	}
+	if err != nil {
 		return fmt.Errorf("migrate down to release %s: %w", migration.PreviousNumber, err)
 	}
 	return nil

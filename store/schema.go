@@ -325,23 +325,29 @@ func (c catalog) lacks(o object) bool {
 	return !c.has[o.name] && !comesWithTable && !putOff
 }
 
-// readCatalog fails if another application's table is in the way, or if Citus has distributed one of ours.
-func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
+// readNames returns those of the objects that are there.
+func (s *Store) readNames(ctx context.Context) (map[string]bool, error) {
 	objects := sqlSchemaObjects
 	if s.traits.Dialect == engine.PostgreSQL {
 		objects = sqlSchemaObjectsPostgres + sqlMovedFunctions
 	}
 	results, err := s.ask(ctx, engine.Linearizable, []engine.Statement{{SQL: objects}})
 	if err != nil {
-		return catalog{}, err
+		return nil, err
 	}
 	rows, err := checkedRows(results[0], "name")
-	if err != nil {
-		return catalog{}, err
-	}
 	there := make(map[string]bool)
 	for _, row := range rows {
 		there[row.Text(0)] = true
+	}
+	return there, err
+}
+
+// readCatalog fails if another application's table is in the way, or if Citus has distributed one of ours.
+func (s *Store) readCatalog(ctx context.Context) (catalog, error) {
+	there, err := s.readNames(ctx)
+	if err != nil {
+		return catalog{}, err
 	}
 	for _, column := range required {
 		if table, name, _ := strings.Cut(column, "."); there[table] && !there[column] {

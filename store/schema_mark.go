@@ -1,8 +1,12 @@
 package store
 
 import (
+	"context"
+	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/quorate/quorate/store/engine"
 )
 
 // A dump of the schema alone lacks the row with the version. So the version is also in the name of an index, which is
@@ -26,4 +30,20 @@ func (c catalog) markedVersion() (highest int64) {
 		}
 	}
 	return highest
+}
+
+// recordMarkedVersion gives such a dump the rows with its versions, which a step down has to find and change.
+func recordMarkedVersion(ctx context.Context, eng engine.Engine) error {
+	s := Store{eng: eng, traits: eng.Traits()}
+	there, err := s.readNames(ctx)
+	if err != nil {
+		return fmt.Errorf("read schema: %w", err)
+	}
+	if (catalog{has: there}).markedVersion() == 0 {
+		return nil
+	}
+	if version, err := s.readVersion(ctx); version > 0 || err != nil {
+		return err
+	}
+	return Migrate(ctx, eng)
 }

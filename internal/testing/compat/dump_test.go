@@ -12,6 +12,8 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
+const versionsOnRecord = `SELECT 'store '||version AS line FROM quorate_schema UNION ALL SELECT component||' '||version FROM quorate_migrations WHERE version>0 ORDER BY 1`
+
 func schemaOfThisRelease(t *testing.T, name string) compat.Fixture {
 	original := quickDatabase(t, name)
 	check(t, store.Migrate(t.Context(), original.Open(t)))
@@ -23,11 +25,10 @@ func TestADumpOfTheSchemaAloneIsCurrent(t *testing.T) {
 	compat.EachEngine(t, func(t *testing.T, name string) {
 		db := restore(t, schemaOfThisRelease(t, name))
 		ctx, eng := t.Context(), db.Open(t)
-		const versions = `SELECT 'store '||version AS line FROM quorate_schema UNION ALL SELECT component||' '||version FROM quorate_migrations WHERE version>0 ORDER BY 1`
 		for _, c := range migration.All {
 			check(t, c.Check(ctx, eng))
 		}
-		expect(t, "versions", "[]", compat.Texts(t, eng, versions))
+		expect(t, "versions", "[]", compat.Texts(t, eng, versionsOnRecord))
 		f := db.Fleet(t, fleet.WithoutMigration())
 		double := fleet.Job(f, "double", func(_ context.Context, n int) (int, error) { return 2 * n, nil })
 		compat.Run(t, f)
@@ -37,8 +38,19 @@ func TestADumpOfTheSchemaAloneIsCurrent(t *testing.T) {
 		failed := &store.Execution{ID: "b", DefinitionID: "order", Status: store.StatusFailed, Error: "order 7 is lost"}
 		must(f.Store().Sync().Save(ctx, failed))(t)
 		check(t, store.Migrate(ctx, eng))
-		expect(t, "versions", "[coordination 3 rules 1 store 8 workspace 2]", compat.Texts(t, eng, versions))
+		expect(t, "versions", "[coordination 3 rules 1 store 8 workspace 2]", compat.Texts(t, eng, versionsOnRecord))
 		expect(t, "the error's group", "[order # is lost]", compat.Texts(t, eng, `SELECT value AS value FROM quorate_labels WHERE execution_id='b' AND name='.error'`))
+	})
+}
+
+func TestADumpOfTheSchemaAloneGoesDown(t *testing.T) {
+	t.Parallel()
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		eng := restore(t, schemaOfThisRelease(t, name)).Open(t)
+		for range 2 {
+			check(t, store.MigrateDown(t.Context(), eng))
+			expect(t, "versions", "[coordination 3 rules 1 store 7 workspace 2]", compat.Texts(t, eng, versionsOnRecord))
+		}
 	})
 }
 

@@ -54,8 +54,6 @@ func elementOf(arg any) (string, error) {
 		return "", err
 	}
 	switch v := converted.(type) {
-	case nil:
-		return "NULL", nil
 	case bool:
 		return strconv.FormatBool(v), nil
 	case json.RawMessage:
@@ -66,6 +64,9 @@ func elementOf(arg any) (string, error) {
 	value, err := encode(converted, &engine.Traits{Dialect: engine.PostgreSQL})
 	if err != nil {
 		return "", err
+	}
+	if value.IsNull() {
+		return "NULL", nil
 	}
 	if !value.IsUntyped() {
 		return "", fmt.Errorf("a slice cannot hold %T: pass texts", arg)

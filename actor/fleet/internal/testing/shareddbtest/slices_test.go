@@ -2,6 +2,7 @@ package shareddbtest
 
 import (
 	"context"
+	"encoding/json"
 	"strings"
 	"testing"
 	"time"
@@ -24,6 +25,7 @@ func TestExecTakesASliceForAnArrayAndNothingElse(t *testing.T) {
 		"texts":     {"DELETE FROM notes WHERE text=ANY($1)", []string{`b,"c"`, "NULL"}, ""},
 		"numbers":   {"DELETE FROM notes WHERE n=ANY($1)", []int{5, 6}, ""},
 		"none":      {"DELETE FROM notes WHERE n=ANY($1)", []int{}, ""},
+		"nil JSON":  {"INSERT INTO documents SELECT unnest($1::jsonb[])", []json.RawMessage{nil, []byte("null")}, ""},
 		"JSON":      {"INSERT INTO documents VALUES($1)", []string{}, "is no array"},
 		"text":      {"INSERT INTO notes(text) VALUES($1)", []string{"a"}, "is no array"},
 		"durations": {"SELECT $1::interval[]", []time.Duration{time.Second}, "cannot hold time.Duration"},
@@ -43,6 +45,7 @@ func TestExecTakesASliceForAnArrayAndNothingElse(t *testing.T) {
 		}
 	}
 	s.want("a b", notesInOrder)
+	s.want("2 1", "SELECT concat_ws(' ',count(*),count(body)) FROM documents")
 }
 
 func TestSQLiteRefusesASlice(t *testing.T) {

@@ -22,9 +22,24 @@ import (
 // runningAttempt is an attempt of a step that is under way. It has nothing to do with a [store.Execution].
 type runningAttempt struct {
 	ctx      *stepContext
-	cancel   context.CancelCauseFunc
+	scope    scope
+	stop     context.CancelFunc
 	deadline time.Time
 	hung     bool // the step has ignored its deadline
+}
+
+// scope is the parent of an attempt's context. One with a deadline cannot be cancelled with a cause, but it inherits that.
+type scope struct {
+	ctx    context.Context
+	cancel context.CancelCauseFunc
+}
+
+// cancel ends the attempt's context. cause may be nil.
+func (x runningAttempt) cancel(cause error) {
+	if cause != nil {
+		x.scope.cancel(cause)
+	}
+	x.stop()
 }
 
 // outcome is how an attempt has ended.
@@ -90,9 +105,9 @@ func (m *machine) launch() error {
 	}
 	m.since = cmp.Or(m.since, time.Now())
 	for _, o := range due {
-		deadline := time.Now().Add(o.policy.Timeout)
-		ctx, cancel := attemptContext(m.ctx, deadline)
-		x := runningAttempt{cancel: cancel, deadline: deadline}
+		scope, deadline := m.takeScope(), time.Now().Add(o.policy.Timeout)
+		ctx, stop := context.WithDeadlineCause(scope.ctx, deadline, fleet.ErrTimeout)
+		x := runningAttempt{scope: scope, stop: stop, deadline: deadline}
 		x.ctx = &stepContext{Context: ctx, step: o, outcomes: m.outcomes, over: make(chan struct{}), cursors: o.Cursors}
 		m.executing[o.Entry] = x
 		key, nth := m.keyPrefix+o.KeySuffix(), o.Attempts-o.Forgiven+1
@@ -104,13 +119,13 @@ func (m *machine) launch() error {
 // errGivenUp is the cause with which a step's context ends if the run no longer wants the step.
 var errGivenUp = fmt.Errorf("%w: %w", context.Canceled, ErrCancelled)
 
-func attemptContext(parent context.Context, deadline time.Time) (context.Context, context.CancelCauseFunc) {
-	timed, stopTimer := context.WithDeadlineCause(parent, deadline, fleet.ErrTimeout)
-	ctx, cancel := context.WithCancelCause(timed)
-	return ctx, func(cause error) {
-		cancel(cause)
-		stopTimer()
+// takeScope returns the one that an earlier attempt of the turn has left, or else a new one, which takes five allocations.
+func (m *machine) takeScope() (s scope) {
+	s, m.spareScope = m.spareScope, scope{}
+	if s.ctx == nil {
+		s.ctx, s.cancel = context.WithCancelCause(m.ctx)
 	}
+	return s
 }
 
 // spawnChildren starts children and sends calls, and then leaves only open steps in the queue. If a request has to
@@ -211,8 +226,14 @@ func (m *machine) saveEarlierStatements(o outcome) error {
 
 // release forgets an attempt that has ended.
 func (m *machine) release(e *runlog.Entry) {
-	m.executing[e].cancel(nil)
-	close(m.executing[e].ctx.over)
+	x := m.executing[e]
+	x.stop()
+	if m.spareScope.ctx == nil && x.scope.ctx.Err() == nil {
+		m.spareScope = x.scope
+	} else {
+		x.scope.cancel(nil)
+	}
+	close(x.ctx.over)
 	delete(m.executing, e)
 }
 

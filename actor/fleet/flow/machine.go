@@ -88,6 +88,7 @@ type turnState struct {
 
 	wasParked  bool  // the run was parked until this turn's request to cancel came
 	failedSave error // of a commit from within the function, which ends the turn
+	spareScope scope // for the next attempt, or zero; it ends with ctx
 	questions
 }
 

@@ -260,7 +260,7 @@ const Suspended jobrows.State = "suspended"
 func (s Shelf) count(d engine.Dialect) engine.Statement {
 	state := `lower(rtrim(e.quorate_list,'+'))`
 	if !s.Status.Finished() {
-		state = `CASE WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND e.quorate_summary LIKE '%;is=%' THEN 'running'` +
+		state = `CASE WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND ` + facts.SQLIsCurrent(d, "e") + ` THEN 'running'` +
 			` WHEN NOT ` + facts.SQLIsRun(d, "e") + ` THEN ''` +
 			` WHEN e.quorate_list IN ('SUSPENDED','SUSPENDED+') AND ` + facts.SQLIsHalted(d, "e") + ` THEN 'parked' ELSE ` + state + ` END`
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/query"
 	"github.com/quorate/quorate/store/engine"
@@ -17,12 +18,8 @@ const namedRuns = 100
 
 // timerCheck is the rule that a run which sleeps has its timer. A run with an event that may be in its turn is left out.
 func timerCheck(ctx context.Context, eng engine.Engine) (Check, error) {
-	const text = `CAST(data AS TEXT)`
-	wake := `CASE WHEN json_valid(` + text + `) THEN json_extract(` + text + `,'$.history.` + inboxrow.RunHeader + `.wake') END`
-	if eng.Traits().Dialect == engine.PostgreSQL {
-		wake = `quorate_json(quorate_json(quorate_json(` + text + `,'history'),'` + inboxrow.RunHeader + `'),'wake')`
-	}
-	sleeps := `CASE WHEN quorate_list IN ('RUNNING','RUNNING+') AND ` + text + ` LIKE '%"wake"%' THEN ` + wake + ` END IS NOT NULL`
+	hasWake := facts.SQLHas(eng.Traits().Dialect, "data", "history", inboxrow.RunHeader, "wake")
+	sleeps := `CASE WHEN quorate_list IN ('RUNNING','RUNNING+') THEN ` + hasWake + ` END`
 	wakes := fmt.Sprintf(`name='%s' OR due<=%d OR attempts>0`, record.RunTimer, inboxrow.DelegatedAt.UnixMilli())
 	sql := `SELECT id AS id,count(*) OVER () AS n FROM (SELECT CAST(id AS TEXT) AS id FROM executions WHERE ` + sleeps +
 		` EXCEPT SELECT CAST(execution_id AS TEXT) FROM quorate_inbox WHERE parked=0 AND (` + wakes + `)) q ORDER BY id LIMIT ` + strconv.Itoa(namedRuns)

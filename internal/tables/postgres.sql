@@ -337,7 +337,7 @@ CREATE INDEX IF NOT EXISTS quorate_inbox_parked ON quorate_inbox(seq) WHERE park
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_parked_jobs ON quorate_inbox(definition_id,execution_id)
-WHERE parked+0>0 AND definition_id IS NOT NULL;
+WHERE parked-0=1 AND definition_id IS NOT NULL;
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(
@@ -549,227 +549,10 @@ WHERE j.is_shown;
 
 -- schema
 CREATE OR REPLACE VIEW quorate_jobs AS
-SELECT id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at
-FROM (
-  SELECT q.execution_id COLLATE "C" AS id,q.definition_id COLLATE "C" AS definition,q.state AS state,
-    quorate_value(CAST(q.event AS TEXT),'data') AS input,CAST(NULL AS jsonb) AS result,
-    CASE
-      WHEN q.exhausted_after>0 THEN q.exhausted_by
-      WHEN q.attempts+q.parked>0
-        THEN nullif(
-          substr(
-            substr(
-              chr(10)||q.error,1,
-                length(q.error)-coalesce(
-                  length(
-                    CASE
-                      WHEN strpos(q.error,'running since ')>0
-                        THEN substring(
-                          q.error
-                          FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                        )
-                    END
-                  ),
-                    -1
-                )
-            ),
-              2
-          ),
-            ''
-        )
-    END AS error,
-    CASE WHEN q.exhausted_after>0 THEN q.exhausted_after ELSE q.attempts END AS attempts,
-    CASE
-      WHEN q.exhausted_after>0 OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts
-    END AS attempts_left,
-    CASE
-      WHEN q.slot<0 AND q.arrived>0 THEN to_timestamp((q.arrived)/1e3)
-      ELSE CAST(
-        substring(
-          quorate_json(CAST(q.event AS TEXT),'created_time') FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$'
-        ) AS timestamptz
-      )
-    END AS sent_at,
-    CASE
-      WHEN q.state IN ('scheduled','retrying')
-        THEN to_timestamp((CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3)
-    END AS next_attempt_at,
-    CAST(NULL AS timestamptz) AS finished_at,
-    q.is_in
-      AND name IS NULL
-      AND strpos(event,'"start"')>0
-      AND CASE
-        WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
-        WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
-        ELSE false
-      END
-      AND NOT coalesce(
-        (
-          SELECT CASE
-            WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-              THEN q.seq<=CAST(
-                substring(
-                  quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                ) AS bigint
-              )
-                AND NOT (
-                  q.exhausted_after>0
-                    AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                    AND CASE
-                      WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                        THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                      ELSE false
-                    END
-                )
-          END
-          FROM executions w
-          WHERE w.id=q.execution_id
-        ),
-          false
-      )
-      AND NOT coalesce(
-        (
-          SELECT CASE
-            WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-              THEN NOT (
-                CASE
-                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
-                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
-                  ELSE false
-                END
-                  OR CASE
-                    WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
-                      THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
-                    ELSE false
-                  END
-              )
-            ELSE CASE
-              WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
-                THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
-              ELSE false
-            END
-          END
-          FROM executions x
-          WHERE x.id=q.execution_id
-        ),
-          false
-      ) AS is_shown
-  FROM (
-    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('parked' AS TEXT) COLLATE "C" AS state,parked+0>0 AS is_in
-    FROM quorate_inbox q
-    UNION ALL
-    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('scheduled' AS TEXT) COLLATE "C" AS state,
-      CASE
-        WHEN q.parked=1 THEN 'parked'
-        WHEN (
-          CASE
-            WHEN strpos(q.error,'running since ')>0
-              THEN substring(
-                q.error
-                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-              )
-          END IS NOT NULL
-            AND NOT (
-              substr(q.error,length(q.error)-26)>=',until='
-                AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-                )
-            )
-        )
-          THEN 'running'
-        WHEN q.attempts>0 THEN 'retrying'
-        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-          THEN 'scheduled'
-        ELSE 'queued'
-      END='scheduled' AS is_in
-    FROM quorate_inbox q
-    UNION ALL
-    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('queued' AS TEXT) COLLATE "C" AS state,
-      CASE
-        WHEN q.parked=1 THEN 'parked'
-        WHEN (
-          CASE
-            WHEN strpos(q.error,'running since ')>0
-              THEN substring(
-                q.error
-                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-              )
-          END IS NOT NULL
-            AND NOT (
-              substr(q.error,length(q.error)-26)>=',until='
-                AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-                )
-            )
-        )
-          THEN 'running'
-        WHEN q.attempts>0 THEN 'retrying'
-        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-          THEN 'scheduled'
-        ELSE 'queued'
-      END='queued' AS is_in
-    FROM quorate_inbox q
-    UNION ALL
-    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('running' AS TEXT) COLLATE "C" AS state,
-      CASE
-        WHEN q.parked=1 THEN 'parked'
-        WHEN (
-          CASE
-            WHEN strpos(q.error,'running since ')>0
-              THEN substring(
-                q.error
-                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-              )
-          END IS NOT NULL
-            AND NOT (
-              substr(q.error,length(q.error)-26)>=',until='
-                AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-                )
-            )
-        )
-          THEN 'running'
-        WHEN q.attempts>0 THEN 'retrying'
-        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-          THEN 'scheduled'
-        ELSE 'queued'
-      END='running' AS is_in
-    FROM quorate_inbox q
-    UNION ALL
-    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('retrying' AS TEXT) COLLATE "C" AS state,
-      CASE
-        WHEN q.parked=1 THEN 'parked'
-        WHEN (
-          CASE
-            WHEN strpos(q.error,'running since ')>0
-              THEN substring(
-                q.error
-                FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-              )
-          END IS NOT NULL
-            AND NOT (
-              substr(q.error,length(q.error)-26)>=',until='
-                AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                  statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-                )
-            )
-        )
-          THEN 'running'
-        WHEN q.attempts>0 THEN 'retrying'
-        WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-          THEN 'scheduled'
-        ELSE 'queued'
-      END='retrying' AS is_in
-    FROM quorate_inbox q
-  ) q
-  UNION ALL
-  SELECT e.id,e.definition_id,e.state,
-    CASE
+SELECT e.id AS id,e.definition_id AS definition,e.state AS state,
+  CASE
+    WHEN q.seq IS NOT NULL THEN quorate_value(CAST(q.event AS TEXT),'data')
+    ELSE CASE
       WHEN CASE
         WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
           THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
@@ -780,14 +563,47 @@ FROM (
             (SELECT quorate_value(CAST(j.data AS TEXT),'value') FROM quorate_journal j WHERE j.execution_id=e.id AND j.place=0)
         )
       ELSE quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'input')
-    END,
-    CASE WHEN e.state='done' THEN quorate_value(CAST(e.data AS TEXT),'context') END,
-    coalesce(
+    END
+  END AS input,
+  CASE
+    WHEN q.seq IS NOT NULL THEN NULL ELSE CASE WHEN e.state='done' THEN quorate_value(CAST(e.data AS TEXT),'context') END
+  END AS result,
+  CASE
+    WHEN q.seq IS NOT NULL
+      THEN CASE
+        WHEN q.exhausted_after>0 THEN q.exhausted_by
+        WHEN q.attempts+q.parked>0
+          THEN nullif(
+            substr(
+              substr(
+                chr(10)||q.error,1,
+                  length(q.error)-coalesce(
+                    length(
+                      CASE
+                        WHEN strpos(q.error,'running since ')>0
+                          THEN substring(
+                            q.error
+                            FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                          )
+                      END
+                    ),
+                      -1
+                  )
+              ),
+                2
+            ),
+              ''
+          )
+      END
+    ELSE coalesce(
       nullif(quorate_json(CAST(e.data AS TEXT),'error'),''),
         quorate_value(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'errors')->>-1,
         CASE
           WHEN e.state='retrying'
             THEN (
+              SELECT NULL AS v
+              FROM generate_series(1,(SELECT 0 AS n)) no_rows
+              UNION ALL
               SELECT nullif(
                 substr(
                   substr(
@@ -808,7 +624,7 @@ FROM (
                     2
                 ),
                   ''
-              )
+              ) AS v
               FROM quorate_inbox q
               WHERE q.execution_id=e.id
                 AND q.definition_id||''=e.definition_id
@@ -865,14 +681,32 @@ FROM (
               LIMIT 1
             )
         END
-    ),
-    CAST(
+    )
+  END AS error,
+  CASE
+    WHEN q.seq IS NOT NULL THEN CASE WHEN q.exhausted_after>0 THEN q.exhausted_after ELSE q.attempts END
+    ELSE CAST(
       substring(
         quorate_json(quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_job'),'attempts') FROM '^[0-9]{1,18}'
       ) AS bigint
-    ),
-    CAST(NULL AS bigint),
-    coalesce(
+    )
+  END AS attempts,
+  CASE
+    WHEN q.seq IS NOT NULL
+      THEN CASE WHEN q.exhausted_after>0 OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts END
+    ELSE NULL
+  END AS attempts_left,
+  CASE
+    WHEN q.seq IS NOT NULL
+      THEN CASE
+        WHEN q.slot<0 AND q.arrived>0 THEN to_timestamp((q.arrived)/1e3)
+        ELSE CAST(
+          substring(
+            quorate_json(CAST(q.event AS TEXT),'created_time') FROM '^[1-9][0-9]{3}-[0-9-]{5}T[0-9:.]+(?:Z|[-+][0-9:]{5})$'
+          ) AS timestamptz
+        )
+      END
+    ELSE coalesce(
       to_timestamp(
         (
           CAST(
@@ -883,11 +717,450 @@ FROM (
         )/1e3
       ),
         to_timestamp((quorate_micros(CAST(e.data AS TEXT),'created_at')/1000)/1e3)
-    ),
-    CAST(NULL AS timestamptz),
-    CASE WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN to_timestamp((nullif(e.quorate_moved,0))/1e6) END,
-    e.is_in
+    )
+  END AS sent_at,
+  CASE
+    WHEN q.seq IS NOT NULL
+      THEN CASE
+        WHEN q.state IN ('scheduled','retrying')
+          THEN to_timestamp((CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3)
+      END
+    ELSE NULL
+  END AS next_attempt_at,
+  CASE
+    WHEN q.seq IS NOT NULL THEN NULL
+    ELSE CASE
+      WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN to_timestamp((nullif(e.quorate_moved,0))/1e6)
+    END
+  END AS finished_at
+FROM (
+  SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('parked' AS TEXT) COLLATE "C" AS state,parked-0=1 AND name IS NULL AND strpos(event,'"start"')>0 AS is_in,
+    CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
+    CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
+    CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
+    CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
+    CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
+    CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
+  FROM quorate_inbox q
+  UNION ALL
+  SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('scheduled' AS TEXT) COLLATE "C" AS state,
+    CASE
+      WHEN q.parked=1 THEN 'parked'
+      WHEN (
+        CASE
+          WHEN strpos(q.error,'running since ')>0
+            THEN substring(
+              q.error
+              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+            )
+        END IS NOT NULL
+          AND NOT (
+            substr(q.error,length(q.error)-26)>=',until='
+              AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+              )
+          )
+      )
+        THEN 'running'
+      WHEN q.attempts>0 THEN 'retrying'
+      WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+        THEN 'scheduled'
+      ELSE 'queued'
+    END='scheduled'
+      AND name IS NULL
+      AND strpos(event,'"start"')>0 AS is_in,
+    CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
+    CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
+    CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
+    CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
+    CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
+    CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
+  FROM quorate_inbox q
+  UNION ALL
+  SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('queued' AS TEXT) COLLATE "C" AS state,
+    CASE
+      WHEN q.parked=1 THEN 'parked'
+      WHEN (
+        CASE
+          WHEN strpos(q.error,'running since ')>0
+            THEN substring(
+              q.error
+              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+            )
+        END IS NOT NULL
+          AND NOT (
+            substr(q.error,length(q.error)-26)>=',until='
+              AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+              )
+          )
+      )
+        THEN 'running'
+      WHEN q.attempts>0 THEN 'retrying'
+      WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+        THEN 'scheduled'
+      ELSE 'queued'
+    END='queued'
+      AND name IS NULL
+      AND strpos(event,'"start"')>0 AS is_in,
+    CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
+    CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
+    CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
+    CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
+    CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
+    CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
+  FROM quorate_inbox q
+  UNION ALL
+  SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('running' AS TEXT) COLLATE "C" AS state,
+    CASE
+      WHEN q.parked=1 THEN 'parked'
+      WHEN (
+        CASE
+          WHEN strpos(q.error,'running since ')>0
+            THEN substring(
+              q.error
+              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+            )
+        END IS NOT NULL
+          AND NOT (
+            substr(q.error,length(q.error)-26)>=',until='
+              AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+              )
+          )
+      )
+        THEN 'running'
+      WHEN q.attempts>0 THEN 'retrying'
+      WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+        THEN 'scheduled'
+      ELSE 'queued'
+    END='running'
+      AND name IS NULL
+      AND strpos(event,'"start"')>0 AS is_in,
+    CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
+    CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
+    CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
+    CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
+    CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
+    CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
+  FROM quorate_inbox q
+  UNION ALL
+  SELECT CAST(execution_id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('retrying' AS TEXT) COLLATE "C" AS state,
+    CASE
+      WHEN q.parked=1 THEN 'parked'
+      WHEN (
+        CASE
+          WHEN strpos(q.error,'running since ')>0
+            THEN substring(
+              q.error
+              FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+            )
+        END IS NOT NULL
+          AND NOT (
+            substr(q.error,length(q.error)-26)>=',until='
+              AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+              )
+          )
+      )
+        THEN 'running'
+      WHEN q.attempts>0 THEN 'retrying'
+      WHEN q.due>extract(epoch FROM statement_timestamp())*1000 OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+        THEN 'scheduled'
+      ELSE 'queued'
+    END='retrying'
+      AND name IS NULL
+      AND strpos(event,'"start"')>0 AS is_in,
+    CAST(execution_id AS TEXT) COLLATE "C" AS execution_id,CAST(event AS TEXT) COLLATE "C" AS event,
+    CAST(error AS TEXT) COLLATE "C" AS error,CAST(exhausted_by AS TEXT) COLLATE "C" AS exhausted_by,CAST(seq AS BIGINT) AS seq,
+    CAST(slot AS BIGINT) AS slot,CAST(due AS BIGINT) AS due,CAST(attempts AS BIGINT) AS attempts,
+    CAST(retry_at AS BIGINT) AS retry_at,CAST(parked AS BIGINT) AS parked,CAST(arrived AS BIGINT) AS arrived,
+    CAST(exhausted_after AS BIGINT) AS exhausted_after,CAST(max_attempts AS BIGINT) AS max_attempts,
+    CAST(NULL AS TEXT) COLLATE "C" AS quorate_list,CAST(NULL AS TEXT) COLLATE "C" AS data,CAST(NULL AS BIGINT) AS quorate_moved
+  FROM quorate_inbox q
+  UNION ALL
+  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('done' AS TEXT) COLLATE "C" AS state,e.quorate_list>='DONE' AND e.quorate_list<='DONE+' AS is_in,
+    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+  FROM executions e
+  UNION ALL
+  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('failed' AS TEXT) COLLATE "C" AS state,e.quorate_list>='FAILED' AND e.quorate_list<='FAILED+' AS is_in,
+    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+  FROM executions e
+  UNION ALL
+  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('cancelled' AS TEXT) COLLATE "C" AS state,e.quorate_list>='CANCELLED' AND e.quorate_list<='CANCELLED+' AS is_in,
+    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+  FROM executions e
+  UNION ALL
+  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('parked' AS TEXT) COLLATE "C" AS state,
+    e.quorate_list>='SUSPENDED'
+      AND e.quorate_list<='SUSPENDED+'
       AND CASE
+        WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
+          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
+        ELSE false
+      END AS is_in,
+    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+  FROM executions e
+  UNION ALL
+  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('suspended' AS TEXT) COLLATE "C" AS state,
+    e.quorate_list>='SUSPENDED'
+      AND e.quorate_list<='SUSPENDED+'
+      AND NOT CASE
+        WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
+          THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
+        ELSE false
+      END AS is_in,
+    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+  FROM executions e
+  UNION ALL
+  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('retrying' AS TEXT) COLLATE "C" AS state,
+    e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
+      AND (
+        coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
+          OR (
+            SELECT NULL AS v
+            FROM generate_series(1,(SELECT 0 AS n)) no_rows
+            UNION ALL
+            SELECT 1 AS v
+            FROM quorate_inbox q
+            WHERE q.execution_id=e.id
+              AND q.definition_id||''=e.definition_id
+              AND retry_at>0
+              AND parked=0
+              AND CASE
+                WHEN q.parked=1 THEN 'parked'
+                WHEN (
+                  CASE
+                    WHEN strpos(q.error,'running since ')>0
+                      THEN substring(
+                        q.error
+                        FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                      )
+                  END IS NOT NULL
+                    AND NOT (
+                      substr(q.error,length(q.error)-26)>=',until='
+                        AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                          statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                        )
+                    )
+                )
+                  THEN 'running'
+                WHEN q.attempts>0 THEN 'retrying'
+                WHEN q.due>extract(epoch FROM statement_timestamp())*1000
+                  OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+                  THEN 'scheduled'
+                ELSE 'queued'
+              END='retrying'
+              AND NOT coalesce(
+                (
+                  SELECT CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                      THEN q.seq<=CAST(
+                        substring(
+                          quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                        ) AS bigint
+                      )
+                        AND NOT (
+                          q.exhausted_after>0
+                            AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                            AND CASE
+                              WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                                THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                              ELSE false
+                            END
+                        )
+                  END
+                  FROM executions w
+                  WHERE w.id=q.execution_id
+                ),
+                  false
+              )
+            LIMIT 1
+          ) IS NOT NULL
+      ) AS is_in,
+    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+  FROM executions e
+  UNION ALL
+  SELECT CAST(id AS TEXT) COLLATE "C" AS id,CAST(definition_id AS TEXT) COLLATE "C" AS definition_id,
+    CAST('running' AS TEXT) COLLATE "C" AS state,
+    e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
+      AND NOT (
+        coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
+          OR (
+            SELECT NULL AS v
+            FROM generate_series(1,(SELECT 0 AS n)) no_rows
+            UNION ALL
+            SELECT 1 AS v
+            FROM quorate_inbox q
+            WHERE q.execution_id=e.id
+              AND q.definition_id||''=e.definition_id
+              AND retry_at>0
+              AND parked=0
+              AND CASE
+                WHEN q.parked=1 THEN 'parked'
+                WHEN (
+                  CASE
+                    WHEN strpos(q.error,'running since ')>0
+                      THEN substring(
+                        q.error
+                        FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
+                      )
+                  END IS NOT NULL
+                    AND NOT (
+                      substr(q.error,length(q.error)-26)>=',until='
+                        AND substr(q.error,length(q.error)-26)<',until='||to_char(
+                          statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
+                        )
+                    )
+                )
+                  THEN 'running'
+                WHEN q.attempts>0 THEN 'retrying'
+                WHEN q.due>extract(epoch FROM statement_timestamp())*1000
+                  OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
+                  THEN 'scheduled'
+                ELSE 'queued'
+              END='retrying'
+              AND NOT coalesce(
+                (
+                  SELECT CASE
+                    WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                      THEN q.seq<=CAST(
+                        substring(
+                          quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                        ) AS bigint
+                      )
+                        AND NOT (
+                          q.exhausted_after>0
+                            AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                            AND CASE
+                              WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                                THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                              ELSE false
+                            END
+                        )
+                  END
+                  FROM executions w
+                  WHERE w.id=q.execution_id
+                ),
+                  false
+              )
+            LIMIT 1
+          ) IS NOT NULL
+      ) AS is_in,
+    CAST(NULL AS TEXT) COLLATE "C" AS execution_id,CAST(NULL AS TEXT) COLLATE "C" AS event,
+    CAST(NULL AS TEXT) COLLATE "C" AS error,CAST(NULL AS TEXT) COLLATE "C" AS exhausted_by,CAST(NULL AS BIGINT) AS seq,
+    CAST(NULL AS BIGINT) AS slot,CAST(NULL AS BIGINT) AS due,CAST(NULL AS BIGINT) AS attempts,CAST(NULL AS BIGINT) AS retry_at,
+    CAST(NULL AS BIGINT) AS parked,CAST(NULL AS BIGINT) AS arrived,CAST(NULL AS BIGINT) AS exhausted_after,
+    CAST(NULL AS BIGINT) AS max_attempts,CAST(quorate_list AS TEXT) COLLATE "C" AS quorate_list,
+    CAST(data AS TEXT) COLLATE "C" AS data,CAST(quorate_moved AS BIGINT) AS quorate_moved
+  FROM executions e
+) q
+  CROSS JOIN LATERAL (SELECT q.*) e
+  CROSS JOIN LATERAL (
+    SELECT NULL AS v
+    FROM generate_series(1,(SELECT 0 AS n)) no_rows
+    UNION ALL
+    SELECT 1 AS v
+    WHERE CASE
+      WHEN q.seq IS NOT NULL
+        THEN CASE
+          WHEN q.slot>=0 AND strpos(q.event,',"kind":"start",') BETWEEN 1 AND strpos(substr(q.event,2,200),chr(123)) THEN true
+          WHEN strpos(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(quorate_json(CAST(q.event AS TEXT),'kind')='start',false)
+          ELSE false
+        END
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
+                  THEN q.seq<=CAST(
+                    substring(
+                      quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
+                    ) AS bigint
+                  )
+                    AND NOT (
+                      q.exhausted_after>0
+                        AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                        AND CASE
+                          WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
+                            THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
+                          ELSE false
+                        END
+                    )
+              END
+              FROM executions w
+              WHERE w.id=q.execution_id
+            ),
+              false
+          )
+          AND NOT coalesce(
+            (
+              SELECT CASE
+                WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
+                  THEN NOT (
+                    CASE
+                      WHEN strpos(CAST(x.data AS TEXT),'"quorate_reusable"')>0
+                        THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_reusable') IS NOT NULL
+                      ELSE false
+                    END
+                      OR CASE
+                        WHEN strpos(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0
+                          THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'withdrawn_up_to') IS NOT NULL
+                        ELSE false
+                      END
+                  )
+                ELSE CASE
+                  WHEN strpos(CAST(x.data AS TEXT),'"quorate_workflow"')>0
+                    THEN quorate_json(quorate_json(CAST(x.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL
+                  ELSE false
+                END
+              END
+              FROM executions x
+              WHERE x.id=q.execution_id
+            ),
+              false
+          )
+      ELSE CASE
         WHEN e.state IN ('done','failed','cancelled')
           THEN (
             (
@@ -995,169 +1268,10 @@ FROM (
           ELSE false
         END
       END
-  FROM (
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('done' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list>='DONE' AND e.quorate_list<='DONE+' AS is_in
-    FROM executions e
-    UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('failed' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list>='FAILED' AND e.quorate_list<='FAILED+' AS is_in
-    FROM executions e
-    UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('cancelled' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list>='CANCELLED' AND e.quorate_list<='CANCELLED+' AS is_in
-    FROM executions e
-    UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('parked' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list>='SUSPENDED'
-        AND e.quorate_list<='SUSPENDED+'
-        AND CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
-          ELSE false
-        END AS is_in
-    FROM executions e
-    UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('suspended' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list>='SUSPENDED'
-        AND e.quorate_list<='SUSPENDED+'
-        AND NOT CASE
-          WHEN strpos(CAST(e.data AS TEXT),'"halted_by"')>0
-            THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'halted_by') IS NOT NULL
-          ELSE false
-        END AS is_in
-    FROM executions e
-    UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('retrying' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
-        AND (
-          coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
-            OR (
-              SELECT 1
-              FROM quorate_inbox q
-              WHERE q.execution_id=e.id
-                AND q.definition_id||''=e.definition_id
-                AND retry_at>0
-                AND parked=0
-                AND CASE
-                  WHEN q.parked=1 THEN 'parked'
-                  WHEN (
-                    CASE
-                      WHEN strpos(q.error,'running since ')>0
-                        THEN substring(
-                          q.error
-                          FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                        )
-                    END IS NOT NULL
-                      AND NOT (
-                        substr(q.error,length(q.error)-26)>=',until='
-                          AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                            statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-                          )
-                      )
-                  )
-                    THEN 'running'
-                  WHEN q.attempts>0 THEN 'retrying'
-                  WHEN q.due>extract(epoch FROM statement_timestamp())*1000
-                    OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-                    THEN 'scheduled'
-                  ELSE 'queued'
-                END='retrying'
-                AND NOT coalesce(
-                  (
-                    SELECT CASE
-                      WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                        THEN q.seq<=CAST(
-                          substring(
-                            quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                          ) AS bigint
-                        )
-                          AND NOT (
-                            q.exhausted_after>0
-                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                              AND CASE
-                                WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                                  THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                                ELSE false
-                              END
-                          )
-                    END
-                    FROM executions w
-                    WHERE w.id=q.execution_id
-                  ),
-                    false
-                )
-              LIMIT 1
-            ) IS NOT NULL
-        ) AS is_in
-    FROM executions e
-    UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('running' AS TEXT) COLLATE "C" AS state,
-      e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
-        AND NOT (
-          coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;is=retrying;%;v='||e.version
-            OR (
-              SELECT 1
-              FROM quorate_inbox q
-              WHERE q.execution_id=e.id
-                AND q.definition_id||''=e.definition_id
-                AND retry_at>0
-                AND parked=0
-                AND CASE
-                  WHEN q.parked=1 THEN 'parked'
-                  WHEN (
-                    CASE
-                      WHEN strpos(q.error,'running since ')>0
-                        THEN substring(
-                          q.error
-                          FROM E'(?:^|\n)(running since [0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z in process [0-9]+ on [^ \n]*)$'
-                        )
-                    END IS NOT NULL
-                      AND NOT (
-                        substr(q.error,length(q.error)-26)>=',until='
-                          AND substr(q.error,length(q.error)-26)<',until='||to_char(
-                            statement_timestamp() AT TIME ZONE 'UTC','YYYY-MM-DD"T"HH24:MI:SS"Z"'
-                          )
-                      )
-                  )
-                    THEN 'running'
-                  WHEN q.attempts>0 THEN 'retrying'
-                  WHEN q.due>extract(epoch FROM statement_timestamp())*1000
-                    OR q.retry_at>extract(epoch FROM statement_timestamp())*1000
-                    THEN 'scheduled'
-                  ELSE 'queued'
-                END='retrying'
-                AND NOT coalesce(
-                  (
-                    SELECT CASE
-                      WHEN strpos(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0
-                        THEN q.seq<=CAST(
-                          substring(
-                            quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'withdrawn_up_to') FROM '^[0-9]{1,18}'
-                          ) AS bigint
-                        )
-                          AND NOT (
-                            q.exhausted_after>0
-                              AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
-                              AND CASE
-                                WHEN strpos(CAST(w.data AS TEXT),'"last_failure"')>0
-                                  THEN quorate_json(quorate_json(CAST(w.data AS TEXT),'history'),'last_failure') IS NOT NULL
-                                ELSE false
-                              END
-                          )
-                    END
-                    FROM executions w
-                    WHERE w.id=q.execution_id
-                  ),
-                    false
-                )
-              LIMIT 1
-            ) IS NOT NULL
-        ) AS is_in
-    FROM executions e
-  ) e
-) halves
-WHERE is_shown;
+    END
+    LIMIT 1
+  ) shown
+WHERE q.is_in;
 
 -- schema
 CREATE TABLE IF NOT EXISTS executions(
@@ -1958,7 +2072,8 @@ SELECT c.oid::regclass::text AS name
 FROM pg_class c JOIN pg_namespace n ON n.oid=c.relnamespace
 WHERE c.relname IN (
   'executions','outbox','processed_events','spawns','timers','trace','quorate_checkpoints','quorate_children','quorate_erasing',
-    'quorate_inbox','quorate_journal','quorate_labels','quorate_received','quorate_replies','quorate_sent','quorate_streams'
+    'quorate_history','quorate_inbox','quorate_journal','quorate_labels','quorate_received','quorate_replies','quorate_sent',
+    'quorate_streams'
 )
   AND pg_table_is_visible(c.oid)
   AND EXISTS(
@@ -3259,9 +3374,13 @@ FROM (
   SELECT CAST(id AS TEXT) AS id
   FROM executions
   WHERE CASE
-    WHEN quorate_list IN ('RUNNING','RUNNING+') AND CAST(data AS TEXT) LIKE '%"wake"%'
-      THEN quorate_json(quorate_json(quorate_json(CAST(data AS TEXT),'history'),'quorate_workflow'),'wake')
-  END IS NOT NULL EXCEPT
+    WHEN quorate_list IN ('RUNNING','RUNNING+')
+      THEN CASE
+        WHEN strpos(CAST(data AS TEXT),'"wake"')>0
+          THEN quorate_json(quorate_json(quorate_json(CAST(data AS TEXT),'history'),'quorate_workflow'),'wake') IS NOT NULL
+        ELSE false
+      END
+  END EXCEPT
   SELECT CAST(execution_id AS TEXT)
   FROM quorate_inbox
   WHERE parked=0 AND (name='workflow' OR due<=2 OR attempts>0)
@@ -4096,7 +4215,9 @@ GROUP BY r.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND e.quorate_summary LIKE '%;is=%' THEN 'running'
+    WHEN e.quorate_list IN ('RUNNING','RUNNING+')
+      AND coalesce(substring(e.quorate_summary FROM '^.(?:""|null), *"([^"]*)"'),'') LIKE '%;v='||e.version
+      THEN 'running'
     WHEN NOT CASE
       WHEN strpos(CAST(e.data AS TEXT),'"quorate_workflow"')>0
         THEN quorate_json(quorate_json(CAST(e.data AS TEXT),'history'),'quorate_workflow') IS NOT NULL

@@ -51,7 +51,7 @@ CREATE INDEX IF NOT EXISTS quorate_inbox_parked ON quorate_inbox(seq) WHERE park
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_parked_jobs ON quorate_inbox(definition_id,execution_id)
-WHERE parked+0>0 AND definition_id IS NOT NULL;
+WHERE parked-0=1 AND definition_id IS NOT NULL;
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(
@@ -822,7 +822,7 @@ CREATE VIEW IF NOT EXISTS quorate_jobs AS WITH quorate_clock AS (
 )
 SELECT id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at
 FROM (
-  SELECT q.execution_id AS id,q.definition_id AS definition,q.state AS state,
+  SELECT q.id AS id,q.definition_id AS definition,q.state AS state,
     (
       SELECT CASE
         WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}'
@@ -885,8 +885,6 @@ FROM (
     END AS next_attempt_at,
     NULL AS finished_at,
     q.is_in
-      AND name IS NULL
-      AND instr(event,'"start"')>0
       AND CASE
         WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true
         WHEN instr(CAST(q.event AS TEXT),'"start"')>0
@@ -956,12 +954,12 @@ FROM (
           false
       ) AS is_shown
   FROM (
-    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('parked' AS TEXT) AS state,parked+0>0 AS is_in
+    SELECT execution_id AS id,definition_id AS definition_id,CAST('parked' AS TEXT) AS state,
+      parked-0=1 AND name IS NULL AND instr(event,'"start"')>0 AS is_in,execution_id,event,error,exhausted_by,seq,slot,due,
+      attempts,retry_at,parked,arrived,exhausted_after,max_attempts
     FROM quorate_inbox q
     UNION ALL
-    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('scheduled' AS TEXT) AS state,
+    SELECT execution_id AS id,definition_id AS definition_id,CAST('scheduled' AS TEXT) AS state,
       CASE
         WHEN q.parked=1 THEN 'parked'
         WHEN (
@@ -983,11 +981,13 @@ FROM (
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
         ELSE 'queued'
-      END='scheduled' AS is_in
+      END='scheduled'
+        AND name IS NULL
+        AND instr(event,'"start"')>0 AS is_in,
+      execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts
     FROM quorate_inbox q
     UNION ALL
-    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('queued' AS TEXT) AS state,
+    SELECT execution_id AS id,definition_id AS definition_id,CAST('queued' AS TEXT) AS state,
       CASE
         WHEN q.parked=1 THEN 'parked'
         WHEN (
@@ -1009,11 +1009,13 @@ FROM (
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
         ELSE 'queued'
-      END='queued' AS is_in
+      END='queued'
+        AND name IS NULL
+        AND instr(event,'"start"')>0 AS is_in,
+      execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts
     FROM quorate_inbox q
     UNION ALL
-    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('running' AS TEXT) AS state,
+    SELECT execution_id AS id,definition_id AS definition_id,CAST('running' AS TEXT) AS state,
       CASE
         WHEN q.parked=1 THEN 'parked'
         WHEN (
@@ -1035,11 +1037,13 @@ FROM (
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
         ELSE 'queued'
-      END='running' AS is_in
+      END='running'
+        AND name IS NULL
+        AND instr(event,'"start"')>0 AS is_in,
+      execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts
     FROM quorate_inbox q
     UNION ALL
-    SELECT seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,
-      max_attempts,CAST('retrying' AS TEXT) AS state,
+    SELECT execution_id AS id,definition_id AS definition_id,CAST('retrying' AS TEXT) AS state,
       CASE
         WHEN q.parked=1 THEN 'parked'
         WHEN (
@@ -1061,11 +1065,14 @@ FROM (
         WHEN q.attempts>0 THEN 'retrying'
         WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled'
         ELSE 'queued'
-      END='retrying' AS is_in
+      END='retrying'
+        AND name IS NULL
+        AND instr(event,'"start"')>0 AS is_in,
+      execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts
     FROM quorate_inbox q
   ) q
   UNION ALL
-  SELECT e.id,e.definition_id,e.state,
+  SELECT e.id AS id,e.definition_id AS definition,e.state AS state,
     CASE
       WHEN CASE
         WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
@@ -1133,7 +1140,7 @@ FROM (
           END AS o
         )
       )
-    END,
+    END AS input,
     CASE
       WHEN e.state='done'
         THEN (
@@ -1153,7 +1160,7 @@ FROM (
             END AS o
           )
         )
-    END,
+    END AS result,
     coalesce(
       nullif(CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."error"') END,''),
         json_extract(
@@ -1187,7 +1194,7 @@ FROM (
                     2
                 ),
                   ''
-              )
+              ) AS v
               FROM quorate_inbox q
               WHERE q.execution_id=e.id
                 AND q.definition_id||''=e.definition_id
@@ -1244,9 +1251,11 @@ FROM (
               LIMIT 1
             )
         END
-    ),
-    CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."attempts"') END,
-    NULL,
+    ) AS error,
+    CASE
+      WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."attempts"')
+    END AS attempts,
+    NULL AS attempts_left,
     coalesce(
       strftime (
         '%Y-%m-%dT%H:%M:%fZ',
@@ -1262,12 +1271,12 @@ FROM (
             (CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"') END)/1,
             'unixepoch'
         )
-    ),
-    NULL,
+    ) AS sent_at,
+    NULL AS next_attempt_at,
     CASE
       WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED')
         THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(nullif(e.quorate_moved,0))/1e6,'unixepoch')
-    END,
+    END AS finished_at,
     e.is_in
       AND CASE
         WHEN e.state IN ('done','failed','cancelled')
@@ -1418,21 +1427,21 @@ FROM (
             END IS NOT NULL
           ELSE false
         END
-      END
+      END AS is_shown
   FROM (
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('done' AS TEXT) AS state,
-      e.quorate_list>='DONE' AND e.quorate_list<='DONE+' AS is_in
+    SELECT id AS id,definition_id AS definition_id,CAST('done' AS TEXT) AS state,
+      e.quorate_list>='DONE' AND e.quorate_list<='DONE+' AS is_in,quorate_list,data,quorate_moved
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('failed' AS TEXT) AS state,
-      e.quorate_list>='FAILED' AND e.quorate_list<='FAILED+' AS is_in
+    SELECT id AS id,definition_id AS definition_id,CAST('failed' AS TEXT) AS state,
+      e.quorate_list>='FAILED' AND e.quorate_list<='FAILED+' AS is_in,quorate_list,data,quorate_moved
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('cancelled' AS TEXT) AS state,
-      e.quorate_list>='CANCELLED' AND e.quorate_list<='CANCELLED+' AS is_in
+    SELECT id AS id,definition_id AS definition_id,CAST('cancelled' AS TEXT) AS state,
+      e.quorate_list>='CANCELLED' AND e.quorate_list<='CANCELLED+' AS is_in,quorate_list,data,quorate_moved
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('parked' AS TEXT) AS state,
+    SELECT id AS id,definition_id AS definition_id,CAST('parked' AS TEXT) AS state,
       e.quorate_list>='SUSPENDED'
         AND e.quorate_list<='SUSPENDED+'
         AND CASE
@@ -1441,10 +1450,11 @@ FROM (
               WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."halted_by"')
             END IS NOT NULL
           ELSE false
-        END AS is_in
+        END AS is_in,
+      quorate_list,data,quorate_moved
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('suspended' AS TEXT) AS state,
+    SELECT id AS id,definition_id AS definition_id,CAST('suspended' AS TEXT) AS state,
       e.quorate_list>='SUSPENDED'
         AND e.quorate_list<='SUSPENDED+'
         AND NOT CASE
@@ -1453,17 +1463,18 @@ FROM (
               WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."halted_by"')
             END IS NOT NULL
           ELSE false
-        END AS is_in
+        END AS is_in,
+      quorate_list,data,quorate_moved
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('retrying' AS TEXT) AS state,
+    SELECT id AS id,definition_id AS definition_id,CAST('retrying' AS TEXT) AS state,
       e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
         AND (
           coalesce(
             CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,''
           ) LIKE '%;is=retrying;%;v='||e.version
             OR (
-              SELECT 1
+              SELECT 1 AS v
               FROM quorate_inbox q
               WHERE q.execution_id=e.id
                 AND q.definition_id||''=e.definition_id
@@ -1519,17 +1530,18 @@ FROM (
                 )
               LIMIT 1
             ) IS NOT NULL
-        ) AS is_in
+        ) AS is_in,
+      quorate_list,data,quorate_moved
     FROM executions e
     UNION ALL
-    SELECT id,definition_id,quorate_list,quorate_moved,data,CAST('running' AS TEXT) AS state,
+    SELECT id AS id,definition_id AS definition_id,CAST('running' AS TEXT) AS state,
       e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+')
         AND NOT (
           coalesce(
             CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,''
           ) LIKE '%;is=retrying;%;v='||e.version
             OR (
-              SELECT 1
+              SELECT 1 AS v
               FROM quorate_inbox q
               WHERE q.execution_id=e.id
                 AND q.definition_id||''=e.definition_id
@@ -1585,7 +1597,8 @@ FROM (
                 )
               LIMIT 1
             ) IS NOT NULL
-        ) AS is_in
+        ) AS is_in,
+      quorate_list,data,quorate_moved
     FROM executions e
   ) e
 ) halves
@@ -2938,9 +2951,15 @@ FROM (
   SELECT CAST(id AS TEXT) AS id
   FROM executions
   WHERE CASE
-    WHEN quorate_list IN ('RUNNING','RUNNING+') AND CAST(data AS TEXT) LIKE '%"wake"%'
-      THEN CASE WHEN json_valid(CAST(data AS TEXT)) THEN json_extract(CAST(data AS TEXT),'$.history.quorate_workflow.wake') END
-  END IS NOT NULL EXCEPT
+    WHEN quorate_list IN ('RUNNING','RUNNING+')
+      THEN CASE
+        WHEN instr(CAST(data AS TEXT),'"wake"')>0
+          THEN CASE
+            WHEN json_valid(CAST(data AS TEXT)) THEN json_extract(CAST(data AS TEXT),'$."history"."quorate_workflow"."wake"')
+          END IS NOT NULL
+        ELSE false
+      END
+  END EXCEPT
   SELECT CAST(execution_id AS TEXT)
   FROM quorate_inbox
   WHERE parked=0 AND (name='workflow' OR due<=2 OR attempts>0)
@@ -3670,7 +3689,11 @@ GROUP BY r.state;
 SELECT s.state AS state,count(*) AS n
 FROM (
   SELECT CASE
-    WHEN e.quorate_list IN ('RUNNING','RUNNING+') AND e.quorate_summary LIKE '%;is=%' THEN 'running'
+    WHEN e.quorate_list IN ('RUNNING','RUNNING+')
+      AND coalesce(
+        CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,''
+      ) LIKE '%;v='||e.version
+      THEN 'running'
     WHEN NOT CASE
       WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0
         THEN CASE

@@ -51,8 +51,9 @@ const Touched = `name IS NULL AND (attempts+retry_at+parked>0 OR error<>'')`
 // next attempt has ended.
 const Tried = `retry_at>0 AND parked=0`
 
-// isParked implies the condition of no index that has the parked events of all definitions.
-const isParked = `parked+0>0`
+// isParked implies the condition of no index that has the parked events of all definitions. PostgreSQL takes an
+// equality for rare, so it prefers the index of [ParkedOfDefinition] also while the table is small.
+const isParked = `parked-0=1`
 
 // ParkedOfDefinition is the condition of the index by definition and id that serves the view. A database can prove its
 // second half only for a query that names a definition, and so never goes through all of it for an id.

@@ -21,7 +21,7 @@ func isFailedTurn(d engine.Dialect, state string) string {
 
 // ofFailedTurn is a value of that row for a run e, or null if it has none.
 func ofFailedTurn(d engine.Dialect, state, value string) string {
-	return `(SELECT ` + value + ` FROM quorate_inbox q WHERE q.execution_id=e.id AND q.definition_id||''=e.definition_id AND ` + isFailedTurn(d, state) + ` LIMIT 1)`
+	return firstRow(d, value+` AS v FROM quorate_inbox q WHERE q.execution_id=e.id AND q.definition_id||''=e.definition_id AND `+isFailedTurn(d, state))
 }
 
 // FailedTurn is the event of a run that waits for another attempt.

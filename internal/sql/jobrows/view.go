@@ -1,8 +1,6 @@
 package jobrows
 
 import (
-	"strings"
-
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store/engine"
@@ -12,16 +10,14 @@ import (
 const ViewName = "quorate_jobs"
 
 // View returns the statement that creates the view. It has two halves: a row for each start q that waits, and a row for
-// each execution e that is a workflow's run or a finished job.
-//
-// Each half reads its table in a part for each state. There the state is a constant, so a database leaves out the parts that
-// a query does not ask for. Halves and parts give their conditions as a column, since PostgreSQL takes a join into a UNION ALL
-// only if nothing in it has a WHERE.
+// each execution e that is a workflow's run or a finished job. halves.go puts them together.
 func View(d engine.Dialect) string {
-	const columns = `id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at`
 	with, state := stateInView(d)
-	halves := waitingRows(d, state) + ` UNION ALL ` + storedRows(d, state)
-	return createView(d) + ViewName + ` AS ` + with + `SELECT ` + columns + ` FROM (` + halves + `) halves WHERE is_shown`
+	selectAll := selectOnSQLite
+	if d == engine.PostgreSQL {
+		selectAll = selectOnPostgres
+	}
+	return createView(d) + ViewName + ` AS ` + with + selectAll(waitingRows(d, state), storedRows(d, state))
 }
 
 // stateInView returns [stateOf] by the database's clock, and the WITH clause that it needs. SQLite would read its clock anew
@@ -35,21 +31,6 @@ func stateInView(d engine.Dialect) (with, state string) {
 	return with, stateOf(d, `(SELECT millis FROM quorate_clock)`, `(SELECT until FROM quorate_clock)`)
 }
 
-// part is the rows of a table that have one state.
-type part struct {
-	state     State
-	condition string
-}
-
-// inParts returns a table under the same name, with the columns state and is_in beside some of its own.
-func inParts(d engine.Dialect, table, name, columns string, parts []part) string {
-	var selects []string
-	for _, p := range parts {
-		selects = append(selects, `SELECT `+columns+`,`+collated(d, `CAST('`+string(p.state)+`' AS TEXT)`)+` AS state,`+p.condition+` AS is_in FROM `+table+` `+name)
-	}
-	return `(` + strings.Join(selects, ` UNION ALL `) + `) ` + name
-}
-
 func createView(d engine.Dialect) string {
 	if d == engine.PostgreSQL {
 		return `CREATE OR REPLACE VIEW `
@@ -57,24 +38,28 @@ func createView(d engine.Dialect) string {
 	return `CREATE VIEW IF NOT EXISTS `
 }
 
-func waitingRows(d engine.Dialect, state string) string {
-	const columns = `seq,definition_id,execution_id,slot,due,name,event,attempts,retry_at,parked,error,arrived,exhausted_after,exhausted_by,max_attempts`
-	parts := []part{{Parked, isParked}}
+func waitingRows(d engine.Dialect, state string) half {
+	parts := []part{{Parked, isParked + ` AND ` + Starts(d)}}
 	for _, s := range []State{Scheduled, Queued, Running, Retrying} {
-		parts = append(parts, part{s, state + `='` + string(s) + `'`})
+		parts = append(parts, part{s, state + `='` + string(s) + `' AND ` + Starts(d)})
 	}
 	isExhausted := `q.exhausted_after>0`
 	next := `CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END`
-	return `SELECT ` + collated(d, "q.execution_id") + ` AS id,` + collated(d, "q.definition_id") + ` AS definition,q.state AS state,` +
-		valueAt(d, "q.event", "data") + ` AS input,` +
-		nullOf(d, "jsonb") + ` AS result,` +
-		`CASE WHEN ` + isExhausted + ` THEN q.exhausted_by WHEN q.attempts+q.parked>0 THEN ` + inboxrow.SQLWithoutNote(d, "q.error") + ` END AS error,` +
-		`CASE WHEN ` + isExhausted + ` THEN q.exhausted_after ELSE q.attempts END AS attempts,` +
-		`CASE WHEN ` + isExhausted + ` OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts END AS attempts_left,` +
-		sentAt(d) + ` AS sent_at,` +
-		`CASE WHEN q.state IN ('` + string(Scheduled) + `','` + string(Retrying) + `') THEN ` + timeOf(d, next, "1e3") + ` END AS next_attempt_at,` +
-		nullOf(d, "timestamptz") + ` AS finished_at,` +
-		`q.is_in AND ` + isOpenStart(d) + ` AS is_shown FROM ` + inParts(d, "quorate_inbox", "q", columns, parts)
+	return half{
+		table: "quorate_inbox", name: "q", id: "execution_id",
+		texts:   []string{"execution_id", "event", "error", "exhausted_by"},
+		numbers: []string{"seq", "slot", "due", "attempts", "retry_at", "parked", "arrived", "exhausted_after", "max_attempts"},
+		parts:   parts,
+		isShown: isOpen(d),
+		values: map[string]string{
+			"input":           valueAt(d, "q.event", "data"),
+			"error":           `CASE WHEN ` + isExhausted + ` THEN q.exhausted_by WHEN q.attempts+q.parked>0 THEN ` + inboxrow.SQLWithoutNote(d, "q.error") + ` END`,
+			"attempts":        `CASE WHEN ` + isExhausted + ` THEN q.exhausted_after ELSE q.attempts END`,
+			"attempts_left":   `CASE WHEN ` + isExhausted + ` OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts END`,
+			"sent_at":         sentAt(d),
+			"next_attempt_at": `CASE WHEN q.state IN ('` + string(Scheduled) + `','` + string(Retrying) + `') THEN ` + timeOf(d, next, "1e3") + ` END`,
+		},
+	}
 }
 
 // collated gives a column of the view the collation of Quorate's tables. A table of executions that others made may have
@@ -87,10 +72,13 @@ func collated(d engine.Dialect, column string) string {
 }
 
 // isOpenStart selects the starts that are going to begin a job or a run, or that are parked on the way to that.
-func isOpenStart(d engine.Dialect) string {
+func isOpenStart(d engine.Dialect) string { return Starts(d) + ` AND ` + isOpen(d) }
+
+// isOpen is that for a row q of the index of [Starts].
+func isOpen(d engine.Dialect) string {
 	mayBeginAgain := facts.SQLIsReusable(d, "x") + ` OR ` + facts.SQLHasWithdrawn(d, "x")
 	isTaken := `CASE WHEN ` + facts.SQLIsFinished("x") + ` THEN NOT (` + mayBeginAgain + `) ELSE ` + facts.SQLIsRun(d, "x") + ` END`
-	return Starts(d) + ` AND ` + facts.SQLIsStart(d, "q") + ` AND NOT ` + facts.SQLIsWithdrawn(d, "q") +
+	return facts.SQLIsStart(d, "q") + ` AND NOT ` + facts.SQLIsWithdrawn(d, "q") +
 		` AND NOT coalesce((SELECT ` + isTaken + ` FROM executions x WHERE x.id=q.execution_id),false)`
 }
 
@@ -114,25 +102,28 @@ func storedParts(d engine.Dialect, state string) []part {
 	}
 }
 
-func storedRows(d engine.Dialect, state string) string {
-	const columns = `id,definition_id,quorate_list,quorate_moved,data`
+func storedRows(d engine.Dialect, state string) half {
 	ofJob := func(key string) []string { return []string{"history", inboxrow.JobRecord, key} }
 	isRun := facts.SQLIsRun(d, "e")
-	// A test of the state is decided when a part is planned, so the other parts neither cost nor compile what follows it.
 	hasEnded := `e.state IN ('` + string(Done) + `','` + string(Failed) + `','` + string(Cancelled) + `')`
 	errorOfTurn := `CASE WHEN e.state='` + string(Retrying) + `' THEN ` + ofFailedTurn(d, state, inboxrow.SQLWithoutNote(d, "q.error")) + ` END`
 	inputOfRun := `coalesce(` + valueAt(d, "e.data", "history", inboxrow.RunBuffer, "0", "value") +
 		`,(SELECT ` + valueAt(d, "j.data", "value") + ` FROM quorate_journal j WHERE j.execution_id=e.id AND j.place=0))`
-	sent := `coalesce(` + timeOf(d, facts.SQLNumber(d, "e.data", ofJob("sent")...), "1e3") + `,` + beganAt(d) + `)`
-	return `SELECT e.id,e.definition_id,e.state,` +
-		`CASE WHEN ` + isRun + ` THEN ` + inputOfRun + ` ELSE ` + valueAt(d, "e.data", ofJob("input")...) + ` END,` +
-		`CASE WHEN e.state='` + string(Done) + `' THEN ` + valueAt(d, "e.data", "context") + ` END,` +
-		`coalesce(nullif(` + facts.SQLText(d, "e.data", "error") + `,''),` + lastAt(d, "e.data", ofJob("errors")...) + `,` + errorOfTurn + `),` +
-		facts.SQLNumber(d, "e.data", ofJob("attempts")...) + `,` +
-		nullOf(d, "bigint") + `,` + sent + `,` + nullOf(d, "timestamptz") + `,` +
-		`CASE WHEN ` + facts.SQLIsFinished("e") + ` THEN ` + timeOf(d, `nullif(e.quorate_moved,0)`, "1e6") + ` END,` +
-		`e.is_in AND CASE WHEN ` + hasEnded + ` THEN (` + facts.SQLMayBeJob(d, "e") + ` OR ` + isRun + `) AND NOT ` + hasSuccessor(d) +
-		` ELSE ` + isRun + ` END FROM ` + inParts(d, "executions", "e", columns, storedParts(d, state))
+	return half{
+		table: "executions", name: "e", id: "id",
+		texts:   []string{"quorate_list", "data"},
+		numbers: []string{"quorate_moved"},
+		parts:   storedParts(d, state),
+		isShown: `CASE WHEN ` + hasEnded + ` THEN (` + facts.SQLMayBeJob(d, "e") + ` OR ` + isRun + `) AND NOT ` + hasSuccessor(d) + ` ELSE ` + isRun + ` END`,
+		values: map[string]string{
+			"input":       `CASE WHEN ` + isRun + ` THEN ` + inputOfRun + ` ELSE ` + valueAt(d, "e.data", ofJob("input")...) + ` END`,
+			"result":      `CASE WHEN e.state='` + string(Done) + `' THEN ` + valueAt(d, "e.data", "context") + ` END`,
+			"error":       `coalesce(nullif(` + facts.SQLText(d, "e.data", "error") + `,''),` + lastAt(d, "e.data", ofJob("errors")...) + `,` + errorOfTurn + `)`,
+			"attempts":    facts.SQLNumber(d, "e.data", ofJob("attempts")...),
+			"sent_at":     `coalesce(` + timeOf(d, facts.SQLNumber(d, "e.data", ofJob("sent")...), "1e3") + `,` + beganAt(d) + `)`,
+			"finished_at": `CASE WHEN ` + facts.SQLIsFinished("e") + ` THEN ` + timeOf(d, `nullif(e.quorate_moved,0)`, "1e6") + ` END`,
+		},
+	}
 }
 
 // hasSuccessor tells that a later job waits at the id of a finished execution e. Whoever asks for that id must not take
@@ -189,13 +180,6 @@ func timeOf(d engine.Dialect, number, perSecond string) string {
 		return `to_timestamp(` + seconds + `)`
 	}
 	return formatTime + isoFormat + `,` + seconds + `,'unixepoch')`
-}
-
-func nullOf(d engine.Dialect, postgresType string) string {
-	if d == engine.PostgreSQL {
-		return `CAST(NULL AS ` + postgresType + `)`
-	}
-	return `NULL`
 }
 
 // rqlite parses each statement in which the name of a time function is followed by a bracket, and replaces 'now' by the

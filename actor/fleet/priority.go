@@ -12,7 +12,7 @@ import (
 // sent with one. Any other number fails the send with [store.ErrInvalid].
 //
 // A process holds about 100,000 executions of a definition that only wait for a worker. Of a larger backlog it reads ahead
-// only what has a priority above 0 and cannot overtake an event of its id: jobs, and the starts of runs that
+// only what was sent with a priority above 0 and cannot overtake an event of its id: jobs, and the starts of runs that
 // [Method.Enqueue] has made without [At]. Other events count from when they have been read, also the answers to such a run.
 // A worker of release 0.5 ignores the option.
 func Priority(n int) SendOption {

@@ -35,8 +35,11 @@ func (t Inbox) Prioritized(ctx context.Context, definitions []string, now time.T
 }
 
 // PlainStarts returns, for each of some executions, the numbers of up to limit starts that were sent to be handled at once.
-// They are in no order. It needs the store's indexes for jobs.
+// They are in no order. Without the store's indexes it returns nil.
 func (t Inbox) PlainStarts(ctx context.Context, executions []Ref, limit int) ([][]int64, error) {
+	if !hidden.Of(t.Store).CanSearchPriorities() {
+		return nil, nil
+	}
 	// The expressions keep the other indexes from being chosen.
 	sql := `SELECT seq AS seq FROM quorate_inbox WHERE execution_id=? AND ` + jobrows.Starts(t.Store.Traits().Dialect) +
 		` AND due+parked=0 AND definition_id||''=? LIMIT ?`

@@ -7,7 +7,7 @@ import "github.com/quorate/quorate/internal/sql/inboxrow"
 // an errand, which has neither a worker nor permits, and stops before any such code.
 //
 // A cleanup that does run code goes before all priorities, and so do the later turns of a cancelled run. Those get every
-// other worker at most, so that cancelling a backlog does not stop urgent work.
+// other worker or permit at most, so that cancelling a backlog does not stop urgent work.
 
 // Ending is what a task has found out about the end of its execution.
 type Ending uint8

@@ -107,6 +107,7 @@ func (c *Core) add(m *mailbox, e *store.InboxEntry, stale bool) inboxrow.Class {
 	row := feed.RowOf(e)
 	b := body{generation: m.generation, digest: digestOf(e), crashes: uint8(min(e.Crashes, math.MaxUint8))}
 	b.delegated, b.staysWithOwner = e.Passed, m.slot.def.staysWithOwner(e)
+	b.runsElsewhere = e.Passed && c.isVouchedFor(e)
 	b.priority = record.PriorityOf(&e.Event)
 	// A row that was tried is read before each attempt anyway: somebody may have discarded it.
 	// One that was sent for later may go with a cancelled execution, and would then seem to create a new one.

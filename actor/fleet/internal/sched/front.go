@@ -79,7 +79,7 @@ func (c *Core) frontOf(d *definition, queue iter.Seq[*mailbox]) (front []*mailbo
 		switch {
 		case m.slot.guest:
 			isBehindGuest = true
-		case head.Value.delegated:
+		case head.Value.delegated && head.Value.crashes == 0: // otherwise it is taken, and only waits here for a try of its lock
 			onOffer++
 		case m.mayBeOffered(head) && !(seemsOlder && isBehindGuest):
 			front = append(front, m)

@@ -79,19 +79,10 @@ func (c *Core) leads(m *mailbox, needs *Needs) bool {
 		m.gate.count(1)
 	}
 	g := m.gate
-	if g.head == nil && (g.queue.len == 0 || g.queue.first == m || m.ending == Closing) {
+	if g.head == nil && (g.queue.len == 0 || g.queue.first == m) {
 		g.head = m
 	}
 	return g.head == m
-}
-
-// enqueue puts a mailbox behind the head.
-func (g *gate) enqueue(m *mailbox) {
-	if m.ending == Closing {
-		g.queue.insert(m, g.queue.first)
-	} else {
-		g.queue.join(m)
-	}
 }
 
 func (c *Core) gateOf(d *definition, raise int8, needs *Needs) *gate {

@@ -42,7 +42,7 @@ type mailbox struct {
 	// shared tells that another process may run a handler of the execution, so tasks take its lock.
 	shared bool
 	ending Ending
-	// raise is how far the priorities of its events put it above its definition, or below: see priority.go.
+	// raise is how far a cleanup or the priorities of its events put it above its definition, or below: see priority.go.
 	raise  int8
 	latest *latest
 	hold   hold
@@ -72,6 +72,7 @@ type body struct {
 	priority                  record.Priority
 	readAhead                 bool // it came before it was due
 	delegated, staysWithOwner bool
+	runsElsewhere             bool // it is delegated, and a note vouched for its handler when its row was last read
 }
 
 // Reason is why a task could not handle the first event.
@@ -192,7 +193,7 @@ func (c *Core) enter(m *mailbox, s state) {
 	}
 	switch s {
 	case queued:
-		m.gate.enqueue(m)
+		m.gate.queue.join(m)
 	case aside:
 		c.errands.waiting.push(m)
 	case asking, throttled:

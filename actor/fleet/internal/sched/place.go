@@ -38,10 +38,7 @@ func sinceOf(it *item) int64 { return max(it.Since, it.NotBefore) }
 // rank returns the place by which a mailbox is sorted. Gates take turns, so a head has waited since its gate's last start
 // at most.
 func (m *mailbox) rank() place {
-	switch g := m.gate; {
-	case m.ending == Closing:
-		return place{}
-	case g != nil && g.head == m:
+	if g := m.gate; g != nil && g.head == m {
 		return place{max(m.place.since, g.startedAt), m.place.seq}
 	}
 	return m.place
@@ -97,7 +94,7 @@ func (l *lanes) sort() {
 // sortGate makes the oldest mailbox at a gate its head.
 func (c *Core) sortGate(g *gate) {
 	g.queue.sort()
-	if g.head != nil && g.queue.len > 0 && g.head.ending != Closing && g.queue.first.place.compare(g.head.place) < 0 {
+	if g.head != nil && g.queue.len > 0 && g.queue.first.place.compare(g.head.place) < 0 {
 		c.giveWay(g.head)
 	}
 }
@@ -119,7 +116,7 @@ func (c *Core) giveWay(m *mailbox) {
 	m.unlink()
 	g.head = next
 	next.state, m.state = m.state, queued // so all counts stay as they are
-	g.enqueue(m)
+	g.queue.join(m)
 }
 
 func (m *mailbox) crashes() uint8 {

@@ -2,14 +2,15 @@ package sched
 
 // A send may have a priority in place of its definition's. A mailbox competes at that of its first event, or at a higher
 // one of an event behind it, since the events of an execution keep their order. Under a limit each priority has
-// gates of its own, and their heads share a pool's permits as priorities share workers.
+// gates of its own, and so have cleanups. Their heads share a pool's permits as they share workers.
 
-// latest has, for each priority, the number of a mailbox's last event that was sent with it and was due when it came, or 0.
+// latest has, for each priority, the number of a mailbox's last event that was sent with it, or 0. A delayed event counts
+// from when it is read, which is a few seconds before its time.
 type latest [Priorities]int64
 
 // notePriority takes an event that joins a mailbox.
 func (m *mailbox) notePriority(it item) {
-	if it.Value.priority == 0 || it.Value.readAhead {
+	if it.Value.priority == 0 {
 		return
 	}
 	if m.latest == nil {
@@ -38,7 +39,11 @@ func (m *mailbox) sentLevel(head *item) int {
 
 // takePriority takes a mailbox out of its queue if it belongs in that of another priority. head may be nil.
 func (c *Core) takePriority(m *mailbox, head *item) {
-	raise := int8(m.sentLevel(head) - m.slot.def.Priority)
+	level := m.sentLevel(head)
+	if m.ending == Closing {
+		level = closingLevel
+	}
+	raise := int8(level - m.slot.def.Priority)
 	if raise == m.raise {
 		return
 	}
@@ -52,15 +57,19 @@ func (c *Core) takePriority(m *mailbox, head *item) {
 // waitlist has the heads of gates that lack a pool. Those at their definitions' priorities take turns, whatever those are.
 type waitlist struct {
 	ordinary list
-	raised   *raisedLanes // nil until a head comes whose event has another priority
+	raised   *raisedLanes // nil until a head comes that competes at another level
 }
 
-// raisedLanes has a lane for each priority.
+// raisedLanes has a lane for each priority, and one for cleanups.
 type raisedLanes struct {
-	lanes [Priorities]list
-	// wait is as in fairness. The last one is that of the ordinary heads.
-	wait [Priorities + 1]int
+	lanes [closingLevel + 1]list
+	// wait and closedLast are as in fairness.
+	wait       [ordinaryLane + 1]int
+	closedLast bool
 }
+
+// ordinaryLane stands for waitlist.ordinary among the lanes.
+const ordinaryLane = closingLevel + 1
 
 func (w *waitlist) push(m *mailbox) {
 	if m.raise == 0 {
@@ -84,7 +93,7 @@ func (w *waitlist) len() int {
 }
 
 func (w *waitlist) all(yield func(*mailbox) bool) {
-	for lane := range Priorities + 1 {
+	for lane := range ordinaryLane + 1 {
 		for m := w.first(lane); m != nil; m = m.next {
 			if !yield(m) {
 				return
@@ -96,7 +105,7 @@ func (w *waitlist) all(yield func(*mailbox) bool) {
 // first returns the first head of a lane, or nil.
 func (w *waitlist) first(lane int) *mailbox {
 	switch {
-	case lane == Priorities:
+	case lane == ordinaryLane:
 		return w.ordinary.first
 	case w.raised == nil:
 		return nil
@@ -113,13 +122,18 @@ func (w *waitlist) takeTurn() *mailbox {
 	best, bestLevel := -1, 0
 	for lane := range wait {
 		m := w.first(lane)
-		if m == nil {
+		if m == nil || lane == closingLevel {
 			continue
 		}
 		level := m.slot.def.Priority + int(m.raise)
 		if best < 0 || wait[lane] < wait[best] || wait[lane] == wait[best] && level > bestLevel {
 			best, bestLevel = lane, level
 		}
+	}
+	cleanup := w.first(closingLevel)
+	w.raised.closedLast = cleanup != nil && (best < 0 || !w.raised.closedLast)
+	if w.raised.closedLast {
+		return cleanup
 	}
 	passed := wait[best]
 	for lane := range wait {

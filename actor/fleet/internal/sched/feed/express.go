@@ -26,7 +26,7 @@ const (
 
 // express is the Feed's part in it.
 type express struct {
-	news   []Ref     // of the last list, that are not fetched yet
+	news   []Ref     // name the executions that are to be fetched
 	nextAt time.Time // of the next list
 	served int64     // its last read
 	// declined are the listed rows of workflows that have to wait for the scan, so that they are fetched only once.
@@ -42,6 +42,14 @@ type expressRead struct {
 
 // mayPass reports whether any event of a definition can pass a backlog.
 func (f *Feed) mayPass(definition string) bool { return f.Jobs[definition] || f.Workflows[definition] }
+
+// followCancel takes an urgent event of a slot that is behind. A job that it cancels passes too, so that the job's start is
+// dropped now, and its caller hears of that.
+func (f *Feed) followCancel(e *store.InboxEntry) {
+	if f.Jobs[e.DefinitionID] && RowOf(e).Class == inboxrow.Cancel && len(f.express.news) < f.Page {
+		f.express.news = append(f.express.news, Ref{e.Seq, e.DefinitionID, e.ExecutionID})
+	}
+}
 
 // jobsBehind returns the definitions of jobs and workflows that may have many rows which no scan has read.
 func (f *Feed) jobsBehind() (definitions []string) {

@@ -101,8 +101,12 @@ func (f *Feed) swept(now time.Time, r *Read, res *Result) {
 	}
 	f.deliver(res.rows, nil, func(s *slot, e *store.InboxEntry) bool { return f.isLive(s) && e.Passed })
 	f.deliver(res.siblings, nil, func(s *slot, e *store.InboxEntry) bool {
-		mailbox, _ := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
-		return s.added < f.reads && (mailbox || !slices.Contains(full, s.definition))
+		mailbox, isKnown := f.sink.Has(Ref{e.Seq, e.DefinitionID, e.ExecutionID})
+		isWanted := s.added < f.reads && (mailbox || !slices.Contains(full, s.definition))
+		if isWanted && !isKnown && !f.isLive(s) {
+			f.followCancel(e)
+		}
+		return isWanted
 	})
 }
 

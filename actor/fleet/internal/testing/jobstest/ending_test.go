@@ -3,6 +3,7 @@ package jobstest
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -29,10 +30,10 @@ func encoding(starts *atomic.Int64) func(context.Context, none) (none, error) {
 }
 
 // sendEight starts the ids from 0 to 7, one after the other.
-func sendEight(t *testing.T, m *fleet.Method[none, none]) {
+func sendEight(t *testing.T, m *fleet.Method[none, none], opts ...fleet.SendOption) {
 	t.Helper()
 	for i := range 8 {
-		_, err := m.Send(t.Context(), fmt.Sprint(i), none{}).Await(t.Context())
+		_, err := m.Send(t.Context(), fmt.Sprint(i), none{}, opts...).Await(t.Context())
 		must(t, err)
 		time.Sleep(time.Second)
 	}
@@ -79,6 +80,56 @@ func TestCancellingWhatWaitsNeedsNoWorker(t *testing.T) {
 	}
 }
 
+// A process reads 5,000 jobs of a backlog, and more only as it works them off. The first that wait are on offer.
+func TestCancelTakesSecondsAnywhereInABacklog(t *testing.T) {
+	const backlog = 14_000
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		ctx, client := t.Context(), open(t, eng)
+		var starts atomic.Int64
+		encode := fleet.NewMethod[none, none](client, "encode", fleet.Start)
+		video := flow.Define(client, "video", func(r *flow.Run, _ none) (none, error) {
+			return flow.Spawn(r, "encode", encode, none{}).Await()
+		})
+		run(t, client)
+		flood(t, client, "encode", "%d", fleet.Start, backlog, none{})
+		call := encode.Call(ctx, "called", none{})
+		_, err := video.Send(ctx, "parent", none{}).Await(ctx)
+		must(t, err)
+		for range 2 {
+			f := open(t, eng, fleet.WithConcurrency(1), fleet.WithGrace(time.Millisecond))
+			fleet.Job(f, "encode", encoding(&starts))
+			run(t, f)
+		}
+		time.Sleep(10 * time.Second)
+
+		offers, err := client.Store().Sync().Inbox(ctx, store.InboxQuery{Delayed: true, Limit: 100})
+		must(t, err)
+		at := slices.IndexFunc(offers, func(e store.InboxEntry) bool { return e.Passed && e.Crashes == 0 && e.Error == "" })
+		if at < 0 {
+			t.Fatal("no job is on offer")
+		}
+		startsBefore := starts.Load()
+		for id, definition := range map[string]string{
+			offers[at].ExecutionID: "encode", "1000": "encode", fmt.Sprint(backlog - 1): "encode", "called": "encode", "parent": "video",
+		} {
+			_, err := client.Cancel(ctx, definition, id).Await(ctx)
+			must(t, err)
+			time.Sleep(4 * time.Second)
+			if !isCancelled(t, client, id) {
+				t.Errorf("%s is not cancelled", id)
+			}
+		}
+		select {
+		case <-call.Done():
+		default:
+			t.Error("the caller has not heard")
+		}
+		if n := starts.Load() - startsBefore; n > 0 {
+			t.Errorf("%d jobs have begun meanwhile", n)
+		}
+	})
+}
+
 func TestRefundDoesNotWaitForTheBacklogOfAChild(t *testing.T) {
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var starts, refunds atomic.Int64
@@ -101,7 +152,15 @@ func TestRefundDoesNotWaitForTheBacklogOfAChild(t *testing.T) {
 
 // The cleanup takes two turns: one cancels the child, and the other compensates once that has ended.
 func TestCleanupGoesFirstForAWorker(t *testing.T) {
-	for name, bound := range map[string]fleet.Option{"workers": fleet.WithConcurrency(1), "limit": fleet.WithLimit(fleet.Limit{Running: 1})} {
+	limit := fleet.WithLimit(fleet.Limit{Running: 1})
+	for name, c := range map[string]struct {
+		bound  fleet.Option
+		others []fleet.SendOption
+	}{
+		"workers":                  {bound: fleet.WithConcurrency(1)},
+		"limit":                    {bound: limit},
+		"limit beside urgent runs": {limit, []fleet.SendOption{fleet.Priority(4)}},
+	} {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, eng engine.Engine) {
 				ctx := t.Context()
@@ -114,12 +173,14 @@ func TestCleanupGoesFirstForAWorker(t *testing.T) {
 					}
 					r.Undo("refund", func(context.Context, string) error { startsAtRefund.Store(starts.Load()); return nil })
 					return flow.Spawn(r, "child", child, none{}).Await()
-				}, bound)
+				}, c.bound)
 				run(t, f)
 				_, err := video.Send(ctx, "early", none{}).Await(ctx)
 				must(t, err)
 				time.Sleep(5 * time.Second)
-				sendEight(t, video)
+				flood(t, f, "video", "ordinary/%d", fleet.Start, 2, none{})
+				time.Sleep(time.Second)
+				sendEight(t, video, c.others...)
 				_, err = f.Cancel(ctx, "video", "early").Await(ctx)
 				must(t, err)
 				time.Sleep(3 * encodingTime)

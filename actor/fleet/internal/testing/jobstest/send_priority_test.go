@@ -68,14 +68,15 @@ func TestPriorityOfASend(t *testing.T) {
 				sendNamed(t, job, "a", "earlier")
 				sendNamed(t, job, "a", "urgent", fleet.Priority(4))
 				sendNamed(t, job, "b", "flaky", fleet.Priority(4))
+				sendNamed(t, job, "c", "before the delayed")
 				sendNamed(t, job, "c", "delayed", fleet.Priority(4), fleet.At(time.Now().Add(5*time.Second)))
 				sendNamed(t, job, "d", "ordinary")
-				time.Sleep(12 * time.Second)
+				time.Sleep(14 * time.Second)
 				got := order.named()
 				if slices.Index(got, "earlier") > slices.Index(got, "urgent") {
 					t.Errorf("the events of an id have changed places: %q", got)
 				}
-				if slices.Sort(got); !slices.Equal(got, []string{"delayed", "earlier", "flaky", "flaky", "urgent"}) {
+				if slices.Sort(got); !slices.Equal(got, []string{"before the delayed", "delayed", "earlier", "flaky", "flaky", "urgent"}) {
 					t.Errorf("these have passed the backlog: %q", got)
 				}
 			})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -53,6 +55,62 @@ func TestOnlyAWaitForAWorkerCountsAsOne(t *testing.T) {
 			})
 		})
 	}
+}
+
+// idsOfOneOwner returns ids of the definition "job" that are in one slot.
+func idsOfOneOwner(n int) (ids []string) {
+	for i := 0; len(ids) < n; i++ {
+		if id := fmt.Sprint(i); store.Slot("job", id) == store.Slot("job", "0") {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// runEndlessJobs starts processes of one worker. Their jobs hold it until the test ends.
+func runEndlessJobs(t *testing.T, eng engine.Engine, processes int, begun *atomic.Int64) (f *fleet.Fleet, job *fleet.Method[string, none]) {
+	for range processes {
+		f = open(t, eng, fleet.WithConcurrency(1), fleet.WithGrace(time.Millisecond))
+		job = fleet.Job(f, "job", func(ctx context.Context, _ string) (none, error) {
+			begun.Add(1)
+			<-ctx.Done()
+			return none{}, ctx.Err()
+		}, fleet.WithTimeout(time.Hour))
+		run(t, f)
+	}
+	time.Sleep(5 * time.Second)
+	return f, job
+}
+
+func TestJobThatRunsInAnotherProcessWaitsForNoWorker(t *testing.T) {
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var begun atomic.Int64
+		f, job := runEndlessJobs(t, eng, 2, &begun)
+		for _, id := range slices.Repeat(idsOfOneOwner(2), 2) {
+			sendNamed(t, job, id, "")
+		}
+		time.Sleep(100 * time.Second)
+		all, err := f.Status(t.Context())
+		must(t, err)
+		if waits := all[0].Waits; begun.Load() != 2 || waits.ForWorker > 0 || waits.HeldBack < time.Minute {
+			t.Errorf("%d jobs run, and the others wait as %+v", begun.Load(), waits)
+		}
+	})
+}
+
+func TestJobsThatRunElsewhereLeaveRoomForMoreOffers(t *testing.T) {
+	const processes = 6
+	inMemory(t, func(t *testing.T, eng engine.Engine) {
+		var begun atomic.Int64
+		_, job := runEndlessJobs(t, eng, processes, &begun)
+		for _, id := range idsOfOneOwner(processes) {
+			sendNamed(t, job, id, "")
+			time.Sleep(20 * time.Second)
+		}
+		if n := begun.Load(); n != processes {
+			t.Errorf("%d of %d workers have a job", n, processes)
+		}
+	})
 }
 
 func TestStatusOfLateJobsBeforeAnyWorkerHasRun(t *testing.T) {

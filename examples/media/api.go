@@ -91,6 +91,10 @@ func fail(w http.ResponseWriter, err error) {
 		http.Error(w, "the video is too large", http.StatusRequestEntityTooLarge)
 		return
 	}
+	if errors.Is(err, store.ErrInvalid) {
+		http.Error(w, "that is no id of a video", http.StatusBadRequest)
+		return
+	}
 	slog.Error("a request has failed", "error", err)
 	http.Error(w, "please try again", http.StatusServiceUnavailable)
 }

@@ -25,7 +25,7 @@ var signs = []string{
 	"the run is declined", cancelledLine, "the run returns",
 	"row end of batch 0, failed: true", "the bad batch is failed", "the bad batch is done", "row batch 0",
 	"the mended delivery has kept the error \"no address for 2", "row delivery 2",
-	metPause, metRetrying, metEarlyMend, metLateMend, metOtherOrder, metEndOfBatch,
+	metPause, metRetrying, metEarlyMend, metLateMend, metOtherOrder, metEndOfBatch, metOffer, "the endless job is cancelled",
 	string(fails), string(panics), string(defers), string(failsHard), string(deployment), string(crash), string(crashAfter), string(lostAnswer),
 }
 

@@ -118,7 +118,7 @@ func play(db engine.Notifier, s script, tell func(st step, seen string)) (err er
 		}
 		var seen string
 		worlds, seen = d.judge(after(worlds, a), st)
-		tell(st, seen)
+		tell(st, seen+d.offerFronts())
 	}
 	d.worker.end()
 	d.wakeStalled()

@@ -44,6 +44,7 @@ var signs = compile(
 	`(?s)ownBackoff.*Info of a: retrying.*\nwait \n.*Info of a: retrying \d+!\n`, // the pause outlasts an epoch
 	`(?s)rerun a\n.*Info of a: done`, `(?s)rerun a\n.*ran\[.*Info of a: failed`, `(?s)childTakes.*rerun c\d+\n.*Info of c\d+: done`,
 	`History of a: \[\{done[^}]*\} \{done`, `History of a: \[\{done.*failed`, `(?s)unparked.*History of a: \[\{done 51.*rerun a\n.*Info of a: done`,
+	`(?s)on offer: a.*\ncancel a`, `(?s)on offer: a.*\nup \n.*ran\[`,
 	`state\[late\]`, `state\[late \w`, `(?s)races.*state\[(DONE|FAILED|taken)`,
 )
 
@@ -178,7 +179,7 @@ func simpler(s script) (all []script) {
 
 func (r *rules) switches() []*bool {
 	return []*bool{&r.reuse, &r.halt, &r.straysParked, &r.limit, &r.retention, &r.onCancel, &r.remote, &r.unique, &r.chosen, &r.emits, &r.writes, &r.direct,
-		&r.ownBackoff, &r.childTakes, &r.races, &r.crowded, &r.history, &r.unparked}
+		&r.ownBackoff, &r.childTakes, &r.races, &r.crowded, &r.history, &r.unparked, &r.offers}
 }
 
 func must(t *testing.T, err error) {

@@ -43,6 +43,8 @@ type rules struct {
 	crowded bool
 	// history gives a job WithHistory, and unparked WithoutParking.
 	history, unparked bool
+	// offers leaves the first event of each execution on offer while no worker runs, which must change nothing.
+	offers bool
 }
 
 // ofChild returns the rules of the definition "child".
@@ -259,6 +261,7 @@ func generate(seed uint64) (s script) {
 	s.addWaits(r)
 	s.crowded = oneIn(5) || s.shape == workflow && oneIn(2)
 	s.addHistory(oneIn)
+	s.addOffers(r)
 	s.steps = append(s.steps, step{verb: up}, step{verb: release})
 	return s
 }

@@ -9,11 +9,13 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/permit"
 	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
 )
 
 // Some seeds give a few workers more slow jobs than they can do, and judge the order in which those begin. Most of the
-// jobs are in one slot, so each process's own order would be far off.
+// jobs are in one slot, so each process's own order would be far off. Some are terminated or cancelled, which must not wait for
+// their turn.
 
 const (
 	lineSeeds = 16 // one in so many
@@ -23,6 +25,8 @@ const (
 	longWait  = 2 * time.Second
 	// unrest is how long the order may suffer from a process that comes or goes.
 	unrest = 10 * time.Second
+	// A job that was terminated is gone after endsWithin. A request to cancel that is as old must get one of each two starts of its owner.
+	endsWithin = 6 * time.Second
 )
 
 var (
@@ -36,6 +40,8 @@ type line struct {
 	calmAfter time.Duration
 	// passed has, for each process that has begun a job, the urgent one that its last start has passed, or "".
 	passed map[*process]string
+	// passedCancel has the processes whose last start has passed a request to cancel.
+	passedCancel map[*process]bool
 }
 
 func simulateLine(seed uint64, seen map[string]int, trace *strings.Builder) string {
@@ -51,7 +57,7 @@ func simulateLine(seed uint64, seen map[string]int, trace *strings.Builder) stri
 	w.config.RecallAbove = pick(l, 0, w.config.RecallAbove)
 	w.config.Feed.Page, w.config.Feed.Concurrent = pick(l, 5, 100), w.oneIn(2)
 	w.notifies, w.lossy, w.delay = w.oneIn(2), w.oneIn(5), pick(l, time.Millisecond, 5*time.Millisecond)
-	w.line = line{isJudged: !w.lossy, calmAfter: 5 * time.Second, passed: make(map[*process]string)}
+	w.line = line{isJudged: !w.lossy, calmAfter: 5 * time.Second, passed: make(map[*process]string), passedCancel: make(map[*process]bool)}
 	w.resetLimits()
 	if w.oneIn(3) {
 		w.chosen = []*permit.Limit{{Definition: "order", Name: "all", Running: 2}}
@@ -91,6 +97,32 @@ func (w *world) sendJob(id string, priority record.Priority) {
 	}
 	w.db.executions[id] = execution{status: store.StatusRunning}
 	w.insert(r)
+	if !r.delayed && w.oneIn(8) {
+		w.after(time.Second+w.upTo(5*time.Second), nil, func() { w.endJob(id) })
+	}
+}
+
+// endJob terminates or cancels a job, unless it is over.
+func (w *world) endJob(id string) {
+	isIts := func(r row) bool { return r.ExecutionID == id && r.Event.Kind == "old" && !r.Parked }
+	if !slices.ContainsFunc(w.db.rows, isIts) {
+		return
+	}
+	wasCalm := w.now >= w.line.calmAfter
+	if w.oneIn(2) {
+		w.insert(w.newRow(id, inboxrow.CancelKind, w.clock(), &script{takes: 1500 * time.Millisecond}))
+		return
+	}
+	w.setStatus(id, store.StatusCancelled)
+	w.after(endsWithin, nil, func() {
+		if isCalm := wasCalm && w.now >= w.line.calmAfter; !w.line.isJudged || !isCalm {
+			return
+		}
+		w.seen["ended in the line"]++
+		if slices.ContainsFunc(w.db.rows, isIts) {
+			w.fail("%s has ended, and its job still waits", id)
+		}
+	})
 }
 
 // waitsSince returns when an event came, fell due or ended its backoff.
@@ -105,7 +137,10 @@ func (p *process) couldRun(r *row) bool {
 		return slices.ContainsFunc(p.tasks, func(t *task) bool { return t.Execution == r.ExecutionID && !t.Offer })
 	}
 	hasBegun := r.Crashes > 0 || w.locks[r.ExecutionID].valid() || slices.ContainsFunc(w.processes, hasTask)
-	if r.Event.Kind != "old" || r.Parked || hasBegun || w.clock().Sub(waitsSince(&r.InboxEntry)) < longWait {
+	isEnding := w.db.executions[r.ExecutionID].status.Finished() || slices.ContainsFunc(w.db.rows, func(other row) bool {
+		return other.ExecutionID == r.ExecutionID && other.Event.Kind == inboxrow.CancelKind
+	})
+	if r.Event.Kind != "old" || r.Parked || hasBegun || isEnding || w.clock().Sub(waitsSince(&r.InboxEntry)) < longWait {
 		return false
 	}
 	isOwn := func(t *tenure) bool { return slots[t.index].id == r.slot }
@@ -117,12 +152,34 @@ func isUrgent(e *store.InboxEntry) bool {
 	return e.DefinitionID == "child" || record.PriorityOf(&e.Event) != 0
 }
 
+// checkCleanupsGoFirst holds when a job starts.
+func (w *world) checkCleanupsGoFirst(t *task, e *store.InboxEntry) {
+	p := t.p
+	at := slices.IndexFunc(w.db.rows, func(r row) bool {
+		isOwn := slices.ContainsFunc(p.tenures, func(t *tenure) bool { return slots[t.index].id == r.slot })
+		hasTask := slices.ContainsFunc(p.tasks, func(t *task) bool { return t.Execution == r.ExecutionID })
+		hasWaited := w.clock().Sub(r.Event.CreatedTime) > endsWithin
+		return r.Event.Kind == inboxrow.CancelKind && r.DefinitionID == t.Definition && isOwn && hasWaited && !hasTask
+	})
+	passes := at >= 0 && w.now >= w.line.calmAfter
+	if passes && w.line.passedCancel[p] {
+		w.fail("%s begins #%d, and so passes the request to cancel #%d twice", p.name, e.Seq, w.db.rows[at].Seq)
+	}
+	w.line.passedCancel[p] = passes
+}
+
 // checkLine holds when a handler starts.
 func (w *world) checkLine(t *task, e *store.InboxEntry) {
 	if !w.line.isJudged {
 		return
 	}
 	p := t.p
+	if e.Event.Kind == inboxrow.CancelKind {
+		w.seen["cleanup in the line"]++
+		w.line.passedCancel[p] = false
+		return
+	}
+	w.checkCleanupsGoFirst(t, e)
 	passedBefore, knowsItsTempo := w.line.passed[p]
 	w.line.passed[p] = ""
 	if w.now < w.line.calmAfter || !knowsItsTempo {

@@ -44,6 +44,8 @@ var faults = []fault{
 	{"nobody tries an offer again whose thief has died", "sched/mailbox.go", "{5 * time.Second, 5 * time.Second, 5 * time.Second}", "{time.Hour, time.Hour, time.Hour}"},
 	{"a job passes a backlog without the earlier ones of its id", "sched/feed/express.go", "append(seqs, ofOne...)", "append(seqs, x.rows[i].Seq)"},
 	{"the priority of a send does not count", "sched/priority.go", "	m.raise = raise\n", ""},
+	{"a job that has ended waits for a worker", "sched/ending.go", " || m.ending == Ended", ""},
+	{"a cleanup waits for its turn", "sched/fairness.go", "(best < 0 || !c.closedLast)", "best < 0"},
 	{"crashes are not counted", "sched/attempt/marks.go", "row.Crashes += weight", "_ = weight"},
 	{"a fallback is never given up", "sched/attempt/failure.go", " && e.ExhaustedAfter == 0", ""},
 	{"a refused statement fails the first event of its commit", "sched/attempt/attempt.go", "case len(events) > 1:", "case false:"},

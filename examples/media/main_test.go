@@ -148,6 +148,7 @@ func TestBrokenFileFailsItsVideoAtOnce(t *testing.T) {
 func TestImpossibleIDIsTheCustomersMistake(t *testing.T) {
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		w := httptest.NewRecorder()
+		define(f.Fleet, encodeInSubprocess)
 		newAPI(f.Fleet, t.TempDir()).ServeHTTP(w, httptest.NewRequest("DELETE", "/videos/%00", nil))
 		if w.Code != http.StatusBadRequest {
 			t.Errorf("the answer is %d: %s", w.Code, w.Body)

@@ -43,7 +43,7 @@ var faults = []fault{
 	{"a claim takes no lock", "sched/attempt/attempt.go", "a.lock(a.Task.Events)", "a.prepare(a.Task.Events)"},
 	{"nobody tries an offer again whose thief has died", "sched/mailbox.go", "{5 * time.Second, 5 * time.Second, 5 * time.Second}", "{time.Hour, time.Hour, time.Hour}"},
 	{"a job passes a backlog without the earlier ones of its id", "sched/feed/express.go", "append(seqs, ofOne...)", "append(seqs, x.rows[i].Seq)"},
-	{"the priority of a send does not count", "sched/priority.go", "	m.raise = raise\n", ""},
+	{"the priority of a send does not count", "sched/events.go", "	b.priority = record.PriorityOf(&e.Event)\n", ""},
 	{"a job that has ended waits for a worker", "sched/ending.go", " || m.ending == Ended", ""},
 	{"a cleanup waits for its turn", "sched/fairness.go", "(best < 0 || !c.closedLast)", "best < 0"},
 	{"crashes are not counted", "sched/attempt/marks.go", "row.Crashes += weight", "_ = weight"},

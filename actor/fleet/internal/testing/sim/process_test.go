@@ -92,6 +92,9 @@ func (p *process) perform(e sched.Effect) {
 	case sched.Read:
 		w.spawn(p, func(th *thread) {
 			res := e.Read.Perform(connection{p, th})
+			if w.resetsTimers && w.stormy {
+				th.sleep(w.upTo(time.Second))
+			}
 			p.input(func() { p.core.ReadDone(res) })
 		})
 	case sched.Exchange:

@@ -24,10 +24,12 @@ type world struct {
 	jobs     bool // handlers use checkpoints, SQL and schedules
 	// prioritizes tells that sends have priorities, and that "order" counts as a job.
 	prioritizes bool
-	skew        time.Duration
-	delay       time.Duration // of a usual request
-	pause       time.Duration // between two lists of writers
-	targets     []string      // of events
+	// resetsTimers tells that one execution sets its timer again and again, while the feed's reads are slow.
+	resetsTimers bool
+	skew         time.Duration
+	delay        time.Duration // of a usual request
+	pause        time.Duration // between two lists of writers
+	targets      []string      // of events
 
 	db        *database
 	processes []*process // that want slots
@@ -107,6 +109,7 @@ func simulate(seed uint64, seen map[string]int, trace *strings.Builder) string {
 		w.pause = pick(l, 0, 0, 300*time.Millisecond)
 	}
 	w.chooseLimits(seed%5 >= 3)
+	w.resetsTimers = seed%32 == 8
 	w.storm()
 	w.calm()
 	w.endAll()
@@ -130,6 +133,9 @@ func (w *world) storm() {
 			w.after(w.upTo(10*w.delay), nil, w.send)
 		}
 	})
+	if w.resetsTimers {
+		sometime(20, w.resetTimer)
+	}
 	sometime(w.rand.IntN(5), w.disturb)
 	sometime(w.rand.IntN(6), w.operate)
 	if w.config.Feed.Concurrent {
@@ -275,6 +281,20 @@ func (w *world) send() {
 	default:
 		w.sendFrom(pick(l, w.processes...), r)
 	}
+}
+
+// resetTimer lets a process send two events that each set the timer anew, and later one that has to follow that timer.
+func (w *world) resetTimer() {
+	if len(w.processes) == 0 {
+		return
+	}
+	p := pick(&w.loop, w.processes...)
+	send := func(after time.Duration, s *script) {
+		w.after(after, p, func() { w.sendFrom(p, w.newRow(parent, "old", w.clock(), s)) })
+	}
+	send(0, &script{stops: true, timer: time.Second})
+	send(3*w.delay, &script{stops: true, timer: w.delay})
+	send(30*w.delay, &script{})
 }
 
 func (w *world) disturb() {

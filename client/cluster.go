@@ -38,6 +38,9 @@ type cluster struct {
 
 	fullness failures.Fullness
 
+	identity atomic.Pointer[[]string] // the store's names, or nil: see identity.go
+	shownAt  atomic.Uint64            // how many connections had ended when a leader last showed one of them
+
 	attemptTimeout time.Duration
 	maxResponse    int64
 
@@ -237,11 +240,21 @@ func (c *cluster) do(ctx context.Context, cl *call) (reply, *engine.Error) {
 	}
 }
 
-// exchange makes one attempt in the slot that admit has taken, and notes what the answer says about
-// the leader. Only then does it free the slot, so that no waiting call follows this one to a node
-// that has refused it. It reports needsStrong if a linearizable read has to be repeated as a strong one.
+// exchange converses in the slot that admit has taken. Only afterwards does it free the slot, so that no waiting call
+// follows this one to a node that has refused it.
 func (c *cluster) exchange(ctx context.Context, n *node, cl *call) (r reply, f *failure, needsStrong bool) {
 	defer n.slots.release()
+	if !cl.spread {
+		if f := c.checkIdentity(ctx, n); f != nil {
+			return reply{}, f, false
+		}
+	}
+	return c.converse(ctx, n, cl)
+}
+
+// converse makes one attempt, and notes what the answer says about the leader. It reports needsStrong if a
+// linearizable read has to be repeated as a strong one.
+func (c *cluster) converse(ctx context.Context, n *node, cl *call) (r reply, f *failure, needsStrong bool) {
 	r, f = c.attempt(ctx, n, cl)
 	askedLinear := f == nil && cl.linear && !r.strong
 	if askedLinear && n.version().before(linearizableSince) {

@@ -54,6 +54,7 @@ func Open(ctx context.Context, urls []string, opts ...Option) (*Engine, error) {
 		}
 	}
 	e.readSchema(ctx)
+	c.learnIdentity(ctx)
 	return e, nil
 }
 

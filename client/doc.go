@@ -23,6 +23,10 @@
 // A node whose disk is full is avoided for 30 s. If it stays leader without being able to store
 // rows, it is asked to step down, for which the user needs rqlite's permission "leader-ops".
 //
+// The first worker gives a store an identity in quorate_migrations, which backups and "quorate copy" take along. An engine
+// that knows it refuses a leader that shows another, with [engine.ErrUnavailable]. The question costs one read for each
+// new leader, and after a connection has ended. Reads at the level [engine.Stale] go without it.
+//
 // # Behind a load balancer
 //
 // One address in front of the nodes is enough. If the address that the leader advertises has never

@@ -33,6 +33,7 @@ type node struct {
 
 	member        atomic.Bool // it was listed, and has shown that it is of this cluster
 	stranger      atomic.Bool // it was listed, and has shown that it is not
+	hasOtherStore atomic.Bool // when it was last asked: see identity.go
 	answered      atomic.Bool // at least once
 	selfRedirects atomic.Int64
 

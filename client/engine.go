@@ -61,7 +61,11 @@ func (e *Engine) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.R
 	if err != nil {
 		return nil, err
 	}
-	return w.restate(e.write(ctx, w.stmts))
+	results, err := w.restate(e.write(ctx, w.stmts))
+	if err == nil {
+		e.establishIdentity(ctx)
+	}
+	return results, err
 }
 
 // write sends statements as they are.
@@ -154,6 +158,7 @@ func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []en
 	if err := e.send(ctx, &cl, stmts); err != nil {
 		return nil, err
 	}
+	e.establishIdentity(ctx)
 	return results, nil
 }
 

@@ -52,7 +52,8 @@ type pool struct {
 	tls   *tls.Config
 	stats *counters
 
-	base context.Context // ends with the pool
+	base  context.Context // ends with the pool
+	ended atomic.Uint64   // how many connections have
 
 	mu     sync.Mutex
 	closed bool
@@ -217,6 +218,7 @@ func (c *conn) Close() error {
 	if _, ok := c.pool.open[c]; ok {
 		delete(c.pool.open, c)
 		c.pool.stats.open.Add(-1)
+		c.pool.ended.Add(1)
 	}
 	c.pool.mu.Unlock()
 	err := c.Conn.Close()

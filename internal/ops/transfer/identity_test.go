@@ -2,10 +2,12 @@ package transfer
 
 import (
 	"log/slog"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/internal/testing/pgcluster"
 	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
@@ -67,5 +69,19 @@ func TestAProcessFollowsItsAddressToACopyButNotToAStranger(t *testing.T) {
 	succeed(writeAt(other))
 	if !strings.Contains(log.String(), "replaced by another cluster") {
 		t.Errorf("the log: %s", &log)
+	}
+}
+
+func TestACopyOnRqliteHasTheStoresIdentity(t *testing.T) {
+	source, target := newEngine(t, compat.Rqlite), newEngine(t, compat.Rqlite)
+	must(t, store.Migrate(t.Context(), source))
+	locks, err := coordination.New(t.Context(), source)
+	must(t, err)
+	must(t, locks.Close(t.Context()))
+	_, err = run(t, source, target)
+	must(t, err)
+	const names = `SELECT component FROM quorate_migrations WHERE version=0`
+	if got, want := compat.Texts(t, target, names), compat.Texts(t, source, names); len(want) != 1 || !slices.Equal(got, want) {
+		t.Errorf("the copy has %q, the source %q", got, want)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// Nothing of a PostgreSQL server tells a restored dump or a logical subscriber from a stranger that has Quorate's tables
+// Nothing of a server tells a restored backup or a logical subscriber from a stranger that has Quorate's tables
 // too. So a store has an identity among its rows, which travels with them: a random name in quorate_migrations, at the
 // version 0 that earlier releases pass over. It may have several, as when two processes were the first at once.
 

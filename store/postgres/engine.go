@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,6 +27,7 @@ type Engine struct {
 	pool       *pool
 	lanes      *lanes
 	texts      texts
+	idleLimit  time.Duration // of an interactive transaction: see pulse.go
 	pacer      topic.Pacer
 	unprepared atomic.Bool
 	away       atomic.Bool            // the server could not be used, and it was logged
@@ -81,7 +83,7 @@ func Open(ctx context.Context, target string, opts ...Option) (*Engine, error) {
 
 // connectEngine returns an engine that has its first connection.
 func connectEngine(ctx context.Context, o *options, servers []*server) (*Engine, error) {
-	e := &Engine{opts: o, lanes: newLanes(o.maxConns)}
+	e := &Engine{opts: o, lanes: newLanes(o.maxConns), idleLimit: defaultIdleLimit}
 	e.unprepared.Store(o.unprepared)
 	e.pool = newPool(e, servers)
 	if o.unprepared {
@@ -148,8 +150,9 @@ func (e *Engine) Ping(ctx context.Context) error {
 	})
 	if failed, ok := errors.AsType[*engine.Error](err); ok {
 		failed.Outcome = engine.NotApplied // there was nothing to apply
-		if limited.Err() != nil && ctx.Err() == nil {
-			failed.Reason = engine.ErrUnavailable
+		hasTimedOut := errors.Is(limited.Err(), context.DeadlineExceeded)
+		if hasTimedOut && (ctx.Err() == nil || failed.Reason == nil) {
+			failed.Reason, failed.Err = engine.ErrUnavailable, fmt.Errorf("no answer from PostgreSQL in time: %w", cmp.Or(failed.Err, limited.Err()))
 		}
 	}
 	return err

@@ -83,6 +83,9 @@ func refused(s *scrub.Scrubber, index int, e *pgconn.PgError) *failure {
 	case "26000", "42P05": // a pooler gave us a session without, or with, our prepared statement
 		f.reason, f.again = engine.ErrUnavailable, stale
 		return f
+	case "25P03": // idle_in_transaction_session_timeout
+		f.reason, f.again = engine.ErrUnavailable, patiently
+		return f
 	case "25006": // read-only transaction; after a failover another server may do
 		f.reason, f.again = engine.ErrReadOnly, moved
 		return f

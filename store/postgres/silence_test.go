@@ -183,3 +183,14 @@ func TestADeadConnectionEndsItsSilentSiblings(t *testing.T) {
 type timedOut struct{ net.Conn }
 
 func (timedOut) Write([]byte) (int, error) { return 0, os.NewSyscallError("write", syscall.ETIMEDOUT) }
+
+// A health check has less time than the kernel needs.
+func TestPingBlamesASilentServer(t *testing.T) {
+	link, target := relayed(t, schema(t))
+	e := open(t, target)
+	must(t, e.Ping(t.Context()))
+	must(t, link.Forget())
+	ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
+	defer cancel()
+	testkit.WantErr(t, e.Ping(ctx), engine.ErrUnavailable, context.DeadlineExceeded)
+}

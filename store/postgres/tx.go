@@ -16,8 +16,14 @@ import (
 type tx struct {
 	e *Engine
 
-	mu sync.Mutex // for the engine's Close
+	mu sync.Mutex // for the engine's Close, and for heartbeats
 	c  *conn      // nil when it is over
+
+	// See pulse.go.
+	pulse   *time.Timer     // may be nil
+	broken  *failure        // of a heartbeat
+	wanted  context.Context // of the heartbeats
+	abandon context.CancelFunc
 
 	// Of a transaction that was begun at a stage of package heldup, until its first Exec has ended:
 	opening *allowance
@@ -34,6 +40,9 @@ var beginTx = engine.Statement{SQL: "BEGIN ISOLATION LEVEL READ COMMITTED"}
 // A deadlock, or the end of a connection, in the middle of a transaction cannot be
 // repaired here: its methods then fail with [engine.ErrUnavailable], and the
 // transaction may be run again from its beginning.
+//
+// The server ends the transaction if this process is frozen for 15 seconds, as by SIGSTOP or a debugger. If the session
+// has an idle_in_transaction_session_timeout, that applies instead, and also to a process that is only slow.
 func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	t, m := &tx{e: e}, patient|keeping
 	stage, _ := heldup.Of(ctx)
@@ -52,17 +61,16 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 	if in != nil {
 		m |= aside
 	}
+	needsPulse := false
 	err := e.do(ctx, "begin", m, func(c *conn) *failure {
 		guard, f := e.beforeWrite(c)
 		if f != nil {
 			return f
 		}
-		j, f := e.newJob(slices.Concat([]engine.Statement{beginTx}, guard, e.writeSettings("0")), engine.NotApplied)
+		stmts := slices.Concat([]engine.Statement{beginTx}, guard, e.writeSettings("0"), []engine.Statement{limitIdleness(e.idleLimit)})
+		results, f := e.runAfter(c, nil, stmts, engine.NotApplied)
 		if f == nil {
-			_, f = c.run(j)
-		}
-		if f == nil {
-			t.c = c
+			t.c, needsPulse = c, results[len(stmts)-1].Len() > 0
 		}
 		return f
 	})
@@ -71,6 +79,7 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 		e.lanes.txs.leave()
 		return nil, err
 	}
+	t.wanted, t.abandon = context.WithCancel(context.Background())
 	e.mu.Lock()
 	if e.open == nil {
 		e.open = make(map[*tx]struct{})
@@ -81,6 +90,11 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 		t.Rollback() // Close may have looked already
 		return nil, closedFailure().toError("begin")
 	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if needsPulse && t.c != nil {
+		t.beatLater()
+	}
 	return t, nil
 }
 
@@ -88,7 +102,7 @@ func (e *Engine) Begin(ctx context.Context) (engine.Tx, error) {
 // [engine.Now] means it, is when the call began, not the transaction, which may
 // have waited for others since.
 func (t *tx) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
-	t.mu.Lock()
+	t.lock(ctx)
 	defer t.mu.Unlock()
 	if t.c == nil {
 		return nil, t.over().toError("exec")
@@ -187,7 +201,7 @@ func (t *tx) settleNow(c *conn, stmts []engine.Statement) ([]engine.Statement, *
 // answered 200 ms after the end of ctx, or the wait for a synchronous standby is cancelled, the
 // outcome is unknown.
 func (t *tx) Commit(ctx context.Context) error {
-	t.mu.Lock()
+	t.lock(ctx)
 	defer t.mu.Unlock()
 	if t.c == nil {
 		return t.over().toError("commit")
@@ -215,6 +229,7 @@ func (t *tx) Commit(ctx context.Context) error {
 // seconds at most: a connection whose server does not answer is given up, and
 // with it all that the transaction holds.
 func (t *tx) Rollback() {
+	t.abandon()
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.c != nil {
@@ -230,6 +245,9 @@ func (t *tx) rollback() {
 func (t *tx) release() {
 	c := t.c
 	t.c = nil
+	if t.pulse != nil {
+		t.pulse.Stop()
+	}
 	t.e.mu.Lock()
 	delete(t.e.open, t)
 	t.e.mu.Unlock()
@@ -255,6 +273,9 @@ func (t *tx) with(ctx context.Context, body func(*conn) *failure) *failure {
 func (t *tx) over() *failure {
 	if t.e.pool.ending.Err() != nil {
 		return closedFailure()
+	}
+	if t.broken != nil {
+		return t.broken
 	}
 	return &failure{outcome: engine.NotApplied, err: errors.New("the transaction is over")}
 }

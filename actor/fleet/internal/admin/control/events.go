@@ -92,37 +92,104 @@ func (o Operator) dropAsDiscarded(ctx context.Context, events []*store.InboxEntr
 // Discard removes events.
 func (o Operator) Discard(ctx context.Context, seqs ...int64) error {
 	return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) error {
-		var all []*store.InboxEntry
-		var answers []store.Reply
-		for _, e := range slices.Concat(waiting, parked) {
-			if record.StartsChild(&e) || record.EndedChild(&e.Event) != "" {
-				err := o.retryConflicts(ctx, func() error { return o.discardForChild(ctx, &e) })
-				if err != nil && !errors.Is(err, store.ErrGone) {
-					return err
-				}
-			}
-			if err := o.discardTick(ctx, &e); err != nil {
+		return o.discard(ctx, waiting, parked, func(*store.InboxEntry, *store.Execution) bool { return true })
+	})
+}
+
+// MayGo judges an event by what is stored under its id. x has no version if nothing is.
+type MayGo func(e *store.InboxEntry, x *store.Execution) bool
+
+// DiscardIf removes those of the events that may go, each only while its execution is as it was judged. An event stays if
+// its execution cannot be read.
+func (o Operator) DiscardIf(ctx context.Context, seqs []int64, mayGo MayGo) error {
+	return o.retryConflicts(ctx, func() error {
+		return o.inParts(ctx, seqs, func(waiting, parked []store.InboxEntry) (err error) {
+			if waiting, err = o.decide(ctx, waiting, mayGo); err != nil {
 				return err
 			}
-			all = append(all, &e)
-			if record.IsCall(&e.Event) {
-				answers = append(answers, replies.CallDiscarded.To(&e.Event))
+			if parked, err = o.decide(ctx, parked, mayGo); err != nil {
+				return err
+			}
+			return o.discard(ctx, waiting, parked, mayGo)
+		})
+	})
+}
+
+// decide returns the events that may go, bound to the executions that have said so.
+func (o Operator) decide(ctx context.Context, events []store.InboxEntry, mayGo MayGo) (going []store.InboxEntry, _ error) {
+	for i, load := range o.loadAll(ctx, events) {
+		e := &events[i]
+		x, err := load.Await(ctx)
+		switch {
+		case errors.Is(err, store.ErrInvalidData):
+			continue
+		case errors.Is(err, store.ErrNotFound):
+			x = record.New(e.DefinitionID, e.ExecutionID)
+		case err != nil:
+			return nil, err
+		}
+		if mayGo(e, x) {
+			going = append(going, *hidden.Of(o.Store.Sync()).DecidedOn(e, x))
+		}
+	}
+	return going, nil
+}
+
+// discard removes events, and tells all who wait for them. It fails with a conflict if one has stayed for its execution's sake.
+func (o Operator) discard(ctx context.Context, waiting, parked []store.InboxEntry, mayGo MayGo) error {
+	var all []*store.InboxEntry
+	var answers []store.Reply
+	for _, e := range slices.Concat(waiting, parked) {
+		if record.StartsChild(&e) || record.EndedChild(&e.Event) != "" {
+			err := o.retryConflicts(ctx, func() error { return o.discardForChild(ctx, &e, mayGo) })
+			if err != nil && !errors.Is(err, store.ErrGone) {
+				return err
 			}
 		}
-		if err := o.Drop(ctx, all, answers); err != nil {
+		if err := o.discardTick(ctx, &e); err != nil {
 			return err
 		}
-		discarded := func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs} }
-		// A placeholder would stay queued for ever, so its owner is woken even if no worker runs now.
-		orphaning := o.ofPlaceholders(ctx, slices.Concat(waiting, parked))
-		if err := o.wakeIf(ctx, alwaysNeeded, orphaning, discarded); err != nil {
-			return err
+		all = append(all, &e)
+		if record.IsCall(&e.Event) {
+			answers = append(answers, replies.CallDiscarded.To(&e.Event))
 		}
-		others := slices.DeleteFunc(waiting, func(e store.InboxEntry) bool {
-			return slices.ContainsFunc(orphaning, func(told store.InboxEntry) bool { return told.Seq == e.Seq })
+	}
+	dropped := o.Drop(ctx, all, answers)
+	if dropped != nil && !errors.Is(dropped, store.ErrConflict) {
+		return dropped
+	}
+	stayed := make(map[int64]bool)
+	if dropped != nil { // The store does not tell which have stayed, if any.
+		err := o.inParts(ctx, process.Seqs(all), func(waiting, parked []store.InboxEntry) error {
+			for _, e := range slices.Concat(waiting, parked) {
+				stayed[e.Seq] = true
+			}
+			return nil
 		})
-		return o.tellOwners(ctx, others, discarded)
+		if err != nil {
+			return err
+		}
+	}
+	hasStayed := func(e store.InboxEntry) bool { return stayed[e.Seq] }
+	err := o.tellOfDiscard(ctx, slices.DeleteFunc(waiting, hasStayed), slices.DeleteFunc(parked, hasStayed))
+	if err == nil && len(stayed) > 0 {
+		return dropped
+	}
+	return err
+}
+
+// tellOfDiscard wakes the owners of events that are gone.
+func (o Operator) tellOfDiscard(ctx context.Context, waiting, parked []store.InboxEntry) error {
+	discarded := func(seqs []int64) record.Wake { return record.Wake{Discarded: seqs} }
+	// A placeholder would stay queued for ever, so its owner is woken even if no worker runs now.
+	orphaning := o.ofPlaceholders(ctx, slices.Concat(waiting, parked))
+	if err := o.wakeIf(ctx, alwaysNeeded, orphaning, discarded); err != nil {
+		return err
+	}
+	others := slices.DeleteFunc(waiting, func(e store.InboxEntry) bool {
+		return slices.ContainsFunc(orphaning, func(told store.InboxEntry) bool { return told.Seq == e.Seq })
 	})
+	return o.tellOwners(ctx, others, discarded)
 }
 
 func alwaysNeeded(context.Context, string, string) (bool, error) { return true, nil }
@@ -145,7 +212,7 @@ func (o Operator) loadAll(ctx context.Context, events []store.InboxEntry) []*act
 
 // discardForChild removes the start or the end of a child with a commit that keeps the parent from
 // waiting for it. Where none is needed, it leaves the event.
-func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry) error {
+func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry, mayGo MayGo) error {
 	x, err := o.Store.Load(ctx, e.ExecutionID).Await(ctx)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
@@ -155,6 +222,9 @@ func (o Operator) discardForChild(ctx context.Context, e *store.InboxEntry) erro
 	case err != nil:
 		return err
 	case x.DefinitionID != e.DefinitionID:
+		return nil
+	}
+	if !mayGo(e, x) {
 		return nil
 	}
 	if record.StartsChild(e) {

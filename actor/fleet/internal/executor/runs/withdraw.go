@@ -1,7 +1,6 @@
 package runs
 
 import (
-	"errors"
 	"maps"
 	"slices"
 
@@ -84,45 +83,23 @@ func (t *executor) discardUnbegun(definition string, ids []string, marks map[str
 	if err != nil {
 		return err
 	}
-	var sent []store.InboxEntry
+	var sent []int64
 	err = t.process.VisitEntries(t.ctx, refs, func(e *store.InboxEntry) {
 		if marks[e.Event.ID] {
-			sent = append(sent, *e)
+			sent = append(sent, e.Seq)
 		}
 	})
 	if err != nil {
 		return err
 	}
-	var unbegun []int64
-	for _, e := range sent {
-		begun, err := t.mayHaveBegun(&e)
-		if err != nil {
-			return err
-		}
-		if !begun {
-			unbegun = append(unbegun, e.Seq)
-		}
-	}
-	return t.task.Env.Control.Discard(t.ctx, unbegun...)
+	return t.task.Env.Control.DiscardIf(t.ctx, sent, t.isUnbegun)
 }
 
-// mayHaveBegun reports whether only a worker can take back a call or the start of a child.
-func (t *executor) mayHaveBegun(e *store.InboxEntry) (bool, error) {
+// isUnbegun reports whether a call or the start of a child can be taken back without a worker.
+func (t *executor) isUnbegun(e *store.InboxEntry, x *store.Execution) bool {
 	u := lifecycle.Unserved{Event: e, Rules: t.process.Rules(e.DefinitionID)}
-	if begun, lack := lifecycle.MayHaveBegun(&u); lack == lifecycle.Decided {
-		return begun, nil
+	if x.Version > 0 && x.DefinitionID == e.DefinitionID {
+		u.Callee = x
 	}
-	x, err := t.process.LoadOf(t.ctx, e.DefinitionID, e.ExecutionID)
-	switch {
-	case errors.Is(err, store.ErrInvalidData):
-		u.Callee = lifecycle.Known(lifecycle.Callee{IsUnreadable: true})
-	case errors.Is(err, store.ErrNotFound): // the id is of another definition
-		u.Callee = lifecycle.Known(lifecycle.Callee{})
-	case err != nil:
-		return false, err
-	default:
-		u.Callee = lifecycle.Known(lifecycle.Callee{Execution: x})
-	}
-	begun, _ := lifecycle.MayHaveBegun(&u)
-	return begun, nil
+	return !lifecycle.MayHaveBegun(&u)
 }

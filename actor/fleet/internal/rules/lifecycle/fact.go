@@ -28,7 +28,6 @@ const Decided Lack = ""
 // The facts that rules may lack.
 const (
 	LacksCall          Lack = "Call"
-	LacksCallee        Lack = "Callee"
 	LacksCovered       Lack = "Covered"
 	LacksCreator       Lack = "Creator"
 	LacksFailedJob     Lack = "FailedJob"

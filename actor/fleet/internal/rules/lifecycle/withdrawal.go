@@ -101,39 +101,28 @@ type Unserved struct {
 	// Rules are those of the event's definition, or nil if this process does not have it.
 	Rules *Rules
 
-	// Callee is what is stored under the event's id.
-	Callee Fact[Callee]
-}
-
-// Callee is the execution that an event is for.
-type Callee struct {
-	// Execution is nil if none of the event's definition is stored, or if it cannot be read.
-	Execution    *store.Execution
-	IsUnreadable bool
+	// Callee is the execution that the event is for, or nil if none of its definition is stored.
+	Callee *store.Execution
 }
 
 // MayHaveBegun reports whether only a worker can take the event back. Otherwise the run may discard it.
-func MayHaveBegun(u *Unserved) (bool, Lack) {
+func MayHaveBegun(u *Unserved) bool {
 	e := u.Event
 	// The handler of a delegated event may outlive its worker's lease.
 	if e.Passed || AwaitsOnFailure(e) {
-		return true, Decided
+		return true
 	}
 	// OnCancel has to undo a failed attempt.
 	mayHaveOnCancel := u.Rules == nil || !u.Rules.Job && !u.Rules.Workflow
 	if record.StartsChild(e) && mayHaveOnCancel && e.Attempts+e.Crashes > 0 {
-		return true, Decided
+		return true
 	}
-	switch x := u.Callee.Value.Execution; {
-	case !u.Callee.IsKnown:
-		return false, LacksCallee
-	case u.Callee.Value.IsUnreadable:
-		return true, Decided
+	switch x := u.Callee; {
 	case x == nil || x.Status.Finished():
-		return false, Decided
+		return false
 	case record.StartsChild(e):
-		return !record.ClaimsID(x, e) && record.HasStarted(x), Decided
+		return !record.ClaimsID(x, e) && record.HasStarted(x)
 	default:
-		return awaitsEnd(x, e.Event.ID) || isHolding(x, e.Event.ID) || record.IsHaltedBy(x, e), Decided
+		return awaitsEnd(x, e.Event.ID) || isHolding(x, e.Event.ID) || record.IsHaltedBy(x, e)
 	}
 }

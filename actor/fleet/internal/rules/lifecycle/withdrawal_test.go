@@ -66,32 +66,28 @@ func TestDecideWithdrawal(t *testing.T) {
 func TestMayHaveBegun(t *testing.T) {
 	delegated := func(e *store.InboxEntry) { e.Passed = true }
 	tried := func(e *store.InboxEntry) { e.Attempts = 1 }
-	callee := func(x *store.Execution) Fact[Callee] { return Known(Callee{Execution: x}) }
 	e, child := start(1, byRun), start(1, from(mother))
 	for _, c := range []struct {
 		name  string
 		facts Unserved
 		want  bool
-		lack  Lack
 	}{
-		{"a delegated event", Unserved{Event: start(1, delegated)}, true, Decided},
-		{"one that awaits OnFailure", Unserved{Event: start(1, exhausted)}, true, Decided},
-		{"a failed child of an unknown definition", Unserved{Event: start(1, from(mother), tried)}, true, Decided},
-		{"a failed child that may have OnCancel", Unserved{Event: start(1, from(mother), tried), Rules: plain}, true, Decided},
-		{"a failed job", Unserved{Event: start(1, from(mother), tried), Rules: job}, false, LacksCallee},
-		{"a callee that cannot be read", Unserved{Event: e, Callee: Known(Callee{IsUnreadable: true})}, true, Decided},
-		{"one that is not stored", Unserved{Event: e, Callee: callee(nil)}, false, Decided},
-		{"one that has finished", Unserved{Event: e, Callee: callee(stored(startedBy(e), done))}, false, Decided},
-		{"one that has not taken the call", Unserved{Event: e, Callee: callee(stored())}, false, Decided},
-		{"one that the call has started", Unserved{Event: e, Callee: callee(stored(startedBy(e)))}, true, Decided},
-		{"one that holds the call", Unserved{Event: e, Callee: callee(stored(runWith(runlog.Header{Holding: e.Event.ID})))}, true, Decided},
-		{"one that the call has halted", Unserved{Event: e, Callee: callee(stored(haltedBy(e)))}, true, Decided},
-		{"a child that has started", Unserved{Event: child, Callee: callee(stored(childOf(mother)))}, true, Decided},
-		{"a child whose id is another's", Unserved{Event: child, Callee: callee(stored(childOf(father)))}, false, Decided},
+		{"a delegated event", Unserved{Event: start(1, delegated)}, true},
+		{"one that awaits OnFailure", Unserved{Event: start(1, exhausted)}, true},
+		{"a failed child of an unknown definition", Unserved{Event: start(1, from(mother), tried)}, true},
+		{"a failed child that may have OnCancel", Unserved{Event: start(1, from(mother), tried), Rules: plain}, true},
+		{"a failed job", Unserved{Event: start(1, from(mother), tried), Rules: job}, false},
+		{"one that is not stored", Unserved{Event: e}, false},
+		{"one that has finished", Unserved{Event: e, Callee: stored(startedBy(e), done)}, false},
+		{"one that has not taken the call", Unserved{Event: e, Callee: stored()}, false},
+		{"one that the call has started", Unserved{Event: e, Callee: stored(startedBy(e))}, true},
+		{"one that holds the call", Unserved{Event: e, Callee: stored(runWith(runlog.Header{Holding: e.Event.ID}))}, true},
+		{"one that the call has halted", Unserved{Event: e, Callee: stored(haltedBy(e))}, true},
+		{"a child that has started", Unserved{Event: child, Callee: stored(childOf(mother))}, true},
+		{"a child whose id is another's", Unserved{Event: child, Callee: stored(childOf(father))}, false},
 	} {
-		got, lack := MayHaveBegun(&c.facts)
-		if got != c.want || lack != c.lack {
-			t.Errorf("%s: %t lacking %q, want %t lacking %q", c.name, got, lack, c.want, c.lack)
+		if got := MayHaveBegun(&c.facts); got != c.want {
+			t.Errorf("%s: %t, want %t", c.name, got, c.want)
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store"
@@ -140,6 +141,64 @@ func TestAReplayDropsNoEventOnAnOldRead(t *testing.T) {
 		must(t, f.Replay(ctx, in.Waiting[0].Seq))
 		if count(t, f, "executions WHERE id='a'") != 0 || count(t, f, "quorate_inbox WHERE parked=0 AND CAST(event AS TEXT) LIKE '%debit%'") != 1 {
 			t.Error("the event was not replayed")
+		}
+	})
+}
+
+// A cancelled run discards a call that has no worker, unless the callee has begun, which an old read may hide.
+func TestACancelledRunDiscardsNoBegunCallOnAnOldRead(t *testing.T) {
+	harness.Untroubled(t, func(t *testing.T, eng engine.Engine) {
+		ctx, link := t.Context(), &wire.Wire{Engine: eng}
+		callees := open(t, eng)
+		flow.Define(callees, "payment", func(r *flow.Run, _ struct{}) (string, error) {
+			if _, err := flow.Do(r, "reserve", func(context.Context, string) (string, error) { return "", nil }); err != nil {
+				return "", err
+			}
+			panic("a bug")
+		})
+		stop := run(t, callees)
+		f := open(t, link)
+		payment := fleet.NewMethod[struct{}, string](f, "payment", fleet.Start)
+		flow.Define(f, "order", func(r *flow.Run, _ struct{}) (string, error) {
+			r.Undo("pay", func(context.Context, string) error { return nil }) // otherwise the call is not withdrawn
+			return flow.Call(r, "pay", payment, "callee", struct{}{}).Await()
+		})
+		run(t, f)
+		_, err := f.Send(ctx, "order", "x", fleet.Start, struct{}{}).Await(ctx)
+		must(t, err)
+		until(t, "the callee is parked", func() bool { return count(t, f, "quorate_inbox WHERE parked=1") == 1 })
+		stop()
+		time.Sleep(time.Minute)
+
+		var hasDropped atomic.Bool
+		link.OnRead(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			results, err := send()
+			for i := range results {
+				if stmts[i].Name == "load" && slices.Contains(stmts[i].Args, engine.Text("callee")) && !hasDropped.Load() {
+					results[i].Values = nil
+				}
+			}
+			return results, err
+		})
+		link.OnWrite(func(stmts []engine.Statement, send wire.Request) ([]engine.Result, error) {
+			for _, st := range stmts {
+				if st.Name == "drop" && slices.Contains(st.Args, engine.Text("callee")) {
+					hasDropped.Store(true)
+				}
+			}
+			return send()
+		})
+		_, err = f.Cancel(ctx, "order", "x").Await(ctx)
+		must(t, err)
+		until(t, "the run has tried to discard its call", hasDropped.Load)
+		time.Sleep(time.Minute)
+		if count(t, f, "quorate_inbox WHERE parked=1") != 1 {
+			t.Error("the call is gone")
+		}
+		x, err := f.Store().Load(ctx, "x").Await(ctx)
+		must(t, err)
+		if x.Status.Finished() {
+			t.Error("the run has not waited for its callee")
 		}
 	})
 }

@@ -107,8 +107,8 @@ func (c *call) eachSelected(a fleet.Action, done string) error {
 	if err := c.hintWaiting(q, a); err != nil {
 		return err
 	}
-	if err := c.hintEarlierFailures(a); err != nil {
-		return err
+	if a == fleet.ActionMend {
+		c.hintEarlierFailures()
 	}
 	verb := string(a)
 	if a == actionRetryStep {

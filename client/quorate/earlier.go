@@ -78,17 +78,15 @@ func addEarlierFailures(ctx context.Context, f *fleet.Fleet, all []fleet.Status)
 	return err
 }
 
-// hintEarlierFailures keeps a mend of all failed jobs from reading as if it had left none. Filters find only an id's last job.
-func (c *call) hintEarlierFailures(a fleet.Action) error {
+// hintEarlierFailures keeps a filter for failed jobs from reading as if it had found them all. It finds only an id's last job.
+func (c *call) hintEarlierFailures() {
 	asksForFailed := c.state == selection.State(fleet.JobFailed) || slices.Contains(c.statuses, store.StatusFailed)
-	if a != fleet.ActionMend || !asksForFailed {
-		return nil
+	if !asksForFailed {
+		return
 	}
-	exist, err := joblist.HasEarlierFailures(c, c.Fleet, c.definition)
-	if exist {
-		c.note("Left out: failed jobs that later ones have followed at their ids. Each needs: %s mend -job KEY ID. For their keys, see: %s jobs -state failed -json", c.self, c.self)
+	if exist, _ := joblist.HasEarlierFailures(c, c.Fleet, c.definition); exist { // a hint is not worth a failed command
+		c.note("Left out: failed jobs that later ones have followed at their ids. \"%s jobs -state failed\" lists them, and show ID says how to mend one.", c.self)
 	}
-	return err
 }
 
 // showOutlived prints the failed jobs that have outlived the execution at their id. It returns notFound if there are none.

@@ -60,7 +60,7 @@ func TestShowSaysWhenAFailedJobCanBeMended(t *testing.T) {
 	})
 }
 
-func TestAMendOfAllFailedJobsSaysThatItLeavesEarlierOnes(t *testing.T) {
+func TestAFilterForFailedJobsSaysThatItLeavesEarlierOnes(t *testing.T) {
 	inShop(t, func(s *shop) {
 		s.deploy(func(f *fleet.Fleet) { mailWithoutInvoices(f, fleet.WithHistory(3)) })
 		s.mail("ann", "greeting", "receipt")
@@ -68,6 +68,8 @@ func TestAMendOfAllFailedJobsSaysThatItLeavesEarlierOnes(t *testing.T) {
 		s.mail("ann", "invoice", "receipt")
 		s.cli("mend -definition mail -state failed", "no such execution", "Left out: failed jobs that later ones have followed")
 		s.cli("mend -status failed", "Left out: failed jobs that later ones have followed")
+		s.cli("list -state failed", "no such execution", "Left out: failed jobs that later ones have followed")
+		s.cli("list -state done", "ann", "!Left out")
 		s.cli("mend -definition thumb -state failed", "!Left out")
 		s.cli("jobs -state failed -json", `"ID":"ann".*"Key":"\w+"`)
 	})

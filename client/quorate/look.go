@@ -191,6 +191,7 @@ type listed struct {
 // list shows executions, or counts them by error.
 func list(c *call) error {
 	q := c.query()
+	c.hintEarlierFailures()
 	if c.by != "" {
 		return countErrors(c, q)
 	}

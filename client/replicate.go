@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -23,6 +24,8 @@ type replicated struct {
 	stmts   []engine.Statement
 	guards  []int // the indexes of the statements that were added, in order
 	drawing []int // the indexes of the caller's statements that draw a value for each row
+	// names has [appsql.Replicated.Names] by the indexes of the caller's statements.
+	names map[int]map[string]string
 }
 
 // replicate returns what to send for stmts.
@@ -40,6 +43,12 @@ func (e *Engine) replicate(stmts []engine.Statement) (replicated, error) {
 		if r.DrawsByRow {
 			w.drawing = append(w.drawing, i)
 		}
+		if r.Names != nil {
+			if w.names == nil {
+				w.names = make(map[int]map[string]string)
+			}
+			w.names[i] = r.Names
+		}
 		if r.Guard != "" {
 			w.guards = append(w.guards, len(w.stmts))
 			w.stmts = append(w.stmts, engine.Statement{SQL: r.Guard})
@@ -48,14 +57,19 @@ func (e *Engine) replicate(stmts []engine.Statement) (replicated, error) {
 	return w, nil
 }
 
-// restate takes the guards out of the answer.
+// restate takes the guards out of the answer, and gives its columns their names as written.
 func (w replicated) restate(results []engine.Result, err error) ([]engine.Result, error) {
-	if len(w.guards)+len(w.drawing) == 0 {
+	if len(w.guards)+len(w.drawing)+len(w.names) == 0 {
 		return results, err
 	}
 	if err == nil {
 		for _, at := range slices.Backward(w.guards) {
 			results = slices.Delete(results, at, at+1)
+		}
+		for at, names := range w.names {
+			for i, sent := range results[at].Columns {
+				results[at].Columns[i] = cmp.Or(names[sent], sent)
+			}
 		}
 		return results, nil
 	}

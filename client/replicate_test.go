@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strings"
 	"testing"
 
@@ -77,6 +78,13 @@ func TestApplicationsSQL(t *testing.T) {
 			if r := exec(sql, "now"); r.Len() != 1 {
 				t.Errorf("%s: %d rows", sql, r.Len())
 			}
+		}
+
+		// A column without an alias is named as it is written.
+		names := []string{`date(ends)`, `time(plan||?) /* or null */`, `CURRENT_DATE`, `day`, `id`}
+		r := exec(`UPDATE users SET r=0 WHERE id=3 RETURNING date(ends), /* first */ time(plan||?) /* or null */ ,CURRENT_DATE,date('now') day,id`, "")
+		if !slices.Equal(r.Columns, names) {
+			t.Errorf("the columns are %q, want %q", r.Columns, names)
 		}
 
 		// The bounds are six standard deviations wide.

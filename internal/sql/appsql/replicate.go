@@ -28,6 +28,8 @@ type Replicated struct {
 	Warnings []string
 	// Indexed has the columns that a CREATE INDEX gives to a function for times.
 	Indexed []string
+	// Names maps the name that SQLite gives a changed column of RETURNING, if that has no alias, to its name as written.
+	Names map[string]string
 }
 
 // Nodes is what [Replicate] needs to know beside the statement.
@@ -138,6 +140,7 @@ func (r *replicator) changeWrite() error {
 			return err
 		}
 	}
+	r.noteNames()
 	return nil
 }
 

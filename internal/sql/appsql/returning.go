@@ -1,0 +1,48 @@
+package appsql
+
+import "strings"
+
+// SQLite names a column without an alias by the text of its expression, which Replicate may have changed.
+
+// returned returns the columns of a statement's RETURNING.
+func (ts tokens) returned() (columns []span) {
+	first := 0
+	for i := 0; i <= len(ts); i++ {
+		isEnd := i == len(ts) || ts.is(i, ";", "ORDER", "LIMIT")
+		switch {
+		case ts.at(i).partner > 0:
+			i = ts[i].partner
+		case ts.is(i, "RETURNING"):
+			first = i + 1
+		case first > 0 && first < i && (isEnd || ts.is(i, ",")):
+			columns, first = append(columns, span{first, i - 1}), i+1
+			if isEnd {
+				return columns
+			}
+		}
+	}
+	return columns
+}
+
+// noteNames fills in [Replicated.Names].
+func (r *replicator) noteNames() {
+	for _, column := range r.returned() {
+		var written, sent strings.Builder
+		ts := r.tokens[column.first : column.last+1]
+		for _, t := range ts {
+			written.WriteString(t.gap + t.text)
+		}
+		ts.write(&sent, false)
+		if written.String() == sent.String() {
+			continue
+		}
+		// A comment behind the expression is a part of the name, and one before it is not.
+		name := func(text string) string {
+			return strings.TrimSpace(text[len(ts[0].gap):] + r.at(column.last+1).gap)
+		}
+		if r.result.Names == nil {
+			r.result.Names = make(map[string]string)
+		}
+		r.result.Names[name(sent.String())] = name(written.String())
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/internal/base/nature"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -76,7 +77,7 @@ func (f *doneFuture) settle(err error, unseen *round) bool {
 }
 
 func newCommits(st *store.Store, o *options, ws *watchers) (*writes[*store.Write], error) {
-	return newWrites(o, st.Traits(), st.TimeLimit(), cmp.Or(o.writeInFlight, st.Traits().Writers), troubleOf(st.Engine()), writer[*store.Write]{
+	commits, err := newWrites(o, st.Traits(), st.TimeLimit(), cmp.Or(o.writeInFlight, st.Traits().Writers), troubleOf(st.Engine()), writer[*store.Write]{
 		apply: func(ctx context.Context, writes []*store.Write, report func(int, error)) {
 			st.Apply(ctx, writes, ws.reporting(writes, report))
 		},
@@ -95,6 +96,11 @@ func newCommits(st *store.Store, o *options, ws *watchers) (*writes[*store.Write
 		overtaken: (*store.Write).Overtaken,
 		chains:    reportingChains{hidden.Of(st), ws},
 	})
+	// Each node of a cluster logs a request and compiles its statements anew.
+	if err == nil && o.writeInFlight == 0 && nature.IsReplicated(st.Traits()) {
+		hidden.Of(commits.b).BeThrifty()
+	}
+	return commits, err
 }
 
 // reportingChains tells the watchers what chains have sent.

@@ -38,7 +38,8 @@ func WithMaxPending(operations, bytes int) Option {
 }
 
 // WithInFlight bounds the requests that are under way at the same time. Fewer
-// requests carry more operations each. 0 means what suits the engine.
+// requests carry more operations each. 0 means what suits the engine; a
+// near rqlite then gets small writes one at a time.
 func WithInFlight(writes, reads int) Option {
 	return func(o *options) { o.writeInFlight, o.readInFlight = writes, reads }
 }

@@ -129,6 +129,7 @@ type Batcher[T any] struct {
 	abort context.CancelCauseFunc
 
 	follows func(next, earlier T) bool // may be nil: see chain.go
+	thrifty bool                       // see thrift.go
 
 	mu      sync.Mutex
 	classes [classes]class[T]     // by size

@@ -18,6 +18,7 @@ const (
 type class[T any] struct {
 	queue     fifo[T]       // items that may be sent
 	usual     time.Duration // how long flights take, smoothed
+	quickest  time.Duration // of the recent flights: see thrift.go
 	gathering gathering
 }
 

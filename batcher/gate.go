@@ -64,7 +64,8 @@ func (b *Batcher[T]) sendable(kind int) bool {
 		}
 		counted += len(f.batch)
 	}
-	if queued >= counted-counted/4 {
+	waitsItsTurn := counted > 0 && b.goesAlone(kind, queued)
+	if queued >= counted-counted/4 && !waitsItsTurn {
 		distance := min(b.classes[kind].usual, lateMax) / distanceShare
 		if counted == 0 || distance < distanceMin || time.Since(youngest) >= distance {
 			return true
@@ -82,6 +83,7 @@ func (c *class[T]) measure(items int, took time.Duration) {
 	} else {
 		c.usual += (took - c.usual) / 8
 	}
+	c.noteQuickest(took)
 	c.gathering.cost.observe(items, took)
 }
 

@@ -81,7 +81,8 @@ func (b *Batcher[T]) expect(f *flight[T]) (from, target int, d time.Duration) {
 		from = f.queued
 	}
 	c := &b.classes[f.class].gathering.cost
-	if b.cfg.InFlight > 1 || c.known && 2*c.fixed < f.took {
+	overlaps := b.cfg.InFlight > 1 && !b.goesAlone(f.class, n)
+	if overlaps || c.known && 2*c.fixed < f.took {
 		target = min((n+1)/2, b.cfg.MaxItems)
 		return min(from, target), target, d
 	}

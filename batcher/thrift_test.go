@@ -1,0 +1,59 @@
+package batcher
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/base/hidden"
+)
+
+func TestAThriftyBatcherSendsSmallBatchesToANearServerInTurn(t *testing.T) {
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		usual, ahead time.Duration // the first flight, and the one that the items find under way
+		items        int
+		want         time.Duration // how long the first of them waits
+	}{
+		"near":               {8 * ms, 8 * ms, 1, 7 * ms},
+		"near, many items":   {8 * ms, 8 * ms, worthARequest, 1 * ms},
+		"near, a hung write": {8 * ms, time.Second, 1, 31 * ms},
+		"far":                {20 * ms, 20 * ms, 1, 4 * ms},
+	} {
+		t.Run(name, func(t *testing.T) {
+			faketime.Test(t, func(t *testing.T) {
+				sent := make(chan time.Time, 2+c.items)
+				b, err := New(Config[time.Duration]{InFlight: 4, Flush: func(_ context.Context, batch []*Ticket[time.Duration]) {
+					sent <- time.Now()
+					time.Sleep(batch[0].Item)
+				}})
+				if err != nil {
+					t.Fatal(err)
+				}
+				hidden.Of(b).BeThrifty()
+				submit := func(flight time.Duration) {
+					if err := b.TrySubmit(&Ticket[time.Duration]{Item: flight}); err != nil {
+						t.Fatal(err)
+					}
+				}
+				submit(c.usual)
+				<-sent
+				time.Sleep(time.Second)
+				submit(c.ahead)
+				<-sent
+				time.Sleep(ms)
+				queued := time.Now()
+				for range c.items {
+					submit(c.usual)
+				}
+				if waited := (<-sent).Sub(queued); waited != c.want {
+					t.Errorf("the batch has waited %v, want %v", waited, c.want)
+				}
+				if err := b.Close(t.Context()); err != nil {
+					t.Error(err)
+				}
+			})
+		})
+	}
+}

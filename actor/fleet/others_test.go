@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -52,6 +53,9 @@ func TestIdleFleetAsksLittle(t *testing.T) {
 		most := int64(2*60 + 6 + 5) // two a second and a look for expired rows every ten, with some jitter
 		if _, ok := eng.(engine.Notifier); !ok {
 			most *= 2 // it looks for what others have sent
+		}
+		if eng.Traits().Name == "rqlite" {
+			most += int64(time.Minute/feed.GlanceInterval) - 90 // a glance is cheap, and spares three polls of four
 		}
 		if eng.Traits().Dialect == engine.PostgreSQL {
 			most += 60 / 15 // it looks whether anybody has called quorate_send

@@ -34,6 +34,9 @@ func (w *worker) read(ctx context.Context) {
 // listen lets the database tell of others' events, if it can. Otherwise the scheduler polls often.
 func (w *worker) listen(ctx context.Context) {
 	n, ok := w.process.Store.Sync().Engine().(engine.Notifier)
+	if !ok {
+		w.glance(ctx)
+	}
 	for ok {
 		err := w.listenToSlots(ctx, n)
 		w.input(func(c *sched.Core) { c.Notified(false) })

@@ -9,7 +9,7 @@
 // A process delivers its own sends without a read where it can (shortcut.go), and otherwise polls. A busy sender
 // first reads only the highest number, and skips the poll if its own sends account for it. Timers are read ahead
 // (sweep.go, heard.go). On PostgreSQL a row may become visible after one with a higher number, so each poll rereads
-// from the watermark (watermark.go).
+// from the watermark (watermark.go). On rqlite, cheap reads of the highest number tell when to poll (glance.go).
 //
 // A slot that was just gained has a scan of its own until it has caught up. So has a definition that has run out of
 // memory, or is flooded beside a more urgent one (passing.go). Each page of that scan comes with the timers and
@@ -120,6 +120,7 @@ type Feed struct {
 	watermark
 	audit
 	pace
+	glances
 	hearing
 	delegation
 

@@ -150,6 +150,8 @@ func (f *Feed) pollDue(now time.Time) time.Time {
 		return f.lastPoll.Add(min(f.interval, wakeInterval))
 	case now.Before(f.briskUntil):
 		return f.lastPoll.Add(min(f.interval, f.briskInterval))
+	case f.glancing && f.interval > GlanceInterval:
+		return f.lastPoll.Add(listeningInterval)
 	}
 	return f.lastPoll.Add(f.interval)
 }

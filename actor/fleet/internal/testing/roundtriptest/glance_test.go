@@ -1,0 +1,111 @@
+package roundtriptest
+
+import (
+	"context"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/wire"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// glancing is a worker on the double of rqlite. It counts its polls, and a test may give its glances another answer.
+type glancing struct {
+	engine.Engine
+	polls  atomic.Int64
+	answer atomic.Pointer[wire.Request]
+
+	sender  *fleet.Fleet
+	started chan time.Time
+}
+
+func (g *glancing) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
+	if answer := g.answer.Load(); answer != nil && level == engine.Weak {
+		return (*answer)()
+	}
+	if wire.Has(stmts, "inbox") && strings.Contains(stmts[len(stmts)-1].SQL, "is_stored") {
+		g.polls.Add(1)
+	}
+	return g.Engine.Query(ctx, level, stmts)
+}
+
+func withGlances(t *testing.T, test func(*testing.T, *glancing)) {
+	faketime.Test(t, func(t *testing.T) {
+		eng, err := bubble.Calm(t.Context())
+		must(t, err)
+		t.Cleanup(func() { must(t, eng.Close()) })
+		g := &glancing{Engine: eng, sender: harness.Open(t, eng), started: make(chan time.Time, 1)}
+		worker := harness.Open(t, g)
+		fleet.Job(worker, "job", func(context.Context, int) (int, error) {
+			g.started <- time.Now()
+			return 0, nil
+		})
+		harness.Run(t, worker)
+		settle()
+		test(t, g)
+	})
+}
+
+// longestPickup sends jobs from another process, with pauses that meet the worker's reads at several phases.
+func (g *glancing) longestPickup(t *testing.T) (longest time.Duration) {
+	for n := range time.Duration(7) {
+		time.Sleep(time.Second + n*170*time.Millisecond)
+		sent := time.Now()
+		_, err := fleet.NewMethod[int, int](g.sender, "job", fleet.Start).Send(t.Context(), fleet.NewID(), 0).Await(t.Context())
+		must(t, err)
+		longest = max(longest, (<-g.started).Sub(sent))
+	}
+	return longest
+}
+
+const gathering = 20 * time.Millisecond // before a poll, at most
+
+func TestAGlanceFindsTheJobOfAnotherProcess(t *testing.T) {
+	withGlances(t, func(t *testing.T, g *glancing) {
+		if longest := g.longestPickup(t); longest > feed.GlanceInterval+gathering {
+			t.Errorf("a job has waited %v", longest)
+		}
+	})
+}
+
+func TestGlancesSpareAnIdleWorkerMostPolls(t *testing.T) {
+	withGlances(t, func(t *testing.T, g *glancing) {
+		before := g.polls.Load()
+		_, err := g.sender.Send(t.Context(), "unserved", "id", "kind", nil).Await(t.Context())
+		must(t, err)
+		time.Sleep(20 * time.Second)
+		if polls := g.polls.Load() - before; polls < 10 || polls > 11 {
+			t.Errorf("%d polls in 20 s, want one every 2 s and one for the event", polls)
+		}
+	})
+}
+
+func TestAWrongGlanceOnlyDelaysAJob(t *testing.T) {
+	number := func(n int64) wire.Request {
+		return func() ([]engine.Result, error) {
+			return []engine.Result{{Columns: []string{"last"}, Values: []engine.Value{engine.Int(n)}}}, nil
+		}
+	}
+	for name, answer := range map[string]wire.Request{
+		"too low":  number(0),
+		"too high": number(1 << 40),
+		"empty":    func() ([]engine.Result, error) { return nil, nil },
+		"failed":   func() ([]engine.Result, error) { return nil, wire.ErrNotTaken },
+	} {
+		t.Run(name, func(t *testing.T) {
+			withGlances(t, func(t *testing.T, g *glancing) {
+				g.answer.Store(&answer)
+				if longest := g.longestPickup(t); longest <= feed.GlanceInterval+gathering || longest > 2*time.Second+gathering {
+					t.Errorf("a job has waited %v, want the time until a regular poll", longest)
+				}
+			})
+		})
+	}
+}

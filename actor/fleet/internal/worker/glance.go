@@ -1,0 +1,24 @@
+package worker
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/actor/fleet/internal/sched"
+	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/base/retry"
+	"github.com/quorate/quorate/internal/tables"
+)
+
+// glance stands in for notifications on a cluster, until ctx ends: see feed/glance.go. It reports no failure, since
+// the polls go on and report theirs.
+func (w *worker) glance(ctx context.Context) {
+	inbox := tables.Inbox{Store: w.process.Store.Sync()}
+	if !inbox.HasCheapGlance() {
+		return
+	}
+	for retry.Sleep(ctx, feed.GlanceInterval) {
+		if last, err := inbox.Glance(ctx); err == nil {
+			w.input(func(c *sched.Core) { c.Glanced(last) })
+		}
+	}
+}

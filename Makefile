@@ -144,6 +144,10 @@ against: ## Measure quick jobs with the commit RELEASE and with this tree in tur
 bulk: ## Tell how much jobs in bulk have lost since the commit RELEASE: by Send, by Enqueue and with a history (needs QUORATE_POSTGRES_URL)
 	GO=$(GO) bench/peers/bulk.sh "$(RELEASE)" $(ARGS)
 
+.PHONY: nodes
+nodes: ## Measure what a fleet costs three nodes of rqlite, with the commit RELEASE and with this tree in turn (needs rqlited; ARGS=flags of nodes)
+	GO=$(GO) bench/nodes/against.sh "$(RELEASE)" $(ARGS)
+
 .PHONY: bench-once
 bench-once: ## Run the Go benchmarks once, but for those that take minutes
 	$(GO) test -run '^$$' -bench . -benchtime 1x -short \

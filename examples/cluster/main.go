@@ -23,6 +23,9 @@ import (
 
 func main() {
 	log.SetFlags(0)
+	if len(os.Args) > 1 {
+		log.Fatal("cluster takes no arguments. It runs three nodes of rqlite until Ctrl-C, and prints their URL.")
+	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
 	err := run(ctx, os.Stdin, os.Stdout)
@@ -43,7 +46,7 @@ func run(ctx context.Context, in io.Reader, out io.Writer) error {
 		return err
 	}
 	defer c.Close()
-	fmt.Fprintf(out, "URL=%s\n\nEnter kills the leader. Ctrl-C ends the nodes and removes their data.\n", strings.Join(c.URLs(), ","))
+	fmt.Fprintf(out, "URL=%s\n\nEnter kills the leader with SIGKILL, and restarts it after the election. Ctrl-C ends the nodes and removes their data.\n", strings.Join(c.URLs(), ","))
 
 	entered := make(chan struct{}, 1)
 	go func() {

@@ -141,7 +141,7 @@ var indexObjects = []inDialects{
 }
 
 var triggersSQLite = []object{
-	{"quorate_others_inserted", `CREATE TRIGGER IF NOT EXISTS quorate_others_inserted AFTER INSERT` + listTrigger},
+	{"quorate_others_inserted", `CREATE TRIGGER IF NOT EXISTS quorate_others_inserted AFTER INSERT` + touchTrigger},
 	{"quorate_others_updated", `CREATE TRIGGER IF NOT EXISTS quorate_others_updated AFTER UPDATE` + listTrigger},
 	{"quorate_inbox_received", receiveTrigger},
 	{"quorate_inbox_removed", removedTrigger},

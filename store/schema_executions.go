@@ -17,7 +17,13 @@ const (
 	knownStatus    = `('PENDING','RUNNING','DONE','CANCELLED','SUSPENDED','CANCELLING','FAILED')`
 	finishedStatus = `('DONE','CANCELLED','FAILED')`
 
-	listTrigger = ` ON executions WHEN new.quorate_listed<>new.version BEGIN ` +
+	whenUnlisted = ` ON executions WHEN new.quorate_listed<>new.version BEGIN `
+
+	// touchTrigger leaves a new row to the trigger for updates. Its UPDATE has that one compiled anyway, so a copy
+	// of it here would nearly double what an INSERT costs to compile.
+	touchTrigger = whenUnlisted + `UPDATE executions SET quorate_listed=new.quorate_listed WHERE id=new.id; END`
+
+	listTrigger = whenUnlisted +
 		`UPDATE executions SET (quorate_listed,quorate_created,quorate_moved,quorate_list,quorate_summary)=(SELECT new.version,` +
 		`CASE WHEN new.quorate_created=0 AND d.created BETWEEN 0 AND 1e11 THEN CAST(d.created*1000000 AS INTEGER) ELSE new.quorate_created END,` +
 		`CASE WHEN new.quorate_listed<0 AND new.quorate_moved>0 THEN new.quorate_moved` +

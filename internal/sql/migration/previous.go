@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-// previous has a folder for each dialect. In it is a file for each function and view that has changed since the release
+// previous has a folder for each dialect. In it is a file for each function, trigger and view that has changed since the release
 // [Previous], with the statement by which that release defines it.
 //
 //go:embed previous

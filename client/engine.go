@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"github.com/quorate/quorate/internal/base/dispensable"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -134,6 +135,9 @@ func (e *Engine) exec(ctx context.Context, stmts []engine.Statement, receiptLen 
 func (e *Engine) Query(ctx context.Context, level engine.Consistency, stmts []engine.Statement) ([]engine.Result, error) {
 	if len(stmts) == 0 {
 		return nil, e.usable("query")
+	}
+	if e.c.limit != nil && dispensable.IsMarked(ctx) {
+		return nil, &engine.Error{Op: "query", Outcome: engine.NotApplied, Err: dispensable.ErrRationed}
 	}
 	cl := call{op: "query", method: http.MethodPost, path: "/db/query", query: "redirect", deadline: true}
 	switch level {

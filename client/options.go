@@ -157,7 +157,8 @@ func WithConnectInterval(d time.Duration) Option {
 // their own. By default there is no limit.
 //
 // It counts the requests of one engine, each of which may hold many commits. [Engine.Ping] is not counted. A fleet's polls
-// and lease renewals are, so leave room for them.
+// and lease renewals are, so leave room for them. Under a limit a worker asks for new events less often: it finds those of
+// other processes within 0.5 s, where it otherwise takes 0.15 s.
 func WithRateLimit(perSecond float64, burst int) Option {
 	return func(o *options) { o.perSecond, o.burst = perSecond, burst }
 }

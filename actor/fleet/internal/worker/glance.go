@@ -2,9 +2,11 @@ package worker
 
 import (
 	"context"
+	"errors"
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/base/dispensable"
 	"github.com/quorate/quorate/internal/base/retry"
 	"github.com/quorate/quorate/internal/tables"
 )
@@ -17,7 +19,11 @@ func (w *worker) glance(ctx context.Context) {
 		return
 	}
 	for retry.Sleep(ctx, feed.GlanceInterval) {
-		if last, err := inbox.Glance(ctx); err == nil {
+		last, err := inbox.Glance(ctx)
+		if errors.Is(err, dispensable.ErrRationed) {
+			return
+		}
+		if err == nil {
 			w.input(func(c *sched.Core) { c.Glanced(last) })
 		}
 	}

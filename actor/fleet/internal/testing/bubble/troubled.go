@@ -11,12 +11,15 @@ import (
 )
 
 // Calm opens a double of rqlite within a bubble.
-func Calm(ctx context.Context) (engine.Engine, error) {
+func Calm(ctx context.Context) (engine.Engine, error) { return CalmWith(ctx) }
+
+// CalmWith is [Calm] with options for the client.
+func CalmWith(ctx context.Context, opts ...client.Option) (engine.Engine, error) {
 	c, err := newCluster()
 	if err != nil {
 		return nil, err
 	}
-	return connect(ctx, c)
+	return connect(ctx, c, opts...)
 }
 
 func newCluster() (*rqlitetest.Cluster, error) {
@@ -24,8 +27,9 @@ func newCluster() (*rqlitetest.Cluster, error) {
 }
 
 // connect returns a double whose elections have not begun.
-func connect(ctx context.Context, c *rqlitetest.Cluster) (*double, error) {
-	eng, err := client.Open(ctx, c.URLs(), client.WithDialContext(c.DialContext), client.WithLogger(slog.New(slog.DiscardHandler)))
+func connect(ctx context.Context, c *rqlitetest.Cluster, opts ...client.Option) (*double, error) {
+	opts = append(opts, client.WithDialContext(c.DialContext), client.WithLogger(slog.New(slog.DiscardHandler)))
+	eng, err := client.Open(ctx, c.URLs(), opts...)
 	d := &double{Engine: eng, cluster: c}
 	d.elections = time.AfterFunc(time.Hour, d.elect)
 	d.elections.Stop()

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/internal/base/faketime"
 	"github.com/quorate/quorate/internal/testing/wire"
 	"github.com/quorate/quorate/store/engine"
@@ -19,8 +20,9 @@ import (
 // glancing is a worker on the double of rqlite. It counts its polls, and a test may give its glances another answer.
 type glancing struct {
 	engine.Engine
-	polls  atomic.Int64
-	answer atomic.Pointer[wire.Request]
+	polls    atomic.Int64
+	answered atomic.Int64 // reads of any kind
+	answer   atomic.Pointer[wire.Request]
 
 	sender  *fleet.Fleet
 	started chan time.Time
@@ -33,12 +35,16 @@ func (g *glancing) Query(ctx context.Context, level engine.Consistency, stmts []
 	if wire.Has(stmts, "inbox") && strings.Contains(stmts[len(stmts)-1].SQL, "is_stored") {
 		g.polls.Add(1)
 	}
-	return g.Engine.Query(ctx, level, stmts)
+	results, err := g.Engine.Query(ctx, level, stmts)
+	if err == nil {
+		g.answered.Add(1)
+	}
+	return results, err
 }
 
-func withGlances(t *testing.T, test func(*testing.T, *glancing)) {
+func withGlances(t *testing.T, test func(*testing.T, *glancing), opts ...client.Option) {
 	faketime.Test(t, func(t *testing.T) {
-		eng, err := bubble.Calm(t.Context())
+		eng, err := bubble.CalmWith(t.Context(), opts...)
 		must(t, err)
 		t.Cleanup(func() { must(t, eng.Close()) })
 		g := &glancing{Engine: eng, sender: harness.Open(t, eng), started: make(chan time.Time, 1)}
@@ -85,6 +91,19 @@ func TestGlancesSpareAnIdleWorkerMostPolls(t *testing.T) {
 			t.Errorf("%d polls in 20 s, want one every 2 s and one for the event", polls)
 		}
 	})
+}
+
+func TestNoGlanceUsesUpARateLimit(t *testing.T) {
+	withGlances(t, func(t *testing.T, g *glancing) {
+		before := g.answered.Load()
+		time.Sleep(20 * time.Second)
+		if reads := g.answered.Load() - before; reads > 80 {
+			t.Errorf("an idle worker has made %d reads in 20 s", reads)
+		}
+		if longest := g.longestPickup(t); longest > 500*time.Millisecond+gathering {
+			t.Errorf("a job has waited %v, want the polls of a worker that does not glance", longest)
+		}
+	}, client.WithRateLimit(50, 50))
 }
 
 func TestAWrongGlanceOnlyDelaysAJob(t *testing.T) {

@@ -417,49 +417,7 @@ END;
 
 -- schema
 CREATE TRIGGER IF NOT EXISTS quorate_others_inserted AFTER INSERT ON executions WHEN new.quorate_listed<>new.version BEGIN
-UPDATE executions
-SET (quorate_listed,quorate_created,quorate_moved,quorate_list,quorate_summary)=(
-  SELECT new.version,
-    CASE
-      WHEN new.quorate_created=0 AND d.created BETWEEN 0 AND 1e11 THEN CAST(d.created*1000000 AS INTEGER) ELSE new.quorate_created
-    END,
-    CASE
-      WHEN new.quorate_listed<0 AND new.quorate_moved>0 THEN new.quorate_moved
-      WHEN d.moved BETWEEN 0 AND 1e11 THEN CAST(d.moved*1000000 AS INTEGER)
-      WHEN d.moved IS NULL AND d.status IN ('DONE','CANCELLED','FAILED') AND d.status=rtrim(new.quorate_list,'+')
-        THEN new.quorate_moved
-      ELSE 0
-    END,
-    CASE
-      WHEN d.status IN ('PENDING','RUNNING','DONE','CANCELLED','SUSPENDED','CANCELLING','FAILED') THEN d.status ELSE ''
-    END||CASE WHEN d.parent<>'' THEN '+' ELSE '' END,
-    json_array(json_extract(d.j,'$.outcome'),json_extract(d.j,'$.active_path'),d.parent,substr(json_extract(d.j,'$.error'),1,200))
-  FROM (
-    SELECT j,json_extract(j,'$.status') AS status,json_extract(j,'$.parent_id') AS parent,
-      json_extract(j,'$.created_at') AS created,
-      nullif(
-        json_extract(
-          j,CASE WHEN json_extract(j,'$.status') IN ('DONE','CANCELLED','FAILED') THEN '$.finished_at' ELSE '$.updated_at' END
-        ),
-          1
-      ) AS moved
-    FROM (SELECT CASE WHEN json_valid(new.data) THEN new.data ELSE '{}' END AS j)
-    LIMIT 1 OFFSET 0
-  ) d
-)
-WHERE id=new.id;
-DELETE FROM quorate_labels WHERE execution_id=new.id AND name IN ('.parent','.error');
-INSERT INTO quorate_labels(execution_id,name,value)
-SELECT e.id,n.name,
-  CASE
-    WHEN n.path<>'' THEN json_extract(e.quorate_summary,n.path)
-    WHEN new.commit_token<>'' AND new.quorate_listed>0 AND e.quorate_list<>new.quorate_list THEN new.version
-  END AS label
-FROM executions e,
-  (SELECT '.parent' AS name,'$[2]' AS path UNION ALL SELECT '.error','$[3]' UNION ALL SELECT '.changed:'||new.definition_id,'') n
-WHERE e.id=new.id AND label<>''
-ON CONFLICT(execution_id,name) DO UPDATE
-SET value=excluded.value;
+UPDATE executions SET quorate_listed=new.quorate_listed WHERE id=new.id;
 END;
 
 -- schema

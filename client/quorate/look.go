@@ -90,6 +90,8 @@ func printStatus(out io.Writer, self string, all []fleet.Status, resting store.C
 		case why == "":
 		case s.Paused:
 			notes[1].add(name, why, self+" unpause "+argument(s.DefinitionID))
+		case s.Full:
+			notes[0].add(name, why, "make room on its disk")
 		case s.Processes == 0:
 			notes[0].add(name, why, "start one that defines it")
 		case oncall.HasHungHandler(&s):

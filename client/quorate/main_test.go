@@ -493,3 +493,13 @@ func serves(t *testing.T, db, listen string) {
 		t.Errorf("exit code %d", got)
 	}
 }
+
+func TestStatusAdvisesRoomForAFullDatabase(t *testing.T) {
+	full := fleet.Status{Backlog: store.Backlog{DefinitionID: "d"}}
+	full.Full = true
+	var out strings.Builder
+	printStatus(&out, "quorate", []fleet.Status{full}, store.Count{}, time.Minute)
+	if !strings.Contains(out.String(), "refuses writes  make room on its disk") {
+		t.Error(out.String())
+	}
+}

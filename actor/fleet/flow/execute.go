@@ -219,7 +219,7 @@ func (m *machine) saveEarlierStatements(o outcome) error {
 	err := m.save()
 	if err != nil {
 		// The step still counts as executing. So windDown receives its outcome and stores it, or abandonSteps drops it.
-		go func() { m.outcomes <- o }()
+		go func(o outcome) { m.outcomes <- o }(o) // a closure over o would allocate for each step
 	}
 	return err
 }

@@ -85,6 +85,8 @@ type operation struct {
 
 	rivals []*operation // of First
 	field  *field       // of a round of AsTheyEnd that had to wait, in place of rivals
+
+	itself [1]*operation // the room for what choices returns, since a step is asked for that ten times
 }
 
 // ID returns the id of the run's execution.

@@ -19,7 +19,8 @@ func (o *operation) choices() []*operation {
 	case o.Kind == runlog.First:
 		return o.rivals
 	}
-	return []*operation{o}
+	o.itself[0] = o
+	return o.itself[:]
 }
 
 // moment is when and how an operation has ended, or will unless something comes before.

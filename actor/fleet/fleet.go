@@ -159,7 +159,8 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(
 // Once gives an event a key of your own, such as the number of a payment: an execution accepts
 // one event with that key, however often it is sent within 24 hours. Sending it again is no
 // error, and lets the time begin again. After 60 hours without it the key is free for certain.
-// Deleting the execution frees its keys at once; retention does not.
+// That also holds while its job or run is not over. Deleting the execution frees its keys at once; retention does not.
+// The empty key is no key, so an optional header can be passed as it is.
 //
 // With [Method.Enqueue], the key counts within the definition instead.
 func Once(key string) SendOption { return func(s *sending) { s.once = key } }

@@ -32,6 +32,7 @@ var loads = []load{
 	{name: "urgent in overload", busy: 1.5, urgent: 0.2, released: 68},
 	{name: "sent with a priority", busy: 1.5, urgent: 0.2, bySend: true, released: 68},
 	{name: "limit", busy: 0.85, limit: 5, released: 271},
+	{name: "a priority where permits are scarce", busy: 1.5, urgent: 0.2, bySend: true, limit: 2, workers: 256, jobs: 200},
 	{name: "retries and delayed sends", busy: 0.85, failing: 0.2, delayed: 0.1, unique: 0.2, released: 96},
 	{name: "20 ms away", busy: 0.85, distance: 20 * time.Millisecond, released: 89},
 	{name: "32 machines", busy: 0.85, machines: 32, jobs: 1000, released: 176},

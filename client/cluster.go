@@ -37,9 +37,7 @@ type cluster struct {
 	limit *rateLimit // nil: none
 
 	fullness failures.Fullness
-
-	identity atomic.Pointer[[]string] // the store's names, or nil: see identity.go
-	shownAt  atomic.Uint64            // how many connections had ended when a leader last showed one of them
+	identity atomic.Pointer[identity] // nil while the store has shown none
 
 	attemptTimeout time.Duration
 	maxResponse    int64
@@ -240,21 +238,11 @@ func (c *cluster) do(ctx context.Context, cl *call) (reply, *engine.Error) {
 	}
 }
 
-// exchange converses in the slot that admit has taken. Only afterwards does it free the slot, so that no waiting call
-// follows this one to a node that has refused it.
+// exchange makes one attempt in the slot that admit has taken, and notes what the answer says about
+// the leader. Only then does it free the slot, so that no waiting call follows this one to a node
+// that has refused it. It reports needsStrong if a linearizable read has to be repeated as a strong one.
 func (c *cluster) exchange(ctx context.Context, n *node, cl *call) (r reply, f *failure, needsStrong bool) {
 	defer n.slots.release()
-	if !cl.spread {
-		if f := c.checkIdentity(ctx, n); f != nil {
-			return reply{}, f, false
-		}
-	}
-	return c.converse(ctx, n, cl)
-}
-
-// converse makes one attempt, and notes what the answer says about the leader. It reports needsStrong if a
-// linearizable read has to be repeated as a strong one.
-func (c *cluster) converse(ctx context.Context, n *node, cl *call) (r reply, f *failure, needsStrong bool) {
 	r, f = c.attempt(ctx, n, cl)
 	askedLinear := f == nil && cl.linear && !r.strong
 	if askedLinear && n.version().before(linearizableSince) {
@@ -496,7 +484,7 @@ func (c *cluster) attempt(ctx context.Context, n *node, cl *call) (reply, *failu
 		req.Body, req.ContentLength = body, int64(len(cl.body.b))
 		req.Header = n.post
 	}
-	resp, err := c.pool.http.RoundTrip(req.WithContext(httptrace.WithClientTrace(actx, trace)))
+	resp, err := c.pool.http.RoundTrip(req.WithContext(httptrace.WithClientTrace(c.withGreeting(actx, n), trace)))
 	if err != nil {
 		// Only when no more of the request can follow is it certain how much was sent.
 		if own != nil {

@@ -24,8 +24,9 @@
 // rows, it is asked to step down, for which the user needs rqlite's permission "leader-ops".
 //
 // The first worker gives a store an identity in quorate_migrations, which backups and "quorate copy" take along. An engine
-// that knows it refuses a leader that shows another, with [engine.ErrUnavailable]. The question costs one read for each
-// new leader, and after a connection has ended. Reads at the level [engine.Stale] go without it.
+// that was opened after that, or serves a worker, asks each new connection for it, and refuses another store with
+// [engine.ErrUnavailable]. A store whose identity is younger than the engine's last new connection is taken for a restore
+// of an older backup, with a warning.
 //
 // # Behind a load balancer
 //

@@ -1,10 +1,15 @@
 package client
 
 import (
+	"bufio"
+	"bytes"
 	"context"
 	"errors"
+	"io"
+	"net"
 	"net/http"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/internal/base/ids"
 	"github.com/quorate/quorate/internal/sql/migration"
@@ -12,50 +17,40 @@ import (
 )
 
 // An address that was ours may come to lead to another cluster, as when a tunnel drops and a local rqlite takes its port.
-// That shows as a new leader, or only as a connection that has ended. So after either, the leader has to show the store's
-// identity before it gets a statement. One that shows none has to be believed: its restore may be under way, or its backup
-// from an earlier release.
+// So each new connection has to show the store's identity before it gets a request.
+//
+// One that shows none has to be believed: its restore may be under way, or its backup from an earlier release. The next
+// worker then gives that store a new name. So names begin with their time, and one is a stranger's only if it was
+// already there when the engine last saw its own.
 
 var errOtherStore = errors.New("the cluster has the tables of another store than the one that this process has used; if that is meant, start the process again")
 
 var identityQuestion = []byte(`["SELECT component FROM quorate_migrations WHERE version=0 AND component GLOB '` + migration.IdentityPrefix + `*'"]`)
 
-// namesIn reads the answer to that question. It is refused where the table is missing.
-func namesIn(body []byte) (names []string, _ *failure) {
+// identity is the names of the store, and when they were last seen.
+type identity struct {
+	names []string
+	seen  time.Time
+}
+
+func nameMadeAt(t time.Time) string { return migration.IdentityPrefix + ids.OrderedAt(t) }
+
+// namesIn reads the answer to the question. A refusal, as where the table is missing, shows none.
+func namesIn(body []byte) (names []string) {
 	results, f := readResults(body, 1, maxProbe, true)
 	if f != nil {
-		if _, isRefused := errors.AsType[*engine.StatementError](f.err); isRefused && f.reason == nil {
-			return nil, nil
-		}
-		return nil, f
+		return nil
 	}
 	for _, v := range results[0].Values {
 		name, _ := v.Text()
 		names = append(names, name)
 	}
-	return names, nil
-}
-
-// askIdentity returns a call that asks the leader. It is linearizable, since a node that has just started may lead before
-// it has applied its log. The caller releases its body.
-func askIdentity(judge func(names []string) *failure) *call {
-	cl := &call{op: "query", method: http.MethodPost, path: "/db/query", query: "redirect", linear: true, deadline: true, maxAnswer: maxProbe, body: newBuffer()}
-	cl.body.b = append(cl.body.b, identityQuestion...)
-	cl.accept = func(body []byte, _ version) *failure {
-		names, f := namesIn(body)
-		if f != nil {
-			return f
-		}
-		return judge(names)
-	}
-	return cl
+	return names
 }
 
 func (c *cluster) noteIdentity(names []string) {
-	if names == nil {
-		c.identity.Store(nil)
-	} else {
-		c.identity.Store(&names)
+	if names != nil {
+		c.identity.Store(&identity{names, time.Now()})
 	}
 }
 
@@ -70,71 +65,123 @@ func (c *cluster) learnIdentity(ctx context.Context) {
 		return
 	}
 	defer r.buf.release()
-	names, _ := namesIn(r.buf.b)
-	c.noteIdentity(names)
+	c.noteIdentity(namesIn(r.buf.b))
 }
 
-// establishIdentity gives the store one if it has none, and the context of a call asks for that.
+// establishIdentity gives the store one if it has none, and the context of a call asks for that. The read is linearizable,
+// since a node that has just started may lead before it has applied its log.
 func (e *Engine) establishIdentity(ctx context.Context) {
 	if migration.IdentityWishOf(ctx) != migration.EstablishIdentity {
 		return
 	}
 	var names []string
-	cl := askIdentity(func(shown []string) *failure { names = shown; return nil })
+	cl := &call{op: "query", method: http.MethodPost, path: "/db/query", query: "redirect", linear: true, deadline: true, maxAnswer: maxProbe, body: newBuffer()}
 	defer cl.body.release()
+	cl.body.b = append(cl.body.b, identityQuestion...)
+	cl.accept = func(body []byte, _ version) *failure {
+		_, f := readResults(body, 1, maxProbe, true)
+		names = namesIn(body)
+		return f
+	}
 	r, failed := e.c.do(ctx, cl)
-	if failed != nil {
+	if failed != nil { // the table may be yet to come
 		return
 	}
 	r.buf.release()
 	if names == nil {
-		name := migration.IdentityPrefix + ids.Random()
-		if _, err := e.write(ctx, []engine.Statement{migration.RecordIdentity(name)}); err == nil { // the table may be yet to come
-			names = []string{name}
+		name := nameMadeAt(time.Now())
+		if _, err := e.write(ctx, []engine.Statement{migration.RecordIdentity(name)}); err != nil {
+			return
 		}
+		names = []string{name}
 	}
 	e.c.noteIdentity(names)
 }
 
-func (c *cluster) judgeIdentity(n *node, known *[]string, shown []string) *failure {
+// judgeIdentity fails if a node has shown the names of another store.
+func (c *cluster) judgeIdentity(n *node, shown []string) error {
 	if shown == nil {
-		if c.identity.CompareAndSwap(known, nil) { // it may get another, which its other nodes would then show
-			c.log.Warn("rqlite no longer has the store's identity, as during a restore", "node", n.String())
+		return nil
+	}
+	known := c.identity.Load()
+	isOurs := slices.ContainsFunc(shown, func(name string) bool { return slices.Contains(known.names, name) })
+	isRenamed := !isOurs && slices.Min(shown) > nameMadeAt(known.seen)
+	isStranger := !isOurs && !isRenamed
+	wasRefused := n.hasOtherStore.Swap(isStranger)
+	if isStranger {
+		if !wasRefused {
+			c.log.Warn("rqlite node is not used", "node", n.String(), "reason", errOtherStore)
 		}
-		return nil
+		return errOtherStore
 	}
-	isOurs := slices.ContainsFunc(shown, func(name string) bool { return slices.Contains(*known, name) })
-	wasRefused := n.hasOtherStore.Swap(!isOurs)
-	if isOurs {
-		return nil
+	if isRenamed {
+		c.log.Warn("rqlite has a store with a new identity, as after a restore of an older backup; this process goes on with it", "node", n.String())
+		shown = slices.Concat(shown, known.names) // a node that lags still shows the old one
+	} else {
+		shown = known.names
 	}
-	if !wasRefused {
-		c.log.Warn("rqlite node is not used", "node", n.String(), "reason", errOtherStore)
-	}
-	return &failure{reason: engine.ErrUnavailable, err: errOtherStore, transient: true}
+	c.noteIdentity(shown)
+	return nil
 }
 
-// checkIdentity fails unless n, which is believed to lead, may get the application's statements.
-func (c *cluster) checkIdentity(ctx context.Context, n *node) *failure {
-	known, ended := c.identity.Load(), c.pool.ended.Load()
-	hasShown := c.lead.proven.Load() == n && c.shownAt.Load() == ended
-	if known == nil || hasShown {
-		return nil
+// greeting asks a new connection what it leads to. It reports whether the connection can take another request.
+type greeting func(net.Conn) (staysOpen bool, _ error)
+
+type greetingKey struct{}
+
+// withGreeting returns a context for a request to n. A connection that is opened for it has to show the identity first.
+func (c *cluster) withGreeting(ctx context.Context, n *node) context.Context {
+	if c.identity.Load() == nil {
+		return ctx
 	}
-	cl := askIdentity(func(shown []string) *failure { return c.judgeIdentity(n, known, shown) })
-	defer cl.body.release()
-	for {
-		r, f, needsStrong := c.converse(ctx, n, cl)
-		switch {
-		case needsStrong:
-		case f != nil:
-			refusal := *f // f may be kept as the cluster's trouble
-			refusal.outcome = engine.NotApplied
-			return &refusal
-		default:
-			r.buf.release()
-			c.shownAt.Store(ended)
-			return nil
+	return context.WithValue(ctx, greetingKey{}, greeting(func(conn net.Conn) (bool, error) { return c.greet(n, conn) }))
+}
+
+func (c *cluster) greet(n *node, conn net.Conn) (staysOpen bool, _ error) {
+	req, err := http.NewRequest(http.MethodPost, n.String()+"/db/query?level=none", bytes.NewReader(identityQuestion))
+	if err != nil {
+		return false, err
+	}
+	req.Header = n.post
+	c.stats.probes.Add(1)
+	if err := req.Write(conn); err != nil {
+		return false, err
+	}
+	resp, err := http.ReadResponse(bufio.NewReader(conn), req)
+	if err != nil {
+		return false, err
+	}
+	defer resp.Body.Close() // it reads the rest
+	body, err := io.ReadAll(io.LimitReader(resp.Body, maxProbe))
+	if err != nil {
+		return false, err
+	}
+	return !resp.Close, c.judgeIdentity(n, namesIn(body))
+}
+
+// greeted returns a dial function whose connections have passed the greeting of their request, if that has one.
+func (p *pool) greeted(dial dialFunc) dialFunc {
+	return func(ctx context.Context, network, addr string) (net.Conn, error) {
+		conn, err := dial(ctx, network, addr)
+		greet, _ := ctx.Value(greetingKey{}).(greeting)
+		if err != nil || greet == nil {
+			return conn, err
 		}
+		limited, cancel := p.dialContext(ctx)
+		defer cancel()
+		stop := context.AfterFunc(limited, func() { conn.Close() })
+		staysOpen, err := greet(conn)
+		if !stop() {
+			err = limited.Err()
+		}
+		if err == nil && staysOpen {
+			return conn, nil
+		}
+		conn.Close()
+		if err != nil {
+			return nil, &dialError{err: err, insecure: isTLSAlert(err)}
+		}
+		// A proxy that closes each connection after one request lets only its address be checked.
+		return dial(ctx, network, addr)
 	}
 }

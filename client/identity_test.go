@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -40,6 +41,8 @@ func checkMovingAddress(t *testing.T, toOurs, toTheirs dialFunc, ours, theirs *c
 	}
 	write(ours, engine.Statement{SQL: schema})
 	write(theirs, engine.Statement{SQL: schema})
+	startWorker(t, theirs)
+	time.Sleep(10 * time.Millisecond) // so its name is the older one
 	if !isWorker {
 		startWorker(t, ours)
 	}
@@ -66,7 +69,6 @@ func checkMovingAddress(t *testing.T, toOurs, toTheirs dialFunc, ours, theirs *c
 	if isWorker {
 		startWorker(t, e)
 	}
-	startWorker(t, theirs)
 	write(e, count("a")...)
 
 	move(true)
@@ -96,6 +98,62 @@ func checkMovingAddress(t *testing.T, toOurs, toTheirs dialFunc, ours, theirs *c
 		move(true)
 		write(e, count("b")...)
 	}
+	// The next worker gives such a store a new name.
+	startWorker(t, theirs)
+	move(true)
+	write(e, count("b")...)
+}
+
+func TestNewConnectionsLeadToAnotherStoreWhileOldOnesStay(t *testing.T) {
+	faketime.Test(t, func(t *testing.T) {
+		start := func() (*rqlitetest.Cluster, *client.Engine) {
+			c := rqlitetest.Start(t, rqlitetest.InMemoryNetwork(), rqlitetest.Nodes(1))
+			e := open(t, c)
+			if _, err := e.Exec(t.Context(), []engine.Statement{{SQL: schema}}); err != nil {
+				t.Fatal(err)
+			}
+			startWorker(t, e)
+			time.Sleep(time.Second)
+			return c, e
+		}
+		ourCluster, ours := start()
+		theirCluster, theirs := start()
+		var target atomic.Pointer[rqlitetest.Cluster]
+		var strayDials atomic.Int64
+		target.Store(ourCluster)
+		e, err := client.Open(t.Context(), []string{"http://" + tunnelAddr}, client.WithDialContext(func(ctx context.Context, network, addr string) (net.Conn, error) {
+			if addr != tunnelAddr {
+				return nil, fmt.Errorf("no route to %s", addr)
+			}
+			c := target.Load()
+			if c == theirCluster {
+				strayDials.Add(1)
+			}
+			return c.DialContext(ctx, network, c.Node(0).Addr())
+		}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer e.Close()
+
+		target.Store(theirCluster)
+		ourCluster.Inject(rqlitetest.Match{Kind: rqlitetest.KindExecute}, rqlitetest.Slow(100*time.Millisecond, 0)) // so one connection is too few
+		var acknowledged atomic.Int64
+		var writers sync.WaitGroup
+		for range 8 {
+			writers.Go(func() {
+				if _, err := e.Exec(within(t, time.Minute), count("a")); err == nil {
+					acknowledged.Add(1)
+				}
+			})
+		}
+		writers.Wait()
+		total := []string{`SELECT CAST(total(n) AS INTEGER) FROM t`}
+		got := dump(t, ours, engine.Linearizable, total) + dump(t, theirs, engine.Linearizable, total)
+		if want := fmt.Sprintf("[%d]\n\n[0]\n\n", acknowledged.Load()); got != want || acknowledged.Load() == 0 || strayDials.Load() == 0 {
+			t.Errorf("after %d connections to the other store, the clusters have\n%s\nwant\n%s", strayDials.Load(), got, want)
+		}
+	})
 }
 
 func TestConfiguredAddressComesToLeadToAnotherStore(t *testing.T) {

@@ -52,8 +52,7 @@ type pool struct {
 	tls   *tls.Config
 	stats *counters
 
-	base  context.Context // ends with the pool
-	ended atomic.Uint64   // how many connections have
+	base context.Context // ends with the pool
 
 	mu     sync.Mutex
 	closed bool
@@ -91,8 +90,8 @@ func newPool(base context.Context, o *options, stats *counters) *pool {
 	protocols := new(http.Protocols)
 	protocols.SetHTTP1(true)
 	p.http = &http.Transport{
-		DialContext:         p.dialPlain,
-		DialTLSContext:      p.dialTLS,
+		DialContext:         p.greeted(p.dialPlain),
+		DialTLSContext:      p.greeted(p.dialTLS),
 		Protocols:           protocols,
 		MaxConnsPerHost:     o.maxConns,
 		MaxIdleConnsPerHost: o.maxConns,
@@ -218,7 +217,6 @@ func (c *conn) Close() error {
 	if _, ok := c.pool.open[c]; ok {
 		delete(c.pool.open, c)
 		c.pool.stats.open.Add(-1)
-		c.pool.ended.Add(1)
 	}
 	c.pool.mu.Unlock()
 	err := c.Conn.Close()

@@ -28,7 +28,8 @@ import (
 // began. On SQLite, all workspaces share one turn. Within fn use only its Tx. Writes through
 // the store, with the context that fn got, fail with [ErrNested]. fn must not wait for other
 // writes or reads of the same engine either: on PostgreSQL a transaction holds a connection,
-// on SQLite it is the only writer. PostgreSQL ends the transaction of a process that is frozen for 15 s.
+// on SQLite it is the only writer. PostgreSQL ends the transaction of a process that is frozen for 10 to 15 s.
+// Its writes then fail. If it has none, it returns what was true before the freeze.
 //
 // On rqlite, which has no interactive transactions, fn runs on a snapshot, and runs again
 // if another write came first. So fn must take what it needs from its Tx, have no effect

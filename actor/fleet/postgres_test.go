@@ -147,7 +147,12 @@ func TestFailoverToAnAsynchronousStandby(t *testing.T) {
 			if !slices.Equal(got.Items, want) {
 				t.Errorf("in effect are %v\nwant %v", got.Items, want)
 			}
-			if !strings.Contains(d.log.String(), "rolled back") {
+			// If the new numbers pass the lost ones before the worker looks, it sees only that the server is another.
+			told := "rolled back"
+			if numbersPass := c.count >= 100; numbersPass {
+				told = "the inbox is read again"
+			}
+			if !strings.Contains(d.log.String(), told) {
 				t.Errorf("the log does not tell of it:\n%s", &d.log)
 			}
 		})

@@ -21,7 +21,8 @@ func (r *rightsOfWay) add(id string, n int) {
 	if r.byID == nil {
 		r.byID = make(map[string]int)
 	}
-	if r.byID[id] += n; r.byID[id] == 0 {
+	r.byID[id] += n
+	if r.byID[id] == 0 {
 		delete(r.byID, id)
 	}
 }

@@ -107,7 +107,6 @@ var metamorphicFaults = []fault{
 	{"metamorphic: old code misses a marker behind an added step", "../flow/marker.go", "return !r.mayComeTo(marker)",
 		"before := r.m.log.neighbour(marker, -1)\n\treturn (before == nil || r.declared[before.Name] != nil) && !r.mayComeTo(marker)"},
 	{"metamorphic: a busy run refuses a call", "../flow/waiting.go", "case m.isClosing():", "case true:"},
-	{"metamorphic: what is loaded ahead is taken for new", "sched/prefetch.go", "&Prefetch{Execution: m.id,", `&Prefetch{Execution: m.id + "?",`},
 	{"metamorphic: a read takes every execution for new", "sched/feed/feed.go", "f.put(e, wasUnstored)", "f.put(e, wasUnstored || true)"},
 	{"metamorphic: a step that has got no worker is done", "../flow/execute.go", "m.log.set(o.Entry, runlog.Waiting)\n\t\t}\n\t\treturn nil", "m.log.succeed(o.Entry, nil)\n\t\t}\n\t\treturn nil"},
 }

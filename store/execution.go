@@ -59,7 +59,8 @@ type Execution struct {
 	// Deferred are events put aside to be handled later.
 	Deferred List
 	// Children maps the ids of children to what is known of them: see
-	// [Execution.Child] and [Execution.SetChild].
+	// [Execution.Child] and [Execution.SetChild]. A fleet empties it once there are many,
+	// so list them by [ListQuery.ParentID] instead.
 	Children Object
 	// InvokeSeq maps a path to the number of invocations there.
 	InvokeSeq Object

@@ -50,6 +50,12 @@ type Finding struct {
 //
 // In these lists [Run.Exec] and [Run.Publish] count as steps, a call as a child, and an answer as a receive.
 //
+// An added step that fails makes a run compensate without coming to the later steps that it has stored. An Undo that reads
+// the result of such a step finds it zero, and the log warns of that. Put the new step under [Run.Changed], or let the Undo use
+// a key from [Run.NextKey].
+//
+// A renamed field is zero in a message that the run has not received yet. That parks nothing, and the log only warns.
+//
 // Removing the winner of a [First] parks the runs that have stored it, as a change of its kind would. So does changing the
 // fields of an error type that errors.As looks for.
 //

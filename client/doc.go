@@ -54,6 +54,25 @@
 //
 // A redirect can only choose among these nodes. It is followed as POST, with the whole body and parameters.
 //
+// # Your own SQL
+//
+// Each node runs a write for itself, so the client puts its own time and random values into the statement. docs/rqlite.md
+// has the common differences from SQLite. These are the others:
+//
+//   - The client cannot do that for a column's default, a trigger or a view, and warns of those in [Open] and
+//     [Engine.Define]. So do not write from a view that reads the clock, such as quorate_jobs.
+//   - randomblob() for several rows of an UPDATE or SELECT is refused. So is a size that is neither a number nor an
+//     argument, and so is total_changes(). Pass the values as arguments.
+//   - random() for several rows fails in an aggregate and in a recursive query. It also fails in a condition or window over
+//     a join, a view or a table without rowids. Where it works it is evenly spread, but four of its values give away the
+//     others.
+//   - 'localtime' and 'utc' go by each node's zone, and the client warns of them. Give all nodes one zone.
+//   - last_insert_rowid() and changes() start at 0 on a node that has restarted. Use them only after their write, in the
+//     same commit.
+//   - [Engine.Query] returns a DATE, DATETIME or TIMESTAMP column as RFC 3339. It takes an integer there for Unix time, and
+//     a text that is no time for the year 1. A BOOLEAN is 0 or 1. To get what is stored in a column at, select +at.
+//   - An argument of the form x'…' is refused, since rqlite would store a blob. Pass bytes, and cast them.
+//
 // # What an error means
 //
 // A URL or an option that cannot be used is an [*engine.InvalidError]. All other errors are

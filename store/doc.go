@@ -124,4 +124,8 @@
 // could remove a new entry of the outbox or a new spawn, and a service that refuses lower tokens would refuse the new
 // holders of a lock. A fleet checks by itself that a row still holds the same event. [Stats] counts each rollback that was
 // noticed.
+//
+// Two numbers cannot be moved on. A lock that was first used after the backup begins at 1 again, so services must forget
+// its last token. And event logs use their positions again, so a consumer that keeps its position in another database must
+// go back to the log's end.
 package store

@@ -32,6 +32,8 @@ const StatusQueued store.Status = record.StatusQueued
 //
 //   - A run first finishes the steps that it is executing. A hung step runs again, and the result of the hung attempt is
 //     dropped. Of a hung job or handler, the first attempt to finish counts.
+//   - A hung attempt keeps its permits of [WithLimit]. If that keeps the new attempt from starting, restart the process of
+//     the hung one.
 //   - A caller that got the error of a failed job or run gets the new outcome if it repeats the call.
 //   - Cancelling the parent of a failed job that was mended no longer cancels that job.
 //   - The latest errors stay. A failed run loses the labels and the status that it has set after the failed step.
@@ -49,8 +51,12 @@ const StatusQueued store.Status = record.StatusQueued
 //
 // # What a failed run keeps
 //
+// After a mend or a restart, the run receives the messages that it had not read, also those that came after its failure.
 // It keeps up to 1,024 further messages for its second try, of 1 MiB in all. Later ones are parked, and with
 // [WithStraysParked] all are. A child keeps none, since it gets no second try.
+//
+// A mend also keeps the messages that the run has received, and its children. A restart drops those messages, removes the
+// run's labels and the status that it shows, and deletes its finished children at chosen ids, so that they run again.
 //
 // # What ActionRestart does in rare cases
 //

@@ -92,7 +92,8 @@
 //
 // quorate_v6 creates the tables of release 0.4, quorate_v7 upgrades them to 0.5, and quorate_v8 to this release. The first
 // fails if the tables are older than 0.4, or another service has made them: run migrate once. It also fails if the
-// application has a table with one of their names. The files for Atlas only go up.
+// application has a table with one of their names. The files for Atlas only go up. Atlas does not notice
+// "migrate -down", so after that, upgrade again with migrate.
 //
 // If row security or a REVOKE keeps a role out of the tables, an upgrade keeps it out of what it adds. Release 0.5 and the
 // file quorate_v7 do not. Opening a fleet names a role that has come in that way, and so does check.

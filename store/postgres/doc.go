@@ -165,7 +165,7 @@
 // size of 16.
 //
 // PgBouncer 1.18 can exit with "bad server state" when it loses the server during a cancellation, as pgx sends at a time
-// limit. The notes of version 1.19 name a fix.
+// limit. The notes of version 1.19 name a fix. Run a recent version, under a service manager.
 //
 // # Schemas
 //
@@ -174,7 +174,8 @@
 // it is in a later schema, so keep Quorate's schema off the application's own path.
 //
 // quorate_send and the triggers name their schema. After that was renamed, they fail, or write to the tables in a schema of
-// the old name. Opening a store repairs them. If it may not migrate, it fails with [engine.ErrSchema].
+// the old name. The same holds for a dump that is restored under another name. So run "quorate migrate" before anybody
+// writes. Opening a store repairs them too. If it may not migrate, it fails with [engine.ErrSchema].
 //
 // # Citus
 //
@@ -187,6 +188,9 @@
 //     citus_schema_undistribute.
 //   - If Citus manages them on the coordinator, as with citus.use_citus_managed_tables, a warning names them, and a fleet
 //     may not run. Turn that setting off, and move them into a new schema with "quorate copy".
+//
+// If a link breaks between the two phases of a commit, a worker node's rows stay hidden until Citus recovers the
+// transaction, by default within about a minute. A workflow's next step misses them too, and the log warns of that.
 //
 // # Keys of the connection string
 //

@@ -67,6 +67,9 @@
 // or change keeps its exact text. Quorate adds what it needs to tables that are there, and never rebuilds them. Locks,
 // elections, schedules, caches and event logs are not shared.
 //
+// The six names are fixed. If an application has a table of its own with one of them, opening fails with [ErrSchema] and
+// changes nothing. Give Quorate a schema, a file or a cluster of its own then.
+//
 // Another service must keep these rules:
 //
 //   - Name the columns in each INSERT. Quorate has further columns, all with defaults.
@@ -117,6 +120,16 @@
 // prevent that, give the event the member "meta":{"quorate_transaction":"…"}, with the value of
 //
 //	extract(epoch FROM pg_postmaster_start_time())::bigint||'/'||pg_current_xact_id()
+//
+// # The function quorate_send
+//
+// docs/sharing.md has its arguments. It refuses a definition, id or kind that is null, empty, longer than 1,024 bytes or
+// of the shape x'…'. It also refuses the id quorate/fleet, the kind fleet:wake, and data that is SQL's null or above 16
+// MiB. [Limits] does not change these limits.
+//
+// The same key from Go and from SQL counts as one, unless the definition or the id has a character that cannot be
+// printed, such as a no-break space. A call waits for another open transaction only if that has used the same key. A
+// Cancel between the call and its commit does not cancel the job.
 //
 // # Numbers after a rollback
 //

@@ -19,6 +19,9 @@ import (
 //
 // The commit is retried outside its batch if a row is locked, a statement times out, or PostgreSQL lacks the memory for it.
 //
+// Leave Quorate's own tables alone, and keep the statements quick. SQLite and rqlite have one writer, so all writes wait
+// for a slow one.
+//
 // # Arguments
 //
 // The arguments are those of database/sql, including a driver.Valuer, and are copied. Text is UTF-8 without NUL, and numbers
@@ -34,6 +37,8 @@ import (
 //     times, JSON or nil. It is refused for a parameter that is no array, and on the other engines.
 //   - A type with a String method stands for its underlying value, also for a text column, where pgx would call the
 //     method.
+//
+// Pass JSON as a string or a json.RawMessage.
 //
 // # On SQLite
 //

@@ -20,6 +20,7 @@ const (
 	// StatusSuspended: paused until it is resumed.
 	StatusSuspended Status = "SUSPENDED"
 	// StatusCancelling: asked to cancel, still winding down.
+	// A fleet never sets it, and treats it like StatusRunning.
 	StatusCancelling Status = "CANCELLING"
 	// StatusFailed: finished by an error.
 	StatusFailed Status = "FAILED"

@@ -62,6 +62,8 @@ func errInHandler(ctx context.Context) error {
 // Without Once, a reply is kept for 10 minutes. [Fleet.Inspect] lists up to ten. If another process has the handler, the
 // caller polls for the reply. That adds up to a quarter of the call's time, between 2 and 500 ms, and less for a quick call
 // that waits alone.
+//
+// After ErrParked, repeat the call with the same Once key: it gets the reply once the event has been mended.
 func (m *Method[In, Out]) Call(ctx context.Context, id string, in In, opts ...SendOption) *CallFuture[Out] {
 	to := hidden.Of(m)
 	f, hub := to.Fleet, &to.Fleet.process.Replies

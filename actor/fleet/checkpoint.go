@@ -30,6 +30,9 @@ import (
 // transaction that removes the event, even by plain SQL. One that keeps requests takes a second write, and is refused if
 // one of them is invalid. A deployment does not change the requests that are kept. So if the database refuses a kept
 // statement, remove the cause in the database, or discard the event.
+//
+// Use a new name when the type or the meaning of a result changes. To begin without the checkpoints, discard the event
+// and send a new one.
 func Memo[T any](ctx context.Context, name string, do func(ctx context.Context, key string) (T, error)) (T, error) {
 	var zero T
 	j, err := invoke.JournalOf(ctx, name)

@@ -18,6 +18,9 @@ const Start = "start"
 // A child that is ended or deleted with package store alone, or with SQL, tells nobody: see [Fleet.Resume]. [Fleet.Inspect]
 // of the parent names such children and parked ones, but checks only the ten oldest unfinished ones.
 //
+// A child whose event is parked has not ended, so its parent goes on waiting. To let the parent go on without it, end
+// the child as failed in [OnFailure], or give a job [WithoutParking].
+//
 // # Storage
 //
 // Children are in their parent's JSON, [store.Execution.Children], while they fit into 16 KiB, which is about 130 without

@@ -67,6 +67,7 @@ func (f *Fleet) Parked(ctx context.Context, after int64, limit int) ([]store.Inb
 // Replay lets parked events be handled again, before all others of their executions, and tries
 // those now that wait for another attempt: 500 at a time. It drops, with a warning, what was cancelled,
 // and the timers and requests to cancel of a run that is over. The errors are those of [store.Store.Replay].
+// Events that are replayed together keep their order, and come behind those that were replayed before.
 func (f *Fleet) Replay(ctx context.Context, seqs ...int64) error {
 	return f.control.Replay(ctx, seqs...)
 }

@@ -73,6 +73,10 @@ import (
 // A type with JSON methods of its own is replaced as a whole when it changes. That includes the state's type. If it writes
 // an object and drops a stored field, the log names the type. A [store.Object] or json.RawMessage keeps everything.
 //
+// An event that waits for another program uses up no attempts, and the later events of its execution wait behind it. Any
+// process whose type fits handles it. Tag a new field omitzero: it then stays out of the states that do not use it, so
+// fewer events wait during a rollout.
+//
 // # Types that hold less than is stored
 //
 // If a state cannot be decoded, as with 1.5 for an int, the event waits. null decodes as zero. A float32 rounds, and a
@@ -239,6 +243,9 @@ func (f *Fleet) define(d *definition) *definition {
 //
 // Fields of the event's data that E does not declare are ignored. If it declares none of them, as after a rename, the
 // handler runs on the zero value. Each process logs that once for each set of lost fields, up to 16 sets for a handler.
+//
+// Data that E cannot decode is a [Permanent] error, so that bad input does not block the execution. Give an event whose
+// type changes a new kind.
 func On[S, E any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], event E) error, opts ...Option) {
 	mustHaveFunction(d.d.name, handle != nil)
 	read := payloadReader[E](d, decode)

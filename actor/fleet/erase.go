@@ -37,6 +37,8 @@ type Erased struct{ Executions, Events, Replies int }
 //     are. They stay if there is any other sign that the id is shared.
 //   - The descendant's labels, timeline and journal stay once another has reused the id. So do messages and children that do
 //     not record which parent's child made them. A warning names such an id, in the log or from "quorate erase": erase it too.
+//
+// The name of a limit's group goes about two hours after its last use, but only while a worker with limits runs.
 func (f *Fleet) Erase(ctx context.Context, id string) (Erased, error) {
 	n, err := f.erasure(id, false).Audited(ctx, f.tables())
 	return Erased(n), err

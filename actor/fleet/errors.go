@@ -41,6 +41,7 @@ func Delivered(n int, err error) error {
 
 // Again is returned by a handler that wants its event again after a pause. That does not
 // count as an attempt. Later events of the execution wait. For errors.Is, Again(0) matches any pause.
+// [Fleet.Status] counts the event as delayed meanwhile, or as retrying if an earlier attempt has failed.
 func Again(after time.Duration) error { return fault.Again(after) }
 
 // RejectedError is a handler's refusal of a call: see [Reject].
@@ -56,6 +57,7 @@ func (e *RejectedError) Error() string { return "rejected: " + e.Code + ": " + e
 // Reject returns the error with which a handler refuses a call. The event is removed, nothing of the step
 // is stored, and the caller gets a [*RejectedError]. If the event was only sent, nobody would hear of
 // that, so the error is [Permanent].
+// If the call was the first event of its id, no execution is created.
 func Reject(code, message string) error { return Permanent(&RejectedError{code, message}) }
 
 // rejection finds the refusal in a handler's error, or returns nil.

@@ -42,6 +42,8 @@ func (f Failure) Error() string { return f.Reason }
 // The event is marked as given up before this handler begins. So after a crash this handler runs again, and the event's own
 // does not. The event is parked if this handler keeps crashing the process, or by a version of the program that has no such
 // handler.
+//
+// Later events of the execution wait until this handler is done. If it fails, the event is parked with both errors.
 func OnFailure[S any](d *Definition[S], handle func(ctx context.Context, s *Step[S], failure Failure) error, opts ...Option) {
 	mustHaveFunction(d.d.name, handle != nil)
 	inherited := d.d.options

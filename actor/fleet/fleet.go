@@ -116,6 +116,7 @@ func (f *Fleet) Store() *actor.Store { return f.store }
 // Close ends [Fleet.Run], if it is under way, waits for it, and closes what [Open] has opened: see
 // [actor.Store.Close]. When ctx ends, it waits no longer, and returns an error. The fleet can do
 // nothing after that.
+// On PostgreSQL it also waits for writes that a lock holds up, until ctx ends or [store.WithTimeLimit] has passed.
 func (f *Fleet) Close(ctx context.Context) error {
 	f.mu.Lock()
 	stop, ended := f.stop, f.ended
@@ -163,6 +164,9 @@ func At(t time.Time) SendOption { return func(s *sending) { s.At = record.DueAt(
 // The empty key is no key, so an optional header can be passed as it is.
 //
 // With [Method.Enqueue], the key counts within the definition instead.
+//
+// Only the key is compared, so the data of a repetition is ignored. The times are fixed: for one event each day, put the
+// date into the key.
 func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 
 // Unique merges the sends that wait for a [Job]'s id into one run, which gets the payload and the carried values of
@@ -176,6 +180,9 @@ func Once(key string) SendOption { return func(s *sending) { s.once = key } }
 //
 // Unique is refused for [Method.Enqueue], for calls, and for definitions that are not jobs. A sender that has not registered
 // the definition can check only that the kind is [Start]. If the definition is no job, the option then has no effect.
+//
+// A job that waits for its next attempt counts as running. So a run begins after each send, and after each commit of
+// [Method.SendTx].
 func Unique() SendOption { return func(s *sending) { record.MarkUnique(&s.Event) } }
 
 // Try makes Send never block: where the store is full, the future fails with

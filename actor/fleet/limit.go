@@ -74,6 +74,8 @@ type Limit struct {
 //
 // There is no warning if By only returns other groups, since functions cannot be compared. Nor is there one if another
 // definition of the new program still uses the old Name, and the old process that used the limit last has stopped.
+//
+// While an event waits at a limit, the later events of its execution wait behind it.
 func WithLimit(l Limit) Option {
 	return func(o *options) {
 		const levels = ofDefinition | ofHandler

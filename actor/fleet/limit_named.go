@@ -26,6 +26,7 @@ import (
 //
 // "quorate copy" takes the settings along, and [Fleet.Erase] resets no group.
 // A process that waits for a named rate looks for a new setting every 3 s, and less often beyond 1,500 groups.
+// To stop all work, use [Fleet.Pause].
 func (f *Fleet) SetLimit(ctx context.Context, name, group string, to Limit) error {
 	changed, err := f.setLimit(ctx, name, group, to)
 	if changed {

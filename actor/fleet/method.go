@@ -36,6 +36,7 @@ func NewMethod[In, Out any](f *Fleet, definition, kind string) *Method[In, Out] 
 
 // OnCall is [On] for a handler that replies. The reply, 1 MiB of JSON at most, is stored with the step.
 // An error leads to another attempt while the caller waits, unless it comes from [Reject] or [Permanent].
+// A reply that is too large is a Permanent error too.
 func OnCall[S, In, Out any](d *Definition[S], kind string, handle func(ctx context.Context, s *Step[S], in In) (Out, error), opts ...Option) *Method[In, Out] {
 	mustHaveFunction(d.d.name, handle != nil)
 	m, read := NewMethod[In, Out](d.f, d.d.name, kind), payloadReader[In](d, unpack)

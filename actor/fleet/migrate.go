@@ -33,6 +33,9 @@ type migrations struct {
 //
 // A migration that panics counts as one that fails. The version is stored as state_version in the execution's history.
 // Without it, as in rows that other services create, it is 0. The data of waiting events is not migrated.
+//
+// Until the next step has stored the result, SQL, [Fleet.Inspect] and "quorate show" see the old JSON. An event that
+// waits for a migration uses up no attempts.
 func (d *Definition[S]) Migrate(version int, change func(state *store.Object) error) {
 	defer d.f.defining(d.d.name)()
 	m := &d.d.migrations

@@ -117,6 +117,7 @@ func WithStore(opts ...actor.Option) Option {
 
 // WithoutMigration makes [Open] fail with [store.ErrSchema] if the fleet's tables are missing or out of date, instead
 // of creating or upgrading them. Use it where "quorate migrate" or the application's migration tool does that.
+// It does not cover packages workspace and rules, which create their own tables when you open them.
 func WithoutMigration() Option {
 	return func(o *options) { o.at(ofFleet, "WithoutMigration", true); o.unmigrated = true }
 }
@@ -139,6 +140,9 @@ func WithConcurrency(handlers int) Option {
 //
 // An urgent definition passes a backlog of any size. Cancelling a job, or a run that has not begun, needs no worker.
 // Cleanups, which are [OnCancel] and a run's compensations, go before all priorities, for up to every other worker.
+//
+// Each priority gets twice the starts of the one below it. The definitions of one priority take turns and so divide its
+// share, and the executions of one definition take turns too.
 func WithPriority(p int) Option {
 	return func(o *options) {
 		o.at(ofDefinition|ofPublisher, "WithPriority", p >= 0 && p < sched.Priorities)
@@ -149,6 +153,11 @@ func WithPriority(p int) Option {
 // WithCreatedBy names the kinds of events that create an execution. Others find none and are
 // strays: see [WithStraysParked]. One whose kind no process knows waits, since a newer program may
 // know it. By default each event creates its execution, if there is none. For [Define].
+//
+// An event of the kind [Start] always creates its execution, whether or not it is named.
+//
+// While the event that was to create an execution is parked, those that cannot create it are parked too, and not
+// dropped. Replay them together, and they run in order.
 func WithCreatedBy(kinds ...string) Option {
 	return func(o *options) {
 		o.at(ofDefinition, "WithCreatedBy", len(kinds) > 0)
@@ -158,6 +167,7 @@ func WithCreatedBy(kinds ...string) Option {
 
 // WithStraysParked parks events for an execution that has finished or is not there, in place
 // of dropping them. For [Define].
+// Timers and ends of children that come too late are no strays: they are removed silently.
 func WithStraysParked() Option {
 	return func(o *options) { o.at(ofDefinition, "WithStraysParked", true); o.parkStrays = true }
 }
@@ -245,6 +255,7 @@ func WithRetryPause(d time.Duration) Option {
 // default of 5 minutes. For all levels.
 //
 // The timeout also holds during the grace of a shutdown.
+// An attempt that returns an error after its timeout is retried like any other.
 func WithTimeout(d time.Duration) Option {
 	return func(o *options) { o.at(anywhere, "WithTimeout", d >= 0); o.timeout = d }
 }

@@ -23,6 +23,8 @@ const periodicTimer = "tick"
 // terminating the execution does not end the schedule, and a deleted one comes back when a process next becomes its owner.
 // If the call of Periodic is deleted without "off", the last tick stays. It shows as due, with no process to run it, until
 // the execution is terminated and its events are discarded.
+//
+// Only the processes that should run the job need to call Periodic, and one is enough.
 func Periodic(f *Fleet, name, expr string, job func(ctx context.Context, tick time.Time) error, opts ...Option) {
 	off := expr == "off"
 	if !off {

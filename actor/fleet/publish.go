@@ -30,6 +30,8 @@ type Publisher func(ctx context.Context, messages []Message) error
 // that the same execution published later. Of the options of [Define], those mean nothing here that
 // are about an execution's state; [WithConcurrency] bounds the executions whose messages are under
 // way, 256 by default. Publisher panics if the target is empty or taken, or an option is wrong.
+//
+// The order holds for each target by itself. Once a message is parked, the later ones of its execution pass it.
 func (f *Fleet) Publisher(target string, publish Publisher, opts ...Option) {
 	inherited := f.options
 	inherited.maxAttempts = 300

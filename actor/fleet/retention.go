@@ -59,6 +59,8 @@ func WithRetention(done, failed time.Duration) Option {
 //
 // If the database refuses the reads, say to a role without the right for quorate_cache, "quorate status" says that it
 // does not tell how clean-up stands. The metrics of clean-up are missing then, and no alarm is raised.
+//
+// On PostgreSQL, an old snapshot may be held by an open transaction, a prepared transaction or a replication slot.
 type Cleanup struct {
 	// RetentionLate is for how long the oldest finished execution should have been gone. Up to a few
 	// minutes are usual.

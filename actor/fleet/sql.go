@@ -15,6 +15,8 @@ import (
 // [store.Commit.Exec] for what sql and args may be. The handler itself does not see the write, the
 // execution's next one does. If the database refuses it, the attempt has failed; an invalid statement
 // is a [Permanent] error.
+//
+// A commit that is repeated because a row is locked, or because it was too slow for its batch, uses up no attempt.
 func (s step) Exec(sql string, args ...any) { s.to.Exec(sql, args...) }
 
 // WithOwnTransaction gives each step with SQL a real transaction, so that its statements mean what they mean in pgx. By
@@ -83,6 +85,9 @@ func WithOwnTransaction() Option {
 //   - The commit comes after that minute, or the process exits without [Fleet.Close], which notifies. The workers then find the
 //     event at their next poll, within 2 s.
 //   - The workers are behind a pooler in transaction mode. They get no notifications, and find the event within 0.5 s.
+//
+// Under REPEATABLE READ or SERIALIZABLE, the send fails with SQLSTATE 40001 if another transaction has used its Once key
+// since the snapshot of tx. Run the transaction again, and the key counts as used.
 func (f *Fleet) SendTx(ctx context.Context, tx engine.Execer, definition, id, kind string, data any, opts ...SendOption) error {
 	s, err := f.newSending(ctx, definition, id, kind, data, opts)
 	if err != nil {

@@ -54,6 +54,8 @@ type Status struct {
 
 // Late returns for how long the oldest due event has waited to be handled. One whose handler runs within its
 // timeout does not wait.
+// Neither does one behind a backoff of its execution. Once that is over, what has piled up there is late until it has
+// been handled.
 func (s *Status) Late() time.Duration {
 	if s.DueSince.IsZero() {
 		return 0

@@ -4,6 +4,8 @@
 //
 // It uses the API of OpenTelemetry only. Your program sets up the SDK, and an exporter.
 //
+// docs/grafana.json and docs/alerts.yml expect the names as Prometheus writes them, such as quorate_late_seconds.
+//
 // # How the fleet stands
 //
 // One process of the whole fleet reports these, from a look at the database every 15 seconds.

@@ -40,6 +40,8 @@
 // purge remove an id's earlier jobs with it. purge also takes earlier jobs by their own ends, unless it filters by more
 // than definition and status.
 //
+// -contains has no index, so add -since or -definition in a large fleet.
+//
 // # Output
 //
 // Questions and notes go to standard error. So does progress, which appears on a terminal after two seconds.
@@ -84,6 +86,9 @@
 // PostgreSQL. It also refuses a source whose sequences are behind their tables, until migrate has moved them on. If the
 // source or the target was written during the copy, begin again with a new target.
 //
+// It creates a SQLite file, but not its folder. On PostgreSQL it refuses a source in which row security may hide rows
+// from its role: copy as the owner of the tables.
+//
 // # Migration files
 //
 // "schema -tool" numbers its files as the folder's others are, also by timestamps, and they may be renumbered. It names
@@ -100,6 +105,8 @@
 //
 // Tables that were made from a dump of only the schema work too. The step down gives the views and some functions their
 // earlier definitions, and keeps rows and grants.
+//
+// sqlc sees no tables in these files, so give it the output of "quorate schema postgres".
 //
 // # Changes with a rate
 //

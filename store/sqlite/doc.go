@@ -40,6 +40,10 @@
 // does not shrink by itself, because that would cost every commit more pages. After a large
 // deletion, run VACUUM with any SQLite program.
 //
+// On Linux, the workers of a fleet keep empty files in a folder .NAME-topics beside the database, by which a send wakes
+// only the process that will handle it. The last one to stop removes the folder. Without it, every send wakes every
+// process.
+//
 // # Another driver in the same process
 //
 // To use the file through database/sql too, take github.com/ncruces/go-sqlite3/driver:

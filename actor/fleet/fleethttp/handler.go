@@ -50,6 +50,8 @@ type Config struct {
 // to the step of [fleet.OnFailure], or to the run's steps.
 //
 // The handler sets no timeout for reading a request, so give the [http.Server] one.
+//
+// A repeated request is recognised by its Idempotency-Key alone, even if its body differs.
 func New(c Config, routes ...Route) http.Handler {
 	switch {
 	case c.Authorize == nil:

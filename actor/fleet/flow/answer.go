@@ -72,6 +72,9 @@ func Question[In, Out any](f *fleet.Fleet, workflow, name string) *fleet.Method[
 // A call does not wait for an attempt that is more than 3 seconds away if the function has left its Answer behind: it is
 // "too_late" at once. Dry runs look for a way back to the Answer, on which the step fails, or returns zero or other invented
 // values. They miss one that takes a particular result, unless the step has already led to that Answer in an earlier round.
+//
+// Do not rely on a constraint of your tables to turn a caller away, since a commit that is refused parks the run in the
+// end. Reject the call in decide.
 func Answer[In, Out any](r *Run, question *fleet.Method[In, Out], timeout time.Duration, decide func(in In) (Out, error)) (In, error) {
 	name := ""
 	if question != nil {

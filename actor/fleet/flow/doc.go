@@ -75,6 +75,10 @@
 // To find out which steps the code comes to, the function may be called once more, with zero values for unfinished
 // steps. No step executes then.
 //
+// A waiting run meets new code at its next event, or after [fleet.Fleet.Resume]. A run that is parked has the status
+// suspended, and its parked event has the error. If a run succeeds after a step seems to have been renamed without a
+// marker, the log warns.
+//
 // # Cost
 //
 // A run of n steps in a row takes n+1 commits. Three things cost a read besides: a run's first wait for a message;
@@ -83,4 +87,6 @@
 //
 // A run holds a worker for a turn, which lasts from an event until the run has to wait. After 5 seconds, a turn also
 // ends between two steps. Limits, timelines and the [fleet.Observer] count turns, not steps or runs.
+//
+// After a wait the whole journal is read and replayed. To avoid that, long runs stay in memory while there is room.
 package flow

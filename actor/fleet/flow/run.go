@@ -19,6 +19,7 @@ import (
 
 // Run is a workflow's run, as one call of its function sees it. Apart from ID, it is only for that
 // function's goroutine.
+// A step or another goroutine that uses it parks the run.
 type Run struct {
 	m *machine
 

@@ -64,6 +64,8 @@ func WithAccess(access func(*http.Request) Access) Option {
 // The values of a workflow's steps and of a stream pass through it one by one, and need not be objects.
 // A search finds of an input only what show returns, and calls it for each row that it reads.
 // By default all is shown.
+//
+// The kinds of events, the names of steps and the audit log cannot be hidden either.
 func WithData(show func(r *http.Request, definition, data string) string) Option {
 	return func(o *options) { o.data = show }
 }

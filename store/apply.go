@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/cenkalti/backoff/v4"
 
@@ -142,9 +143,13 @@ func (a *applying) run(batch []*Write) {
 	apart := plan.Undoable(rows, &a.s.traits) && (a.s.contention.expected() || uncertain)
 	p := plan.Build(rows, &a.s.traits, a.s.traceMax, apart)
 	for {
+		began := time.Now()
 		err := a.send(p, batch[0].isOwn)
 		switch {
 		case err == nil:
+			if p.FoundUnstored() {
+				batch[0].noteUnstored(began)
+			}
 			a.settle(batch)
 			return
 		case errors.Is(err, appsql.ErrUnshared):

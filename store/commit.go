@@ -214,6 +214,7 @@ type InboxEntry struct {
 
 	fingerprint string      // of the stored event
 	basis       *plan.Basis // see [bridge.DecidedOn]
+	unstoredAt
 }
 
 func appendEntries(entries []InboxEntry, sends []Send, rows []plan.Send) []InboxEntry {

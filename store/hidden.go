@@ -16,6 +16,10 @@ import (
 type (
 	inside  = hidden.Field[bridge]       // of a Store
 	journal = hidden.Field[journalWrite] // of a Commit
+
+	// unstoredAt is of an InboxEntry that this store has sent. Unless it is nil, the execution was not stored when the
+	// event was, and this is when that request began.
+	unstoredAt = hidden.Field[*time.Time]
 )
 
 type bridge struct{ s *Store }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/base/clock"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/sql/query"
@@ -287,6 +288,11 @@ func (w *Write) Sent() []InboxEntry {
 		}
 	}
 	return sent
+}
+
+// noteUnstored tells the receiver of [Write.Sent] that the execution of the only event was not stored.
+func (w *Write) noteUnstored(began time.Time) {
+	*hidden.Of(&(*w.sends)[0]) = &began
 }
 
 // PrepareDrop prepares the removal of entries of the inbox that take no effect. It serves the fleet.

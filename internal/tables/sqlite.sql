@@ -9806,6 +9806,11 @@ SELECT ?1,?2,?3,?4,?5,?6
 WHERE NOT EXISTS(SELECT 1 FROM quorate_sent WHERE token=?7);
 
 -- send
+INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event)
+SELECT ?3,?4,?5,?6,?7,?8
+WHERE NOT EXISTS(SELECT 1 FROM quorate_sent WHERE token=?2);
+
+-- send
 INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT ?1,?2,?3,?4,?5,?6;
 
 -- send
@@ -10281,6 +10286,9 @@ ON CONFLICT(space,key) DO UPDATE
 SET value=substr(excluded.value||quorate_cache.value,1,6400),expires=excluded.expires,until=excluded.until,
   written=excluded.written
 WHERE quorate_cache.value NOT LIKE ?5;
+
+-- unstored (rqlite)
+UPDATE quorate_sent SET token=token WHERE token=? AND NOT EXISTS(SELECT 1 FROM executions WHERE id=?);
 
 -- update
 UPDATE executions

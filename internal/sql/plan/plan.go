@@ -46,6 +46,7 @@ const (
 	sendAlone
 	sendOnce // in place of it, where a request may arrive twice
 	sent
+	unstored  // only on rqlite
 	sendKeyed // with a key that counts within the definition
 	receipt   // of such a key; not on PostgreSQL
 	replyDropped
@@ -75,7 +76,7 @@ type form [statements]*Text
 var (
 	deciding = []statement{create, update, relist}
 	besides  = []statement{
-		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, sendKeyed, receipt, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
+		ackOutbox, ackSpawns, deleteTimer, appendTrace, trimAppended, sendAlone, sendOnce, sent, unstored, sendKeyed, receipt, markEvent, checkpoint, appendStream, trimStream, deferEvent, replyDropped, dropEvents,
 		emit, processed, cancel, schedule, spawn, trace, trim, stop, send, reply, label, child, need, needEnd, journal, earlierJob, trimEarlier,
 	}
 )
@@ -94,7 +95,8 @@ type Plan struct {
 
 	kinds [kinds]int // how many writes there are of each
 
-	sends bool // a write is of KindSend
+	sends         bool // a write is of KindSend
+	foundUnstored bool
 
 	byID      map[string]*Write          // the commits, built when first needed
 	decided   [relistTaking + 1][]*Write // whose rows the deciding statements have
@@ -194,6 +196,7 @@ func Build(writes []*Write, traits *engine.Traits, keep int, undone bool) *Plan 
 			p.addDrops(w)
 		}
 	}
+	p.addUnstored()
 	switch p.form {
 	case &optimistic:
 		p.addTakes()
@@ -423,6 +426,7 @@ func (p *Plan) Read(results []engine.Result) bool {
 		p.readCheckpoints(results)
 		p.readAppends(results)
 		p.readDrops(results)
+		p.readUnstored(results)
 	}
 	return ok
 }

@@ -75,7 +75,9 @@ var together = form{
 	sendAlone:    NewText("send", insertEvents).Chunked(),
 	sendOnce: NewText("send", `WITH w(n,token,definition,target,slot,due,name,event) AS (VALUES {(?,?,?,?,?,?,?,?)})`+
 		` INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT w.definition,w.target,w.slot,w.due,w.name,w.event FROM w`+
-		` WHERE NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token) ORDER BY w.n`).number().token(),
+		` WHERE NOT EXISTS(SELECT 1 FROM quorate_sent s WHERE s.token=w.token) ORDER BY w.n`).number().token().
+		alone(`INSERT INTO quorate_inbox(definition_id,execution_id,slot,due,name,event) SELECT ?3,?4,?5,?6,?7,?8` +
+			` WHERE NOT EXISTS(SELECT 1 FROM quorate_sent WHERE token=?2)`),
 	sent:       NewText("sent", `INSERT INTO quorate_sent(token) VALUES {(?)} ON CONFLICT(token) DO NOTHING`).token(),
 	markEvent:  markEventSQLite,
 	checkpoint: checkpointSQLite,

@@ -33,6 +33,7 @@ func commits() []bound {
 		byKey(4, "send", "take", "drop", "replay"), // with keys of Once, or checkpoints
 		[]bound{
 			is("update", few, 1, "its keys").only(onSQLite, onRqlite),
+			is("unstored", few, 1, "its keys").only(onRqlite),
 			is("ahead", 200, 1, "the events that came since the owner's last poll"),
 			is("lose", few, 1, "its keys").rare(),
 			is("free", few, 0, "its keys").rare(),

@@ -7,7 +7,7 @@ import (
 )
 
 // A task holds a worker, and its permits, while it loads its execution. With a distant database they would mostly
-// wait. So executions are loaded before their turn, in three ways: the feed's read tells which are not stored yet,
+// wait. So executions are loaded before their turn, in three ways: the feed tells which are not stored yet,
 // the first ready mailboxes are loaded ahead, and so are the first ones at a limit that is reached.
 //
 // What was loaded ahead can be out of date, as a cached state can. An operator's change comes with a wake event, which
@@ -56,7 +56,7 @@ func (c *Core) setPrefetch(m *mailbox, p *Prefetch) {
 // changedHere tells that this process has changed an execution. The feed may deliver the wake event much later, since
 // it keeps the order of events.
 func (c *Core) changedHere(definition, id string) {
-	c.feed.Worked(definition, id)
+	c.feed.Worked(c.now, definition, id)
 	s := c.slots[store.Slot(definition, id)]
 	if s == nil || s.mailboxes[id] == nil {
 		return

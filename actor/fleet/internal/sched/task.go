@@ -351,7 +351,7 @@ func (c *Core) end(t *Task) {
 	if m.state == yielded || m.state == resuming { // it is abandoned, and these states are counted by their tasks
 		c.enter(m, committing)
 	}
-	c.feed.Worked(m.slot.def.Name, m.id)
+	c.feed.Worked(c.now, m.slot.def.Name, m.id)
 	c.setRight(t, revoked)
 	m.task = nil
 	if c.defendant == m {

@@ -67,7 +67,7 @@ const (
 type Sink interface {
 	// Put delivers an event of an owned slot, perhaps again. A stale one may be gone already.
 	Put(e *store.InboxEntry, stale bool)
-	// PutFirst is Put for an event whose execution was not stored at some moment of the read that began at a time.
+	// PutFirst is Put for an event whose execution was not stored at some moment of the request that began at a time.
 	// No task of that execution has ended since.
 	PutFirst(e *store.InboxEntry, readBegan time.Time)
 	// Offer delivers a delegated event of a slot that this process does not own.
@@ -142,6 +142,8 @@ type slot struct {
 	has        func(execution string) bool // others may own a part of it
 	scan       *scan
 	added      int64 // the last read that began before
+	// workedAt is the latest time at which this process, or an earlier owner, may have stored one of its executions.
+	workedAt time.Time
 }
 
 // New returns a Feed without slots.
@@ -155,7 +157,7 @@ func New(c Config, sink Sink) *Feed {
 
 // Add begins to read a slot from its first event.
 func (f *Feed) Add(now time.Time, definition string, id int64, has func(execution string) bool) {
-	s := &slot{has: has, id: id, definition: definition, added: f.reads}
+	s := &slot{has: has, id: id, definition: definition, added: f.reads, workedAt: now}
 	f.slots[id] = s
 	i := slices.IndexFunc(f.backlogs, func(b *scan) bool { return b.definition == definition && b.served == 0 && b.done == 0 })
 	if i < 0 {
@@ -218,7 +220,10 @@ func (f *Feed) Doubt(definition, id string) {
 }
 
 // Worked tells that this process may have stored an execution, as when a task has ended.
-func (f *Feed) Worked(definition, id string) {
+func (f *Feed) Worked(now time.Time, definition, id string) {
+	if s := f.slots[store.Slot(definition, id)]; s != nil {
+		s.workedAt = now
+	}
 	if f.reading != nil {
 		f.worked[execution{definition, id}] = struct{}{}
 	}

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -42,7 +43,7 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 		case e.Seq == f.live.done+1 && f.mayAdvance(now):
 			f.live.done++
 			if wanted {
-				f.sink.Put(e, false)
+				f.putOwn(e)
 			}
 		case wanted:
 			if len(f.held) == 0 {
@@ -58,6 +59,17 @@ func (f *Feed) Sent(now time.Time, sent []store.InboxEntry) {
 	if held > 0 && len(f.held) == 0 {
 		f.ownGapAt = now
 	}
+}
+
+// putOwn delivers an event that has just been stored. What its request has seen of the execution spares a load, unless
+// the commit of an earlier event may have come in between.
+func (f *Feed) putOwn(e *store.InboxEntry) {
+	unstoredAt := *hidden.Of(e)
+	if unstoredAt != nil && f.slotOf(e.DefinitionID, e.ExecutionID).workedAt.Before(*unstoredAt) {
+		f.sink.PutFirst(e, *unstoredAt)
+		return
+	}
+	f.sink.Put(e, false)
 }
 
 // mayAdvance reports whether all that could go before a new event was delivered: due timers, rows

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet/internal/sched"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/feed"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/store"
 )
 
@@ -217,8 +218,15 @@ func (c connection) request(rows []row, apply func(*database) error) (err error)
 		c.th.sleep(w.latency())
 		return errUnavailable
 	}
+	began, wasUnstored := c.p.clock(), false
+	applyAndLook := func(d *database) error {
+		result := apply(d)
+		travelsAlone := len(rows) == 1 && !w.config.Feed.Concurrent
+		wasUnstored = travelsAlone && dueOf(&rows[0].InboxEntry) == 0 && d.executions[rows[0].ExecutionID].version == 0
+		return result
+	}
 	w.after(w.latency(), nil, func() {
-		w.transact(rows, w.latency(), apply, func(result error) {
+		w.transact(rows, w.latency(), applyAndLook, func(result error) {
 			if err = result; troubled() {
 				err = store.ErrOutcomeUnknown
 			}
@@ -232,6 +240,9 @@ func (c connection) request(rows []row, apply func(*database) error) (err error)
 			if sent[i] = rows[i].InboxEntry; w.oneIn(20) {
 				sent[i].Seq = 0
 			}
+		}
+		if wasUnstored {
+			*hidden.Of(&sent[0]) = &began
 		}
 		c.p.input(func() { c.p.core.Sent(sent) })
 	}

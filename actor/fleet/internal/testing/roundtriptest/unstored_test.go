@@ -1,0 +1,113 @@
+package roundtriptest
+
+import (
+	"context"
+	"slices"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/bubble"
+	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/base/faketime"
+	"github.com/quorate/quorate/internal/testing/wire"
+	"github.com/quorate/quorate/store/engine"
+)
+
+// lateSends is a distant cluster. It may hold back the responses to lone sends.
+type lateSends struct {
+	engine.Engine
+	delay atomic.Int64
+}
+
+func (s *lateSends) Exec(ctx context.Context, stmts []engine.Statement) ([]engine.Result, error) {
+	if wire.Has(stmts, "unstored") {
+		defer time.Sleep(time.Duration(s.delay.Load()))
+	}
+	return s.Engine.Exec(ctx, stmts)
+}
+
+func onDistantCluster(t *testing.T, test func(*testing.T, *lateSends)) {
+	faketime.Test(t, func(t *testing.T) {
+		eng, err := bubble.Calm(t.Context())
+		must(t, err)
+		t.Cleanup(func() { must(t, eng.Close()) })
+		test(t, &lateSends{Engine: distant{eng}})
+	})
+}
+
+func TestAProcessNeedNotLoadTheNewJobThatItHasSent(t *testing.T) {
+	onDistantCluster(t, func(t *testing.T, cluster *lateSends) {
+		f := harness.Open(t, cluster)
+		started := make(chan time.Time, 1)
+		job := fleet.Job(f, "job", func(context.Context, int) (int, error) {
+			started <- time.Now()
+			return 0, nil
+		})
+		harness.Run(t, f)
+		settle()
+		wantTrips(t, "a job's pickup", 1, func() float64 {
+			began := time.Now()
+			job.Enqueue(t.Context(), 0)
+			return float64((<-started).Sub(began)) / float64(roundTrip)
+		})
+	})
+}
+
+// seenSums defines a counter, and returns the sums that its handler has begun with.
+func seenSums(f *fleet.Fleet) (add *fleet.Method[int, int], seen <-chan int) {
+	sums := make(chan int, 10)
+	return fleet.OnCall(fleet.Define[counter](f, "counter"), "add", func(_ context.Context, s *fleet.Step[counter], n int) (int, error) {
+		sums <- s.State.Sum
+		s.State.Sum += n
+		return s.State.Sum, nil
+	}), sums
+}
+
+func TestAnExecutionThatIsStoredIsLoadedForAnOwnEvent(t *testing.T) {
+	onDistantCluster(t, func(t *testing.T, cluster *lateSends) {
+		var sums []int
+		for range 2 { // the second process has no cached state
+			f := harness.Open(t, cluster)
+			add, seen := seenSums(f)
+			stop := harness.Run(t, f)
+			settle()
+			_, err := add.Call(t.Context(), "c", 5).Await(t.Context())
+			must(t, err)
+			stop()
+			for len(seen) > 0 {
+				sums = append(sums, <-seen)
+			}
+		}
+		if !slices.Equal(sums, []int{0, 5}) {
+			t.Errorf("the handler has seen the sums %v", sums)
+		}
+	})
+}
+
+// The second send finds no execution, but the first job has stored one when that response arrives.
+func TestAJobRunsOnceIfAnEarlierOneEndsWhileItIsSent(t *testing.T) {
+	onDistantCluster(t, func(t *testing.T, cluster *lateSends) {
+		f := harness.Open(t, cluster)
+		d := newDiary()
+		d.defineJobs(f, roundTrip)
+		harness.Run(t, f)
+		settle()
+		work := fleet.NewMethod[int, int](f, "work", fleet.Start)
+		const pairs = 5 // a poll may be faster than some of the responses
+		for n := 0; n < 2*pairs; n += 2 {
+			id := fleet.NewID()
+			cluster.delay.Store(0)
+			_, err := work.Send(t.Context(), id, n).Await(t.Context())
+			must(t, err)
+			cluster.delay.Store(int64(2 * roundTrip))
+			_, err = work.Send(t.Context(), id, n+1).Await(t.Context())
+			must(t, err)
+			awaitRest(t, f)
+		}
+		if d.count() != 2*pairs {
+			t.Errorf("%d jobs have begun %d times", 2*pairs, d.count())
+		}
+	})
+}

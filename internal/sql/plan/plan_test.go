@@ -186,7 +186,7 @@ func TestNewExecutionsShareAStatementOnlyIfALoserUndoesTheBatch(t *testing.T) {
 	one.RowsPerStatement = 1
 	one.Counts = true
 	var writes []*plan.Write
-	for i := range 32 {
+	for i := range 64 {
 		writes = append(writes, &plan.Write{ID: fmt.Sprint(i), Token: "t", Commit: &plan.Commit{}})
 	}
 	first := plan.Build(writes, &one, 0, false).Statements[0]
@@ -194,7 +194,7 @@ func TestNewExecutionsShareAStatementOnlyIfALoserUndoesTheBatch(t *testing.T) {
 		t.Errorf("with states alone, a statement has %d rows and expects %d", first.Rows, first.Expect)
 	}
 	first = plan.Build(append(writes, full()[0]), &one, 0, false).Statements[0]
-	if first.Rows != 32 || first.Expect != 32 {
+	if first.Rows != 64 || first.Expect != 64 {
 		t.Errorf("beside other rows, a statement has %d rows and expects %d", first.Rows, first.Expect)
 	}
 }

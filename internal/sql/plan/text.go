@@ -17,8 +17,8 @@ type Text struct {
 	before, row, after string
 	one                string // the text for one row
 
-	chunk  string // the text for chunkRows rows, if it is chunked
-	arrays string // the text for an array of each column, if it has one
+	chunks map[int]string // the texts by their number of rows, if it is chunked
+	arrays string         // the text for an array of each column, if it has one
 
 	returning, oneReturning bool
 
@@ -50,12 +50,29 @@ func (t Text) replacing(condition, by string) *Text {
 	return &t
 }
 
-// chunkRows is the size of the statements of a chunked text.
-const chunkRows = 32
+// chunkRows are the sizes of the statements of a chunked text, the largest first.
+var chunkRows = [...]int{64, 16, 4}
 
 // Chunked lets an engine that prefers single rows take many at a time where there are enough. On a
 // table with triggers, SQLite copies each page that a statement changes, to be able to undo it alone.
-func (t *Text) Chunked() *Text { t.chunk = t.sql(chunkRows); return t }
+func (t *Text) Chunked() *Text {
+	chunks := make(map[int]string)
+	for _, rows := range chunkRows {
+		chunks[rows] = t.sql(rows)
+	}
+	t.chunks = chunks
+	return t
+}
+
+// chunkOf returns how many of the rows that are left go into the next statement, on an engine that prefers single ones.
+func (t *Text) chunkOf(left int, traits *engine.Traits) int {
+	for _, rows := range chunkRows {
+		if t.chunks != nil && rows <= left && rows*t.params <= traits.MaxParams {
+			return rows
+		}
+	}
+	return 1
+}
 
 func (t *Text) number() *Text { t.numbered = true; return t }
 func (t *Text) id() *Text     { t.named = true; return t }
@@ -66,8 +83,8 @@ func (t *Text) sql(n int) string {
 	if n == 1 {
 		return t.one
 	}
-	if n == chunkRows && t.chunk != "" {
-		return t.chunk
+	if chunk, found := t.chunks[n]; found {
+		return chunk
 	}
 	var b strings.Builder
 	b.Grow(len(t.before) + n*(len(t.row)+1) + len(t.after))
@@ -112,9 +129,8 @@ func (r *Rows) cut(from int, traits *engine.Traits) engine.Statement {
 		return r.cutArrays(from)
 	}
 	n := min(r.perStatement(traits), r.Len()-from)
-	fillsChunk := t.chunk != "" && r.Len()-from >= chunkRows && chunkRows*t.params <= traits.MaxParams
-	if n == 1 && fillsChunk {
-		n = chunkRows
+	if n == 1 {
+		n = t.chunkOf(r.Len()-from, traits)
 	}
 	if traits.Dialect == engine.PostgreSQL {
 		// It keeps prepared statements, so there must not be a text for each number of rows.
@@ -135,10 +151,14 @@ func (r *Rows) cut(from int, traits *engine.Traits) engine.Statement {
 // statements returns about how many there will be.
 func (r *Rows) statements(traits *engine.Traits) int {
 	per := r.perStatement(traits)
-	if per == 1 && r.Text.chunk != "" {
-		return r.Len()/chunkRows + r.Len()%chunkRows
+	if per > 1 || r.Text.chunks == nil {
+		return (r.Len() + per - 1) / per
 	}
-	return (r.Len() + per - 1) / per
+	n := 0
+	for left := r.Len(); left > 0; n++ {
+		left -= r.Text.chunkOf(left, traits)
+	}
+	return n
 }
 
 func (r *Rows) perStatement(traits *engine.Traits) int {

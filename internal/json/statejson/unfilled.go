@@ -15,11 +15,11 @@ func CheckFilled[T any](text string, decoded *T) error {
 	for v.Kind() == reflect.Pointer {
 		v = v.Elem()
 	}
-	if v.Kind() != reflect.Struct || !hasZeroField(v) { // which spares most payloads a second reading
+	if v.Kind() != reflect.Struct {
 		return nil
 	}
 	p := place{t: jsontype.Of(v.Type())}
-	if !isStruct(p.t) {
+	if !isStruct(p.t) || !lacksRequired(p.t, v) { // which spares most payloads a second reading
 		return nil
 	}
 	c := compareFields(text, p, nil)
@@ -27,21 +27,23 @@ func CheckFilled[T any](text string, decoded *T) error {
 		return nil
 	}
 	for _, f := range c.absent {
-		if isAlwaysWritten(f) && !mayBeNil(f) {
+		if isRequired(f) {
 			return fmt.Errorf("the value for %s has %.200s but no %s", v.Type(), c.likeliestFor(f), f.Name)
 		}
 	}
 	return nil
 }
 
+func isRequired(f *jsontype.Field) bool { return isAlwaysWritten(f) && !mayBeNil(f) }
+
 func mayBeNil(f *jsontype.Field) bool {
 	return f.Type.Kind() == reflect.Pointer || f.Type.Kind() == reflect.Interface
 }
 
-// hasZeroField reports whether a struct may have a field without a value. It does not look into embedded ones.
-func hasZeroField(v reflect.Value) bool {
-	for i := range v.NumField() {
-		if v.Field(i).IsZero() || v.Type().Field(i).Anonymous {
+// lacksRequired reports whether a field that the struct requires is zero.
+func lacksRequired(t *jsontype.Type, v reflect.Value) bool {
+	for i := range t.Members {
+		if f := &t.Members[i]; isRequired(f) && f.In(v).IsZero() {
 			return true
 		}
 	}

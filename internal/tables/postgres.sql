@@ -341,9 +341,9 @@ WHERE parked-0=1 AND definition_id IS NOT NULL;
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(
-  definition_id,substr(event,strpos(event,'"quorate_priority":')+19,1),(CASE WHEN retry_at>due THEN retry_at ELSE due END),seq
+  definition_id,substr(event,strpos(event,'quorate_priority":')+18,1),(CASE WHEN retry_at>due THEN retry_at ELSE due END),seq
 )
-WHERE name IS NULL AND parked+0=0 AND strpos(event,'"quorate_priority":')>0;
+WHERE name IS NULL AND parked+0=0 AND strpos(event,'quorate_priority":')>0;
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_slot ON quorate_inbox(slot,(seq+0));
@@ -9622,9 +9622,9 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id
 FROM quorate_inbox
 WHERE name IS NULL
   AND parked+0=0
-  AND strpos(event,'"quorate_priority":')>0
+  AND strpos(event,'quorate_priority":')>0
   AND definition_id=?
-  AND substr(event,strpos(event,'"quorate_priority":')+19,1)=?
+  AND substr(event,strpos(event,'quorate_priority":')+18,1)=?
   AND (CASE WHEN retry_at>due THEN retry_at ELSE due END)<=?
 ORDER BY (CASE WHEN retry_at>due THEN retry_at ELSE due END),seq
 LIMIT ?;

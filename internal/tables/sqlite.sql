@@ -55,9 +55,9 @@ WHERE parked-0=1 AND definition_id IS NOT NULL;
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(
-  definition_id,substr(event,instr(event,'"quorate_priority":')+19,1),(CASE WHEN retry_at>due THEN retry_at ELSE due END),seq
+  definition_id,substr(event,instr(event,'quorate_priority":')+18,1),(CASE WHEN retry_at>due THEN retry_at ELSE due END),seq
 )
-WHERE name IS NULL AND parked+0=0 AND instr(event,'"quorate_priority":')>0;
+WHERE name IS NULL AND parked+0=0 AND instr(event,'quorate_priority":')>0;
 
 -- schema
 CREATE INDEX IF NOT EXISTS quorate_inbox_starts ON quorate_inbox(execution_id) WHERE name IS NULL AND instr(event,'"start"')>0;
@@ -9081,9 +9081,9 @@ SELECT seq AS seq,definition_id AS definition,execution_id AS id
 FROM quorate_inbox
 WHERE name IS NULL
   AND parked+0=0
-  AND instr(event,'"quorate_priority":')>0
+  AND instr(event,'quorate_priority":')>0
   AND definition_id=?
-  AND substr(event,instr(event,'"quorate_priority":')+19,1)=?
+  AND substr(event,instr(event,'quorate_priority":')+18,1)=?
   AND (CASE WHEN retry_at>due THEN retry_at ELSE due END)<=?
 ORDER BY (CASE WHEN retry_at>due THEN retry_at ELSE due END),seq
 LIMIT ?;

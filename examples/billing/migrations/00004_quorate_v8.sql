@@ -396,7 +396,7 @@ CREATE INDEX IF NOT EXISTS quorate_inbox_delayed ON quorate_inbox(definition_id,
 
 CREATE INDEX IF NOT EXISTS quorate_inbox_parked_jobs ON quorate_inbox(definition_id,execution_id) WHERE parked-0=1 AND definition_id IS NOT NULL;
 
-CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(definition_id,substr(event,strpos(event,'"quorate_priority":')+19,1),(CASE WHEN retry_at>due THEN retry_at ELSE due END),seq) WHERE name IS NULL AND parked+0=0 AND strpos(event,'"quorate_priority":')>0;
+CREATE INDEX IF NOT EXISTS quorate_inbox_priority ON quorate_inbox(definition_id,substr(event,strpos(event,'quorate_priority":')+18,1),(CASE WHEN retry_at>due THEN retry_at ELSE due END),seq) WHERE name IS NULL AND parked+0=0 AND strpos(event,'quorate_priority":')>0;
 END IF;
 
 UPDATE quorate_schema SET version=8 WHERE id=1 AND version<8;

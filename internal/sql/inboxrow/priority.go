@@ -12,7 +12,8 @@ const (
 	PriorityKey = "quorate_priority"
 	MaxPriority = 4
 
-	priorityMember = `"` + PriorityKey + `":`
+	// priorityMember lacks its first quote, since each event is searched for it, and SQLite stops wherever the first byte fits.
+	priorityMember = PriorityKey + `":`
 )
 
 // The index of such events, by which a worker finds them behind a backlog. It goes by the event's text, so it is only

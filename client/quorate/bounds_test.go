@@ -19,6 +19,9 @@ var update = flag.Bool("update", false, "let TestBounds write the files of state
 // No statement of any package reads or writes more rows than internal/testing/bounds/table.go says, and their texts are
 // those in internal/tables.
 func TestBounds(t *testing.T) {
+	if !*update {
+		testkit.LongOnly(t)
+	}
 	t.Parallel()
 	bounds.Run(t, runOn, *update)
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/fleethttp"
 	"github.com/quorate/quorate/actor/fleet/monitor"
 	"github.com/quorate/quorate/internal/sql/query"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
 )
@@ -114,6 +115,7 @@ func (s *studio) press(fields string, status int) {
 }
 
 func TestAJobHasOneStateEverywhere(t *testing.T) {
+	testkit.LongOnly(t)
 	t.Parallel()
 	s, ctx := newStudio(t), t.Context()
 	api := fleethttp.New(fleethttp.Config{Authorize: func(*http.Request, string) bool { return true }},

@@ -372,6 +372,7 @@ func TestBackup(t *testing.T) {
 
 // What is not there is never made.
 func TestWrongDatabases(t *testing.T) {
+	testkit.LongOnly(t)
 	t.Parallel()
 	dir := t.TempDir()
 	other := filepath.Join(dir, "other.db")

@@ -16,6 +16,7 @@ func TestCoordinationSQLiteMemory(t *testing.T) {
 }
 
 func TestCoordinationSQLiteFile(t *testing.T) {
+	testkit.LongOnly(t)
 	t.Parallel()
 	storetest.RunCoordination(t, storetest.Harness{Open: inFile})
 }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/postgres"
 )
@@ -63,6 +64,7 @@ func privatePostgres(t *testing.T) (url string, restart func(mode string) error)
 // A server that is stopped, and one that crashes, under load: every future
 // resolves, nothing acknowledged is lost, and nothing is done twice.
 func TestPostgresRestartUnderLoadLosesNothing(t *testing.T) {
+	testkit.LongOnly(t)
 	url, restart := privatePostgres(t)
 	eng, err := postgres.Open(t.Context(), url)
 	if err != nil {

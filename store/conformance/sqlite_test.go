@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/quorate/quorate/internal/testing/testkit"
@@ -43,7 +44,13 @@ func TestSQLiteMemory(t *testing.T) {
 
 func TestSQLiteFile(t *testing.T) {
 	t.Parallel()
-	storetest.Run(t, storetest.Harness{Open: inFile})
+	storetest.Run(t, storetest.Harness{Open: func(t testing.TB) storetest.Database {
+		// The asynchronous store is built on the synchronous one, so its half of the cases tries both.
+		if strings.Contains(t.Name(), "/sync/") {
+			testkit.LongOnly(t)
+		}
+		return inFile(t)
+	}})
 }
 
 func BenchmarkSQLite(b *testing.B) { storetest.Benchmark(b, storetest.Harness{Open: inFile}) }

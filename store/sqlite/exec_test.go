@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -145,6 +146,7 @@ func TestStatementErrors(t *testing.T) {
 }
 
 func TestTooLarge(t *testing.T) {
+	testkit.LongOnly(t)
 	e := openKV(t, tempDB(t), WithDurability(Normal))
 	exec(t, e, put("there", 1))
 

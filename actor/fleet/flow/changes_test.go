@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -203,6 +204,7 @@ func documentedChanges(t *testing.T) (changes []string) {
 func plainWords(text string) string { return strings.ToLower(strings.ReplaceAll(text, "`", "")) }
 
 func TestCodeChanges(t *testing.T) {
+	testkit.LongOnly(t)
 	documented := documentedChanges(t)
 	if len(documented) != len(codeChanges) {
 		t.Errorf("%d changes are documented, and the test has %d", len(documented), len(codeChanges))

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -34,6 +35,7 @@ func readsFromOutside[T any](f *fleet.Fleet, way string, value json.RawMessage) 
 }
 
 func TestFieldsOfAValueFromOutside(t *testing.T) {
+	testkit.LongOnly(t)
 	type (
 		define    = func(*fleet.Fleet, string, json.RawMessage)
 		id        = struct{ ID string }

@@ -37,6 +37,7 @@ func takeTurns(t *testing.T, eng engine.Engine, versions ...string) (effects []s
 }
 
 func TestMarkerBesideOtherEdits(t *testing.T) {
+	testkit.LongOnly(t)
 	for name, c := range map[string]struct{ versions, effects, state string }{
 		"old code begins with its branch":     {"b ?m -card +invoice w | card w", "b invoice", "left"},
 		"old code has only its branch":        {"b ?m -card +invoice +w | card", "b invoice", "left"},

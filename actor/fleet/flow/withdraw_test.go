@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/flow"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -141,6 +142,7 @@ func awaitUnlessGivenUp(r *flow.Run, future flow.Awaitable) error {
 }
 
 func TestCompensationFollowsEachCall(t *testing.T) {
+	testkit.LongOnly(t)
 	for _, c := range []struct{ callee, state, want string }{
 		{"job", "queued", "refund"},
 		{"job", "backoff", "refund"},
@@ -222,6 +224,7 @@ func TestCompensationFollowsEachCall(t *testing.T) {
 }
 
 func TestCompensationFollowsCallsInOtherShapes(t *testing.T) {
+	testkit.LongOnly(t)
 	for shape, effects := range map[string]string{
 		"undo behind the call":         "charge refund",
 		"cancelled future":             "charge refund",
@@ -331,6 +334,7 @@ func TestDelayedCancellationIsADeadline(t *testing.T) {
 
 // A call in backoff takes effect unless a compensation may be about it.
 func TestWhichCallsAreWithdrawn(t *testing.T) {
+	testkit.LongOnly(t)
 	// The words of a program: "call" sends a call and "await" waits for the oldest, "cancel" cancels the latest, "all" and
 	// "each" wait for all, "race" for the latest or the end, and "end" is where the run fails or is cancelled.
 	// At "check" the result of a step makes it fail. The run is a "child" or is "called" by a run with an Undo.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/monitor"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/sqlite"
 )
 
@@ -61,6 +62,7 @@ func (b *tab) await(text string) {
 // Somebody on call finds what fails, tries it again, and cancels an order, in a real browser which
 // complains of nothing.
 func TestBrowser(t *testing.T) {
+	testkit.LongOnly(t)
 	b := browse(t)
 	f, address, broken := site(t)
 	for i := range 3 {

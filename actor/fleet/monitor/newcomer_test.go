@@ -5,6 +5,8 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // search types a text into the box, and waits for the page that it leads to.
@@ -28,6 +30,7 @@ func (b *tab) shows(texts ...string) {
 
 // What somebody wants on the first day takes one search or up to three clicks.
 func TestNewcomer(t *testing.T) {
+	testkit.LongOnly(t)
 	b := browse(t)
 	_, page := newShowcase(t, []int{26, 19}, 1)
 	server := httptest.NewServer(page)

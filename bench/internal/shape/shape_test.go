@@ -12,6 +12,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/quorate/quorate/bench/internal/database"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/postgres/postgrestest"
 )
 
@@ -29,6 +30,7 @@ func tiny(engine string) Options {
 
 // The shapes verify their work in the database; this checks that they pass, and count it.
 func TestEveryShapeDoesItsWork(t *testing.T) {
+	testkit.LongOnly(t)
 	wants := map[string]struct {
 		column, figure string
 		postgres       bool // it has SQL of its own there

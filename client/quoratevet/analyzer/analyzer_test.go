@@ -8,10 +8,13 @@ import (
 	"testing"
 
 	"golang.org/x/tools/go/analysis/analysistest"
+
+	"github.com/quorate/quorate/internal/testing/testkit"
 )
 
 // The cases are compiled against the real package flow. One run loads it for all of them.
 func TestReports(t *testing.T) {
+	testkit.LongOnly(t)
 	root, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)

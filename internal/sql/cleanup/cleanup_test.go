@@ -22,6 +22,7 @@ import (
 	"github.com/quorate/quorate/internal/sql/plan"
 	"github.com/quorate/quorate/internal/testing/compat"
 	"github.com/quorate/quorate/internal/testing/pgcluster"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/sqlite"
@@ -399,6 +400,7 @@ func TestReportNamesAnOldSnapshot(t *testing.T) {
 }
 
 func TestReportTellsOfALongReader(t *testing.T) {
+	testkit.LongOnly(t)
 	path := filepath.Join(t.TempDir(), "test.db")
 	d := newDatabase(t, compat.Database{Engine: compat.SQLite, Address: path}.Open(t))
 	if got := d.look().Pinned; got != "" {

@@ -134,6 +134,7 @@ func expectContent(t *testing.T, eng engine.Engine, want []string) {
 }
 
 func TestDisturbedMigration(t *testing.T) {
+	testkit.LongOnly(t)
 	t.Parallel()
 	compat.EachFixture(t, "library", func(t *testing.T, f compat.Fixture) {
 		eng, writes := restore(t, f).Open(t), 0

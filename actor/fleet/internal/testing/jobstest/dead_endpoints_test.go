@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store/engine"
 )
 
@@ -22,6 +23,7 @@ var (
 
 // More endpoints are down than the status looks at, and deliveries pile up behind the retrying one of each.
 func TestDeadEndpointsPageNobody(t *testing.T) {
+	testkit.LongOnly(t)
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		const rounds, looksInARound = 4, 3
 		ctx, f, operator := t.Context(), open(t, eng), open(t, eng)

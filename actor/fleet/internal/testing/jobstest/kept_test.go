@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/fleettest"
 	"github.com/quorate/quorate/actor/fleet/flow"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -274,6 +275,7 @@ func shown(t *testing.T, f *fleet.Fleet, id string) (texts []string) {
 const createTraces = "CREATE TABLE traces(id TEXT,n INTEGER,text TEXT)"
 
 func TestCutAttemptsLeaveWhatOneWould(t *testing.T) {
+	testkit.LongOnly(t)
 	quiet := fleet.WithLogger(slog.New(slog.DiscardHandler))
 	fleets(t, func(t *testing.T, f *fleettest.Fleet) {
 		byHand(t, f.Fleet, createTraces)

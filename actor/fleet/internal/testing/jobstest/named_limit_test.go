@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -236,6 +237,7 @@ func TestSettingsThatWouldHaveNoEffectAreRefused(t *testing.T) {
 }
 
 func TestALimitThatCountsApartDuringADeploymentIsLogged(t *testing.T) {
+	testkit.LongOnly(t)
 	unnamed := fleet.Limit{Running: 2, By: path.Dir}
 	api := fleet.Limit{Name: "api", Running: 2, By: path.Dir}
 	vendor := fleet.Limit{Name: "vendor", Running: 2, By: path.Dir}

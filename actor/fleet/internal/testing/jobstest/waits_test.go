@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/testing/harness"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/tables"
+	"github.com/quorate/quorate/internal/testing/testkit"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -179,6 +180,7 @@ func TestDelayedJobInTheLineIsLateFromItsDueTime(t *testing.T) {
 }
 
 func TestFailedJobsLeaveTheLine(t *testing.T) {
+	testkit.LongOnly(t)
 	const jobs = 400
 	inMemory(t, func(t *testing.T, eng engine.Engine) {
 		var f *fleet.Fleet

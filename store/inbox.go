@@ -292,7 +292,8 @@ func (w *Write) Sent() []InboxEntry {
 
 // noteUnstored tells the receiver of [Write.Sent] that the execution of the only event was not stored.
 func (w *Write) noteUnstored(began time.Time) {
-	*hidden.Of(&(*w.sends)[0]) = &began
+	event := &(*w.sends)[0]
+	*hidden.Of(&event.unstoredAt) = &began
 }
 
 // PrepareDrop prepares the removal of entries of the inbox that take no effect. It serves the fleet.

@@ -118,7 +118,7 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 	if err := process.ErrIfOwn(id); err != nil {
 		return err
 	}
-	replacesRecord := false
+	replacesRecord, holdsNothing := false, false
 	_, err := o.Store.Update(ctx, id, func(c *store.Commit) error {
 		x := c.Execution
 		target := o.targetOf(x)
@@ -127,6 +127,8 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 			return err
 		}
 		replacesRecord = false
+		isBetweenRuns := decision == lifecycle.ChangeNothing && x.Status.Finished() && record.IsReusable(x)
+		holdsNothing = in == lifecycle.Suspend && isBetweenRuns
 		switch decision {
 		case lifecycle.ChangeNothing:
 			return store.ErrSkip
@@ -145,6 +147,9 @@ func (o Operator) change(ctx context.Context, id string, in lifecycle.Input) err
 	}).Await(ctx)
 	if err == nil && replacesRecord {
 		o.reportReplaced(id, in)
+	}
+	if err == nil && holdsNothing {
+		o.Log.Warn("fleet: nothing was suspended, since all work at this id has ended; what is sent to it later will run", "execution", id)
 	}
 	return err
 }

@@ -2,6 +2,7 @@ package jobstest
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -10,7 +11,7 @@ import (
 	"github.com/quorate/quorate/store"
 )
 
-func TestASuspensionThatReplacesARecordIsLogged(t *testing.T) {
+func TestASuspensionThatReplacesARecordOrHoldsNothingIsLogged(t *testing.T) {
 	var log logbook
 	fleettest.Run(t, func(t *testing.T, f *fleettest.Fleet) {
 		ctx := t.Context()
@@ -35,10 +36,14 @@ func TestASuspensionThatReplacesARecordIsLogged(t *testing.T) {
 		for _, id := range []string{"listed", "only-waiting"} {
 			check(f.Do(ctx, fleet.ActionSuspend, store.Summary{DefinitionID: "job", ID: id, Status: fleet.StatusQueued}))
 		}
-		for id, want := range map[string]int{"by-id": 1, "listed": 1, "only-finished": 0, "only-waiting": 0} {
-			if got := log.lines("execution=" + id); len(got) != want {
-				t.Errorf("%s: logged %q, want %d lines", id, got, want)
+		check(f.Suspend(ctx, "only-waiting")) // it is held already
+		for id, want := range map[string]string{"by-id": "has replaced", "listed": "has replaced", "only-finished": "nothing was suspended"} {
+			if got := log.lines("execution=" + id); len(got) != 1 || !strings.Contains(got[0], want) {
+				t.Errorf("%s: logged %q, want one line with %q", id, got, want)
 			}
+		}
+		if got := log.lines("execution=only-waiting"); len(got) > 0 {
+			t.Errorf("only-waiting: logged %q", got)
 		}
 	}, log.option())
 }

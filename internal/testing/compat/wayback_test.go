@@ -67,6 +67,33 @@ func (p *process) awaitSlots(want string) {
 	compat.Await(p.t, want, func() string { return p.ask("slots") })
 }
 
+// During a rollout, a process of the newest release may restart after this tree has upgraded the database.
+func TestCompatNewestReleaseStartsAfterAnUpgrade(t *testing.T) {
+	testkit.LongOnly(t)
+	newest, current := buildWayback(t, compat.Newest)
+	compat.EachEngine(t, func(t *testing.T, name string) {
+		db := compat.NewDatabase(t, name)
+		old := start(t, newest, db, "open")
+		old.ask("run")
+		old.ask("work 2")
+
+		upgraded := start(t, current, db, "open")
+		upgraded.ask("run")
+		upgraded.ask("work 4")
+		old.ask("ping")
+		old.kill()
+
+		restarted := start(t, newest, db, "open")
+		restarted.ask("ping")
+		restarted.ask("run")
+		upgraded.ask("ping")
+		upgraded.ask("work 5")
+		upgraded.kill()
+		restarted.ask("work 6")
+		expect(t, "sum and products", "[21 10 40 90 160 250 360]", restarted.ask("finish 6"))
+	})
+}
+
 func TestPreviousReleaseFinishesTheWorkAfterAStepDown(t *testing.T) {
 	testkit.LongOnly(t)
 	previous, current := buildWayback(t, migration.Previous)

@@ -2,6 +2,7 @@
 // It takes an engine and an address, and answers each line of its input:
 //
 //	run       begins to handle events
+//	ping      ends the program unless commits would work
 //	share     begins to take slots
 //	slots     prints how many slots it holds
 //	work N    sends what rounds 1 to N send, which takes effect once
@@ -83,6 +84,8 @@ func main() {
 		switch command {
 		case "run":
 			go func() { log.Fatal(f.Run(ctx)) }()
+		case "ping":
+			must(0, f.Store().Sync().Ping(ctx))
 		case "share":
 			go func() {
 				log.Fatal(slots.Run(ctx, func(ctx context.Context, _ *coordination.Slot) { held.Add(1); <-ctx.Done(); held.Add(-1) }))

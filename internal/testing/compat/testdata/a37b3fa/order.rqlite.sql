@@ -1,0 +1,383 @@
+-- Written at 2026-12-30T07:02:55Z
+CREATE TABLE quorate_schema(id INTEGER NOT NULL PRIMARY KEY CHECK(id=1),version INTEGER NOT NULL);
+
+CREATE TABLE executions(id TEXT NOT NULL PRIMARY KEY,definition_id TEXT NOT NULL,version INTEGER NOT NULL,commit_token TEXT NOT NULL DEFAULT '',quorate_before TEXT NOT NULL DEFAULT '',quorate_created INTEGER NOT NULL DEFAULT 0,quorate_moved INTEGER NOT NULL DEFAULT 0,quorate_list TEXT NOT NULL DEFAULT '',quorate_listed INTEGER NOT NULL DEFAULT -1,quorate_summary TEXT NOT NULL DEFAULT '',data TEXT NOT NULL);
+
+CREATE TABLE outbox(seq INTEGER PRIMARY KEY AUTOINCREMENT,target_id TEXT,event TEXT NOT NULL);
+
+CREATE TABLE processed_events(execution_id TEXT NOT NULL,event_id TEXT NOT NULL,quorate_at INTEGER NOT NULL DEFAULT 0,PRIMARY KEY(execution_id,event_id)) WITHOUT ROWID;
+
+CREATE TABLE timers(execution_id TEXT NOT NULL,path TEXT NOT NULL,fire_at REAL NOT NULL,PRIMARY KEY(execution_id,path)) WITHOUT ROWID;
+
+CREATE TABLE spawns(seq INTEGER PRIMARY KEY AUTOINCREMENT,parent_id TEXT NOT NULL,child_id TEXT NOT NULL,root_path TEXT NOT NULL,context TEXT NOT NULL);
+
+CREATE TABLE trace(execution_id TEXT NOT NULL,idx INTEGER NOT NULL,entry TEXT NOT NULL,token TEXT,PRIMARY KEY(execution_id,idx)) WITHOUT ROWID;
+
+CREATE TABLE quorate_inbox(seq INTEGER PRIMARY KEY AUTOINCREMENT,definition_id TEXT NOT NULL,execution_id TEXT NOT NULL,slot INTEGER NOT NULL DEFAULT -1,due INTEGER NOT NULL DEFAULT 0,name TEXT,event TEXT NOT NULL,attempts INTEGER NOT NULL DEFAULT 0,retry_at INTEGER NOT NULL DEFAULT 0,parked INTEGER NOT NULL DEFAULT 0,error TEXT,crashes INTEGER NOT NULL DEFAULT 0,replayed INTEGER NOT NULL DEFAULT 0,arrived INTEGER NOT NULL DEFAULT 0,checkpoints INTEGER NOT NULL DEFAULT 0,exhausted_after INTEGER NOT NULL DEFAULT 0,exhausted_by TEXT,max_attempts INTEGER NOT NULL DEFAULT 0,earlier_errors TEXT,was_due INTEGER NOT NULL DEFAULT 0);
+
+CREATE TABLE quorate_checkpoints(execution_id TEXT NOT NULL,scope INTEGER NOT NULL,name TEXT NOT NULL,revision INTEGER NOT NULL,stored_at INTEGER NOT NULL,bytes INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,scope,name));
+
+CREATE TABLE quorate_journal(execution_id TEXT NOT NULL,place INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,place));
+
+CREATE TABLE quorate_streams(execution_id TEXT NOT NULL,place INTEGER NOT NULL,next_place INTEGER NOT NULL,scope INTEGER NOT NULL,token TEXT NOT NULL,parent TEXT,entry TEXT NOT NULL,PRIMARY KEY(execution_id,place));
+
+CREATE TABLE quorate_history(execution_id TEXT NOT NULL,ending TEXT NOT NULL,place INTEGER NOT NULL,definition_id TEXT NOT NULL,finished INTEGER NOT NULL,job_key TEXT,parent TEXT,behalf TEXT,data TEXT NOT NULL,PRIMARY KEY(execution_id,ending,place));
+
+CREATE TABLE quorate_erasing(target TEXT NOT NULL,execution_id TEXT NOT NULL,chosen INTEGER NOT NULL DEFAULT 0,PRIMARY KEY(target,execution_id)) WITHOUT ROWID;
+
+CREATE TABLE quorate_received(n INTEGER PRIMARY KEY,execution_id TEXT NOT NULL,event_key TEXT,UNIQUE(execution_id,event_key));
+
+CREATE TABLE quorate_replies(execution_id TEXT NOT NULL,call_id TEXT NOT NULL,expires INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(execution_id,call_id,expires));
+
+CREATE TABLE quorate_labels(execution_id TEXT NOT NULL,name TEXT NOT NULL,value TEXT NOT NULL,PRIMARY KEY(execution_id,name)) WITHOUT ROWID;
+
+CREATE TABLE quorate_children(parent_id TEXT NOT NULL,place INTEGER NOT NULL,child_id TEXT NOT NULL,finished INTEGER NOT NULL,bytes INTEGER NOT NULL,data TEXT NOT NULL,PRIMARY KEY(parent_id,place));
+
+CREATE TABLE quorate_sent(token TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID;
+
+CREATE TABLE quorate_lost(id TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID;
+
+CREATE TABLE quorate_migrations(component TEXT NOT NULL,version BIGINT NOT NULL,PRIMARY KEY(component,version));
+
+CREATE TABLE quorate_locks (
+	name TEXT NOT NULL PRIMARY KEY,
+	token TEXT NOT NULL,
+	released TEXT NOT NULL,
+	fence BIGINT NOT NULL,
+	version BIGINT NOT NULL,
+	lease_us BIGINT NOT NULL,
+	deadline_us BIGINT NOT NULL);
+
+CREATE TABLE quorate_rwlocks (
+	name TEXT NOT NULL PRIMARY KEY,
+	writer TEXT NOT NULL,
+	released TEXT NOT NULL,
+	version BIGINT NOT NULL,
+	lease_us BIGINT NOT NULL,
+	deadline_us BIGINT NOT NULL,
+	generation BIGINT NOT NULL,
+	poisoned BIGINT NOT NULL);
+
+CREATE TABLE quorate_rwlock_holders (
+	name TEXT NOT NULL,
+	kind TEXT NOT NULL,
+	token TEXT NOT NULL,
+	version BIGINT NOT NULL,
+	lease_us BIGINT NOT NULL,
+	deadline_us BIGINT NOT NULL,
+	generation BIGINT NOT NULL,
+	PRIMARY KEY (name, kind, token));
+
+CREATE TABLE quorate_elections (
+	name TEXT PRIMARY KEY,
+	holder TEXT NOT NULL,
+	lease BIGINT NOT NULL,
+	acquired BIGINT NOT NULL,
+	renewed BIGINT NOT NULL,
+	expires BIGINT NOT NULL,
+	transitions BIGINT NOT NULL,
+	term BIGINT NOT NULL,
+	version BIGINT NOT NULL,
+	metadata TEXT NOT NULL);
+
+CREATE TABLE quorate_schedules (
+	name TEXT PRIMARY KEY,
+	fired BIGINT NOT NULL,
+	claimed_by TEXT NOT NULL);
+
+CREATE TABLE quorate_cache (
+	space TEXT NOT NULL,
+	key TEXT NOT NULL,
+	value TEXT NOT NULL,
+	expires BIGINT NOT NULL,
+	until BIGINT NOT NULL,
+	took BIGINT NOT NULL,
+	version BIGINT NOT NULL,
+	written BIGINT NOT NULL,
+	PRIMARY KEY (space, key));
+
+CREATE TABLE quorate_cache_tags (
+	space TEXT NOT NULL,
+	tag TEXT NOT NULL,
+	key TEXT NOT NULL,
+	mark BIGINT NOT NULL,
+	until BIGINT NOT NULL,
+	PRIMARY KEY (space, tag, key));
+
+CREATE TABLE quorate_limits (
+	name TEXT NOT NULL,
+	key TEXT NOT NULL,
+	tat BIGINT NOT NULL,
+	stamp BIGINT NOT NULL,
+	granted BIGINT NOT NULL,
+	PRIMARY KEY (name, key));
+
+CREATE TABLE quorate_permits (
+	definition_id TEXT NOT NULL,
+	name TEXT NOT NULL,
+	group_id TEXT NOT NULL,
+	version TEXT NOT NULL,
+	ledger TEXT NOT NULL,
+	until BIGINT NOT NULL,
+	PRIMARY KEY (definition_id, name, group_id));
+
+INSERT INTO quorate_schema VALUES
+(1,8);
+
+INSERT INTO executions VALUES
+('open','order',1,'01a2c5c24cfb6eb0b01ce24602e74833','',1798614174971783,1798614174971783,'RUNNING',1,'','{"id":"open","definition_id":"order","definition_fqn":null,"root_path":"","status":"RUNNING","outcome":null,"error":null,"active_path":null,"history":{},"context":{"item":"teapot","to":"ann@example.com"},"processed_events":0,"version":1,"priority":0,"parent_id":null,"child_id":null,"deferred":[],"children":{},"invoke_seq":{},"created_at":1798614174.9715018}'),
+('paying','order',1,'01a2c5c24d0e12649273ec0c76a0fa80','',1798614174990177,1798614174990177,'RUNNING',1,'','{"id":"paying","definition_id":"order","definition_fqn":null,"root_path":"","status":"RUNNING","outcome":null,"error":null,"active_path":null,"history":{},"context":{"item":"teapot","to":"ann@example.com"},"processed_events":0,"version":1,"priority":0,"parent_id":null,"child_id":null,"deferred":[],"children":{},"invoke_seq":{},"created_at":1798614174.9900837}'),
+('unmailed','order',2,'01a2c5c24d14c25e47b7a43b5f6d7262','01a2c5c24d0eef93a21f830642a0cf05',1798614174990245,1798614174996525,'DONE',2,'["paid","",""]','{"id":"unmailed","definition_id":"order","definition_fqn":null,"root_path":"","status":"DONE","outcome":"paid","error":null,"active_path":null,"history":{},"context":{"item":"teapot","to":"ann@example.com","paid":"2026-12-30T07:02:54.712018534Z"},"processed_events":0,"version":2,"priority":0,"parent_id":null,"child_id":null,"deferred":[],"children":{},"invoke_seq":{},"created_at":1798614174.9902096,"finished_at":1798614174.9965003}'),
+('overdue','order',1,'01a2c5c24e791084b56cb8bf6166c3bd','',1798614175353652,1798614175353652,'RUNNING',1,'','{"id":"overdue","definition_id":"order","definition_fqn":null,"root_path":"","status":"RUNNING","outcome":null,"error":null,"active_path":null,"history":{},"context":{"item":"teapot","to":"ann@example.com"},"processed_events":0,"version":1,"priority":0,"parent_id":null,"child_id":null,"deferred":[],"children":{},"invoke_seq":{},"created_at":1798614175.3534272}');
+
+INSERT INTO quorate_inbox VALUES
+(5,'order','open',494660523785,4952214174972,'expire','{"id":"d704bd15ab9754a5de18f8e5239ca9df","kind":"timer:expire","created_time":"2026-12-30T07:02:54.971740834Z","received_time":null,"data":{}}',0,0,0,NULL,0,0,0,0,0,NULL,0,NULL,0),
+(6,'order','paying',494660523799,4952214174991,'expire','{"id":"e68b241220f70d17864006348fc0c99e","kind":"timer:expire","created_time":"2026-12-30T07:02:54.990140917Z","received_time":null,"data":{}}',0,0,0,NULL,0,0,0,0,0,NULL,0,NULL,0),
+(8,'publisher:mail','unmailed',1029580924944,0,NULL,'{"id":"e2d51ffdf066a1f7eb1562bfc3144c1d","kind":"mail","created_time":"2026-12-30T07:02:54.996481896Z","received_time":null,"data":{"Order":"unmailed","To":"ann@example.com"}}',2,1798614175554,0,'the mail server is down',0,0,0,0,0,'',300,'the mail server is down',0),
+(10,'order','overdue',494660523787,1798614235354,'expire','{"id":"9061cff5d2e036d396f2f81c1776efa7","kind":"timer:expire","created_time":"2026-12-30T07:02:55.353576798Z","received_time":null,"data":{}}',0,0,0,NULL,0,0,0,0,0,NULL,0,NULL,0),
+(11,'order','paying',494660523799,0,NULL,'{"id":"01a2c5c24ee826933ac7d95c6f20ebb9","kind":"paid","created_time":"2026-12-30T07:02:55.464605659Z","received_time":null,"data":{"At":"2026-12-30T07:02:55.46459938Z"}}',0,0,0,NULL,0,0,0,0,0,NULL,0,NULL,0),
+(12,'order','accepted',494660523776,0,NULL,'{"id":"01a2c5c24eeb8538a47b8783b8f365cf","kind":"placed","created_time":"2026-12-30T07:02:55.467695905Z","received_time":null,"data":{"item":"teapot","to":"ann@example.com"}}',0,0,0,NULL,0,0,0,0,0,NULL,0,NULL,0),
+(13,'order','accepted',494660523776,0,NULL,'{"id":"01a2c5c24ef1e52be1e4098aec3b99f6","kind":"paid","created_time":"2026-12-30T07:02:55.473587518Z","received_time":null,"data":{"At":"2026-12-30T07:02:55.473580166Z"}}',0,0,0,NULL,0,0,0,0,0,NULL,0,NULL,0);
+
+INSERT INTO quorate_sent VALUES
+('01a2c5c24bcdbf70bc48258d85c7caaccfec'),
+('01a2c5c24bcdbf70bc48896c3ecab0fa96f6'),
+('01a2c5c24bcdbf70bc48ad53542cd4135796'),
+('01a2c5c24bcdbf70bc48c36151e9edfb69b2'),
+('01a2c5c24d5c49a6598b7d9cef08fc5344e5'),
+('01a2c5c24ee89c351be231c1416599a25d4f'),
+('01a2c5c24ee89c351be235f35eb791e46c21'),
+('01a2c5c24ee89c351be2b2cebf4cf7bb8a6c');
+
+INSERT INTO quorate_migrations VALUES
+('store 01a2c5c24c0e5ee0de288c67fabe838c',0),
+('coordination',3);
+
+INSERT INTO quorate_locks VALUES
+('~','','',0,8,0,0),
+('~fleet/order/34','','v2.PF4DLAX2KYJMKU4VAB6WME6XO4/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/50','','v2.Z5S5MTEQLYZ63SVM2AZ4PX7T5I/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/57','','v2.ZUHCI3OK47ZDW7FZPVWOVBZGPY/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/62','','v2.EPUWLYB4NMOVLNRXFJ72XWDTHY/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/0','','v2.3HBVY3UVWH5Y6C5SEHTJSSA6QP/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/1','','v2.LZOMHUPK5RBBTSJOEQHIO6ZCWT/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/10','','v2.C5J2KEBPSQSSZKKYLNKZE7MPPM/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/11','','v2.LXKEI5ZFUBODJTSYDDJU2JHS7M/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/12','','v2.NICCBX5QZZNU2VOVWUTJVKQ5D4/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/13','','v2.FWGMLI2N536GXTDGNF47LHTGX2/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/14','','v2.4XSE4BLENFFGHOGBX2KVGZ5XUF/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/15','','v2.4JHUAFBFPYAM7CSFUPLTVVDRAJ/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/16','','v2.7HNOUJAYDE3N226OA5MQVT6J7R/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/17','','v2.OKVOQPSOKB3MYB3EMZZCGFLFQ6/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/18','','v2.JYCYORUIK7J7KEHRBVJB67R4AR/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/19','','v2.KHODOQV4CTEKIYLF3XROFNFJTV/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/2','','v2.VCXA3FO3XF6LJ5DJ5LYI6ORZO5/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/20','','v2.SMDJ6LWDRW5R7DPQXT2GBBXAH3/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/21','','v2.DYZYI5PDXPR4NH3FG76I7K7SUQ/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/22','','v2.IDGPEQYZX56IOPZLHLZINGOH7Q/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/23','','v2.3HCYLE2QSLCXHUZMVO5I6ENDVT/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/24','','v2.QBBBKSAXEMJ67LOQERTSQ6XTAS/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/25','','v2.7WMAZ5DNG6RQQ6ZOCZNMTKZH3C/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/26','','v2.WS56UG5EOSNSF2HCRABS4VSU3G/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/27','','v2.B4MNZUIEK2VWGXO2DE26JZEPSM/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/28','','v2.JIDAZG3FU7C6FVSAQW4G3PI7FG/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/29','','v2.RG6LQ4B2WV5UR4SEVTA2RTFUUE/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/3','','v2.PEMDTGG7TABTK5IQA62J5M764W/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/30','','v2.WZRNRRJZQRSHJU5BTJRR6RM7XJ/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/31','','v2.U5YUKTXHNWAO636VVLQJMZHVTH/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/32','','v2.FV3GW2LO6EWAJY7XZULMYRA7EB/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/33','','v2.LPWXZJCZAN7I7436MNP7IOBXVH/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/35','','v2.LUIIZH6YN7GOWOB7C2NIHGNI2D/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/36','','v2.S7GXXRDPKXKBOBPCU5EB3EBW47/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/37','','v2.UUYVOFVHILLBRB2ECX3CYFAXNZ/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/38','','v2.XVNP3B5W2V6RF6TJF5B3FQBFB3/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/39','','v2.KFWHUTTC7NJSRP4HOWK3FLADF4/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/4','','v2.DYJRXRLZRY37BXGMMJRQU7A653/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/40','','v2.IZA5X7WM7PTH46QCCBOKD7GAGD/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/41','','v2.TG6EYCDPHECF4433USUDHR5T4H/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/42','','v2.EGYZKZTCIXSNFFQNDRDRYKPB6C/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/43','','v2.EYOFOZPJ4V5S6NGZQY7XZBHM3F/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/44','','v2.JF7CFF6I5FSRL3RXO2P5HOETHY/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/45','','v2.47SAA2Z56JDSAN6DXJYZQX4NKY/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/46','','v2.7PKNSNSDG3CSART7GNPI6UBMSY/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/47','','v2.UMXDCL4RCAIWC6T4RDLMBDZ6HR/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/48','','v2.SH5LYFI3P675Z7CW5FZW5Q3O3A/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/49','','v2.KLJNKWSKMZEEVP6ZIJCUN5BGOS/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/5','','v2.PAEOPTJ74K7WWXQ4GYAMJ2SWGE/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/51','','v2.CSRIDTE363IYD7HRKPMXWXGQ3C/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/52','','v2.6E7H6MWNEJQYQHKJGFQQDNHI7P/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/53','','v2.TGJQGK45Y25DV3NEFM7B5A6FVY/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/54','','v2.XX3L7OMKLJCHWBQUA45VVPQ4SI/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/55','','v2.NXWXEBMMULCVHQGQCHL2RYEOWI/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/56','','v2.FKVXN4S3P7IU4IITWXQCIH4MT6/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/58','','v2.Z4YYF4TPFYD7WNSNPOMPEPVKIT/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/59','','v2.SB4VUW2ZL7AOFMZRXYGHM23HN5/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/6','','v2.PJFOU2VTLL5I6FAV5G4FWGAONS/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/60','','v2.ADWAL7MUALYBLUOOD3I3IDTVKP/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/61','','v2.2OTAAGW3N5BRLN6N2UJK6UC3OB/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/63','','v2.7ZNZD7KSWF424MCR2W3ZLWSGF7/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/7','','v2.LCCXH7JYNA3YV5HETS7BYMRAN5/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/8','','v2.X3Z7MDKYCYTOWD2ZWISJ7IPE4K/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/order/9','','v2.WHGXXEEGKGGYXQIKH7J2FIFHNK/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/0','','v2.P7WAUHJDDVACODPF6MNBOMF36G/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/1','','v2.I5QVRG53W7IASE3CUIE5TE52J7/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/10','','v2.MCJ4O6ITGU46IHBAVWESUFNYLI/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/11','','v2.NAHZRXMUES76BOT5TFDWV5PDSQ/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/12','','v2.WB23VTXJUSFHWQTIIKTKENQZWF/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/13','','v2.UQPHL7I2B2CZ7ZAPHC6CRPYKBM/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/14','','v2.KQ5JIVXFJWZYLTQYPCVU3LYYYJ/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/15','','v2.ZUAK5JEAZWRZEA6245FOZUCMDC/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/16','','v2.VOT65EOQ5VD75DQZH77CGKLURZ/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/17','','v2.XBYLVSI4WEJ66DQVLTCY7PLMWN/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/18','','v2.FE6KVEVCMGQXGOQ5L7ICPLX7E5/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/19','','v2.EOVNW5YUAY2E52FEVYFKLINU4A/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/2','','v2.4HOS6WV6736HCNCRXBRI3U3TEE/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/20','','v2.JFG7DZGXFHOW35XZDERCVWPCOW/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/21','','v2.X7SYA6VXPOZZNFK24NTRGSUELJ/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/22','','v2.UPR2L2KW5QDREIKD2ZTRONDM43/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/23','','v2.DCTDWQ2FPL7LV7KTWFV4MODJY3/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/24','','v2.EGOX6FJZ5LRHQWW3O6NHAAUCN2/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/25','','v2.MYRBPQ7OJOV34K2CU6JGW3MFUF/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/26','','v2.3PUPAR7HSXOGWO73YOOGEW4GS2/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/27','','v2.W7C2SOC7BHBD4VKXEU5JOE4RCB/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/28','','v2.RUQVLWRB2NGX6AUPHQ5R7TUZLD/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/29','','v2.EHKBPROGSCQRSUWEY6JFFLO7C5/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/3','','v2.4UKE2ER4CBN7BDBFOPE3CQE2DM/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/30','','v2.VFIISN3DUYMEEJO624NB4HRTHC/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/31','','v2.R4F6NR3T2IZLZKFNECH37M3YGV/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/32','','v2.B4Y7AZ2NNZVZXVZCZCHF5EATSE/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/33','','v2.XULWFRPFFCTNEEIZWISWA7SXQ4/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/34','','v2.FBX45EAR4ZZIBLNXZVB24G5P7E/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/35','','v2.AQOYRYS77VXG4Q437X7BCKSSAN/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/36','','v2.DWR3QPH5462ECRRVPMFVWYESCH/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/37','','v2.E3DDH7UKWTIYI2GSO5NMZNDAZ2/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/38','','v2.3XMOX6GHZ6UX7ZOA2L2YLXOG5H/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/39','','v2.4DGLLPBLMKGA5GKHVPNOPP3WAU/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/4','','v2.J5YHKLTA4VPFDMSHJNZA37BZWR/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/40','','v2.NAZUIEDOXPV6M6XB36RCR34XKK/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/41','','v2.IVCTUPQWE44OBHTMISQ546TLHC/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/42','','v2.IZQY5CJBPN5WE5NXEZ4NT6PH7K/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/43','','v2.7HLGVYTQV3HHQIJXXAQTZW2RVL/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/44','','v2.W6BCLZCU4XW53XN7A42IA3IQMO/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/45','','v2.VS4ZQKLMW5V2HGBPW7T3UNGQPP/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/46','','v2.TNAVLZJX3SVEQAHB4QGR5KMMSV/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/47','','v2.HZJQZ2NOHOZWILCA6GQLVCPPR2/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/48','','v2.65CQRNROGQMU56TQSKKA66MONB/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/49','','v2.XEPAGTMEE6U4BQDXPZWT6DI3YO/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/5','','v2.SLESCAR6EREL5NTLIFWDVFSQH3/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/50','','v2.C6VXIVQRGAO5FBL4NJTIRT7W3H/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/51','','v2.D55PS6AKYY7J3WYWPMLSNXY6JA/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/52','','v2.EAFPYJYZXGWYT6PQNEJAMLGSYZ/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/53','','v2.NOXPQV27NQROVKUJYTLLX2XG3U/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/54','','v2.D6S6TBSETGCSHSCGCEMMV6RVYN/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/55','','v2.AF7AO36W4H6QL5ZXBYIH7MVYF4/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/56','','v2.O3NK7W7HXTIAJONZD3ODH5AACI/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/57','','v2.D3R62PKE5GWHNOEQNYR7XKQTIB/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/58','','v2.EME6UR67MU56W3MZXBBEOOXRHJ/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/59','','v2.QKQVK4URDTHTKGC3ZV6AAVXIW5/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/6','','v2.ENEZFK7Q4IWYIEDTTSKIVKT4D6/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/60','','v2.CHCF5J766GDQ7CS7DIBP6VMYMC/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/61','','v2.CRFIHXEVKQ3UHI4NWERHR5JD6C/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/62','','v2.XJGYAREJTQDIYRHZAJHVJHDPZY/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/63','','v2.UPJI32VBSTYWTH7CYVB7U2PXC2/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/7','','v2.YKYZ5I7BHKRCGIBO6RK4JZS7J6/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/8','','v2.6WOSGZ2MY2U2KJDWEVFECSTS4J/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0),
+('~fleet/publisher:mail/9','','v2.7S4XLBL7Q37OJKYHJMG7WIYRG6/v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,4,15000000,0);
+
+INSERT INTO quorate_rwlocks VALUES
+('~','','',1,0,0,0,0),
+('~fleet/order','','',1,0,0,0,0),
+('~fleet/publisher:mail','','',1,0,0,0,0);
+
+INSERT INTO quorate_rwlock_holders VALUES
+('~','x','v2.7OFMDDR4KPSROOJUC6USYKNLMB+a-7-8-1wa12gscfl3a8~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,15000000,1798614190046563,0),
+('~fleet/order','x','v2.STHLNWAN6Z72TAFPWD7IWVWDOX+a-7-8-1wa12gscfl3a8~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,15000000,1798614190025808,0),
+('~fleet/publisher:mail','x','v2.VDUGK2C5EJWO5247BORXMJ5DP6+a-7-8-1wa12gscfl3a8~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,15000000,1798614190025808,0),
+('~','x','v2.AAL7UNHW3FIODLFIXQM4NUNJ7C+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,15000000,1798614190433832,0),
+('~fleet/order','x','v2.UZXRLN4AIJN4IJAM73UFE4BP27+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,15000000,1798614190391788,0),
+('~fleet/publisher:mail','x','v2.YIG5E5KQTUNP2WN754NJOBHB4X+a-7-8-2gujae1rww49n~vm:20358@6080992d18e9b226-b9d76c89dceb.20358.811648',2,15000000,1798614190404508,0);
+
+DELETE FROM sqlite_sequence;
+
+INSERT INTO sqlite_sequence VALUES
+('quorate_inbox',13);
+
+CREATE INDEX quorate_executions_definition_list ON executions(definition_id,quorate_list,id);
+
+CREATE INDEX quorate_executions_moved ON executions(definition_id,quorate_list,quorate_moved,id);
+
+CREATE INDEX quorate_labels_value ON quorate_labels(name,value,execution_id);
+
+CREATE INDEX quorate_children_id ON quorate_children(child_id);
+
+CREATE INDEX quorate_processed_at ON processed_events(quorate_at);
+
+CREATE INDEX quorate_replies_expires ON quorate_replies(expires);
+
+CREATE INDEX quorate_streams_parent ON quorate_streams(parent,execution_id) WHERE parent IS NOT NULL;
+
+CREATE INDEX quorate_history_finished ON quorate_history(definition_id,ending,finished) WHERE finished>0;
+
+CREATE INDEX quorate_history_key ON quorate_history(job_key) WHERE job_key IS NOT NULL;
+
+CREATE INDEX quorate_history_parent ON quorate_history(parent) WHERE parent IS NOT NULL;
+
+CREATE INDEX quorate_history_behalf ON quorate_history(behalf) WHERE behalf IS NOT NULL;
+
+CREATE INDEX quorate_timers_due ON timers(fire_at,execution_id,path);
+
+CREATE INDEX quorate_inbox_parked ON quorate_inbox(seq) WHERE parked=1;
+
+CREATE INDEX quorate_inbox_due ON quorate_inbox(due,seq) WHERE due>0 AND parked=0;
+
+CREATE INDEX quorate_inbox_now ON quorate_inbox(definition_id,seq) WHERE due=0 AND parked=0;
+
+CREATE INDEX quorate_inbox_name ON quorate_inbox(execution_id,name) WHERE name IS NOT NULL OR due>0 OR parked=1;
+
+CREATE TRIGGER quorate_others_inserted AFTER INSERT ON executions WHEN new.quorate_listed<>new.version BEGIN UPDATE executions SET quorate_listed=new.quorate_listed WHERE id=new.id; END;
+
+CREATE TRIGGER quorate_others_updated AFTER UPDATE ON executions WHEN new.quorate_listed<>new.version BEGIN UPDATE executions SET (quorate_listed,quorate_created,quorate_moved,quorate_list,quorate_summary)=(SELECT new.version,CASE WHEN new.quorate_created=0 AND d.created BETWEEN 0 AND 1e11 THEN CAST(d.created*1000000 AS INTEGER) ELSE new.quorate_created END,CASE WHEN new.quorate_listed<0 AND new.quorate_moved>0 THEN new.quorate_moved WHEN d.moved BETWEEN 0 AND 1e11 THEN CAST(d.moved*1000000 AS INTEGER) WHEN d.moved IS NULL AND d.status IN ('DONE','CANCELLED','FAILED') AND d.status=rtrim(new.quorate_list,'+') THEN new.quorate_moved ELSE 0 END,CASE WHEN d.status IN ('PENDING','RUNNING','DONE','CANCELLED','SUSPENDED','CANCELLING','FAILED') THEN d.status ELSE '' END||CASE WHEN d.parent<>'' THEN '+' ELSE '' END,json_array(json_extract(d.j,'$.outcome'),json_extract(d.j,'$.active_path'),d.parent,substr(json_extract(d.j,'$.error'),1,200)) FROM (SELECT j,json_extract(j,'$.status') AS status,json_extract(j,'$.parent_id') AS parent,json_extract(j,'$.created_at') AS created,nullif(json_extract(j,CASE WHEN json_extract(j,'$.status') IN ('DONE','CANCELLED','FAILED') THEN '$.finished_at' ELSE '$.updated_at' END),1) AS moved FROM (SELECT CASE WHEN json_valid(new.data) THEN new.data ELSE '{}' END AS j) LIMIT 1 OFFSET 0) d) WHERE id=new.id; DELETE FROM quorate_labels WHERE execution_id=new.id AND name IN ('.parent','.error'); INSERT INTO quorate_labels(execution_id,name,value) SELECT e.id,n.name,CASE WHEN n.path<>'' THEN json_extract(e.quorate_summary,n.path) WHEN new.commit_token<>'' AND new.quorate_listed>0 AND e.quorate_list<>new.quorate_list THEN new.version END AS label FROM executions e,(SELECT '.parent' AS name,'$[2]' AS path UNION ALL SELECT '.error','$[3]' UNION ALL SELECT '.changed:'||new.definition_id,'') n WHERE e.id=new.id AND label<>'' ON CONFLICT(execution_id,name) DO UPDATE SET value=excluded.value; END;
+
+CREATE TRIGGER quorate_inbox_received AFTER INSERT ON quorate_inbox WHEN (new.slot<0 AND new.due<>1) BEGIN UPDATE quorate_inbox SET definition_id=CAST(definition_id AS TEXT),execution_id=CAST(execution_id AS TEXT),due=CASE WHEN typeof(due)='real' AND due>1e11 THEN CAST(due AS INTEGER)+1 ELSE due END WHERE seq=new.seq; UPDATE quorate_inbox SET parked=1,due=0,error=CASE WHEN definition_id='' THEN 'definition_id is empty' WHEN execution_id='' THEN 'execution_id is empty' WHEN due<>0 AND due NOT BETWEEN 100000000000 AND 253402300799999 THEN 'due is not a time in milliseconds since 1970: '||due END WHERE CASE WHEN definition_id='' THEN 'definition_id is empty' WHEN execution_id='' THEN 'execution_id is empty' WHEN due<>0 AND due NOT BETWEEN 100000000000 AND 253402300799999 THEN 'due is not a time in milliseconds since 1970: '||due END IS NOT NULL AND seq=new.seq; INSERT INTO quorate_received(execution_id,event_key) SELECT execution_id,CASE WHEN NOT json_valid(j) THEN NULL WHEN json_type(j,'$.id')='text' AND json_extract(j,'$.id')<>'' THEN printf('%s|%s|%s|%d|%s',definition_id,json_extract(j,'$.kind'),json_type(j,'$.data')='object',parked,json_extract(j,'$.id')) END FROM (SELECT definition_id,execution_id,parked,CAST(event AS TEXT) AS j FROM quorate_inbox WHERE seq=new.seq) WHERE true ON CONFLICT(execution_id,event_key) DO NOTHING; DELETE FROM quorate_inbox WHERE seq=new.seq AND changes()=0; DELETE FROM quorate_received WHERE n<=(SELECT max(n) FROM quorate_received)-1000000; END;
+
+CREATE TRIGGER quorate_inbox_removed AFTER DELETE ON quorate_inbox FOR EACH ROW WHEN (old.checkpoints>0) BEGIN DELETE FROM quorate_checkpoints WHERE execution_id=old.execution_id AND scope=old.checkpoints AND (old.parked=0 OR NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.execution_id=old.execution_id AND (name IS NOT NULL OR due>0 OR parked=1) AND i.checkpoints=old.checkpoints)); END;
+
+CREATE TRIGGER quorate_executions_deleted AFTER DELETE ON executions BEGIN DELETE FROM quorate_journal WHERE execution_id=old.id; END;
+
+CREATE TRIGGER quorate_history_deleted AFTER DELETE ON executions BEGIN DELETE FROM quorate_history WHERE execution_id=(SELECT CAST(old.id AS TEXT) WHERE NOT EXISTS(SELECT 1 FROM quorate_history s WHERE s.execution_id=old.id AND s.ending='spared')); END;
+
+CREATE TRIGGER quorate_streams_ended AFTER DELETE ON executions BEGIN DELETE FROM quorate_streams WHERE execution_id=old.id; END;
+
+CREATE TRIGGER quorate_streams_abandoned AFTER DELETE ON quorate_inbox FOR EACH ROW WHEN (old.checkpoints>0) BEGIN DELETE FROM quorate_streams WHERE execution_id=(SELECT old.execution_id WHERE (SELECT scope FROM quorate_streams WHERE execution_id=old.execution_id ORDER BY place DESC LIMIT 1)=old.checkpoints AND NOT EXISTS(SELECT 1 FROM executions WHERE id=old.execution_id) AND (old.parked=0 OR NOT EXISTS(SELECT 1 FROM quorate_inbox i WHERE i.execution_id=old.execution_id AND (name IS NOT NULL OR due>0 OR parked=1) AND i.checkpoints=old.checkpoints))); END;
+
+CREATE INDEX quorate_inbox_aside ON quorate_inbox(definition_id,seq) WHERE name IS NULL AND due+parked>0;
+
+CREATE INDEX quorate_inbox_ticks ON quorate_inbox(due,seq) WHERE name IS NOT NULL AND instr(event,'"cron_tick"')>0;
+
+CREATE INDEX quorate_inbox_starts ON quorate_inbox(execution_id) WHERE name IS NULL AND instr(event,'"start"')>0;
+
+CREATE INDEX quorate_inbox_touched ON quorate_inbox(definition_id,(CASE WHEN parked=1 THEN 4 WHEN instr(error,'running since ')>0 THEN 3 WHEN attempts>0 THEN 2 ELSE 1 END),seq) WHERE name IS NULL AND (attempts+retry_at+parked>0 OR error<>'');
+
+CREATE INDEX quorate_inbox_tried ON quorate_inbox(execution_id) WHERE retry_at>0 AND parked=0;
+
+CREATE INDEX quorate_inbox_delayed ON quorate_inbox(definition_id,due) WHERE name IS NULL AND due*(1-parked)>0;
+
+CREATE INDEX quorate_inbox_parked_jobs ON quorate_inbox(definition_id,execution_id) WHERE parked-0=1 AND definition_id IS NOT NULL;
+
+CREATE INDEX quorate_inbox_priority ON quorate_inbox(definition_id,substr(event,instr(event,'quorate_priority":')+18,1),(CASE WHEN retry_at>due THEN retry_at ELSE due END),seq) WHERE name IS NULL AND parked+0=0 AND instr(event,'quorate_priority":')>0;
+
+CREATE VIEW quorate_jobs AS WITH quorate_clock AS (SELECT (strftime ('%J','n'||'ow')-2440587.5)*86400000 AS millis,',until='||strftime ('%Y-%m-%dT%H:%M:%SZ','n'||'ow') AS until) SELECT id,definition,state,input,result,error,attempts,attempts_left,sent_at,next_attempt_at,finished_at FROM (SELECT q.id AS id,q.definition_id AS definition,q.state AS state,(SELECT CASE WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}' THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1) ELSE o END FROM (SELECT CASE WHEN NOT json_valid(CAST(q.event AS TEXT)) THEN NULL WHEN json_type(CAST(q.event AS TEXT),'$."data"') IS NOT NULL THEN substr(json_extract(CAST(q.event AS TEXT),'$."data"','$[0]'),2,length(json_extract(CAST(q.event AS TEXT),'$."data"','$[0]'))-length('[,null]')) END AS o)) AS input,NULL AS result,CASE WHEN q.exhausted_after>0 THEN q.exhausted_by WHEN q.attempts+q.parked>0 THEN nullif(substr(substr(char(10)||q.error,1,length(q.error)-coalesce(length(CASE WHEN instr(q.error,'running since ')>0 THEN (SELECT l FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l) WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *' AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')) END),-1)),2),'') END AS error,CASE WHEN q.exhausted_after>0 THEN q.exhausted_after ELSE q.attempts END AS attempts,CASE WHEN q.exhausted_after>0 OR q.parked=1 THEN 0 WHEN q.max_attempts>q.attempts THEN q.max_attempts-q.attempts END AS attempts_left,CASE WHEN q.slot<0 AND q.arrived>0 THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(q.arrived)/1e3,'unixepoch') ELSE strftime ('%Y-%m-%dT%H:%M:%fZ',CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END) END AS sent_at,CASE WHEN q.state IN ('scheduled','retrying') THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(CASE WHEN q.retry_at>0 THEN q.retry_at WHEN q.due>2 THEN q.due END)/1e3,'unixepoch') END AS next_attempt_at,NULL AS finished_at,q.is_in AND CASE WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true WHEN instr(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false) ELSE false END AND NOT coalesce((SELECT CASE WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0 THEN q.seq<=CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"') END AND NOT (q.exhausted_after>0 AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') AND CASE WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0 THEN CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"') END IS NOT NULL ELSE false END) END FROM executions w WHERE w.id=q.execution_id),false) AND NOT coalesce((SELECT CASE WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN NOT (CASE WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0 THEN CASE WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"') END IS NOT NULL ELSE false END OR CASE WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0 THEN CASE WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"') END IS NOT NULL ELSE false END) ELSE CASE WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0 THEN CASE WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"') END IS NOT NULL ELSE false END END FROM executions x WHERE x.id=q.execution_id),false) AS is_shown FROM (SELECT execution_id AS id,definition_id AS definition_id,CAST('parked' AS TEXT) AS state,parked-0=1 AND name IS NULL AND instr(event,'"start"')>0 AS is_in,execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts FROM quorate_inbox q UNION ALL SELECT execution_id AS id,definition_id AS definition_id,CAST('scheduled' AS TEXT) AS state,CASE WHEN q.parked=1 THEN 'parked' WHEN (CASE WHEN instr(q.error,'running since ')>0 THEN (SELECT l FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l) WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *' AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')) END IS NOT NULL AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock))) THEN 'running' WHEN q.attempts>0 THEN 'retrying' WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled' ELSE 'queued' END='scheduled' AND name IS NULL AND instr(event,'"start"')>0 AS is_in,execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts FROM quorate_inbox q UNION ALL SELECT execution_id AS id,definition_id AS definition_id,CAST('queued' AS TEXT) AS state,CASE WHEN q.parked=1 THEN 'parked' WHEN (CASE WHEN instr(q.error,'running since ')>0 THEN (SELECT l FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l) WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *' AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')) END IS NOT NULL AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock))) THEN 'running' WHEN q.attempts>0 THEN 'retrying' WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled' ELSE 'queued' END='queued' AND name IS NULL AND instr(event,'"start"')>0 AS is_in,execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts FROM quorate_inbox q UNION ALL SELECT execution_id AS id,definition_id AS definition_id,CAST('running' AS TEXT) AS state,CASE WHEN q.parked=1 THEN 'parked' WHEN (CASE WHEN instr(q.error,'running since ')>0 THEN (SELECT l FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l) WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *' AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')) END IS NOT NULL AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock))) THEN 'running' WHEN q.attempts>0 THEN 'retrying' WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled' ELSE 'queued' END='running' AND name IS NULL AND instr(event,'"start"')>0 AS is_in,execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts FROM quorate_inbox q UNION ALL SELECT execution_id AS id,definition_id AS definition_id,CAST('retrying' AS TEXT) AS state,CASE WHEN q.parked=1 THEN 'parked' WHEN (CASE WHEN instr(q.error,'running since ')>0 THEN (SELECT l FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l) WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *' AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')) END IS NOT NULL AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock))) THEN 'running' WHEN q.attempts>0 THEN 'retrying' WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled' ELSE 'queued' END='retrying' AND name IS NULL AND instr(event,'"start"')>0 AS is_in,execution_id,event,error,exhausted_by,seq,slot,due,attempts,retry_at,parked,arrived,exhausted_after,max_attempts FROM quorate_inbox q) q UNION ALL SELECT e.id AS id,e.definition_id AS definition,e.state AS state,CASE WHEN CASE WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0 THEN CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"') END IS NOT NULL ELSE false END THEN coalesce((SELECT CASE WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}' THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1) ELSE o END FROM (SELECT CASE WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL WHEN json_type(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"') IS NOT NULL THEN substr(json_extract(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"','$[0]'),2,length(json_extract(CAST(e.data AS TEXT),'$."history"."quorate_journal"."0"."value"','$[0]'))-length('[,null]')) END AS o)),(SELECT (SELECT CASE WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}' THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1) ELSE o END FROM (SELECT CASE WHEN NOT json_valid(CAST(j.data AS TEXT)) THEN NULL WHEN json_type(CAST(j.data AS TEXT),'$."value"') IS NOT NULL THEN substr(json_extract(CAST(j.data AS TEXT),'$."value"','$[0]'),2,length(json_extract(CAST(j.data AS TEXT),'$."value"','$[0]'))-length('[,null]')) END AS o)) FROM quorate_journal j WHERE j.execution_id=e.id AND j.place=0)) ELSE (SELECT CASE WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}' THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1) ELSE o END FROM (SELECT CASE WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL WHEN json_type(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"') IS NOT NULL THEN substr(json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'),2,length(json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'))-length('[,null]')) END AS o)) END AS input,CASE WHEN e.state='done' THEN (SELECT CASE WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}' THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1) ELSE o END FROM (SELECT CASE WHEN NOT json_valid(CAST(e.data AS TEXT)) THEN NULL WHEN json_type(CAST(e.data AS TEXT),'$."context"') IS NOT NULL THEN substr(json_extract(CAST(e.data AS TEXT),'$."context"','$[0]'),2,length(json_extract(CAST(e.data AS TEXT),'$."context"','$[0]'))-length('[,null]')) END AS o)) END AS result,coalesce(nullif(CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."error"') END,''),json_extract(CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."errors"') END,'$[#-1]'),CASE WHEN e.state='retrying' THEN (SELECT nullif(substr(substr(char(10)||q.error,1,length(q.error)-coalesce(length(CASE WHEN instr(q.error,'running since ')>0 THEN (SELECT l FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l) WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *' AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')) END),-1)),2),'') AS v FROM quorate_inbox q WHERE q.execution_id=e.id AND q.definition_id||''=e.definition_id AND retry_at>0 AND parked=0 AND CASE WHEN q.parked=1 THEN 'parked' WHEN (CASE WHEN instr(q.error,'running since ')>0 THEN (SELECT l FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l) WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *' AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')) END IS NOT NULL AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock))) THEN 'running' WHEN q.attempts>0 THEN 'retrying' WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled' ELSE 'queued' END='retrying' AND NOT coalesce((SELECT CASE WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0 THEN q.seq<=CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"') END AND NOT (q.exhausted_after>0 AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') AND CASE WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0 THEN CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"') END IS NOT NULL ELSE false END) END FROM executions w WHERE w.id=q.execution_id),false) LIMIT 1) END) AS error,CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."attempts"') END AS attempts,NULL AS attempts_left,coalesce(strftime ('%Y-%m-%dT%H:%M:%fZ',(CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"."sent"') END)/1e3,'unixepoch'),strftime ('%Y-%m-%dT%H:%M:%fZ',(CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"') END)/1,'unixepoch')) AS sent_at,NULL AS next_attempt_at,CASE WHEN rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN strftime ('%Y-%m-%dT%H:%M:%fZ',(nullif(e.quorate_moved,0))/1e6,'unixepoch') END AS finished_at,e.is_in AND CASE WHEN e.state IN ('done','failed','cancelled') THEN ((CASE WHEN instr(CAST(e.data AS TEXT),'"quorate_reusable"')>0 THEN CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_reusable"') END IS NOT NULL ELSE false END OR rtrim(e.quorate_list,'+')='CANCELLED' AND coalesce(CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."context"') END='{}',false)) OR CASE WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0 THEN CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"') END IS NOT NULL ELSE false END) AND NOT EXISTS(SELECT 1 FROM quorate_inbox q WHERE q.execution_id=e.id AND q.definition_id||''=e.definition_id AND name IS NULL AND instr(event,'"start"')>0 AND CASE WHEN q.slot>=0 AND instr(q.event,',"kind":"start",') BETWEEN 1 AND instr(substr(q.event,2,200),char(123)) THEN true WHEN instr(CAST(q.event AS TEXT),'"start"')>0 THEN coalesce(CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."kind"') END='start',false) ELSE false END AND NOT coalesce((SELECT CASE WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0 THEN q.seq<=CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"') END AND NOT (q.exhausted_after>0 AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') AND CASE WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0 THEN CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"') END IS NOT NULL ELSE false END) END FROM executions w WHERE w.id=q.execution_id),false) AND NOT coalesce((SELECT CASE WHEN rtrim(x.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') THEN NOT (CASE WHEN instr(CAST(x.data AS TEXT),'"quorate_reusable"')>0 THEN CASE WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_reusable"') END IS NOT NULL ELSE false END OR CASE WHEN instr(CAST(x.data AS TEXT),'"withdrawn_up_to"')>0 THEN CASE WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."withdrawn_up_to"') END IS NOT NULL ELSE false END) ELSE CASE WHEN instr(CAST(x.data AS TEXT),'"quorate_workflow"')>0 THEN CASE WHEN json_valid(CAST(x.data AS TEXT)) THEN json_extract(CAST(x.data AS TEXT),'$."history"."quorate_workflow"') END IS NOT NULL ELSE false END END FROM executions x WHERE x.id=q.execution_id),false) AND CASE WHEN q.parked=0 OR q.seq>=CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."parked_from"') END THEN true ELSE CASE WHEN q.slot<0 AND q.arrived>0 THEN q.arrived/1e3 ELSE round((strftime ('%s',CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END)-CAST(substr(CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END,18) AS REAL))/60)*60+CAST(substr(CASE WHEN json_valid(CAST(q.event AS TEXT)) THEN json_extract(CAST(q.event AS TEXT),'$."created_time"') END,18) AS REAL) END>=CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."created_at"') END+0.000002 END LIMIT 1 OFFSET 0) ELSE CASE WHEN instr(CAST(e.data AS TEXT),'"quorate_workflow"')>0 THEN CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_workflow"') END IS NOT NULL ELSE false END END AS is_shown FROM (SELECT id AS id,definition_id AS definition_id,CAST('done' AS TEXT) AS state,e.quorate_list>='DONE' AND e.quorate_list<='DONE+' AS is_in,quorate_list,data,quorate_moved FROM executions e UNION ALL SELECT id AS id,definition_id AS definition_id,CAST('failed' AS TEXT) AS state,e.quorate_list>='FAILED' AND e.quorate_list<='FAILED+' AS is_in,quorate_list,data,quorate_moved FROM executions e UNION ALL SELECT id AS id,definition_id AS definition_id,CAST('cancelled' AS TEXT) AS state,e.quorate_list>='CANCELLED' AND e.quorate_list<='CANCELLED+' AS is_in,quorate_list,data,quorate_moved FROM executions e UNION ALL SELECT id AS id,definition_id AS definition_id,CAST('parked' AS TEXT) AS state,e.quorate_list>='SUSPENDED' AND e.quorate_list<='SUSPENDED+' AND CASE WHEN instr(CAST(e.data AS TEXT),'"halted_by"')>0 THEN CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."halted_by"') END IS NOT NULL ELSE false END AS is_in,quorate_list,data,quorate_moved FROM executions e UNION ALL SELECT id AS id,definition_id AS definition_id,CAST('suspended' AS TEXT) AS state,e.quorate_list>='SUSPENDED' AND e.quorate_list<='SUSPENDED+' AND NOT CASE WHEN instr(CAST(e.data AS TEXT),'"halted_by"')>0 THEN CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."halted_by"') END IS NOT NULL ELSE false END AS is_in,quorate_list,data,quorate_moved FROM executions e UNION ALL SELECT id AS id,definition_id AS definition_id,CAST('retrying' AS TEXT) AS state,e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+') AND (coalesce(CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,'') LIKE '%;is=retrying;%;v='||e.version OR (SELECT 1 AS v FROM quorate_inbox q WHERE q.execution_id=e.id AND q.definition_id||''=e.definition_id AND retry_at>0 AND parked=0 AND CASE WHEN q.parked=1 THEN 'parked' WHEN (CASE WHEN instr(q.error,'running since ')>0 THEN (SELECT l FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l) WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *' AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')) END IS NOT NULL AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock))) THEN 'running' WHEN q.attempts>0 THEN 'retrying' WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled' ELSE 'queued' END='retrying' AND NOT coalesce((SELECT CASE WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0 THEN q.seq<=CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"') END AND NOT (q.exhausted_after>0 AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') AND CASE WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0 THEN CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"') END IS NOT NULL ELSE false END) END FROM executions w WHERE w.id=q.execution_id),false) LIMIT 1) IS NOT NULL) AS is_in,quorate_list,data,quorate_moved FROM executions e UNION ALL SELECT id AS id,definition_id AS definition_id,CAST('running' AS TEXT) AS state,e.quorate_list IN ('RUNNING','RUNNING+','PENDING','PENDING+','CANCELLING','CANCELLING+','','+') AND NOT (coalesce(CASE WHEN json_valid(e.quorate_summary) THEN json_extract(e.quorate_summary,'$[1]') END,'') LIKE '%;is=retrying;%;v='||e.version OR (SELECT 1 AS v FROM quorate_inbox q WHERE q.execution_id=e.id AND q.definition_id||''=e.definition_id AND retry_at>0 AND parked=0 AND CASE WHEN q.parked=1 THEN 'parked' WHEN (CASE WHEN instr(q.error,'running since ')>0 THEN (SELECT l FROM (SELECT substr(q.error,length(rtrim(q.error,replace(q.error,char(10),'')))+1) AS l) WHERE l GLOB 'running since [0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9]Z in process [0-9]* on *' AND NOT (l GLOB '* on * *' OR l GLOB '* process *[^0-9]* on *')) END IS NOT NULL AND NOT (substr(q.error,length(q.error)-26)>=',until=' AND substr(q.error,length(q.error)-26)<(SELECT until FROM quorate_clock))) THEN 'running' WHEN q.attempts>0 THEN 'retrying' WHEN q.due>(SELECT millis FROM quorate_clock) OR q.retry_at>(SELECT millis FROM quorate_clock) THEN 'scheduled' ELSE 'queued' END='retrying' AND NOT coalesce((SELECT CASE WHEN instr(CAST(w.data AS TEXT),'"withdrawn_up_to"')>0 THEN q.seq<=CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."withdrawn_up_to"') END AND NOT (q.exhausted_after>0 AND NOT rtrim(w.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') AND CASE WHEN instr(CAST(w.data AS TEXT),'"last_failure"')>0 THEN CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."history"."last_failure"') END IS NOT NULL ELSE false END) END FROM executions w WHERE w.id=q.execution_id),false) LIMIT 1) IS NOT NULL) AS is_in,quorate_list,data,quorate_moved FROM executions e) e) halves WHERE is_shown;
+
+CREATE VIEW quorate_demand AS WITH RECURSIVE overdue AS (SELECT definition_id,execution_id,due,retry_at FROM quorate_inbox WHERE due>0 AND parked=0 AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT)) ORDER BY due DESC,seq DESC LIMIT 50000),with_plain(name) AS (SELECT (SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 ORDER BY definition_id LIMIT 1) UNION ALL SELECT (SELECT definition_id FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id>p.name ORDER BY definition_id LIMIT 1) FROM with_plain p WHERE p.name IS NOT NULL),crowded AS (SELECT 1 AS yes FROM overdue LIMIT 1 OFFSET 50000-1),with_delayed(name) AS (SELECT (SELECT definition_id FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 ORDER BY definition_id LIMIT 1) FROM crowded UNION ALL SELECT (SELECT definition_id FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 AND definition_id>p.name ORDER BY definition_id LIMIT 1) FROM with_delayed p WHERE p.name IS NOT NULL) SELECT d.name AS definition,CASE WHEN EXISTS(SELECT 1 FROM executions s,json_each(CASE WHEN json_valid(CAST(s.data AS TEXT)) THEN json_extract(CAST(s.data AS TEXT),'$."context"."paused"') END) j WHERE s.id='quorate/fleet' AND j.value=d.name) THEN 0 ELSE (SELECT count(*) FROM (SELECT 1 FROM (SELECT * FROM (SELECT definition_id,execution_id,due,retry_at FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id=d.name AND seq>0 ORDER BY definition_id DESC,seq DESC LIMIT 50000) l UNION ALL SELECT * FROM overdue WHERE definition_id=d.name UNION ALL SELECT * FROM (SELECT definition_id,execution_id,due,retry_at FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=d.name AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT)) ORDER BY due DESC LIMIT (SELECT count(*)*50000 FROM crowded)) o) q GROUP BY q.execution_id HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT)) OR max(q.retry_at)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT)) AND NOT coalesce((SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id=q.execution_id),false)) r) END AS executions,CASE WHEN EXISTS(SELECT 1 FROM executions s,json_each(CASE WHEN json_valid(CAST(s.data AS TEXT)) THEN json_extract(CAST(s.data AS TEXT),'$."context"."paused"') END) j WHERE s.id='quorate/fleet' AND j.value=d.name) THEN 0 ELSE (SELECT max(count(*)-(SELECT CAST(coalesce(sum(CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."at_limits"') END),0) AS BIGINT) FROM quorate_replies w WHERE w.execution_id='quorate/waits/'||d.name AND w.expires+0>(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))),min(count(*),(SELECT CAST(coalesce(sum(CASE WHEN json_valid(CAST(w.data AS TEXT)) THEN json_extract(CAST(w.data AS TEXT),'$."active"') END),0) AS BIGINT) FROM quorate_replies w WHERE w.execution_id='quorate/waits/'||d.name AND w.expires+0>(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT))))) FROM (SELECT 1 FROM (SELECT * FROM (SELECT definition_id,execution_id,due,retry_at FROM quorate_inbox WHERE due=0 AND parked=0 AND definition_id=d.name AND seq>0 ORDER BY definition_id DESC,seq DESC LIMIT 50000) l UNION ALL SELECT * FROM overdue WHERE definition_id=d.name UNION ALL SELECT * FROM (SELECT definition_id,execution_id,due,retry_at FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=d.name AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT)) ORDER BY due DESC LIMIT (SELECT count(*)*50000 FROM crowded)) o) q GROUP BY q.execution_id HAVING min(CASE WHEN q.due=1 THEN q.retry_at END)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT)) OR max(q.retry_at)<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT)) AND NOT coalesce((SELECT e.quorate_list IN ('SUSPENDED','SUSPENDED+') FROM executions e WHERE e.id=q.execution_id),false)) r) END AS for_workers FROM (SELECT name FROM with_plain WHERE name IS NOT NULL UNION SELECT definition_id FROM overdue UNION SELECT name FROM with_delayed d WHERE (SELECT 1 FROM quorate_inbox WHERE name IS NULL AND due*(1-parked)>0 AND definition_id=d.name AND due<=(SELECT CAST((strftime ('%J','n'||'ow')-2440587.5)*86400000 AS BIGINT)) ORDER BY due DESC LIMIT 1)=1) d;
+
+CREATE VIEW quorate_job_history AS SELECT j.id AS id,j.definition AS definition,j.place AS place,lower(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."status"') END) AS state,(SELECT CASE WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}' THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1) ELSE o END FROM (SELECT CASE WHEN NOT json_valid(CAST(j.data AS TEXT)) THEN NULL WHEN json_type(CAST(j.data AS TEXT),'$."history"."quorate_job"."input"') IS NOT NULL THEN substr(json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'),2,length(json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."input"','$[0]'))-length('[,null]')) END AS o)) AS input,CASE WHEN CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."status"') END='DONE' THEN (SELECT CASE WHEN instr(o,'{"$value":')=1 AND json_remove(o,'$."$value"')='{}' THEN substr(o,length('{"$value":')+1,length(o)-length('{"$value":')-1) ELSE o END FROM (SELECT CASE WHEN NOT json_valid(CAST(j.data AS TEXT)) THEN NULL WHEN json_type(CAST(j.data AS TEXT),'$."context"') IS NOT NULL THEN substr(json_extract(CAST(j.data AS TEXT),'$."context"','$[0]'),2,length(json_extract(CAST(j.data AS TEXT),'$."context"','$[0]'))-length('[,null]')) END AS o)) END AS result,coalesce(nullif(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."error"') END,''),json_extract(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."errors"') END,'$[#-1]')) AS error,CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."attempts"') END AS attempts,strftime ('%Y-%m-%dT%H:%M:%fZ',(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."sent"') END)/1e3,'unixepoch') AS sent_at,strftime ('%Y-%m-%dT%H:%M:%fZ',(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."began"') END)/1e3,'unixepoch') AS began_at,(CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."took"') END)/1e6 AS seconds,CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."by"') END AS process,strftime ('%Y-%m-%dT%H:%M:%fZ',(nullif(j.finished,0))/1e6,'unixepoch') AS finished_at,CASE WHEN CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."status"') END='FAILED' THEN CASE WHEN json_valid(CAST(j.data AS TEXT)) THEN json_extract(CAST(j.data AS TEXT),'$."history"."quorate_job"."key"') END END AS job_key FROM (SELECT h.execution_id AS id,h.definition_id AS definition,h.place AS place,h.finished AS finished,h.data AS data,h.ending<>'spared' AS is_shown FROM quorate_history h UNION ALL SELECT e.id,e.definition_id,max(coalesce((SELECT m.place FROM quorate_history m WHERE m.execution_id=e.id AND m.ending='done' ORDER BY m.place DESC LIMIT 1),0),coalesce((SELECT m.place FROM quorate_history m WHERE m.execution_id=e.id AND m.ending='failed' ORDER BY m.place DESC LIMIT 1),0))+1,e.quorate_moved,CAST(e.data AS TEXT),rtrim(e.quorate_list,'+') IN ('DONE','FAILED','CANCELLED') AND CASE WHEN instr(CAST(e.data AS TEXT),'"quorate_job"')>0 THEN CASE WHEN json_valid(CAST(e.data AS TEXT)) THEN json_extract(CAST(e.data AS TEXT),'$."history"."quorate_job"') END IS NOT NULL ELSE false END FROM executions e) j WHERE j.is_shown;
+
+CREATE INDEX quorate_schema_v8 ON quorate_schema(version);
+
+CREATE INDEX quorate_cache_until ON quorate_cache (until);
+
+CREATE INDEX quorate_cache_tags_key ON quorate_cache_tags (space, key);
+
+CREATE INDEX quorate_cache_tags_until ON quorate_cache_tags (until);
+
+CREATE INDEX quorate_limits_tat ON quorate_limits (tat);

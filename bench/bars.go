@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/bench/internal/database"
-	"github.com/quorate/quorate/internal/ops/words"
+	"github.com/quorate/quorate/bench/internal/meter"
 )
 
 // The layout of the bar chart, in pixels.
@@ -55,7 +55,7 @@ func (r *report) bars(w io.Writer) error {
 	panels := len(r.groups) / len(r.cfg.rtts) // each delay has the same contests
 	for panel, first := range r.groups[:panels] {
 		c.Height += panelGap
-		c.Panels = append(c.Panels, label{fmt.Sprintf("%s, %s callers", first[0].Op, words.Thousands(first[0].Callers)), c.Height})
+		c.Panels = append(c.Panels, label{fmt.Sprintf("%s, %s callers", first[0].Op, meter.Thousands(first[0].Callers)), c.Height})
 		for i := panel; i < len(r.groups); i += panels {
 			c.addGroup(r.groups[i], most)
 		}
@@ -74,7 +74,7 @@ func (c *barChart) addGroup(lines []*line, most float64) {
 	c.Groups = append(c.Groups, label{fmt.Sprintf("%g ms", lines[0].RTT), c.Height + (len(lines)+1)*barPitch/2})
 	best := 0.0
 	for i, l := range lines {
-		text := words.Thousands(int64(l.PerSecond))
+		text := meter.Thousands(int64(l.PerSecond))
 		if i > 0 && i == len(lines)-1 {
 			text += fmt.Sprintf(" (%.1f×)", l.PerSecond/best)
 		}

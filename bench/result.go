@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/meter"
-	"github.com/quorate/quorate/internal/ops/words"
 )
 
 // result is what a mode reached in a contest, over all its rounds.
@@ -78,7 +77,7 @@ var columns = []string{
 // cells returns the line for people.
 func (l *line) cells() []string {
 	return []string{
-		fmt.Sprintf("%-9s", l.Mode), fmt.Sprint(l.Callers), words.Thousands(int64(l.PerSecond)), fmt.Sprintf("%.2f", l.Ratio),
+		fmt.Sprintf("%-9s", l.Mode), fmt.Sprint(l.Callers), meter.Thousands(int64(l.PerSecond)), fmt.Sprintf("%.2f", l.Ratio),
 		meter.Digits(l.P50), meter.Digits(l.P99), meter.Digits(l.P999), meter.Digits(l.Max),
 		fmt.Sprintf("%.1f", l.PerRequest), meter.Digits(l.Entries),
 		fmt.Sprintf("%.1f", l.CPU), fmt.Sprintf("%.1f", l.Allocs), fmt.Sprintf("%.0f%%", 100*l.Spread),

@@ -10,7 +10,6 @@ import (
 	"go.opentelemetry.io/otel/metric"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/store"
 )
 
@@ -74,13 +73,13 @@ func (s *status) create(m metric.Meter) error {
 			} {
 				o.ObserveInt64(c.of, int64(c.n.N), of(d.DefinitionID, attribute.String("quorate.state", c.state)))
 			}
-			for _, c := range oncall.JobCounts(d) {
-				o.ObserveInt64(jobs, int64(c.N), of(d.DefinitionID, attribute.String("quorate.state", string(c.State))))
+			for state, count := range jobsByState(d.Jobs) {
+				o.ObserveInt64(jobs, int64(count.N), of(d.DefinitionID, attribute.String("quorate.state", string(state))))
 			}
-			for _, g := range oncall.StepGauges(d) {
-				step := of(d.DefinitionID, text("quorate.step", g.Step), attribute.String("quorate.state", string(g.State)))
-				o.ObserveInt64(runs, int64(g.Runs), step)
-				o.ObserveFloat64(failing, g.Longest.Seconds(), step)
+			for key, g := range stepGauges(d) {
+				step := of(d.DefinitionID, text("quorate.step", key.step), attribute.String("quorate.state", key.state))
+				o.ObserveInt64(runs, int64(g.runs), step)
+				o.ObserveFloat64(failing, g.longest.Seconds(), step)
 			}
 			o.ObserveInt64(processes, int64(d.Processes), of(d.DefinitionID))
 			o.ObserveInt64(paused, oneIf(d.Paused), of(d.DefinitionID))

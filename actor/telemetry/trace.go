@@ -11,8 +11,8 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/internal/format/record"
 )
 
 const (
@@ -73,7 +73,7 @@ func (t *Observer) traceStep(ctx context.Context, next func(context.Context) err
 func endSpan(ctx context.Context, e *fleet.Handling) {
 	span := trace.SpanFromContext(ctx)
 	if err := e.Err; err != nil {
-		message := record.Storable(err.Error(), record.MaxText)
+		message := errortext.Storable(err.Error(), errortext.MaxText)
 		if message != err.Error() {
 			err = errors.New(message)
 		}

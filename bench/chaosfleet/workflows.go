@@ -109,7 +109,7 @@ func (r *replay) travel(n int, legs *fleet.Method[int, state]) error {
 	if err := r.book("hotel"); err != nil {
 		return err
 	}
-	if err := flow.Sleep(r.Run, "rest", r.w.Lease/10); err != nil {
+	if err := flow.Sleep(r.Run, "rest", restOfTrip(r.w.Lease)); err != nil {
 		return err
 	}
 	child := flow.Spawn(r.Run, leg, legs, n)
@@ -160,3 +160,6 @@ func (r *run) startTrips(ctx context.Context, f *fleet.Fleet) error {
 	}
 	return g.Wait()
 }
+
+// restOfTrip is the length of the one sleep. A journal has no finer times than microseconds.
+func restOfTrip(lease time.Duration) time.Duration { return (lease / 10).Truncate(time.Microsecond) }

@@ -3,13 +3,15 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/internal/format/runlog"
-	"github.com/quorate/quorate/store"
 )
 
 const (
@@ -21,24 +23,26 @@ const (
 // workflowRun is what is known of a workflow's run when no event waits any more.
 type workflowRun struct {
 	row
-	entries  []*runlog.Entry
+	entries  []fleet.JournalEntry
 	calls    []stepCall
 	children []*workflowRun
+	rest     time.Duration // how long its sleep should last
 }
 
 func (r *run) checkWorkflows(ctx context.Context, rows []row) error {
 	runs := make(map[string]*workflowRun)
 	for _, x := range rows {
 		if x.definition == trip || x.definition == leg {
-			runs[x.id] = &workflowRun{row: x, calls: r.steps[x.id]}
+			runs[x.id] = &workflowRun{row: x, calls: r.steps[x.id], rest: restOfTrip(r.workers.Lease)}
 		}
 	}
-	s, err := store.New(ctx, r.eng)
+	f, err := fleet.Open(ctx, r.workers.Database.Source(new(trouble.Link)))
 	if err != nil {
 		return err
 	}
+	defer f.Close(ctx)
 	for id, h := range runs {
-		if h.entries, err = readJournal(ctx, s, id); err != nil {
+		if h.entries, err = readJournal(ctx, f, id); err != nil {
 			return err
 		}
 		for _, e := range h.entries {
@@ -56,16 +60,15 @@ func (r *run) checkWorkflows(ctx context.Context, rows []row) error {
 	return nil
 }
 
-func readJournal(ctx context.Context, s *store.Store, id string) ([]*runlog.Entry, error) {
-	x, err := s.Load(ctx, id)
-	if err != nil {
+func readJournal(ctx context.Context, f *fleet.Fleet, id string) ([]fleet.JournalEntry, error) {
+	journal, err := f.Journal(ctx, id, math.MaxInt)
+	if journal == nil {
 		return nil, err
 	}
-	header, _, err := runlog.HeaderOf(x)
-	if err != nil {
-		return nil, err
+	if journal.Unreadable != "" {
+		return nil, fmt.Errorf("the journal of %s: %s", id, journal.Unreadable)
 	}
-	return runlog.Read(ctx, s, x, header.Entries)
+	return journal.Entries, nil
 }
 
 func judgeWorkflows(trips int, runs map[string]*workflowRun, report *trouble.Report) {
@@ -102,7 +105,7 @@ func judgeWorkflows(trips int, runs map[string]*workflowRun, report *trouble.Rep
 func (h *workflowRun) results() map[string]int {
 	results := make(map[string]int)
 	for _, e := range h.entries {
-		if n := 0; e.Kind == runlog.Step && json.Unmarshal(e.Value, &n) == nil {
+		if n := 0; e.Kind == "step" && json.Unmarshal(e.Value, &n) == nil {
 			results[e.Name] = n
 		}
 	}
@@ -116,10 +119,10 @@ func (h *workflowRun) judgeEntries(report *trouble.Report) {
 	results := h.results()
 	for _, e := range h.entries {
 		switch {
-		case e.State != runlog.Done:
-		case e.Kind == runlog.Sleep && e.Ended < e.Due:
+		case e.State != "done":
+		case e.Kind == "sleep" && e.Ended.Sub(e.Began) < h.rest:
 			report.Violated("%s woke up early", h.id)
-		case e.Kind == runlog.Step:
+		case e.Kind == "step":
 			report.Count(stepsStored, 1)
 			report.Count(stepsRetried, min(1, e.Attempts-1))
 			if !slices.ContainsFunc(h.calls, func(c stepCall) bool { return c.OK && c.Step == e.Name && c.Result == results[e.Name] }) {
@@ -178,7 +181,7 @@ func (h *workflowRun) judgeCompensations(report *trouble.Report) {
 	}
 	var owed []string // in the order of their registration
 	for _, e := range h.entries {
-		if e.Kind == runlog.Undo {
+		if e.Kind == "undo" {
 			owed = append(owed, e.Name)
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/actor/fleet"
 	"github.com/quorate/quorate/bench/internal/trouble"
-	"github.com/quorate/quorate/internal/format/runlog"
 )
 
 func TestJudgeWorkflows(t *testing.T) {
@@ -33,9 +33,13 @@ func TestJudgeWorkflows(t *testing.T) {
 		{"no attempt", func(h, _ *workflowRun) { h.calls[0].Result = 8 }},
 		{"returned map[a:8]", func(h, _ *workflowRun) { h.state.Results["a"] = 8 }},
 		{"was compensated", func(done, failed *workflowRun) { done.calls = failed.calls }},
+		{"woke up early", func(h, _ *workflowRun) {
+			h.rest = 2 * time.Second
+			h.entries = append(h.entries, fleet.JournalEntry{Kind: "sleep", State: "done", Began: time.Unix(1, 0), Ended: time.Unix(2, 0)})
+		}},
 		{"want FAILED", func(_, h *workflowRun) { h.status = "RUNNING" }},
 	} {
-		entries := []*runlog.Entry{{Name: "a", Kind: runlog.Step, State: runlog.Done, Attempts: 1, Value: []byte("7")}}
+		entries := []fleet.JournalEntry{{Name: "a", Kind: "step", State: "done", Attempts: 1, Value: []byte("7")}}
 		done := &workflowRun{row: row{status: "DONE", state: state{Results: map[string]int{"a": 7}}}, entries: entries, calls: []stepCall{call("a", 1, 1)}}
 		failed := &workflowRun{row: row{status: "FAILED", failure: "declined"}, entries: entries,
 			calls: []stepCall{call("a", 1, 1), call("b#undo", 2, 4, "a#undo", "b#undo"), call("a#undo", 2, 5, "a#undo")}}

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/bench/internal/meter"
-	"github.com/quorate/quorate/internal/ops/words"
 )
 
 var commonCaveats = []string{
@@ -62,7 +61,7 @@ func (r *row) median(column string) float64 { return meter.Median(r.rounds[colum
 func (r *row) cell(column string) string {
 	text := meter.Digits(r.median(column))
 	if v := r.median(column); v >= 1000 {
-		text = words.Thousands(int64(v))
+		text = meter.Thousands(int64(v))
 	}
 	if strings.HasSuffix(column, "/s") {
 		text += fmt.Sprintf(" ±%.0f%%", 50*meter.Spread(r.rounds[column]))

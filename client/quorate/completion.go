@@ -48,12 +48,12 @@ func completion(c *call) error {
 }
 
 // complete prints the candidates for the last of the words. It opens the database only for the names of definitions.
-func complete(ctx context.Context, out io.Writer, db string, typed []string) {
+func complete(ctx context.Context, out io.Writer, env environment, typed []string) {
 	if len(typed) == 0 {
 		return
 	}
 	current := typed[len(typed)-1]
-	for _, word := range candidates(ctx, db, typed[:len(typed)-1], current) {
+	for _, word := range candidates(ctx, env, typed[:len(typed)-1], current) {
 		if strings.HasPrefix(current, "--") {
 			word = "-" + word
 		}
@@ -63,7 +63,7 @@ func complete(ctx context.Context, out io.Writer, db string, typed []string) {
 	}
 }
 
-func candidates(ctx context.Context, db string, before []string, current string) []string {
+func candidates(ctx context.Context, env environment, before []string, current string) []string {
 	set := new(flags).set()
 	var k *command
 	valueOf := "" // the flag whose value comes next
@@ -72,11 +72,11 @@ func candidates(ctx context.Context, db string, before []string, current string)
 		switch f := set.Lookup(strings.TrimLeft(word, "-")); {
 		case word == "=": // bash makes a word of it
 		case valueOf == "db":
-			db, valueOf = word, ""
+			env.db, valueOf = word, ""
 		case valueOf != "":
 			valueOf = ""
 		case strings.HasPrefix(word, "-db="), strings.HasPrefix(word, "--db="):
-			_, db, _ = strings.Cut(word, "=")
+			_, env.db, _ = strings.Cut(word, "=")
 		case f != nil && word[0] == '-' && !isSwitch(f):
 			valueOf = f.Name
 		case k == nil:
@@ -87,7 +87,7 @@ func candidates(ctx context.Context, db string, before []string, current string)
 	}
 	switch {
 	case valueOf == "definition":
-		return definitionsIn(ctx, db)
+		return definitionsIn(ctx, env)
 	case valueOf != "":
 		return map[string][]string{"status": selection.StatusNames, "state": selection.StateNames(), "by": {"error"}, "limit": {"all"}}[valueOf]
 	case strings.HasPrefix(current, "-"):
@@ -103,7 +103,7 @@ func candidates(ctx context.Context, db string, before []string, current string)
 	case k.name == "completion":
 		return slices.Sorted(maps.Keys(completionScripts))
 	case arguments == 0 && strings.HasPrefix(k.args, "DEFINITION"):
-		return definitionsIn(ctx, db)
+		return definitionsIn(ctx, env)
 	}
 	return nil
 }
@@ -112,11 +112,11 @@ func candidates(ctx context.Context, db string, before []string, current string)
 const completionTimeout = 3 * time.Second
 
 // definitionsIn returns nothing after an error. It leaves out the names that need quotes, since bash would insert them without.
-func definitionsIn(ctx context.Context, db string) (names []string) {
+func definitionsIn(ctx context.Context, env environment) (names []string) {
 	ctx, cancel := context.WithTimeout(ctx, completionTimeout)
 	defer cancel()
-	c := &call{Context: ctx, flags: flags{db: db}}
-	if db == "" || c.open(false) != nil {
+	c := &call{Context: ctx, flags: flags{db: env.db}, cluster: env.cluster}
+	if env.db == "" || c.open(false) != nil {
 		return nil
 	}
 	defer c.close()

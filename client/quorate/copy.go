@@ -26,8 +26,8 @@ func copyAll(c *call) error {
 	if db, err := parseDatabase(from); err == nil && db.file != "" && !exists(db.file) {
 		return noDatabase(from)
 	}
-	source, sourceErr := sourceOf(from, reading)
-	target, targetErr := sourceOf(to, creating)
+	source, sourceErr := c.sourceOf(from, reading)
+	target, targetErr := c.sourceOf(to, creating)
 	if err := errors.Join(sourceErr, targetErr); err != nil {
 		return err
 	}

@@ -11,7 +11,6 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/store/engine"
 	"github.com/quorate/quorate/store/postgres"
 	"github.com/quorate/quorate/store/sqlite"
@@ -133,11 +132,11 @@ const (
 )
 
 // sourceOf returns what opens a database.
-func sourceOf(text string, a access) (engine.Source, error) {
-	return loggingSourceOf(text, a, slog.New(slog.DiscardHandler))
+func (c *call) sourceOf(text string, a access) (engine.Source, error) {
+	return c.loggingSourceOf(text, a, slog.New(slog.DiscardHandler))
 }
 
-func loggingSourceOf(text string, a access, log *slog.Logger) (engine.Source, error) {
+func (c *call) loggingSourceOf(text string, a access, log *slog.Logger) (engine.Source, error) {
 	db, err := parseDatabase(text)
 	if err != nil {
 		return nil, err
@@ -146,7 +145,7 @@ func loggingSourceOf(text string, a access, log *slog.Logger) (engine.Source, er
 	case db.readOnly && a != reading:
 		return nil, usageError("this command writes, and the URI of the database says read-only")
 	case db.nodes != nil:
-		return client.Cluster(db.nodes, client.WithLogger(log), client.WithConnectAttempts(3)), nil
+		return c.cluster(db.nodes, log), nil
 	case db.server != "":
 		return postgres.Server(db.server, postgres.WithLogger(log), postgres.WithRetryTimeout(5*time.Second)), nil
 	case withoutPassword(db.file) != db.file && !exists(db.file):

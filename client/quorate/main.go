@@ -134,11 +134,13 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"log/slog"
 	"os"
 	"os/signal"
 	"syscall"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/internal/ops/auditlog"
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/internal/sql/migration"
@@ -146,10 +148,28 @@ import (
 	"github.com/quorate/quorate/store/engine"
 )
 
-func main() {
+func main() { Main(cluster) }
+
+func cluster(nodes []string, log *slog.Logger) engine.Source {
+	return client.Cluster(nodes, client.WithLogger(log), client.WithConnectAttempts(3))
+}
+
+// Main runs the command that the process's arguments name, and exits with its code. It calls cluster for a database
+// that is named by the URLs of rqlite's nodes.
+func Main(cluster func(nodes []string, log *slog.Logger) engine.Source) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop) // a second Ctrl-C kills
-	os.Exit(run(ctx, os.Args[1:], os.Getenv("QUORATE_DB"), os.Stdin, os.Stdout, os.Stderr))
+	env := environment{db: os.Getenv("QUORATE_DB"), cluster: cluster}
+	os.Exit(env.run(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+}
+
+// clusterSource opens rqlite, whose client lies above this package.
+type clusterSource func(nodes []string, log *slog.Logger) engine.Source
+
+// environment is what a command is given beside its arguments.
+type environment struct {
+	db      string // the default of -db
+	cluster clusterSource
 }
 
 // The exit codes, as the help explains them.
@@ -175,6 +195,7 @@ type call struct {
 	stderr io.Writer // for questions and notes, so that programs can read out
 	stdout io.Writer // what out writes to
 
+	cluster  clusterSource
 	progress *progress
 	audit    *oncall.Change // nil until the command begins to change something
 	begun    auditlog.Begun // its entry, if that was written in advance
@@ -199,14 +220,14 @@ var (
 )
 
 // run runs the program and returns its exit code.
-func run(ctx context.Context, args []string, db string, in io.Reader, stdout, stderr io.Writer) int {
+func (env environment) run(ctx context.Context, args []string, in io.Reader, stdout, stderr io.Writer) int {
 	if len(args) > 0 && args[0] == completeCommand {
-		complete(ctx, stdout, db, args[1:])
+		complete(ctx, stdout, env, args[1:])
 		return 0
 	}
 	p := newProgress(stderr)
 	defer p.hide()
-	c := &call{Context: ctx, flags: flags{db: db}, self: "quorate", in: in, stdout: stdout, progress: p,
+	c := &call{Context: ctx, flags: flags{db: env.db}, cluster: env.cluster, self: "quorate", in: in, stdout: stdout, progress: p,
 		out: afterProgress{p, stdout}, stderr: visible{afterProgress{p, stderr}}}
 	err := c.run(args)
 	return complain(c.stderr, c.self, err)

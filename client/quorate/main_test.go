@@ -19,6 +19,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/internal/ops/fanout"
 	"github.com/quorate/quorate/internal/ops/selection"
 	"github.com/quorate/quorate/internal/testing/testkit"
@@ -28,6 +29,14 @@ import (
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+// run runs the program with db in QUORATE_DB, and returns its exit code.
+func run(ctx context.Context, args []string, db string, in io.Reader, stdout, stderr io.Writer) int {
+	cluster := func(nodes []string, log *slog.Logger) engine.Source {
+		return client.Cluster(nodes, client.WithLogger(log), client.WithConnectAttempts(3))
+	}
+	return environment{db: db, cluster: cluster}.run(ctx, args, in, stdout, stderr)
+}
 
 type order struct{ Cents int64 }
 

@@ -33,7 +33,7 @@ func (c *call) open(writes bool) error {
 	if c.name == "backup" { // the engine warns if deleted rows may be in the copy
 		log = c.warnings()
 	}
-	source, err := loggingSourceOf(c.db, a, log)
+	source, err := c.loggingSourceOf(c.db, a, log)
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/ops/schemafiles"
 	"github.com/quorate/quorate/internal/sql/migration"
 	"github.com/quorate/quorate/store"
@@ -22,7 +23,7 @@ func migrate(c *call) error {
 	if c.down {
 		a, change, done = writing, store.MigrateDown, "Release "+migration.PreviousNumber+" can open the tables."
 	}
-	source, err := loggingSourceOf(c.db, a, c.warnings())
+	source, err := c.loggingSourceOf(c.db, a, c.warnings())
 	if err != nil {
 		return err
 	}
@@ -73,7 +74,8 @@ func addMigrationFiles(c *call, engineName string) error {
 	case engineName != "postgres":
 		return usagef(`migration files are for postgres only: on other engines use "quorate migrate"`)
 	}
-	report, err := schemafiles.Add(c.args[1], tool, time.Now())
+	storeSchema := hidden.Of(new(store.Store)).PostgresSchema
+	report, err := schemafiles.Add(storeSchema, c.args[1], tool, time.Now())
 	for _, path := range report.Different {
 		c.note("%s differs from what this release would write. It was left as it is.", path)
 	}

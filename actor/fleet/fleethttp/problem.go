@@ -7,7 +7,7 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
 	"github.com/quorate/quorate/store/engine"
 )
@@ -31,7 +31,7 @@ func (p problem) Error() string { return p.Detail }
 const maxDetail = 500
 
 func refusal(status int, detail string) problem {
-	return problem{Status: status, Detail: record.Storable(detail, maxDetail), Outcome: notApplied}
+	return problem{Status: status, Detail: errortext.Storable(detail, maxDetail), Outcome: notApplied}
 }
 
 // callErrors are shown without the handler's own error, which may hold anything.

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/actor/fleet"
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/internal/ops/joblist"
 	"github.com/quorate/quorate/internal/ops/selection"
@@ -212,7 +212,7 @@ func preview(data json.RawMessage) (members []member) {
 		if strings.HasPrefix(text, `"`) && json.Valid([]byte(text)) {
 			text = jsontext.Unquote(text)
 		}
-		return record.Storable(text, most)
+		return errortext.Storable(text, most)
 	}
 	object, err := store.ParseObject(string(data))
 	if len(data) == 0 {

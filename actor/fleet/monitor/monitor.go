@@ -19,8 +19,8 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/option"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/ops/joblist"
 	"github.com/quorate/quorate/internal/ops/oncall"
 	"github.com/quorate/quorate/store"
@@ -268,7 +268,7 @@ func (e *refusal) Error() string { return e.text }
 
 // fail shows an error.
 func (r *request) fail(w http.ResponseWriter, err error) {
-	status, text := http.StatusInternalServerError, record.Storable(err.Error(), maxErrorText)
+	status, text := http.StatusInternalServerError, errortext.Storable(err.Error(), maxErrorText)
 	var refused *refusal
 	switch {
 	case errors.As(err, &refused):

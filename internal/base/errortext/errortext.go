@@ -1,4 +1,4 @@
-// Package errortext decides which error messages report the same failure.
+// Package errortext decides which error messages report the same failure, and how much of one is stored.
 package errortext
 
 import (

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/internal/sql/inboxrow"
 	"github.com/quorate/quorate/store"
@@ -127,7 +128,7 @@ func (end JobEnd) addTo(history store.Object, withInput, toMend bool) string {
 	if len(end.Errors) > 0 {
 		text = append(text, `,"errors":[`...)
 		for _, failure := range end.Errors {
-			text = jsontext.AppendQuoted(text, Storable(failure, maxJobError))
+			text = jsontext.AppendQuoted(text, errortext.Storable(failure, maxJobError))
 			text = append(text, ',')
 		}
 		text[len(text)-1] = ']'

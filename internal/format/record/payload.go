@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/json/jsontype"
 	"github.com/quorate/quorate/store"
 )
@@ -28,5 +29,5 @@ func ErrIfAllLost[T any](o store.Object, decoded *T) error {
 	if !decodedByFields || slices.ContainsFunc(stored, isKnown) {
 		return nil
 	}
-	return fmt.Errorf("the type %s knows none of its fields: %s", t.Type, Storable(strings.Join(stored, ", "), 200))
+	return fmt.Errorf("the type %s knows none of its fields: %s", t.Type, errortext.Storable(strings.Join(stored, ", "), 200))
 }

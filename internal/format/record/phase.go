@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/sql/facts"
 	"github.com/quorate/quorate/store"
 )
@@ -160,7 +161,7 @@ const (
 // End finishes an execution.
 func End(x *store.Execution, status store.Status, outcome, reason string) {
 	const maxOutcome = 1 << 20
-	x.Status, x.Outcome, x.Error, x.FinishedAt = status, Storable(outcome, maxOutcome), Storable(reason, MaxText), time.Now()
+	x.Status, x.Outcome, x.Error, x.FinishedAt = status, errortext.Storable(outcome, maxOutcome), errortext.Storable(reason, errortext.MaxText), time.Now()
 }
 
 // Reopen takes the end of an execution back.

@@ -59,7 +59,7 @@ const stepLength = 100
 
 // IsAt reports whether a name is that of the step, whole or as it is shown.
 func (p Position) IsAt(step string) bool {
-	return step == p.Step || Storable(step, stepLength) == p.Step
+	return step == p.Step || errortext.Storable(step, stepLength) == p.Step
 }
 
 // IsHoldUp tells the error of a run that is held up from one of the application's that begins alike.
@@ -68,7 +68,9 @@ func IsHoldUp(text string) bool {
 }
 
 // HeldUpIn returns how the errors of a workflow's runs begin while they are held up.
-func HeldUpIn(definition string) string { return HeldUp + Storable(definition, 60) + " at step " }
+func HeldUpIn(definition string) string {
+	return HeldUp + errortext.Storable(definition, 60) + " at step "
+}
 
 // HeldUpAt returns what goes before the error of a step in that of its run.
 func HeldUpAt(definition, step string) string {
@@ -86,7 +88,7 @@ func Stand(x *store.Execution, p Position) {
 	case p.State == "", x.Status != store.StatusRunning:
 		return
 	}
-	p.Step = Storable(p.Step, stepLength)
+	p.Step = errortext.Storable(p.Step, stepLength)
 	path := append(append(make([]byte, 0, 96), '/'), url.PathEscape(p.Step)...)
 	number := func(name string, n int64) { path = strconv.AppendInt(append(path, name...), n, 10) }
 	path = append(append(path, facts.StateMark...), p.State...)
@@ -95,7 +97,7 @@ func Stand(x *store.Execution, p Position) {
 	if p.State.HoldsUp() {
 		number(";failed=", int64(p.Failed))
 		number(";left=", int64(p.Left))
-		x.Error = HeldUpAt(x.DefinitionID, p.Step) + Storable(errortext.FirstLine(p.Error), 1000)
+		x.Error = HeldUpAt(x.DefinitionID, p.Step) + errortext.Storable(errortext.FirstLine(p.Error), 1000)
 	}
 	number(VersionMark, x.Version+1)
 	x.ActivePath = string(path)

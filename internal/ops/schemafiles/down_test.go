@@ -14,7 +14,7 @@ func TestTheStepDownSaysWhatIsInItsWay(t *testing.T) {
 	must(t, err)
 	defer func() { must(t, conn.Close(t.Context())) }()
 	run := func(sql string) error { return conn.Exec(t.Context(), sql).Close() }
-	steps, err := allSteps()
+	steps, err := allSteps(storeSchema)
 	must(t, err)
 	for _, s := range steps {
 		must(t, run(s.up))

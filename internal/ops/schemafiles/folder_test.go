@@ -7,7 +7,12 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/base/hidden"
+	"github.com/quorate/quorate/store"
 )
+
+var storeSchema = hidden.Of(new(store.Store)).PostgresSchema
 
 var now = time.Date(2026, 3, 2, 9, 0, 59, 0, time.UTC)
 
@@ -35,7 +40,7 @@ func TestFilesAreNumberedAfterThoseOfTheFolder(t *testing.T) {
 		for name := range strings.FieldsSeq(c.has) {
 			must(t, os.WriteFile(filepath.Join(dir, name), nil, 0o644))
 		}
-		report, err := Add(dir, c.tool, now)
+		report, err := Add(storeSchema, dir, c.tool, now)
 		must(t, err)
 		added := strings.ReplaceAll(strings.Join(report.Added, " "), dir+string(filepath.Separator), "")
 		if !strings.HasPrefix(added, c.first) {
@@ -46,12 +51,12 @@ func TestFilesAreNumberedAfterThoseOfTheFolder(t *testing.T) {
 
 func TestAnEditedFileIsReportedAndKept(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "new")
-	first, err := Add(dir, Goose, now)
+	first, err := Add(storeSchema, dir, Goose, now)
 	must(t, err)
 	edited := first.Added[0]
 	must(t, os.WriteFile(edited, []byte("mine"), 0o644))
 
-	second, err := Add(dir, Goose, now)
+	second, err := Add(storeSchema, dir, Goose, now)
 	must(t, err)
 	text, err := os.ReadFile(edited)
 	must(t, err)
@@ -62,9 +67,9 @@ func TestAnEditedFileIsReportedAndKept(t *testing.T) {
 
 func TestAFolderOfAnotherToolIsRefused(t *testing.T) {
 	dir := t.TempDir()
-	_, err := Add(dir, Goose, now)
+	_, err := Add(storeSchema, dir, Goose, now)
 	must(t, err)
-	report, err := Add(dir, GolangMigrate, now)
+	report, err := Add(storeSchema, dir, GolangMigrate, now)
 	if err == nil || len(report.Added) > 0 {
 		t.Errorf("the report is %+v, and the error %v", report, err)
 	}

@@ -28,7 +28,7 @@ func checksums(steps []step) string {
 // Applications have committed these files, and Atlas refuses one whose text has changed.
 // For "make baseline" the test adds the newest step to the released ones.
 func TestCompatReleasedFilesNeverChange(t *testing.T) {
-	steps, err := allSteps()
+	steps, err := allSteps(storeSchema)
 	must(t, err)
 	paths, err := fs.Glob(released, "released/*.up.sql")
 	must(t, err)
@@ -48,7 +48,7 @@ func TestCompatReleasedFilesNeverChange(t *testing.T) {
 
 // Each statement on a table locks it, also if it changes nothing.
 func TestTheNewestStepRepeatsNothing(t *testing.T) {
-	steps, err := allSteps()
+	steps, err := allSteps(storeSchema)
 	must(t, err)
 	up := steps[len(steps)-1].up
 	for _, old := range []string{"TABLE IF NOT EXISTS quorate_inbox", "EXISTS commit_token", "EXISTS crashes", "quorate_inbox_due", "quorate_executions_id", "quorate_inbox_starts", "FUNCTION quorate_removed"} {

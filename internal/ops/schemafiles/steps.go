@@ -12,8 +12,7 @@ import (
 	"fmt"
 	"io/fs"
 
-	"github.com/quorate/quorate/internal/base/hidden"
-	"github.com/quorate/quorate/store"
+	"github.com/quorate/quorate/internal/sql/migration"
 )
 
 //go:embed released/*.sql
@@ -31,9 +30,12 @@ type step struct {
 // name is that of the step's files, without a number and an ending.
 func (s step) name() string { return fmt.Sprintf("quorate_v%d", s.version) }
 
+// Schema describes the store's version and objects on PostgreSQL. The caller passes it, since the store lies above this package.
+type Schema func() (migration.Versioned, []migration.Object)
+
 // allSteps returns the steps in their order.
-func allSteps() ([]step, error) {
-	current, objects := hidden.Of(new(store.Store)).PostgresSchema()
+func allSteps(schema Schema) ([]step, error) {
+	current, objects := schema()
 	var steps []step
 	for version := firstVersion; version <= current.Version; version++ {
 		s, err := releasedStep(version)

@@ -112,7 +112,7 @@ func (q Executions) addTargets(ctx context.Context, f *fleet.Fleet, a fleet.Acti
 			it.CreatedAt = cmp.Or(plans[i].CreatedAt, it.CreatedAt)
 			trouble, cause := it.DefinitionID+", "+plans[i].Trouble+": ", errortext.FirstLine(plans[i].Cause)
 			kind := trouble + errortext.Kind(cause)
-			t.examples[kind] = cmp.Or(t.examples[kind], record.Storable(trouble+cause, 300))
+			t.examples[kind] = cmp.Or(t.examples[kind], errortext.Storable(trouble+cause, 300))
 			t.Troubles[t.examples[kind]]++
 		}
 		t.Found = append(t.Found, it)

@@ -13,7 +13,9 @@ import (
 	"github.com/pressly/goose/v3"
 
 	"github.com/quorate/quorate/actor/fleet"
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/ops/schemafiles"
+	"github.com/quorate/quorate/store"
 )
 
 // migrator is a tool with Quorate's files. up runs all that are left, and down takes back the last one.
@@ -21,7 +23,8 @@ type migrator struct{ up, down func() error }
 
 func filesFor(t *testing.T, tool schemafiles.Tool) string {
 	dir := t.TempDir()
-	_, err := schemafiles.Add(dir, tool, time.Now())
+	storeSchema := hidden.Of(new(store.Store)).PostgresSchema
+	_, err := schemafiles.Add(storeSchema, dir, tool, time.Now())
 	must(t, err)
 	return dir
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/replies"
 	"github.com/quorate/quorate/actor/fleet/internal/data/stream"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/failure"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/sql/cleanup"
@@ -53,12 +54,6 @@ type Process struct {
 
 // Defines reports whether the fleet has a definition.
 func (p *Process) Defines(definition string) bool { return p.Rules(definition) != nil }
-
-// Reuses reports whether it has one with WithReuse.
-func (p *Process) Reuses(definition string) bool {
-	r := p.Rules(definition)
-	return r != nil && r.Reuse
-}
 
 // LoadOf returns an execution of a definition, or nil if nothing is stored under its id.
 func (p *Process) LoadOf(ctx context.Context, definition, id string) (*store.Execution, error) {
@@ -111,7 +106,7 @@ type Rejection struct {
 
 // Storable returns it as a reply holds it.
 func (r Rejection) Storable() Rejection {
-	return Rejection{Code: record.Storable(r.Code, record.MaxText), Message: record.Storable(r.Message, record.MaxText)}
+	return Rejection{Code: errortext.Storable(r.Code, errortext.MaxText), Message: errortext.Storable(r.Message, errortext.MaxText)}
 }
 
 // News limits log lines about what may hold for many events to one a minute.

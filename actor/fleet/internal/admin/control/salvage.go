@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/data/lookup"
 	"github.com/quorate/quorate/actor/fleet/internal/effects"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
 )
@@ -73,7 +74,7 @@ func (o Operator) EndUnreadable(ctx context.Context, id, outcome string, lastSeq
 	}
 	s.Check(o.addWake(ctx, s))
 	for keep := 3 * len(text); ; keep /= 2 { // a byte that is not UTF-8 becomes three
-		s.Check(record.KeepUnreadable(x, record.Storable(text, keep)))
+		s.Check(record.KeepUnreadable(x, errortext.Storable(text, keep)))
 		if err := o.commitStep(ctx, s); !errors.Is(err, store.ErrTooLarge) || keep == 0 {
 			return err
 		}

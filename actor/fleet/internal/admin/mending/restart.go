@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/format/runlog"
 	"github.com/quorate/quorate/store"
@@ -59,7 +60,7 @@ func Restart(m Mender, ctx context.Context, s *Subject) Plan {
 		return m.beginAnew(ctx, s)
 	}}
 	if len(undone) > 0 {
-		p.Trouble = "compensated only by " + record.Storable(strings.Join(undone, ", "), 100)
+		p.Trouble = "compensated only by " + errortext.Storable(strings.Join(undone, ", "), 100)
 	}
 	if mayMeetUndoneWork {
 		p.Trouble += "; what a descendant has begun at chosen ids may not run again"

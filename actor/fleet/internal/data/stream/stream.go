@@ -19,8 +19,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/ids"
-	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/internal/json/jsontext"
 	"github.com/quorate/quorate/internal/json/strictjson"
 	"github.com/quorate/quorate/store"
@@ -60,7 +60,7 @@ func Encode[T any](key, attempt string, value T) (string, error) {
 	} else if len(data) > maxData {
 		return "", &store.InvalidError{Field: "value", Reason: fmt.Sprintf("has %d bytes, above the limit of %d", len(data), maxData), TooLarge: true}
 	}
-	b := jsontext.AppendQuoted(append(make([]byte, 0, 256), `{"key":`...), record.Storable(key, maxKey))
+	b := jsontext.AppendQuoted(append(make([]byte, 0, 256), `{"key":`...), errortext.Storable(key, maxKey))
 	b = append(append(append(b, `,"attempt":"`...), attempt...), `","at":"`...)
 	return string(time.Now().UTC().AppendFormat(b, time.RFC3339Nano)) + `","data":` + data + `}`, nil
 }

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/quorate/quorate/internal/format/record"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/store"
 )
 
@@ -31,7 +31,7 @@ type Void struct {
 var pageSuffix = regexp.MustCompile(`^/[^/]*@(\d+)$`)
 
 func (v Void) selects(key string) bool {
-	if key == record.Storable(v.Key, maxKey) {
+	if key == errortext.Storable(v.Key, maxKey) {
 		return true
 	}
 	suffix, hasPrefix := strings.CutPrefix(key, v.Key)

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/actor/fleet/internal/rules/fault"
 	"github.com/quorate/quorate/actor/fleet/internal/rules/lifecycle"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/format/record"
 	"github.com/quorate/quorate/store"
@@ -185,7 +186,7 @@ func (t *Executor) answer(e *store.InboxEntry, verdict lifecycle.Verdict, before
 	case err != nil, verdict == lifecycle.Wait, len(t.batch.commit.Replies) > before, stepped && t.def.Workflow: // a run replies when it ends
 		return err
 	case stepped && lifecycle.IsExhausted(e):
-		r, err = replies.CallFailed.Encode(&e.Event, record.Storable(e.ExhaustedBy, record.MaxText))
+		r, err = replies.CallFailed.Encode(&e.Event, errortext.Storable(e.ExhaustedBy, errortext.MaxText))
 	case stepped:
 		r = replies.CallHandled.To(&e.Event)
 	case record.IsWithdrawn(t.batch.commit.Execution, e):

@@ -110,7 +110,7 @@ func tracedEvent(e *store.InboxEntry, payload bool) timeline.Event {
 }
 
 func tracedError(text string) string {
-	return record.Storable(errortext.FirstLine(text), maxTracedError)
+	return errortext.Storable(errortext.FirstLine(text), maxTracedError)
 }
 
 func effectOf(s *store.Send) timeline.Effect {

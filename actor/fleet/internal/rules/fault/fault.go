@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/actor"
 	"github.com/quorate/quorate/actor/fleet/internal/sched/attempt"
+	"github.com/quorate/quorate/internal/base/errortext"
 	"github.com/quorate/quorate/internal/format/record"
 )
 
@@ -88,7 +89,7 @@ func Explain(err error, p attempt.Policy) attempt.Failure {
 		f.Kind = attempt.Unhandled
 	}
 	if panicked, _ := errors.AsType[*actor.PanicError](err); panicked != nil {
-		f.Text += "\n" + string(panicked.Stack[:min(len(panicked.Stack), record.MaxText)])
+		f.Text += "\n" + string(panicked.Stack[:min(len(panicked.Stack), errortext.MaxText)])
 	}
 	return f
 }
@@ -137,5 +138,5 @@ func Text(err error) string {
 	if err != nil {
 		text = usable(err).Error()
 	}
-	return record.Storable(strings.ReplaceAll(text, "\x00", "\uFFFD"), record.MaxText)
+	return errortext.Storable(strings.ReplaceAll(text, "\x00", "\uFFFD"), errortext.MaxText)
 }

@@ -7,14 +7,17 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/base/hidden"
 	"github.com/quorate/quorate/internal/ops/schemafiles"
 	"github.com/quorate/quorate/internal/testing/compat"
+	"github.com/quorate/quorate/store"
 )
 
 // upgradeByFile runs the migration file that leads from release 0.5 to this tree.
 func upgradeByFile(t *testing.T, db compat.Database) {
 	dir := t.TempDir()
-	_, err := schemafiles.Add(dir, schemafiles.GolangMigrate, time.Now())
+	storeSchema := hidden.Of(new(store.Store)).PostgresSchema
+	_, err := schemafiles.Add(storeSchema, dir, schemafiles.GolangMigrate, time.Now())
 	must(t, err)
 	paths, err := filepath.Glob(filepath.Join(dir, "*_v8.up.sql"))
 	must(t, err)
